@@ -21,7 +21,7 @@ export {
 } from "./errors.ts";
 export type { HttpHandler } from "./http/http-handler.ts";
 export type { AroundHandler } from "./admission/run-handler.ts";
-export type { AroundReview } from "./http/review-handler.ts";
+export type { AroundReview } from "./http/metrics-and-log.ts";
 export type {
   AdmissionObject,
   AdmissionRequest,

@@ -19,11 +19,11 @@ export interface Outcome {
   readonly patch: readonly PatchOperation[];
   /** Names of the plugins that changed the object. */
   readonly changedBy?: readonly string[];
-  /** The changes of each plugin, also if another plugin denied the request, or if the plugin is not enforced. */
+  /** For the inspector: the changes of each plugin, also if another plugin denied the request, or if the plugin is not enforced. */
   readonly changes?: readonly PluginChange[];
   /** Warnings in the order of the plugins. */
   readonly warnings: readonly string[];
-  /** The warnings that plugins wrote with `warn()`. `warnings` also contains these warnings. */
+  /** For reports: the items of `warnings` that plugins wrote with `warn()`, with the names of these plugins. */
   readonly warnedBy?: readonly PluginWarning[];
   readonly auditAnnotations: ReadonlyMap<string, string>;
   readonly unenforced: readonly UnenforcedResult[];
@@ -47,7 +47,12 @@ export interface PluginDenial extends Denial {
 
 /** Result of a review in which all plugins allow the request, without changes, warnings or errors. */
 export const ALLOWED: Outcome = Object.freeze({
-  ...{ kind: "allow", denials: [], errors: [], patch: [], warnings: [], unenforced: [] },
+  kind: "allow",
+  denials: [],
+  errors: [],
+  patch: [],
+  warnings: [],
+  unenforced: [],
   auditAnnotations: new Map<string, string>(),
 });
 
@@ -89,7 +94,13 @@ export function combineResults(results: readonly PluginResult[]): Outcome {
     ({ plugin, changes }) => kind === "allow" && changes.length > 0 && isApplied(plugin),
   );
   return {
-    ...{ kind, denials, errors: [...errors], warnings, warnedBy, auditAnnotations, unenforced },
+    kind,
+    denials,
+    errors: [...errors],
+    warnings,
+    warnedBy,
+    auditAnnotations,
+    unenforced,
     patch: applied.flatMap(({ changes }) => changes),
     changedBy: applied.map(({ plugin }) => plugin.name),
     changes: results

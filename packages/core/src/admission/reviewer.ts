@@ -17,7 +17,7 @@ export interface TooComplex {
   /** The limit, such as `it has more than 1000 levels`. */
   readonly reason: string;
   /** Whether the request only removes finalizers of the object. Such a request must stay possible. */
-  readonly isRemoval: boolean;
+  readonly onlyRemovesFinalizers: boolean;
 }
 
 /** Options for the review of one admission request, such as the time limit. */
@@ -120,13 +120,14 @@ function createReviewer(
  */
 function answerTooComplex(
   plugins: readonly LoadedPlugin[],
-  { reason, isRemoval }: TooComplex,
+  { reason, onlyRemovesFinalizers }: TooComplex,
 ): Outcome {
   const plugin = plugins.find(({ enforcement }) => enforcement === "enforce") ?? plugins[0];
   if (plugin === undefined) return ALLOWED;
   const message = `the object is too complex to review: ${reason}`;
   // With `warn`, the request is allowed, the user gets a warning, and the server logs the result.
-  const enforcement = isRemoval && plugin.enforcement === "enforce" ? "warn" : plugin.enforcement;
+  const enforcement =
+    onlyRemovesFinalizers && plugin.enforcement === "enforce" ? "warn" : plugin.enforcement;
   const result = { plugin: { ...plugin, enforcement }, denials: [{ message }], changes: [] };
   return combineResults([{ ...result, warnings: [], annotations: new Map() }]);
 }

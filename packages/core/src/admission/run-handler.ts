@@ -33,7 +33,7 @@ export type AroundHandler = (
   next: (context: ReviewContext) => unknown,
 ) => unknown;
 
-/** Callbacks that record metrics and logs of plugins, such as the duration of each review. */
+/** Callbacks around the code of plugins: for tracing, uncaught errors, metrics and the log. */
 export interface HandlerObserver {
   aroundHandler?: AroundHandler | undefined;
   /** Runs code of a plugin, and reports the errors that this code does not catch. `uid` is the uid of the review. */
@@ -93,6 +93,7 @@ export async function runHandler(
   let error: PluginError | undefined;
   let reason: Error | undefined;
   try {
+    // Without `aroundHandler`, this is `hook.handle(request, context)`. `plugin.run` only notes whose code runs.
     let returned = plugin.run(
       () =>
         around({ plugin: plugin.name, phase, request, context }, (given) =>

@@ -43,7 +43,11 @@ export function reportUnenforced(result: PluginResult): {
   ): void => {
     const applied = exception && { until: exception.until, reason: exception.reason };
     unenforced.push({
-      ...{ plugin: name, enforcement, kind, message, ...details },
+      plugin: name,
+      enforcement,
+      kind,
+      message,
+      ...details,
       ...(applied && { exception: applied }),
     });
     if (enforcement === "warn") warnings.push(`${prefix} ${forUser}`);

@@ -16,20 +16,33 @@ export async function validate(
   observer: HandlerObserver,
 ): Promise<readonly PluginResult[]> {
   const request = toFrozenData(received);
-  const run = (plugin: LoadedPlugin, view: AdmissionRequest) =>
-    runHandler(plugin, "validate", view, deadline, observer);
   return Promise.all(
-    plugins.map(async (plugin) => {
-      if (plugin.enforcement === "enforce") return run(plugin, request);
-      const dryRun = { ...request, dryRun: true };
-      const hasMutator = plugin.mutate !== undefined && matches(plugin.mutate.rules, request);
-      if (!hasMutator) return run(plugin, toFrozenData(dryRun));
-      // The API server does not apply the changes of the plugin's mutator, so the mutator runs again before the validator.
-      const { result, object } = await runMutator(plugin, dryRun, deadline, observer);
-      // If the plugin were enforced, its validator would not run after such a result. The mutating phase has reported it.
-      const isOver = result.error !== undefined || result.denials.length > 0;
-      if (isOver) return { ...result, denials: [], warnings: [], changes: [], error: undefined };
-      return run(plugin, toFrozenData({ ...dryRun, object }));
-    }),
+    plugins.map((plugin) =>
+      plugin.enforcement === "enforce"
+        ? runHandler(plugin, "validate", request, deadline, observer)
+        : validateUnenforced(plugin, request, deadline, observer),
+    ),
   );
+}
+
+/**
+ * Finds out what a plugin with `warn` or `audit` would decide if it were enforced, in a dry run. The API server has not
+ * applied the changes of the plugin's mutator, so the mutator runs again before the validator.
+ */
+async function validateUnenforced(
+  plugin: LoadedPlugin,
+  request: AdmissionRequest,
+  deadline: number,
+  observer: HandlerObserver,
+): Promise<PluginResult> {
+  const dryRun = { ...request, dryRun: true };
+  if (plugin.mutate !== undefined && matches(plugin.mutate.rules, request)) {
+    const { result, object } = await runMutator(plugin, dryRun, deadline, observer);
+    // After such a result, an enforced validator would not run. The mutating phase has reported the result.
+    if (result.error !== undefined || result.denials.length > 0) {
+      return { ...result, denials: [], warnings: [], changes: [], error: undefined };
+    }
+    dryRun.object = object;
+  }
+  return runHandler(plugin, "validate", toFrozenData(dryRun), deadline, observer);
 }

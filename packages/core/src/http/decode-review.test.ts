@@ -107,7 +107,7 @@ describe("decodeReview(body) of a complex object", () => {
       expect(reviewed.tooComplex).to.equal(undefined);
       expect(reviewed.request.object).to.have.property("a");
       const { request, tooComplex } = decode(withObjects(complex, "null", "CREATE"));
-      expect(tooComplex).to.deep.equal({ reason, isRemoval: false });
+      expect(tooComplex).to.deep.equal({ reason, onlyRemovesFinalizers: false });
       expect(request).to.deep.equal(podRequest({ object: null }));
     });
   }
@@ -123,18 +123,20 @@ describe("decodeReview(body) of a complex object", () => {
   });
 
   it("is a removal if an update only removes finalizers", () => {
-    const isRemoval = (object: string) =>
-      decode(withObjects(object, stored, "UPDATE")).tooComplex?.isRemoval;
+    const onlyRemovesFinalizers = (object: string) =>
+      decode(withObjects(object, stored, "UPDATE")).tooComplex?.onlyRemovesFinalizers;
     const removed = stored.replace('["a/b"]', "[]");
-    expect(isRemoval(removed)).to.equal(true);
-    expect(isRemoval(removed.replace('"name"', '"managedFields":[1],"name"'))).to.equal(true);
+    expect(onlyRemovesFinalizers(removed)).to.equal(true);
+    expect(onlyRemovesFinalizers(removed.replace('"name"', '"managedFields":[1],"name"'))).to.equal(
+      true,
+    );
     for (const object of [
       stored,
       stored.replace('"a/b"', '"c/d"'),
       removed.replace('"app":"web"', '"app":"other"'),
       removed.replace(":1}", ":2}"),
     ]) {
-      expect(isRemoval(object), object.slice(0, 100)).to.equal(false);
+      expect(onlyRemovesFinalizers(object), object.slice(0, 100)).to.equal(false);
     }
   });
 

@@ -67,8 +67,7 @@ export function decodeReview(body: Buffer): DecodedReview {
   for (const field of ["object", "oldObject", "options"] as const) request[field] ??= null;
   const memory = 3 * body.length + CONTAINER_BYTES * containers;
   const decoded: DecodedReview = { apiVersion, request, digits, memory };
-  const { operation, object, oldObject } = request;
-  const maxValues = operation === "UPDATE" ? MAX_UPDATE_VALUES : MAX_VALUES;
+  const maxValues = request.operation === "UPDATE" ? MAX_UPDATE_VALUES : MAX_VALUES;
   const problem = isDeep
     ? `${MAX_LEVELS} levels`
     : values > maxValues
@@ -76,13 +75,19 @@ export function decodeReview(body: Buffer): DecodedReview {
       : hasTooMany
         ? `${MAX_LARGE_INTEGERS} large integers`
         : undefined;
-  if (problem === undefined) return decoded;
+  return problem === undefined ? decoded : withoutObjects(decoded, problem);
+}
+
+/** Removes objects that are too complex for plugins from a review. `limit` is the limit that the objects exceed. */
+function withoutObjects(decoded: DecodedReview, limit: string): DecodedReview {
+  const { request } = decoded;
+  const { operation, object, oldObject } = request;
   request.object = null;
   request.oldObject = null;
   // Plugins can protect an object from deletion by its labels.
   if (operation === "DELETE") return { ...decoded, request: withMetadata(request, oldObject) };
-  const isRemoval = operation === "UPDATE" && removesOnlyFinalizers(object, oldObject);
-  return { ...decoded, tooComplex: { reason: `it has more than ${problem}`, isRemoval } };
+  const onlyRemovesFinalizers = operation === "UPDATE" && removesOnlyFinalizers(object, oldObject);
+  return { ...decoded, tooComplex: { reason: `it has more than ${limit}`, onlyRemovesFinalizers } };
 }
 
 const bad = (message: string) => new BadRequestError(400, message);

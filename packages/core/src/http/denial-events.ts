@@ -4,7 +4,7 @@ import type { ClusterConnection } from "../cluster/connection.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { findWorkload, type Workload } from "../k8s/workload.ts";
 import type { Logger } from "../logger.ts";
-import type { AroundReview } from "./review-handler.ts";
+import type { AroundReview } from "./metrics-and-log.ts";
 
 /** Maximum number of Events that a server writes within `WINDOW_MS`. */
 const MAX_EVENTS = 100;
@@ -61,7 +61,11 @@ function createEvent(request: AdmissionRequest, { plugin, message }: PluginDenia
       namespace: namespace ?? "default",
     },
     involvedObject: about,
-    ...{ type: "Warning", reason: "Denied", count: 1, firstTimestamp: time, lastTimestamp: time },
+    type: "Warning",
+    reason: "Denied",
+    count: 1,
+    firstTimestamp: time,
+    lastTimestamp: time,
     message:
       `${plugin} denied ${operation} of ${resource.resource} ${JSON.stringify(name)} by ${JSON.stringify(username)}: ${message}`.slice(
         0,
@@ -78,7 +82,9 @@ interface InvolvedObject extends Workload {
 /** Kinds of objects with a subresource that has another kind, such as the Eviction of a Pod. */
 const KINDS: Readonly<Record<string, string>> = {
   pods: "Pod",
-  ...{ deployments: "Deployment", replicasets: "ReplicaSet", statefulsets: "StatefulSet" },
+  deployments: "Deployment",
+  replicasets: "ReplicaSet",
+  statefulsets: "StatefulSet",
 };
 
 function findInvolvedObject(request: AdmissionRequest): InvolvedObject {
@@ -98,13 +104,17 @@ function findInvolvedObject(request: AdmissionRequest): InvolvedObject {
   const apiVersion = [resource.group, resource.version].filter(Boolean).join("/");
   const uid = operation === "CREATE" ? undefined : metadata?.["uid"];
   return {
-    ...{ apiVersion, kind: kind ?? request.kind.kind, name, ...within },
+    apiVersion,
+    kind: kind ?? request.kind.kind,
+    name,
+    ...within,
     ...(typeof uid === "string" && { uid }),
   };
 }
 
 const RESOURCES: Readonly<Record<string, string>> = {
-  ...{ "v1/Pod": "v1/pods", "apps/v1/Deployment": "apps/v1/deployments" },
+  "v1/Pod": "v1/pods",
+  "apps/v1/Deployment": "apps/v1/deployments",
   "batch/v1/CronJob": "batch/v1/cronjobs",
 };
 

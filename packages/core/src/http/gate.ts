@@ -1,3 +1,44 @@
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { getHeapStatistics } from "node:v8";
+
+/** Memory of a review that does not depend on its size, in bytes. */
+const REVIEW_BYTES = 50_000;
+
+/** Size of a large body, in bytes. Its review can block the server for some tenths of a second. */
+const LARGE_BYTES = 2 ** 20;
+
+/** Size of bodies whose reviews can take a second, in bytes. */
+const SLOW_BYTES = 2 ** 16;
+
+/**
+ * Creates a function that runs a review when there is memory for it. Large reviews run one at a time, and ordinary ones
+ * do not wait for them. The review calls `addMemory` with the size of its parsed objects, in bytes.
+ */
+export function createGates() {
+  // The rest of the heap is for a large review, and for the caches of plugins.
+  const ordinary = new Gate(getHeapStatistics().heap_size_limit / 4);
+  const large = new Gate(0);
+  let turn: Promise<unknown> = Promise.resolve();
+  return async <T>(
+    bodyBytes: number,
+    review: (addMemory: (bytes: number) => void) => Promise<T>,
+  ): Promise<T> => {
+    const gate = bodyBytes > LARGE_BYTES ? large : ordinary;
+    let memory = REVIEW_BYTES + bodyBytes;
+    await gate.enter(memory);
+    try {
+      // Between two slow reviews, the server receives other requests.
+      if (bodyBytes > SLOW_BYTES) await (turn = turn.then(() => nextTurn()));
+      return await review((bytes) => {
+        gate.add(bytes);
+        memory += bytes;
+      });
+    } finally {
+      gate.leave(memory);
+    }
+  };
+}
+
 /**
  * Lets reviews start while their memory fits into a budget, first come, first served. A review that needs more than the
  * whole budget runs alone.

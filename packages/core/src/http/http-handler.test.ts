@@ -5,7 +5,7 @@ import type { Middleware } from "koa";
 import { describe, it } from "mocha";
 import { plugin, podRequest, createReview } from "../../test/reviews.ts";
 import { type Answer, type Call, post, readAll, servers, WEBHOOK } from "../../test/servers.ts";
-import { parseTimeout } from "./http-handler.ts";
+import { parseTimeout } from "./review-route.ts";
 
 const PATH = `/validate/${WEBHOOK}`;
 const JSON_TYPE = { "Content-Type": "application/json" };

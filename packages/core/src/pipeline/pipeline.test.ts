@@ -179,7 +179,7 @@ describe("createPipeline(options): Promise<Pipeline>", () => {
   });
 
   describe("the review of an object that is too complex", () => {
-    const tooComplex = { reason: "it has more than 1000 levels", isRemoval: false };
+    const tooComplex = { reason: "it has more than 1000 levels", onlyRemovesFinalizers: false };
     const message = `the object is too complex to review: ${tooComplex.reason}`;
     const one = plugin("one", { mutate() {}, validate: () => expect.fail("was called") });
     const two = plugin("two", { validate: () => expect.fail("was called") });
@@ -196,7 +196,7 @@ describe("createPipeline(options): Promise<Pipeline>", () => {
     });
 
     it("is allowed with a warning if the request only removes the object or its finalizers", async () => {
-      const context = { tooComplex: { ...tooComplex, isRemoval: true } };
+      const context = { tooComplex: { ...tooComplex, onlyRemovesFinalizers: true } };
       const outcome = await reviewWith("validate", [one, two], request, context);
       expect(outcome.kind).to.equal("allow");
       expect(outcome.warnings).to.deep.equal([`one (not enforced) would deny: ${message}`]);

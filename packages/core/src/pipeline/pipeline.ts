@@ -16,8 +16,8 @@ import { loadWebhooks } from "../webhook/load-webhooks.ts";
 import type { WebhookOptions } from "../webhook/options.ts";
 
 /**
- * Webhooks whose plugins are running and can review admission requests, without an HTTP server. `createPipeline`
- * returns this object.
+ * The started plugins of all webhooks, without an HTTP server. A review passes only through one of the `reviewers`.
+ * `createPipeline` returns this object.
  */
 export interface Pipeline {
   /** The reviewer for each phase of each webhook. The key is the `path` of the phase's endpoint. */

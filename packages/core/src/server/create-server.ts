@@ -13,10 +13,10 @@ import { openCertificates } from "../tls/open-certificate.ts";
 import { findRefusal } from "../tls/verify-chain.ts";
 import type { WebhookEndpoint } from "../webhook/endpoint.ts";
 import { createHttpHandler } from "../http/http-handler.ts";
-import { createRemovedWebhookHandlers } from "../http/review-handler.ts";
+import { createRemovedWebhookHandlers } from "../http/metrics-and-log.ts";
 import { createReadinessCheck } from "./readiness.ts";
 import { createSelfTest } from "./self-test.ts";
-import { openMetrics, startWebhooks } from "./create-webhooks.ts";
+import { openMetrics, startWebhooks } from "./start-webhooks.ts";
 
 /** Running webhook server that `createServer` has started. */
 export interface Server {
@@ -68,7 +68,9 @@ export async function createServer(options: ServerOptions): Promise<Server> {
   const opened: (() => Promise<void>)[] = [webhooks.close];
   try {
     const { source, caFile } = await openCertificates(tls, {
-      ...{ connection: cluster.connection, log, onError: onCertificateError },
+      connection: cluster.connection,
+      log,
+      onError: onCertificateError,
       onReload: ({ notAfter, fingerprint256 }) =>
         log.info({ notAfter, fingerprint256 }, "certificate reloaded"),
     });
@@ -88,17 +90,21 @@ export async function createServer(options: ServerOptions): Promise<Server> {
     let url = "";
     const getRemovedHandler = createRemovedWebhookHandlers(metrics, log);
     const handler = createHttpHandler({
-      ...{ log, metrics, middleware: options.middleware, maxRequestBytes: options.maxRequestBytes },
+      log,
+      metrics,
+      middleware: options.middleware,
+      maxRequestBytes: options.maxRequestBytes,
       findHandler: (path) =>
         webhooks.findHandler(path) ??
         selfTest.findHandler(path) ??
         (registration?.removed().has(path) ? getRemovedHandler(path) : undefined),
       isDraining: drain.isDraining,
-      // Only this server knows the paths of its self-test.
-      getRefusal: ({ socket }, path) =>
-        clientIsAuthorized(socket, clientCertificates) || selfTest.findHandler(path) !== undefined
-          ? undefined
-          : new BadRequestError(403, "send a client certificate that the server accepts"),
+      authorize({ socket }, path) {
+        if (clientIsAuthorized(socket, clientCertificates)) return;
+        // Only this server knows the paths of its self-test.
+        if (selfTest.findHandler(path) !== undefined) return;
+        throw new BadRequestError(403, "send a client certificate that the server accepts");
+      },
       notReady: createReadinessCheck({
         plugins: webhooks.unready,
         certificate: () => ({ source, served }),
@@ -149,7 +155,10 @@ export async function createServer(options: ServerOptions): Promise<Server> {
     // A server that could not start has no clients, and needs no grace period.
     opened.push(() => (isStarted ? drain.close(https) : closeNow(https)));
     registration = await options.registration?.({
-      ...{ connection: cluster.connection, endpoints, certificate: source, log },
+      connection: cluster.connection,
+      endpoints,
+      certificate: source,
+      log,
       registry: metrics.registry,
       unready: webhooks.unready,
       leaseNamespace: options.leaderElection?.namespace,
@@ -158,7 +167,11 @@ export async function createServer(options: ServerOptions): Promise<Server> {
     started.resolve();
     let closing: Promise<void> | undefined;
     return {
-      ...{ port: taken, url, caFile, endpoints, log },
+      port: taken,
+      url,
+      caFile,
+      endpoints,
+      log,
       metricsPort: scrapes.port,
       policyRules: pipeline.policyRules,
       close() {

@@ -1,21 +1,11 @@
-import type { AddressInfo } from "node:net";
-import { validateOptions } from "./validate-options.ts";
-import { BadRequestError, ConfigurationError, createIssue } from "../errors.ts";
-import { closeNow } from "./shutdown.ts";
-import { answerReachabilityCheck, REACHABILITY_PATH } from "../http/reachability.ts";
-import { createHandlerObserver, createReviewHandler } from "../http/review-handler.ts";
-import { createLogger } from "./create-logger.ts";
-import { limitSelfTestLog } from "./self-test.ts";
-import { recordDenials } from "../http/denial-events.ts";
-import { createMetrics, type Metrics } from "../http/metrics.ts";
-import { createPipeline, type Pipeline } from "../pipeline/pipeline.ts";
 import type { Outcome } from "../admission/outcome.ts";
+import { BadRequestError, ConfigurationError, createIssue } from "../errors.ts";
+import { createHttpHandler, type HttpHandler } from "../http/http-handler.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import type { PolicyRule } from "../k8s/resource.ts";
-import type { ServerOptions, StartedPlugins } from "./options.ts";
-import { type LazyConnection, shareConnection } from "../pipeline/open-cluster.ts";
 import type { WebhookEndpoint } from "../webhook/endpoint.ts";
-import { createHttpHandler, type HttpHandler, type ReviewHandler } from "../http/http-handler.ts";
+import type { ServerOptions } from "./options.ts";
+import { openMetrics, startWebhooks } from "./start-webhooks.ts";
 
 const SERVER_OPTIONS = [
   "port",
@@ -77,10 +67,15 @@ export async function createWebhooks(options: WebhooksOptions): Promise<Webhooks
   const { log, metrics, pipeline, findHandler, unready } = webhooks;
   let isClosed = false;
   const handler = createHttpHandler({
-    ...{ findHandler, log, metrics, maxRequestBytes: options.maxRequestBytes },
+    findHandler,
+    log,
+    metrics,
+    maxRequestBytes: options.maxRequestBytes,
     notReady: unready,
     isDraining: () => isClosed,
-    getRefusal: () => (isClosed ? new BadRequestError(503, "the webhooks are closed") : undefined),
+    authorize() {
+      if (isClosed) throw new BadRequestError(503, "the webhooks are closed");
+    },
   });
   const scrapes = await openMetrics(webhooks, options.metrics).catch(async (error: unknown) => {
     await webhooks.close();
@@ -99,90 +94,4 @@ export async function createWebhooks(options: WebhooksOptions): Promise<Webhooks
       await webhooks.close();
     },
   };
-}
-
-/** The running plugins, and the functions that review the requests of each webhook. */
-export interface StartedWebhooks extends StartedPlugins {
-  readonly metrics: Metrics;
-  /** The connection that the plugins, the certificate and the registration share. */
-  readonly cluster: LazyConnection;
-  readonly pipeline: Pipeline;
-  /** Returns the function that reviews the requests for a URL path; undefined for other paths. */
-  findHandler(path: string): ReviewHandler | undefined;
-  /** Returns the plugins that are not ready, as `plugin quota`. */
-  unready(): Promise<string[]>;
-  close(): Promise<void>;
-}
-
-/**
- * Starts the plugins of all webhooks.
- *
- * @param started - resolves when the server answers requests; only then may plugins get Leases
- */
-export async function startWebhooks(
-  options: ServerOptions,
-  started: Promise<void> = Promise.resolve(),
-): Promise<StartedWebhooks> {
-  validateOptions(options);
-  const { log: logOption = "info", webhooks, leaderElection, aroundReview } = options;
-  const log = typeof logOption === "string" ? createLogger(logOption) : logOption;
-  const metrics = createMetrics();
-  const cluster = shareConnection(options.cluster);
-  const pipeline = await createPipeline({
-    ...{ webhooks, leaderElection, started, log: limitSelfTestLog(log) },
-    // The pipeline does not close a connection that the user created.
-    cluster: typeof options.cluster === "function" ? cluster.connection : options.cluster,
-    observer: { ...createHandlerObserver(metrics), aroundHandler: options.aroundHandler },
-    registry: metrics.registry,
-  });
-  const around = options.events
-    ? recordDenials(cluster.connection, log, aroundReview)
-    : aroundReview;
-  const handlers = new Map<string, ReviewHandler>([[REACHABILITY_PATH, answerReachabilityCheck]]);
-  for (const [path, reviewer] of pipeline.reviewers) {
-    handlers.set(path, createReviewHandler(reviewer, metrics, log, around));
-  }
-  const running: StartedPlugins = {
-    log,
-    endpoints: [...pipeline.reviewers.values()].map(({ endpoint }) => endpoint),
-    async review(path, request) {
-      const handler = handlers.get(path);
-      if (handler === undefined) throw new RangeError(`there is no webhook at ${path}`);
-      return handler(request, {});
-    },
-  };
-  const closePlugins = async (): Promise<void> => {
-    await pipeline.close();
-    await cluster.close();
-  };
-  const stop = await options.onStart?.(running).catch(async (error: unknown) => {
-    await closePlugins();
-    throw error;
-  });
-  return {
-    ...{ ...running, metrics, cluster, pipeline },
-    findHandler: (path) => handlers.get(path),
-    unready: async () => (await pipeline.unready()).map((name) => `plugin ${name}`),
-    async close() {
-      try {
-        await stop?.();
-      } finally {
-        await closePlugins();
-      }
-    },
-  };
-}
-
-/** Starts the HTTP server for `/metrics`, if the options have one. */
-export async function openMetrics(
-  { log, metrics }: StartedWebhooks,
-  address: ServerOptions["metrics"],
-): Promise<{ port: number | undefined; close(): Promise<void> }> {
-  if (address === undefined) return { port: undefined, close: async () => {} };
-  // The import of node:http takes 60 ms, because its exports load undici.
-  const { listenForScrapes } = await import("../http/metrics-listener.ts");
-  const onError = (err: unknown) => log.error({ err }, "cannot create the response for /metrics");
-  const scrapes = await listenForScrapes(metrics.registry, address, onError);
-  const { port } = scrapes.address() as AddressInfo;
-  return { port, close: () => closeNow(scrapes) };
 }

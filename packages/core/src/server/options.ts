@@ -1,7 +1,7 @@
 import type { ClientCertificateOptions } from "../tls/client-auth.ts";
 import type { TlsOptions } from "../tls/open-certificate.ts";
 import type { Middleware } from "koa";
-import type { AroundReview } from "../http/review-handler.ts";
+import type { AroundReview } from "../http/metrics-and-log.ts";
 import type { AroundHandler } from "../admission/run-handler.ts";
 import type { LeaderElectionOptions } from "../reconcile/leader-election.ts";
 import type { Logger, LogLevel } from "../logger.ts";

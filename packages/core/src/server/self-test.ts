@@ -8,7 +8,7 @@ import { monitorEventLoopDelay } from "node:perf_hooks";
 import { setTimeout as delay } from "node:timers/promises";
 import { formatCause } from "../pipeline/format-cause.ts";
 import type { Reviewer } from "../admission/reviewer.ts";
-import type { ReviewHandler } from "../http/http-handler.ts";
+import type { ReviewHandler } from "../http/review-route.ts";
 import { matchesLabelSelector } from "../k8s/label-selector.ts";
 import { matches } from "../k8s/rule.ts";
 import type { Logger } from "../logger.ts";

@@ -32,7 +32,10 @@ export interface LoadedException {
   readonly endsAt: number;
 }
 
-/** Plugin with its checked configuration and the operator's settings, such as `enforcement`. */
+/**
+ * Plugin with its checked configuration and the operator's settings. A review uses a copy with a weaker `enforcement`
+ * for an exception, a mirror Pod or a Pod template.
+ */
 export interface LoadedPlugin {
   readonly name: string;
   /** The webhook that lists the plugin. Other webhooks can list the same plugin. */

@@ -5,7 +5,7 @@ import type { Metrics } from "./metrics.ts";
 import { ALLOWED, type Outcome } from "../admission/outcome.ts";
 import { formatPatch } from "../patch/json-patch.ts";
 import type { Reviewer } from "../admission/reviewer.ts";
-import type { ReviewHandler } from "./http-handler.ts";
+import type { ReviewHandler } from "./review-route.ts";
 import { type HandlerObserver, type PluginError, toPluginError } from "../admission/run-handler.ts";
 import type { LoadedPlugin } from "../webhook/loaded-plugin.ts";
 import { formatWorkload } from "../k8s/workload.ts";
@@ -26,10 +26,10 @@ export type AroundReview = (
 ) => Promise<Outcome>;
 
 /**
- * Creates the function that reviews the requests for one webhook, and counts and logs the results. The optional
- * function `around` wraps each review, for example for tracing.
+ * Returns the `review` function of a reviewer, with metrics and a log line for each review. The optional function
+ * `around` wraps each review, for example for tracing.
  */
-export function createReviewHandler(
+export function withMetricsAndLog(
   { endpoint, review }: Reviewer,
   metrics: Metrics,
   log: Logger,

@@ -5,7 +5,7 @@ import { describe, it } from "mocha";
 import { type Line, createRecordingLogger } from "../../test/log-recorder.ts";
 import { type Handler, plugin, podRequest } from "../../test/reviews.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
-import { type AroundReview, createReviewHandler, createHandlerObserver } from "./review-handler.ts";
+import { type AroundReview, withMetricsAndLog, createHandlerObserver } from "./metrics-and-log.ts";
 import { createMetrics } from "./metrics.ts";
 import type { Outcome } from "../admission/outcome.ts";
 import { createPipeline } from "../pipeline/pipeline.ts";
@@ -38,7 +38,7 @@ async function reviewed(
   const pipeline = await createPipeline({ webhooks: { [NAME]: { plugins } }, log, observer });
   const reviewer = pipeline.reviewers.get(`/${phase}/${NAME}`);
   if (reviewer === undefined) throw new Error("no reviewer");
-  const reviewHandler = createReviewHandler(reviewer, metrics, log, around);
+  const reviewHandler = withMetricsAndLog(reviewer, metrics, log, around);
   return {
     handler: (facts, timeoutMs = 60_000) => reviewHandler(podRequest(facts), { timeoutMs }),
     lines: log.lines,
@@ -52,7 +52,7 @@ const broken = (): never => {
   throw new Error("password=hunter2");
 };
 
-describe("createReviewHandler(reviewer, metrics, log, around): ReviewHandler", () => {
+describe("withMetricsAndLog(reviewer, metrics, log, around): ReviewHandler", () => {
   it("logs an allowed request at the level debug", async () => {
     const { handler: reviewHandler, lines, written } = await reviewed("mutate", { a: () => {} });
     await reviewHandler();

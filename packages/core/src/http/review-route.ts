@@ -1,0 +1,132 @@
+/** The way of a review: authorize > read the body > gate > decode > plugins > encode > answer. */
+import type { IncomingMessage, ServerResponse } from "node:http";
+import type { Socket } from "node:net";
+import type { Context } from "koa";
+import type { Outcome } from "../admission/outcome.ts";
+import type { ReviewOptions } from "../admission/reviewer.ts";
+import { BadRequestError } from "../errors.ts";
+import type { AdmissionRequest } from "../k8s/admission-review.ts";
+import { limitErrors, type Logger } from "../logger.ts";
+import { Buffers, DEFAULT_MAX_REQUEST_BYTES, readBody } from "./body.ts";
+import { decodeReview } from "./decode-review.ts";
+import { encodeReview, formatPluginErrors, toAdmissionResponse } from "./encode-review.ts";
+import { createGates } from "./gate.ts";
+import type { Metrics } from "./metrics.ts";
+import { REACHABILITY_PATH } from "./reachability.ts";
+
+/** Function that reviews one admission request with the plugins of a webhook, and counts and logs the result. */
+export type ReviewHandler = (request: AdmissionRequest, options: ReviewOptions) => Promise<Outcome>;
+
+export interface ReviewRouteOptions {
+  /** @default 20 MiB */
+  maxRequestBytes?: number | undefined;
+  /** Returns whether answers must close their connection, so that clients connect to another server. */
+  isDraining(): boolean;
+  /** @throws BadRequestError if the client may not send reviews to this path */
+  authorize(request: IncomingMessage, path: string): void;
+  log: Logger;
+  metrics: Pick<Metrics, "badRequests">;
+}
+
+interface Answer {
+  readonly status: number;
+  readonly body: string;
+}
+
+/** Creates the function that answers the reviews of all webhooks. */
+export function createReviewRoute(options: ReviewRouteOptions) {
+  const { authorize, isDraining, log, metrics } = options;
+  const { maxRequestBytes = DEFAULT_MAX_REQUEST_BYTES } = options;
+  const logError = limitErrors(log);
+  const buffers = new Buffers(4 * maxRequestBytes, () => {
+    metrics.badRequests.inc({ status: 503 });
+    logError({}, "closed a connection, because the bodies of all reviews take too much memory");
+  });
+  const passGate = createGates();
+
+  /** Returns undefined if the client has closed its connection. */
+  async function readAndReview(ctx: Context, handler: ReviewHandler): Promise<Answer | undefined> {
+    const { req, res, path } = ctx;
+    const deadline = performance.now() + parseTimeout(req.url);
+    if (req.method !== "POST") {
+      ctx.set("Allow", "POST");
+      const message = `${req.method} is not allowed: send an AdmissionReview with POST`;
+      throw new BadRequestError(405, message);
+    }
+    authorize(req, path);
+    let body = await readBody(req, maxRequestBytes, buffers);
+    if (body === undefined) return undefined;
+    // If the client closes its connection while the review waits at the gate, the body is released at once.
+    res.once("close", () => (body = undefined));
+    return passGate(body.length, async (addMemory) => {
+      if (body === undefined) return undefined;
+      const { apiVersion, request, memory, digits, tooComplex } = decodeReview(body);
+      addMemory(memory);
+      const timeoutMs = deadline - performance.now();
+      const outcome = await handler(request, { timeoutMs, digits, tooComplex });
+      return outcome.kind === "error"
+        ? { status: 500, body: formatPluginErrors(request, outcome) }
+        : { status: 200, body: encodeReview(apiVersion, toAdmissionResponse(request, outcome)) };
+    });
+  }
+
+  const latest = new WeakMap<Socket, ServerResponse>();
+  return async (ctx: Context, handler: ReviewHandler): Promise<void> => {
+    const { req, res, path } = ctx;
+    const { socket } = req;
+    // `ctx.body` would take a tenth of a small review's CPU time.
+    ctx.respond = false;
+    // An API server sends the next request after the last answer. Others could send any number of requests, and
+    // `buffers` counts one request for each connection.
+    if (latest.get(socket)?.writableEnded === false) return void socket.destroy();
+    latest.set(socket, res);
+    res.once("close", () => buffers.release(socket));
+    let answer: Answer | undefined;
+    try {
+      answer = await readAndReview(ctx, handler);
+    } catch (error) {
+      if (!(error instanceof BadRequestError)) log.error({ err: error }, "internal error");
+      const { status, message } =
+        error instanceof BadRequestError ? error : { status: 500, message: "internal error" };
+      countRefusal(options, status, message);
+      answer = { status, body: message };
+    }
+    // Koa answers first if a middleware does not await `next()`.
+    if (answer === undefined || res.headersSent || socket.destroyed) return;
+    const { status, body } = answer;
+    buffers.take(socket, body.length);
+    // An open connection would also work without the Service, so each check of the registration needs a new one. The
+    // rest of a refused body can have any length.
+    const isLast = isDraining() || path === REACHABILITY_PATH || !req.complete;
+    if (isLast) res.shouldKeepAlive = false;
+    const type = status === 200 ? "application/json" : "text/plain; charset=utf-8";
+    const length = Buffer.byteLength(body);
+    res.writeHead(status, { "Content-Type": type, "Content-Length": length });
+    // Equal lengths mean that the text is ASCII, which Node writes faster as Latin-1.
+    res.end(body, length === body.length ? "latin1" : "utf8");
+  };
+}
+
+/** Counts and logs a request that gets no review. */
+export function countRefusal(
+  { log, metrics }: ReviewRouteOptions,
+  status: number,
+  reason: string,
+): void {
+  metrics.badRequests.inc({ status });
+  log.debug({ status, reason }, "request refused");
+}
+
+/** Default time limit for a review, in milliseconds. Kubernetes has the same default. */
+const DEFAULT_TIMEOUT_MS = 10_000;
+
+/**
+ * Returns the time limit for a review in milliseconds, from the URL of the request. For `?timeout=10s`, the limit is
+ * 9,500 ms, so that the answer is not late.
+ */
+export function parseTimeout(url = ""): number {
+  // The API server rounds its remaining time up to whole seconds.
+  const [, seconds] = /[?&]timeout=(\d{1,4})s/.exec(url) ?? [];
+  const timeoutMs = Number(seconds) * 1_000 || DEFAULT_TIMEOUT_MS;
+  return timeoutMs - Math.min(timeoutMs / 10, 500);
+}
