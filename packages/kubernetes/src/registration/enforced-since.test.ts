@@ -50,6 +50,12 @@ describe("getEnforcedSince(desired, live, enforced, isRolledOut)", () => {
     });
   }
 
+  it("starts a new time if a new version removes a namespace from the exclusions", () => {
+    const excluded = { key: "kubernetes.io/metadata.name", operator: "NotIn", values: ["calico"] };
+    const live = configure({ namespaceSelector: { matchExpressions: [excluded] } });
+    expect(Date.parse(getTime(live)[key])).to.be.within(Date.now() - 60_000, Date.now());
+  });
+
   it("omits plugins while another client has added match conditions", () => {
     const matchConditions = [{ name: "theirs", expression: "false" }];
     const live = { ...configure(), webhooks: [{ ...webhook, matchConditions }] };

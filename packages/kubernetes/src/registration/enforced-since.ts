@@ -2,7 +2,7 @@ import type { ClusterConnection, WebhookEndpoint } from "@gatewright/core";
 import { isEqualData } from "@gatewright/core/internal";
 import {
   CONFIGURATIONS,
-  CONTENT_ANNOTATION,
+  isSameVersion,
   type LiveConfiguration,
   type RegisteredWebhook,
   type WebhookConfiguration,
@@ -48,9 +48,7 @@ export function getEnforcedSince(
   enforced: readonly string[],
   isRolledOut: boolean,
 ): string {
-  const contentOf = ({ metadata }: LiveConfiguration) =>
-    metadata?.annotations?.[CONTENT_ANNOTATION];
-  const isSameVersion = live !== undefined && contentOf(live) === contentOf(desired);
+  const isSame = isSameVersion(live, desired);
   const times = getTimes(live);
   // Objects have a `creationTimestamp` without milliseconds.
   const now = isRolledOut ? `${new Date().toISOString().slice(0, 19)}Z` : undefined;
@@ -59,9 +57,11 @@ export function getEnforcedSince(
     const there = live?.webhooks?.find(({ name }) => name === webhook?.name);
     if (webhook === undefined || there === undefined) return [key, now];
     // The registration cannot remove match conditions of other clients, and they let requests bypass the plugin.
-    if (isSameVersion && hasOtherConditions(there, webhook)) return [key, undefined];
+    if (isSame && hasOtherConditions(there, webhook)) return [key, undefined];
     const isChanged =
-      there.failurePolicy !== webhook.failurePolicy || (isSameVersion && !isEqual(there, webhook));
+      there.failurePolicy !== webhook.failurePolicy ||
+      !isEqualData(there.namespaceSelector, webhook.namespaceSelector) ||
+      (isSame && !isEqual(there, webhook));
     return [key, isChanged ? now : (times[key] ?? now)];
   });
   return JSON.stringify(Object.fromEntries(entries));

@@ -1,4 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
+import type { LabelSelector } from "@gatewright/core";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { endpoint } from "../../test/endpoints.ts";
@@ -77,15 +78,23 @@ describe("startRegistration(options, context): changes by other clients", () => 
       ["control-plane", "kubernetes.io/metadata.name"],
       ["control-plane"],
     ]);
+  });
+
+  it("removes the exclusions that a new version of the configuration no longer has", async () => {
+    const connection = installation();
+    const legacy = { key: "kubernetes.io/metadata.name", operator: "NotIn", values: ["legacy"] };
+    const namespaceSelector = { matchExpressions: [legacy] } as LabelSelector;
+    const old = await servers.start(connection, {
+      endpoints: [endpoint("a.example.com", "validate", { namespaceSelector })],
+    });
+    await untilCurrent(old);
+    expect(JSON.stringify(await registered(connection))).to.include("legacy");
     await old.registration.close();
 
     const endpoints = [endpoint("a.example.com", "validate", { timeoutSeconds: 3 })];
     await servers.start(connection, { endpoints });
     await untilRegistered(connection, "the new webhooks", (live) => getTimeout(live) === 3);
-    expect(await keys()).to.deep.equal([
-      ["control-plane", "kubernetes.io/metadata.name"],
-      ["control-plane"],
-    ]);
+    expect(JSON.stringify(await registered(connection))).not.to.include("legacy");
   });
 
   it("removes exclusions by labels from webhooks that must receive all requests", async () => {

@@ -238,6 +238,15 @@ export function isOurs({ metadata }: KubernetesObject, installation: string | un
   return owner !== undefined && (installation === undefined || owner === installation);
 }
 
+/** Returns whether a registered configuration was written for the same webhooks, even if other clients have changed it. */
+export function isSameVersion(
+  live: LiveConfiguration | undefined,
+  desired: WebhookConfiguration,
+): boolean {
+  const content = live?.metadata?.annotations?.[CONTENT_ANNOTATION];
+  return content === desired.metadata.annotations?.[CONTENT_ANNOTATION];
+}
+
 /** The resource names of mutating and validating webhook configurations, for calls of a `ClusterConnection`. */
 export const CONFIGURATIONS: Readonly<Record<Phase, string>> = {
   mutate: "admissionregistration.k8s.io/v1/mutatingwebhookconfigurations",

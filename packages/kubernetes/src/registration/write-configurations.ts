@@ -12,6 +12,7 @@ import {
   CONTENT_ANNOTATION,
   INSTALLATION_ANNOTATION,
   isOurs,
+  isSameVersion,
   type LiveConfiguration,
   NO_CLOUD_EXCLUSIONS_ANNOTATION,
   type WebhookConfiguration,
@@ -81,7 +82,8 @@ export async function writeConfigurations(
       phase === "mutate" ? "MutatingWebhookConfiguration" : "ValidatingWebhookConfiguration";
     const wanted = desired.find((one) => one.kind === kind);
     if (wanted !== undefined) {
-      const complete = keepExclusions(wanted, before);
+      // Another version can have exclusions that the operator has removed from the configuration file.
+      const complete = keepExclusions(wanted, isSameVersion(before, wanted) ? before : undefined);
       if (phase === "validate") {
         const since = getEnforcedSince(complete, before, enforced, isRolledOut);
         const annotations = {
