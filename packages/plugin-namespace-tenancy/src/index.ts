@@ -40,7 +40,7 @@ export default definePlugin({
     },
     [CONFIGURATIONS]: [
       ...[CHECKED, ENFORCED_SINCE].map((key) => `metadata.annotations["${key}"]`),
-      "webhooks[*].name",
+      ...["webhooks[*].name", "webhooks[*].namespaceSelector"],
     ],
   },
   writes: {
@@ -92,7 +92,7 @@ export default definePlugin({
     // Otherwise, a user who often changes his namespaces would delay the RoleBindings of others.
     maxConcurrentReconciles: 10,
     async handle({ name, object }, context) {
-      const waitMs = await restoreOwners(context);
+      const waitMs = await restoreOwners(name, context);
       if (waitMs > 0) return { requeueAfterSeconds: waitMs / 1_000 };
       return reconcileRoleBindings(name, object, context);
     },

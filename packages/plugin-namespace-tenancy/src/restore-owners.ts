@@ -10,7 +10,7 @@ import {
   PREFIX,
 } from "./ownership.ts";
 import { isManaged, ROLE_BINDINGS, toName } from "./role-bindings.ts";
-import type { State } from "./state.ts";
+import { listExcluded, type State } from "./state.ts";
 
 export const CONFIGURATIONS = "admissionregistration.k8s.io/v1/validatingwebhookconfigurations";
 
@@ -30,9 +30,12 @@ type Context = ReconcileContext<Config, State>;
  * the annotations, but the API server has protected the RoleBindings: only users with the rights of a role can write
  * them.
  *
- * @returns milliseconds until the next attempt, or 0 if the annotations can be trusted
+ * @returns milliseconds until the next attempt, or 0 if the annotations of the reconciled namespace can be trusted
  */
-export async function restoreOwners({ cluster, config, state }: Context): Promise<number> {
+export async function restoreOwners(
+  reconciled: string,
+  { cluster, config, state }: Context,
+): Promise<number> {
   const { log } = state;
   const all = await cluster.list(CONFIGURATIONS);
   const ours = all.find(({ webhooks }) => webhooks?.some(({ name }) => name === state.webhook));
@@ -46,6 +49,10 @@ export async function restoreOwners({ cluster, config, state }: Context): Promis
     state.checked = "";
     return 2 * API_SERVERS_MS;
   }
+  // A cloud can add exclusions, and a removed exclusion stays registered until the end of the rollout.
+  const webhook = ours.webhooks?.find(({ name }) => name === state.webhook);
+  const isExcluded = listExcluded(webhook?.namespaceSelector).includes(reconciled);
+  if (isExcluded && !state.excluded.includes(reconciled)) return 2 * API_SERVERS_MS;
   const { name, uid, annotations } = ours.metadata;
   const period = `${uid} ${since}`;
   if (state.checked === period || annotations?.[CHECKED] === period) return 0;

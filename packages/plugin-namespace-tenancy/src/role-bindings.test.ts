@@ -243,6 +243,35 @@ describe("RoleBindings of namespace-tenancy", () => {
     expect(await bindings("new")).to.deep.equal({ "gatewright-owners": "admin: alice" });
   });
 
+  it("are not written from the annotations of a namespace that the registered webhook still excludes", async () => {
+    const created = { creationTimestamp: "2026-02-01T00:00:00Z" };
+    cluster = createCluster(namespace("calico", belongsTo(["alice"]), created));
+    const registerSince = (since: string, values: string[]) => {
+      const excluded = { key: "kubernetes.io/metadata.name", operator: "NotIn", values };
+      const times = JSON.stringify({ "plugins.gatewright.dev/namespace-tenancy": since });
+      const configuration = {
+        apiVersion: "admissionregistration.k8s.io/v1",
+        kind: "ValidatingWebhookConfiguration",
+        metadata: { name: "gatewright", annotations: { [ENFORCED_SINCE]: times } },
+        webhooks: [
+          { name: "plugins.gatewright.dev", namespaceSelector: { matchExpressions: [excluded] } },
+        ],
+      };
+      return cluster.apply(CONFIGURATIONS, configuration, { fieldManager });
+    };
+    await registerSince("2026-03-01T00:00:00Z", ["calico", "istio"]);
+    await run();
+    // The new version of the server has no exclusion, and registers its webhooks after the rollout.
+    await change(belongsTo(["eve"]), "calico");
+    await run();
+    expect(await bindings("calico")).to.deep.equal({});
+
+    await registerSince(new Date(Date.now() + 2_000).toISOString(), ["istio"]);
+    await run();
+    expect(await bindings("calico")).to.deep.equal({});
+    expect(await annotations("calico")).to.deep.equal({ [OWNERS]: "" });
+  });
+
   it("are written although the API server refuses to restore the owners of another namespace", async () => {
     const sizes: Record<string, number> = { full: 3, "completely-full": 0 };
     const old = { creationTimestamp: "2026-01-01T00:00:00Z" };

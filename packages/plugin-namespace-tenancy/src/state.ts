@@ -1,4 +1,4 @@
-import type { Logger, SetupContext } from "@gatewright/core";
+import type { DeepReadonly, Logger, SetupContext } from "@gatewright/core";
 
 /** Data that the webhooks and the reconciler of the plugin share. */
 export interface State {
@@ -21,10 +21,19 @@ export interface State {
 /** Label of each Namespace with its name. Users cannot change it. */
 const NAME_LABEL = "kubernetes.io/metadata.name";
 
-export function createState({ webhook, namespaceSelectors, log }: SetupContext): State {
-  const excluded = (namespaceSelectors[webhook]?.matchExpressions ?? [])
+type Selector = DeepReadonly<{
+  matchExpressions?: { key: string; operator: string; values?: string[] }[];
+}>;
+
+/** Returns the namespaces that a `namespaceSelector` excludes by their names. */
+export function listExcluded(selector: Selector | undefined): string[] {
+  return (selector?.matchExpressions ?? [])
     .filter(({ key, operator }) => key === NAME_LABEL && operator === "NotIn")
     .flatMap(({ values = [] }) => values);
+}
+
+export function createState({ webhook, namespaceSelectors, log }: SetupContext): State {
+  const excluded = listExcluded(namespaceSelectors[webhook]);
   const selectedLabels = Object.values(namespaceSelectors)
     .flatMap(({ matchLabels = {}, matchExpressions = [] }) => [
       ...Object.keys(matchLabels),
