@@ -1,6 +1,6 @@
-import { mkdir, readFile, rm, symlink } from "node:fs/promises";
+import { mkdir, mkdtemp, readFile, realpath, rm, symlink, writeFile } from "node:fs/promises";
 import { createServer } from "node:http";
-import { dirname, join } from "node:path";
+import { dirname, join, relative } from "node:path";
 import { findControlPlane } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { before, describe, it } from "mocha";
@@ -145,6 +145,21 @@ describe("gatewright review, for a folder with a kustomization", () => {
       expect(errors[0]?.message).to.equal("https://example.com/a.yaml is not downloaded");
       expect(await readFile(join(folder.path(), "outside/k.yaml"), "utf8")).to.equal(text);
       await rm(join(folder.path(), `k8s/${name}-link`), { recursive: true });
+    }
+  });
+
+  it("leaves out a URL if a base is in another top-level folder", async () => {
+    const base = await mkdtemp("/var/tmp/gatewright-base-");
+    try {
+      await writeFile(join(base, "kustomization.yaml"), "resources: [web.yaml]");
+      await writeFile(join(base, "web.yaml"), WEB);
+      const path = relative(await realpath(join(folder.path(), "k8s")), await realpath(base));
+      await write({ "far/kustomization.yaml": `resources: [${path}, https://example.com/a.yaml]` });
+      const { errors, results } = await review("far");
+      expect(errors[0]?.message).to.equal("https://example.com/a.yaml is not downloaded");
+      expect(results).to.have.length(2);
+    } finally {
+      await rm(base, { recursive: true });
     }
   });
 

@@ -192,7 +192,8 @@ async function findBases(
 async function copyLocalPart(bases: ReadonlyMap<string, Base>, target: string) {
   const folders = await Promise.all([...bases.keys()].map((file) => realpath(dirname(file))));
   let root = folders[0] ?? "";
-  while (!folders.every((one) => `${one}${sep}`.startsWith(`${root}${sep}`))) root = dirname(root);
+  // The root of the file system already ends with a separator.
+  while (!folders.every((one) => join(one, sep).startsWith(join(root, sep)))) root = dirname(root);
   const copy = join(target, "copy");
   const toCopy = (path: string) => join(copy, relative(root, path));
   // The copy of a folder contains the folders in it.
