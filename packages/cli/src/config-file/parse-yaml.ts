@@ -76,7 +76,7 @@ const VARIABLES =
 const QUOTES = 'between brackets, a variable needs quotes: "${NAME:-value}"';
 
 /** Replaces the variables in the document's values. Returns the positions of the values with mistakes. */
-function replaceVariables(
+export function replaceVariables(
   { visit }: typeof import("yaml"),
   document: Document,
   env: Environment,

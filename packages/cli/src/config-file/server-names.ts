@@ -1,6 +1,7 @@
 import { resolve } from "node:path";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import { readInputFile, type Terminal } from "../terminal/terminal.ts";
+import { replaceVariables } from "./parse-yaml.ts";
 
 /** Fields of a configuration file with which commands find a server and its objects. */
 export interface ServerNames {
@@ -23,10 +24,13 @@ export async function readServerNames(
   { cwd }: Pick<Terminal, "cwd">,
   config: string,
 ): Promise<ServerNames> {
-  const { parse } = await import("yaml");
+  const yaml = await import("yaml");
   const text = await readInputFile(resolve(cwd, config), config);
   try {
-    return (parse(text) as ServerNames | null) ?? {};
+    const document = yaml.parseDocument(text);
+    if (document.errors.length > 0) throw document.errors[0];
+    replaceVariables(yaml, document, {});
+    return (document.toJS() as ServerNames | null) ?? {};
   } catch (error) {
     // The first line of the parser's message gives the reason. The other lines quote the file.
     const [reason = ""] = (error as Error).message.split("\n");

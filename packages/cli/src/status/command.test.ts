@@ -43,4 +43,9 @@ describe("gatewright status, inspect and record", () => {
     await folder.write("gatewright.yaml", "deployment: { name: default }");
     expect(await find("status")).to.equal("gatewright-system/default");
   });
+
+  it("use the values for the cluster if the configuration file has variables", async () => {
+    await folder.write("variables.yaml", "deployment:\n  namespace: ${HOME:-guards}\nlog: ${LOG}");
+    expect(await find("status", "-c", "variables.yaml")).to.equal("guards/gatewright");
+  });
 });
