@@ -91,6 +91,11 @@ describe("readStatus(connection, podClient, { name, namespace })", () => {
       'Error (exit code 1): uncaught exception: Error: no "db"',
     ],
     [
+      "no incomplete JSON",
+      terminated("Error", 137, 'ed"}\n{"level":30,"size":1}\n{"level":30,"denials":[{"plu'),
+      "Error (exit code 137)",
+    ],
+    [
       "the error before a stack trace",
       terminated("Error", 134, heap),
       "Error (exit code 134): FATAL ERROR: Reached heap limit Allocation failed - JavaScript heap out of memory",

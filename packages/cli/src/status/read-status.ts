@@ -170,8 +170,8 @@ function getLastEnd(pod: V1Pod): string {
 
 /** Returns the error in a log line. Undefined for stack traces, and for JSON without an error. */
 function getLoggedError(line: string): string | undefined {
-  if (!line.includes('"msg":')) return /^(?:\s|-|\d+: 0x)/.test(line) ? undefined : line;
   // The first and the last line can be incomplete.
+  if (!/^\{"|\}$/.test(line)) return /^(?:\s|-|\d+: 0x)/.test(line) ? undefined : line;
   if (!/^\{.*"level":[56]0.*"\}$/.test(line)) return undefined;
   const { msg, cause = "" } = JSON.parse(line) as Record<string, string>;
   return [msg, cause.split("\n")[0]].filter(Boolean).join(": ");
