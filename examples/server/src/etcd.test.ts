@@ -2,9 +2,10 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { loadConfigFile } from "gatewright";
+import { loadConfigFile, processTerminal, runGatewright } from "gatewright";
 import { expect } from "chai";
 import { describe, it } from "mocha";
+import { parseAllDocuments } from "yaml";
 
 const pathOf = (path: string) => fileURLToPath(new URL(`../../../${path}`, import.meta.url));
 const importPlugin = (name: string) => import(name);
@@ -14,6 +15,16 @@ describe("configurations with etcd-leader-guard", () => {
     const file = pathOf("examples/server/etcd/gatewright.yaml");
     const { webhooks } = await loadConfigFile(file, { importPlugin });
     expect(webhooks).to.have.keys("etcd.gatewright.dev");
+  });
+
+  it("give no object of the etcd example the name of an ordinary installation", async () => {
+    let text = "";
+    const terminal = { ...processTerminal(), stdout: { write: (more: string) => (text += more) } };
+    const file = pathOf("examples/server/etcd/gatewright.yaml");
+    expect(await runGatewright(["manifests", "-c", file], terminal)).to.equal(0);
+    const names = parseAllDocuments(text).map((one) => one.getIn(["metadata", "name"]));
+    expect(names).to.include("etcd-guard");
+    expect(names.filter((name) => !String(name).includes("etcd"))).to.deep.equal([]);
   });
 
   it("load from the README of the plugin", async () => {
