@@ -26,6 +26,14 @@ describe("describeError(error)", () => {
       ["    at handle (file:///app/node_modules/plugin/a.js:1:2)", OURS, CALLER],
       " (/app/node_modules/plugin/a.js:1:2)",
     ],
+    "the path of a file with a space, and not its URL": [
+      ["    at handle (file:///my%20work/100%25/a.ts:1:2)"],
+      " (/my work/100%/a.ts:1:2)",
+    ],
+    "the path of a CommonJS file with a percent sign": [
+      ["    at handle (/100%/a.cjs:1:2)"],
+      " (/100%/a.cjs:1:2)",
+    ],
     "no line if only Gatewright and Node are in the stack": [
       ["    at JSON.parse (<anonymous>)", OURS, "    at node:internal/process:1:2"],
       "",

@@ -1,4 +1,5 @@
 import { relative } from "node:path";
+import { unescape } from "node:querystring";
 import { inspect } from "node:util";
 
 /** Returns the text of an error for the log, with its stack and its causes, but without other fields such as tokens. */
@@ -33,7 +34,11 @@ export function describeError(error: unknown): string {
   const reason = cause.message || (cause.code ?? "");
   const message = error.message.includes(reason) ? error.message : `${error.message}: ${reason}`;
   const lines = String(error.stack).split("\n");
-  const places = lines.flatMap((line) => PLACE.exec(line)?.[1] ?? []);
+  const places = lines.flatMap((line) => {
+    const [, scheme, path] = PLACE.exec(line) ?? [];
+    if (path === undefined) return [];
+    return scheme === undefined ? path : unescape(path);
+  });
   // The plugin's frames are between those of functions that it has called, and those of its caller.
   const start = places.findIndex((one) => !OURS.test(one));
   const end = places.findIndex((one, index) => index > start && OURS.test(one));
@@ -46,7 +51,7 @@ export function describeError(error: unknown): string {
 }
 
 /** Matches a line of a stack, such as `at handle (file:///app/plugins/team.ts:12:5)`. */
-const PLACE = /(?:^| at |async |\()(?:file:\/\/)?(\/.+?:\d+(?::\d+)?)\)?$/;
+const PLACE = /(?:^| at |async |\()(file:\/\/)?(\/.+?:\d+(?::\d+)?)\)?$/;
 
 /** Matches the source files of Gatewright itself, which are not the reason of a plugin's error. */
 const OURS = /(?:\/node_modules\/gatewright|\/(?:@gatewright|packages)\/(?:cli|core|kubernetes))\//;
