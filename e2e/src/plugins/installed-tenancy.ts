@@ -53,8 +53,10 @@ export interface InstalledTenancy {
   /**
    * Replaces the server by one with another `enforcement`, or without the plugin. As in a Deployment, the webhook stays
    * registered, and also has another plugin.
+   *
+   * @param excluded - name of a namespace that the webhook excludes
    */
-  replace(enforcement: "enforce" | "warn" | "no plugin"): Promise<void>;
+  replace(enforcement: "enforce" | "warn" | "no plugin", excluded?: string): Promise<void>;
   /** Stops the server, which unregisters its webhooks. */
   stop(): Promise<void>;
 }
@@ -97,7 +99,9 @@ export function useInstalledTenancy(): InstalledTenancy {
       });
     },
     async start(config) {
-      await serve([namespaceTenancy(config)], {}, () => connectCluster({ kubeconfig }));
+      await serve({ plugins: [namespaceTenancy(config)] }, {}, () =>
+        connectCluster({ kubeconfig }),
+      );
       const path = `${NAMESPACES}?dryRun=All`;
       await waitUntil(
         async () => {
@@ -112,11 +116,14 @@ export function useInstalledTenancy(): InstalledTenancy {
       await setTimeout(1_000);
       await tenancy.createNamespace("probe", { name: `probe-${probes++}` });
     },
-    async replace(enforcement) {
+    async replace(enforcement, excluded) {
       await server?.close();
       const plugin = { plugin: namespaceTenancy(), enforcement } as PluginEntry;
+      const plugins = enforcement === "no plugin" ? [other()] : [other(), plugin];
+      const others = { key: "kubernetes.io/metadata.name", operator: "NotIn" } as const;
+      const namespaceSelector = { matchExpressions: [{ ...others, values: [excluded ?? ""] }] };
       await serve(
-        enforcement === "no plugin" ? [other()] : [other(), plugin],
+        { plugins, ...(excluded && { namespaceSelector, allowExclusions: true }) },
         { deployment: { name: "gatewright" } },
         async () => {
           const connection = await connectCluster({ kubeconfig });
@@ -132,7 +139,7 @@ export function useInstalledTenancy(): InstalledTenancy {
     },
   };
   async function serve(
-    plugins: WebhookOptions["plugins"],
+    webhook: WebhookOptions,
     registration: Parameters<typeof registerWebhooks>[0],
     cluster: () => Promise<ClusterConnection>,
   ): Promise<void> {
@@ -145,7 +152,7 @@ export function useInstalledTenancy(): InstalledTenancy {
       shutdown: { gracePeriodSeconds: 0 },
       cluster,
       registration: registerWebhooks({ url, settleSeconds: 0, ...registration }),
-      webhooks: { "tenancy.example.com": { plugins } },
+      webhooks: { "tenancy.example.com": webhook },
     });
   }
 

@@ -206,4 +206,25 @@ describe("namespace-tenancy", () => {
       expect((await tenancy.request("alice", configMaps("hers"))).status).to.equal(200);
     }
   });
+
+  it("gives no rights to users who changed the owners of a namespace while it was excluded", async () => {
+    const path = `${NAMESPACES}/calico`;
+    const role = ["calico", "--verb=patch", "--resource=namespaces"];
+    await tenancy.plane.kubectl(["create", "clusterrole", ...role]);
+    const binding = ["calico", "--clusterrole=calico", "--user=mallory"];
+    await tenancy.plane.kubectl(["create", "clusterrolebinding", ...binding]);
+    await create(NAMESPACES, { metadata: { name: "calico" } });
+    await tenancy.replace("enforce", "calico");
+    const body = { metadata: { annotations: { [OWNERS]: '["mallory"]' } } };
+    const forge = () => tenancy.request("mallory", path, { method: "PATCH", body });
+    await waitUntil(async () => (await forge()).status === 200, { what: "a change by mallory" });
+
+    await tenancy.replace("enforce");
+    await waitUntil(
+      async () => (await tenancy.plane.request(path)).body.metadata.annotations[OWNERS] === "",
+      { what: "the removal of the owners", timeoutMs: 120_000 },
+    );
+    expect((await forge()).status).to.equal(403);
+    expect((await tenancy.plane.request(bindings("calico"))).text).not.to.include("mallory");
+  });
 });
