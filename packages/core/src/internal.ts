@@ -76,7 +76,7 @@ export { isPlugin } from "./plugin/define-plugin.ts";
 export { currentCode } from "./http/current-plugin.ts";
 export { onPluginCode, watchPluginCode } from "./plugin/watch-code.ts";
 export { suggestKey } from "./suggest.ts";
-export { closed, name, type OptionSchema, text, validateSchema } from "./plugin/validate-schema.ts";
+export { closed, name, text, validateSchema } from "./plugin/validate-schema.ts";
 export {
   type HeldLease,
   type HoldLeaseOptions,

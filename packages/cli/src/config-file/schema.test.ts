@@ -6,10 +6,8 @@ import type {
   TlsOptions,
   WebhookOptions,
 } from "@gatewright/core";
-import { validateSchema } from "@gatewright/core/internal";
 import { Ajv } from "ajv";
 import { expect } from "chai";
-import fc from "fast-check";
 import { describe, it } from "mocha";
 import { addDescriptions } from "../../test/config-descriptions.ts";
 import { describePlugins } from "../../test/plugin-configs.ts";
@@ -141,69 +139,4 @@ describe("configFileSchema", () => {
       }
     }
   });
-
-  it("accepts the values that ajv accepts, with validateSchema()", async () => {
-    const example = {
-      port: 8443,
-      log: "info",
-      tls: { files: { cert: "a", key: "b" } },
-      deployment: { replicas: 2, volumes: [{ secret: "a", path: "/a" }], podLabels: { a: "b" } },
-      shutdown: { gracePeriodSeconds: 0.5 },
-      webhooks: {
-        "pods.example.com": {
-          timeoutSeconds: 10,
-          matchConditions: [{ name: "a", expression: "true" }],
-          plugins: [
-            {
-              plugin: "./a.js",
-              enforcement: "warn",
-              exceptions: [{ namespace: "a-*", reason: "x", until: "2027-01-31" }],
-            },
-          ],
-        },
-      },
-    };
-    const places = [...pathsOf(example)];
-    const values = [null, true, 0, -1, 2, 1e9, 0.5, "", "a", "a.b.c", "2027-13-31", [], [1], {}];
-    const edit = fc.tuple(
-      fc.constantFrom(...places),
-      fc.constantFrom<unknown>(...values, undefined),
-      fc.constantFrom("", "a", "port", "name", "constructor", "__proto__"),
-    );
-    const validate = ajv.compile(configFileSchema);
-    let valid = 0;
-    fc.assert(
-      fc.property(fc.array(edit, { maxLength: 3 }), (edits) => {
-        let file: unknown = example;
-        for (const [path, value, key] of edits) file = replaceAt(file, path, value, key);
-        const issues = validateSchema(configFileSchema, file, "");
-        if (issues.length === 0) valid++;
-        expect(issues.length === 0, JSON.stringify([file, issues])).to.equal(validate(file));
-      }),
-      { numRuns: 1_000 },
-    );
-    expect(valid).to.be.within(100, 900);
-  });
 });
-
-/** Yields the path of each value in a JSON value. */
-function* pathsOf(value: unknown, path: string[] = []): Generator<string[]> {
-  yield path;
-  for (const [key, member] of Object.entries(Object(value) as object)) {
-    if (typeof value === "object") yield* pathsOf(member, [...path, key]);
-  }
-}
-
-/** Returns a copy with another value at `path`. Without a value, adds `key` there, or removes the value. */
-function replaceAt(at: unknown, path: readonly string[], value: unknown, key: string): unknown {
-  const [first, ...rest] = path;
-  if (typeof at !== "object" || at === null) return at;
-  if (first === undefined) {
-    if (value !== undefined) return value;
-    return Array.isArray(at) ? [...(at as unknown[]), key] : { ...at, [key]: "a" };
-  }
-  const copy: Record<string, unknown> = Array.isArray(at) ? ([...at] as never) : { ...at };
-  if (!Object.hasOwn(copy, first)) return copy;
-  copy[first] = replaceAt(copy[first], rest, value, key) ?? value;
-  return copy;
-}

@@ -88,7 +88,7 @@ describe("resolveHook(path, hook, config, findings)", () => {
     const hook = { on: { "v1/pods": ["*"] }, handle() {}, exemptUsernames: () => "alice" };
     resolveHook("validate", hook as never, undefined, findings);
     expect(findings.mistakes).to.deep.equal([
-      "validate.exemptUsernames: must be array or undefined, not string",
+      "validate.exemptUsernames: must be array, not string",
     ]);
   });
 });
@@ -237,10 +237,10 @@ describe("resolvePolicyRules(definition, config, mistakes)", () => {
     expect(
       resolve([{ ...bind, verb: 1, verbs: [], apiGroups: ["a", "b"], resourceNames: [] }]),
     ).to.deep.equal([
+      'policyRules[0].verb: unknown key "verb" (did you mean "verbs"?); known keys: apiGroups, resources, verbs, resourceNames',
       "policyRules[0].apiGroups: must have exactly one item",
       "policyRules[0].verbs: must have at least one item",
       "policyRules[0].resourceNames: must have at least one item",
-      'policyRules[0].verb: unknown key "verb" (did you mean "verbs"?); known keys: apiGroups, resources, verbs, resourceNames',
     ]);
     expect(resolve([{ ...bind, verbs: ["*"] }])).to.deep.equal([
       'policyRules[0].verbs[0]: must not have "*": list each name',

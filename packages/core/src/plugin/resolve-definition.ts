@@ -24,7 +24,7 @@ import type {
   ReadSelection,
   WriteAccess,
 } from "./define-plugin.ts";
-import { closed, type OptionSchema, text, validateSchema } from "./validate-schema.ts";
+import { closed, text, validateSchema } from "./validate-schema.ts";
 
 const operations = {
   type: "array",
@@ -46,8 +46,7 @@ const names = {
   items: { type: "string", pattern: "^[^/%]+$", errorMessage: "must be a name" },
 };
 
-// Hooks without this function return undefined.
-const namesSchema = { type: ["array", "undefined"], items: { type: "string" } };
+const namesSchema = { type: "array", items: { type: "string" } };
 
 const readsSchema = {
   type: "object",
@@ -111,7 +110,7 @@ function evaluate<T>(
   path: string,
   declared: T | ((config: unknown) => T),
   config: unknown,
-  schema: OptionSchema,
+  schema: object,
   mistakes: string[],
 ): T | undefined {
   let value: unknown = declared;
@@ -127,7 +126,7 @@ function evaluate<T>(
 }
 
 /** Checks a part of a plugin's definition, and returns messages such as `validate.handle: must be a function`. */
-export function describeMistakes(schema: OptionSchema, value: unknown, path: string): string[] {
+export function describeMistakes(schema: object, value: unknown, path: string): string[] {
   return validateSchema(schema, value, "").map(({ pointer, message }) => {
     const keys = pointer
       .split("/")
@@ -170,7 +169,7 @@ export function resolveHook(
     }
   }
   const listNames = (key: "neverExcludeNamespaces" | "exemptUsernames") =>
-    evaluate(`${path}.${key}`, hook[key]?.bind(hook), config, namesSchema, mistakes);
+    hook[key] && evaluate(`${path}.${key}`, hook[key].bind(hook), config, namesSchema, mistakes);
   // Copied, so that the plugin cannot change the rules after the registration.
   const copy = structuredClone(on) as Record<string, Rule["operations"]>;
   return {

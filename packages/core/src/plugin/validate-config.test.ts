@@ -19,26 +19,26 @@ const schema = {
   },
 };
 
-async function getIssues(input: unknown, of: object = schema): Promise<ConfigurationIssue[]> {
-  const result = await validateConfig(of, input, "/at");
+function getIssues(input: unknown, of: object = schema): ConfigurationIssue[] {
+  const result = validateConfig(of, input, "/at");
   return "issues" in result ? result.issues : [];
 }
 
 describe("validateConfig(schema, input, pointer)", () => {
-  it("fills in defaults in a copy of the configuration", async () => {
+  it("fills in defaults in a copy of the configuration", () => {
     const input = { mode: "strict", nested: {} };
-    expect(await validateConfig(schema, input, "")).to.deep.equal({
+    expect(validateConfig(schema, input, "")).to.deep.equal({
       value: { mode: "strict", uid: 1234, names: ["kube-system"], nested: { on: true } },
     });
     expect(input).to.deep.equal({ mode: "strict", nested: {} });
   });
 
-  it("returns a new copy of the defaults each time", async () => {
+  it("returns a new copy of the defaults each time", () => {
     const optional = { type: "object", properties: { names: schema.properties.names } };
     for (const input of [undefined, {}]) {
-      const one = (await validateConfig(optional, input, "")) as { value: { names: string[] } };
+      const one = validateConfig(optional, input, "") as { value: { names: string[] } };
       one.value.names.push("changed");
-      expect(await validateConfig(optional, input, "")).to.deep.equal({
+      expect(validateConfig(optional, input, "")).to.deep.equal({
         value: { names: ["kube-system"] },
       });
     }
@@ -75,53 +75,54 @@ describe("validateConfig(schema, input, pointer)", () => {
     ],
   };
   for (const [what, [input, pointer, message]] of Object.entries(misfits)) {
-    it(`reports ${what}`, async () => {
-      expect(await getIssues(input)).to.deep.equal([
-        { code: "GW_CONFIG_INVALID", pointer, message },
-      ]);
+    it(`reports ${what}`, () => {
+      expect(getIssues(input)).to.deep.equal([{ code: "GW_CONFIG_INVALID", pointer, message }]);
     });
   }
 
-  it("reports all mistakes of a configuration", async () => {
-    const issues = await getIssues({ uid: "1", extra: 1, names: [2] });
+  it("reports all mistakes of a configuration", () => {
+    const issues = getIssues({ uid: "1", extra: 1, names: [2] });
     expect(issues.map(({ pointer }) => pointer)).to.have.members([
       ...["/at", "/at/uid", "/at/extra", "/at/names/0"],
     ]);
   });
 
-  it("uses the errorMessage of the schema for values and keys", async () => {
+  it("uses the errorMessage of the schema for values and keys", () => {
     const host = { type: "string", pattern: "[.]", errorMessage: "must be a host" };
     const hosts = { type: "object", propertyNames: host, additionalProperties: host };
-    const issues = await getIssues({ a: "b.c" }, hosts);
+    const issues = getIssues({ a: "b.c" }, hosts);
     const issue = { code: "GW_CONFIG_INVALID", message: "must be a host" };
     expect(issues).to.deep.equal([{ ...issue, pointer: "/at/a" }]);
-    expect(await getIssues({ "b.c": "a" }, hosts)).to.deep.equal([
-      { ...issue, pointer: "/at/b.c" },
-    ]);
+    expect(getIssues({ "b.c": "a" }, hosts)).to.deep.equal([{ ...issue, pointer: "/at/b.c" }]);
   });
 
-  it("reports an unknown key if the schema has no keys", async () => {
+  it("reports an unknown key if the schema has no keys", () => {
     const empty = { type: "object", additionalProperties: false };
-    expect((await getIssues({ a: 1 }, empty))[0]?.message).to.equal(
-      'unknown key "a"; it has no keys',
-    );
+    expect(getIssues({ a: 1 }, empty)[0]?.message).to.equal('unknown key "a"; it has no keys');
   });
 
-  it("reports a default that does not match the schema", async () => {
+  it("reports a default that does not match the schema", () => {
     const property = { type: "array", items: { type: "string" }, default: [1] };
     const broken = { type: "object", additionalProperties: false, properties: { a: property } };
-    expect(await getIssues(undefined, broken)).to.have.length(1);
+    expect(getIssues(undefined, broken)).to.have.length(1);
   });
 
-  it("accepts two schemas with the same $id", async () => {
+  it("throws for an invalid schema, also without a configuration", () => {
+    for (const a of [{ type: "text" }, { typ: "string" }, { enum: "a" }, "string"]) {
+      const invalid = { type: "object", properties: { a } };
+      expect(() => validateConfig(invalid, undefined, ""), JSON.stringify(a)).to.throw();
+    }
+  });
+
+  it("accepts two schemas with the same $id", () => {
     for (const uid of [1, 2]) {
       const made = {
         $id: "https://example.com/x",
         type: "object",
         properties: { a: { const: uid } },
       };
-      expect(await validateConfig(made, { a: uid }, "")).to.deep.equal({ value: { a: uid } });
-      expect(await validateConfig(made, { a: uid }, "")).to.deep.equal({ value: { a: uid } });
+      expect(validateConfig(made, { a: uid }, "")).to.deep.equal({ value: { a: uid } });
+      expect(validateConfig(made, { a: uid }, "")).to.deep.equal({ value: { a: uid } });
     }
   });
 });

@@ -1,8 +1,6 @@
 import { INTERFACE_VERSION, isPlugin } from "./define-plugin.ts";
 import { describeMistakes } from "./resolve-definition.ts";
-import { closed, name, text } from "./validate-schema.ts";
-
-const callback = { type: "function", errorMessage: "must be a function" };
+import { callback, closed, name, text } from "./validate-schema.ts";
 
 const hook = {
   ...closed,

@@ -1,36 +1,14 @@
+import { Ajv, type ErrorObject, type Options, type ValidateFunction } from "ajv";
 import { type ConfigurationIssue, createIssue, toJsonPointer } from "../errors.ts";
-import { isRecord } from "../k8s/object.ts";
 import { suggestKey } from "../suggest.ts";
-
-/** JSON Schema of Gatewright's own options, with the keywords that `validateSchema` supports. */
-export interface OptionSchema {
-  /** Options from code can also have the type `function`. */
-  readonly type?: string | readonly string[];
-  readonly enum?: readonly string[];
-  readonly minLength?: number;
-  readonly pattern?: string;
-  readonly format?: "date";
-  readonly minimum?: number;
-  readonly exclusiveMinimum?: number;
-  readonly maximum?: number;
-  readonly minItems?: number;
-  readonly maxItems?: number;
-  readonly items?: OptionSchema;
-  readonly minProperties?: number;
-  readonly maxProperties?: number;
-  readonly required?: readonly string[];
-  readonly properties?: { readonly [key: string]: OptionSchema };
-  readonly additionalProperties?: false | OptionSchema;
-  readonly propertyNames?: OptionSchema;
-  /** Replaces the messages for the value itself. Editors with yaml-language-server show it, too. */
-  readonly errorMessage?: string;
-  readonly default?: unknown;
-}
 
 /** An object without other keys than its `properties`. */
 export const closed = { type: "object", additionalProperties: false } as const;
 
 export const text = { type: "string", minLength: 1 } as const;
+
+/** A function in options from code. JSON Schema has no such type. */
+export const callback = { isFunction: true, errorMessage: "must be a function" } as const;
 
 /** The name of a Service, a namespace or a similar object. */
 export const name = {
@@ -40,86 +18,68 @@ export const name = {
 } as const;
 
 /**
- * Checks Gatewright's own options against their JSON Schema. Returns all mistakes, each with a JSON pointer.
- *
- * Plugins' configurations are checked by ajv. Its import and compilation would take a quarter of the server's start.
+ * Creates a function that checks a value against a JSON Schema, and returns all mistakes, each with a JSON pointer.
+ * The function throws if the schema is invalid.
  */
-export function validateSchema(
-  schema: OptionSchema,
-  value: unknown,
-  pointer: string,
-): ConfigurationIssue[] {
-  const types = [schema.type ?? []].flat();
-  if (types.length > 0 && !types.some((type) => isOfType(value, type))) {
-    return [createIssue(pointer, schema.errorMessage ?? describeType(types, value))];
-  }
-  const mistake = findMistake(schema, value);
-  const issues =
-    mistake === undefined ? [] : [createIssue(pointer, schema.errorMessage ?? mistake)];
-  const { items } = schema;
-  if (Array.isArray(value) && items !== undefined) {
-    issues.push(
-      ...value.flatMap((item, index) => validateSchema(items, item, `${pointer}/${index}`)),
-    );
-  }
-  return isRecord(value) ? [...issues, ...validateKeys(schema, value, pointer)] : issues;
+export function createValidator(
+  options: Options,
+): (schema: object, value: unknown, pointer: string) => ConfigurationIssue[] {
+  const ajv = new Ajv({
+    ...{ allErrors: true, verbose: true, formats: { date: isDate }, ...options },
+    keywords: [
+      "errorMessage",
+      {
+        keyword: "isFunction",
+        schema: false,
+        validate: (one: unknown) => typeof one === "function",
+      },
+    ],
+    // The meta-schema and optimized code would slow down each start. ajv still rejects unknown and malformed keywords.
+    ...{ meta: false, validateSchema: false, code: { optimize: false } },
+  });
+  const compiled = new WeakMap<object, ValidateFunction>();
+  return (schema, value, pointer) => {
+    const validate = compiled.get(schema) ?? ajv.compile(schema);
+    compiled.set(schema, validate);
+    // Otherwise, two plugins' schemas with the same `$id` would conflict.
+    ajv.removeSchema(schema);
+    return validate(value) ? [] : toIssues(validate.errors ?? [], pointer);
+  };
 }
 
-function findMistake(schema: OptionSchema, value: unknown): string | undefined {
-  const { enum: allowed, pattern, format } = schema;
-  if (allowed !== undefined && !allowed.includes(value as string)) {
-    return describeEnum(allowed, value);
+/** Checks Gatewright's own options. Writes no defaults, because the options belong to the caller. */
+export const validateSchema = createValidator({ strictTypes: false });
+
+function toIssues(errors: readonly ErrorObject[], pointer: string): ConfigurationIssue[] {
+  const issues = new Map<string, ConfigurationIssue>();
+  for (const error of errors) {
+    const { keyword, params, instancePath, propertyName } = error;
+    // For these keywords, ajv also reports the errors of their schemas, which say more.
+    if (["if", "anyOf", "propertyNames"].includes(keyword)) continue;
+    // For a wrong key, ajv reports only the object that contains the key.
+    const key = [params["additionalProperty"] ?? propertyName ?? []].flat().map(String);
+    const issue = createIssue(pointer + instancePath + toJsonPointer(...key), getMessage(error));
+    // Several keywords can fail with the same `errorMessage`.
+    issues.set(`${issue.pointer} ${issue.message}`, issue);
   }
-  if (typeof value === "string") {
-    if (value.length < (schema.minLength ?? 0)) return "must not be empty";
-    if (pattern !== undefined && !new RegExp(pattern, "u").test(value)) {
-      return `must match ${pattern}`;
-    }
-    return format === "date" && !isDate(value) ? "must be a date: 2027-01-31" : undefined;
-  }
-  if (typeof value === "number") {
-    const { minimum = -Infinity, exclusiveMinimum = -Infinity, maximum = Infinity } = schema;
-    if (!(value >= minimum)) return `must be >= ${minimum}`;
-    if (value <= exclusiveMinimum) return `must be > ${exclusiveMinimum}`;
-    return value > maximum ? `must be <= ${maximum}` : undefined;
-  }
-  const size = Object.keys(Object(value)).length;
-  const [least = 0, most = Infinity] = Array.isArray(value)
-    ? [schema.minItems, schema.maxItems]
-    : [schema.minProperties, schema.maxProperties];
-  if (size < least) return "must not be empty";
-  return size > most ? `must have at most ${most} items` : undefined;
+  return [...issues.values()];
 }
 
-function* validateKeys(
-  { properties = {}, required = [], additionalProperties, propertyNames = {} }: OptionSchema,
-  value: Record<string, unknown>,
-  pointer: string,
-): Generator<ConfigurationIssue> {
-  for (const key of required) {
-    if (value[key] === undefined) yield createIssue(pointer, `"${key}" is missing`);
+/** Returns the message for a user. A schema's `errorMessage` describes the value itself, not the keys of the value. */
+function getMessage({ keyword, params, message, parentSchema = {}, data }: ErrorObject): string {
+  const { errorMessage, properties = {} } = parentSchema;
+  if (keyword === "required") return `"${params["missingProperty"]}" is missing`;
+  if (keyword === "additionalProperties") {
+    return describeUnknownKey(params["additionalProperty"], Object.keys(properties));
   }
-  for (const [key, member] of Object.entries(value)) {
-    const at = pointer + toJsonPointer(key);
-    yield* validateSchema(propertyNames, key, at);
-    const isKnown = Object.hasOwn(properties, key);
-    // Code can set an option to undefined, as if the option was missing.
-    if (isKnown && member === undefined) continue;
-    const schema = isKnown ? properties[key] : additionalProperties;
-    if (schema === false) {
-      yield createIssue(at, describeUnknownKey(key, Object.keys(properties)));
-    } else if (schema !== undefined) yield* validateSchema(schema, member, at);
-  }
-}
-
-function isOfType(value: unknown, type: string): boolean {
-  if (type === "integer") return Number.isInteger(value);
-  return type === typeName(value);
-}
-
-function typeName(value: unknown): string {
-  if (value === null) return "null";
-  return Array.isArray(value) ? "array" : typeof value;
+  if (typeof errorMessage === "string") return errorMessage;
+  if (keyword === "type") return describeType([params["type"]].flat(), data);
+  if (keyword === "enum") return describeEnum(params["allowedValues"], data);
+  if (keyword === "const") return `must be ${JSON.stringify(params["allowedValue"])}`;
+  if (keyword === "format") return "must be a date: 2027-01-31";
+  if (keyword === "maxItems") return `must have at most ${params["limit"]} items`;
+  if (/^min[A-Z]/.test(keyword) && params["limit"] === 1) return "must not be empty";
+  return message ?? `does not match the schema ("${keyword}")`;
 }
 
 /** Returns whether a text is a day such as `2027-01-31`. JavaScript reads November 31 as December 1. */
@@ -128,21 +88,22 @@ function isDate(text: string): boolean {
   return !Number.isNaN(day.getTime()) && day.toISOString().startsWith(text);
 }
 
-export function describeType(types: readonly string[], value: unknown): string {
+function describeType(types: readonly string[], value: unknown): string {
   const wanted = types.join(" or ");
   if (value === null) return `has no value; it must be ${wanted}`;
+  const found = Array.isArray(value) ? "array" : typeof value;
   // In YAML, `true` and `1.20` are no strings.
-  const isUnquoted = types.includes("string") && ["boolean", "number"].includes(typeof value);
-  return `must be ${wanted}, not ${typeName(value)}${isUnquoted ? ": write it in quotes" : ""}`;
+  const isUnquoted = types.includes("string") && ["boolean", "number"].includes(found);
+  return `must be ${wanted}, not ${found}${isUnquoted ? ": write it in quotes" : ""}`;
 }
 
-export function describeEnum(allowed: readonly unknown[], value: unknown): string {
+function describeEnum(allowed: readonly unknown[], value: unknown): string {
   const hint = typeof value === "string" ? suggestKey(value, allowed.map(String)) : "";
   const oneOf = allowed.length === 1 ? "" : "one of ";
   return `must be ${oneOf}${allowed.map((item) => JSON.stringify(item)).join(", ")}${hint}`;
 }
 
-export function describeUnknownKey(key: string, known: readonly string[]): string {
+function describeUnknownKey(key: string, known: readonly string[]): string {
   const list = known.length === 0 ? "it has no keys" : `known keys: ${known.join(", ")}`;
   return `unknown key "${key}"${suggestKey(key, known)}; ${list}`;
 }

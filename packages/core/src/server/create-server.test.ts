@@ -88,7 +88,7 @@ describe("createServer(options): Promise<Server>", () => {
       "a webhook's name": [{ webhooks: { short: webhooks[WEBHOOK] } }, ["/webhooks/short"]],
       "no webhooks": [{ webhooks: undefined }, ["/webhooks"]],
       "no middleware": [{ webhooks, middleware: ["log"] }, ["/middleware/0"]],
-      "an unknown key, and a bad number": [{ webhooks, prot: 1, port: 1.5 }, ["/port", "/prot"]],
+      "an unknown key, and a bad number": [{ webhooks, prot: 1, port: 1.5 }, ["/prot", "/port"]],
     };
     for (const [what, [options, pointers]] of Object.entries(wrong)) {
       const error = await getRefusal(options);

@@ -1,12 +1,6 @@
 import { ConfigurationError, createIssue } from "../errors.ts";
 import { isRecord } from "../k8s/object.ts";
-import {
-  closed,
-  name,
-  type OptionSchema,
-  text,
-  validateSchema,
-} from "../plugin/validate-schema.ts";
+import { callback, closed, name, text, validateSchema } from "../plugin/validate-schema.ts";
 import { parseChain } from "../tls/certificate.ts";
 import type { ServerOptions } from "./options.ts";
 
@@ -86,7 +80,20 @@ export const serverSchemas = {
   },
 } as const;
 
-const callback = { type: "function", errorMessage: "must be a function" };
+const optionsSchema = {
+  ...closed,
+  properties: {
+    ...serverSchemas,
+    // `loadWebhooks` checks the webhooks.
+    webhooks: {},
+    cluster: {},
+    aroundReview: callback,
+    registration: { ...callback, errorMessage: "must be the result of registerWebhooks()" },
+    aroundHandler: callback,
+    onStart: callback,
+    middleware: { type: "array", items: callback },
+  } satisfies Record<keyof ServerOptions, object>,
+};
 
 /**
  * Checks the options of `createServer`, except the webhooks and their plugins.
@@ -96,20 +103,13 @@ const callback = { type: "function", errorMessage: "must be a function" };
  */
 export function validateOptions(options: ServerOptions): void {
   const { log, cluster, tls, clientCertificates } = options;
-  const properties: Record<keyof ServerOptions, OptionSchema> = {
-    ...serverSchemas,
-    // `loadWebhooks` checks the webhooks.
-    webhooks: {},
-    cluster: {},
-    registration: { ...callback, errorMessage: "must be the result of registerWebhooks()" },
-    aroundReview: callback,
-    aroundHandler: callback,
-    onStart: callback,
-    middleware: { type: "array", items: callback },
-    ...(typeof tls === "function" && { tls: {} }),
-    ...(isRecord(log) && typeof log["child"] === "function" && { log: {} }),
+  const isLogger = isRecord(log) && typeof log["child"] === "function";
+  const data = {
+    ...options,
+    ...(typeof tls === "function" && { tls: undefined }),
+    ...(isLogger && { log: undefined }),
   };
-  const issues = validateSchema({ ...closed, properties }, options, "");
+  const issues = validateSchema(optionsSchema, data, "");
   const isConnection = isRecord(cluster) && typeof cluster["list"] === "function";
   if (cluster !== undefined && typeof cluster !== "function" && !isConnection) {
     const message = "must be a connection, or a function that creates one: () => connectCluster()";

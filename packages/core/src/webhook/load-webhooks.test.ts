@@ -180,7 +180,7 @@ describe("loadWebhooks(webhooks, log)", () => {
         },
       },
       [
-        `${at}/plugins/0: plugin "x": config is not a valid JSON Schema: schema is invalid: data/required must be array`,
+        `${at}/plugins/0: plugin "x": config is not a valid JSON Schema: required value must be ["array"]`,
       ],
     ],
   };

@@ -18,7 +18,7 @@ import {
   resolvePolicyRules,
 } from "../plugin/resolve-definition.ts";
 import { watchPluginCode } from "../plugin/watch-code.ts";
-import { validateConfig } from "../plugin/validate-config.ts";
+import { type Validated, validateConfig } from "../plugin/validate-config.ts";
 import { findPluginMistakes } from "../plugin/validate-definition.ts";
 import { closed, validateSchema } from "../plugin/validate-schema.ts";
 import { loadExceptions } from "./exceptions.ts";
@@ -57,7 +57,7 @@ export async function loadWebhooks(
       const pointer = `${at}/plugins/${index}`;
       const entry = "plugin" in Object(one) ? (one as PluginEntry) : { plugin: one as Plugin };
       const webhook = { name, enforcement, podTemplates, exceptions: isValid ? exceptions : [] };
-      const result = await watchPluginCode(entry.plugin?.name, () =>
+      const result = watchPluginCode(entry.plugin?.name, () =>
         loadPlugin(entry, webhook, pointer, log.child({ webhook: name })),
       );
       if (Array.isArray(result)) {
@@ -95,14 +95,14 @@ export async function loadWebhooks(
 
 const entrySchema = { ...closed, properties: { plugin: {}, ...pluginSettings } };
 
-async function loadPlugin(
+function loadPlugin(
   entry: PluginEntry,
   webhook: { name: string; exceptions: readonly PluginException[] } & {
     [Key in "enforcement" | "podTemplates"]: WebhookOptions[Key];
   },
   at: string,
   log: Logger,
-): Promise<LoadedPlugin | ConfigurationIssue[]> {
+): LoadedPlugin | ConfigurationIssue[] {
   const { plugin, timeoutSeconds = Infinity, exceptions = [] } = entry;
   const { enforcement = webhook.enforcement ?? "enforce" } = entry;
   const { podTemplates = webhook.podTemplates ?? "off" } = entry;
@@ -112,7 +112,7 @@ async function loadPlugin(
   if (wrong.length > 0) return wrong.map(invalidPlugin);
   const { name, definition } = plugin;
   const issues = validateSchema(entrySchema, entry, at);
-  const config = await loadConfig(plugin, at);
+  const config = loadConfig(plugin, at);
   if ("issues" in config) return [...issues, ...config.issues];
   const findings: Findings = { mistakes: [], warnings: [] };
   const load = (phase: "mutate" | "validate") => {
@@ -197,17 +197,14 @@ const POD_CREATION: RequestAttributes = {
   isNamespaced: true,
 };
 
-async function loadConfig(
-  { name, config, definition }: Plugin,
-  at: string,
-): Promise<{ value: unknown } | { issues: ConfigurationIssue[] }> {
+function loadConfig({ name, config, definition }: Plugin, at: string): Validated {
   const pointer = `${at}/config`;
   if (definition.config === undefined) {
     if (config === undefined) return { value: undefined };
     return { issues: [createIssue(pointer, `plugin "${name}" has no configuration`)] };
   }
   try {
-    const result = await validateConfig(definition.config, config, pointer);
+    const result = validateConfig(definition.config, config, pointer);
     if (!("value" in result)) return result;
     const value = toFrozenData(result.value);
     const issues = validateValue(definition, value, pointer);
