@@ -3,11 +3,13 @@
  * entry instead of the main one, so that plugins work unchanged.
  */
 export { createReviewers, type Reviewer, type ReviewOptions } from "./admission/reviewer.ts";
+export { callMutatingWebhooks } from "./admission/admission-order.ts";
 export { formatDenial } from "./admission/handler-context.ts";
 export type { Outcome } from "./admission/outcome.ts";
 export { ConfigurationError, GatewrightError } from "./errors.ts";
 export type { AdmissionRequest } from "./k8s/admission-review.ts";
 export { matchesLabelSelector } from "./k8s/label-selector.ts";
+export { toValidatingRequest } from "./k8s/object.ts";
 export { checkQuantities, parseQuantity } from "./k8s/quantity.ts";
 export { SYSTEM_CONTROLLERS } from "./k8s/system-controllers.ts";
 export { definePlugin, type Plugin } from "./plugin/define-plugin.ts";

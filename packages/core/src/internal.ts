@@ -9,6 +9,7 @@ export {
 } from "./http/encode-review.ts";
 export { describeError, formatCause } from "./pipeline/format-cause.ts";
 export { missingCluster } from "./pipeline/open-cluster.ts";
+export { callMutatingWebhooks } from "./admission/admission-order.ts";
 export { formatDenial } from "./admission/handler-context.ts";
 export { type PluginDenial } from "./admission/outcome.ts";
 export { type UnenforcedResult } from "./admission/unenforced.ts";
@@ -71,7 +72,7 @@ export {
 } from "./k8s/rule.ts";
 export { silentLogger } from "./logger.ts";
 export { createLogger } from "./server/create-logger.ts";
-export type { PatchOperation } from "./patch/json-patch.ts";
+export { applyPatch, type PatchOperation } from "./patch/json-patch.ts";
 export { isPlugin } from "./plugin/define-plugin.ts";
 export { currentCode } from "./http/current-plugin.ts";
 export { onPluginCode, watchPluginCode } from "./plugin/watch-code.ts";

@@ -7,6 +7,7 @@ import type {
   Outcome,
 } from "@gatewright/core";
 import {
+  applyPatch,
   createPipeline,
   isEqualData,
   type PatchOperation,
@@ -22,7 +23,7 @@ import { createSubjects } from "../review/create-subjects.ts";
 import { createGivenCluster } from "../review/given-cluster.ts";
 import type { ReviewMessage } from "../review/report.ts";
 import { toCommandError } from "../review/review-objects.ts";
-import { applyPatch, createRequestReview } from "../review/review-request.ts";
+import { createRequestReview } from "../review/review-request.ts";
 import { toMessages } from "../review/to-messages.ts";
 import { createReceiverCheck, filterPlugins } from "../scan/select-webhooks.ts";
 import { collectReads, playBack, watchRemoved } from "./play-back.ts";

@@ -3,12 +3,12 @@ import { readFile } from "node:fs/promises";
 import { type AdmissionRequest, createWebhooks, type KubernetesObject } from "@gatewright/core";
 import { type RecordedReview, recordReviews } from "@gatewright/inspector";
 import { createFakeCluster, creates } from "@gatewright/testing";
+import { applyPatch } from "@gatewright/core/internal";
 import { expect } from "chai";
 import { before, describe, it } from "mocha";
 import { useConfigurations } from "../../test/configuration-folder.ts";
 import { createTestTerminal } from "../../test/test-terminal.ts";
 import { loadConfigFile } from "../config-file/load-config-file.ts";
-import { applyPatch } from "../review/review-request.ts";
 import { runGatewright } from "../run-gatewright.ts";
 import type { ReplayReport } from "./compare-policies.ts";
 

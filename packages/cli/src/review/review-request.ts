@@ -9,6 +9,7 @@ import type {
   WebhookEndpoint,
 } from "@gatewright/core";
 import {
+  callMutatingWebhooks,
   includesValue,
   matchesResource,
   parseResourceKey,
@@ -24,7 +25,6 @@ import {
   NAME_LABEL,
   type Request,
 } from "@gatewright/doctor/model";
-import jsonPatch from "fast-json-patch";
 import { applyDefaults } from "./defaults.ts";
 
 /** The result of a webhook for one admission request. */
@@ -70,56 +70,39 @@ export function createRequestReview({
     const kind =
       phase === "mutate" ? "MutatingWebhookConfiguration" : "ValidatingWebhookConfiguration";
     const hook = hooks.find((one) => one.kind === kind && one.name === name);
-    return hook === undefined ? [] : [{ reviewer, phase, hook }];
+    return hook === undefined ? [] : [{ ...reviewer, hook }];
   });
-  const mutating = webhooks.filter(({ phase }) => phase === "mutate");
-  const validating = webhooks.filter(({ phase }) => phase === "validate");
+  const validating = webhooks.filter(({ endpoint }) => endpoint.phase === "validate");
 
-  // Source: apiserver/pkg/admission/plugin/webhook/mutating/{dispatcher,reinvocationcontext}.go
   return async (request, toValidating = toValidatingRequest) => {
     const calls: WebhookCall[] = [];
     const patch: PatchOperation[] = [];
-    let { object } = request;
     const call = async (
-      { reviewer, hook }: { reviewer: Reviewer; hook: AdmissionHook },
-      current: AdmissionRequest = { ...request, object },
+      { endpoint, review, hook }: (typeof webhooks)[number],
+      current: AdmissionRequest,
     ) => {
       const match = matchHook(hook, current, objects);
-      if (match === undefined) return undefined;
+      if (match === undefined) return "skipped";
       const converted = convertVersion(hook, current, objects);
       const uncertainty = match.uncertainty ?? converted.uncertainty;
-      const outcome = await reviewer.review(converted.request);
-      calls.push({ endpoint: reviewer.endpoint, outcome, uncertainty });
-      return uncertainty === undefined ? outcome : undefined;
+      const outcome = await review(converted.request);
+      calls.push({ endpoint, outcome, uncertainty });
+      if (uncertainty !== undefined) return "skipped";
+      patch.push(...outcome.patch);
+      return outcome.kind === "allow" ? outcome.patch : "rejected";
     };
-    // The webhooks that were called since the last change, and those to call again.
-    const upToDate = new Set<AdmissionHook>();
-    const outOfDate = new Set<AdmissionHook>();
-    for (const isReinvocation of [false, true]) {
-      for (const webhook of mutating) {
-        if (isReinvocation && !outOfDate.has(webhook.hook)) continue;
-        const outcome = await call(webhook);
-        if (outcome === undefined) continue;
-        if (outcome.kind !== "allow") return { calls, object, patch };
-        if (outcome.patch.length > 0) {
-          patch.push(...outcome.patch);
-          object = applyDefaults(applyPatch(object, outcome.patch)) as unknown as AdmissionObject;
-          for (const earlier of upToDate) outOfDate.add(earlier);
-          upToDate.clear();
-        }
-        if (webhook.hook.reinvocationPolicy === "IfNeeded") upToDate.add(webhook.hook);
-      }
+    const { mutated, isRejected } = await callMutatingWebhooks(
+      webhooks,
+      request,
+      call,
+      applyDefaults,
+    );
+    if (!isRejected) {
+      const validated = toValidating(mutated, patch);
+      for (const webhook of validating) await call(webhook, validated);
     }
-    const mutated = toValidating({ ...request, object }, patch);
-    for (const webhook of validating) await call(webhook, mutated);
-    return { calls, object, patch };
+    return { calls, object: mutated.object, patch };
   };
-}
-
-export function applyPatch(object: unknown, patch: readonly PatchOperation[]): KubernetesObject {
-  // The library puts values of the patch into the object, and values of an outcome can be frozen.
-  const copy = JSON.parse(JSON.stringify(patch)) as jsonPatch.Operation[];
-  return jsonPatch.applyPatch(object, copy, false, false).newDocument as KubernetesObject;
 }
 
 /** Returns undefined if the API server would not call the webhook for this request. */

@@ -1,4 +1,5 @@
 import jsonPatch from "fast-json-patch";
+import type { KubernetesObject } from "../k8s/object.ts";
 
 /** One operation of a JSON Patch (RFC 6902) that changes an object: `add`, `replace` or `remove`. */
 export type PatchOperation =
@@ -16,6 +17,13 @@ export function createPatch(
   const patch = jsonPatch.compare(before, after) as PatchOperation[];
   restoreDigits(patch, digits);
   return patch;
+}
+
+/** Returns a copy of an object with the changes of a JSON Patch. */
+export function applyPatch(object: unknown, patch: readonly PatchOperation[]): KubernetesObject {
+  // The library puts values of the patch into the object, and values of an outcome can be frozen.
+  const copy = JSON.parse(JSON.stringify(patch)) as jsonPatch.Operation[];
+  return jsonPatch.applyPatch(object, copy, false, false).newDocument as KubernetesObject;
 }
 
 /**

@@ -8,15 +8,15 @@ import type {
 } from "@gatewright/core";
 import {
   type AdmissionStatus,
+  callMutatingWebhooks,
   createPipeline,
+  type PatchOperation,
   type Pipeline,
   type Reviewer,
   toValidatingRequest,
 } from "@gatewright/core/internal";
-import jsonPatch from "fast-json-patch";
 import { createFakeCluster } from "../fake-cluster/fake-cluster.ts";
 import { callWebhook, type WebhookCall } from "./call-webhook.ts";
-import { copyJson, isEqualJson } from "./json.ts";
 import { type AdmissionRecord, getRejection, toRecord } from "./result.ts";
 
 /** The result of an admission request in a test: whether the request was allowed, and the object after mutation. */
@@ -101,7 +101,9 @@ async function admitThrough(
   let status = calls.map(getRejection).find((one) => one !== undefined);
   if (status === undefined) {
     const validated = toValidatingRequest({ ...request, object });
-    const validators = listReviewers(pipeline, "validate");
+    const validators = [...pipeline.reviewers.values()].filter(
+      ({ endpoint }) => endpoint.phase === "validate",
+    );
     const answers = await Promise.all(validators.map((one) => callWebhook(one, validated)));
     calls.push(...answers);
     // kube-apiserver returns the rejection that arrives first. Here, denials come before errors.
@@ -111,42 +113,17 @@ async function admitThrough(
   return { allowed: status === undefined, object, status, ...toRecord(calls) };
 }
 
-function listReviewers(pipeline: Pipeline, phase: "mutate" | "validate"): Reviewer[] {
-  return [...pipeline.reviewers.values()].filter(({ endpoint }) => endpoint.phase === phase);
-}
-
-/**
- * Calls the mutating webhooks one after another, each with the object that the previous webhook returned, until one
- * rejects the request. A webhook is called a second time if a later webhook changed the object, unless its
- * `reinvocationPolicy` is `Never`.
- *
- * Source: apiserver/pkg/admission/plugin/webhook/mutating/{dispatcher,reinvocationcontext}.go
- */
+/** Sends a request through the mutating webhooks only. */
 export async function callMutators(
-  pipeline: Pipeline,
+  { reviewers }: Pipeline,
   request: AdmissionRequest,
 ): Promise<{ calls: WebhookCall[]; object: AdmissionObject | null }> {
   const calls: WebhookCall[] = [];
-  let { object } = request;
-  // `upToDate` are the webhooks called since the last change. `outOfDate` are the webhooks to call again.
-  const upToDate = new Set<Reviewer>();
-  const outOfDate = new Set<Reviewer>();
-  for (const reinvocation of [false, true]) {
-    for (const mutator of listReviewers(pipeline, "mutate")) {
-      if (reinvocation && !outOfDate.has(mutator)) continue;
-      const call = { ...(await callWebhook(mutator, { ...request, object })), reinvocation };
-      calls.push(call);
-      if (getRejection(call) !== undefined) return { calls, object };
-      // The library puts values of the patch into the object, and the result has the patch, too.
-      const patch = copyJson(call.patch) as jsonPatch.Operation[];
-      const after = jsonPatch.applyPatch(object, patch, false, false).newDocument;
-      if (!isEqualJson(after, object)) {
-        for (const earlier of upToDate) outOfDate.add(earlier);
-        upToDate.clear();
-      }
-      object = after;
-      if (mutator.endpoint.reinvocationPolicy !== "Never") upToDate.add(mutator);
-    }
-  }
-  return { calls, object };
+  const mutate = async (reviewer: Reviewer, current: AdmissionRequest, reinvocation: boolean) => {
+    const call = { ...(await callWebhook(reviewer, current)), reinvocation };
+    calls.push(call);
+    return getRejection(call) === undefined ? (call.patch as PatchOperation[]) : "rejected";
+  };
+  const { mutated } = await callMutatingWebhooks([...reviewers.values()], request, mutate);
+  return { calls, object: mutated.object };
 }
