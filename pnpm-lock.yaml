@@ -422,9 +422,6 @@ importers:
       '@gatewright/core':
         specifier: workspace:*
         version: link:../core
-      '@gatewright/testing':
-        specifier: workspace:*
-        version: link:../testing
       '@peculiar/x509':
         specifier: 2.2.0
         version: 2.2.0
@@ -500,6 +497,9 @@ importers:
       '@gatewright/core':
         specifier: workspace:*
         version: link:../core
+      '@gatewright/kubernetes':
+        specifier: workspace:*
+        version: link:../kubernetes
       '@gatewright/kubernetes-types':
         specifier: workspace:*
         version: link:../kubernetes-types

@@ -33,7 +33,7 @@ export const packageImports: Readonly<Record<string, readonly string[]>> = {
   "kubernetes-types": [],
   core: ["kubernetes-types"],
   kubernetes: ["core"],
-  testing: ["core", "kubernetes-types"],
+  testing: ["core", "kubernetes", "kubernetes-types"],
   doctor: ["core", "kubernetes"],
   inspector: ["core"],
   cli: [

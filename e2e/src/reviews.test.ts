@@ -43,7 +43,7 @@ describe("a webhook that is registered for AdmissionReview v1beta1", () => {
   const bed = useTestBed();
   before("serve run-as-nonroot", () =>
     bed.serve([runAsNonRoot()], {
-      registration: { service, policy: { admissionReviewVersions: ["v1beta1"] } },
+      registration: { service, admissionReviewVersions: ["v1beta1"] },
     }),
   );
 
@@ -80,9 +80,6 @@ describe("a mutating webhook with reinvocationPolicy IfNeeded", () => {
 
   before("serve run-as-nonroot", () =>
     bed.serve([runAsNonRoot()], {
-      registration: {
-        policy: ({ phase }) => (phase === "mutate" ? { reinvocationPolicy: "IfNeeded" } : {}),
-      },
       server: {
         async aroundReview({ endpoint }, next) {
           const outcome = await next();

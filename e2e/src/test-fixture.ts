@@ -6,6 +6,7 @@ import {
   type Server,
   type ServerOptions,
   type TlsOptions,
+  type WebhookOptions,
 } from "@gatewright/core";
 import {
   type ControlPlane,
@@ -22,10 +23,9 @@ export const webhookName = "pods.e2e.gatewright.dev";
 /** Service through which the API server calls a server. */
 export const service = { namespace: "default", name: "hook" };
 
-export interface ServeOptions {
+export interface ServeOptions extends Omit<WebhookOptions, "plugins"> {
   /** Name of the webhook. @default webhookName */
   webhook?: string;
-  failurePolicy?: "Fail" | "Ignore";
   registration?: ServerRegistration;
   server?: Partial<ServerOptions>;
 }
@@ -91,7 +91,7 @@ export function useTestBed(): TestBed {
       if (status !== 200) throw new Error(text);
       return body;
     },
-    async serve(plugins, { webhook = webhookName, failurePolicy, registration, server } = {}) {
+    async serve(plugins, { webhook = webhookName, registration, server, ...options } = {}) {
       const list = inTest ? ofTest : ofSuite;
       const served = await createServer({
         port: 0,
@@ -99,7 +99,7 @@ export function useTestBed(): TestBed {
         tls: developmentTls(bed.cluster),
         shutdown: { gracePeriodSeconds: 0 },
         ...server,
-        webhooks: { [webhook]: { plugins, ...(failurePolicy && { failurePolicy }) } },
+        webhooks: { [webhook]: { plugins, ...options } },
       });
       list.push(() => served.close());
       const { unregister } = await registerServer(bed.plane, served, registration);

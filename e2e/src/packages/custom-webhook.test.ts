@@ -33,7 +33,9 @@ describe("examples/custom-webhook, installed from a registry", () => {
     };
     const ours = Object.keys(lock.packages).filter((path) => path.includes("@gatewright/"));
     expect(ours).to.have.members(
-      ["core", "kubernetes-types", "testing"].map((name) => `node_modules/@gatewright/${name}`),
+      ["core", "kubernetes", "kubernetes-types", "testing"].map(
+        (name) => `node_modules/@gatewright/${name}`,
+      ),
     );
   });
 

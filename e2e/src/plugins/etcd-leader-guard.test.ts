@@ -33,7 +33,7 @@ describe("etcd-leader-guard, for the Pods of a StatefulSet", () => {
     const clusters = [{ name: "main", namespace: bed.namespace, members }];
     const namespaceSelector = { matchLabels: { "kubernetes.io/metadata.name": bed.namespace } };
     await bed.serve([guard({ clusters })], {
-      ...{ webhook, failurePolicy: "Fail", registration: { policy: { namespaceSelector } } },
+      ...{ webhook, failurePolicy: "Fail", namespaceSelector },
       server: { cluster: () => connectCluster({ kubeconfig: bed.plane.kubeconfig }) },
     });
     const template = {

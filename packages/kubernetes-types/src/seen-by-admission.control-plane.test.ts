@@ -25,7 +25,7 @@ interface Seen {
 
 const everything = [
   { apiGroups: ["*"], apiVersions: ["*"], resources: ["*/*"], operations: ["*"] },
-];
+] as const;
 
 const template = { metadata: {}, spec: { containers: [{ name: "c", image: "i" }] } };
 const web = { matchLabels: { app: "web" } };
@@ -53,7 +53,7 @@ describe("interface Kinds", () => {
     await new Promise<void>((resolve) => webhook.listen(0, "127.0.0.1", resolve));
     const { port } = webhook.address() as AddressInfo;
     await registerWebhooks(plane, {
-      webhooks: [{ name: "every.gatewright.dev", phase: "mutate", rules: everything }],
+      webhooks: [{ name: "every.gatewright.dev", phase: "mutate", rules: everything, disableDefaultExclusions: ["nodes"] }],
       clientConfig: { url: `https://127.0.0.1:${port}` },
       caBundle: plane.ca,
     });
@@ -105,7 +105,7 @@ describe("interface Kinds", () => {
   it("has the types of the objects that webhooks receive for subresources", async () => {
     await useSubresources();
 
-    expect(seen.map(keyOf)).to.include.members(["v1/pods/exec", "apps/v1/deployments/scale"]);
+    expect(seen.map(keyOf)).to.include.members(["v1/pods/exec", "v1/nodes/proxy", "apps/v1/deployments/scale"]);
     expect(compile(seen.map(statement))).to.equal("");
   });
 });

@@ -1,4 +1,4 @@
-/** Registration functions for the `gatewright` command. */
+/** Registration functions for the `gatewright` command and `@gatewright/testing`. */
 export { checkCustomResources } from "./registration/check-custom-resources.ts";
 export {
   createRolloutCheck,
@@ -26,6 +26,7 @@ export {
   CONFIGURATIONS,
   INSTALLATION_ANNOTATION,
   isOurs,
+  webhookConfigurations,
 } from "./registration/webhook-configurations.ts";
 export {
   findOtherOwner,

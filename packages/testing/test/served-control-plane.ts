@@ -3,11 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type AroundReview, createServer, type WebhookOptions } from "@gatewright/core";
 import { useControlPlane } from "@gatewright/test-infra/shared-control-plane";
-import {
-  type ControlPlane,
-  registerServer,
-  type WebhookPolicy,
-} from "../src/control-plane/index.ts";
+import { type ControlPlane, registerServer } from "../src/control-plane/index.ts";
 
 /** A test control plane whose API server calls the webhooks of a running Gatewright server. */
 export interface ServedPlane {
@@ -21,11 +17,10 @@ export async function startServedPlane(
   options: {
     webhooks: Record<string, WebhookOptions>;
     aroundReview?: AroundReview;
-    policy?: WebhookPolicy;
     apiServerArgs?: string[];
   },
 ): Promise<ServedPlane> {
-  const { webhooks, aroundReview, policy = {}, apiServerArgs = [] } = options;
+  const { webhooks, aroundReview, apiServerArgs = [] } = options;
   const folder = await mkdtemp(join(tmpdir(), "gatewright-testing-"));
   const server = await createServer({
     webhooks,
@@ -42,7 +37,7 @@ export async function startServedPlane(
     await rm(folder, { recursive: true, force: true });
   };
   try {
-    await registerServer(plane, server, { policy });
+    await registerServer(plane, server);
   } catch (error) {
     await close();
     throw error;

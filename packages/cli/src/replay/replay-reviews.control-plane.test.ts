@@ -66,10 +66,7 @@ describe("gatewright review reviews.jsonl, with reviews of a real API server", (
       ...{ tls: { development: { folder: tls } }, shutdown: { gracePeriodSeconds: 0 } },
     };
     const server = await createServer(recordReviews(options, (one) => reviews.push(one)));
-    const { unregister } = await registerServer(plane, server, {
-      name: "replay",
-      policy: { reinvocationPolicy: "IfNeeded" },
-    });
+    const { unregister } = await registerServer(plane, server, { name: "replay" });
     const path = "/api/v1/namespaces/default/pods";
     const create = async (container: string, metadata: object) => {
       const containers = [{ name: container, image: "app" }];

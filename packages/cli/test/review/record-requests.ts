@@ -27,7 +27,13 @@ export async function recordRequests(plane: ControlPlane): Promise<RequestRecord
   const server = await createServer({
     ...{ port: 0, host: "127.0.0.1", log: "silent", tls: { development: { folder } } },
     shutdown: { gracePeriodSeconds: 0 },
-    webhooks: { "all.gatewright.dev": { plugins: [receiveAll()] } },
+    webhooks: {
+      "all.gatewright.dev": {
+        plugins: [receiveAll()],
+        reinvocationPolicy: "Never",
+        disableDefaultExclusions: ["nodes", "certificatesigningrequests", "leases", "reviews"],
+      },
+    },
     aroundReview({ request }, next) {
       const object = request.object as KubernetesObject;
       received.set(keyOf(object), object);

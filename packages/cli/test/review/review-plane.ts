@@ -15,10 +15,8 @@ import {
   registerServer,
   startControlPlane,
   waitUntil,
-  type WebhookPolicy,
 } from "@gatewright/testing/control-plane";
 import type { InspectedConfigFile } from "../../src/config-file/parse-config.ts";
-import { registeredConfigurations } from "../../src/doctor/input/read-config.ts";
 import type { WebhookCall } from "../../src/review/review-request.ts";
 
 /** The API server's answer to a write request, and the webhook calls that this request caused. */
@@ -89,7 +87,7 @@ export async function openReviewPlane(config: InspectedConfigFile): Promise<Revi
         return outcome;
       },
     });
-    await registerServer(plane, server, { policy: await getPolicies(config) });
+    await registerServer(plane, server);
   } catch (error) {
     await close();
     throw error;
@@ -160,19 +158,6 @@ export function createPathLookup(
     // With `generateName`, an object has no path of its own yet.
     const own = metadata?.name === undefined ? undefined : `${path}/${metadata.name}`;
     return { path, own };
-  };
-}
-
-/**
- * Returns a function that finds the settings with which a webhook is registered in production, such as `failurePolicy`.
- */
-async function getPolicies(config: InspectedConfigFile) {
-  const configurations = await registeredConfigurations(config);
-  return ({ name, phase }: Server["endpoints"][number]): WebhookPolicy => {
-    const kind =
-      phase === "mutate" ? "MutatingWebhookConfiguration" : "ValidatingWebhookConfiguration";
-    const webhooks = configurations.find((one) => one.kind === kind)?.webhooks ?? [];
-    return webhooks.find((one) => one.name === name) ?? {};
   };
 }
 

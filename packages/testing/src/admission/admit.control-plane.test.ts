@@ -42,8 +42,7 @@ const webhooks: Record<string, WebhookOptions> = {
 describe("admit(webhooks, request), compared with a real API server", () => {
   let served: ServedPlane;
   before(async () => {
-    const policy = { reinvocationPolicy: "IfNeeded" } as const;
-    served = await startServedPlane(import.meta.filename, { webhooks, policy });
+    served = await startServedPlane(import.meta.filename, { webhooks });
   });
   after(() => served.close());
 

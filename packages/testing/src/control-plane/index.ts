@@ -26,7 +26,6 @@ export {
   registerServer,
   registerWebhooks,
   type ServerRegistration,
-  type WebhookPolicy,
 } from "./register-webhooks.ts";
 export { startControlPlane } from "./start-control-plane.ts";
 export { type WaitOptions, waitUntil } from "./wait-until.ts";
@@ -35,5 +34,4 @@ export type {
   WebhookClientConfig,
   WebhookEntry,
   WebhookRegistration,
-  WebhookRule,
 } from "./webhook-configuration.ts";

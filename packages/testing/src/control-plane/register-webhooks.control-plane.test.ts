@@ -10,7 +10,7 @@ import { type ControlPlane, registerServer, registerWebhooks } from "./index.ts"
 
 const rules = [
   { apiGroups: [""], apiVersions: ["v1"], resources: ["configmaps"], operations: ["CREATE"] },
-];
+] as const;
 const webhook = { name: "configs.example.com", rules };
 
 describe("registerWebhooks(plane, { name, webhooks, clientConfig, caBundle })", () => {
@@ -29,7 +29,8 @@ describe("registerWebhooks(plane, { name, webhooks, clientConfig, caBundle })", 
 
   let count = 0;
   /** Creates a ConfigMap, and returns kubectl's error. */
-  const create = async () => (await plane.kubectl(["create", "configmap", `c${count++}`])).stderr;
+  const create = async (namespace = "default") =>
+    (await plane.kubectl(["create", "configmap", `c${count++}`, "-n", namespace])).stderr;
   const register = (
     { url, ca }: WebhookServer,
     phases: readonly ("mutate" | "validate")[],
@@ -63,6 +64,17 @@ describe("registerWebhooks(plane, { name, webhooks, clientConfig, caBundle })", 
     await unregister();
   });
 
+  it("excludes kube-system and the server's namespace, as in production", async () => {
+    const { unregister } = await registerWebhooks(plane, {
+      ...{ namespace: "kube-public", webhooks: [{ ...webhook, phase: "validate" }] },
+      ...{ clientConfig: { url: first.url }, caBundle: first.ca },
+    });
+    expect(await create()).to.include("denied by the first server");
+    expect(await create("kube-system")).to.equal("");
+    expect(await create("kube-public")).to.equal("");
+    await unregister();
+  });
+
   it("replaces an earlier registration with the same name, which can then not be unregistered", async () => {
     const early = await register(first, ["mutate", "validate"]);
     const late = await register(second, ["validate"]);
@@ -89,10 +101,8 @@ describe("registerWebhooks(plane, { name, webhooks, clientConfig, caBundle })", 
       failurePolicy: "Ignore",
       sideEffects: "NoneOnDryRun",
       timeoutSeconds: 3,
-      admissionReviewVersions: ["v1beta1", "v1"],
-      reinvocationPolicy: "IfNeeded",
+      reinvocationPolicy: "Never",
       matchPolicy: "Exact",
-      namespaceSelector: { matchLabels: { a: "b" } },
       objectSelector: { matchLabels: { c: "d" } },
       matchConditions: [{ name: "not-mine", expression: "request.userInfo.username != 'me'" }],
     };

@@ -1,17 +1,15 @@
 import { randomUUID } from "node:crypto";
 import { readFile } from "node:fs/promises";
-import type { Server, WebhookEndpoint } from "@gatewright/core";
+import type { Phase, Server } from "@gatewright/core";
 import type { ControlPlane } from "./control-plane.ts";
 import type { ApiResponse } from "./kubectl.ts";
 import { waitUntil } from "./wait-until.ts";
 import {
   configurationsPath,
   type KubernetesObject,
-  type Phase,
   probe,
   type RegisteredWebhooks,
   registrationAnnotation,
-  type WebhookEntry,
   type WebhookRegistration,
   webhookConfiguration,
 } from "./webhook-configuration.ts";
@@ -22,6 +20,7 @@ const phases: readonly Phase[] = ["mutate", "validate"];
 
 /**
  * Registers webhooks in the API server of a test control plane, and waits until they are in effect.
+ * Excludes the same requests as a registration in production, such as those in `kube-system`.
  * Replaces an earlier registration with the same name.
  *
  * To find out whether the webhook configurations are in effect, this function creates IngressClasses in dry runs.
@@ -141,23 +140,9 @@ function succeeded(response: ApiResponse, path: string): ApiResponse["body"] {
   throw new Error(`${path}: ${response.status} ${response.body?.message ?? response.text}`);
 }
 
-/**
- * Settings for the registration of a webhook, such as `failurePolicy`.
- * They override the settings of the webhook server.
- */
-export type WebhookPolicy = Partial<Omit<WebhookEntry, "name" | "phase" | "rules">>;
-
-/** The fields that a server's endpoints have in common with the API server's webhooks. */
-const FIELDS = [
-  ...["name", "phase", "rules", "sideEffects", "failurePolicy", "timeoutSeconds"],
-  ...["namespaceSelector", "objectSelector", "matchPolicy", "matchConditions"],
-  "reinvocationPolicy",
-] as (keyof WebhookEntry & keyof WebhookEndpoint)[];
-
 /** Options of `registerServer`, which registers the webhooks of a running server. */
-export interface ServerRegistration {
-  /** The name of the Mutating- and the ValidatingWebhookConfiguration: a DNS label. @default "gatewright" */
-  name?: string;
+export interface ServerRegistration
+  extends Omit<WebhookRegistration, "webhooks" | "clientConfig" | "caBundle"> {
   /**
    * The Service by which the API server calls the webhooks, as in a cluster. The namespace must exist.
    * The certificate must be for `<name>.<namespace>.svc`.
@@ -165,16 +150,12 @@ export interface ServerRegistration {
    */
   service?: { namespace: string; name: string };
   /** The CA of the server's certificate, in PEM. @default the CA of its development certificate */
-  caBundle?: string | Uint8Array;
-  /** Settings that override the server's own, for all webhooks or for each endpoint. */
-  policy?: WebhookPolicy | ((endpoint: Server["endpoints"][number]) => WebhookPolicy);
-  /** Milliseconds until a change must take effect. @default 30_000 */
-  timeoutMs?: number;
+  caBundle?: string;
 }
 
 /**
  * Registers all webhooks of a running Gatewright server in the API server of a test control plane.
- * Resolves when the webhooks are in effect.
+ * The webhooks have the settings and exclusions of production. Resolves when the webhooks are in effect.
  * Replaces an earlier registration with the same name.
  *
  * @throws Error if there is no CA, or as `registerWebhooks` does
@@ -187,15 +168,10 @@ export async function registerServer(
   server: Pick<Server, "url" | "port" | "caFile" | "endpoints">,
   options: ServerRegistration = {},
 ): Promise<RegisteredWebhooks> {
-  const { name, service, policy = {}, timeoutMs } = options;
-  const caBundle = options.caBundle ?? (await developmentCa(server.caFile));
+  const { service, caBundle = await developmentCa(server.caFile), ...others } = options;
   return registerWebhooks(plane, {
-    ...(name === undefined ? {} : { name }),
-    ...(timeoutMs === undefined ? {} : { timeoutMs }),
-    webhooks: server.endpoints.map((endpoint) => ({
-      ...(Object.fromEntries(FIELDS.map((key) => [key, endpoint[key]])) as unknown as WebhookEntry),
-      ...(typeof policy === "function" ? policy(endpoint) : policy),
-    })),
+    ...others,
+    webhooks: server.endpoints,
     clientConfig:
       service === undefined ? { url: server.url } : { service: { ...service, port: server.port } },
     caBundle,

@@ -1,39 +1,12 @@
 import { randomUUID } from "node:crypto";
+import type { Phase, WebhookEndpoint } from "@gatewright/core";
 import { matchesRule } from "@gatewright/core/internal";
+import { webhookConfigurations } from "@gatewright/kubernetes/registration";
 import type { ControlPlane } from "./control-plane.ts";
 
-/** One rule of a webhook, which selects requests (`RuleWithOperations` of admissionregistration.k8s.io/v1). */
-export interface WebhookRule {
-  apiGroups: readonly string[];
-  apiVersions: readonly string[];
-  resources: readonly string[];
-  operations: readonly string[];
-  scope?: "Cluster" | "Namespaced" | "*";
-}
-
-/** One webhook to register in the API server. Its URL path is `/mutate/<name>` or `/validate/<name>`. */
-export interface WebhookEntry {
-  /** The webhook's name: at least three DNS segments, such as `pods.example.com`. */
-  name: string;
-  /** Selects the kind of configuration, and the path: `/mutate/<name>` or `/validate/<name>`. */
-  phase: "mutate" | "validate";
-  rules: readonly WebhookRule[];
-  /** @default "Fail" */
-  failurePolicy?: "Fail" | "Ignore";
-  /** @default "None" */
-  sideEffects?: "None" | "NoneOnDryRun";
-  /** @default ["v1"] */
-  admissionReviewVersions?: readonly string[];
-  /** The timeout, in seconds from 1 to 30. @default 10, set by the API server */
-  timeoutSeconds?: number;
-  /** For mutating webhooks only. @default "Never", set by the API server */
-  reinvocationPolicy?: "Never" | "IfNeeded";
-  /** @default "Equivalent", set by the API server */
-  matchPolicy?: "Exact" | "Equivalent";
-  namespaceSelector?: object;
-  objectSelector?: object;
-  matchConditions?: readonly { name: string; expression: string }[];
-}
+/** One webhook to register in the API server. Missing settings have the defaults of a Gatewright server. */
+export type WebhookEntry = Pick<WebhookEndpoint, "name" | "phase" | "rules"> &
+  Partial<WebhookEndpoint>;
 
 /** The address at which the API server calls the webhooks: a URL or a Service. */
 export type WebhookClientConfig =
@@ -50,10 +23,14 @@ export type WebhookClientConfig =
 export interface WebhookRegistration {
   /** The name of the Mutating- and the ValidatingWebhookConfiguration: a DNS label. @default "gatewright" */
   name?: string;
+  /** The server's namespace in production, which is excluded from the webhooks. @default "gatewright-system" */
+  namespace?: string;
+  /** @default ["v1"] */
+  admissionReviewVersions?: readonly string[];
   webhooks: readonly WebhookEntry[];
   clientConfig: WebhookClientConfig;
   /** The CA of the webhook server's certificate, in PEM. */
-  caBundle: string | Uint8Array;
+  caBundle: string;
   /** Milliseconds until a change must take effect. @default 30_000 */
   timeoutMs?: number;
 }
@@ -84,7 +61,7 @@ export function configurationsPath(phase: Phase): string {
 }
 
 /**
- * Creates the mutating or the validating webhook configuration for a registration.
+ * Creates the mutating or the validating webhook configuration as in production, and adds the webhook for `probe`.
  *
  * @param token - text that is unique to this registration
  * @returns undefined if there is no webhook of this phase
@@ -95,39 +72,40 @@ export function webhookConfiguration(
   token: string,
   registration: WebhookRegistration,
 ): KubernetesObject | undefined {
-  const entries = registration.webhooks.filter((webhook) => webhook.phase === phase);
-  if (entries.length === 0) return undefined;
+  const {
+    namespace = "gatewright-system",
+    admissionReviewVersions,
+    clientConfig,
+    caBundle,
+  } = registration;
+  const endpoints = registration.webhooks.filter((entry) => entry.phase === phase).map(toEndpoint);
+  const options = { name, namespace, clientConfig, caBundle };
+  const [configuration] = webhookConfigurations(endpoints, options);
+  if (configuration === undefined) return undefined;
+  const { metadata, webhooks } = configuration;
   return {
-    apiVersion: "admissionregistration.k8s.io/v1",
-    kind: phase === "mutate" ? "MutatingWebhookConfiguration" : "ValidatingWebhookConfiguration",
-    metadata: { name, annotations: { [registrationAnnotation]: token } },
+    ...configuration,
+    metadata: {
+      ...metadata,
+      annotations: { ...metadata.annotations, [registrationAnnotation]: token },
+    },
     webhooks: [
       probeEntry(phase, token),
-      ...entries.map((entry) => webhook(removeProbeEntry(entry), registration)),
+      ...webhooks.map((one) => ({
+        ...one,
+        ...(admissionReviewVersions && { admissionReviewVersions }),
+      })),
     ],
   };
 }
 
-function webhook(entry: WebhookEntry, { clientConfig, caBundle }: WebhookRegistration): object {
-  const { phase, reinvocationPolicy, ...declared } = entry;
-  const path = `/${phase}/${entry.name}`;
-  const { url, service } = clientConfig;
+function toEndpoint(entry: WebhookEntry): WebhookEndpoint {
   return {
-    failurePolicy: "Fail",
-    sideEffects: "None",
-    admissionReviewVersions: ["v1"],
-    ...declared,
-    ...(phase === "mutate" && reinvocationPolicy && { reinvocationPolicy }),
-    clientConfig: {
-      caBundle: Buffer.from(caBundle).toString("base64"),
-      ...(url === undefined
-        ? { service: { ...service, path } }
-        : { url: `${url.replace(/\/+$/, "")}${path}` }),
-    },
+    ...{ path: `/${entry.phase}/${entry.name}`, plugins: [] },
+    ...{ failurePolicy: "Fail", sideEffects: "None", timeoutSeconds: 10 },
+    ...excludeProbe(entry),
   };
 }
-
-export type Phase = WebhookEntry["phase"];
 
 /** Label of the IngressClasses that `probe` creates in dry runs. */
 const label = "probe.gatewright.dev";
@@ -141,7 +119,7 @@ const creation = {
 };
 
 /** Creates a webhook that rejects the dry runs of `probe`, to show that the webhook configuration is in effect. */
-export function probeEntry(phase: Phase, token: string): object {
+function probeEntry(phase: Phase, token: string): object {
   return {
     name: `${phase}.${label}`,
     admissionReviewVersions: ["v1"],
@@ -166,7 +144,7 @@ export function probeEntry(phase: Phase, token: string): object {
 }
 
 /** Adds a match condition to a webhook, so that the API server does not call it for the dry runs of `probe`. */
-export function removeProbeEntry(entry: WebhookEntry): WebhookEntry {
+function excludeProbe(entry: WebhookEntry): WebhookEntry {
   if (!entry.rules.some((rule) => matchesRule(rule, creation))) return entry;
   const other = `request.resource.resource != '${resource}'`;
   const expression = `${other} || !request.name.startsWith('${namePrefix}')`;
