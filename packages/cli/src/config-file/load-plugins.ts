@@ -35,6 +35,7 @@ export async function loadFileWebhooks(
   // The JSON Schemas of the plugins' configurations, by the pointer of the plugin.
   const schemas = new Map<string, unknown>();
   const skipped = new Set<string>();
+  const known = new Set<string>();
   const isSkipped = (...names: string[]) => {
     const name = names.find((one) => skip.includes(one));
     if (name !== undefined) skipped.add(name);
@@ -52,6 +53,7 @@ export async function loadFileWebhooks(
       return undefined;
     }
     if (isSkipped(plugin.name)) return undefined;
+    known.add(plugin.name);
     schemas.set(pointer, plugin.definition.config);
     return { ...settings, plugin };
   };
@@ -97,7 +99,7 @@ export async function loadFileWebhooks(
     issues.push(
       createIssue(
         "/webhooks",
-        `no webhook has the plugin ${name} of --skip: use its name in this file`,
+        `no webhook has the plugin ${name} of --skip: use one of ${[...known, ...skipped].join(", ")}`,
       ),
     );
   }

@@ -159,11 +159,16 @@ async function connect({ url, ...options }: LoadMessage["cluster"]): Promise<Clu
 
 /** Returns a logger without the lines about failed reviews, because `gatewright dev` prints each review itself. */
 function withoutReviews(log: Logger): Logger {
-  const error = (...line: [object | string, string?]): void => {
-    if (line[1] !== "plugin error") (log.error as (...given: unknown[]) => void)(...line);
-  };
+  const without =
+    (level: "warn" | "error", message: string) =>
+    (...line: [object | string, string?]): void => {
+      if (line[1] !== message) (log[level] as (...given: unknown[]) => void)(...line);
+    };
   return {
-    ...{ debug: log.debug.bind(log), info: log.info.bind(log), warn: log.warn.bind(log), error },
+    debug: log.debug.bind(log),
+    info: log.info.bind(log),
+    warn: without("warn", "slow plugin"),
+    error: without("error", "plugin error"),
     child: (fields) => withoutReviews(log.child(fields)),
   };
 }

@@ -478,8 +478,17 @@ spec:
     const unknown = await review(runAsNonRoot, ["-", "--skip", "scaner"], pod("api"));
     expect(unknown.code).to.equal(2);
     expect(unknown.err).to.match(
-      /gatewright\.yaml:2:1: \/webhooks: no webhook has the plugin scaner of --skip/,
+      /gatewright\.yaml:2:1: \/webhooks: no webhook has the plugin scaner of --skip: use one of run-as-nonroot/,
     );
+  });
+
+  it("suggests --skip if a plugin that calls a service fails", async () => {
+    const plugin = `import { definePlugin } from "${import.meta.resolve("@gatewright/core")}";
+      export default definePlugin({ name: "costs", connects: ["https://costs.finance.svc"],
+        validate: { on: { "v1/pods": ["*"] }, handle() { throw new Error("no token"); } } });`;
+    await folder.write("costs.mjs", plugin);
+    const { out } = await review("{ plugins: [{ plugin: ./costs.mjs }] }", ["-"], pod("api"));
+    expect(out).to.match(/costs failed: no token.*--skip costs/);
   });
 
   it("uses environment variables, but gatewright manifests uses the values for the cluster", async () => {

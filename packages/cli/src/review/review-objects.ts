@@ -47,8 +47,10 @@ export async function reviewObjects(options: ReviewOptions): Promise<ObjectRevie
   const subjects = createSubjects(options, cluster, hooks);
   const isReceiver = createReceiverCheck(subjects.map(({ request }) => request));
   const reads = new Map<string, readonly string[]>();
+  const withServices = new Set<string>();
   const webhooks = await filterPlugins(config.options.webhooks, ({ plugin }, description) => {
     reads.set(plugin.name, description.reads);
+    if (description.connections.length > 0) withServices.add(plugin.name);
     return isReceiver(description);
   });
   const entries = Object.values(webhooks).flatMap(({ plugins, enforcement = "enforce" }) =>
@@ -127,7 +129,15 @@ export async function reviewObjects(options: ReviewOptions): Promise<ObjectRevie
         const error = findQuotaError({ ...request, object: result.object });
         if (error !== undefined) messages.push(refuse(error, placeOf("")));
       }
-      results.set(subject, toObjectReview(subject, result, messages, options));
+      const advised = messages.map((one) =>
+        one.message.startsWith("failed: ") && withServices.has(one.plugin)
+          ? {
+              ...one,
+              message: `${one.message}; to review without its service: --skip ${one.plugin}`,
+            }
+          : one,
+      );
+      results.set(subject, toObjectReview(subject, result, advised, options));
     }
     return subjects.flatMap((subject) => results.get(subject) ?? []);
   } finally {
