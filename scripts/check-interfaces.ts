@@ -40,6 +40,8 @@ for (const [name, entry] of Object.entries(ENTRIES)) {
       },
       apiReport: {
         enabled: true,
+        // Types without an exported name are also part of the interface.
+        includeForgottenExports: true,
         reportFileName: `${name}.api.md`,
         reportFolder,
         reportTempFolder: resolve(".cache/interfaces"),
@@ -49,11 +51,7 @@ for (const [name, entry] of Object.entries(ENTRIES)) {
       tsdocMetadata: { enabled: false },
       messages: {
         compilerMessageReporting: quiet,
-        // The report contains a warning for each type that users need, but that is not exported.
-        extractorMessageReporting: {
-          ...quiet,
-          "ae-forgotten-export": { logLevel: ExtractorLogLevel.Warning, addToApiReportFile: true },
-        },
+        extractorMessageReporting: quiet,
         tsdocMessageReporting: quiet,
       },
     },

@@ -1,4 +1,5 @@
-import { type Enforcement, definePlugin } from "@gatewright/core";
+import { definePlugin } from "@gatewright/core";
+import type { Enforcement } from "@gatewright/core/internal";
 import runAsNonRoot from "@gatewright/plugin-run-as-nonroot";
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";

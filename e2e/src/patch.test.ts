@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
-import { type AdmissionObject, definePlugin } from "@gatewright/core";
+import { definePlugin } from "@gatewright/core";
+import type { AdmissionObject } from "@gatewright/core/internal";
 import { type ApiResponse, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import fc from "fast-check";

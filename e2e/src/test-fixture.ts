@@ -5,9 +5,9 @@ import {
   type Plugin,
   type Server,
   type ServerOptions,
-  type TlsOptions,
   type WebhookOptions,
 } from "@gatewright/core";
+import type { TlsOptions } from "@gatewright/core/internal";
 import {
   type ControlPlane,
   type KubectlResult,

@@ -8,7 +8,7 @@ export { formatDenial } from "./admission/handler-context.ts";
 export type { Outcome } from "./admission/outcome.ts";
 export { ConfigurationError, GatewrightError } from "./errors.ts";
 export type { AdmissionRequest } from "./k8s/admission-review.ts";
-export { matchesLabelSelector } from "./k8s/label-selector.ts";
+export { matchesLabelSelector, parseLabelSelector } from "./k8s/label-selector.ts";
 export { toValidatingRequest } from "./k8s/object.ts";
 export { checkQuantities, parseQuantity } from "./k8s/quantity.ts";
 export { SYSTEM_CONTROLLERS } from "./k8s/system-controllers.ts";

@@ -51,14 +51,13 @@ export {
   type ServedResource,
 } from "./k8s/builtin-resources.ts";
 export {
-  getLabelKeys,
   type LabelRequirement,
   type Labels,
   matchesLabels,
   matchesLabelSelector,
   parseLabelSelector,
 } from "./k8s/label-selector.ts";
-export { isEqualData, isRecord, toValidatingRequest } from "./k8s/object.ts";
+export { isEqualData, isRecord, toFrozenData, toValidatingRequest } from "./k8s/object.ts";
 export { createPod, findNewPodTemplate, setDefaultRequests } from "./k8s/pod-template.ts";
 export { findQuantityMistakes, toQuantity } from "./k8s/quantity.ts";
 export { parseResourceKey, type ResourceParts } from "./k8s/resource.ts";
@@ -76,6 +75,8 @@ export { applyPatch, type PatchOperation } from "./patch/json-patch.ts";
 export { isPlugin } from "./plugin/define-plugin.ts";
 export { currentCode } from "./http/current-plugin.ts";
 export { onPluginCode, watchPluginCode } from "./plugin/watch-code.ts";
+export { type ReadMethod, wrapReads } from "./plugin/wrap-reads.ts";
+export { ACCESS_REVIEWS } from "./cluster/access-review.ts";
 export { suggestKey } from "./suggest.ts";
 export { closed, name, text, validateSchema } from "./plugin/validate-schema.ts";
 export {
@@ -123,3 +124,16 @@ export {
 export { type Caller, canIssue, findRefusal, type Refusal } from "./tls/verify-chain.ts";
 export { loadWebhooks } from "./webhook/load-webhooks.ts";
 export { pluginSettings, webhookSchema, webhooksSchema } from "./webhook/options.ts";
+export type { ClusterSource } from "./pipeline/open-cluster.ts";
+export type { DeletionOptions, ObjectOf, ObjectToWrite } from "./cluster/cluster.ts";
+export type { ConfigurationIssue } from "./errors.ts";
+export type { AdmissionObject } from "./k8s/admission-review.ts";
+export type { Rule } from "./k8s/rule.ts";
+export type { LogLevel } from "./logger.ts";
+export type { StartedPlugins } from "./server/options.ts";
+export type { RegistrationProvider } from "./server/registration.ts";
+export type { CertificateFiles } from "./tls/certificate-files.ts";
+export type { CertificateProvider } from "./tls/certificate-source.ts";
+export type { TlsOptions } from "./tls/open-certificate.ts";
+export type { Phase } from "./webhook/endpoint.ts";
+export type { DefaultExclusion, Enforcement, MatchCondition } from "./webhook/options.ts";

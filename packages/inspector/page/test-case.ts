@@ -1,4 +1,3 @@
-import type { KubernetesObject } from "@gatewright/core";
 import type { RecordedFinding, RecordedPlugin, RecordedReview } from "../src/recorded-review.ts";
 import { describeObject } from "./model.ts";
 import { applyPatch } from "./yaml.ts";
@@ -69,24 +68,6 @@ function toExpectation(findings: readonly RecordedFinding[], patch: RecordedPlug
     : { list: "allows", expected: {} };
 }
 
-/** Returns the objects that a plugin has read, each once, and without the fields that a cluster sets itself. */
-function listObjects(reads: RecordedPlugin["reads"]): object[] {
-  const found = reads
-    .filter(({ method }) => method !== "username")
-    .flatMap(({ result }) => (result ?? []) as KubernetesObject | KubernetesObject[]);
-  const objects = found.map(({ apiVersion, kind, metadata = {}, ...rest }) => {
-    const { uid: _uid, resourceVersion: _version, ...others } = metadata;
-    return { apiVersion, kind, metadata: others, ...rest };
-  });
-  // As in a real cluster, an object needs its Namespace.
-  const namespaces = objects.flatMap(({ metadata: { namespace: name } }) =>
-    name === undefined ? [] : { apiVersion: "v1", kind: "Namespace", metadata: { name } },
-  );
-  const toKey = ({ apiVersion, kind, metadata }: KubernetesObject) =>
-    [apiVersion, kind, metadata?.namespace, metadata?.name].join(" ");
-  return [...new Map([...namespaces, ...objects].map((one) => [toKey(one), one])).values()];
-}
-
 /** Returns the test case for one plugin. */
 function toPluginCase(
   request: Request,
@@ -96,20 +77,20 @@ function toPluginCase(
   const own = findings.filter(({ plugin }) => plugin === name);
   const { list, expected } = toExpectation(own, patch);
   const warnings = own.filter(({ kind }) => kind === "warning").map(getPlainMessage);
-  const objects = listObjects(reads);
+  const recordedReads = [
+    ...new Map(reads.map((one) => [JSON.stringify([one.method, one.args]), one])).values(),
+  ];
   const values = {
     ...(config !== undefined && { config }),
     ...(isPodTemplate && { podTemplates: "deny" }),
     ...expected,
     ...(warnings.length > 0 && { warnings }),
+    ...(recordedReads.length > 0 && { recordedReads }),
   };
   const fields = [
     `name: ${JSON.stringify(`${request.operation} ${describeObject(request)}`)}`,
     `request: ${toBuilderCall(request)}`,
     ...Object.entries(values).map(([key, value]) => `${key}: ${toCode(value)}`),
-    ...(objects.length > 0
-      ? [`cluster: () => createFakeCluster({ objects: ${toCode(objects)} })`]
-      : []),
   ];
   const body = fields.map((field) => `  ${field.replaceAll("\n", "\n  ")},\n`).join("");
   return `// For the list "${list}" in the test of the plugin ${name}\n{\n${body}},\n`;

@@ -4,7 +4,6 @@ import type {
   AroundReview,
   Logger,
   Outcome,
-  ReviewContext,
   ServerOptions,
 } from "@gatewright/core";
 import type {
@@ -14,7 +13,7 @@ import type {
   RecordedRead,
   RecordedReview,
 } from "./recorded-review.ts";
-import { describeError } from "@gatewright/core/internal";
+import { describeError, wrapReads } from "@gatewright/core/internal";
 import { createRedactor, redactPatch } from "./redact.ts";
 
 /**
@@ -118,16 +117,17 @@ export function recordReviews<
       milliseconds: 0,
       isRunning: true,
       log: [],
-      reads: [],
+      reads: [] as RecordedRead[],
     };
     review.plugins.push(one);
     review.showRunning();
     const startedAt = performance.now();
-    const recorded = {
-      ...context,
-      log: recordLog(context.log, one.log),
-      cluster: recordReads(context.cluster, one.reads),
-    };
+    const logging = { ...context, log: recordLog(context.log, one.log) };
+    const recorded = wrapReads(logging, async (method, args, read) => {
+      const result = await read();
+      one.reads.push({ method, args, result });
+      return result;
+    });
     const end = (): void => {
       one.milliseconds = performance.now() - startedAt;
       one.isRunning = false;
@@ -202,25 +202,6 @@ function copy(fields: object): object {
   }
 }
 
-const READS = ["get", "list", "username"];
-
-function recordReads(
-  cluster: ReviewContext["cluster"],
-  reads: RecordedRead[],
-): ReviewContext["cluster"] {
-  return new Proxy(cluster, {
-    get(target, key) {
-      const member: unknown = Reflect.get(target, key, target);
-      if (typeof member !== "function" || !READS.includes(String(key))) return member;
-      return async (...args: unknown[]) => {
-        const result: unknown = await Reflect.apply(member, target, args);
-        reads.push({ method: key as RecordedRead["method"], args, result });
-        return result;
-      };
-    },
-  });
-}
-
 function toRecordedReview(
   path: string,
   request: AdmissionRequest,
@@ -230,7 +211,11 @@ function toRecordedReview(
 ): RecordedReview {
   const { object, oldObject, ...facts } = request;
   const isSecret = request.kind.kind === "Secret";
-  const isSecretRead = ({ args }: RecordedRead) => args[0] === "v1/secrets";
+  // A plugin can keep any part of a Secret under any name, so all of it counts as the Secret's data.
+  const toChecked = ({ args, result }: RecordedRead): [{ data: unknown }, boolean] => [
+    { data: result },
+    args[0] === "v1/secrets",
+  ];
   const { collect, redact } = createRedactor();
   const changes = new Map(outcome.changes?.map(({ plugin, patch }) => [plugin, patch]));
   try {
@@ -238,7 +223,7 @@ function toRecordedReview(
     for (const one of [object, oldObject]) collect(one, isSecret);
     for (const { config } of plugins) collect(config);
     for (const read of plugins.flatMap(({ reads }) => reads)) {
-      collect(read.result, isSecretRead(read));
+      collect(...toChecked(read));
     }
     const review: RecordedReview = {
       ...{ id: `${path}/${request.uid}`, path, result: getResult(outcome), ...times },
@@ -251,7 +236,7 @@ function toRecordedReview(
       plugins: plugins.map(
         ({ name, config, isPodTemplate, milliseconds, log, reads }): RecordedPlugin => {
           const redactRead = (read: RecordedRead): RecordedRead => {
-            return { ...read, result: redact(read.result, isSecretRead(read)) };
+            return { ...read, result: redact(...toChecked(read)).data };
           };
           const patch = changes.get(name);
           return {

@@ -73,8 +73,9 @@ export interface RecordedLine {
 
 /** A call of a plugin that has read from the cluster, with its result. */
 export interface RecordedRead {
-  readonly method: "get" | "list" | "username";
+  readonly method: "get" | "list" | "username" | "can";
   /** The arguments of the call, such as `["v1/namespaces", "team-a"]`. */
   readonly args: readonly unknown[];
+  /** For `get` and `list`: what the plugin keeps of the objects, by its `reads`. */
   readonly result: unknown;
 }

@@ -1,4 +1,5 @@
-import type { Rule, WebhookEndpoint } from "@gatewright/core";
+import type { WebhookEndpoint } from "@gatewright/core";
+import type { Rule } from "@gatewright/core/internal";
 
 export const everything: Rule = {
   apiGroups: ["*"],

@@ -1,7 +1,7 @@
 import { definePlugin } from "@gatewright/core";
-import { BREAK_GLASS, type ClusterConfig, CONFIG } from "./config.ts";
+import { type ClusterConfig, CONFIG } from "./config.ts";
 import { withMembers } from "./etcd.ts";
-import { reviewDeletion } from "./review-deletion.ts";
+import { reviewDeletion, toPod } from "./review-deletion.ts";
 
 /** Controllers that remove the Pods of deleted namespaces and nodes. */
 const CONTROLLERS = [
@@ -22,7 +22,7 @@ export default definePlugin({
   reads: ({ clusters }) => ({
     "v1/pods": {
       namespaces: [...new Set(clusters.map(({ namespace }) => namespace))],
-      fields: [`metadata.annotations["${BREAK_GLASS}"]`, "status.phase", "status.conditions"],
+      keep: toPod,
     },
   }),
   connects: ({ clusters }) => clusters.flatMap(({ members }) => Object.values(members)),
@@ -31,7 +31,7 @@ export default definePlugin({
     // An eviction deletes the Pod without a DELETE request.
     on: { "v1/pods": ["DELETE"], "v1/pods/eviction": ["CREATE"] },
     sideEffects: "NoneOnDryRun",
-    neverExcludeNamespaces: ({ clusters }) => clusters.map(({ namespace }) => namespace),
+    mustReceive: ({ clusters }) => ({ namespaces: clusters.map(({ namespace }) => namespace) }),
     async handle(request, { cluster, config, state, deadline, deny, warn, audit, log }) {
       const { operation, namespace = "", userInfo, object, oldObject } = request;
       // An item of a deletecollection has its name only in the object.
@@ -45,7 +45,7 @@ export default definePlugin({
 
       const group = userInfo.groups?.find((each) => config.breakGlass.includes(each));
       // The cache may not have an annotation that was just added.
-      const reason = (oldObject ?? pod).metadata.annotations?.[BREAK_GLASS] ?? "";
+      const reason = (oldObject ? toPod(oldObject) : pod).breakGlass;
       const isReason = !/^(false|no|0|)$/i.test(reason);
       const exemption = isReason ? reason : group && `group ${group}`;
       if (exemption) {

@@ -1,4 +1,4 @@
-import type { DeepReadonly, ObjectOf } from "@gatewright/core";
+import type { DeepReadonly, Kinds } from "@gatewright/core";
 import { BREAK_GLASS, type ClusterConfig } from "./config.ts";
 import {
   type AnsweringMember,
@@ -11,7 +11,22 @@ import {
   recordDeletion,
 } from "./etcd.ts";
 
-export type Pod = DeepReadonly<ObjectOf<"v1/pods">>;
+/** Returns what the plugin keeps of a Pod. */
+export function toPod({ metadata, status }: DeepReadonly<Kinds["v1/pods"]>) {
+  const { name = "", namespace, uid = "", creationTimestamp, deletionTimestamp } = metadata;
+  return {
+    name,
+    namespace,
+    uid,
+    creationTimestamp,
+    deletionTimestamp,
+    breakGlass: metadata.annotations?.[BREAK_GLASS] ?? "",
+    phase: status?.phase,
+    isReady: status?.conditions?.find(({ type }) => type === "Ready")?.status === "True",
+  };
+}
+
+type Pod = ReturnType<typeof toPod>;
 
 export interface Deletion {
   readonly pod: Pod;
@@ -43,7 +58,7 @@ const REPEAT_SECONDS = 5;
  */
 export async function reviewDeletion(deletion: Deletion): Promise<Result> {
   const { pod, pods, members, config, isDryRun } = deletion;
-  const { name = "", namespace, uid = "", creationTimestamp } = pod.metadata;
+  const { name, namespace, uid, creationTimestamp } = pod;
   const target = members.find((member) => member.pod === name);
   const answers = members.filter((member) => "term" in member);
   const [latest] = answers.toSorted((one, other) => other.term - one.term);
@@ -130,7 +145,7 @@ async function checkLastDeletion(
 ): Promise<{ readonly wait?: string; readonly isRecorded?: boolean }> {
   if (member.record === undefined) return {};
   const recorded = JSON.parse(member.record.value.toString()) as RecordedPod;
-  const last = pods.find(({ metadata }) => metadata.name === recorded.name)?.metadata;
+  const last = pods.find(({ name }) => name === recorded.name);
   // As soon as the deletion is visible, the state of the Pod is enough.
   if (last === undefined || last.deletionTimestamp) return {};
   if (last.uid !== recorded.uid) {
@@ -161,12 +176,11 @@ function findProblem(
   pods: readonly Pod[],
   latest: AnsweringMember | undefined,
 ): string | undefined {
-  const pod = pods.find(({ metadata }) => metadata.name === member.pod);
+  const pod = pods.find(({ name }) => name === member.pod);
   if (pod === undefined) return "does not exist";
-  if (pod.metadata.deletionTimestamp) return "is being deleted";
+  if (pod.deletionTimestamp) return "is being deleted";
   // A PodDisruptionBudget also counts only ready Pods.
-  const ready = pod.status?.conditions?.find(({ type }) => type === "Ready");
-  if (ready?.status !== "True") return "is not ready";
+  if (!pod.isReady) return "is not ready";
   if ("problem" in member) return member.problem;
   const { leaderId, term } = member;
   const isLatest = leaderId !== "0" && leaderId === latest?.leaderId && term === latest.term;
@@ -174,7 +188,7 @@ function findProblem(
 }
 
 /** Returns whether a Pod has ended. Its status is not enough, because users may change it. */
-function hasEnded({ status }: Pod, member: Member | undefined): boolean {
-  const isReported = status?.phase === "Failed" || status?.phase === "Succeeded";
+function hasEnded({ phase }: Pod, member: Member | undefined): boolean {
+  const isReported = phase === "Failed" || phase === "Succeeded";
   return isReported && member !== undefined && "isStopped" in member && member.isStopped === true;
 }

@@ -5,8 +5,8 @@ import {
   type DeepReadonly,
   type KubernetesObject,
   matchesGlob,
+  parseLabelSelector,
 } from "@gatewright/core";
-import { getLabelKeys, parseLabelSelector } from "@gatewright/core/internal";
 import { getCounted } from "./limits.ts";
 
 const text = { type: "string", minLength: 1 } as const;
@@ -151,12 +151,6 @@ export function getRequiredLimits({ rules }: Config): string[] {
       return resource !== "" && !hasDefault;
     });
   });
-}
-
-/** Returns the labels of Namespaces that the rules use, as paths of fields. */
-export function getLabelFields({ rules }: Config): string[] {
-  const keys = rules.flatMap(({ match }) => getLabelKeys(match.labelSelector ?? ""));
-  return keys.map((key) => `metadata.labels["${key}"]`);
 }
 
 /** A quota could stop Pods that the cluster needs. */

@@ -1,15 +1,14 @@
 import { setTimeout } from "node:timers/promises";
 import {
-  type Cluster,
   type ClusterError,
   definePlugin,
   parseQuantity,
   type ReconcileResult,
 } from "@gatewright/core";
-import { checkConfig, CONFIG, findRule, getLabelFields, getRequiredLimits } from "./config.ts";
+import { checkConfig, CONFIG, getRequiredLimits } from "./config.ts";
 import { countsBuiltIn, NAME } from "./limits.ts";
+import { type QuotaCluster, reads } from "./reads.ts";
 import {
-  getCreation,
   getProtectedChange,
   getReviewed,
   getSpec,
@@ -19,8 +18,6 @@ import {
 } from "./review.ts";
 
 const LABELS = { "app.kubernetes.io/managed-by": "gatewright" };
-/** Selects the objects of this plugin. Those of a Gatewright installation have the label `instance`, too. */
-const SELECTOR = "app.kubernetes.io/managed-by=gatewright,!app.kubernetes.io/instance";
 
 /** Age of a namespace, in milliseconds, up to which a wrong count is corrected by a new quota. */
 const REPAIR_MS = 60_000;
@@ -36,11 +33,7 @@ export default definePlugin({
   name: "namespace-quota",
   config: CONFIG,
   checkConfig,
-  reads: (config) => ({
-    "v1/namespaces": getLabelFields(config),
-    "v1/resourcequotas": { names: [NAME], fields: ["metadata.labels", "spec", "status"] },
-    "v1/limitranges": { names: [NAME], fields: ["metadata.labels", "spec"] },
-  }),
+  reads,
   writes: {
     "v1/resourcequotas": ["create", "update", "delete"],
     "v1/resourcequotas/status": ["create", "patch"],
@@ -66,7 +59,7 @@ export default definePlugin({
       try {
         const namespace = await cluster.get("v1/namespaces", request.namespace ?? "");
         change = getProtectedChange(request, namespace, config);
-        mustWait = await mustWaitForCount(request, namespace, config, state.startedAt, cluster);
+        mustWait = await mustWaitForCount(request, namespace, state.startedAt, cluster);
       } catch (error) {
         // The server loses its rights when the plugin is removed. Nobody creates quotas from then on.
         if (![401, 403].includes((error as ClusterError).status)) throw error;
@@ -94,22 +87,19 @@ export default definePlugin({
     resource: "v1/namespaces",
     maxConcurrentReconciles: 4,
     watches: {
-      "v1/resourcequotas": ({ metadata }) =>
-        metadata.name === NAME ? { name: metadata.namespace } : undefined,
-      "v1/limitranges": ({ metadata }) =>
-        metadata.name === NAME ? { name: metadata.namespace } : undefined,
+      "v1/resourcequotas": ({ namespace }) => ({ name: namespace }),
+      "v1/limitranges": ({ namespace }) => ({ name: namespace }),
     },
-    async handle({ name: namespace, object }, { cluster, config, state, signal }) {
-      if (object === undefined || object.metadata.deletionTimestamp) return undefined;
+    async handle({ name: namespace, object }, { cluster, state, signal }) {
+      if (object === undefined || object.isEnding) return undefined;
       // Kubernetes creates objects such as kube-root-ca.crt a moment after the namespace, and must count them.
-      const age = Date.now() - getCreation(object);
+      const age = Date.now() - object.createdAt;
       if (age < SETTLE_MS) return { requeueAfterSeconds: (SETTLE_MS - age) / 1_000 };
 
       const isServerNamespace = (await cluster.username()).startsWith(
         `system:serviceaccount:${namespace}:`,
       );
-      const { quota = {}, limitRange } =
-        (isServerNamespace ? undefined : findRule(object, config)) ?? {};
+      const { quota = {}, limitRange } = (isServerNamespace ? undefined : object.rule) ?? {};
       const limits = Object.entries(quota).map(([limit, value]) => {
         return [limit, String(countsBuiltIn(limit) ? (parseQuantity(value) ?? 0) + 1 : value)];
       });
@@ -119,16 +109,14 @@ export default definePlugin({
         ["v1/limitranges", "LimitRange", limitRange],
       ] as const;
       for (const [resource, kind, spec] of desired) {
-        // Without a rule, only objects of this plugin are deleted.
-        const labelSelector = spec ? undefined : SELECTOR;
-        const all = await cluster.list<string>(resource, { namespace, labelSelector });
-        const found = all.find(({ metadata }) => metadata?.name === NAME);
+        const [found] = await cluster.list(resource, { namespace });
         if (spec === undefined) {
-          if (found) await cluster.delete(resource, NAME, { namespace });
+          // Without a rule, only objects of this plugin are deleted.
+          if (found?.isOwn) await cluster.delete(resource, NAME, { namespace });
           continue;
         }
         const key = JSON.stringify(spec);
-        if (found && JSON.stringify(getSpec(found)) === state.storedSpecs.get(key)) continue;
+        if (found && JSON.stringify(found.spec) === state.storedSpecs.get(key)) continue;
         const metadata = { name: NAME, namespace, labels: LABELS };
         const written = { apiVersion: "v1", kind, metadata, spec };
         if (found) {
@@ -136,7 +124,7 @@ export default definePlugin({
           state.storedSpecs.set(key, JSON.stringify(getSpec(stored)));
           continue;
         }
-        if (getCreation(object) < state.startedAt) await slowDown(cluster, signal);
+        if (object.createdAt < state.startedAt) await slowDown(cluster, signal);
         await cluster.create<string>(resource, written).catch((error: ClusterError) => {
           // The object is newer than the cache. It starts the next reconcile.
           if (error.status !== 409) throw error;
@@ -148,10 +136,10 @@ export default definePlugin({
 });
 
 /** Delays the quota of an existing namespace while many others wait for their first count. */
-async function slowDown(cluster: Pick<Cluster, "list">, signal: AbortSignal): Promise<void> {
-  const all = await cluster.list("v1/resourcequotas", { labelSelector: SELECTOR });
+async function slowDown(cluster: QuotaCluster, signal: AbortSignal): Promise<void> {
+  const all = await cluster.list("v1/resourcequotas");
   // kube-controller-manager counts about 20 quotas a second, in the order of creation. New namespaces should not wait for it.
-  if (all.filter(({ status }) => status?.hard === undefined).length > 10) {
+  if (all.filter(({ isOwn, status }) => isOwn && status?.hard === undefined).length > 10) {
     await setTimeout(500, undefined, { signal });
   }
 }
@@ -160,10 +148,9 @@ async function slowDown(cluster: Pick<Cluster, "list">, signal: AbortSignal): Pr
 async function repairCount(
   namespace: string,
   age: number,
-  cluster: Cluster,
+  cluster: QuotaCluster,
 ): Promise<ReconcileResult | undefined> {
-  const quotas = await cluster.list("v1/resourcequotas", { namespace });
-  const quota = quotas.find(({ metadata }) => metadata.name === NAME);
+  const [quota] = await cluster.list("v1/resourcequotas", { namespace });
   const { hard = {}, used = {} } = quota?.status ?? {};
   // The API server refuses objects of custom resources that were installed after the quota.
   const unknown = Object.keys(hard).filter((limit) => !Object.hasOwn(used, limit));
@@ -175,7 +162,7 @@ async function repairCount(
   }
   // The controller misses an object that is created during the count. For a new quota, it counts all objects.
   if (quota === undefined || !missesBuiltIn(quota) || age > REPAIR_MS) return undefined;
-  if (getCreation(quota) > Date.now() - SETTLE_MS) return { requeueAfterSeconds: 1 };
+  if (quota.createdAt > Date.now() - SETTLE_MS) return { requeueAfterSeconds: 1 };
   await cluster.delete("v1/resourcequotas", NAME, { namespace });
   return undefined;
 }

@@ -1,19 +1,15 @@
 import { isDeepStrictEqual } from "node:util";
 import {
   type AdmissionRequest,
-  type Cluster,
   type DeepReadonly,
-  type KubernetesObject,
-  type ObjectOf,
   type Operation,
   SYSTEM_CONTROLLERS,
 } from "@gatewright/core";
 import { type Config, findRule } from "./config.ts";
 import { BUILT_IN, countsBuiltIn, getCounted, NAME } from "./limits.ts";
+import type { Namespace, QuotaCluster, ResourceQuota } from "./reads.ts";
 
 type Request = DeepReadonly<Omit<AdmissionRequest, "options">>;
-type Namespace = DeepReadonly<ObjectOf<"v1/namespaces">>;
-type ResourceQuota = DeepReadonly<ObjectOf<"v1/resourcequotas">>;
 
 /** Milliseconds after which all API servers know a new object. */
 export const SETTLE_MS = 2_000;
@@ -39,7 +35,7 @@ export function getProtectedChange(
   // Kubernetes counts the objects, and deletes them with their namespace or owner.
   const isController = SYSTEM_CONTROLLERS.includes(userInfo.username ?? "");
   // A new namespace may not be in the cache yet.
-  const hasRule = namespace === undefined || findRule(namespace, config) !== undefined;
+  const hasRule = namespace === undefined || namespace.rule !== undefined;
   if (hasRule && MANAGED.includes(resource) && !isController) {
     if (name === NAME) return `change ${resource} ${NAME}`;
     // Such a quota could prevent the creation of the managed objects.
@@ -50,10 +46,10 @@ export function getProtectedChange(
   }
   // The garbage collector deletes what users choose by owner references.
   const isNamespaceEnding =
-    namespace?.metadata.deletionTimestamp !== undefined ||
+    namespace?.isEnding === true ||
     userInfo.username === "system:serviceaccount:kube-system:namespace-controller";
   const isBuiltIn = operation === "DELETE" && BUILT_IN.get(resource) === name;
-  if (!isBuiltIn || isNamespaceEnding || !isCounted(resource, namespace, config)) return undefined;
+  if (!isBuiltIn || isNamespaceEnding || !isCounted(resource, namespace)) return undefined;
   // Without this object, the quota would have space for one more object of the user.
   return `delete ${resource} ${name}`;
 }
@@ -62,31 +58,29 @@ export function getProtectedChange(
 export async function mustWaitForCount(
   request: Request,
   namespace: Namespace | undefined,
-  config: Config,
   startedAt: number,
-  cluster: Pick<Cluster, "get">,
+  cluster: QuotaCluster,
 ): Promise<boolean> {
   const { operation, object, oldObject } = request;
   const resource = getResource(request);
   if (namespace === undefined || operation === "DELETE") return false;
-  const isEnding = namespace.metadata.deletionTimestamp !== undefined;
+  const { isEnding, name, createdAt } = namespace;
   if (operation === "UPDATE") {
     // Kubernetes deletes the quota before objects with finalizers, which could still grow.
     const isSame = isDeepStrictEqual(getSpec(object), getSpec(oldObject));
-    return isEnding && !isSame && isCounted(resource, namespace, config);
+    return isEnding && !isSame && isCounted(resource, namespace);
   }
   // The API server creates nothing in an ending namespace, so the cache still has an earlier one of the same name.
   if (isEnding) return true;
-  if (!isCounted(resource, namespace, config)) return false;
+  if (!isCounted(resource, namespace)) return false;
   if (BUILT_IN.get(resource) === object?.metadata?.name) return false;
   // In existing namespaces, writes continue while the API server counts the objects for the first time.
   const now = Date.now();
-  if (getCreation(namespace) < Math.max(startedAt, now - MAX_WAIT_MS)) return false;
-  const name = namespace.metadata.name ?? "";
+  if (createdAt < Math.max(startedAt, now - MAX_WAIT_MS)) return false;
   const quota = await cluster.get("v1/resourcequotas", NAME, { namespace: name });
   if (quota?.status?.used === undefined || missesBuiltIn(quota)) return true;
   // A quota that is older than its namespace belonged to an earlier one of the same name.
-  return getCreation(quota) < getCreation(namespace) || getCreation(quota) > now - SETTLE_MS;
+  return quota.createdAt < createdAt || quota.createdAt > now - SETTLE_MS;
 }
 
 /** Returns whether the API server has not counted an object that exists in each namespace. */
@@ -94,13 +88,6 @@ export function missesBuiltIn({ status }: ResourceQuota): boolean {
   return Object.entries(status?.used ?? {}).some(
     ([limit, used]) => used === "0" && countsBuiltIn(limit),
   );
-}
-
-/** Returns the time at which an object was created, in milliseconds since the epoch. */
-export function getCreation({
-  metadata,
-}: DeepReadonly<Pick<KubernetesObject, "metadata">>): number {
-  return Date.parse(metadata?.creationTimestamp ?? "");
 }
 
 export function getSpec(object: object | null): { readonly hard?: object } | undefined {
@@ -111,8 +98,8 @@ function getResource({ resource: { group, resource } }: Request): string {
   return group === "" ? resource : `${resource}.${group}`;
 }
 
-function isCounted(resource: string, namespace: Namespace | undefined, config: Config): boolean {
-  const { quota = {} } = (namespace && findRule(namespace, config)) ?? {};
+function isCounted(resource: string, namespace: Namespace | undefined): boolean {
+  const { quota = {} } = namespace?.rule ?? {};
   return Object.keys(quota).some((limit) => getCounted(limit) === resource);
 }
 

@@ -1,10 +1,10 @@
 import { definePlugin, SYSTEM_CONTROLLERS } from "@gatewright/core";
 import { checkConfig, CONFIG, type Config } from "./config.ts";
-import { CREATOR, MEMBERS, OWNERS } from "./ownership.ts";
+import { CONFIGURATIONS, reads, ROLE_BINDINGS } from "./reads.ts";
 import { reviewContent } from "./review-content.ts";
 import { keepOwners, reviewNamespace, setOwner } from "./review-namespace.ts";
-import { CHECKED, CONFIGURATIONS, ENFORCED_SINCE, restoreOwners } from "./restore-owners.ts";
-import { MANAGED_NAMES, reconcileRoleBindings, ROLE_BINDINGS } from "./role-bindings.ts";
+import { restoreOwners } from "./restore-owners.ts";
+import { reconcileRoleBindings } from "./role-bindings.ts";
 import { createState } from "./state.ts";
 
 export { getOwnership } from "./ownership.ts";
@@ -25,24 +25,7 @@ export default definePlugin({
   name: "namespace-tenancy",
   config: CONFIG,
   checkConfig,
-  reads: {
-    "v1/namespaces": [
-      ...[OWNERS, MEMBERS, CREATOR].map((key) => `metadata.annotations["${key}"]`),
-      ...["metadata.ownerReferences", "status.conditions"],
-    ],
-    // Only Gatewright and administrators can write RoleBindings with these names. Those of users can be very large.
-    [ROLE_BINDINGS]: {
-      names: MANAGED_NAMES,
-      fields: [
-        `metadata.annotations["${CREATOR}"]`,
-        ...["metadata.finalizers", "roleRef", "subjects"],
-      ],
-    },
-    [CONFIGURATIONS]: [
-      ...[CHECKED, ENFORCED_SINCE].map((key) => `metadata.annotations["${key}"]`),
-      ...["webhooks[*].name", "webhooks[*].namespaceSelector"],
-    ],
-  },
+  reads,
   writes: {
     [ROLE_BINDINGS]: ["create", "patch", "delete"],
     "v1/namespaces": ["create", "patch"],
@@ -59,8 +42,8 @@ export default definePlugin({
   ],
   setup: createState,
   mutate: [
-    { on: { "v1/namespaces": ["CREATE"] }, isRecord: true, handle: setOwner },
-    { on: { "v1/namespaces": ["UPDATE"] }, isRecord: true, handle: keepOwners },
+    { on: { "v1/namespaces": ["CREATE"] }, alwaysApply: true, handle: setOwner },
+    { on: { "v1/namespaces": ["UPDATE"] }, alwaysApply: true, handle: keepOwners },
   ],
   validate: [
     {
@@ -70,8 +53,7 @@ export default definePlugin({
         "v1/namespaces/status": ["UPDATE"],
         "v1/namespaces/finalize": ["UPDATE"],
       },
-      neverExclude: ["namespaces"],
-      exemptUsernames: getExemptUsernames,
+      mustReceive: { resources: ["namespaces"] },
       handle: reviewNamespace,
     },
     {
@@ -79,7 +61,7 @@ export default definePlugin({
       // Other cluster-scoped objects have no owner.
       scope: "Namespaced",
       // A user who can write a controller's Lease can stop the controller or take over as leader.
-      neverExclude: ["leases"],
+      mustReceive: { resources: ["leases"] },
       exemptUsernames: getExemptUsernames,
       handle: reviewContent,
     },
@@ -87,7 +69,7 @@ export default definePlugin({
   reconcile: {
     resource: "v1/namespaces",
     watches: {
-      [ROLE_BINDINGS]: ({ metadata }) => ({ name: metadata.namespace }),
+      [ROLE_BINDINGS]: ({ namespace }) => ({ name: namespace }),
     },
     // Otherwise, a user who often changes his namespaces would delay the RoleBindings of others.
     maxConcurrentReconciles: 10,

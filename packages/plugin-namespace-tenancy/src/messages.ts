@@ -7,6 +7,7 @@ import type {
 } from "@gatewright/core";
 import type { Config } from "./config.ts";
 import type { OwnedNamespace } from "./ownership.ts";
+import type { Kept } from "./reads.ts";
 import type { State } from "./state.ts";
 import { formatNames, quoteName, type User } from "./users.ts";
 
@@ -17,7 +18,7 @@ export interface Write
   readonly oldObject: DeepReadonly<KubernetesObject> | null;
 }
 
-export type Context = ReviewContext<Config, State>;
+export type Context = ReviewContext<Config, State, Kept>;
 
 /** Reason why a request is denied, with details such as the denied field. */
 export interface Problem extends DenialDetails {

@@ -1,29 +1,15 @@
 import { setTimeout as delay } from "node:timers/promises";
-import type { Cluster, DeepReadonly, ObjectOf, ReconcileContext } from "@gatewright/core";
+import type { Cluster, ReconcileContext } from "@gatewright/core";
 import type { Config } from "./config.ts";
-import {
-  CREATOR,
-  getOwnership,
-  MEMBERS,
-  type NamespaceObject,
-  OWNERS,
-  PREFIX,
-} from "./ownership.ts";
-import { isManaged, ROLE_BINDINGS, toName } from "./role-bindings.ts";
+import { CREATOR, getOwnership, MEMBERS, type NamespaceObject, OWNERS } from "./ownership.ts";
+import { CHECKED, CONFIGURATIONS, type Kept, ROLE_BINDINGS } from "./reads.ts";
+import { isManaged, toName } from "./role-bindings.ts";
 import { listExcluded, type State } from "./state.ts";
-
-export const CONFIGURATIONS = "admissionregistration.k8s.io/v1/validatingwebhookconfigurations";
-
-/** Annotation on the webhook configuration with the time since which each enforced plugin reviews all requests. */
-export const ENFORCED_SINCE = "gatewright.dev/enforced-since";
-
-/** Annotation on the webhook configuration with its uid and this time, after the owners of all namespaces were checked. */
-export const CHECKED = `${PREFIX}checked`;
 
 /** Milliseconds after which all API servers call a new webhook. */
 const API_SERVERS_MS = 5_000;
 
-type Context = ReconcileContext<Config, State>;
+type Context = ReconcileContext<Config, State, Kept>;
 
 /**
  * Checks the owners of all namespaces if this plugin did not review all requests for some time. Users could then change
@@ -38,7 +24,7 @@ export async function restoreOwners(
 ): Promise<number> {
   const { log } = state;
   const all = await cluster.list(CONFIGURATIONS);
-  const ours = all.find(({ webhooks }) => webhooks?.some(({ name }) => name === state.webhook));
+  const ours = all.find(({ webhooks }) => webhooks.some(({ name }) => name === state.webhook));
   const since = ours && getStart(ours);
   if (ours === undefined || since === undefined) {
     if (state.checked !== "") {
@@ -50,12 +36,12 @@ export async function restoreOwners(
     return 2 * API_SERVERS_MS;
   }
   // A cloud can add exclusions, and a removed exclusion stays registered until the end of the rollout.
-  const webhook = ours.webhooks?.find(({ name }) => name === state.webhook);
+  const webhook = ours.webhooks.find(({ name }) => name === state.webhook);
   const isExcluded = listExcluded(webhook?.namespaceSelector).includes(reconciled);
   if (isExcluded && !state.excluded.includes(reconciled)) return 2 * API_SERVERS_MS;
-  const { name, uid, annotations } = ours.metadata;
+  const { name, uid, checked } = ours;
   const period = `${uid} ${since}`;
-  if (state.checked === period || annotations?.[CHECKED] === period) return 0;
+  if (state.checked === period || checked === period) return 0;
   const waitMs = since + API_SERVERS_MS - Date.now();
   if (waitMs > 0) return waitMs;
   const check = async (): Promise<void> => {
@@ -68,7 +54,7 @@ export async function restoreOwners(
       if (isChanged) await delay(100);
     }
     const referring = (await cluster.list("v1/namespaces"))
-      .filter(({ metadata }) => metadata.ownerReferences?.length)
+      .filter(({ hasOwnerReferences }) => hasOwnerReferences)
       .map(({ metadata }) => metadata.name);
     if (referring.length > 0) {
       log.warn(
@@ -89,10 +75,12 @@ export async function restoreOwners(
 }
 
 /** Returns since when this plugin reviews all requests, in milliseconds since the epoch; undefined if it does not. */
-function getStart({ metadata }: DeepReadonly<ObjectOf<typeof CONFIGURATIONS>>): number | undefined {
+function getStart({
+  creationTimestamp,
+  enforcedSince: text,
+}: Pick<Kept[typeof CONFIGURATIONS], "creationTimestamp" | "enforcedSince">): number | undefined {
   // A backup can restore a configuration with its annotations.
-  const created = Date.parse(metadata.creationTimestamp ?? "");
-  const text = metadata.annotations?.[ENFORCED_SINCE];
+  const created = Date.parse(creationTimestamp);
   // The operator has written this configuration, and not Gatewright.
   if (text === undefined) return created;
   const times = Object.entries(JSON.parse(text) as Record<string, string>);
@@ -166,7 +154,7 @@ async function findRestored(
   { metadata }: NamespaceObject,
   since: number,
   config: Config,
-  cluster: Cluster,
+  cluster: Cluster<Kept>,
 ): Promise<Record<string, string> | undefined> {
   const { name = "", creationTimestamp, annotations = {} } = metadata ?? {};
   const bindings = await cluster.list(ROLE_BINDINGS, { namespace: name });
@@ -179,11 +167,11 @@ async function findRestored(
     if (written.length === 0 || Date.parse(creationTimestamp ?? "") > since) return undefined;
     return Object.fromEntries([OWNERS, ...written].map((key) => [key, ""]));
   }
-  const names = (owners.subjects ?? []).map(toName);
+  const names = owners.subjects.map(toName);
   const restored = {
     [OWNERS]: JSON.stringify(names),
     [MEMBERS]: JSON.stringify((members?.subjects ?? []).map(toName)),
-    [CREATOR]: findCreator(owners.metadata.annotations?.[CREATOR], names, config),
+    [CREATOR]: findCreator(owners.creator, names, config),
   };
   const isSame = Object.entries(restored).every(
     ([key, text]) => normalize(annotations[key]) === normalize(text),
@@ -196,7 +184,7 @@ async function findRestored(
  *
  * @param noted - the creator in the annotation of the RoleBinding, which owners can change
  */
-function findCreator(noted = "", owners: readonly string[], { provisioners }: Config): string {
+function findCreator(noted: string, owners: readonly string[], { provisioners }: Config): string {
   // An owner can delete the namespace. Provisioners have no limit, and can also be members of a group.
   const isProvisioner = provisioners.some((one) => one === noted || one.startsWith("group:"));
   if (noted === "" || owners.includes(noted) || isProvisioner) return noted;

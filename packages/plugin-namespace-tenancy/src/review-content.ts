@@ -15,7 +15,8 @@ import {
   isReserved,
   type OwnedNamespace,
 } from "./ownership.ts";
-import { MANAGED_NAMES, type RoleBinding, toName } from "./role-bindings.ts";
+import { MANAGED_NAMES } from "./reads.ts";
+import { type RoleBinding, toName } from "./role-bindings.ts";
 import { formatNames, isController, isKubelet, isNamed, quoteName } from "./users.ts";
 
 /**

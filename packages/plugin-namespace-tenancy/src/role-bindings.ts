@@ -1,23 +1,19 @@
-import type { DeepReadonly, ObjectOf, ReconcileContext } from "@gatewright/core";
+import type { DeepReadonly, Kinds, ReconcileContext } from "@gatewright/core";
 import type { Config } from "./config.ts";
 import { CREATOR, getOwnership, isReserved, PREFIX } from "./ownership.ts";
+import { type Kept, MANAGED, ROLE_BINDINGS } from "./reads.ts";
 import type { State } from "./state.ts";
 
-export const ROLE_BINDINGS = "rbac.authorization.k8s.io/v1/rolebindings";
 const API_GROUP = "rbac.authorization.k8s.io";
 
-export type RoleBinding = DeepReadonly<ObjectOf<typeof ROLE_BINDINGS>>;
+export type RoleBinding = DeepReadonly<Kinds[typeof ROLE_BINDINGS]>;
 type Subject = NonNullable<RoleBinding["subjects"]>[number];
-
-/** Names of the RoleBindings that give access to the owners and members of a namespace. */
-const MANAGED = { owners: "gatewright-owners", members: "gatewright-members" } as const;
-export const MANAGED_NAMES: readonly string[] = Object.values(MANAGED);
 
 /** Keeps the RoleBindings of a terminating namespace while other finalizers may need its owners and members. */
 const FINALIZER = `${PREFIX}access`;
 
-type Namespace = DeepReadonly<ObjectOf<"v1/namespaces">>;
-type Context = ReconcileContext<Config, State>;
+type Namespace = DeepReadonly<Kept["v1/namespaces"]>;
+type Context = ReconcileContext<Config, State, Kept>;
 
 /** Writes the RoleBindings of a namespace, so that its owners and members have access. No webhook receives reads. */
 export async function reconcileRoleBindings(
@@ -27,22 +23,22 @@ export async function reconcileRoleBindings(
 ): Promise<void> {
   const { cluster, config, log } = context;
   if (namespace === undefined) return;
-  const isEnding = namespace.metadata.deletionTimestamp !== undefined;
+  const { isEnding } = namespace;
   // `restoreOwners` can have changed the annotations. The cache gets this change later, which starts the next call.
   const current = (await cluster.get("v1/namespaces", name)) ?? namespace;
   const ownership = getOwnership(current);
-  const { [CREATOR]: creator = "" } = current.metadata.annotations ?? {};
+  const { [CREATOR]: creator = "" } = current.metadata.annotations;
   const isOwned = ownership.state === "owned" && !(await isReserved(name, context));
   if (ownership.state === "closed") log.warn(`namespace ${name} is closed: ${ownership.why}`);
   const found = await cluster.list(ROLE_BINDINGS, { namespace: name });
-  const held = found.filter(({ metadata }) => metadata.finalizers?.includes(FINALIZER));
+  const held = found.filter(({ finalizers }) => finalizers.includes(FINALIZER));
   const write = async (who: keyof typeof MANAGED): Promise<void> => {
-    const before = found.find(({ metadata }) => metadata.name === MANAGED[who]);
+    const before = found.find((one) => one.name === MANAGED[who]);
     const names = isOwned ? ownership[who] : [];
     const isRole = before !== undefined && isManaged(before, who, config);
     const isSame =
       JSON.stringify((before?.subjects ?? []).map(toName)) === JSON.stringify(names) &&
-      (before?.metadata.annotations?.[CREATOR] ?? "") === creator;
+      (before?.creator ?? "") === creator;
     const isHeld = isEnding && names.length > 0 && mayNeedTenants(namespace, held.length);
     const wasHeld = before !== undefined && held.includes(before);
     if (isRole && isSame && isHeld === wasHeld) return;
@@ -79,11 +75,10 @@ export async function reconcileRoleBindings(
  *
  * @param held - number of RoleBindings with the finalizer of this plugin
  */
-function mayNeedTenants({ status }: Namespace, held: number): boolean {
-  const remaining = status?.conditions?.find(({ type }) => type === "NamespaceFinalizersRemaining");
+function mayNeedTenants({ remainingFinalizers }: Namespace, held: number): boolean {
   // The namespace controller writes: "Some content in the namespace has finalizers remaining: example.com/held in 1
   // resource instances, …". Before it has deleted the RoleBindings, their finalizer is not in this list.
-  const matches = [...(remaining?.message ?? "").matchAll(/(\S+) in (\d+) resource instances/g)];
+  const matches = [...remainingFinalizers.matchAll(/(\S+) in (\d+) resource instances/g)];
   const [, finalizer, count] = matches[0] ?? [];
   // Members can create other objects with the finalizer of this plugin.
   return matches.length !== 1 || finalizer !== FINALIZER || Number(count) > held;
@@ -91,13 +86,13 @@ function mayNeedTenants({ status }: Namespace, held: number): boolean {
 
 /** Returns whether a RoleBinding gives the owners or members of a namespace their ClusterRole. */
 export function isManaged(
-  { metadata, roleRef }: RoleBinding,
+  { name, roleRef }: Kept[typeof ROLE_BINDINGS],
   who: keyof typeof MANAGED,
   { clusterRoles }: Config,
 ): boolean {
   // Everybody can create a RoleBinding for a role without rights, such as an empty Role with the same name.
   const isRole = roleRef.kind === "ClusterRole" && roleRef.name === clusterRoles[who];
-  return metadata.name === MANAGED[who] && isRole;
+  return name === MANAGED[who] && isRole;
 }
 
 function toSubject(name: string): Subject {

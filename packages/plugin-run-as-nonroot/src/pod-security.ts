@@ -1,7 +1,6 @@
-import type { DeepReadonly, ObjectOf } from "@gatewright/core";
-import type { LabelRequirement } from "@gatewright/core/internal";
+import type { DeepReadonly, Kinds } from "@gatewright/core";
 
-export type PodSpec = NonNullable<ObjectOf<"v1/pods">["spec"]>;
+export type PodSpec = NonNullable<Kinds["v1/pods"]["spec"]>;
 
 type PartialPodSpec = DeepReadonly<Partial<PodSpec>>;
 
@@ -96,7 +95,15 @@ export function isForWindows({ os, nodeSelector, affinity }: PartialPodSpec): bo
   );
 }
 
-function excludesLinux({ key, operator, values = [] }: LabelRequirement): boolean {
+function excludesLinux({
+  key,
+  operator,
+  values = [],
+}: {
+  key: string;
+  operator: string;
+  values?: readonly string[];
+}): boolean {
   if (key === WINDOWS_BUILD) return operator !== "NotIn" && operator !== "DoesNotExist";
   if (!OS_LABELS.includes(key)) return false;
   const hasLinux = values.includes("linux");

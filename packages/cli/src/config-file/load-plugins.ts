@@ -1,6 +1,7 @@
 import { parse } from "node:path";
-import { ConfigurationError, type ConfigurationIssue, type ServerOptions } from "@gatewright/core";
+import { ConfigurationError, type ServerOptions } from "@gatewright/core";
 import {
+  type ConfigurationIssue,
   createIssue,
   isRecord,
   loadWebhooks,

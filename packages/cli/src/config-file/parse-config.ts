@@ -1,6 +1,6 @@
 import { resolve } from "node:path";
-import { ConfigurationError, type ConfigurationIssue, type ServerOptions } from "@gatewright/core";
-import { createIssue, validateSchema } from "@gatewright/core/internal";
+import { ConfigurationError, type ServerOptions } from "@gatewright/core";
+import { type ConfigurationIssue, createIssue, validateSchema } from "@gatewright/core/internal";
 import type { PluginSource } from "./import-plugin.ts";
 import { loadFileWebhooks } from "./load-plugins.ts";
 import { type Environment, parseYaml } from "./parse-yaml.ts";

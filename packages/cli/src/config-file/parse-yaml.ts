@@ -1,4 +1,4 @@
-import type { ConfigurationIssue } from "@gatewright/core";
+import type { ConfigurationIssue } from "@gatewright/core/internal";
 import type { Document, Node, YAMLError } from "yaml";
 
 /** The result of `parseYaml`: the data in a YAML text, or the syntax errors. */

@@ -1,12 +1,11 @@
 import { dirname, resolve } from "node:path";
+import type { ClusterConnection, ServerOptions } from "@gatewright/core";
 import type {
   CertificateFiles,
   CertificateProvider,
-  ClusterConnection,
   RegistrationProvider,
-  ServerOptions,
   TlsOptions,
-} from "@gatewright/core";
+} from "@gatewright/core/internal";
 import type { RegisterWebhooksOptions } from "@gatewright/kubernetes";
 import type { ConfigFile } from "./schema.ts";
 

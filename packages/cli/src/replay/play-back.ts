@@ -1,3 +1,5 @@
+import type { ReviewContext } from "@gatewright/core";
+import { wrapReads } from "@gatewright/core/internal";
 import type { RecordedRequest } from "./read-requests.ts";
 
 /** Returns the recorded reads of a request. The key contains the plugin, because each plugin reads other fields. */
@@ -19,24 +21,20 @@ function toReadKey(plugin: string, method: string, args: readonly unknown[]): st
   return JSON.stringify([plugin, method, ...args]);
 }
 
-/** Returns a cluster that answers with the recorded results. Other reads get no answer. */
-export function playBack<Cluster extends object>(
-  cluster: Cluster,
+/** Returns a context that answers reads with the recorded results. Other reads get no answer. */
+export function playBack(
+  context: ReviewContext,
   plugin: string,
   reads: ReadonlyMap<string, unknown>,
   removedIsRead: () => void,
-): Cluster {
-  return new Proxy(cluster, {
-    get(target, key) {
-      const member: unknown = Reflect.get(target, key, target);
-      if (typeof member !== "function") return member;
-      return (...args: unknown[]) => {
-        const read = toReadKey(plugin, String(key), args);
-        return reads.has(read)
-          ? Promise.resolve(watchRemoved(reads.get(read), removedIsRead))
-          : (Reflect.apply(member, target, args) as unknown);
-      };
-    },
+): ReviewContext {
+  return wrapReads(context, (method, args, next) => {
+    const read = toReadKey(plugin, method, args);
+    if (!reads.has(read)) return next();
+    const result = reads.get(read);
+    // A plugin can keep a single text of an object.
+    if (typeof result === "string" && result.includes("(removed)")) removedIsRead();
+    return Promise.resolve(watchRemoved(result, removedIsRead));
   });
 }
 

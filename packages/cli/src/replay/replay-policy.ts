@@ -1,12 +1,7 @@
 import { AsyncLocalStorage } from "node:async_hooks";
-import type {
-  AdmissionObject,
-  AdmissionRequest,
-  AroundHandler,
-  Logger,
-  Outcome,
-} from "@gatewright/core";
+import type { AdmissionRequest, AroundHandler, Logger, Outcome } from "@gatewright/core";
 import {
+  type AdmissionObject,
   applyPatch,
   createPipeline,
   isEqualData,
@@ -52,7 +47,7 @@ export interface ReplayedPolicy {
  * Starts the plugins of a configuration file for recorded requests. What plugins read from the cluster comes from the
  * recording, and otherwise from `given`.
  *
- * @param hasOtherReads - whether the recorded objects can lack fields that the plugin now reads
+ * @param hasOtherReads - whether the plugin can now keep something else of objects than in the recording
  * @throws CommandError if a plugin cannot be set up
  */
 export async function replayPolicy(
@@ -75,11 +70,9 @@ export async function replayPolicy(
     if (plugin !== undefined) unsure.add(plugin);
   };
   const aroundHandler: AroundHandler = ({ plugin, phase, context }, next) => {
-    const cluster = playBack(context.cluster, plugin, reads, removedIsRead);
+    const replayed = playBack(context, plugin, reads, removedIsRead);
     // The copy of the object that a mutator gets reads more values than the mutator itself.
-    return validator.run(phase === "mutate" ? undefined : plugin, () =>
-      next({ ...context, cluster }),
-    );
+    return validator.run(phase === "mutate" ? undefined : plugin, () => next(replayed));
   };
   const isReceiver = createReceiverCheck(requests.map(({ reviews }) => reviews[0].request));
   const webhooks = await filterPlugins(config.options.webhooks, (_entry, description) =>

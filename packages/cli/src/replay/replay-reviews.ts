@@ -158,9 +158,14 @@ function getEntries({ options }: InspectedConfigFile, name: string): PluginEntry
     .filter(({ plugin }) => plugin.name === name);
 }
 
-/** Returns the resources and fields that each plugin reads. */
+/** Returns for each plugin a value that differs if its `reads` can keep something else of objects. */
 async function getReads({ options }: InspectedConfigFile) {
   const webhooks = await loadWebhooks(options.webhooks, silentLogger);
   const plugins = webhooks.flatMap((webhook) => webhook.plugins);
-  return new Map(plugins.map(({ name, access }) => [name, access.reads]));
+  return new Map(
+    plugins.map(({ name, access, definition, config }) => {
+      const reads = [...access.reads.values()].map(({ keep, ...others }) => [String(keep), others]);
+      return [name, typeof definition.reads === "function" ? [reads, config] : reads];
+    }),
+  );
 }

@@ -1,5 +1,6 @@
 import { type ClusterConnection, ClusterError, type KubernetesObject } from "@gatewright/core";
 import {
+  ACCESS_REVIEWS,
   builtinResources,
   createStore,
   getPlural,
@@ -131,7 +132,9 @@ export function createGivenCluster(
         return { items, resourceVersion: "1" };
       },
       watch: (_resource, { signal }) => untilAborted(signal),
-      create: refuse,
+      // Only a cluster can answer `context.can`.
+      create: (resource, _object, { plugin }) =>
+        resource === ACCESS_REVIEWS ? Promise.reject(notGiven(resource, plugin)) : refuse(),
       update: refuse,
       apply: refuse,
       delete: refuse,

@@ -1,11 +1,10 @@
 import { setImmediate } from "node:timers/promises";
+import { GatewrightError, type KubernetesObject, type Logger } from "@gatewright/core";
 import {
   type AdmissionObject,
-  GatewrightError,
-  type KubernetesObject,
-  type Logger,
-} from "@gatewright/core";
-import { createPipeline, findNewPodTemplate } from "@gatewright/core/internal";
+  createPipeline,
+  findNewPodTemplate,
+} from "@gatewright/core/internal";
 import { indexClusterObjects, parseHooks } from "@gatewright/doctor/model";
 import type { InspectedConfigFile } from "../config-file/parse-config.ts";
 import { registeredConfigurations } from "../doctor/input/read-config.ts";

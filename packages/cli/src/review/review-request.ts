@@ -1,6 +1,5 @@
 import { randomUUID } from "node:crypto";
 import type {
-  AdmissionObject,
   AdmissionRequest,
   KubernetesObject,
   Operation,
@@ -9,6 +8,7 @@ import type {
   WebhookEndpoint,
 } from "@gatewright/core";
 import {
+  type AdmissionObject,
   callMutatingWebhooks,
   includesValue,
   matchesResource,

@@ -1,6 +1,7 @@
-import type { Enforcement } from "@gatewright/core";
 import {
+  ACCESS_REVIEWS,
   describeError,
+  type Enforcement,
   formatDenial,
   type PatchOperation,
   type PluginError,
@@ -28,7 +29,9 @@ export function toMessages(
   getEnforcement: (plugin: string) => Enforcement = () => "enforce",
 ): ReviewMessage[] {
   const reads = [...missing].map(([plugin, resources]): Content => {
-    const message = `reads ${[...resources].join(", ")}, and none are given: --objects FILE or --new-cluster`;
+    const message = resources.has(ACCESS_REVIEWS)
+      ? `asks what the user may do, which only a cluster knows: --skip ${plugin}`
+      : `reads ${[...resources].join(", ")}, and none are given: --objects FILE or --new-cluster`;
     return { kind: "unknown", plugin, enforcement: getEnforcement(plugin), message };
   });
   const contents = calls

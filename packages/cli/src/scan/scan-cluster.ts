@@ -1,18 +1,18 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { inspect } from "node:util";
 import {
-  type AdmissionObject,
   type ClusterConnection,
   ClusterError,
-  type Enforcement,
   type KubernetesObject,
   type Logger,
   type WebhookOptions,
 } from "@gatewright/core";
 import {
+  type AdmissionObject,
   createPipeline,
   createPod,
   describeServer,
+  type Enforcement,
   formatDenial,
   isCustomGroup,
   type Pipeline,

@@ -1,17 +1,13 @@
-import type {
-  AdmissionRequest,
-  Enforcement,
-  PluginEntry,
-  Rule,
-  WebhookOptions,
-} from "@gatewright/core";
+import type { AdmissionRequest, PluginEntry, WebhookOptions } from "@gatewright/core";
 import {
   describeServer,
+  type Enforcement,
   findNewPodTemplate,
   includesValue,
   isStored,
   matchesResource,
   resourceKey,
+  type Rule,
   type ServerDescription,
 } from "@gatewright/core/internal";
 import type { ClusterObjects } from "@gatewright/doctor/model";

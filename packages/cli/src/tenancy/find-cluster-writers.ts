@@ -1,10 +1,5 @@
-import {
-  type DeepReadonly,
-  type KubernetesObject,
-  type ObjectOf,
-  SYSTEM_CONTROLLERS,
-} from "@gatewright/core";
-import { builtinResources } from "@gatewright/core/internal";
+import { type DeepReadonly, type KubernetesObject, SYSTEM_CONTROLLERS } from "@gatewright/core";
+import { builtinResources, type ObjectOf } from "@gatewright/core/internal";
 import { getOwnership, toName } from "@gatewright/plugin-namespace-tenancy";
 
 type ClusterRole = DeepReadonly<ObjectOf<"rbac.authorization.k8s.io/v1/clusterroles">>;

@@ -1,3 +1,5 @@
+import { reviewAccess, toResourceAttributes } from "../cluster/access-review.ts";
+import { getLimits } from "../cluster/scoped-cluster.ts";
 import { GatewrightError } from "../errors.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import type { DenialDetails, ReviewContext } from "../plugin/define-plugin.ts";
@@ -51,7 +53,7 @@ export interface HandlerContext {
 export function createContext(
   plugin: LoadedPlugin,
   { sideEffects }: LoadedHook,
-  { uid, dryRun }: AdmissionRequest,
+  { uid, dryRun, userInfo }: AdmissionRequest,
   until: number,
   callAfterEnd: (method: string, hasTimedOut: boolean) => void,
 ): HandlerContext {
@@ -96,6 +98,19 @@ export function createContext(
     log: plugin.log.child({ uid }),
     signal: abort.signal,
     deadline,
+    can(action) {
+      assertActive("can");
+      // As with `cluster`, a mistake throws and does not reject, so that a missing `await` does not hide it.
+      const attributes = toResourceAttributes(action);
+      if (plugin.connect === undefined) {
+        const message = `plugin "${plugin.name}" needs a cluster for can(): add cluster: {} to the configuration file`;
+        throw new GatewrightError("GW_CLUSTER_CONFIG", message);
+      }
+      const options = { ...getLimits(context), plugin: plugin.name };
+      return plugin
+        .connect()
+        .then((connection) => reviewAccess(connection, userInfo, attributes, options));
+    },
     deny(message, details) {
       assertActive("deny");
       expect(typeof message === "string" && message !== "", "a denial needs a message");

@@ -48,7 +48,7 @@ export function freezeFields(request: AdmissionRequest): AdmissionRequest {
 
 /** Returns whether the changes of a plugin take effect. */
 export function isApplied({ enforcement, exception, mutate }: LoadedPlugin): boolean {
-  return enforcement === "enforce" || (mutate?.isRecord === true && exception === undefined);
+  return enforcement === "enforce" || (mutate?.alwaysApply === true && exception === undefined);
 }
 
 /**

@@ -179,6 +179,7 @@ const REVIEW_CODES: ReadonlySet<string> = new Set<ErrorCode>([
   "GW_INVALID_ARGUMENT",
   "GW_BAD_METRIC",
   "GW_CLUSTER",
+  "GW_CLUSTER_CONFIG",
   "GW_UNDECLARED_ACCESS",
   "GW_DRY_RUN_WRITE",
 ]);

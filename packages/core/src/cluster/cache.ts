@@ -3,7 +3,7 @@ import type { DeclaredRead, ObjectSelection } from "./cluster.ts";
 import type { ClusterConnection, Transform } from "./connection.ts";
 import type { Logger } from "../logger.ts";
 import { type Clock, systemClock } from "./clock.ts";
-import { createTransform } from "./fields.ts";
+import { createTransform } from "./keep.ts";
 import { type Reflector, type ReflectorOptions, startReflector } from "./reflector.ts";
 import { createStore, freezeShared, type Store } from "./store.ts";
 
@@ -52,26 +52,22 @@ export interface CachesOptions {
 }
 
 /**
- * Starts the caches for all that plugins read, and returns before they are filled. Plugins that read the same objects
- * share a cache, which stores the fields of all these plugins.
+ * Starts the caches for all that plugins read, and returns before they are filled. Each plugin has its own caches, so
+ * that its functions cannot change what another plugin reads.
  */
 export function startCaches({ connection, reads, log, clock, registry }: CachesOptions): Caches {
-  const needs = reads.flatMap(({ resource, fields, selections }) =>
-    selections.map((selection) => ({ resource, fields, selection })),
-  );
-  const groups = Map.groupBy(needs, ({ resource, selection }) => {
-    const { namespace, name, labelSelector } = selection;
-    return JSON.stringify([resource, namespace, name, labelSelector]);
-  });
-  const caches: Cache[] = [];
-  const ofSelection = new Map<ObjectSelection, Cache>();
-  for (const group of groups.values()) {
-    const [{ resource, selection }] = group as [(typeof group)[number]];
-    const transform = createTransform(group.flatMap(({ fields }) => fields));
-    const cache = startCache({ connection, resource, selection, transform, log, clock });
-    caches.push(cache);
-    for (const one of group) ofSelection.set(one.selection, cache);
-  }
+  const start = (read: DeclaredRead) => {
+    const options = {
+      connection,
+      resource: read.resource,
+      transform: createTransform(read),
+      log,
+      clock,
+    };
+    return read.selections.map((selection) => startCache({ ...options, selection }));
+  };
+  const ofRead = new Map(reads.map((read) => [read, start(read)]));
+  const caches = [...ofRead.values()].flat();
   const byResource = Map.groupBy(caches, ({ resource }) => resource);
   const gauge = (name: string, help: string, getValue: (own: readonly Cache[]) => number) =>
     new Gauge({
@@ -98,7 +94,7 @@ export function startCaches({ connection, reads, log, clock, registry }: CachesO
     },
   });
   return {
-    of: ({ selections }) => selections.flatMap((selection) => ofSelection.get(selection) ?? []),
+    of: (read) => ofRead.get(read) ?? [],
     async close() {
       await Promise.all(caches.map((cache) => cache.close()));
     },

@@ -41,21 +41,10 @@ type Primitive = string | number | boolean | null | undefined;
 /** An RBAC verb that allows a change of a resource's objects, such as `create`. */
 export type WriteVerb = "create" | "update" | "patch" | "delete";
 
-/** The option `namespace` of calls that read or delete one object. */
+/** The option `namespace` of calls that read or delete objects. */
 export interface NamespaceOption {
-  /** The object's namespace. Left out, undefined or empty for a cluster-scoped resource. */
+  /** Left out, undefined or empty for a cluster-scoped resource, and for a list of all namespaces. */
   namespace?: string | undefined;
-}
-
-/** Options of a call that lists objects: the namespace and the labels of these objects. */
-export interface ListOptions {
-  /** @default all namespaces */
-  namespace?: string | undefined;
-  /**
-   * A label selector, as in `kubectl --selector`: `app=web,tier in (a, b),!canary`.
-   * @default all objects
-   */
-  labelSelector?: string | undefined;
 }
 
 /** Options of a call that deletes an object: conditions for the deletion, and its effect on dependent objects. */
@@ -72,37 +61,36 @@ export interface DeletionOptions extends NamespaceOption {
  * The object `context.cluster`, with which a plugin reads and writes Kubernetes objects. The plugin must declare each
  * resource in `reads` or `writes`.
  *
- * `get` and `list` return objects with the fields in `reads`. These objects are frozen, because all plugins share them.
+ * `get` and `list` return the frozen results of the functions in `reads`. `Kept` has their types by resource.
  * The methods that write return whole objects. No object has `metadata.managedFields`, and an `update` does not need
  * this field.
  *
  * Each call ends at the review's deadline, and after 5 s at the latest. Calls reject with `ClusterError` if the API
  * server refuses them or does not answer.
  */
-export interface Cluster {
+export interface Cluster<Kept = Record<never, never>> {
   /**
-   * Returns one object, or undefined if there is none. The object comes from a cache. If the cache does not have the
+   * Returns what the plugin keeps of one object, or undefined if there is none. The result comes from a cache. If the cache does not have the
    * object, or has no working watch, the API server is asked.
    *
    * @param name - can be undefined, such as the namespace of a request for a cluster-scoped object
    * @throws GatewrightError `GW_UNDECLARED_ACCESS` if `reads` does not include the object
    */
-  get<Key extends ResourceKey>(
+  get<Key extends keyof Kept>(
     resource: Key,
     name: string | undefined,
     options?: NamespaceOption,
-  ): Promise<DeepReadonly<ObjectOf<Key>> | undefined>;
+  ): Promise<DeepReadonly<Kept[Key]> | undefined>;
   /**
-   * Returns all objects of a resource, in no particular order. The objects come from a cache, which is some
-   * milliseconds behind. If the cache has no working watch, the API server is asked.
+   * Returns what the plugin keeps of all objects of a resource, in no particular order. The results come from a cache,
+   * which is some milliseconds behind. If the cache has no working watch, the API server is asked.
    *
-   * @throws GatewrightError `GW_UNDECLARED_ACCESS` if `reads` does not include the objects, or a label in
-   *   `labelSelector`
+   * @throws GatewrightError `GW_UNDECLARED_ACCESS` if `reads` does not include the objects
    */
-  list<Key extends ResourceKey>(
+  list<Key extends keyof Kept>(
     resource: Key,
-    options?: ListOptions,
-  ): Promise<readonly DeepReadonly<ObjectOf<Key>>[]>;
+    options?: NamespaceOption,
+  ): Promise<readonly DeepReadonly<Exclude<Kept[Key], undefined>>[]>;
   /**
    * Creates an object in the namespace `metadata.namespace`. With `metadata.generateName` instead of `metadata.name`,
    * the API server chooses the name. A subresource is created for the object with the name `metadata.name`.
@@ -119,8 +107,7 @@ export interface Cluster {
    * Replaces the object of the same name. If `metadata.resourceVersion` is set and the stored object has changed since,
    * the call rejects with 409 Conflict.
    *
-   * This would delete fields that `reads` does not include. So the call refuses copies of objects from `get` and
-   * `list`, unless `reads` has the resource with all fields: `["*"]`. To change some fields, use `apply`.
+   * Fields that `object` lacks are deleted. To change only some fields, use `apply`.
    *
    * @returns the stored object
    * @throws GatewrightError `GW_UNDECLARED_ACCESS` if `writes` does not list `update` for the resource, or the hook's
@@ -164,6 +151,9 @@ export interface Cluster {
   username(): Promise<string>;
 }
 
+/** `Cluster` of any plugin, without the types of its `reads`. */
+export type AnyCluster = Cluster<Record<string, unknown>>;
+
 /** Selects the objects of a list or watch call. By default, these are all objects of a resource. */
 export interface ObjectSelection {
   /** @default all namespaces */
@@ -180,11 +170,10 @@ export interface ObjectSelection {
   labelSelector?: string | undefined;
 }
 
-/** The objects of one resource that a plugin reads, and their fields. */
+/** The objects of one resource that a plugin reads, and the function that selects what the plugin keeps of each. */
 export interface DeclaredRead {
   readonly resource: string;
-  /** Paths such as `metadata.labels`; `*` stands for all fields. */
-  readonly fields: readonly string[];
+  keep(object: KubernetesObject): unknown;
   /** The objects. Each selection has its own cache, and no object is in two of them. */
   readonly selections: readonly ObjectSelection[];
 }
@@ -220,4 +209,4 @@ export interface HandlerScope {
   readonly deadline: number;
 }
 
-export type ScopedClusterFactory = (use: HandlerScope) => Cluster;
+export type ScopedClusterFactory = (use: HandlerScope) => AnyCluster;

@@ -1,9 +1,8 @@
 import type {
-  Cluster,
+  AnyCluster,
   DeclaredRead,
   DeletionOptions,
   NamespaceOption,
-  ListOptions,
   ObjectSelection,
   WriteVerb,
   ClusterAccess,
@@ -14,10 +13,10 @@ import type { ClusterConnection, WriteOptions } from "./connection.ts";
 import { ClusterError, GatewrightError } from "../errors.ts";
 import type { KubernetesObject } from "../k8s/object.ts";
 import type { Cache } from "./cache.ts";
-import { getLabelKeys, parseLabelSelector } from "../k8s/label-selector.ts";
+import { parseLabelSelector } from "../k8s/label-selector.ts";
 import { getWholeResource } from "../k8s/resource.ts";
 import { correctResourceKey } from "../k8s/resource-mistakes.ts";
-import { includesField } from "./fields.ts";
+import { getKept } from "./keep.ts";
 import { freezeShared } from "./store.ts";
 
 /** The caches of a server, and its connection to the API server. All plugins of the server share them. */
@@ -46,7 +45,8 @@ export function createScopedCluster(
   behind: ClusterBackend | undefined,
 ): ScopedClusterFactory {
   const running: RunningLists = new Map();
-  return (scope) => new ScopedCluster(plugin, access, behind, scope, running) as unknown as Cluster;
+  return (scope) =>
+    new ScopedCluster(plugin, access, behind, scope, running) as unknown as AnyCluster;
 }
 
 /** The lists that a plugin currently reads from the API server. */
@@ -91,7 +91,7 @@ class ScopedCluster {
       this.#refuseOutside("get", resource, "namespace", namespace);
     }
     const known = cache.isCurrent() ? cache.get(name, namespace || undefined) : undefined;
-    if (known !== undefined) return Promise.resolve(known);
+    if (known !== undefined) return Promise.resolve(known).then(getKept);
     const found = connection.get(resource, name, {
       namespace: namespace || undefined,
       ...this.#limits(),
@@ -100,37 +100,38 @@ class ScopedCluster {
     const isSelected = parseLabelSelector(cache.selection.labelSelector ?? "");
     return found.then((object) =>
       object !== undefined && isSelected(object.metadata?.labels)
-        ? cache.transform(object)
+        ? getKept(cache.transform(object))
         : undefined,
     );
   };
 
-  readonly list = (resource: string, { namespace, labelSelector }: ListOptions = {}) => {
-    const { connection, caches, read } = this.#openForReading("list", resource);
+  readonly list = (resource: string, { namespace, ...others }: NamespaceOption = {}) => {
+    const { connection, caches } = this.#openForReading("list", resource);
     if (namespace && !isName(namespace)) return Promise.resolve(Object.freeze([]));
     const selected = caches.filter(({ selection }) => !namespace || isWithin(selection, namespace));
     if (namespace && selected.length === 0)
       this.#refuseOutside("list", resource, "namespace", namespace);
-    const hidden = getLabelKeys(labelSelector ?? "").find(
-      (key) => !includesField(read.fields, "metadata", "labels", key),
-    );
-    if (hidden !== undefined) {
+    const [unknown] = Object.keys(others);
+    // The plugin would get more objects than it expects.
+    if (unknown !== undefined) {
       this.#refuse(
         "GW_UNDECLARED_ACCESS",
-        `may not select ${resource} by the label ${hidden}: add 'metadata.labels["${hidden}"]' to the fields in reads`,
+        `may not list ${resource} with the option ${unknown}: select objects in reads, or filter the list`,
       );
     }
-    const matches = labelSelector ? parseLabelSelector(labelSelector) : undefined;
     const lists = selected.map(async (cache) =>
       cache.isCurrent()
-        ? cache.list(namespace || undefined, matches)
-        : this.#listDirectly(connection, cache, { namespace, labelSelector }),
+        ? cache.list(namespace || undefined)
+        : this.#listDirectly(connection, cache, namespace),
     );
-    return Promise.all(lists).then((all) => {
-      const [first, ...more] = all;
-      // A cache returns the same array until an object changes.
-      return first !== undefined && more.length === 0 ? first : Object.freeze(all.flat());
-    });
+    return Promise.all(lists).then((all) =>
+      Object.freeze(
+        all
+          .flat()
+          .map(getKept)
+          .filter((kept) => kept !== undefined),
+      ),
+    );
   };
 
   readonly create = (resource: string, object: KubernetesObject) => {
@@ -138,15 +139,6 @@ class ScopedCluster {
   };
 
   readonly update = (resource: string, object: KubernetesObject) => {
-    const { fields = ["*"] } = this.#access.reads.get(getWholeResource(resource)) ?? {};
-    // Only the API server sets this field, so the object is a copy of a stored one.
-    if (object.metadata?.creationTimestamp !== undefined && !fields.includes("*")) {
-      this.#refuse(
-        "GW_UNDECLARED_ACCESS",
-        `may not update ${resource} with a copy of a stored object, because reads has only some of its fields: ` +
-          'use cluster.apply with the changed fields, or read all fields: ["*"]',
-      );
-    }
     return this.#put("update", ["update"], resource, object);
   };
 
@@ -185,19 +177,15 @@ class ScopedCluster {
   #listDirectly(
     connection: ClusterConnection,
     { resource, selection, transform }: Pick<Cache, "resource" | "selection" | "transform">,
-    { namespace, labelSelector }: ListOptions,
+    namespace: string | undefined,
   ): Promise<readonly KubernetesObject[]> {
-    const which = {
-      namespace: selection.namespace ?? (namespace || undefined),
-      name: selection.name,
-      labelSelector: [selection.labelSelector, labelSelector].filter(Boolean).join() || undefined,
-    };
+    const which = { ...selection, namespace: selection.namespace ?? (namespace || undefined) };
     const key = JSON.stringify([resource, which]);
     const known = this.#running.get(key);
     if (known !== undefined) return untilAborted(known, this.#scope.signal);
     const listed = connection
       .list(resource, { ...which, transform, timeoutMs: CALL_MS, plugin: this.#plugin })
-      .then(({ items }) => Object.freeze(items.map(transform)))
+      .then(({ items }) => items.map(transform))
       .finally(() => this.#running.delete(key));
     this.#running.set(key, listed);
     return untilAborted(listed, this.#scope.signal);
@@ -223,8 +211,7 @@ class ScopedCluster {
   }
 
   #limits(): { signal: AbortSignal; timeoutMs: number } {
-    const { signal, deadline } = this.#scope;
-    return { signal, timeoutMs: Math.max(1, Math.min(CALL_MS, deadline - Date.now())) };
+    return getLimits(this.#scope);
   }
 
   #open(verb: string): ClusterBackend {
@@ -250,10 +237,10 @@ class ScopedCluster {
       this.#expectResource(verb, resource, correctResourceKey(getWholeResource(resource)));
       this.#refuse(
         "GW_UNDECLARED_ACCESS",
-        `may not ${verb} ${resource}: add reads: { "${resource}": [] } to the plugin, with the fields that it needs`,
+        `may not ${verb} ${resource}: add ${formatReadExample(resource)} to the plugin`,
       );
     }
-    return { connection: there.connection, read, caches: there.getCaches(read) };
+    return { connection: there.connection, caches: there.getCaches(read) };
   }
 
   /** Refuses to change objects that `reads` excludes by their names. */
@@ -312,6 +299,16 @@ class ScopedCluster {
     const error = new GatewrightError(code, `plugin "${this.#plugin}" ${text}`);
     throw this.#scope.recordMisuse(error);
   }
+}
+
+/** Returns the options that end a plugin's call to the API server with its handler. */
+export function getLimits({ signal, deadline }: Pick<HandlerScope, "signal" | "deadline">) {
+  return { signal, timeoutMs: Math.max(1, Math.min(CALL_MS, deadline - Date.now())) };
+}
+
+/** Returns the declaration that lets a plugin read a resource, for error messages. */
+export function formatReadExample(resource: string): string {
+  return `reads: { "${resource}": ({ metadata }) => ({ name: metadata.name }) }`;
 }
 
 /** Returns whether a cache can have objects of this namespace. */

@@ -32,7 +32,7 @@ export interface Store {
 /** Kubernetes objects by their namespace, and then by their name. Cluster-scoped objects have the namespace `""`. */
 type Namespaces = Map<string, Map<string, KubernetesObject>>;
 
-/** @param transform - converts each object before it is stored. By default, the store contains whole objects */
+/** @param transform - converts each object before it is stored, and returns a converted object as it is */
 export function createStore(transform: Transform = freezeShared): Store {
   let namespaces: Namespaces = new Map();
   let everything: readonly KubernetesObject[] | undefined;
@@ -44,9 +44,6 @@ export function createStore(transform: Transform = freezeShared): Store {
     if (before && after && isEqualData(before, after)) return;
     for (const changed of subscribers) changed(before, after);
   };
-  // The connection has already converted the objects of a list.
-  const toStored = (object: KubernetesObject) =>
-    Object.isFrozen(object) ? object : transform(object);
   return {
     get: (name, namespace = "") => namespaces.get(namespace)?.get(name),
     list(namespace, matches) {
@@ -58,7 +55,7 @@ export function createStore(transform: Transform = freezeShared): Store {
     size: () => all().length,
     replace(items) {
       const replaced: Namespaces = new Map();
-      const stored = items.map(toStored);
+      const stored = items.map(transform);
       for (const item of stored) put(replaced, item);
       const gone = namespaces;
       namespaces = replaced;
@@ -71,7 +68,7 @@ export function createStore(transform: Transform = freezeShared): Store {
     apply({ type, object }) {
       if (type === "BOOKMARK") return;
       everything = undefined;
-      const item = toStored(object);
+      const item = transform(object);
       if (type === "DELETED") tell(remove(namespaces, item) ?? item, undefined);
       else tell(put(namespaces, item), item);
     },
@@ -82,7 +79,7 @@ export function createStore(transform: Transform = freezeShared): Store {
   };
 }
 
-/** Returns a frozen copy of an object for all plugins, without its `managedFields` to save memory. */
+/** Returns a frozen copy of an object, without its `managedFields` to save memory. */
 export function freezeShared(object: KubernetesObject): KubernetesObject {
   if (Object.isFrozen(object)) return object;
   if (object.metadata !== undefined) delete object.metadata.managedFields;

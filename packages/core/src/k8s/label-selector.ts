@@ -72,17 +72,6 @@ export function parseLabelSelector(selector: string): (labels: Labels) => boolea
   return (labels) => matchesLabels(requirements, labels);
 }
 
-/**
- * Returns the keys of the labels that a label selector checks.
- *
- * @example
- * getLabelKeys("app=web,!canary") // ["app", "canary"]
- * @throws TypeError if the selector is not valid.
- */
-export function getLabelKeys(selector: string): string[] {
-  return parseRequirements(selector).map(({ key }) => key);
-}
-
 function parseRequirements(selector: string): LabelRequirement[] {
   return split(selector).map((text) => parseRequirement(text, selector));
 }

@@ -75,9 +75,23 @@ export async function openCluster(
   const missing = missingCluster(webhooks);
   const plugins = webhooks.flatMap((webhook) => webhook.plugins);
   if (missing.length > 0 && given === undefined) throw new ConfigurationError(missing);
-  if (given === undefined || (missing.length === 0 && !plugins.some(readsJobs))) return NO_CLUSTER;
-  const own = typeof given === "function" ? await connect(given) : undefined;
-  const connection = countCalls(own ?? (given as ClusterConnection), registry);
+  if (given === undefined) return NO_CLUSTER;
+  let opening: Promise<ClusterConnection> | undefined;
+  const open = () =>
+    (opening ??= connect(given).then(
+      (opened) => countCalls(opened, registry),
+      (error: unknown) => {
+        opening = undefined;
+        throw error;
+      },
+    ));
+  const disconnect = async (): Promise<void> => {
+    if (typeof given === "function") await (await opening?.catch(() => undefined))?.close();
+  };
+  for (const plugin of plugins) plugin.connect = open;
+  // Plugins do not declare `can`, so its first call connects.
+  if (missing.length === 0 && !plugins.some(readsJobs)) return { ...NO_CLUSTER, close: disconnect };
+  const connection = await open();
   const reads = plugins.flatMap(({ access }) => [...access.reads.values()]);
   const caches = startCaches({ connection, reads, log, clock, registry });
   const behind = { connection, getCaches: caches.of, username: createUsername(connection) };
@@ -92,16 +106,14 @@ export async function openCluster(
         .map(({ resource }) => resource),
     async close() {
       await caches.close();
-      await own?.close();
+      await disconnect();
     },
   };
 }
 
-async function connect(
-  make: () => ClusterConnection | Promise<ClusterConnection>,
-): Promise<ClusterConnection> {
+async function connect(given: ClusterSource): Promise<ClusterConnection> {
   try {
-    return await make();
+    return typeof given === "function" ? await given() : given;
   } catch (cause) {
     if (cause instanceof GatewrightError) throw cause;
     const reason = cause instanceof Error ? cause.message : inspect(cause);

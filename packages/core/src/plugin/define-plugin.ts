@@ -1,5 +1,7 @@
 import type { SideEffects } from "../k8s/rule.ts";
-import type { Cluster, ResourceKey, WriteVerb } from "../cluster/cluster.ts";
+import type { ResourceAttributes } from "../cluster/access-review.ts";
+import type { Cluster, ObjectOf, ResourceKey, WriteVerb } from "../cluster/cluster.ts";
+import type { DeepReadonly } from "../k8s/object.ts";
 import type { ConfigInput, ConfigOf, ConfigSchema } from "./config-types.ts";
 import type { Logger } from "../logger.ts";
 import type { LabelSelector } from "../k8s/label-selector.ts";
@@ -36,13 +38,23 @@ export interface DenialDetails {
  * `deny`. These methods do not end the handler, and can be called several times. After the end of the plugin's review,
  * the methods throw `GW_CONTEXT_ENDED`.
  */
-export interface ReviewContext<Config = unknown, State = unknown> {
+export interface ReviewContext<Config = unknown, State = unknown, Kept = Record<never, never>> {
   /** The validated configuration, deeply frozen. */
   readonly config: Config;
   /** The value that `setup` returned. */
   readonly state: State;
   /** The cluster, limited to the plugin's `reads` and `writes`. */
-  readonly cluster: Cluster;
+  readonly cluster: Cluster<Kept>;
+  /**
+   * Returns whether the user of the request may do something, by a SubjectAccessReview. It needs no `reads` or `writes`,
+   * and also works in a dry run. The server needs a cluster.
+   *
+   * @throws GatewrightError `GW_INVALID_ARGUMENT` for a wrong name; `GW_CLUSTER_CONFIG` if the server has no cluster
+   * @throws ClusterError if the API server does not answer
+   * @example
+   * if (!(await can({ verb: "get", resource: "v1/secrets", namespace, name: "tls" }))) deny("you may not read it");
+   */
+  readonly can: (action: ResourceAttributes) => Promise<boolean>;
   /** The plugin's logger. Each line has the review's uid and the plugin's name. */
   readonly log: Logger;
   /** Aborts at this plugin's deadline, which is never later than the API server's timeout. */
@@ -77,78 +89,91 @@ export interface SetupContext<Config = unknown> {
   readonly namespaceSelectors: Readonly<Record<string, LabelSelector>>;
 }
 
-/**
- * Requests that a plugin must review, although Gatewright excludes them from webhooks by default:
- * - `namespaces`: changes to the Namespaces `kube-system`, `kube-node-lease` and the server's own Namespace, but not to
- *   the objects in them
- * - `leases`: changes to Leases in all other namespaces, except by the namespace's own service accounts
- */
-export type NeverExcluded = "namespaces" | "leases";
+/** Requests without which a plugin protects nothing, although an operator or Gatewright could exclude them. */
+export interface MustReceive {
+  /**
+   * Resources that Gatewright excludes by default. The webhook then cannot have selectors or match conditions.
+   * - `namespaces`: the Namespaces `kube-system`, `kube-node-lease` and the server's own, but not the objects in them
+   * - `leases`: Leases outside of `kube-system` and `kube-node-lease`, except from the namespace's own service accounts
+   *
+   * Requests of users who may delete webhook configurations stay excluded, so that the cluster can recover.
+   */
+  readonly resources?: readonly ("namespaces" | "leases")[];
+  /** Namespaces whose objects the plugin protects. */
+  readonly namespaces?: readonly string[];
+}
+
+/** The keys that the `mutate` and the `validate` part of a plugin have in common. */
+export interface Hook<On extends ReviewedResources, Config = unknown> {
+  /** The requests for this hook. They determine the types of `object` and `oldObject`. */
+  on: (On & KnownKeys<On>) | ((config: Config) => On);
+  /** Limits wildcards in `on` to resources with or without a namespace, as in a webhook's rule. @default both */
+  scope?: "Cluster" | "Namespaced";
+  /** `NoneOnDryRun` if `handle` writes to the cluster or elsewhere, except in a dry run. @default "None" */
+  sideEffects?: SideEffects;
+  /**
+   * Users for whose requests `handle` is not called, such as `SYSTEM_CONTROLLERS`. If no other hook of the webhook needs
+   * such a request, the API server does not send it. An outage of the server then does not stop these users.
+   * @default none
+   */
+  exemptUsernames?: readonly string[] | ((config: Config) => readonly string[]);
+  /**
+   * Requests that must not be excluded from the webhook. If the operator excludes them, the server does not start
+   * without `allowExclusions`.
+   * @default the registration excludes all requests that a cluster needs to recover
+   */
+  mustReceive?: MustReceive | ((config: Config) => MustReceive);
+}
 
 /**
  * The `mutate` part of a plugin, which changes objects before they are validated and stored. Plugins run one after
  * another, and each plugin gets the object with the changes of the previous plugins.
  */
-export interface MutateHook<On extends ReviewedResources, Config = unknown, State = unknown> {
-  /** The requests for this hook. They determine the types of `object` and `oldObject`. */
-  on: (On & KnownKeys<On>) | ((config: Config) => On);
-  /** Limits wildcards in `on` to resources with or without a namespace. @default both */
-  scope?: "Cluster" | "Namespaced";
-  /** `NoneOnDryRun` if `handle` writes to the cluster or elsewhere, except in a dry run. @default "None" */
-  sideEffects?: SideEffects;
+export interface MutateHook<
+  On extends ReviewedResources,
+  Config = unknown,
+  State = unknown,
+  Kept = Record<never, never>,
+> extends Hook<On, Config> {
   /**
-   * Whether the changes only record facts that `validate` needs, such as an annotation with the owner. Such changes also
-   * apply with `enforcement: warn` or `audit`.
+   * Whether the changes also apply with `enforcement: warn` or `audit`. Use it for changes that only record a fact,
+   * such as an annotation with the creator of an object.
    * @default false
    */
-  isRecord?: boolean;
-  /**
-   * Requests that the registration must not exclude, because the plugin cannot protect anything without them. Requests
-   * of users who may delete webhook configurations stay excluded, so that the cluster can recover.
-   * @default the registration excludes all requests that a cluster needs to recover
-   */
-  neverExclude?: readonly NeverExcluded[];
+  alwaysApply?: boolean;
   /**
    * Changes `request.object` in place, and returns nothing. An exception is an error of the plugin, and discards its
    * changes.
    */
-  handle(request: MutateRequest<On>, context: ReviewContext<Config, State>): void | Promise<void>;
+  handle(
+    request: MutateRequest<On>,
+    context: ReviewContext<Config, State, Kept>,
+  ): void | Promise<void>;
 }
 
 /**
  * The `validate` part of a plugin, which allows or denies requests. The plugin gets each object as it will be stored.
  * The `validate` parts of all plugins run in parallel.
  */
-export interface ValidateHook<On extends ReviewedResources, Config = unknown, State = unknown> {
-  /** The requests for this hook. They determine the types of `object` and `oldObject`. */
-  on: (On & KnownKeys<On>) | ((config: Config) => On);
-  /** Limits wildcards in `on` to resources with or without a namespace. @default both */
-  scope?: "Cluster" | "Namespaced";
-  /** `NoneOnDryRun` if `handle` writes to the cluster or elsewhere, except in a dry run. @default "None" */
-  sideEffects?: SideEffects;
-  /** The same as `neverExclude` of `mutate`. */
-  neverExclude?: readonly NeverExcluded[];
-  /**
-   * Returns namespaces whose objects the plugin protects. If the registration excludes one of them, the server does not
-   * start, unless the operator sets `allowExclusions`.
-   * @default none
-   */
-  neverExcludeNamespaces?(config: Config): readonly string[];
-  /**
-   * Returns users whose requests the plugin always allows, apart from requests for Namespaces. The API server then does
-   * not call the webhook for these users, if all its plugins name them, so that an outage does not stop them. In many
-   * plugins, `SYSTEM_CONTROLLERS` are such users.
-   * @default none
-   */
-  exemptUsernames?(config: Config): readonly string[];
+export interface ValidateHook<
+  On extends ReviewedResources,
+  Config = unknown,
+  State = unknown,
+  Kept = Record<never, never>,
+> extends Hook<On, Config> {
   /** Validates a request, which is read-only. An exception is an error of the plugin, and not a denial. */
-  handle(request: ValidateRequest<On>, context: ReviewContext<Config, State>): void | Promise<void>;
+  handle(
+    request: ValidateRequest<On>,
+    context: ReviewContext<Config, State, Kept>,
+  ): void | Promise<void>;
 }
 
-/** Objects of one resource that a plugin reads, and their fields. No other objects are in the cache. */
-export interface ReadSelection {
-  /** Paths of fields, such as `metadata.labels`. See `reads` of `PluginDefinition`. */
-  readonly fields: readonly string[];
+/** Function that returns what a plugin keeps of an object, as JSON data. With undefined, the plugin ignores the object. */
+export type Keep<Key, Kept> = (object: DeepReadonly<ObjectOf<Key & string>>) => Kept;
+
+/** Objects of one resource that a plugin reads. No other objects are in the cache. */
+export interface ReadSelection<Key, Kept> {
+  readonly keep: Keep<Key, Kept>;
   /** @default all namespaces */
   readonly namespaces?: readonly string[];
   /** The names of the objects. The plugin can then change and delete only these objects, too. @default all names */
@@ -157,16 +182,33 @@ export interface ReadSelection {
   readonly labelSelector?: string;
 }
 
-/** Resources that a plugin reads from the cluster, each with the fields that the plugin needs. */
-export type ReadAccess = {
-  readonly [Key in ResourceKey]?: readonly string[] | ReadSelection;
+/** Resources that a plugin reads from the cluster. `Kept` has the result of each function, by resource. */
+export type Reads<Kept> = {
+  readonly [Key in keyof Kept]: Keep<Key, Kept[Key]> | ReadSelection<Key, Kept[Key]>;
 };
+
+/**
+ * Type of what a plugin keeps of each resource, for functions of your own that take `cluster` or `context`.
+ *
+ * @example
+ * const reads = { "v1/pods": ({ spec }: DeepReadonly<Kinds["v1/pods"]>) => spec.nodeName };
+ * function countPods(cluster: Cluster<KeptOf<typeof reads>>)
+ */
+export type KeptOf<Declared> = Declared extends (config: never) => infer Returned
+  ? KeptOf<Returned>
+  : {
+      [Key in keyof Declared]: Declared[Key] extends
+        | ((object: never) => infer Kept)
+        | { keep: (object: never) => infer Kept }
+        ? Kept
+        : never;
+    };
 
 /**
  * Resources that a plugin writes to the cluster, each with its RBAC verbs, such as `create` and `delete`. Server-side
  * apply needs both `create` and `patch`.
  */
-export type WriteAccess = {
+export type Writes = {
   readonly [Key in ResourceKey]?: readonly WriteVerb[];
 };
 
@@ -181,8 +223,8 @@ export interface PluginDefinition<
   V extends ReviewedResources,
   ManyM extends readonly ReviewedResources[],
   ManyV extends readonly ReviewedResources[],
-  Reconciled extends ResourceKey = ResourceKey,
-  Watched extends ResourceKey = ResourceKey,
+  Kept,
+  Reconciled extends ResourceKey,
 > {
   /** A DNS label such as `no-host-network`. Responses, logs and metrics contain this name. */
   name: string;
@@ -191,23 +233,21 @@ export interface PluginDefinition<
   /** The JSON Schema of the configuration, of type `object`. `additionalProperties: false` rejects unknown keys. */
   config?: Schema;
   /**
-   * Resources that `context.cluster` and `reconcile` can read, each with its fields. The server caches only these fields,
-   * and the plugin is not ready before the caches are filled. A plugin with `reads` or `writes` needs a server with a
-   * cluster.
+   * Resources that `context.cluster` and `reconcile` can read. Each has a function that returns what the plugin keeps of
+   * an object. The server caches only these results, and the plugin is not ready before the caches are filled. A plugin
+   * with `reads` or `writes` needs a server with a cluster.
    *
-   * - `apiVersion`, `kind`, and the name, namespace, uid, versions and timestamps in `metadata` are always included.
-   * - `spec.containers[*].image` is a field of list items. `*` stands for all fields.
-   * - Users can fill fields such as `metadata.labels` with a megabyte in each object. So list single labels and
-   *   annotations where possible.
+   * Users can fill fields such as `metadata.labels` with a megabyte in each object, so keep single values if possible.
+   * If a function throws for an object, `get` and `list` throw when they would return this object.
    *
    * @default none
    * @example
    * reads: {
-   *   "v1/namespaces": ['metadata.labels["team"]', 'metadata.annotations["example.com/owner"]'],
-   *   "v1/pods": { fields: ["spec.nodeName"], namespaces: ["kube-system"], labelSelector: "app=etcd" },
+   *   "v1/namespaces": ({ metadata }) => ({ team: metadata.labels?.["team"] }),
+   *   "v1/pods": { keep: ({ spec }) => spec.nodeName, namespaces: ["kube-system"], labelSelector: "app=etcd" },
    * }
    */
-  reads?: ReadAccess | ((config: ConfigOf<Schema>) => ReadAccess);
+  reads?: Reads<Kept> | ((config: ConfigOf<Schema>) => Reads<Kept>);
   /**
    * Writes that `context.cluster` allows, in `reconcile` and in hooks whose `sideEffects` is `NoneOnDryRun`. To read
    * these resources, declare them in `reads`, too.
@@ -216,7 +256,7 @@ export interface PluginDefinition<
    * @example
    * writes: { "v1/resourcequotas": ["create", "patch", "delete"] }
    */
-  writes?: WriteAccess | ((config: ConfigOf<Schema>) => WriteAccess);
+  writes?: Writes | ((config: ConfigOf<Schema>) => Writes);
   /**
    * RBAC rules that the server needs in addition to `reads` and `writes`, for verbs that `context.cluster` does not
    * use. For example, a server needs `bind` to grant a role that it does not have. Limit the rules by `resourceNames`
@@ -257,21 +297,27 @@ export interface PluginDefinition<
   close?(state: StateOf<State>): void | Promise<void>;
   /** One hook, or a list of hooks for different resources. All hooks that match a request run in this order. */
   mutate?:
-    | MutateHook<M, ConfigOf<Schema>, StateOf<State>>
+    | MutateHook<M, ConfigOf<Schema>, StateOf<State>, NoInfer<Kept>>
     | {
-        readonly [Index in keyof ManyM]: MutateHook<ManyM[Index], ConfigOf<Schema>, StateOf<State>>;
+        readonly [Index in keyof ManyM]: MutateHook<
+          ManyM[Index],
+          ConfigOf<Schema>,
+          StateOf<State>,
+          NoInfer<Kept>
+        >;
       };
   /** One hook, or a list of hooks for different resources. All hooks that match a request run in this order. */
   validate?:
-    | ValidateHook<V, ConfigOf<Schema>, StateOf<State>>
+    | ValidateHook<V, ConfigOf<Schema>, StateOf<State>, NoInfer<Kept>>
     | {
         readonly [Index in keyof ManyV]: ValidateHook<
           ManyV[Index],
           ConfigOf<Schema>,
-          StateOf<State>
+          StateOf<State>,
+          NoInfer<Kept>
         >;
       };
-  reconcile?: ReconcileHook<Reconciled, Watched, ConfigOf<Schema>, StateOf<State>>;
+  reconcile?: ReconcileHook<Reconciled, ConfigOf<Schema>, StateOf<State>, NoInfer<Kept>>;
 }
 
 /**
@@ -280,12 +326,14 @@ export interface PluginDefinition<
  */
 type StateOf<State> = 0 extends 1 & State ? State : unknown extends State ? undefined : State;
 
+export type AnyReads = Reads<Record<string, unknown>>;
+
 export interface AnyPluginDefinition {
   name: string;
   description?: string;
   config?: ConfigSchema;
-  reads?: ReadAccess | ((config: unknown) => ReadAccess);
-  writes?: WriteAccess | ((config: unknown) => WriteAccess);
+  reads?: AnyReads | ((config: unknown) => AnyReads);
+  writes?: Writes | ((config: unknown) => Writes);
   policyRules?: readonly PolicyRule[] | ((config: unknown) => readonly PolicyRule[]);
   connects?: readonly string[] | ((config: unknown) => readonly string[]);
   checkConfig?(config: unknown): void;
@@ -298,15 +346,15 @@ export interface AnyPluginDefinition {
 }
 
 /** A `mutate` or `validate` hook of any plugin. */
-export interface AnyHook extends Omit<ValidateHook<ReviewedResources>, "handle"> {
-  isRecord?: boolean;
+export interface AnyHook extends Hook<ReviewedResources> {
+  alwaysApply?: boolean;
   handle(request: unknown, context: ReviewContext): unknown;
 }
 
 // With `Symbol.for`, plugins that use another copy of `@gatewright/core` are recognized, too.
 const brand = Symbol.for("gatewright.dev/plugin");
 
-/** Version of the plugin interface. It increases with each change that breaks plugins. */
+/** Version of the plugin interface. With each change that breaks plugins, it increases, and `versions.ts` gets a row. */
 export const INTERFACE_VERSION = 1;
 
 /** Plugin together with its configuration. Add this object to the `plugins` list of a webhook. */
@@ -358,10 +406,10 @@ export function definePlugin<
   const V extends ReviewedResources = Record<never, never>,
   const ManyM extends readonly ReviewedResources[] = [],
   const ManyV extends readonly ReviewedResources[] = [],
+  Kept = Record<never, never>,
   const Reconciled extends ResourceKey = ResourceKey,
-  const Watched extends ResourceKey = never,
 >(
-  definition: PluginDefinition<Schema, State, M, V, ManyM, ManyV, Reconciled, Watched>,
+  definition: PluginDefinition<Schema, State, M, V, ManyM, ManyV, Kept, Reconciled>,
 ): PluginFactory<Schema> {
   const declared = definition as unknown as AnyPluginDefinition;
   const factory = (config?: unknown): Plugin => {

@@ -1,4 +1,4 @@
-import type { Cluster, ObjectOf, ResourceKey } from "../cluster/cluster.ts";
+import type { Cluster, ResourceKey } from "../cluster/cluster.ts";
 import type { Logger } from "../logger.ts";
 import type { DeepReadonly } from "../k8s/object.ts";
 
@@ -11,19 +11,19 @@ export interface ObjectKey {
 }
 
 /**
- * First argument of a plugin's `reconcile.handle`: the object that the plugin must reconcile. The argument does not say
- * how the object has changed.
+ * First argument of a plugin's `reconcile.handle`, and argument of the functions in `watches`. It names an object, and
+ * does not say how the object has changed.
  */
-export interface ReconcileRequest<Key extends ResourceKey = ResourceKey> {
+export interface ReconcileRequest<Kept = unknown> {
   readonly name: string;
   /** The object's namespace; undefined for a cluster-scoped resource. */
   readonly namespace: string | undefined;
-  /** The object from the cache, with the fields in `reads`; undefined if the object no longer exists. */
-  readonly object: DeepReadonly<ObjectOf<Key>> | undefined;
+  /** What the plugin keeps of the object, by `reads`; undefined if the object no longer exists. */
+  readonly object: DeepReadonly<Kept> | undefined;
 }
 
 /** Second argument of a plugin's `reconcile.handle`: the plugin's configuration, state and logger, and the cluster. */
-export interface ReconcileContext<Config = unknown, State = unknown> {
+export interface ReconcileContext<Config = unknown, State = unknown, Kept = Record<never, never>> {
   /** The validated configuration, deeply frozen. */
   readonly config: Config;
   /** The value that `setup` returned. */
@@ -32,7 +32,7 @@ export interface ReconcileContext<Config = unknown, State = unknown> {
    * The cluster, limited to the plugin's `reads` and `writes`. Calls throw `GW_RECONCILE_ENDED` once another server may
    * hold the Lease. Each call ends after 5 s at the latest.
    */
-  readonly cluster: Cluster;
+  readonly cluster: Cluster<Kept>;
   /** The plugin's logger. Each line has the object's name and namespace. */
   readonly log: Logger;
   /**
@@ -56,8 +56,8 @@ export interface ReconcileResult {
  * Returns the names of the objects that a plugin must reconcile after a change of another object. The function is
  * called with the old and the new state of the changed object, and must have no side effects.
  */
-export type MapFunc<Key extends ResourceKey = ResourceKey> = (
-  object: DeepReadonly<ObjectOf<Key>>,
+export type MapFunc<Kept = unknown> = (
+  changed: ReconcileRequest<Kept> & { readonly object: DeepReadonly<Kept> },
 ) => ObjectKey | readonly ObjectKey[] | undefined;
 
 /**
@@ -66,24 +66,18 @@ export type MapFunc<Key extends ResourceKey = ResourceKey> = (
  *
  * Only one server calls `handle`: the holder of the Lease `gatewright-<plugin>`.
  */
-export interface ReconcileHook<
-  Key extends ResourceKey,
-  Watched extends ResourceKey,
-  Config,
-  State,
-> {
-  /** The resource whose objects are reconciled. It must be in `reads`, with the fields that `handle` needs. */
+export interface ReconcileHook<Key extends ResourceKey, Config, State, Kept> {
+  /** The resource whose objects are reconciled. It must be in `reads`. */
   resource: Key;
   /**
    * Other resources whose changes lead to calls of `handle`. Each function returns the objects of `resource` that must
-   * be reconciled after a change of its argument. These resources must be in `reads`, with the fields that the functions
-   * need.
+   * be reconciled after a change of its argument. These resources must be in `reads`.
    *
    * @default none
    * @example
-   * watches: { "v1/resourcequotas": ({ metadata }) => ({ name: metadata.namespace }) }
+   * watches: { "v1/resourcequotas": ({ namespace }) => ({ name: namespace }) }
    */
-  watches?: { readonly [Other in Watched]: MapFunc<Other> };
+  watches?: { readonly [Other in keyof Kept]?: MapFunc<Kept[Other]> };
   /**
    * How many objects are reconciled at a time. There are never two calls for one object.
    * @default 1
@@ -94,8 +88,8 @@ export interface ReconcileHook<
    * call is retried after 5 ms, then 10 ms, and so on up to a minute.
    */
   handle(
-    request: ReconcileRequest<Key>,
-    context: ReconcileContext<Config, State>,
+    request: ReconcileRequest<Kept[Key & keyof Kept]>,
+    context: ReconcileContext<Config, State, Kept>,
   ): void | ReconcileResult | Promise<void | ReconcileResult>;
 }
 

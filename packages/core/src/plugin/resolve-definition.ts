@@ -1,5 +1,5 @@
 import type { ClusterAccess, DeclaredRead } from "../cluster/cluster.ts";
-import { findPathMistake } from "../cluster/fields.ts";
+import { formatReadExample } from "../cluster/scoped-cluster.ts";
 import { builtinResources } from "../k8s/builtin-resources.ts";
 import { parseLabelSelector } from "../k8s/label-selector.ts";
 import { deepFreeze } from "../k8s/object.ts";
@@ -20,11 +20,12 @@ import { type Rule, toRules } from "../k8s/rule.ts";
 import type {
   AnyHook,
   AnyPluginDefinition,
-  ReadAccess,
+  AnyReads,
+  MustReceive,
   ReadSelection,
-  WriteAccess,
+  Writes,
 } from "./define-plugin.ts";
-import { closed, text, validateSchema } from "./validate-schema.ts";
+import { callback, closed, text, validateSchema } from "./validate-schema.ts";
 
 const operations = {
   type: "array",
@@ -46,22 +47,28 @@ const names = {
   items: { type: "string", pattern: "^[^/%]+$", errorMessage: "must be a name" },
 };
 
-const namesSchema = { type: "array", items: { type: "string" } };
+const usernamesSchema = { type: "array", items: { type: "string" } };
+
+const mustReceiveSchema = {
+  ...closed,
+  properties: {
+    resources: { type: "array", items: { enum: ["namespaces", "leases"] } },
+    namespaces: names,
+  },
+};
 
 const readsSchema = {
   type: "object",
-  errorMessage:
-    'must have a list of fields for each resource: { "v1/namespaces": ["metadata.labels"] }',
+  errorMessage: `must have a function for each resource, as in ${formatReadExample("v1/namespaces")}`,
   additionalProperties: {
-    ...{ ...closed, type: ["array", "object"], items: text, required: ["fields"] },
-    properties: {
-      fields: { type: "array", items: text },
-      namespaces: names,
-      names,
-      labelSelector: { type: "string" },
+    if: callback,
+    else: {
+      ...closed,
+      required: ["keep"],
+      properties: { keep: callback, namespaces: names, names, labelSelector: { type: "string" } },
+      errorMessage:
+        "must be a function that returns what the plugin keeps of an object, or { keep, namespaces, names, labelSelector }",
     },
-    errorMessage:
-      'must be a list of fields: ["metadata.labels"], or { fields, namespaces, names, labelSelector }',
   },
 } as const;
 
@@ -168,17 +175,30 @@ export function resolveHook(
       mistakes.push(`${at}: the API server calls no webhook for this${advice}`);
     }
   }
-  const listNames = (key: "neverExcludeNamespaces" | "exemptUsernames") =>
-    hook[key] && evaluate(`${path}.${key}`, hook[key].bind(hook), config, namesSchema, mistakes);
+  const { exemptUsernames = [], mustReceive = {} } = hook;
+  const exempt = evaluate(
+    `${path}.exemptUsernames`,
+    exemptUsernames,
+    config,
+    usernamesSchema,
+    mistakes,
+  );
+  const { resources = [], namespaces = [] } =
+    evaluate<MustReceive>(
+      `${path}.mustReceive`,
+      mustReceive,
+      config,
+      mustReceiveSchema,
+      mistakes,
+    ) ?? {};
   // Copied, so that the plugin cannot change the rules after the registration.
   const copy = structuredClone(on) as Record<string, Rule["operations"]>;
   return {
     rules: deepFreeze(toRules(copy, hook.scope)),
     sideEffects: hook.sideEffects ?? "None",
-    isRecord: hook.isRecord,
-    neverExclude: hook.neverExclude,
-    neverExcludeNamespaces: listNames("neverExcludeNamespaces"),
-    exemptUsernames: listNames("exemptUsernames"),
+    alwaysApply: hook.alwaysApply === true,
+    mustReceive: { resources, namespaces },
+    exemptUsernames: exempt ?? [],
   };
 }
 
@@ -212,11 +232,10 @@ export function resolveAccess(
   config: unknown,
   mistakes: string[],
 ): ClusterAccess {
-  const read = evaluate<ReadAccess>("reads", reads ?? {}, config, readsSchema, mistakes) ?? {};
-  const written =
-    evaluate<WriteAccess>("writes", writes ?? {}, config, writesSchema, mistakes) ?? {};
-  const selections = Object.entries(read).map(([resource, fields = []]) => {
-    const selection: ReadSelection = "fields" in fields ? fields : { fields };
+  const read = evaluate<AnyReads>("reads", reads ?? {}, config, readsSchema, mistakes) ?? {};
+  const written = evaluate<Writes>("writes", writes ?? {}, config, writesSchema, mistakes) ?? {};
+  const selections = Object.entries(read).map(([resource, keep]) => {
+    const selection = typeof keep === "function" ? { keep } : keep;
     const at = `reads["${resource}"]`;
     for (const mistake of findReadMistakes(resource, selection)) mistakes.push(`${at}: ${mistake}`);
     return [resource, selection] as const;
@@ -229,10 +248,7 @@ export function resolveAccess(
     ? [reconcile.resource, ...Object.keys(reconcile.watches ?? {})]
     : []) {
     if (Object.hasOwn(read, key)) continue;
-    const example = `reads: { "${key}": [] }`;
-    mistakes.push(
-      `reconcile needs ${key} in reads: add ${example}, with the fields that the plugin needs`,
-    );
+    mistakes.push(`reconcile needs ${key} in reads: add ${formatReadExample(key)}`);
   }
   if (mistakes.length > 0) return { reads: new Map(), writes: new Map() };
   return {
@@ -241,12 +257,14 @@ export function resolveAccess(
   };
 }
 
-function* findReadMistakes(resource: string, read: ReadSelection): Generator<string> {
+function* findReadMistakes(
+  resource: string,
+  read: ReadSelection<string, unknown>,
+): Generator<string> {
   const mistake = findAccessMistake(resource);
   if (mistake !== undefined) yield mistake;
   const whole = getWholeResource(resource);
   if (whole !== resource) yield `a subresource cannot be read: use "${whole}"`;
-  yield* read.fields.flatMap((path) => findPathMistake(path) ?? []);
   const { group, resource: name } = parseResourceKey(resource) ?? {};
   const found = builtinResources.find((one) => one.group === group && one.resource === name);
   if (read.namespaces !== undefined && found?.namespaced === false) {
@@ -261,13 +279,13 @@ function* findReadMistakes(resource: string, read: ReadSelection): Generator<str
 
 function toDeclaredRead(
   resource: string,
-  { fields, namespaces, names, labelSelector }: ReadSelection,
+  { keep, namespaces, names, labelSelector }: ReadSelection<string, unknown>,
 ): DeclaredRead {
   const all = [undefined];
   const selections = [...new Set(namespaces ?? all)].flatMap((namespace) =>
     [...new Set(names ?? all)].map((name) => ({ namespace, name, labelSelector })),
   );
-  return { resource, fields, selections };
+  return { resource, keep, selections };
 }
 
 /** Returns the additional RBAC rules that a plugin declares in `policyRules`. */

@@ -1,6 +1,7 @@
-import { INTERFACE_VERSION, isPlugin } from "./define-plugin.ts";
+import { isPlugin } from "./define-plugin.ts";
 import { describeMistakes } from "./resolve-definition.ts";
 import { callback, closed, name, text } from "./validate-schema.ts";
+import { findVersionMistake, toCurrentDefinition } from "./versions.ts";
 
 const hook = {
   ...closed,
@@ -11,10 +12,9 @@ const hook = {
     scope: { enum: ["Cluster", "Namespaced"] },
     sideEffects: { enum: ["None", "NoneOnDryRun"] },
     handle: callback,
-    isRecord: { type: "boolean" },
-    neverExclude: { type: "array", items: { enum: ["namespaces", "leases"] } },
-    neverExcludeNamespaces: callback,
-    exemptUsernames: callback,
+    alwaysApply: { type: "boolean" },
+    mustReceive: {},
+    exemptUsernames: {},
   },
 };
 
@@ -66,15 +66,10 @@ const definitionSchema = {
  */
 export function findPluginMistakes(plugin: unknown): string[] {
   if (!isPlugin(plugin)) return [`is not a plugin: ${describeMistake(plugin)}`];
-  const { definition, interfaceVersion } = plugin;
   const label = typeof plugin.name === "string" ? `plugin "${plugin.name}"` : "a plugin";
-  if (interfaceVersion !== INTERFACE_VERSION) {
-    const older = interfaceVersion > INTERFACE_VERSION ? "the server" : "the plugin";
-    return [
-      `${label} has version ${interfaceVersion} of the plugin interface, but the server has version ` +
-        `${INTERFACE_VERSION}: update @gatewright/core in ${older}`,
-    ];
-  }
+  const unknown = findVersionMistake(plugin.interfaceVersion);
+  if (unknown !== undefined) return [`${label} ${unknown}`];
+  const definition = toCurrentDefinition(plugin);
   const mistakes = describeMistakes(definitionSchema, definition, "");
   const { mutate, validate, reconcile } = (definition as typeof definition | null) ?? {};
   if (mistakes.length === 0 && (mutate ?? validate ?? reconcile) === undefined) {

@@ -3,6 +3,7 @@ import { Counter, Gauge, type Registry } from "prom-client";
 import type { Cache } from "../cluster/cache.ts";
 import type { DeclaredRead } from "../cluster/cluster.ts";
 import type { Clock } from "../cluster/clock.ts";
+import { getKept } from "../cluster/keep.ts";
 import type { ClusterBackend } from "../cluster/scoped-cluster.ts";
 import { GatewrightError } from "../errors.ts";
 import type { ObjectKey, ReconcileResult } from "../plugin/reconcile-types.ts";
@@ -157,7 +158,7 @@ export async function handleObject(
     deadline: Number.POSITIVE_INFINITY,
   });
   const context = { config, state, cluster, log: lines, signal: term.signal };
-  const object = caches.map((cache) => cache.get(name, namespace)).find(Boolean) as never;
+  const object = getKept(caches.map((cache) => cache.get(name, namespace)).find(Boolean)) as never;
   try {
     const result = await plugin.run(() =>
       plugin.reconcile.handle({ name, namespace, object }, context),
@@ -229,7 +230,12 @@ export function createConcernedKeys(plugin: ReconcilingPlugin, getCaches: GetCac
       resource,
       (object) => {
         try {
-          const keys = run(() => concerned(object));
+          const kept = getKept(object) as object | undefined;
+          if (kept === undefined) return [];
+          const { name = "", namespace } = object.metadata ?? {};
+          const keys = run(() =>
+            concerned({ name, namespace: namespace || undefined, object: kept }),
+          );
           return [keys ?? []].flat().flatMap((key) => keysIn(key));
         } catch (err) {
           // The cache must not get this error. It would treat the error as its own and list all objects again.

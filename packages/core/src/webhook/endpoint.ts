@@ -1,8 +1,8 @@
-import type { NeverExcluded } from "../plugin/define-plugin.ts";
+import type { MustReceive } from "../plugin/define-plugin.ts";
 import type { RegistrationOptions } from "./options.ts";
 import type { Rule } from "../k8s/rule.ts";
 import { workloadRules } from "../k8s/pod-template.ts";
-import type { LoadedWebhook } from "./loaded-plugin.ts";
+import type { LoadedHook, LoadedWebhook } from "./loaded-plugin.ts";
 
 /**
  * Phase in which the API server calls a webhook for a request: first `mutate`, to change the object, and then
@@ -23,11 +23,9 @@ export interface WebhookEndpoint extends Readonly<RegistrationOptions> {
   /** The rules of all plugins in this phase, and those for workloads if a plugin has `podTemplates`. */
   readonly rules: readonly Rule[];
   /** Requests that the registration must not exclude. @default none */
-  readonly neverExclude?: readonly NeverExcluded[];
-  /** Namespaces that the registration must not exclude. @default none */
-  readonly neverExcludeNamespaces?: readonly string[];
-  /** Users for whose requests the API server need not call the webhook, except for Namespaces. @default none */
-  readonly exemptUsernames?: readonly string[];
+  readonly mustReceive?: MustReceive;
+  /** Users for whose requests the API server need not call the webhook, unless they match `except`. @default none */
+  readonly exempt?: { readonly usernames: readonly string[]; readonly except: readonly Rule[] };
   /** `None` only if all plugins declare `None`. */
   readonly sideEffects: "None" | "NoneOnDryRun";
   readonly failurePolicy: "Fail" | "Ignore";
@@ -52,24 +50,23 @@ export function listEndpoints(webhook: LoadedWebhook): WebhookEndpoint[] {
       .filter(({ enforcement }) => enforcement !== "enforce")
       .map((plugin) => plugin.name);
     const isEnforced = notEnforced.length < active.length;
-    const neverExclude = [...new Set(hooks.flatMap((hook) => hook.neverExclude ?? []))];
-    const neverExcludeNamespaces = hooks.flatMap((hook) => hook.neverExcludeNamespaces ?? []);
-    const [first, ...others] = hooks.map((hook) => hook.exemptUsernames ?? []);
-    const exemptUsernames = (first ?? []).filter((name) =>
-      others.every((names) => names.includes(name)),
-    );
+    const mustReceive = joinMustReceive(hooks);
     const { reinvocationPolicy, ...both } = registration;
     const reviewsTemplates =
       phase === "validate" && active.some(({ podTemplates }) => podTemplates !== "off");
+    const templateRules = reviewsTemplates ? workloadRules : [];
+    const exempt = findExempt([
+      ...hooks.flatMap(({ exemptions }) => exemptions),
+      { rules: templateRules, usernames: [] },
+    ]);
     return [
       {
         name,
         phase,
         path: `/${phase}/${name}`,
-        rules: [...hooks.flatMap((hook) => hook.rules), ...(reviewsTemplates ? workloadRules : [])],
-        ...(neverExclude.length > 0 && { neverExclude }),
-        ...(neverExcludeNamespaces.length > 0 && { neverExcludeNamespaces }),
-        ...(exemptUsernames.length > 0 && { exemptUsernames }),
+        rules: [...hooks.flatMap((hook) => hook.rules), ...templateRules],
+        ...(mustReceive.resources.length + mustReceive.namespaces.length > 0 && { mustReceive }),
+        ...(exempt.usernames.length > 0 && { exempt }),
         sideEffects: hooks.every((hook) => hook.sideEffects === "None") ? "None" : "NoneOnDryRun",
         // A webhook that enforces nothing must not refuse requests while the server is down.
         failurePolicy: failurePolicy ?? (isEnforced ? "Fail" : "Ignore"),
@@ -81,4 +78,23 @@ export function listEndpoints(webhook: LoadedWebhook): WebhookEndpoint[] {
       },
     ];
   });
+}
+
+/** Returns the requests that at least one of the hooks must receive. */
+export function joinMustReceive(hooks: readonly LoadedHook[]): Required<MustReceive> {
+  return {
+    resources: [...new Set(hooks.flatMap(({ mustReceive }) => mustReceive.resources))],
+    namespaces: [...new Set(hooks.flatMap(({ mustReceive }) => mustReceive.namespaces))],
+  };
+}
+
+/** Returns the users whom all hooks with `exemptUsernames` name, and the rules of the other hooks. */
+function findExempt(hooks: LoadedHook["exemptions"]): NonNullable<WebhookEndpoint["exempt"]> {
+  const [first = [], ...others] = hooks
+    .map(({ usernames }) => usernames)
+    .filter(({ length }) => length > 0);
+  return {
+    usernames: first.filter((name) => others.every((names) => names.includes(name))),
+    except: hooks.flatMap(({ rules, usernames }) => (usernames.length === 0 ? rules : [])),
+  };
 }

@@ -98,12 +98,14 @@ export function applyExceptions(
 
 /**
  * Returns whether a plugin must review a request even if the configuration has an exception for the object. The plugin
- * declares this with `neverExclude`.
+ * declares this with `mustReceive`.
  */
 function mustReceive({ mutate, validate }: LoadedPlugin, { resource }: AdmissionRequest): boolean {
   // Without requests for Namespaces, a plugin such as namespace-tenancy protects nothing.
-  const never: readonly string[] = [mutate, validate].flatMap((hook) => hook?.neverExclude ?? []);
-  return never.includes(resource.resource);
+  const resources: readonly string[] = [mutate, validate].flatMap(
+    (hook) => hook?.mustReceive.resources ?? [],
+  );
+  return resources.includes(resource.resource);
 }
 
 function covers(exception: LoadedException, request: AdmissionRequest, cronJob: string): boolean {

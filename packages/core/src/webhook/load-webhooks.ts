@@ -17,10 +17,12 @@ import {
   resolveHook,
   resolvePolicyRules,
 } from "../plugin/resolve-definition.ts";
+import { toCurrentDefinition } from "../plugin/versions.ts";
 import { watchPluginCode } from "../plugin/watch-code.ts";
 import { type Validated, validateConfig } from "../plugin/validate-config.ts";
 import { findPluginMistakes } from "../plugin/validate-definition.ts";
 import { closed, validateSchema } from "../plugin/validate-schema.ts";
+import { joinMustReceive } from "./endpoint.ts";
 import { loadExceptions } from "./exceptions.ts";
 import type { LoadedHook, LoadedPlugin, LoadedWebhook } from "./loaded-plugin.ts";
 import { separateVersions } from "./separate-versions.ts";
@@ -110,17 +112,27 @@ function loadPlugin(
     ({ code: "GW_PLUGIN_INVALID", pointer: at, message }) as const;
   const wrong = findPluginMistakes(plugin);
   if (wrong.length > 0) return wrong.map(invalidPlugin);
-  const { name, definition } = plugin;
+  const { name } = plugin;
+  const definition = toCurrentDefinition(plugin);
   const issues = validateSchema(entrySchema, entry, at);
-  const config = loadConfig(plugin, at);
+  const config = loadConfig({ ...plugin, definition }, at);
   if ("issues" in config) return [...issues, ...config.issues];
   const findings: Findings = { mistakes: [], warnings: [] };
   const load = (phase: "mutate" | "validate") => {
     const declared = definition[phase];
     const hooks = [declared ?? []].flat().map((hook, index) => {
       const path = Array.isArray(declared) ? `${phase}[${index}]` : phase;
-      const resolved = resolveHook(path, hook, config.value, findings);
-      return { ...resolved, handle: hook.handle.bind(hook) };
+      const { exemptUsernames: usernames, ...resolved } = resolveHook(
+        path,
+        hook,
+        config.value,
+        findings,
+      );
+      const handle: LoadedHook["handle"] = (request, context) =>
+        usernames.includes((request as AdmissionRequest).userInfo.username ?? "")
+          ? undefined
+          : hook.handle(request, context);
+      return { ...resolved, exemptions: [{ rules: resolved.rules, usernames }], handle };
     });
     return hooks.length === 0 ? undefined : joinHooks(hooks);
   };
@@ -157,6 +169,7 @@ function loadPlugin(
     policyRules,
     connections,
     openCluster: createScopedCluster(name, access, undefined),
+    connect: undefined,
     state: undefined,
     log: pluginLog,
     run: (code) => watchPluginCode(name, code),
@@ -170,15 +183,9 @@ function joinHooks(hooks: readonly LoadedHook[]): LoadedHook {
   return {
     rules: hooks.flatMap(({ rules }) => rules),
     sideEffects: hooks.every(({ sideEffects }) => sideEffects === "None") ? "None" : "NoneOnDryRun",
-    isRecord: hooks.every(({ isRecord }) => isRecord === true),
-    neverExclude: hooks.flatMap(({ neverExclude = [] }) => neverExclude),
-    neverExcludeNamespaces: hooks.flatMap(
-      ({ neverExcludeNamespaces = [] }) => neverExcludeNamespaces,
-    ),
-    // Only users whom all hooks always allow.
-    exemptUsernames: first?.exemptUsernames?.filter((name) =>
-      hooks.every(({ exemptUsernames = [] }) => exemptUsernames.includes(name)),
-    ),
+    alwaysApply: hooks.every(({ alwaysApply }) => alwaysApply),
+    mustReceive: joinMustReceive(hooks),
+    exemptions: hooks.flatMap(({ exemptions }) => exemptions),
     async handle(request, context) {
       let returned: unknown;
       for (const hook of hooks) {

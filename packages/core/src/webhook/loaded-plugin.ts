@@ -1,6 +1,7 @@
 import type { ClusterAccess, ScopedClusterFactory } from "../cluster/cluster.ts";
+import type { ClusterConnection } from "../cluster/connection.ts";
 import type { Logger } from "../logger.ts";
-import type { AnyHook, AnyPluginDefinition, NeverExcluded } from "../plugin/define-plugin.ts";
+import type { AnyHook, AnyPluginDefinition, MustReceive } from "../plugin/define-plugin.ts";
 import type { PolicyRule } from "../k8s/resource.ts";
 import type { AnyReconcileHook } from "../plugin/reconcile-types.ts";
 import type { Connection } from "../plugin/resolve-definition.ts";
@@ -12,13 +13,14 @@ export interface LoadedHook {
   readonly rules: readonly Rule[];
   readonly sideEffects: "None" | "NoneOnDryRun";
   /** Whether the changes of `mutate` apply with each `enforcement`. */
-  readonly isRecord?: boolean | undefined;
+  readonly alwaysApply: boolean;
   /** Requests that the registration must not exclude. */
-  readonly neverExclude?: readonly NeverExcluded[] | undefined;
-  /** Namespaces that the registration must not exclude. */
-  readonly neverExcludeNamespaces?: readonly string[] | undefined;
-  /** Users whose requests the hook always allows. */
-  readonly exemptUsernames?: readonly string[] | undefined;
+  readonly mustReceive: Required<MustReceive>;
+  /** The rules of each declared hook, and the users for whom this hook is not called. */
+  readonly exemptions: readonly {
+    readonly rules: readonly Rule[];
+    readonly usernames: readonly string[];
+  }[];
   readonly handle: AnyHook["handle"];
 }
 
@@ -68,6 +70,8 @@ export interface LoadedPlugin {
    * Creates `context.cluster`. Calls work only after the server has connected its cluster and replaced this function.
    */
   openCluster: ScopedClusterFactory;
+  /** Returns the connection for `context.can`. Undefined if the server has no cluster. */
+  connect: (() => Promise<ClusterConnection>) | undefined;
   /** The value that `setup` returned; undefined before. */
   state: unknown;
   /** A logger whose lines have the plugin's name. */

@@ -142,7 +142,7 @@ export interface RegistrationOptions {
   /** Requests that the webhook receives although registrations exclude them by default. @default none */
   disableDefaultExclusions?: readonly DefaultExclusion[];
   /**
-   * Accepts exclusions that a plugin forbids by `neverExclude` or `neverExcludeNamespaces`. The plugin does not protect
+   * Accepts exclusions that a plugin forbids by `mustReceive`. The plugin does not protect
    * the excluded objects.
    * @default false
    */

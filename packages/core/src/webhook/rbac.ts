@@ -1,3 +1,4 @@
+import { ACCESS_REVIEWS } from "../cluster/access-review.ts";
 import { readsJobs } from "./exceptions.ts";
 import type { LoadedPlugin } from "./loaded-plugin.ts";
 import { getWholeResource, type PolicyRule, parseResourceKey } from "../k8s/resource.ts";
@@ -10,7 +11,7 @@ const READ = ["get", "list", "watch"];
 
 /**
  * Returns the RBAC rules that a server needs for its plugins. The rules allow only the resources that the plugins
- * declare, the Jobs for exceptions, and the Leases of plugins with a `reconcile` hook.
+ * declare, SubjectAccessReviews for `context.can`, the Jobs for exceptions, and the Leases of plugins with a `reconcile` hook.
  *
  * @param hasCluster - whether the server is connected to a cluster
  */
@@ -50,6 +51,7 @@ export function policyRules(
       if (others.length > 0) allow(key, others, getNames(key));
     }
   }
+  if (hasCluster) allow(ACCESS_REVIEWS, ["create"]);
   if (hasCluster && plugins.some(readsJobs)) allow("batch/v1/jobs", ["get"]);
   const leases = plugins.flatMap(({ name, reconcile }) =>
     reconcile === undefined ? [] : [`gatewright-${name}`],

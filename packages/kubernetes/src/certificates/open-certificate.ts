@@ -1,10 +1,11 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
-import { type CertificateProvider, ClusterError, GatewrightError } from "@gatewright/core";
+import { ClusterError, GatewrightError } from "@gatewright/core";
 import {
   canonicalHosts,
   type Certificate,
   type CertificateData,
+  type CertificateProvider,
   findRefusal,
   renewCertificate,
   startCache,

@@ -1,10 +1,5 @@
-import {
-  type ClusterConnection,
-  ClusterError,
-  type DeletionOptions,
-  type KubernetesObject,
-} from "@gatewright/core";
-import type { CallOptions, WriteOptions } from "@gatewright/core/internal";
+import { type ClusterConnection, ClusterError, type KubernetesObject } from "@gatewright/core";
+import type { CallOptions, DeletionOptions, WriteOptions } from "@gatewright/core/internal";
 import { explainNotFound, isMissingObject } from "./errors.ts";
 import { call, type ApiRequest, type HttpClient, type ConnectionPools } from "./http-client.ts";
 import { withTimeout } from "./timeouts.ts";

@@ -1,13 +1,15 @@
 import {
   ConfigurationError,
-  type ConfigurationIssue,
-  type DefaultExclusion,
   type LabelSelector,
   type Logger,
-  type MatchCondition,
-  type Rule,
   type WebhookEndpoint,
 } from "@gatewright/core";
+import type {
+  ConfigurationIssue,
+  DefaultExclusion,
+  MatchCondition,
+  Rule,
+} from "@gatewright/core/internal";
 import { getRolloutRoleName, RBAC } from "../rbac.ts";
 
 /** The names by which match conditions recognize an installation of Gatewright. */
@@ -144,9 +146,9 @@ export function excludingConditions(
   given: readonly MatchCondition[],
   {
     disableDefaultExclusions: include = [],
-    neverExclude = [],
-    exemptUsernames = [],
-  }: Pick<WebhookEndpoint, "disableDefaultExclusions" | "neverExclude" | "exemptUsernames">,
+    mustReceive: { resources: needed = [] } = {},
+    exempt,
+  }: Pick<WebhookEndpoint, "disableDefaultExclusions" | "mustReceive" | "exempt">,
   environment: InstallationRef,
 ): MatchCondition[] {
   const { name: configuration, namespace: ownNamespace, deployment } = environment;
@@ -159,9 +161,9 @@ export function excludingConditions(
     // and for other cluster-scoped objects.
     const isIn = `request.namespace in [${namespaces.map(quoted).join(", ")}]`;
     const isOther = `!(has(request.namespace) && ${isIn})`;
-    const reviewed = neverExclude.includes("namespaces") ? [matchAny([NAMESPACES])] : [];
+    const reviewed = needed.includes("namespaces") ? [matchAny([NAMESPACES])] : [];
     // A user who can write the server's Leases can unregister the webhooks.
-    if (neverExclude.includes("leases") && !SYSTEM.includes(ownNamespace)) {
+    if (needed.includes("leases") && !SYSTEM.includes(ownNamespace)) {
       const isOwn = `request.namespace == ${quoted(ownNamespace)}`;
       reviewed.push(`${matchAny([LEASES])} && ${isOwn} && !${IS_OWN_ACCOUNT}`);
     }
@@ -180,7 +182,7 @@ export function excludingConditions(
     conditions.push({
       name: `gatewright-not-${name}`,
       expression:
-        name === "leases" && neverExclude.includes("leases")
+        name === "leases" && needed.includes("leases")
           ? `${isOther} || !(${IS_OWN_ACCOUNT} || ${mayUnregister(configuration)})`
           : isOther,
     });
@@ -191,13 +193,7 @@ export function excludingConditions(
   if (!include.includes("nodes") && rules.some(reachesDeletedPods)) {
     conditions.push({ name: "gatewright-not-ended-pods", expression: NOT_ENDED_PODS });
   }
-  if (exemptUsernames.length > 0) {
-    const isExempt = `request.userInfo.username in [${exemptUsernames.map(quoted).join(", ")}]`;
-    conditions.push({
-      name: "gatewright-not-exempt-users",
-      expression: `${matchAny([NAMESPACES])} || !(${isExempt})`,
-    });
-  }
+  conditions.push(...excludingUsers(exempt));
   const own = reached(OWN);
   if (own.length > 0) {
     // `request.name` is absent for an object with `generateName`, and CEL fails for absent fields.
@@ -216,6 +212,22 @@ export function excludingConditions(
     });
   }
   return [...conditions, ...given];
+}
+
+/** Returns the match condition that excludes the requests of exempt users, unless another hook needs the resource. */
+function excludingUsers(exempt: WebhookEndpoint["exempt"]): MatchCondition[] {
+  if (exempt === undefined) return [];
+  // Without API groups, because the API server also converts requests between groups, for example for Events.
+  const needed = new Set(
+    exempt.except.flatMap(({ resources }) => resources.map((one) => one.replace(/\/.*/, ""))),
+  );
+  if (needed.has("*")) return [];
+  const isIn = (field: string, values: Iterable<string>) =>
+    `request.${field} in [${[...values].map(quoted).join(", ")}]`;
+  const isOther = `!(${isIn("userInfo.username", exempt.usernames)})`;
+  const expression =
+    needed.size === 0 ? isOther : `${isIn("resource.resource", needed)} || ${isOther}`;
+  return [{ name: "gatewright-not-exempt-users", expression }];
 }
 
 /** Finds resources in a webhook's rules, such as `nodes`, that Gatewright excludes from the webhook by default. */
@@ -322,8 +334,8 @@ export function forbiddenExclusions(
 }
 
 function findNamespaceConflicts(endpoint: WebhookEndpoint, ownNamespace: string): string[] {
-  const { disableDefaultExclusions: include = [], neverExcludeNamespaces = [] } = endpoint;
-  return [...new Set(neverExcludeNamespaces)].flatMap((namespace) => {
+  const { disableDefaultExclusions: include = [], mustReceive } = endpoint;
+  return (mustReceive?.namespaces ?? []).flatMap((namespace) => {
     const excluded =
       namespace === ownNamespace
         ? "own-namespace"
@@ -336,7 +348,7 @@ function findNamespaceConflicts(endpoint: WebhookEndpoint, ownNamespace: string)
 }
 
 function findRequestConflicts(endpoint: WebhookEndpoint): string[] {
-  if ((endpoint.neverExclude ?? []).length === 0) return [];
+  if ((endpoint.mustReceive?.resources ?? []).length === 0) return [];
   return (["namespaceSelector", "objectSelector", "matchConditions"] as const)
     .filter((key) => endpoint[key] !== undefined)
     .map(

@@ -1,12 +1,6 @@
 import { createHash } from "node:crypto";
-import type {
-  KubernetesObject,
-  LabelSelector,
-  MatchCondition,
-  Phase,
-  Rule,
-  WebhookEndpoint,
-} from "@gatewright/core";
+import type { KubernetesObject, LabelSelector, WebhookEndpoint } from "@gatewright/core";
+import type { MatchCondition, Phase, Rule } from "@gatewright/core/internal";
 import { excludingConditions, excludingSelector, type InstallationRef } from "./exclusions.ts";
 
 /** The address that the API server calls: a Service, or a URL without a path, such as `https://host:port`. */
@@ -131,8 +125,7 @@ export function webhookConfigurations(
   const { name, namespace, deployment = "gatewright", ownerReferences = [] } = options;
   const environment: InstallationRef = { name, namespace, deployment };
   const isProtected = endpoints.some(
-    ({ neverExclude = [], neverExcludeNamespaces = [], allowExclusions }) =>
-      neverExclude.length + neverExcludeNamespaces.length > 0 && allowExclusions !== true,
+    ({ mustReceive, allowExclusions }) => mustReceive !== undefined && allowExclusions !== true,
   );
   const phases = (["mutate", "validate"] as const).map((phase) => {
     const ofPhase = endpoints.filter((endpoint) => endpoint.phase === phase);

@@ -3,9 +3,8 @@ import {
   GatewrightError,
   type KubernetesObject,
   type LabelSelector,
-  type Phase,
 } from "@gatewright/core";
-import { isEqualData } from "@gatewright/core/internal";
+import { isEqualData, type Phase } from "@gatewright/core/internal";
 import { ENFORCED_SINCE_ANNOTATION, getEnforcedSince } from "./enforced-since.ts";
 import {
   CONFIGURATIONS,

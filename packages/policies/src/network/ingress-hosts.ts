@@ -26,7 +26,13 @@ export default definePlugin({
       },
     },
   },
-  reads: { [INGRESSES]: ["spec.rules[*].host"] },
+  reads: {
+    [INGRESSES]: (ingress) => ({
+      name: ingress.metadata.name,
+      namespace: ingress.metadata.namespace,
+      hosts: listHosts(ingress),
+    }),
+  },
   validate: {
     on: { [INGRESSES]: ["CREATE", "UPDATE"] },
     async handle({ object, oldObject, namespace }, { config, cluster, deny }) {
@@ -43,10 +49,9 @@ export default definePlugin({
         return deny("set a host, or the Ingress gets the requests for all hosts", { field });
       }
       const findOverlap = createOverlapFinder(hosts);
-      for (const ingress of await cluster.list(INGRESSES)) {
-        const { name, namespace: owner } = ingress.metadata;
+      for (const { name, namespace: owner, hosts: others } of await cluster.list(INGRESSES)) {
         if (owner === namespace) continue;
-        const host = findOverlap(listHosts(ingress).filter(isOwned));
+        const host = findOverlap(others.filter(isOwned));
         if (host === undefined) continue;
         return deny(`${host} belongs to the Ingress ${name} in namespace ${owner}`, { field });
       }

@@ -22,16 +22,15 @@ export default definePlugin({
     },
   },
   reads: ({ labels }) => ({
-    "v1/namespaces": labels.map((label) => `metadata.labels["${label}"]`),
+    "v1/namespaces": ({ metadata }) =>
+      Object.entries(metadata.labels ?? {}).filter(([key]) => labels.includes(key)),
   }),
   mutate: {
     on: { "v1/pods": ["CREATE"] },
-    async handle({ object, namespace = "" }, { config, cluster }) {
-      const found = await cluster.get("v1/namespaces", namespace);
-      for (const label of config.labels) {
-        const value = found?.metadata.labels?.[label];
+    async handle({ object, namespace }, { cluster }) {
+      for (const [label, value] of (await cluster.get("v1/namespaces", namespace)) ?? []) {
         // A changed label could take the Pod away from its Deployment, which would create another one.
-        if (value !== undefined) (object.metadata.labels ??= {})[label] ??= value;
+        (object.metadata.labels ??= {})[label] ??= value;
       }
     },
   },

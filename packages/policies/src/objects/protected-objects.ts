@@ -1,4 +1,4 @@
-import { definePlugin } from "@gatewright/core";
+import { type DeepReadonly, definePlugin, type KubernetesObject } from "@gatewright/core";
 
 const LABEL = "gatewright.dev/protected";
 /** Values of the label that do not protect an object. */
@@ -6,6 +6,10 @@ const NO = ["false", "no", "off", "disabled"]
   .flatMap((one) => [one, `${one[0]?.toUpperCase()}${one.slice(1)}`, one.toUpperCase()])
   .concat("0");
 const labelSelector = `${LABEL},${LABEL} notin (${NO.join()})`;
+const keep = ({ kind, metadata }: DeepReadonly<KubernetesObject>) => ({
+  namespace: metadata?.namespace,
+  text: `${kind} ${metadata?.name}`,
+});
 
 export default definePlugin({
   name: "protected-objects",
@@ -29,7 +33,7 @@ export default definePlugin({
     },
   },
   reads: ({ resources }) =>
-    Object.fromEntries(resources.map((one) => [one, { fields: [], labelSelector }])),
+    Object.fromEntries(resources.map((one) => [one, { keep, labelSelector }])),
   validate: {
     on: ({ resources }) =>
       Object.fromEntries([...resources, "v1/namespaces"].map((one) => [one, ["DELETE"] as const])),
@@ -42,9 +46,9 @@ export default definePlugin({
       }
       if (oldObject.kind !== "Namespace") return;
       const lists = await Promise.all(config.resources.map((one) => cluster.list(one)));
-      const found = lists.flat().filter(({ metadata }) => metadata?.namespace === name);
+      const found = lists.flat().filter((one) => one.namespace === name);
       if (found.length === 0) return;
-      const names = found.map(({ kind, metadata }) => `${kind} ${metadata?.name}`).join(", ");
+      const names = found.map(({ text }) => text).join(", ");
       deny(`${name} contains protected objects. First remove the label ${LABEL} from ${names}`);
     },
   },

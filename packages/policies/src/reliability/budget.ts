@@ -1,6 +1,7 @@
 import {
   type Cluster,
   type DeepReadonly,
+  type KeptOf,
   type Kinds,
   matchesLabelSelector,
 } from "@gatewright/core";
@@ -8,22 +9,48 @@ import {
 export const BUDGETS = "policy/v1/poddisruptionbudgets";
 export const WORKLOADS = ["apps/v1/deployments", "apps/v1/statefulsets"] as const;
 
-type Budget = DeepReadonly<Kinds[typeof BUDGETS]>;
-type Workload = DeepReadonly<Kinds[(typeof WORKLOADS)[number]]>;
+export function toBudget({ metadata, spec, status }: DeepReadonly<Kinds[typeof BUDGETS]>) {
+  const { selector, minAvailable = "100%", maxUnavailable } = spec ?? {};
+  const { currentHealthy = 0 } = status ?? {};
+  return { name: metadata.name, selector, minAvailable, maxUnavailable, currentHealthy };
+}
+
+export function toWorkload({
+  kind,
+  metadata,
+  spec,
+}: DeepReadonly<Kinds[(typeof WORKLOADS)[number]]>) {
+  const { name, namespace, creationTimestamp } = metadata;
+  const { replicas = 1, template } = spec ?? {};
+  return { kind, name, namespace, creationTimestamp, replicas, labels: template?.metadata?.labels };
+}
+
+export const reads = {
+  [BUDGETS]: toBudget,
+  "apps/v1/deployments": toWorkload,
+  "apps/v1/statefulsets": toWorkload,
+};
+
+type Budget = ReturnType<typeof toBudget>;
+type Workload = ReturnType<typeof toWorkload>;
+type Kept = KeptOf<typeof reads>;
 
 /** Comparing a selector of 1 MB with thousands of workloads would block the server. Longer selectors are ignored. */
 const MAX_SELECTOR_LENGTH = 10_000;
 
-export async function listWorkloads(cluster: Cluster, namespace?: string): Promise<Workload[]> {
+export async function listWorkloads(
+  cluster: Cluster<Kept>,
+  namespace?: string,
+): Promise<Workload[]> {
   const lists = await Promise.all(WORKLOADS.map((one) => cluster.list(one, { namespace })));
   return lists.flat();
 }
 
 /** Returns a function that tells whether a PodDisruptionBudget selects the Pods of a workload. */
 function createSelector(budget: Budget | null): (workload: Workload | undefined) => boolean {
-  const { selector } = budget?.spec ?? {};
+  const { selector } = budget ?? {};
   if (JSON.stringify(selector ?? {}).length > MAX_SELECTOR_LENGTH) return () => false;
-  return (workload) => matchesLabelSelector(selector, workload?.spec?.template.metadata?.labels);
+  return (workload) => matchesLabelSelector(selector, workload?.labels);
 }
 
 /**
@@ -38,13 +65,13 @@ export function createProtection(
   workloads: readonly Workload[],
   removed = 0,
 ): (workload: Workload | undefined) => boolean {
-  const { minAvailable = "100%", maxUnavailable } = budget?.spec ?? {};
+  const { minAvailable = "100%", maxUnavailable } = budget ?? {};
   const isSelected = createSelector(budget);
-  const replicas = workloads.filter(isSelected).map(({ spec }) => spec?.replicas ?? 1);
+  const replicas = workloads.filter(isSelected).map((one) => one.replicas);
   const pods = Math.max(
     replicas.reduce((sum, one) => sum + one, 0),
     // The budget can also select Pods of other workloads, such as those of operators.
-    (budget?.status?.currentHealthy ?? 0) - removed,
+    (budget?.currentHealthy ?? 0) - removed,
   );
   // Kubernetes rounds percentages up.
   const toNumber = (limit: number | string) =>
@@ -55,8 +82,7 @@ export function createProtection(
 }
 
 /** Returns what a user can do about a budget that blocks node drains. */
-export function getAdvice({ spec }: Budget): string {
-  const { minAvailable = "100%", maxUnavailable } = spec ?? {};
+export function getAdvice({ minAvailable, maxUnavailable }: Budget): string {
   const blocksAll =
     maxUnavailable === undefined ? minAvailable === "100%" : parseInt(`${maxUnavailable}`) === 0;
   return blocksAll ? "set its maxUnavailable to 1" : "use 2";
@@ -64,25 +90,24 @@ export function getAdvice({ spec }: Budget): string {
 
 /** Returns the PodDisruptionBudget that blocks node drains after a workload is scaled to 1 replica. */
 export async function findBlockingBudget(
-  cluster: Cluster,
+  cluster: Cluster<Kept>,
   scaled: Workload | undefined,
   replicasBefore = 0,
 ): Promise<Budget | undefined> {
-  const { name, namespace } = scaled?.metadata ?? {};
+  const { name, namespace } = scaled ?? {};
   const budgets = await cluster.list(BUDGETS, { namespace });
   // Kubernetes evicts no Pod with several budgets, so the number of replicas matters only for one.
   const budget = budgets.find((one) => createSelector(one)(scaled));
   if (budget === undefined || scaled === undefined) return undefined;
   const others = (await listWorkloads(cluster, namespace)).filter(
-    ({ kind, metadata }) => kind !== scaled.kind || metadata.name !== name,
+    (one) => one.kind !== scaled.kind || one.name !== name,
   );
-  const after = { ...scaled, spec: { ...scaled.spec, replicas: 1 } } as Workload;
+  const after = { ...scaled, replicas: 1 };
   const isBlocked = createProtection(budget, [...others, after], replicasBefore - 1);
   return isBlocked(scaled) ? budget : undefined;
 }
 
 /** Returns whether a HorizontalPodAutoscaler of the same Helm release or kustomization can still follow. */
-export function isNew({ metadata }: Workload): boolean {
-  const { creationTimestamp: created } = metadata;
+export function isNew({ creationTimestamp: created }: Workload): boolean {
   return !created || Date.now() - Date.parse(created) < 60_000;
 }

@@ -6,18 +6,15 @@ import {
   getAdvice,
   isNew,
   listWorkloads,
+  reads,
+  toBudget,
+  toWorkload,
 } from "./budget.ts";
-
-const fields = ["spec.replicas", "spec.template.metadata.labels"];
 
 export default definePlugin({
   name: "disruption-replicas",
   description: "Workloads keep two replicas if their PodDisruptionBudget needs them",
-  reads: {
-    [BUDGETS]: ["spec", "status.currentHealthy"],
-    "apps/v1/deployments": fields,
-    "apps/v1/statefulsets": fields,
-  },
+  reads,
   validate: [
     {
       on: {
@@ -31,10 +28,12 @@ export default definePlugin({
         const key = `apps/v1/${resource.resource as "deployments" | "statefulsets"}` as const;
         const { name = "" } = object.metadata;
         const workload =
-          object.kind === "Scale" ? await cluster.get(key, name, { namespace }) : object;
+          object.kind === "Scale"
+            ? await cluster.get(key, name, { namespace })
+            : toWorkload(object);
         const budget = await findBlockingBudget(cluster, workload, oldObject?.spec?.replicas);
         if (budget === undefined) return;
-        const text = `the PodDisruptionBudget ${budget.metadata.name} blocks node drains with 1 replica: ${getAdvice(budget)}`;
+        const text = `the PodDisruptionBudget ${budget.name} blocks node drains with 1 replica: ${getAdvice(budget)}`;
         // Autoscalers start workloads with one replica.
         if (oldObject?.spec?.replicas) deny(text, { field: "spec.replicas" });
         else warn(`${name}: ${text}`);
@@ -44,12 +43,12 @@ export default definePlugin({
       on: { [BUDGETS]: ["CREATE", "UPDATE"] },
       async handle({ object, oldObject, namespace }, { cluster, deny, warn }) {
         const workloads = await listWorkloads(cluster, namespace);
-        const protects = createProtection(object, workloads);
-        const protectedBefore = createProtection(oldObject, workloads);
-        for (const workload of workloads.filter(({ spec }) => spec?.replicas === 1)) {
+        const protects = createProtection(toBudget(object), workloads);
+        const protectedBefore = createProtection(oldObject && toBudget(oldObject), workloads);
+        for (const workload of workloads.filter(({ replicas }) => replicas === 1)) {
           if (protectedBefore(workload) || !protects(workload)) continue;
-          const name = `${workload.kind} ${workload.metadata.name}`;
-          const text = `this budget blocks node drains while ${name} has 1 replica: ${getAdvice(object)}`;
+          const name = `${workload.kind} ${workload.name}`;
+          const text = `this budget blocks node drains while ${name} has 1 replica: ${getAdvice(toBudget(object))}`;
           if (isNew(workload)) warn(text);
           else deny(text);
         }

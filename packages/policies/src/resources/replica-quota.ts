@@ -32,9 +32,8 @@ export default definePlugin({
       "*/*/*/scale": ["UPDATE"],
       "autoscaling/*/horizontalpodautoscalers": ["CREATE", "UPDATE"],
     },
-    exemptUsernames: () => controllers,
-    handle({ object, oldObject, userInfo }, { config: { maxReplicas }, deny }) {
-      if (controllers.includes(userInfo.username ?? "")) return;
+    exemptUsernames: controllers,
+    handle({ object, oldObject }, { config: { maxReplicas }, deny }) {
       const key = object?.kind === "HorizontalPodAutoscaler" ? "maxReplicas" : "replicas";
       const getReplicas = (one: DeepReadonly<KubernetesObject> | null) =>
         Number((one?.spec as Record<string, unknown> | undefined)?.[key] ?? 0);

@@ -1,14 +1,9 @@
-import type {
-  AdmissionObject,
-  AdmissionRequest,
-  ClusterSource,
-  Plugin,
-  PluginEntry,
-  WebhookOptions,
-} from "@gatewright/core";
+import type { AdmissionRequest, Plugin, PluginEntry, WebhookOptions } from "@gatewright/core";
 import {
+  type AdmissionObject,
   type AdmissionStatus,
   callMutatingWebhooks,
+  type ClusterSource,
   createPipeline,
   type PatchOperation,
   type Pipeline,

@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
-import type { AdmissionObject, AdmissionRequest, Operation, UserInfo } from "@gatewright/core";
+import type { AdmissionRequest, Operation, UserInfo } from "@gatewright/core";
+import type { AdmissionObject } from "@gatewright/core/internal";
 import { copyJson } from "./json.ts";
 import { parseResource, resourceOfKind, splitApiVersion } from "./resources.ts";
 

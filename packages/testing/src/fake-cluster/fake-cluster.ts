@@ -1,5 +1,15 @@
-import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
-import { type CallOptions, parseLabelSelector, type WatchEvent } from "@gatewright/core/internal";
+import type {
+  ClusterConnection,
+  KubernetesObject,
+  ResourceAttributes,
+  UserInfo,
+} from "@gatewright/core";
+import {
+  ACCESS_REVIEWS,
+  type CallOptions,
+  parseLabelSelector,
+  type WatchEvent,
+} from "@gatewright/core/internal";
 import { applied } from "./server-side-apply.ts";
 import { createEventLog } from "./watch-log.ts";
 import { createObjects, type StoredObject } from "./objects.ts";
@@ -25,6 +35,11 @@ export interface FakeClusterOptions {
    * @default "system:serviceaccount:gatewright-system:gatewright"
    */
   username?: string;
+  /**
+   * Answers `context.can` in place of RBAC.
+   * @default only the group `system:masters` may do anything
+   */
+  can?(user: UserInfo, action: ResourceAttributes): boolean;
 }
 
 type Json = Record<string, unknown>;
@@ -44,6 +59,7 @@ const GATEWRIGHT = "system:serviceaccount:gatewright-system:gatewright";
  */
 export function createFakeCluster(options: FakeClusterOptions = {}): ClusterConnection {
   const { objects: given = [], customResources = {}, username = GATEWRIGHT } = options;
+  const { can = ({ groups = [] }) => groups.includes("system:masters") } = options;
   const directory = createDirectory(customResources);
   const events = createEventLog();
   const objects = createObjects(events);
@@ -109,6 +125,7 @@ export function createFakeCluster(options: FakeClusterOptions = {}): ClusterConn
     },
     create: (resource, object, { dryRun = false, ...limits }) =>
       call(limits, () => {
+        if (resource === ACCESS_REVIEWS) return answerAccessReview(object, can);
         const served = directory.find(resource);
         const wrong = findProblem(resource, served, object.metadata?.namespace);
         // Without a namespace, a create has the same URL as a list. The API server answers 405 and not 404.
@@ -160,6 +177,20 @@ export function createFakeCluster(options: FakeClusterOptions = {}): ClusterConn
     else objects.create(served, object, object.metadata?.creationTimestamp ?? undefined);
   }
   return connection;
+}
+
+function answerAccessReview(
+  review: KubernetesObject,
+  can: NonNullable<FakeClusterOptions["can"]>,
+): KubernetesObject {
+  const { user, resourceAttributes, ...others } = review.spec as {
+    user: string;
+    resourceAttributes: Record<string, string>;
+  };
+  const { verb = "", group, version, resource, subresource, namespace, name } = resourceAttributes;
+  const key = [group, version, resource, subresource].filter(Boolean).join("/");
+  const allowed = can({ username: user, ...others }, { verb, resource: key, namespace, name });
+  return { ...review, status: { allowed } };
 }
 
 /** Returns an error message if a namespace is missing, or if a cluster-scoped resource has a namespace. */

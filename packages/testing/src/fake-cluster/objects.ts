@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
-import type { DeletionOptions, KubernetesObject } from "@gatewright/core";
+import type { KubernetesObject } from "@gatewright/core";
+import type { DeletionOptions } from "@gatewright/core/internal";
 import type { EventLog } from "./watch-log.ts";
 import {
   alreadyExists,

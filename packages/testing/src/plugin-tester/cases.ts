@@ -1,10 +1,5 @@
-import type {
-  AdmissionObject,
-  AdmissionRequest,
-  ClusterConnection,
-  ErrorCode,
-  PluginEntry,
-} from "@gatewright/core";
+import type { AdmissionRequest, ClusterConnection, ErrorCode, PluginEntry } from "@gatewright/core";
+import type { AdmissionObject } from "@gatewright/core/internal";
 import type { JsonPatchOperation } from "../admission/json.ts";
 
 /** A text that a test case expects: a string that must be equal, or a pattern that must match. */
@@ -20,6 +15,17 @@ export interface RequestCase<Config> {
   config?: Config;
   /** Creates the cluster of this case, for plugins with `reads` or `writes`. @default the suite's `cluster` */
   cluster?: () => ClusterConnection | Promise<ClusterConnection>;
+  /**
+   * Results for calls of the plugin, as "Copy as test" of the inspector writes them. Other calls go to `cluster`.
+   * @default none
+   * @example
+   * recordedReads: [{ method: "get", args: ["v1/namespaces", "shop"], result: { frozen: true } }]
+   */
+  recordedReads?: readonly {
+    method: "get" | "list" | "username" | "can";
+    args: readonly unknown[];
+    result?: unknown;
+  }[];
   /** All expected warnings, in order. @default none */
   warnings?: readonly ExpectedText[];
   /** All expected audit annotations, by the plugin's own keys. @default none */
@@ -138,7 +144,7 @@ export function listCases(suite: PluginSuite): ListedCase[] {
 
 const suiteKeys = ["config", "cluster", "allows", "denies", "patches", "errors", "rejectsConfig"];
 const requestKeys =
-  "list name request config cluster warnings auditAnnotations timeoutSeconds podTemplates".split(
+  "list name request config cluster recordedReads warnings auditAnnotations timeoutSeconds podTemplates".split(
     " ",
   );
 const ownKeys: Readonly<Record<ListedCase["list"], readonly string[]>> = {

@@ -1,16 +1,10 @@
-import {
-  type ClusterSource,
-  ConfigurationError,
-  GatewrightError,
-  type Plugin,
-} from "@gatewright/core";
-import { createPipeline, resourceKey } from "@gatewright/core/internal";
+import { ConfigurationError, GatewrightError, type Plugin } from "@gatewright/core";
+import { type ClusterSource, createPipeline, resourceKey } from "@gatewright/core/internal";
 import { PLUGINS_WEBHOOK } from "../admission/admit.ts";
 import { createFakeCluster } from "../fake-cluster/fake-cluster.ts";
 import { findProblem, matchesText, type Problem } from "./assertions.ts";
 import { describeRequest, type ListedCase, type RejectedConfigCase } from "./cases.ts";
 import { type AnyFactory, getMessage, type PluginRun, runPlugin } from "./run-plugin.ts";
-import { findUndeclaredFields } from "./undeclared-fields.ts";
 
 /**
  * Runs one test case of a plugin, as a dry run and as a real request.
@@ -29,10 +23,7 @@ export async function runCase(factory: AnyFactory, testCase: ListedCase): Promis
   // The plugin did not receive the request, so the result says nothing about the plugin.
   if (!ran.covered) return [notCovered(factory(testCase.config), testCase)];
   const wrong = await findResultProblems(factory, testCase, ran);
-  // If this further run of the plugin fails, the test still shows the first problem.
-  const reasons =
-    wrong.length > 0 ? await findUndeclaredFields(factory, testCase).catch(() => []) : [];
-  return [...ran.uncaught, ...wrong, ...reasons, ...ran.others];
+  return [...ran.uncaught, ...wrong, ...ran.others];
 }
 
 function notCovered({ definition, config }: Plugin, { request }: ListedCase): Problem {

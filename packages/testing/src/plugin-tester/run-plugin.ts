@@ -1,6 +1,11 @@
 import { setImmediate } from "node:timers/promises";
 import { definePlugin, type Plugin } from "@gatewright/core";
-import { createPipeline, type PipelineOptions } from "@gatewright/core/internal";
+import {
+  createPipeline,
+  type PipelineOptions,
+  toFrozenData,
+  wrapReads,
+} from "@gatewright/core/internal";
 import { type AdmissionResult, admit, callMutators, PLUGINS_WEBHOOK } from "../admission/admit.ts";
 import { toDryRun } from "../admission/requests.ts";
 import { createFakeCluster } from "../fake-cluster/fake-cluster.ts";
@@ -36,13 +41,22 @@ export async function runPlugin(
   { dryRunFirst, isFirstRun = false }: { dryRunFirst: boolean; isFirstRun?: boolean },
 ): Promise<PluginRun> {
   const { list, request, config, timeoutSeconds, podTemplates = "off" } = testCase;
-  const { cluster = () => createFakeCluster() } = testCase;
+  const { cluster = () => createFakeCluster(), recordedReads = [] } = testCase;
   const others: Problem[] = [];
   // A handler can make the same mistake for each container, and runs several times.
   const uncaught = new Set<string>();
   let reviews = 0;
   let onUncaught = (error: unknown): void => void uncaught.add(describeUncaught(error));
   const observer: NonNullable<PipelineOptions["observer"]> = {
+    aroundHandler: ({ context }, next) =>
+      next(
+        wrapReads(context, (method, args, read) => {
+          const found = recordedReads.find(
+            (one) => JSON.stringify([one.method, one.args]) === JSON.stringify([method, args]),
+          );
+          return found === undefined ? read() : Promise.resolve(toFrozenData(found.result));
+        }),
+      ),
     handlerEnded: () => void reviews++,
     callAfterEnd: (_plugin, method, _request, hasTimedOut) =>
       void uncaught.add(

@@ -1,0 +1,58 @@
+import { GatewrightError } from "../errors.ts";
+import { type KubernetesObject, toFrozenData } from "../k8s/object.ts";
+import type { DeclaredRead } from "./cluster.ts";
+import type { Transform } from "./connection.ts";
+
+/** An object in the cache of a plugin: its name and version, and the result of the plugin's function in `reads`. */
+class CachedObject implements KubernetesObject {
+  readonly apiVersion = "";
+  readonly kind = "";
+  readonly metadata: NonNullable<KubernetesObject["metadata"]>;
+  readonly kept: unknown;
+  readonly error: Error | undefined;
+
+  constructor(
+    { resource, keep }: Pick<DeclaredRead, "resource" | "keep">,
+    object: KubernetesObject,
+  ) {
+    const { name = "", namespace = "", resourceVersion = "" } = object.metadata ?? {};
+    this.metadata = { name, namespace, resourceVersion };
+    try {
+      const { managedFields: _, ...metadata } = object.metadata ?? {};
+      const kept = keep({ ...object, metadata });
+      expectJson(kept);
+      this.kept = toFrozenData(kept);
+    } catch (cause) {
+      // The cache must not get this error, because it would list all objects again.
+      const path = [namespace, name].filter(Boolean).join("/");
+      const message = `reads["${resource}"] failed for the object ${path}: ${String(cause)}`;
+      this.error = new GatewrightError("GW_PLUGIN_ERROR", message, { cause });
+    }
+  }
+}
+
+/** Creates the function that converts an object from the API server to the object in a plugin's cache. */
+export function createTransform(read: Pick<DeclaredRead, "resource" | "keep">): Transform {
+  return (object) => (object instanceof CachedObject ? object : new CachedObject(read, object));
+}
+
+/**
+ * Returns what a plugin keeps of an object in its cache.
+ *
+ * @throws GatewrightError if the plugin's function failed. Without the object, the plugin could allow too much
+ */
+export function getKept(object: KubernetesObject | undefined): unknown {
+  const { kept, error } = (object as CachedObject | undefined) ?? {};
+  if (error !== undefined) throw error;
+  return kept;
+}
+
+/** Refuses values such as a Map, whose frozen copy would be an empty object. */
+function expectJson(value: unknown): void {
+  if (typeof value !== "object" || value === null) return;
+  const type = Object.prototype.toString.call(value).slice(8, -1);
+  if (type !== "Object" && type !== "Array") {
+    throw new TypeError(`the function must return JSON data, not a ${type}`);
+  }
+  for (const member of Object.values(value)) expectJson(member);
+}

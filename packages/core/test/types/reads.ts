@@ -1,0 +1,90 @@
+/** `get`, `list` and `reconcile` have the types that the functions in `reads` return. */
+import {
+  type Cluster,
+  type DeepReadonly,
+  definePlugin,
+  type KeptOf,
+  type Kinds,
+} from "../../src/index.ts";
+
+definePlugin({
+  name: "functions",
+  reads: {
+    "v1/namespaces": ({ metadata }) => ({ frozen: metadata.labels?.["frozen"] === "true" }),
+    "v1/pods": { keep: ({ spec }) => spec.nodeName, namespaces: ["kube-system"] },
+    "example.com/v1/widgets": ({ metadata }) => ({ names: [metadata?.name] }),
+  },
+  validate: {
+    on: { "*/*/*": ["CREATE"] },
+    async handle({ namespace }, { cluster, deny }) {
+      const found = await cluster.get("v1/namespaces", namespace);
+      const frozen: boolean | undefined = found?.frozen;
+      // Objects for which the function returns undefined are in no list.
+      const nodes: readonly string[] = await cluster.list("v1/pods");
+      if (frozen) deny(nodes.join());
+      // @ts-expect-error: the plugin does not keep this field
+      deny(found?.metadata);
+      // @ts-expect-error: the plugin does not read this resource
+      await cluster.get("v1/secrets", "a");
+      // @ts-expect-error: results are read-only
+      (await cluster.list("example.com/v1/widgets"))[0]?.names.push("a");
+    },
+  },
+  reconcile: {
+    resource: "v1/namespaces",
+    watches: { "v1/pods": ({ object }) => ({ name: object }) },
+    handle: ({ object }) => ({ requeueAfterSeconds: object?.frozen ? 1 : 2 }),
+  },
+});
+
+definePlugin({
+  name: "by-configuration",
+  config: {
+    type: "object",
+    additionalProperties: false,
+    properties: { label: { type: "string", default: "team" } },
+  },
+  reads: ({ label }) => ({
+    "v1/namespaces": ({ metadata }) => ({ team: metadata.labels?.[label] }),
+    "v1/pods": { keep: ({ spec }) => ({ node: spec.nodeName }), labelSelector: label },
+  }),
+  setup: () => ({ count: 0 }),
+  mutate: [
+    {
+      on: { "v1/pods": ["CREATE"] },
+      async handle({ namespace }, { cluster, state, warn }) {
+        const found = await cluster.get("v1/namespaces", namespace);
+        const [pod] = await cluster.list("v1/pods");
+        warn(found?.team ?? pod?.node ?? state.count.toFixed());
+        // @ts-expect-error: the plugin does not keep this field
+        warn(pod?.spec);
+      },
+    },
+  ],
+});
+
+definePlugin({
+  name: "mistakes",
+  reads: {
+    // @ts-expect-error: a path is no function
+    "v1/pods": ["spec"],
+    // @ts-expect-error: misspelt
+    "v1/namespaces": ({ metadata }) => metadata.lables,
+  },
+  validate: { on: { "v1/pods": ["CREATE"] }, handle() {} },
+});
+
+const reads = {
+  "v1/pods": ({ spec }: DeepReadonly<Kinds["v1/pods"]>) => ({ node: spec.nodeName }),
+};
+const listNodes = async (cluster: Cluster<KeptOf<typeof reads>>) =>
+  (await cluster.list("v1/pods")).map(({ node }) => node);
+
+definePlugin({
+  name: "with-functions-of-its-own",
+  reads: { ...reads, "v1/nodes": ({ metadata }) => metadata.name },
+  validate: {
+    on: { "v1/pods": ["CREATE"] },
+    handle: async (_, { cluster, warn }) => warn((await listNodes(cluster)).join()),
+  },
+});
