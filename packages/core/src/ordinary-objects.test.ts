@@ -80,10 +80,10 @@ describe("names of Object.prototype, such as constructor,", () => {
         additionalProperties: false,
         properties: { allowed: { type: "object", additionalProperties: true, default: {} } },
       },
-      reads: { "v1/configmaps": ["data"] },
+      reads: { "v1/configmaps": ({ data }) => ({ data }) },
       reconcile: {
         resource: "v1/configmaps",
-        watches: { "v1/configmaps": ({ data }) => expectOnlyData(data) },
+        watches: { "v1/configmaps": ({ object }) => expectOnlyData(object.data) },
         async handle({ object }, { cluster, config }) {
           const [listed] = await cluster.list("v1/configmaps");
           expectOnlyData(config, config.allowed, object, object?.data, listed?.data);

@@ -8,7 +8,7 @@ import { definePlugin } from "../src/plugin/define-plugin.ts";
 import type { ReconcilingPlugin } from "../src/reconcile/controller.ts";
 import type { AnyReconcileHook } from "../src/plugin/reconcile-types.ts";
 import { startControllers } from "../src/reconcile/manager.ts";
-import type { KubernetesObject } from "../src/k8s/object.ts";
+import type { DeepReadonly, KubernetesObject } from "../src/k8s/object.ts";
 import { loadWebhooks } from "../src/webhook/load-webhooks.ts";
 import { createFakeClock, settled } from "./fake-clock.ts";
 import { createRecordingLogger } from "./log-recorder.ts";
@@ -27,6 +27,13 @@ export const configMap = (of: string, name: string, team = of) =>
     metadata: { name, namespace: of, labels: { team } },
   }) as const;
 
+/** Keeps the labels of an object. Ignores objects with the label `ignored`, and throws for the label `broken`. */
+function keep({ metadata }: DeepReadonly<KubernetesObject>) {
+  const { labels = {} } = metadata ?? {};
+  if ("broken" in labels) throw new Error("a bug");
+  return "ignored" in labels ? undefined : labels;
+}
+
 /** Starts the reconciler of a test plugin, with an in-memory cluster and a fake clock. */
 export async function reconciling(
   hook: Partial<AnyReconcileHook> & Pick<AnyReconcileHook, "handle">,
@@ -36,7 +43,7 @@ export async function reconciling(
   const log = createRecordingLogger();
   const plugin = definePlugin({
     name: "quota",
-    reads: { "v1/namespaces": ["metadata.labels"], "v1/configmaps": ["metadata.labels"] },
+    reads: { "v1/namespaces": keep, "v1/configmaps": keep },
     writes: { "v1/configmaps": ["create"] },
     reconcile: { resource: "v1/namespaces", ...hook },
   })();

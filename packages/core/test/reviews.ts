@@ -3,9 +3,9 @@ import type { AdmissionRequest, AdmissionReviewVersion } from "../src/k8s/admiss
 import type { LoadedPlugin } from "../src/webhook/loaded-plugin.ts";
 import { type Logger, silentLogger } from "../src/logger.ts";
 import {
+  type AnyReads,
   definePlugin,
   type Plugin,
-  type ReadAccess,
   type ReviewContext,
 } from "../src/plugin/define-plugin.ts";
 import type { Outcome } from "../src/admission/outcome.ts";
@@ -99,7 +99,10 @@ export interface TestRequest {
   readonly [key: string]: unknown;
 }
 
-export type Handler = (request: TestRequest, context: ReviewContext) => unknown;
+export type Handler = (
+  request: TestRequest,
+  context: ReviewContext<unknown, unknown, Record<string, unknown>>,
+) => unknown;
 
 /** Handlers and settings of a plugin that the function `plugin` creates for a test. */
 export interface Parts {
@@ -108,7 +111,7 @@ export interface Parts {
   setup?: (context: unknown) => unknown;
   ready?: (state: unknown) => unknown;
   close?: (state: unknown) => unknown;
-  reads?: ReadAccess;
+  reads?: AnyReads;
   writes?: Readonly<Record<string, readonly string[]>>;
   /** @default "None" */
   sideEffects?: string;

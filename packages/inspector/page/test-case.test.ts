@@ -102,13 +102,15 @@ const limits = definePlugin({
 });
 const owner = definePlugin({
   name: "owner",
-  reads: { "v1/namespaces": ["metadata.labels.owner"] },
+  reads: { "v1/namespaces": ({ metadata }) => ({ owner: metadata.labels?.["owner"] }) },
   validate: {
     on,
-    async handle({ namespace = "", operation }, { cluster, deny, warn }) {
+    async handle({ namespace = "", operation }, { cluster, can, deny, warn }) {
       const found = await cluster.get("v1/namespaces", namespace);
       if ((await cluster.list("v1/namespaces")).length !== 2) throw new Error("not two");
-      if (found?.metadata.labels?.["owner"] !== "jane") throw new Error("not found");
+      if (found?.owner !== "jane") throw new Error("not found");
+      if (!(await can({ verb: "get", resource: "v1/secrets", namespace })))
+        throw new Error("may not");
       if (operation === "CREATE") {
         deny("one");
         deny("two", { field: "metadata" });
@@ -133,7 +135,7 @@ const priority = definePlugin({
 });
 const label = definePlugin({
   name: "label",
-  reads: { "v1/configmaps": [] },
+  reads: { "v1/configmaps": () => true },
   mutate: {
     on: { "v1/pods": ["CREATE"] },
     async handle({ object: { metadata, spec }, namespace }, { cluster, warn }) {
@@ -163,6 +165,7 @@ const webhooks = await createWebhooks(
       },
       cluster: () =>
         testing.createFakeCluster({
+          can: () => true,
           objects: [
             { apiVersion: "v1", kind: "Namespace", ...namespace },
             { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "a", namespace: "team-a" } },

@@ -1,5 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { type AdmissionRequest, createWebhooks, definePlugin, type Plugin } from "@gatewright/core";
+import { createFakeCluster } from "@gatewright/testing";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import type { RecordedReview } from "./recorded-review.ts";
@@ -17,6 +18,11 @@ function creates(kind: string, resource: string, object: object): AdmissionReque
     ...{ object: { apiVersion: "v1", kind, metadata, ...object }, oldObject: null },
   };
 }
+
+const STORED_SECRET = {
+  ...{ apiVersion: "v1", kind: "Secret", metadata: { name: "db", namespace: "default" } },
+  data: { url: "aHVudGVyMg==" },
+};
 
 const chatty = definePlugin({
   name: "chatty",
@@ -40,6 +46,7 @@ async function record(
   const options = {
     webhooks: { "objects.example.com": { plugins: [plugin] } },
     log: "silent" as const,
+    cluster: () => createFakeCluster({ objects: [STORED_SECRET] }),
   };
   const webhooks = await createWebhooks(recordReviews(options, (review) => reviews.push(review)));
   for (const request of [requests].flat()) await webhooks.review(path, request);
@@ -92,6 +99,34 @@ describe("recordReviews(options, record)", () => {
     for (const hidden of ["aHVudGVyMg", "hunter2"]) expect(ofSecret).not.to.include(hidden);
     for (const hidden of ["open-sesame", "managedFields"]) expect(ofPod).not.to.include(hidden);
     expect(ofPod).to.include('"name":"PASSWORD","value":"(removed)"');
+  });
+
+  it("removes what a plugin keeps of a Secret, in any form", async () => {
+    const forms: [keep: (text: string) => unknown, isLogged: boolean][] = [
+      [(text) => text, true],
+      [(text) => ({ kind: "Login", name: [atob(text)] }), true],
+      [(text) => ({ [text]: 1 }), false],
+    ];
+    for (const [keep, isLogged] of forms) {
+      const reader = definePlugin({
+        name: "reader",
+        reads: { "v1/secrets": ({ data }) => keep(data?.["url"] ?? "") },
+        validate: {
+          on: { "v1/pods": ["CREATE"] },
+          async handle(_request, { cluster, warn }) {
+            await cluster.get("v1/secrets", "db", { namespace: "default" });
+            const all = await cluster.list("v1/secrets");
+            if (isLogged) warn(JSON.stringify(all));
+          },
+        },
+      });
+      const [review] = await record(creates("Pod", "pods", {}), reader());
+      expect(review?.plugins[0]?.reads.map(({ result }) => result)).to.deep.equal([
+        "(removed)",
+        ["(removed)"],
+      ]);
+      expect(JSON.stringify(review)).not.to.match(/aHVudGVyMg|hunter2/);
+    }
   });
 
   it("records the object that a mutator has logged", async () => {

@@ -14,7 +14,7 @@ import type {
   RecordedReview,
 } from "./recorded-review.ts";
 import { describeError, wrapReads } from "@gatewright/core/internal";
-import { createRedactor, redactPatch } from "./redact.ts";
+import { createRedactor, redactPatch, removeKept } from "./redact.ts";
 
 /**
  * Parts of the server's idle and busy time that the recorder can use. A busy server leaves out most reviews. With a low
@@ -211,11 +211,7 @@ function toRecordedReview(
 ): RecordedReview {
   const { object, oldObject, ...facts } = request;
   const isSecret = request.kind.kind === "Secret";
-  // A plugin can keep any part of a Secret under any name, so all of it counts as the Secret's data.
-  const toChecked = ({ args, result }: RecordedRead): [{ data: unknown }, boolean] => [
-    { data: result },
-    args[0] === "v1/secrets",
-  ];
+  const isSecretRead = ({ args }: RecordedRead) => args[0] === "v1/secrets";
   const { collect, redact } = createRedactor();
   const changes = new Map(outcome.changes?.map(({ plugin, patch }) => [plugin, patch]));
   try {
@@ -223,7 +219,8 @@ function toRecordedReview(
     for (const one of [object, oldObject]) collect(one, isSecret);
     for (const { config } of plugins) collect(config);
     for (const read of plugins.flatMap(({ reads }) => reads)) {
-      collect(...toChecked(read));
+      // A plugin can keep any part of a Secret under any name, so all values count as the Secret's data.
+      collect({ data: read.result }, isSecretRead(read));
     }
     const review: RecordedReview = {
       ...{ id: `${path}/${request.uid}`, path, result: getResult(outcome), ...times },
@@ -236,7 +233,13 @@ function toRecordedReview(
       plugins: plugins.map(
         ({ name, config, isPodTemplate, milliseconds, log, reads }): RecordedPlugin => {
           const redactRead = (read: RecordedRead): RecordedRead => {
-            return { ...read, result: redact(...toChecked(read)).data };
+            const { method, result } = read;
+            if (!isSecretRead(read)) return { ...read, result: redact(result) };
+            return {
+              ...read,
+              result:
+                method === "list" ? (result as unknown[]).map(removeKept) : removeKept(result),
+            };
           };
           const patch = changes.get(name);
           return {

@@ -55,6 +55,7 @@ export function createRedactor(): Redactor {
   /** Texts that are no secrets. */
   const known = new Set<string>();
   const remove = (value: unknown): string => {
+    if (typeof value === "boolean") return REMOVED;
     const text = String(value);
     if (secrets.size > MAX_SECRETS) throw new RangeError("the review is too complex to record");
     // The data of a Secret is in Base64, and a message can have the decoded text.
@@ -138,6 +139,11 @@ export function redactPatch(
       ? { ...change, value: redact(change.value, isSecretObject, keys) }
       : { ...change };
   });
+}
+
+/** Removes what a plugin keeps of a Secret, because keys can also be secrets. A boolean and a missing Secret stay. */
+export function removeKept(kept: unknown): unknown {
+  return kept === undefined || typeof kept === "boolean" ? kept : REMOVED;
 }
 
 const LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";

@@ -59,7 +59,7 @@ export function deniedPod(change: Partial<RecordedReview> = {}): RecordedReview 
           {
             method: "get",
             args: ["v1/namespaces", "team-a"],
-            result: { apiVersion: "v1", kind: "Namespace", metadata: { name: "team-a" } },
+            result: { name: "team-a" },
           },
         ],
       },

@@ -18,12 +18,11 @@ describe("the cache of a plugin, with a real API server", () => {
   let seen: readonly string[] = [];
   const looks = definePlugin({
     name: "looks",
-    reads: { "v1/configmaps": ["data"] },
+    reads: { "v1/configmaps": ({ metadata, data }) => `${metadata.name}=${data?.["key"] ?? ""}` },
     validate: {
       on: { "v1/pods": ["*"] },
       async handle(_request, { cluster }) {
-        const all = await cluster.list("v1/configmaps", { namespace: "default" });
-        seen = all.map(({ metadata, data }) => `${metadata.name}=${data?.["key"] ?? ""}`);
+        seen = await cluster.list("v1/configmaps", { namespace: "default" });
       },
     },
   });

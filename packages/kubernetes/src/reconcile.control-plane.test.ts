@@ -33,14 +33,19 @@ describe("reconcile of a plugin, on a real API server", () => {
   async function startServer(identity: string, kubeconfig = plane.kubeconfigFor("alice")) {
     const copier = definePlugin({
       name: "copier",
-      reads: { "v1/configmaps": ["data", 'metadata.annotations["copied"]'] },
+      reads: {
+        "v1/configmaps": ({ metadata, data }) => ({
+          key: data?.["key"],
+          copy: metadata.annotations?.["copied"],
+        }),
+      },
       writes: { "v1/configmaps": ["create", "patch"] },
       reconcile: {
         resource: "v1/configmaps",
         maxConcurrentReconciles: 2,
         async handle({ name, namespace, object }, { cluster, signal }) {
-          const copied = object?.data?.["key"];
-          if (copied === undefined || object?.metadata.annotations?.["copied"] === copied) return;
+          const copied = object?.key;
+          if (copied === undefined || object?.copy === copied) return;
           order.push(`${identity} handles ${name}`);
           if (name === "hangs") {
             await new Promise((resolve) => signal.addEventListener("abort", resolve));

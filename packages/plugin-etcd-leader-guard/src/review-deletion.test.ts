@@ -3,7 +3,7 @@ import type { Etcd3, IKeyValue } from "etcd3";
 import { describe, it } from "mocha";
 import { createPod } from "../test/guarded-etcd.ts";
 import type { AnsweringMember, Member } from "./etcd.ts";
-import { type Pod, reviewDeletion } from "./review-deletion.ts";
+import { reviewDeletion, toPod } from "./review-deletion.ts";
 
 const creationTimestamp = "2026-01-02T03:04:05Z";
 const getNames = (count: number) => Array.from({ length: count }, (_, index) => `etcd-${index}`);
@@ -19,10 +19,10 @@ function healthy(pod: string, more: Partial<AnsweringMember> = {}): AnsweringMem
 
 /** Returns the reason why a Pod cannot be deleted, or undefined. */
 async function getDenial(name: string, members: readonly Member[], isDryRun = true) {
-  const pods = members.map(
-    ({ pod }) => createPod(pod, { uid: pod, creationTimestamp }) as unknown as Pod,
+  const pods = members.map(({ pod }) =>
+    toPod(createPod(pod, { uid: pod, creationTimestamp }) as never),
   );
-  const pod = pods.find(({ metadata }) => metadata.name === name) as Pod;
+  const pod = pods.find((one) => one.name === name) as ReturnType<typeof toPod>;
   const config = { name: "main", namespace: "etcd", members: {}, leader: "transfer" } as const;
   return (await reviewDeletion({ pod, pods, members, config, isDryRun })).denial;
 }

@@ -9,7 +9,7 @@ export const MANAGED = { owners: "gatewright-owners", members: "gatewright-membe
 export const MANAGED_NAMES: readonly string[] = Object.values(MANAGED);
 
 /** Annotation on the webhook configuration with the time since which each enforced plugin reviews all requests. */
-const ENFORCED_SINCE = "gatewright.dev/enforced-since";
+export const ENFORCED_SINCE = "gatewright.dev/enforced-since";
 
 /** Annotation on the webhook configuration with its uid and this time, after the owners of all namespaces were checked. */
 export const CHECKED = `${PREFIX}checked`;
@@ -17,8 +17,8 @@ export const CHECKED = `${PREFIX}checked`;
 /** What the plugin keeps of each object. Users can fill all other annotations and labels with a megabyte. */
 export const reads = {
   "v1/namespaces": ({ metadata, status }: DeepReadonly<Kinds["v1/namespaces"]>) => {
-    const { name = "", uid = "", creationTimestamp = "", annotations = {} } = metadata;
-    const own = Object.entries(annotations).filter(([key]) =>
+    const { name = "", uid = "", creationTimestamp = "", annotations } = metadata;
+    const own = Object.entries(annotations ?? {}).filter(([key]) =>
       [OWNERS, MEMBERS, CREATOR].includes(key),
     );
     return {

@@ -13,8 +13,8 @@ import {
   roleBinding,
 } from "../test/objects.ts";
 import namespaceTenancy from "./index.ts";
-import { CHECKED, CONFIGURATIONS, ENFORCED_SINCE } from "./restore-owners.ts";
-import { ROLE_BINDINGS, type RoleBinding, toName } from "./role-bindings.ts";
+import { CHECKED, CONFIGURATIONS, ENFORCED_SINCE, ROLE_BINDINGS } from "./reads.ts";
+import { type RoleBinding, toName } from "./role-bindings.ts";
 
 const fieldManager = "test";
 const CREATOR = "tenancy.gatewright.dev/creator";

@@ -1,7 +1,6 @@
 import { type ClusterConnection, definePlugin } from "@gatewright/core";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { onlyFailure } from "../test/run-suite.ts";
 import { admit } from "./admission/admit.ts";
 import { createFakeCluster } from "./fake-cluster/fake-cluster.ts";
 import { PluginTester } from "./plugin-tester/plugin-tester.ts";
@@ -17,15 +16,17 @@ const freezer = definePlugin({
     additionalProperties: false,
     properties: { label: { type: "string", default: "frozen", minLength: 1 } },
   },
-  reads: { "v1/namespaces": ["metadata.labels"] },
+  reads: ({ label }) => ({
+    "v1/namespaces": ({ metadata }) => ({ isFrozen: metadata.labels?.[label] !== undefined }),
+  }),
   writes: { "v1/configmaps": ["create", "patch"] },
   validate: {
     on,
     sideEffects: "NoneOnDryRun",
-    async handle({ namespace = "", dryRun }, { cluster, config, deny }) {
+    async handle({ namespace = "", dryRun }, { cluster, deny }) {
       const found = await cluster.get("v1/namespaces", namespace);
       if (found === undefined) deny("there is no such namespace", { reason: "NotFound" });
-      else if (found.metadata.labels?.[config.label] !== undefined) deny("it is frozen");
+      else if (found.isFrozen) deny("it is frozen");
       else if (dryRun !== true) {
         const metadata = { name: "admitted", namespace };
         await cluster.apply("v1/configmaps", { apiVersion: "v1", kind: "ConfigMap", metadata });
@@ -45,7 +46,7 @@ const configMap = (of: string) => ({
   metadata: { name: "a", namespace: of },
 });
 const shops = () =>
-  createFakeCluster({ objects: [namespace("shop"), namespace("ice", { frozen: "", cold: "" })] });
+  createFakeCluster({ objects: [namespace("shop"), namespace("ice", { frozen: "" })] });
 
 describe("PluginTester.run(plugin, { cluster })", () => {
   PluginTester.run(freezer, {
@@ -65,28 +66,17 @@ describe("PluginTester.run(plugin, { cluster })", () => {
     ],
     denies: [
       { request: creates(configMap("ice")), message: "it is frozen" },
+      {
+        name: "a request with recordedReads, which replace the cluster",
+        request: creates(configMap("shop")),
+        recordedReads: [
+          { method: "get", args: ["v1/namespaces", "shop"], result: { isFrozen: true } },
+        ],
+        message: "it is frozen",
+      },
       { request: creates(configMap("else")), message: /no such/, reason: "NotFound" },
     ],
     rejectsConfig: [{ config: { label: "" }, message: /fewer than 1/, pointer: "/label" }],
-  });
-
-  it("names each field that a plugin uses without declaring it in reads", async () => {
-    const cluster = () =>
-      createFakeCluster({ objects: [namespace("ice", { "example.com/frozen": "" })] });
-    const forgetful = definePlugin({
-      name: "forgetful",
-      reads: { "v1/namespaces": ["metadata.labels.cold"] },
-      validate: {
-        on,
-        async handle({ namespace: within = "" }, { cluster, deny }) {
-          const found = await cluster.get("v1/namespaces", within);
-          if (found && "example.com/frozen" in (found.metadata.labels ?? {})) deny("it is frozen");
-        },
-      },
-    });
-    const denies = [{ request: creates(configMap("ice")), message: "it is frozen" }];
-    const { message } = await onlyFailure(forgetful, { cluster, denies });
-    expect(message).to.include('uses metadata.labels["example.com/frozen"] of v1/namespaces');
   });
 });
 
@@ -101,5 +91,42 @@ describe("admit(webhooks, request, { cluster })", () => {
     expect(await written(cluster)).to.equal(undefined);
     expect((await admit([freezer()], request, { cluster })).allowed).to.equal(true);
     expect((await written(cluster))?.kind).to.equal("ConfigMap");
+  });
+});
+
+describe("createFakeCluster({ can })", () => {
+  const action = {
+    verb: "update",
+    resource: "apps/v1/deployments/scale",
+    namespace: "shop",
+    name: "web",
+  };
+  const asking = definePlugin({
+    name: "asking",
+    validate: {
+      on,
+      async handle(_request, { can, deny }) {
+        if (!(await can(action))) deny("you may not");
+      },
+    },
+  });
+  const isAllowed = async (groups: string[], cluster = createFakeCluster()) =>
+    (await admit([asking()], creates(configMap("shop"), { user: "jane", groups }), { cluster }))
+      .allowed;
+
+  it("allows only system:masters by default", async () => {
+    expect([await isAllowed(["system:masters"]), await isAllowed(["developers"])]).to.deep.equal([
+      true,
+      false,
+    ]);
+  });
+
+  it("passes the user and the action of context.can to the option", async () => {
+    const calls: unknown[] = [];
+    const cluster = createFakeCluster({
+      can: ({ username }, asked) => calls.push([username, asked]) > 0,
+    });
+    expect(await isAllowed([], cluster)).to.equal(true);
+    expect(calls).to.deep.equal([["jane", action]]);
   });
 });

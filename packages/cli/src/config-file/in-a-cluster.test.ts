@@ -25,7 +25,7 @@ describe("configuration file of a server in a cluster", () => {
   const fileWith = async (yaml: string, plugin = "plain") => {
     const folder = await makeFolder({
       "plain.js": pluginModule("plain"),
-      "reads.js": pluginModule("reads", 'reads: { "v1/namespaces": [] },'),
+      "reads.js": pluginModule("reads", 'reads: { "v1/namespaces": () => true },'),
       "admin.conf": kubeconfig,
       "gatewright.yaml": `${yaml}\nwebhooks: { pods.example.com: { plugins: [{ plugin: ./${plugin}.js }] } }\n`,
     });

@@ -266,7 +266,7 @@ describe("gatewright dev", () => {
         ...files,
         "gatewright.yaml": `${files["gatewright.yaml"]}\ncluster: { kubeconfig: other.yaml }`,
         "no-host-network.ts": files["no-host-network.ts"]
-          .replace("validate:", 'reads: { "v1/namespaces": ["metadata.name"] }, validate:')
+          .replace("validate:", 'reads: { "v1/namespaces": () => true }, validate:')
           .replace("handle({ object }, { deny })", "handle({ object }, { deny, cluster })")
           .replace(
             "deny(message)",

@@ -57,6 +57,7 @@ describe("manifests of a server", () => {
       "ClusterRole resourcequotas/status create",
       "ClusterRole resourcequotas/status patch gatewright-quota",
       "ClusterRole limitranges create",
+      "ClusterRole subjectaccessreviews create",
       "ClusterRole mutatingwebhookconfigurations create,list",
       "ClusterRole mutatingwebhookconfigurations get,watch,update,patch,delete gatewright",
       "ClusterRole validatingwebhookconfigurations create,list",

@@ -1,6 +1,7 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import type { AdmissionRequest, AroundHandler, Logger, Outcome } from "@gatewright/core";
 import {
+  ACCESS_REVIEWS,
   type AdmissionObject,
   applyPatch,
   createPipeline,
@@ -111,7 +112,9 @@ export async function replayPolicy(
           // Without its reads, a plugin can also come to a wrong denial.
           .filter(({ plugin }) => !missing.has(plugin)),
         ...[...missing].map(([plugin, resources]): PolicyMessage => {
-          const message = `reads ${[...resources].join(", ")}, which was not recorded: --objects FILE`;
+          const message = resources.has(ACCESS_REVIEWS)
+            ? "asks what the user may do, which was not recorded"
+            : `reads ${[...resources].join(", ")}, which was not recorded: --objects FILE`;
           return { kind: "unknown", plugin, enforcement: "enforce", message };
         }),
       ];

@@ -25,7 +25,7 @@ export default definePlugin({
     additionalProperties: false,
     properties: { max: { type: "integer", default: 10 }, team: { type: "string", default: "a" } },
   },
-  reads: { "v1/namespaces": ["metadata.labels"] },
+  reads: { "v1/namespaces": ({ metadata }) => ({ tier: metadata.labels?.tier }) },
   mutate: {
     on,
     handle({ object }, { config }) {
@@ -36,7 +36,7 @@ export default definePlugin({
     on,
     async handle({ object, namespace }, { cluster, config, deny }) {
       const found = await cluster.get("v1/namespaces", namespace);
-      if (found?.metadata.labels?.tier === "prod") return;
+      if (found?.tier === "prod") return;
       if (object.spec.replicas > config.max) {
         deny(\`at most \${config.max} replicas\`, { field: "spec.replicas" });
       }
@@ -124,6 +124,7 @@ describe("gatewright review reviews.jsonl", () => {
       return { apiVersion: "v1", kind: "Namespace", metadata: { name, ...metadata } };
     };
     const cluster = createFakeCluster({
+      can: (_user, { namespace }) => namespace === "prod",
       objects: [toNamespace("prod", { labels }), toNamespace("test")],
     });
     const reviews: RecordedReview[] = [];
@@ -236,15 +237,35 @@ other changes: 1 request
     const given = await replay(...args, "--objects", "objects.yaml");
     expect([given.code, given.out]).to.deep.equal([0, "1 request: no differences\n"]);
 
-    const more = REPLICAS.replace(
-      '"metadata.labels"]',
-      '"metadata.labels", "metadata.annotations"]',
-    );
+    const more = REPLICAS.replace("({ tier:", "({ annotations: metadata.annotations, tier:");
     await folder.write("more-fields.mjs", more);
     await writeConfig("more.yaml", {}, "./more-fields.mjs");
     await record(await writeConfig("old.yaml", {}), [deploys("web", "test", 1)]);
     const report = await replayJson("-c", "more.yaml", "--against", "old.yaml");
     expect(report).to.include({ requests: 1, unknown: 1 });
+  });
+
+  it("uses the recorded answers of can(), and has an unknown result for another question", async () => {
+    const write = async (verb: string) => {
+      await folder.write(
+        `${verb}.mjs`,
+        `import { definePlugin } from "${CORE}";
+        const handle = async ({ namespace }, { can, deny }) => {
+          if (!(await can({ verb: "${verb}", resource: "v1/secrets", namespace }))) deny("no");
+        };
+        const on = { "apps/v1/deployments": ["CREATE"] };
+        export default definePlugin({ name: "asking", validate: { on, handle } });`,
+      );
+      return writeConfig(`${verb}.yaml`, undefined, `./${verb}.mjs`);
+    };
+    await record(await write("get"), [deploys("web", "test", 1), deploys("web", "prod", 1)]);
+    expect(await replayJson("-c", "get.yaml")).to.deep.include({ requests: 2, groups: [] });
+    await write("list");
+    const { unknown, groups } = await replayJson("-c", "list.yaml");
+    expect(unknown).to.equal(2);
+    expect(groups[0]?.examples[0]?.message).to.include(
+      "asks what the user may do, which was not recorded",
+    );
   });
 
   it("passes the changes of mutators and of other clients' webhooks to the validators", async () => {

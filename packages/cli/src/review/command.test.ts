@@ -258,6 +258,24 @@ spec: { selector: { matchLabels: { a: b } }, template: ${template} }
     expect((await review(warning, ["-", "--as", "alice"], maps)).code).to.equal(0);
   });
 
+  it("has an unknown result if a plugin asks what the user may do", async () => {
+    await folder.write(
+      "asking.mjs",
+      `import { definePlugin } from "${import.meta.resolve("@gatewright/core")}";
+      const handle = async (_, { can }) => void (await can({ verb: "get", resource: "v1/secrets" }));
+      export default definePlugin({ name: "asking", validate: { on: { "v1/pods": ["CREATE"] }, handle } });`,
+    );
+    const { code, out } = await review(
+      "{ plugins: [{ plugin: ./asking.mjs }] }",
+      ["-", "--new-cluster"],
+      pod("a"),
+    );
+    expect(code).to.equal(1);
+    expect(out).to.include(
+      "asking asks what the user may do, which only a cluster knows: --skip asking",
+    );
+  });
+
   it("lets plugins read the objects under review and those of --objects", async () => {
     const all = `${pod("a", NONROOT, ", namespace: team-a")}---${namespace("team-a")}`;
     const results = async (args: readonly string[], text = all) =>

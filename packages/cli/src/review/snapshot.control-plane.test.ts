@@ -21,7 +21,7 @@ const PLUGIN = `import { definePlugin } from "${import.meta.resolve("@gatewright
 const resources = ["v1/secrets", "v1/resourcequotas", "example.com/v1/staff"];
 export default definePlugin({
   name: "reader",
-  reads: Object.fromEntries(resources.map((resource) => [resource, []])),
+  reads: Object.fromEntries(resources.map((resource) => [resource, (object) => object])),
   validate: {
     on: { "v1/pods": ["CREATE"] },
     async handle(request, { cluster, warn }) {

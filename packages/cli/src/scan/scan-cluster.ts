@@ -8,6 +8,7 @@ import {
   type WebhookOptions,
 } from "@gatewright/core";
 import {
+  ACCESS_REVIEWS,
   type AdmissionObject,
   createPipeline,
   createPod,
@@ -273,7 +274,10 @@ function ignoreNotServed(error: unknown): readonly KubernetesObject[] {
 /** Returns a connection that rejects all writes, so that plugins cannot change the cluster. */
 function readOnly(connection: ClusterConnection): ClusterConnection {
   const refuse = () => Promise.reject(new Error("gatewright scan writes nothing"));
-  return { ...connection, create: refuse, update: refuse, apply: refuse, delete: refuse };
+  // The API server does not store the SubjectAccessReviews of `context.can`.
+  const create: ClusterConnection["create"] = (resource, ...call) =>
+    resource === ACCESS_REVIEWS ? connection.create(resource, ...call) : refuse();
+  return { ...connection, create, update: refuse, apply: refuse, delete: refuse };
 }
 
 /** Waits until the plugins have filled their caches. Otherwise, they would call the API server for each object. */

@@ -81,6 +81,21 @@ describe("gatewright scan, on a real API server", () => {
     return found;
   }
 
+  it("lets plugins ask what the user may do", async () => {
+    await folder.write(
+      "asking.mjs",
+      `import { definePlugin } from "${import.meta.resolve("@gatewright/core")}";
+      const handle = async (_, { can, deny }) => deny(\`can: \${await can({ verb: "get", resource: "v1/secrets" })}\`);
+      export default definePlugin({ name: "asking", validate: { on: { "v1/pods": ["CREATE"] }, handle } });`,
+    );
+    await folder.write(
+      "asking.yaml",
+      FILE.replace("@gatewright/plugin-run-as-nonroot", "./asking.mjs"),
+    );
+    const { out, err } = await scan("-c", "asking.yaml");
+    expect(out, err).to.match(/can: (true|false)/);
+  });
+
   it("lists denials by plugin, namespace and workload, and writes nothing", async () => {
     const before = await versions();
     const { code, out, err } = await scan("-o", "json");

@@ -6,7 +6,7 @@ import { createContext } from "./handler-context.ts";
 import { GatewrightError } from "../errors.ts";
 import type { LoadedHook, LoadedPlugin } from "../webhook/loaded-plugin.ts";
 
-const hook: LoadedHook = { rules: [], sideEffects: "None", handle() {} };
+const hook = { sideEffects: "None" } as LoadedHook;
 
 function open() {
   const log = createRecordingLogger();

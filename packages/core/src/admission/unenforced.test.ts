@@ -39,7 +39,7 @@ describe("a plugin with enforcement warn or audit", () => {
     const handle = ({ object }: { object: { metadata: object } }): void => {
       object.metadata = { ...object.metadata, labels: { by: "alice" } };
     };
-    const records = definePlugin({ name: "records", mutate: { on, isRecord: true, handle } });
+    const records = definePlugin({ name: "records", mutate: { on, alwaysApply: true, handle } });
     const outcome = await reviewWith("mutate", [{ plugin: records(), enforcement: "warn" }]);
     expect(outcome.patch).not.to.deep.equal([]);
     expect(outcome).to.deep.include({ warnings: [], unenforced: [] });

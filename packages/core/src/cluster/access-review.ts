@@ -26,7 +26,13 @@ export interface ResourceAttributes {
  * @throws GatewrightError `GW_INVALID_ARGUMENT`. The API server would answer a wrong name with "not allowed"
  */
 export function toResourceAttributes(action: ResourceAttributes): object {
-  const { verb, resource, namespace, name } = isRecord(action) ? action : ({} as never);
+  const { verb, resource, namespace, name, ...others } = isRecord(action) ? action : ({} as never);
+  const [unknown] = Object.keys(others);
+  // Without a key such as `subresource`, the answer would be for another action.
+  if (unknown !== undefined) {
+    const message = `can() has no key ${unknown}: use verb, resource, namespace and name. A resource can be "v1/pods/log"`;
+    throw new GatewrightError("GW_INVALID_ARGUMENT", message);
+  }
   const correct = typeof resource === "string" ? correctResourceKey(resource) : undefined;
   const parts = correct === resource ? parseResourceKey(resource ?? "") : undefined;
   if (parts === undefined || typeof verb !== "string" || !/^[^A-Z\s]+$/.test(verb)) {

@@ -47,12 +47,18 @@ export function getKept(object: KubernetesObject | undefined): unknown {
   return kept;
 }
 
+/** Returns whether a plugin's function in `reads` returned undefined for an object in its cache. */
+export function isIgnored(object: KubernetesObject): boolean {
+  const { kept, error } = object as CachedObject;
+  return kept === undefined && error === undefined;
+}
+
 /** Refuses values such as a Map, whose frozen copy would be an empty object. */
 function expectJson(value: unknown): void {
-  if (typeof value !== "object" || value === null) return;
   const type = Object.prototype.toString.call(value).slice(8, -1);
+  if (["Undefined", "Null", "Boolean", "Number", "String"].includes(type)) return;
   if (type !== "Object" && type !== "Array") {
     throw new TypeError(`the function must return JSON data, not a ${type}`);
   }
-  for (const member of Object.values(value)) expectJson(member);
+  for (const member of Object.values(value as object)) expectJson(member);
 }

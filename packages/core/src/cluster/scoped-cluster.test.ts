@@ -4,7 +4,8 @@ import { namespace } from "../../test/scripted-cluster.ts";
 import { createRecordedCluster } from "../../test/recorded-cluster.ts";
 import type { WriteVerb, HandlerScope, ObjectSelection } from "./cluster.ts";
 import { GatewrightError } from "../errors.ts";
-import { createTransform } from "./fields.ts";
+import type { KubernetesObject } from "../k8s/object.ts";
+import { createTransform } from "./keep.ts";
 import { createScopedCluster } from "./scoped-cluster.ts";
 import { createStore } from "./store.ts";
 
@@ -22,22 +23,20 @@ function open(
     resource = "v1/resourcequotas",
     current = true,
     selection = {},
-    fields = ["metadata.labels"],
   }: {
     verbs?: WriteVerb[];
     /** The resource that the plugin can write. */
     resource?: string;
     current?: boolean;
     selection?: ObjectSelection;
-    fields?: string[];
   } = {},
 ) {
   const connection = createRecordedCluster();
-  const transform = createTransform(fields);
+  const keep = ({ metadata }: KubernetesObject) => metadata;
+  const read = { resource: "v1/namespaces", keep, selections: [selection] };
+  const transform = createTransform(read);
   const store = createStore(transform);
-  const creationTimestamp = "2026-12-21T00:00:00Z";
-  const object = namespace("a", "1");
-  store.replace([{ ...object, metadata: { ...object.metadata, creationTimestamp } }]);
+  store.replace([namespace("a", "1")]);
   const cache = {
     ...store,
     resource: "v1/namespaces",
@@ -49,7 +48,6 @@ function open(
     synced: Promise.resolve(),
     lists: () => 1,
   };
-  const read = { resource: "v1/namespaces", fields, selections: [selection] };
   const access = {
     reads: new Map([["v1/namespaces", read]]),
     writes: new Map([[resource, new Set(verbs)]]),
@@ -71,7 +69,7 @@ function open(
     ...facts,
   };
   const cluster = createScopedCluster("tenancy", access, behind)(use);
-  return { cluster, connection, misused, signal, store };
+  return { cluster, connection, misused, signal };
 }
 
 const NAMESPACES = "v1/namespaces";
@@ -82,10 +80,10 @@ const expectRefusal = (call: () => unknown, message: string, code = "GW_UNDECLAR
 
 describe("createScopedCluster(plugin, access, behind): (scope) => Cluster", () => {
   it("returns the objects of the cache, the username and the namespace, also in a dry run", async () => {
-    const { cluster, connection, store } = open({ dryRun: true });
-    expect(await cluster.get(NAMESPACES, "a")).to.equal(store.get("a"));
-    expect(await cluster.list(NAMESPACES)).to.equal(store.list());
-    expect(await cluster.list(NAMESPACES, { labelSelector: "team" })).to.deep.equal([]);
+    const { cluster, connection } = open({ dryRun: true });
+    const kept = { name: "a", resourceVersion: "1" };
+    expect(await cluster.get(NAMESPACES, "a")).to.deep.equal(kept);
+    expect(await cluster.list(NAMESPACES)).to.deep.equal([kept]);
     expect(connection.calls).to.deep.equal([]);
     expect(await cluster.username()).to.equal("gatewright");
     expect(cluster.namespace).to.equal("gatewright-system");
@@ -95,9 +93,9 @@ describe("createScopedCluster(plugin, access, behind): (scope) => Cluster", () =
     const { cluster, connection, signal } = open();
     connection.objects["b"] = namespace("b", "2");
     const found = await cluster.get("v1/namespaces", "b");
-    expect(found?.metadata.name).to.equal("b");
-    expect(found?.metadata).to.not.have.property("managedFields");
-    expect(Object.isFrozen(found?.metadata)).to.equal(true);
+    // The function in `reads` does not get `managedFields`.
+    expect(found).to.deep.equal({ name: "b", resourceVersion: "2" });
+    expect(Object.isFrozen(found)).to.equal(true);
     expect(await cluster.get("v1/namespaces", "c")).to.equal(undefined);
     expect(connection.calls).to.deep.equal(["get v1/namespaces b", "get v1/namespaces c"]);
     expect(connection.last).to.include({ signal, timeoutMs: 5_000 });
@@ -106,26 +104,18 @@ describe("createScopedCluster(plugin, access, behind): (scope) => Cluster", () =
   it("requests objects from the API server while the cache is not current", async () => {
     const { cluster, connection } = open({}, { current: false });
     connection.objects["a"] = namespace("a", "9");
-    expect((await cluster.get("v1/namespaces", "a"))?.metadata.resourceVersion).to.equal("9");
+    expect(await cluster.get("v1/namespaces", "a")).to.include({ resourceVersion: "9" });
     const [listed] = await cluster.list("v1/namespaces");
     expect(Object.isFrozen(listed)).to.equal(true);
     expect(connection.calls).to.deep.equal(["get v1/namespaces a", "list v1/namespaces"]);
   });
 
-  it("returns only the declared fields, from the cache and from the API server", async () => {
-    for (const current of [true, false]) {
-      const { cluster, connection, store } = open(
-        {},
-        { current, fields: ["metadata.labels.team"] },
-      );
-      const metadata = { name: "b", labels: { team: "x", other: "y" }, annotations: { a: "b" } };
-      const object = { ...namespace("b", "2"), metadata };
-      connection.objects["b"] = structuredClone(object);
-      store.replace([structuredClone(object)]);
-      const expected = { ...object, metadata: { name: "b", labels: { team: "x" } } };
-      expect(await cluster.get("v1/namespaces", "b")).to.deep.equal(expected);
-      expect(await cluster.list("v1/namespaces")).to.deep.equal([expected]);
-    }
+  it("rejects a list with a labelSelector, which would return too many objects", () => {
+    const { cluster } = open();
+    expectRefusal(
+      () => cluster.list(NAMESPACES, { labelSelector: "team" } as never),
+      "with the option labelSelector: select objects in reads, or filter the list",
+    );
   });
 
   it("sends one request for 50 simultaneous lists while the cache is not current", async () => {
@@ -134,7 +124,7 @@ describe("createScopedCluster(plugin, access, behind): (scope) => Cluster", () =
     const lists = await Promise.all(
       Array.from({ length: 50 }, () => cluster.list("v1/namespaces")),
     );
-    expect(new Set(lists).size).to.equal(1);
+    expect(lists.flat()).to.have.length(50);
     await cluster.list("v1/namespaces");
     expect(connection.calls).to.have.length(2);
   });
@@ -161,13 +151,8 @@ describe("createScopedCluster(plugin, access, behind): (scope) => Cluster", () =
     // The object exists, but does not match the selector.
     connection.objects["x"] = namespace("x", "1");
     expect(await cluster.get(NAMESPACES, "x", within)).to.equal(undefined);
-    await cluster.list(NAMESPACES, { labelSelector: "team" });
-    expect(connection.last).to.include({ ...selection, labelSelector: "app=web,team" });
-    const { cluster: labelled } = open({}, { fields: ["metadata.labels.app"] });
-    expectRefusal(
-      () => labelled.list(NAMESPACES, { labelSelector: "app=a,!team" }),
-      "may not select v1/namespaces by the label team: add 'metadata.labels[\"team\"]' to the fields in reads",
-    );
+    await cluster.list(NAMESPACES);
+    expect(connection.last).to.include(selection);
   });
 
   it("rejects changes of objects whose names are not declared", async () => {
@@ -180,15 +165,6 @@ describe("createScopedCluster(plugin, access, behind): (scope) => Cluster", () =
     expectRefusal(() => cluster.delete(NAMESPACES, "y"), message);
     await cluster.apply(NAMESPACES, named("x"));
     expect(connection.calls).to.deep.equal(["apply v1/namespaces"]);
-  });
-
-  it("rejects an update with an object that lacks fields", async () => {
-    const writes = { verbs: all, resource: NAMESPACES };
-    const partly = open({}, writes);
-    const copy = structuredClone(await partly.cluster.get(NAMESPACES, "a")) as never;
-    expectRefusal(() => partly.cluster.update(NAMESPACES, copy), 'fields: ["*"]');
-    const whole = open({}, { ...writes, fields: ["*"] });
-    expect(await whole.cluster.update(NAMESPACES, copy)).to.deep.equal(copy);
   });
 
   it("sends no request for an invalid name", async () => {
@@ -226,7 +202,7 @@ describe("createScopedCluster(plugin, access, behind): (scope) => Cluster", () =
     const { cluster, connection, misused } = open({}, { verbs: ["create"] });
     expectRefusal(
       () => cluster.get("v1/secrets", "s"),
-      'plugin "tenancy" may not get v1/secrets: add reads: { "v1/secrets": [] } to the plugin, with the fields that it needs',
+      'plugin "tenancy" may not get v1/secrets: add reads: { "v1/secrets": ({ metadata }) => ({ name: metadata.name }) } to the plugin',
     );
     const missing = (resource: string, ...verbs: string[]) =>
       `writes: { "${resource}": [${verbs.map((verb) => `"${verb}"`).join(", ")}] }`;
@@ -262,6 +238,6 @@ describe("createScopedCluster(plugin, access, behind): (scope) => Cluster", () =
     const cluster = createScopedCluster("idle", nothing, undefined)(scope as never);
     expectRefusal(() => cluster.username(), "the plugin must declare reads or writes");
     expectRefusal(() => cluster.namespace, "the plugin must declare reads or writes");
-    expectRefusal(() => cluster.get("v1/pods", "a"), 'reads: { "v1/pods": [] }');
+    expectRefusal(() => cluster.get("v1/pods", "a"), 'add reads: { "v1/pods": ');
   });
 });

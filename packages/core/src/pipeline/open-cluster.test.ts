@@ -9,12 +9,13 @@ import {
 import { type Handler, plugin, podRequest } from "../../test/reviews.ts";
 import { namespace } from "../../test/scripted-cluster.ts";
 import { ConfigurationError, GatewrightError } from "../errors.ts";
+import type { DeepReadonly, KubernetesObject } from "../k8s/object.ts";
 import type { ClusterSource } from "./open-cluster.ts";
 import { createPipeline } from "./pipeline.ts";
 import type { Plugin } from "../plugin/define-plugin.ts";
 
 const validate: Handler = () => {};
-const reads = { "v1/namespaces": ["metadata.labels"] };
+const reads = { "v1/namespaces": ({ metadata }: DeepReadonly<KubernetesObject>) => metadata?.name };
 
 const pipelineOf = (plugins: readonly Plugin[], cluster?: ClusterSource) =>
   createPipeline({ webhooks: { "pods.example.com": { plugins } }, cluster });
@@ -133,8 +134,8 @@ describe("createPipeline({ webhooks, cluster })", () => {
     while ((await pipeline.unready()).length > 0) await settled();
     expect(await values("cluster_cache_stale")).to.deep.equal([0]);
     expect(await values("cluster_cache_synced")).to.deep.equal([1]);
-    expect(await values("cluster_cache_objects")).to.deep.equal([1]);
-    expect(await values("cluster_cache_lists_total")).to.deep.equal([1]);
+    expect(await values("cluster_cache_objects")).to.deep.equal([2]);
+    expect(await values("cluster_cache_lists_total")).to.deep.equal([2]);
     const calls = await registry.getSingleMetric("gatewright_cluster_calls_total")?.get();
     expect(calls?.values.map(({ labels }) => labels)).to.deep.include.members([
       { resource: "v1/namespaces", verb: "list", code: "403" },
@@ -149,7 +150,7 @@ describe("context.cluster", () => {
   it("reads from the cache, and writes to the API server", async () => {
     const { outcome, calls } = await reviewWith(async (_request, { cluster, warn }) => {
       const found = await cluster.get("v1/namespaces", "a");
-      warn(found?.metadata.name ?? "nothing");
+      warn(found as string);
       await cluster.create("v1/configmaps", configMap);
     });
     expect(outcome).to.deep.include({ kind: "allow", warnings: ["a"] });
@@ -158,28 +159,6 @@ describe("context.cluster", () => {
       "watch v1/namespaces",
       "create v1/configmaps",
     ]);
-  });
-
-  it("uses one list and one watch for a resource that two plugins read", async () => {
-    const cluster = createRecordedCluster();
-    const metadata = { name: "a", labels: { a: "1", b: "2", c: "3" } };
-    cluster.objects["a"] = { ...namespace("a", "1"), metadata };
-    const labels: unknown[] = [];
-    const handle: Handler = async (_request, context) => {
-      labels.push((await context.cluster.get("v1/namespaces", "a"))?.metadata.labels);
-    };
-    const plugins = ["a", "b"].map((name) =>
-      plugin(name, { validate: handle, reads: { "v1/namespaces": [`metadata.labels.${name}`] } }),
-    );
-    const pipeline = await pipelineOf(plugins, cluster);
-    await settled();
-    await pipeline.reviewers.get("/validate/pods.example.com")?.review(podRequest());
-    expect(labels).to.deep.equal([
-      { a: "1", b: "2" },
-      { a: "1", b: "2" },
-    ]);
-    expect(cluster.calls).to.deep.equal(["list v1/namespaces", "watch v1/namespaces"]);
-    await pipeline.close();
   });
 
   it("fails the review after an undeclared call, even if the plugin catches the exception", async () => {
@@ -202,5 +181,43 @@ describe("context.cluster", () => {
       ?.review(podRequest());
     expect(outcome?.errors[0]?.code).to.equal("GW_CLUSTER");
     await pipeline.close();
+  });
+});
+
+describe("context.can", () => {
+  const action = { verb: "get", resource: "v1/secrets" };
+  const ask = async (given: unknown, cluster?: ClusterSource) => {
+    const handle: Handler = async (_request, { can }) => void (await can(given as never));
+    const pipeline = await pipelineOf([plugin("one", { validate: handle })], cluster);
+    const outcome = await pipeline.reviewers
+      .get("/validate/pods.example.com")
+      ?.review(podRequest());
+    await pipeline.close();
+    return outcome?.errors.map(({ code, cause }) => `${code} ${String(cause)}`).join();
+  };
+
+  it("connects for the first call, and disconnects at the end", async () => {
+    const cluster = createRecordedCluster();
+    expect(await ask(action, () => cluster)).to.equal("");
+    expect(cluster.calls).to.deep.equal([
+      "create authorization.k8s.io/v1/subjectaccessreviews",
+      "close",
+    ]);
+  });
+
+  it("fails the review if the server has no cluster", async () => {
+    expect(await ask(action)).to.match(/^GW_CLUSTER_CONFIG .*add cluster: \{\}/);
+  });
+
+  it("fails the review for a mistake in the action, and shows the correct form", async () => {
+    for (const [mistake, advice] of [
+      [{ resource: "v1/pod" }, 'resource: "v1/pods"'],
+      [{ resource: "deployments" }, 'resource: "apps/v1/deployments"'],
+      [{ verb: "GET" }, "a verb in lower case"],
+      [{ subresource: "log" }, "has no key subresource"],
+    ] as const) {
+      const error = await ask({ ...action, ...mistake }, createRecordedCluster());
+      expect(error).to.include("GW_INVALID_ARGUMENT").and.include(advice);
+    }
   });
 });

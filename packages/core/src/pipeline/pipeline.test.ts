@@ -116,13 +116,28 @@ describe("createPipeline(options): Promise<Pipeline>", () => {
     }
   });
 
-  it("applies the changes of a hook with isRecord even if the plugin is not enforced", async () => {
-    const change = async (isRecord: boolean, entry: object) => {
+  it("calls only the other hooks of a plugin for a user in exemptUsernames", async () => {
+    const on = { "v1/pods": ["CREATE"] } as const;
+    const hooks = definePlugin({
+      name: "hooks",
+      validate: [
+        { on, exemptUsernames: ["robot"], handle: (_request, { warn }) => warn("first") },
+        { on, handle: (_request, { warn }) => warn("second") },
+      ],
+    });
+    const getWarnings = async (username: string) =>
+      (await reviewWith("validate", [hooks()], { userInfo: { username } })).warnings;
+    expect(await getWarnings("jane")).to.deep.equal(["first", "second"]);
+    expect(await getWarnings("robot")).to.deep.equal(["second"]);
+  });
+
+  it("applies the changes of a hook with alwaysApply even if the plugin is not enforced", async () => {
+    const change = async (alwaysApply: boolean, entry: object) => {
       const plugin = definePlugin({
         name: "owner",
         mutate: {
           on: { "v1/pods": ["CREATE"] },
-          isRecord,
+          alwaysApply,
           handle: ({ object }) => void (object.metadata.labels = { owner: "alice" }),
         },
       })();

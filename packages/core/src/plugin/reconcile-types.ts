@@ -18,7 +18,7 @@ export interface ReconcileRequest<Kept = unknown> {
   readonly name: string;
   /** The object's namespace; undefined for a cluster-scoped resource. */
   readonly namespace: string | undefined;
-  /** What the plugin keeps of the object, by `reads`; undefined if the object no longer exists. */
+  /** What the plugin keeps of the object, by `reads`; undefined if the object no longer exists, or is now ignored. */
   readonly object: DeepReadonly<Kept> | undefined;
 }
 
@@ -77,7 +77,7 @@ export interface ReconcileHook<Key extends ResourceKey, Config, State, Kept> {
    * @example
    * watches: { "v1/resourcequotas": ({ namespace }) => ({ name: namespace }) }
    */
-  watches?: { readonly [Other in keyof Kept]?: MapFunc<Kept[Other]> };
+  watches?: { readonly [Other in keyof Kept]?: MapFunc<Exclude<Kept[Other], undefined>> };
   /**
    * How many objects are reconciled at a time. There are never two calls for one object.
    * @default 1
@@ -99,6 +99,6 @@ export interface AnyReconcileHook {
   maxConcurrentReconciles?: number;
   handle(
     request: ReconcileRequest,
-    context: ReconcileContext,
+    context: ReconcileContext<unknown, unknown, Record<string, unknown>>,
   ): void | ReconcileResult | Promise<void | ReconcileResult>;
 }

@@ -94,6 +94,8 @@ describe("resolveHook(path, hook, config, findings)", () => {
 });
 
 describe("resolveAccess(definition, config, mistakes)", () => {
+  const keep = () => true;
+
   it("returns no access for a plugin without reads and writes", () => {
     expect(access({})).to.deep.equal({ reads: new Map(), writes: new Map() });
   });
@@ -102,15 +104,12 @@ describe("resolveAccess(definition, config, mistakes)", () => {
     const everything = { namespace: undefined, name: undefined, labelSelector: undefined };
     const whole = {
       reads: new Map([
-        [
-          "v1/namespaces",
-          { resource: "v1/namespaces", fields: ["metadata.labels"], selections: [everything] },
-        ],
+        ["v1/namespaces", { resource: "v1/namespaces", keep, selections: [everything] }],
         [
           "v1/pods",
           {
             resource: "v1/pods",
-            fields: [],
+            keep,
             selections: [
               { namespace: "a", name: "x", labelSelector: "app" },
               { namespace: "b", name: "x", labelSelector: "app" },
@@ -120,8 +119,8 @@ describe("resolveAccess(definition, config, mistakes)", () => {
       ]),
       writes: new Map([["v1/namespaces/status", new Set(["update"])]]),
     };
-    const pods = { fields: [], namespaces: ["a", "b", "a"], names: ["x"], labelSelector: "app" };
-    const reads = { "v1/namespaces": ["metadata.labels"], "v1/pods": pods };
+    const pods = { keep, namespaces: ["a", "b", "a"], names: ["x"], labelSelector: "app" };
+    const reads = { "v1/namespaces": keep, "v1/pods": pods };
     const writes = { "v1/namespaces/status": ["update"] };
     expect(access({ reads, writes })).to.deep.equal(whole);
     const given = { reads: (config: object) => config, writes: () => writes };
@@ -129,48 +128,50 @@ describe("resolveAccess(definition, config, mistakes)", () => {
   });
 
   const noReads =
-    'reads: must have a list of fields for each resource: { "v1/namespaces": ["metadata.labels"] }';
+    'reads: must have a function for each resource, as in reads: { "v1/namespaces": ({ metadata }) => ({ name: metadata.name }) }';
   const wrong: Record<string, [parts: object, ...messages: string[]]> = {
     "functions that return nothing": [
       { reads: () => undefined, writes: () => null },
       noReads,
       'writes: must have a list of verbs for each resource: { "v1/configmaps": ["create", "delete"] }',
     ],
-    "resources without a list of fields": [
-      { reads: { "v1/pods": true, "v1/nodes": { fields: "spec" }, "v1/secrets": { names: [] } } },
-      'reads["v1/pods"]: must be a list of fields: ["metadata.labels"], or { fields, namespaces, names, labelSelector }',
-      'reads["v1/nodes"].fields: must be array, not string',
-      'reads["v1/secrets"]: "fields" is missing',
+    "resources without a function": [
+      {
+        reads: {
+          "v1/pods": ["spec"],
+          "v1/nodes": { keep: "spec" },
+          "v1/secrets": { names: ["a"] },
+        },
+      },
+      'reads["v1/pods"]: must be a function that returns what the plugin keeps of an object, or { keep, namespaces, names, labelSelector }',
+      'reads["v1/nodes"].keep: must be a function',
+      'reads["v1/secrets"]: "keep" is missing',
     ],
     "selections that match nothing": [
       {
         reads: {
-          "v1/pods": { fields: [], labelSelector: "a=b=c" },
-          "v1/nodes": { fields: [], namespaces: ["a"] },
+          "v1/pods": { keep, labelSelector: "a=b=c" },
+          "v1/nodes": { keep, namespaces: ["a"] },
         },
       },
       'reads["v1/pods"]: "a=b=c" is not a label selector: write "a=b=c" as "a", "!a", "a=b", "a!=b", "a in (b, c)" or "a notin (b, c)"',
       'reads["v1/nodes"]: nodes have no namespaces',
     ],
-    "a field of metadata that does not exist": [
-      { reads: { "v1/pods": ["metadata.label", "spec"] } },
-      'reads["v1/pods"]: "metadata.label" is not a field (did you mean "labels"?); fields of metadata: labels, annotations, ownerReferences, finalizers, name, generateName, namespace, uid, resourceVersion, generation, creationTimestamp, deletionTimestamp, deletionGracePeriodSeconds',
-    ],
     "resources that do not exist": [
-      { reads: { "v1/configmap": [] }, writes: { "v1/pod/status": ["update"] } },
+      { reads: { "v1/configmap": keep }, writes: { "v1/pod/status": ["update"] } },
       'reads["v1/configmap"]: the API group "" has no resource "configmap"; write "v1/configmaps"',
       'writes["v1/pod/status"]: the API group "" has no resource "pod"; write "v1/pods/status"',
     ],
     "an old API version": [
-      { reads: { "batch/v1beta1/cronjobs": [] } },
+      { reads: { "batch/v1beta1/cronjobs": keep } },
       'reads["batch/v1beta1/cronjobs"]: cronjobs do not have the version v1beta1; write "batch/v1/cronjobs"',
     ],
     "a wildcard": [
-      { reads: { "v1/*": [] } },
+      { reads: { "v1/*": keep } },
       'reads["v1/*"]: list each resource, because a wildcard would give the plugin access to the whole cluster',
     ],
     "a subresource in reads": [
-      { reads: { "v1/namespaces/status": [] } },
+      { reads: { "v1/namespaces/status": keep } },
       'reads["v1/namespaces/status"]: a subresource cannot be read: use "v1/namespaces"',
     ],
     "missing and unknown verbs": [
@@ -180,14 +181,14 @@ describe("resolveAccess(definition, config, mistakes)", () => {
     ],
     "a reconcile hook whose resources are not in reads": [
       {
-        reads: { "v1/pods": [] },
+        reads: { "v1/pods": keep },
         reconcile: {
           resource: "v1/namespaces",
           watches: { "v1/resourcequotas": () => undefined, "v1/pods": () => undefined },
         },
       },
-      'reconcile needs v1/namespaces in reads: add reads: { "v1/namespaces": [] }, with the fields that the plugin needs',
-      'reconcile needs v1/resourcequotas in reads: add reads: { "v1/resourcequotas": [] }, with the fields that the plugin needs',
+      'reconcile needs v1/namespaces in reads: add reads: { "v1/namespaces": ({ metadata }) => ({ name: metadata.name }) }',
+      'reconcile needs v1/resourcequotas in reads: add reads: { "v1/resourcequotas": ({ metadata }) => ({ name: metadata.name }) }',
     ],
   };
   for (const [title, [parts, ...messages]] of Object.entries(wrong)) {
@@ -202,9 +203,9 @@ describe("resolveAccess(definition, config, mistakes)", () => {
     const writes = Object.fromEntries(keys.map((key) => [key, ["update"]]));
     expect(access({ writes })).to.have.property("writes");
     const reads = {
-      "example.com/v1/hardware": [],
-      "gateway.example.com/v1/class": [],
-      "admissionregistration.k8s.io/v1/validatingwebhookconfigurations": [],
+      "example.com/v1/hardware": keep,
+      "gateway.example.com/v1/class": keep,
+      "admissionregistration.k8s.io/v1/validatingwebhookconfigurations": keep,
     };
     expect(access({ reads })).to.have.property("reads");
   });

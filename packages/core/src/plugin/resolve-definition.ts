@@ -47,13 +47,13 @@ const names = {
   items: { type: "string", pattern: "^[^/%]+$", errorMessage: "must be a name" },
 };
 
-const usernamesSchema = { type: "array", items: { type: "string" } };
+const stringsSchema = { type: "array", items: { type: "string" } };
 
 const mustReceiveSchema = {
   ...closed,
   properties: {
     resources: { type: "array", items: { enum: ["namespaces", "leases"] } },
-    namespaces: names,
+    namespaces: stringsSchema,
   },
 };
 
@@ -180,7 +180,7 @@ export function resolveHook(
     `${path}.exemptUsernames`,
     exemptUsernames,
     config,
-    usernamesSchema,
+    stringsSchema,
     mistakes,
   );
   const { resources = [], namespaces = [] } =

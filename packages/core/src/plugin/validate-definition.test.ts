@@ -21,7 +21,10 @@ describe("findPluginMistakes(plugin)", () => {
       connects: [],
       ...{ checkConfig() {}, setup() {}, ready: () => true, close() {} },
       mutate: Object.freeze({ ...hook, sideEffects: "NoneOnDryRun", scope: "Namespaced" }),
-      validate: [hook, { ...hook, neverExclude: ["leases"], exemptUsernames: () => [] }],
+      validate: [
+        hook,
+        { ...hook, mustReceive: { resources: ["leases"] }, exemptUsernames: () => [] },
+      ],
       reconcile: { ...reconcile, watches: { "v1/pods": () => undefined } },
     };
     expect(findMistakes(Object.freeze(definition))).to.deep.equal([]);
@@ -87,8 +90,7 @@ describe("findPluginMistakes(plugin)", () => {
     "a hook without a handler": [{ validate: { on: {} } }, 'validate: "handle" is missing'],
     "an unknown key of a hook": [
       { validate: { ...hook, rules: [] } },
-      'validate.rules: unknown key "rules"; known keys: on, scope, sideEffects, handle, isRecord, neverExclude, ' +
-        "neverExcludeNamespaces, exemptUsernames",
+      'validate.rules: unknown key "rules"; known keys: on, scope, sideEffects, handle, alwaysApply, mustReceive, exemptUsernames',
     ],
     "a mistake in a list of hooks": [
       { validate: [hook, { ...hook, handle: 1 }] },
@@ -119,13 +121,4 @@ describe("findPluginMistakes(plugin)", () => {
       expect(findMistakes(definition)).to.deep.equal(messages);
     });
   }
-
-  it("rejects a plugin for another version of the plugin interface", () => {
-    const brand = Symbol.for("gatewright.dev/plugin");
-    const later = { ...plugin, interfaceVersion: 2 };
-    later[brand as never] = later as never;
-    expect(findPluginMistakes(later)).to.deep.equal([
-      'plugin "x" has version 2 of the plugin interface, but the server has version 1: update @gatewright/core in the server',
-    ]);
-  });
 });

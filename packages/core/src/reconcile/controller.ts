@@ -3,7 +3,7 @@ import { Counter, Gauge, type Registry } from "prom-client";
 import type { Cache } from "../cluster/cache.ts";
 import type { DeclaredRead } from "../cluster/cluster.ts";
 import type { Clock } from "../cluster/clock.ts";
-import { getKept } from "../cluster/keep.ts";
+import { getKept, isIgnored } from "../cluster/keep.ts";
 import type { ClusterBackend } from "../cluster/scoped-cluster.ts";
 import { GatewrightError } from "../errors.ts";
 import type { ObjectKey, ReconcileResult } from "../plugin/reconcile-types.ts";
@@ -224,7 +224,7 @@ export function createConcernedKeys(plugin: ReconcilingPlugin, getCaches: GetCac
   const { reconcile, log, run } = plugin;
   const broken = new Set<string>();
   type KeysOf = (object: KubernetesObject) => string[];
-  const own: KeysOf = ({ metadata }) => keysIn(metadata as ObjectKey | undefined);
+  const own: KeysOf = (object) => (isIgnored(object) ? [] : keysIn(object.metadata as ObjectKey));
   const watched = Object.entries(reconcile.watches ?? {}).map(
     ([resource, concerned]): [string, KeysOf] => [
       resource,

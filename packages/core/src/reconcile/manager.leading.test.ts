@@ -37,7 +37,10 @@ describe("startControllers(plugins, behind, options): the leader", () => {
       const over: string[] = [];
       let calls = 0;
       const parts = await reconciling({
-        async handle({ name }, { signal, cluster }: ReconcileContext) {
+        async handle(
+          { name },
+          { signal, cluster }: ReconcileContext<unknown, unknown, Record<string, unknown>>,
+        ) {
           calls++;
           await new Promise((resolve) => signal.addEventListener("abort", resolve));
           for (const verb of [
@@ -64,7 +67,7 @@ describe("startControllers(plugins, behind, options): the leader", () => {
   }
 
   it("rejects a call to the cluster after the handler has ended", async () => {
-    let late: ReconcileContext["cluster"] | undefined;
+    let late: ReconcileContext<unknown, unknown, Record<string, unknown>>["cluster"] | undefined;
     const { close } = await reconciling({
       handle(_request, { cluster }) {
         late = cluster;

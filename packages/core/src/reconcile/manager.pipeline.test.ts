@@ -23,7 +23,7 @@ function reconciler() {
   };
   const plugin = definePlugin({
     name: "reconciler",
-    reads: { "v1/namespaces": [] },
+    reads: { "v1/namespaces": () => true },
     setup: () => (life.push("setup"), "state"),
     close: () => void life.push("close"),
     reconcile: { resource: "v1/namespaces", handle },
@@ -99,7 +99,7 @@ describe("createPipeline({ reconcile, leaderElection })", () => {
     };
     const plugin = definePlugin({
       name: "quota",
-      reads: { "v1/namespaces": [], [quotas]: [] },
+      reads: { "v1/namespaces": () => true, [quotas]: () => true },
       writes: { [quotas]: ["create", "patch", "delete"] },
       reconcile: {
         resource: "v1/namespaces",
@@ -145,7 +145,7 @@ describe("createServer({ plugins that reconcile })", () => {
     expect(body).to.include('gatewright_reconcile_total{plugin="reconciler",result="success"} 1\n');
     expect(body).to.include('gatewright_reconcile_leader{plugin="reconciler"} 1\n');
     expect(server.policyRules.map(({ resources }) => resources[0])).to.deep.equal([
-      ...["namespaces", "leases", "leases"],
+      ...["namespaces", "subjectaccessreviews", "leases", "leases"],
     ]);
     await server.close();
     expect(life.at(-1)).to.equal("close");

@@ -10,7 +10,6 @@ import {
   reconciling,
   SECOND,
 } from "../../test/reconcile-fixture.ts";
-import type { DeepReadonly, KubernetesObject } from "../k8s/object.ts";
 
 describe("startControllers(plugins, behind, options): ControllerManager", () => {
   it("reconciles all objects at the start, and then each changed object", async () => {
@@ -48,10 +47,10 @@ describe("startControllers(plugins, behind, options): ControllerManager", () => 
   it("reconciles the objects that `watches` returns for the old and the new state of an object", async () => {
     const { handle, since } = noting();
     const watches = {
-      "v1/configmaps": ({ metadata }: DeepReadonly<KubernetesObject>) =>
-        metadata?.name === "broken"
-          ? { name: undefined }
-          : [{ name: metadata?.labels?.["team"] }, { name: metadata?.labels?.["team"] }],
+      "v1/configmaps": ({ name, object }: { name: string; object: unknown }) => {
+        const { team } = object as { team?: string };
+        return name === "broken" ? { name: undefined } : [{ name: team }, { name: team }];
+      },
     };
     const objects = [namespace("shop"), configMap("shop", "a", "gone")];
     const connection = createFakeCluster({ objects });
@@ -64,6 +63,28 @@ describe("startControllers(plugins, behind, options): ControllerManager", () => 
     await connection.delete("v1/configmaps", "a", { namespace: "shop" });
     await settled();
     expect(since()).to.deep.equal(["shop"]);
+    await close();
+  });
+
+  it("reconciles an object that `reads` ignores only once, if the plugin kept it before", async () => {
+    const { handle, since } = noting();
+    const connection = createFakeCluster({ objects: [namespace("shop", { ignored: "" })] });
+    const { close } = await reconciling({ handle }, { connection });
+    for (const ignored of ["1", "2"]) {
+      await connection.update("v1/namespaces", namespace("default", { ignored }), asTest);
+      await settled();
+    }
+    expect(since()).to.deep.equal(["default", "default is gone"]);
+    await close();
+  });
+
+  it("logs an error, and does not report a deletion, if `reads` throws for an object", async () => {
+    const { handle, since } = noting();
+    const connection = createFakeCluster({ objects: [namespace("shop", { broken: "" })] });
+    const { log, close } = await reconciling({ handle }, { connection });
+    expect(since()).to.deep.equal(["default"]);
+    const [line] = log.lines.filter(({ level }) => level === "warn");
+    expect(String(line?.["err"])).to.include("failed for the object shop: Error: a bug");
     await close();
   });
 

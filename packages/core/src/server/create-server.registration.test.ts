@@ -81,7 +81,7 @@ describe("createServer({ registration, tls }): Promise<Server>", () => {
   it("uses one connection for plugins and registration, and closes it", async () => {
     const cluster = createRecordedCluster();
     let made = 0;
-    const reading = plugin("reading", { reads: { "v1/namespaces": [] }, validate() {} });
+    const reading = plugin("reading", { reads: { "v1/namespaces": () => true }, validate() {} });
     const registration = scripted();
     const { server } = await start([reading], {
       cluster: () => (made++, cluster),

@@ -144,7 +144,7 @@ describe("server.close()", () => {
     };
     const reconciles = definePlugin({
       name: "reconciles",
-      reads: { "v1/namespaces": [] },
+      reads: { "v1/namespaces": () => true },
       reconcile: { resource: "v1/namespaces", handle() {} },
     });
     const server = await start([reconciles()], {

@@ -158,10 +158,10 @@ describe("the exceptions of a plugin", () => {
     expect(await enforcementOf([{}], { ...request, subResource: "finalize" })).to.equal("enforce");
   });
 
-  it("do not apply to resources in `neverExclude`", async () => {
+  it("do not apply to resources in `mustReceive`", async () => {
     const strict = definePlugin({
       name: "strict",
-      validate: { on: { "*/*/*": ["*"] }, neverExclude: ["leases"], handle() {} },
+      validate: { on: { "*/*/*": ["*"] }, mustReceive: { resources: ["leases"] }, handle() {} },
     })();
     const resource = { group: "coordination.k8s.io", version: "v1", resource: "leases" };
     expect(await enforcementOf([{}], { resource }, strict)).to.equal("enforce");

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { createRecordingLogger } from "../../test/log-recorder.ts";
-import { plugin } from "../../test/reviews.ts";
+import { plugin, podRequest } from "../../test/reviews.ts";
 import { ConfigurationError } from "../errors.ts";
 import { silentLogger } from "../logger.ts";
 import type { ReviewedResources } from "../plugin/request-types.ts";
@@ -123,7 +123,7 @@ describe("loadWebhooks(webhooks, log)", () => {
     const loaded = webhook?.plugins[0];
     expect(loaded?.validate?.rules).to.deep.equal(rules);
     expect(loaded?.validate?.rules).to.be.frozen;
-    void loaded?.validate?.handle(undefined, undefined as never);
+    void loaded?.validate?.handle(podRequest(), undefined as never);
     expect(seen).to.deep.equal([{ level: 3, names: [] }, own]);
   });
 
@@ -228,7 +228,7 @@ describe("loadWebhooks(webhooks, log)", () => {
   it("rejects a plugin with reconcile in a second webhook", async () => {
     const quota = definePlugin({
       name: "quota",
-      reads: { "v1/pods": [] },
+      reads: { "v1/pods": () => true },
       reconcile: { resource: "v1/pods", handle() {} },
     });
     const other = { plugins: [one, quota()] };

@@ -3,10 +3,20 @@ import { describe, it } from "mocha";
 import type { WriteVerb } from "../cluster/cluster.ts";
 import type { PolicyRule } from "../k8s/resource.ts";
 import type { LoadedException } from "./loaded-plugin.ts";
-import { policyRules } from "./rbac.ts";
+import { policyRules as allRules } from "./rbac.ts";
+
+const CAN = {
+  apiGroups: ["authorization.k8s.io"],
+  resources: ["subjectaccessreviews"],
+  verbs: ["create"],
+};
+
+/** Returns the rules without the one that each server with a cluster gets. */
+const policyRules: typeof allRules = (...given) =>
+  allRules(...given).filter(({ resources }) => resources[0] !== CAN.resources[0]);
 
 const read = (resource: string, names: (string | undefined)[] = [undefined]) =>
-  [resource, { resource, fields: [], selections: names.map((name) => ({ name })) }] as const;
+  [resource, { resource, keep() {}, selections: names.map((name) => ({ name })) }] as const;
 
 const access = (reads: string[], writes: Record<string, readonly WriteVerb[]> = {}) => ({
   name: "quota",
@@ -19,6 +29,11 @@ const access = (reads: string[], writes: Record<string, readonly WriteVerb[]> = 
 });
 
 describe("policyRules(plugins): PolicyRule[]", () => {
+  it("allows SubjectAccessReviews only to a server with a cluster", () => {
+    expect(allRules([access([])], true)).to.deep.equal([CAN]);
+    expect(allRules([access([])], false)).to.deep.equal([]);
+  });
+
   it("returns one rule for each resource, with the methods of all plugins", () => {
     const rules = policyRules([
       access(["v1/namespaces", "apps/v1/deployments"], { "v1/namespaces/status": ["update"] }),

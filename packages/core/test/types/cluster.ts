@@ -1,25 +1,14 @@
-/** Objects that a plugin reads and writes have the types in `Kinds`. */
+/** Objects that a plugin writes have the types in `Kinds`. */
 import type { Cluster } from "../../src/cluster/cluster.ts";
 import { definePlugin } from "../../src/plugin/define-plugin.ts";
 
 export async function typed(cluster: Cluster): Promise<void> {
-  const namespace = await cluster.get("v1/namespaces", "a");
-  const phase: string | undefined = namespace?.status?.phase;
-  // @ts-expect-error: the Namespace may be undefined
-  const name = namespace.metadata.name;
-  // @ts-expect-error: objects from the cache are read-only
-  if (namespace) namespace.metadata.name = phase;
-  const quotas = await cluster.list("v1/resourcequotas", { namespace: "a" });
-  const hard: string | number | undefined = quotas[0]?.spec?.hard?.["configmaps"];
-  const widget = await cluster.get("other.example.com/v1/things", "a", { namespace: name });
-  const kind: string | undefined = widget?.kind;
-
-  const meta = { name: kind ?? "q", namespace: "a" };
+  const meta = { name: "q", namespace: "a" };
   await cluster.apply("v1/resourcequotas", {
     apiVersion: "v1",
     kind: "ResourceQuota",
     metadata: meta,
-    spec: { hard: { configmaps: hard ?? 1 } },
+    spec: { hard: { configmaps: 1 } },
   });
   // @ts-expect-error: the kind is not ResourceQuota
   await cluster.create("v1/resourcequotas", { apiVersion: "v1", kind: "Pod", metadata: meta });
@@ -31,11 +20,6 @@ export async function typed(cluster: Cluster): Promise<void> {
     // @ts-expect-error: misspelt
     spec: { hrad: {} },
   });
-  if (namespace) {
-    const labels = { ...namespace.metadata.labels, team: "a" };
-    const changed = { ...namespace, metadata: { ...namespace.metadata, labels } };
-    await cluster.update("v1/namespaces", changed);
-  }
 }
 
 definePlugin({
@@ -46,9 +30,14 @@ definePlugin({
     properties: { extra: { type: "string" } },
   },
   reads: ({ extra }) => ({
-    "v1/namespaces": ["metadata.labels"],
-    "v1/pods": { fields: [], namespaces: ["kube-system"], names: ["etcd-0"], labelSelector: "a=b" },
-    ...(extra === undefined ? {} : { [extra]: [] }),
+    "v1/namespaces": ({ metadata }) => ({ metadata }),
+    "v1/pods": {
+      keep: () => true,
+      namespaces: ["kube-system"],
+      names: ["etcd-0"],
+      labelSelector: "a=b",
+    },
+    ...(extra === undefined ? {} : { [extra]: () => true }),
   }),
   writes: { "v1/resourcequotas": ["create", "patch"], "example.com/v1/widgets": ["delete"] },
   validate: {

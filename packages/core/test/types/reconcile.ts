@@ -1,4 +1,4 @@
-/** Reconciled and watched objects have the types in `Kinds`. */
+/** Reconciled and watched objects have the types that the functions in `reads` return. */
 import { definePlugin } from "../../src/plugin/define-plugin.ts";
 
 definePlugin({
@@ -9,14 +9,17 @@ definePlugin({
     properties: { seconds: { type: "integer", default: 1 } },
   },
   setup: () => ({ more: 1 }),
+  reads: {
+    "v1/namespaces": ({ metadata, status }) => ({ metadata, status }),
+    "v1/resourcequotas": ({ spec }) => spec?.hard,
+    "example.com/v1/widgets": ({ spec }) => String(spec),
+  },
   reconcile: {
     resource: "v1/namespaces",
     watches: {
-      "v1/resourcequotas": ({ metadata, spec }) =>
-        spec?.hard === undefined ? undefined : { name: metadata.namespace },
-      "example.com/v1/widgets": ({ metadata, spec }) => [
-        { name: metadata?.namespace, namespace: String(spec) },
-      ],
+      "v1/resourcequotas": ({ namespace, object }) =>
+        object["pods"] === undefined ? undefined : { name: namespace },
+      "example.com/v1/widgets": ({ name, object }) => [{ name, namespace: object }],
     },
     maxConcurrentReconciles: 2,
     async handle({ name, namespace, object }, { config, state, cluster, log, signal }) {
@@ -35,6 +38,7 @@ definePlugin({
 
 definePlugin({
   name: "short",
+  reads: { "example.com/v1/widgets": ({ kind }) => ({ kind }) },
   reconcile: {
     resource: "example.com/v1/widgets",
     handle({ object }) {
@@ -46,10 +50,11 @@ definePlugin({
 
 definePlugin({
   name: "wrong",
+  reads: { "v1/namespaces": () => true, "v1/pods": ({ spec }) => spec.nodeName },
   reconcile: {
     resource: "v1/namespaces",
     // @ts-expect-error: a string is not an ObjectKey
-    watches: { "v1/pods": ({ spec }) => spec.nodeName },
+    watches: { "v1/pods": ({ object }) => object },
     handle() {},
   },
 });

@@ -33,16 +33,17 @@ describe("forbiddenExclusions(endpoints, ownNamespace)", () => {
   it("returns selectors and conditions on a plugin that must receive all requests", () => {
     const selector = { namespaceSelector: { matchLabels: { team: "a" } } };
     expect(messages(selector)).to.deep.equal([]);
-    expect(messages({ ...selector, neverExclude: ["namespaces"] })).to.deep.equal([
+    expect(messages({ ...selector, mustReceive: { resources: ["namespaces"] } })).to.deep.equal([
       `/webhooks/a.example.com: a-plugin must receive all requests of its rules, but namespaceSelector excludes some of them: remove namespaceSelector, ${ACCEPT}`,
     ]);
-    expect(messages({ ...selector, neverExclude: ["namespaces"], allowExclusions: true })).to.be
-      .empty;
-    expect(messages({ neverExclude: ["namespaces"] })).to.deep.equal([]);
+    expect(
+      messages({ ...selector, mustReceive: { resources: ["namespaces"] }, allowExclusions: true }),
+    ).to.be.empty;
+    expect(messages({ mustReceive: { resources: ["namespaces"] } })).to.deep.equal([]);
   });
 
   it("returns protected namespaces that are excluded by default", () => {
-    const protects = { neverExcludeNamespaces: ["kube-system", "shop"] };
+    const protects = { mustReceive: { namespaces: ["kube-system", "shop"] } };
     expect(messages(protects)).to.deep.equal([
       `/webhooks/a.example.com: a-plugin must protect objects in namespace kube-system, but the registration excludes this namespace by default: set disableDefaultExclusions: [kube-system], ${ACCEPT}`,
     ]);

@@ -99,7 +99,9 @@ describe("startRegistration(options, context): changes by other clients", () => 
 
   it("removes exclusions by labels from webhooks that must receive all requests", async () => {
     const connection = installation();
-    const endpoints = [endpoint("a.example.com", "validate", { neverExclude: ["namespaces"] })];
+    const endpoints = [
+      endpoint("a.example.com", "validate", { mustReceive: { resources: ["namespaces"] } }),
+    ];
     await servers.start(connection, { endpoints });
     await untilRegistered(connection, "the webhooks", there);
     const getKeys = ({ validate }: Awaited<ReturnType<typeof registered>>) =>

@@ -4,7 +4,6 @@ import { describe, it } from "mocha";
 import { createFakeCluster } from "../fake-cluster/fake-cluster.ts";
 import { reconcile } from "./reconcile.ts";
 
-const reads = { "v1/namespaces": ["metadata.labels"], "v1/configmaps": ["data"] };
 const writes = {
   "v1/configmaps": ["create", "patch", "delete"],
   "v1/namespaces": ["patch", "create"],
@@ -13,17 +12,20 @@ const writes = {
 /** Creates a ConfigMap in each namespace that has the label, and deletes the ConfigMap in all others. */
 const keeper = definePlugin({
   name: "keeper",
-  reads,
+  reads: {
+    "v1/namespaces": ({ metadata }) => ({ value: metadata.labels?.["kept"] }),
+    "v1/configmaps": ({ data }) => ({ value: data?.["value"] }),
+  },
   writes,
   reconcile: {
     resource: "v1/namespaces",
-    watches: { "v1/configmaps": ({ metadata }) => ({ name: metadata.namespace }) },
+    watches: { "v1/configmaps": (changed) => ({ name: changed.namespace }) },
     async handle({ name, object }, { cluster }) {
-      const desired = object?.metadata.labels?.["kept"];
+      const desired = object?.value;
       const found = await cluster.get("v1/configmaps", "kept", { namespace: name });
       if (desired === undefined) {
         if (found !== undefined) await cluster.delete("v1/configmaps", "kept", { namespace: name });
-      } else if (found?.data?.["value"] !== desired) {
+      } else if (found?.value !== desired) {
         const metadata = { name: "kept", namespace: name };
         const data = { value: desired };
         await cluster.apply("v1/configmaps", {
@@ -54,7 +56,7 @@ const configMap = (of: string, value: string) => ({
 const handling = (handle: NonNullable<typeof keeper.definition.reconcile>["handle"]) =>
   definePlugin({
     name: "handling",
-    reads,
+    reads: { "v1/namespaces": () => true },
     writes,
     reconcile: { resource: "v1/namespaces", handle },
   })();
@@ -91,7 +93,7 @@ describe("reconcile(plugin, { cluster }): Promise<void>", () => {
       "may not get v1/secrets",
       handling(({ name }, { cluster }) => {
         try {
-          void cluster.get("v1/secrets", name);
+          void cluster.get("v1/secrets" as never, name);
         } catch {}
       }),
     ],

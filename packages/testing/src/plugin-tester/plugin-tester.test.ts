@@ -112,14 +112,13 @@ describe("PluginTester.run(plugin, { allows, denies, patches, errors, rejectsCon
         additionalProperties: false,
         properties: { labels: { type: "object", additionalProperties: { type: "string" } } },
       },
-      reads: { "v1/namespaces": ["metadata.annotations"] },
+      reads: { "v1/namespaces": ({ metadata }) => metadata.annotations },
       mutate: {
         on: pods,
         sideEffects: "None",
         async handle({ object, namespace = "" }, { config, cluster }) {
           const found = await cluster.get("v1/namespaces", namespace);
-          if (isDeepStrictEqual(found?.metadata.annotations, config.labels))
-            object.metadata.labels = {};
+          if (isDeepStrictEqual(found, config.labels)) object.metadata.labels = {};
         },
       },
     });
@@ -199,7 +198,7 @@ describe("PluginTester.run(plugin, { allows, denies, patches, errors, rejectsCon
     expect(failures.map(({ message }) => message.replace(/^.*?, \w+ ".*?": /, ""))).to.deep.equal([
       "a case in denies needs message or messages",
       "a case in patches needs patch or object",
-      'unknown key "mesage" of a case in patches; known keys: name, request, config, cluster, warnings, auditAnnotations, timeoutSeconds, podTemplates, patch, object',
+      'unknown key "mesage" of a case in patches; known keys: name, request, config, cluster, recordedReads, warnings, auditAnnotations, timeoutSeconds, podTemplates, patch, object',
       "a case in errors needs message",
     ]);
   });

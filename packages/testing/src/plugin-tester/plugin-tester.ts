@@ -135,8 +135,8 @@ function configTests(
 
 function isSame(one: ListedCase, other: ListedCase): boolean {
   const key = (testCase: ListedCase): unknown => {
-    const { request, config, timeoutSeconds, podTemplates } = testCase;
-    return [{ ...request, uid: "" }, config, timeoutSeconds, podTemplates];
+    const { request, config, timeoutSeconds, podTemplates, recordedReads } = testCase;
+    return [{ ...request, uid: "" }, config, timeoutSeconds, podTemplates, recordedReads];
   };
   return one.cluster === other.cluster && isEqualJson(key(one), key(other));
 }

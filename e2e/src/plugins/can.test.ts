@@ -1,0 +1,123 @@
+import { definePlugin, type ResourceAttributes } from "@gatewright/core";
+import { connectCluster } from "@gatewright/kubernetes";
+import { waitUntil } from "@gatewright/testing/control-plane";
+import { expect } from "chai";
+import { before, describe, it } from "mocha";
+import { useTestBed } from "../test-fixture.ts";
+import { installServerAccount } from "./server-account.ts";
+
+const RBAC = "rbac.authorization.k8s.io";
+
+/** Denies a ConfigMap if its user may not do the action in its data. */
+const asking = definePlugin({
+  name: "asking",
+  validate: {
+    on: { "v1/configmaps": ["CREATE"] },
+    async handle({ object: { data } }, { can, deny }) {
+      if (data?.["verb"] === undefined) return;
+      if (!(await can(data as unknown as ResourceAttributes))) deny("you may not");
+    },
+  },
+});
+
+describe("context.can, in a server with the rights of its manifests", () => {
+  const bed = useTestBed();
+  let kubeconfig: string;
+
+  before(async () => {
+    kubeconfig = await installServerAccount(bed.cluster);
+    const rule = (verb: string, resource: string, more = {}) => ({
+      apiGroups: [""],
+      resources: [resource],
+      verbs: [verb],
+      ...more,
+    });
+    await grant("Role", "User", "can-jane", [
+      rule("create", "configmaps"),
+      rule("get", "secrets", { resourceNames: ["tls"] }),
+      rule("get", "pods/log"),
+      rule("approve", "widgets", { apiGroups: ["example.com"] }),
+    ]);
+    await grant("ClusterRole", "Group", "can-operators", [
+      rule("get", "nodes/proxy"),
+      rule("impersonate", "users", { resourceNames: ["bob"] }),
+    ]);
+  });
+
+  async function grant(kind: string, subject: string, name: string, rules: readonly object[]) {
+    const common = { apiVersion: `${RBAC}/v1`, metadata: { name } };
+    const items = [
+      { ...common, kind, rules },
+      {
+        ...common,
+        kind: `${kind}Binding`,
+        roleRef: { apiGroup: RBAC, kind, name },
+        subjects: [{ kind: subject, name }],
+      },
+    ];
+    const { exitCode, stderr } = await bed.kubectl(["apply", "-f", "-"], {
+      apiVersion: "v1",
+      kind: "List",
+      items,
+    });
+    expect(exitCode, stderr).to.equal(0);
+  }
+
+  const serve = (enforcement: "enforce" | "warn") =>
+    bed.serve([{ plugin: asking(), enforcement }], {
+      server: { cluster: () => connectCluster({ kubeconfig }) },
+    });
+
+  const ask = (data: ResourceAttributes, { group = "can-operators", query = "" } = {}) =>
+    bed.plane.request(`/api/v1/namespaces/${bed.namespace}/configmaps${query}`, {
+      headers: { "Impersonate-User": "can-jane", "Impersonate-Group": group },
+      body: { metadata: { generateName: "can-" }, data },
+    });
+
+  async function can(...given: Parameters<typeof ask>): Promise<boolean> {
+    const { status, text } = await ask(...given);
+    if (status !== 201) expect(text).to.include("you may not");
+    return status === 201;
+  }
+
+  it("answers as RBAC does", async () => {
+    await serve("enforce");
+    const { namespace } = bed;
+    const proxy = { verb: "get", resource: "v1/nodes/proxy" };
+    await waitUntil(async () => (await ask(proxy)).status === 201, {
+      what: "the roles to be in effect",
+    });
+    expect(await can(proxy, { group: "others" })).to.equal(false);
+    const pairs: [allowed: ResourceAttributes, refused: Partial<ResourceAttributes>][] = [
+      [{ verb: "get", resource: "v1/secrets", namespace, name: "tls" }, { name: "other" }],
+      [{ verb: "get", resource: "v1/secrets", namespace, name: "tls" }, { namespace: "default" }],
+      [{ verb: "get", resource: "v1/pods/log", namespace }, { resource: "v1/pods" }],
+      [proxy, { resource: "v1/nodes" }],
+      [{ verb: "approve", resource: "example.com/v1/widgets", namespace }, { verb: "delete" }],
+      [{ verb: "impersonate", resource: "v1/users", name: "bob" }, { name: "admin" }],
+    ];
+    for (const [allowed, refused] of pairs) {
+      const answers = [await can(allowed), await can({ ...allowed, ...refused })];
+      expect(answers, JSON.stringify([allowed, refused])).to.deep.equal([true, false]);
+    }
+  });
+
+  const log = () => ({ verb: "get", resource: "v1/pods/log", namespace: bed.namespace });
+
+  it("answers in a dry run", async () => {
+    await serve("enforce");
+    const dry = { query: "?dryRun=All" };
+    expect([await can(log(), dry), await can({ ...log(), verb: "list" }, dry)]).to.deep.equal([
+      true,
+      false,
+    ]);
+  });
+
+  it("answers with enforcement warn", async () => {
+    await serve("warn");
+    expect((await ask(log())).headers.warning).to.equal(undefined);
+    expect((await ask({ ...log(), verb: "list" })).headers.warning).to.include(
+      "would deny: you may not",
+    );
+  });
+});

@@ -1,0 +1,73 @@
+import { createFakeCluster } from "@gatewright/testing";
+import { expect } from "chai";
+import { afterEach, describe, it } from "mocha";
+import { settled } from "../../test/fake-clock.ts";
+import { asTest, namespace } from "../../test/reconcile-fixture.ts";
+import { type Handler, plugin, podRequest } from "../../test/reviews.ts";
+import type { Labels } from "../k8s/label-selector.ts";
+import { formatCause } from "../pipeline/format-cause.ts";
+import { createPipeline } from "../pipeline/pipeline.ts";
+
+describe("a function in reads", () => {
+  let close = async () => {};
+  afterEach(() => close());
+
+  /** Starts a plugin for each function. Each review lists what the plugins keep of the labels of Namespaces. */
+  async function start(functions: Record<string, (labels: Labels) => unknown>) {
+    const cluster = createFakeCluster({ objects: [namespace("shop", { a: "1", b: "2" })] });
+    let lists: Record<string, unknown> = {};
+    const plugins = Object.entries(functions).map(([name, keep]) => {
+      const validate: Handler = async (_request, context) => {
+        lists[name] = await context.cluster.list("v1/namespaces");
+      };
+      return plugin(name, {
+        validate,
+        reads: { "v1/namespaces": ({ metadata }) => keep(metadata?.labels) },
+      });
+    });
+    const pipeline = await createPipeline({ webhooks: { "a.example.com": { plugins } }, cluster });
+    close = () => pipeline.close();
+    const review = async () => {
+      await settled();
+      lists = {};
+      expect(await pipeline.unready()).to.deep.equal([]);
+      const outcome = await pipeline.reviewers.get("/validate/a.example.com")?.review(podRequest());
+      const errors = outcome?.errors.map(
+        (one) => `${one.plugin}: ${JSON.stringify(formatCause(one.cause))}`,
+      );
+      return { lists, errors: errors ?? [] };
+    };
+    return { cluster, review };
+  }
+
+  it("gives each plugin only its own results, without objects for which it returns undefined", async () => {
+    const { review } = await start({ a: (labels) => labels?.["a"], b: (labels) => labels?.["b"] });
+    expect(await review()).to.deep.equal({ lists: { a: ["1"], b: ["2"] }, errors: [] });
+  });
+
+  const mistakes: Record<string, [keep: () => unknown, cause: string]> = {
+    throws: [() => JSON.parse("{") as unknown, "SyntaxError"],
+    "returns a Map": [() => ({ all: [new Map()] }), "must return JSON data, not a Map"],
+    "returns a promise": [async () => 1, "must return JSON data, not a Promise"],
+    "returns a function": [() => ({ get: () => 1 }), "must return JSON data, not a Function"],
+  };
+  for (const [title, [keep, cause]] of Object.entries(mistakes)) {
+    it(`fails only its own plugin, and only until the object changes, if it ${title}`, async () => {
+      const { cluster, review } = await start({
+        broken: (labels) => (labels?.["a"] === "1" ? keep() : labels?.["a"]),
+        healthy: (labels) => labels?.["a"],
+      });
+      const { lists, errors } = await review();
+      expect(lists).to.deep.equal({ healthy: ["1"] });
+      expect(errors).to.have.length(1);
+      expect(errors[0])
+        .to.match(/^broken: .*failed for the object shop/)
+        .and.include(cause);
+      await cluster.update("v1/namespaces", namespace("shop", { a: "2" }), asTest);
+      expect(await review()).to.deep.equal({
+        lists: { broken: ["2"], healthy: ["2"] },
+        errors: [],
+      });
+    });
+  }
+});
