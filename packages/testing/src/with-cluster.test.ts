@@ -76,7 +76,7 @@ describe("PluginTester.run(plugin, { cluster })", () => {
       },
       { request: creates(configMap("else")), message: /no such/, reason: "NotFound" },
     ],
-    rejectsConfig: [{ config: { label: "" }, message: /fewer than 1/, pointer: "/label" }],
+    rejectsConfig: [{ config: { label: "" }, message: "must not be empty", pointer: "/label" }],
   });
 });
 
