@@ -210,9 +210,6 @@ importers:
       '@gatewright/kubernetes':
         specifier: workspace:*
         version: link:../kubernetes
-      '@gatewright/plugin-namespace-tenancy':
-        specifier: workspace:*
-        version: link:../plugin-namespace-tenancy
       '@gatewright/policies':
         specifier: workspace:*
         version: link:../policies
@@ -238,6 +235,9 @@ importers:
       '@gatewright/plugin-namespace-quota':
         specifier: workspace:*
         version: link:../plugin-namespace-quota
+      '@gatewright/plugin-namespace-tenancy':
+        specifier: workspace:*
+        version: link:../plugin-namespace-tenancy
       '@gatewright/plugin-run-as-nonroot':
         specifier: workspace:*
         version: link:../plugin-run-as-nonroot
@@ -467,6 +467,9 @@ importers:
       '@gatewright/testing':
         specifier: workspace:^
         version: link:../testing
+      yaml:
+        specifier: ^2.9.1
+        version: 2.9.1
 
   packages/plugin-run-as-nonroot:
     devDependencies:

@@ -1,9 +1,9 @@
+import { execFileSync } from "node:child_process";
 import { setTimeout } from "node:timers/promises";
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { parse } from "yaml";
-import { gatewright } from "./gatewright-command.ts";
 import {
   MEMBERS,
   NAMESPACES,
@@ -96,7 +96,7 @@ describe("namespace-tenancy", () => {
     await untilStatus(`${path}/child`, 404);
   });
 
-  it("allows the writes of controllers that gatewright tenancy controllers prints", async () => {
+  it("allows the writes of controllers that the plugin's command prints", async () => {
     const controller = "system:serviceaccount:cert-manager:cert-manager";
     await create(NAMESPACES, { metadata: { name: "cert-manager" } });
     await create(`${NAMESPACES}/cert-manager/serviceaccounts`, {
@@ -118,8 +118,10 @@ describe("namespace-tenancy", () => {
     const denied = await createSecret();
     expect(denied.body.message).to.include("is not a member");
 
-    const { kubeconfig } = tenancy.plane;
-    const printed = await gatewright("tenancy", "controllers", "--kubeconfig", kubeconfig);
+    const kinds = "clusterroles,clusterrolebindings,namespaces,serviceaccounts";
+    const { stdout: input } = await tenancy.plane.kubectl(["get", kinds, "-A", "-o", "json"]);
+    const command = "packages/plugin-namespace-tenancy/dist/command/main.js";
+    const printed = execFileSync(process.execPath, [command], { input, encoding: "utf8" });
     expect(printed).to.include(
       `- "${controller}" # can write secrets through ClusterRoleBinding certificates\n`,
     );

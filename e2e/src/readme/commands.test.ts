@@ -120,8 +120,8 @@ describe("the commands of README.md", () => {
     );
   });
 
-  it("gatewright scan lists objects that the policies would deny", async () => {
-    const { output } = await sh(commandWith("gatewright scan"));
+  it("gatewright review --cluster lists objects that the policies would deny", async () => {
+    const { output } = await sh(commandWith("gatewright review --cluster"));
     expect(output).to.match(/web.*nginx has no version/);
   });
 

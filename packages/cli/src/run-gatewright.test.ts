@@ -18,8 +18,23 @@ describe("gatewright", () => {
   it("prints the help to standard output with --help, and to standard error without a command", async () => {
     const { out, ...help } = await run("--help");
     expect(help).to.deep.equal({ code: 0, err: "" });
-    expect(out).to.match(/^Usage: gatewright \[options\] \[command\]\n/);
+    expect(out).to.match(/^Usage: gatewright COMMAND \[options\]\n/);
     expect(await run()).to.deep.equal({ code: 2, out: "", err: out });
+  });
+
+  it("has a help that fits on one screen, also with the shell's prompt", async () => {
+    const lines = (await run("--help")).out.split("\n");
+    expect(lines.length).to.be.at.most(24);
+    expect(lines.filter((line) => line.length > 100)).to.deep.equal([]);
+  });
+
+  it("says which command does the work of an unknown command", async () => {
+    expect(await run("scan", "-c", "a.yaml")).to.deep.equal({
+      ...{ code: 2, out: "" },
+      err: `unknown command 'scan'\n(to review existing objects, run gatewright review --cluster)\n${LISTED}\n`,
+    });
+    expect((await run("certs", "show")).err).to.include("run gatewright status)\n");
+    expect((await run("certs", "scan")).err).not.to.include("--cluster");
   });
 
   it("prints the version of the package with --version", async () => {

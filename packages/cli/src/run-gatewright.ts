@@ -1,42 +1,28 @@
-import type { Command } from "commander";
 import { certsCommand } from "./certs/command.ts";
 import { devCommand } from "./dev/command.ts";
 import { doctorCommand } from "./doctor/command.ts";
-import { inspectCommand, recordCommand } from "./inspect/commands.ts";
+import { inspectCommand } from "./inspect/command.ts";
 import { manifestsCommand } from "./manifests/command.ts";
 import { policiesCommand } from "./policies-command.ts";
 import { registerCommand } from "./registration/register-command.ts";
 import { unregisterCommand } from "./registration/unregister-command.ts";
 import { reviewCommand } from "./review/command.ts";
-import { scanCommand } from "./scan/command.ts";
 import { serveCommand } from "./serve-command.ts";
 import { statusCommand } from "./status/command.ts";
-import { tenancyCommand } from "./tenancy/command.ts";
 import type { ExitCode } from "./terminal/errors.ts";
-import { createProgram } from "./terminal/program.ts";
+import { type CommandGroups, createProgram } from "./terminal/program.ts";
 import { reportError } from "./terminal/report-error.ts";
 import type { Terminal } from "./terminal/terminal.ts";
 
 /**
- * All subcommands of `gatewright`, in the order of `gatewright --help`. A subcommand imports its dependencies only when
+ * All subcommands of `gatewright`, in the order in which a new user needs them. A subcommand imports its dependencies only when
  * it runs, so that `--help` is fast.
  */
-export const commands: readonly ((terminal: Terminal) => Command)[] = [
-  devCommand,
-  serveCommand,
-  manifestsCommand,
-  registerCommand,
-  unregisterCommand,
-  statusCommand,
-  inspectCommand,
-  recordCommand,
-  certsCommand,
-  doctorCommand,
-  reviewCommand,
-  scanCommand,
-  policiesCommand,
-  tenancyCommand,
-];
+export const commands: CommandGroups = {
+  "1. Write and try policies": [policiesCommand, devCommand, reviewCommand, doctorCommand],
+  "2. Install the server": [manifestsCommand, registerCommand, serveCommand],
+  "3. Operate the server": [statusCommand, inspectCommand, certsCommand, unregisterCommand],
+};
 
 /**
  * Runs the `gatewright` command. The returned promise never rejects: errors are written to `terminal.stderr`.

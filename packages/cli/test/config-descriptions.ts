@@ -48,7 +48,7 @@ const descriptions: Readonly<Record<string, string>> = {
   events:
     "Writes a Kubernetes Event about each denied request, on the workload or the namespace. Needs `cluster`.",
   inspector:
-    "Records the last reviews in memory, without secrets, for `gatewright inspect` and `gatewright record`. Default: off.",
+    "Records the last reviews in memory, without secrets, for `gatewright inspect`. Default: off.",
   "inspector.port": "Port on the Pod's loopback address.",
   registration:
     "The server creates its webhook configurations when all replicas are ready, reverts changes by others, and deletes them on uninstall. The map can be empty. Default: none; use gatewright register.",

@@ -3,7 +3,7 @@ import { createProgram } from "../src/terminal/program.ts";
 import { commands, runGatewright } from "../src/run-gatewright.ts";
 import { createTestTerminal } from "./test-terminal.ts";
 
-/** Returns the output of `--help` by command: `gatewright`, `gatewright serve`, `gatewright certs show`. */
+/** Returns the output of `--help` by command: `gatewright`, `gatewright serve`, `gatewright certs rotate`. */
 export async function helpPages(): Promise<Map<string, string>> {
   const pages = new Map<string, string>();
   for (const path of getPaths(createProgram(createTestTerminal(), commands))) {

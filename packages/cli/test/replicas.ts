@@ -7,7 +7,7 @@ import { networkInterfaces } from "node:os";
 import { type ControlPlane, freePorts } from "@gatewright/testing/control-plane";
 import { WebSocketServer } from "ws";
 import { parse } from "yaml";
-import { createFiles } from "../src/certs/create.ts";
+import { createFiles } from "./test-ca.ts";
 import { startGatewright } from "./serve-process.ts";
 import type { useConfigurations } from "./configuration-folder.ts";
 
@@ -80,9 +80,7 @@ export async function startReplicas(
   webhooks: string,
 ) {
   const address = getOwnAddress() ?? "";
-  const files = await createFiles({
-    ...{ service: "gatewright", namespace: NAMESPACE, host: [address], days: 90, caDays: 1825 },
-  });
+  const files = await createFiles(address);
   for (const [name, text] of Object.entries(files)) await folder.write(name, text);
   // A server outside of a Pod has the namespace of its context.
   const text = await readFile(plane.kubeconfig, "utf8");

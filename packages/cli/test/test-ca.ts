@@ -1,17 +1,17 @@
-import type { CertificateData } from "@gatewright/core/internal";
-import { createFiles } from "../src/certs/create.ts";
+import { type CertificateData, createCa, createCertificate } from "@gatewright/core/internal";
+import { getServiceHosts } from "@gatewright/kubernetes/certificates";
+
+/** Creates a certificate for the default Service and more hosts. Returns it with its CA, by file name. */
+export async function createFiles(...hosts: string[]): Promise<CertificateData> {
+  const serviceHosts = getServiceHosts("gatewright", "gatewright-system");
+  return createCertificate(await createCa(1825), [...serviceHosts, ...hosts], 90);
+}
 
 let made: Promise<CertificateData> | undefined;
 
 /** Returns a certificate and its CA by file name. They are created once for each test run. */
 export function testCertificate(): Promise<CertificateData> {
-  made ??= createFiles({
-    service: "gatewright",
-    namespace: "gatewright-system",
-    host: [],
-    days: 90,
-    caDays: 1825,
-  });
+  made ??= createFiles();
   return made;
 }
 

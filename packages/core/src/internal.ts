@@ -115,7 +115,6 @@ export {
   CLOCK_SKEW_MS,
   createCa,
   createCertificate,
-  getExpiry,
   joinCas,
   readCertificate,
   readSigningCa,

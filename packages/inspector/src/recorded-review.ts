@@ -1,8 +1,8 @@
 import type { AdmissionRequest } from "@gatewright/core";
 
 /**
- * A review of one request by one webhook, without known kinds of secrets. `gatewright record` writes it as one line of a
- * file, and the inspector shows it.
+ * A review of one request by one webhook, without known kinds of secrets. `gatewright inspect --output` writes it as one
+ * line of a file, and the inspector shows it.
  */
 export interface RecordedReview {
   /** Unique in one server: the webhook's path and the request's `uid`. */
@@ -23,7 +23,7 @@ export interface RecordedReview {
   /** JSON Patch of the mutators, without secrets. */
   readonly patch: readonly RecordedChange[];
   readonly plugins: readonly RecordedPlugin[];
-  /** Name of the Pod that has recorded the review. Only from `gatewright inspect` and `gatewright record`. */
+  /** Name of the Pod that has recorded the review. Only from `gatewright inspect`. */
   readonly replica?: string;
   /** Set if the review was too large. The objects then have only their names. */
   readonly isShortened?: true;

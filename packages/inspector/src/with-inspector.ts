@@ -6,7 +6,7 @@ import { type Inspector, startInspector } from "./start-inspector.ts";
 
 /**
  * Returns the options of a server that records its reviews, and serves them on 127.0.0.1. In a Pod, `gatewright inspect`
- * and `gatewright record` reach them through the Kubernetes API.
+ * reaches them through the Kubernetes API.
  *
  * @param port - port on 127.0.0.1. If it is in use, the server runs without the inspector.
  * @example

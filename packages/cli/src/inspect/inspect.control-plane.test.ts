@@ -18,7 +18,7 @@ const WEBHOOKS = `webhooks:
 const containers = [{ name: "c", image: "x" }];
 const asRoot = { securityContext: { runAsNonRoot: true, runAsUser: 0 }, containers };
 
-describe("gatewright inspect and gatewright record", () => {
+describe("gatewright inspect", () => {
   const folder = useConfigurations();
   let plane: ControlPlane;
   let running: Awaited<ReturnType<typeof startReplicas>> | undefined;
@@ -91,10 +91,10 @@ describe("gatewright inspect and gatewright record", () => {
       .and.match(/gatewright-1: connected\n/);
   });
 
-  it("record: writes the reviews of all replicas to a private file, and overwrites no file", async () => {
+  it("--output: writes the reviews of all replicas to a private file, and overwrites no file", async () => {
     const file = join(folder.path(), "reviews.jsonl");
     const read = async () => (await readFile(file, "utf8").catch(() => "")).trim().split("\n");
-    const { child, ended } = start("record", "-o", "reviews.jsonl");
+    const { child, ended } = start("inspect", "-o", "reviews.jsonl");
     const count = denials;
     await waitUntil(async () => (await read()).length > 1, { what: "earlier reviews" });
     expect(await deny()).to.equal(403);
@@ -108,16 +108,16 @@ describe("gatewright inspect and gatewright record", () => {
     expect(stderr).to.include(`${reviews.length} reviews are in reviews.jsonl\n`);
     expect(new Set(reviews.map(({ id }) => id)).size).to.equal(reviews.length);
     expect((await stat(file)).mode & 0o777).to.equal(0o600);
-    const again = await start("record", "-o", "reviews.jsonl").ended;
+    const again = await start("inspect", "-o", "reviews.jsonl").ended;
     expect(again.code).to.equal(1);
     expect(again.stderr).to.include("reviews.jsonl exists: choose another file, or delete it\n");
     expect(await read()).to.have.length(reviews.length);
   });
 
-  /** Returns the standard error of `gatewright record`, from its start to a line that `expected` matches. */
+  /** Returns the standard error of `gatewright inspect --output`, from its start to a line that `expected` matches. */
   async function readProblem(expected: RegExp, ...args: string[]): Promise<string> {
     let shown = "";
-    const { child } = start("record", "-o", "-", ...args);
+    const { child } = start("inspect", "-o", "-", ...args);
     for await (const text of child.stderr as AsyncIterable<string>) {
       shown += text;
       if (expected.test(shown)) break;
@@ -125,12 +125,12 @@ describe("gatewright inspect and gatewright record", () => {
     return shown;
   }
 
-  it("record: names a replica without an inspector", async () => {
+  it("--output: names a replica without an inspector", async () => {
     const expected = /^gatewright-0: no inspector at port 8401: add inspector: \{\}/m;
     expect(await readProblem(expected, "--inspector-port", "8401")).to.match(expected);
   });
 
-  it("record: names the missing rights for pods/portforward", async () => {
+  it("--output: names the missing rights for pods/portforward", async () => {
     const rbac = "/apis/rbac.authorization.k8s.io/v1/namespaces/gatewright-system";
     const rules = [
       { apiGroups: ["apps"], resources: ["deployments"], verbs: ["get"] },

@@ -29,7 +29,7 @@ export interface InspectOptions extends ServerReference {
   readonly port: number;
 }
 
-/** Options of the command `gatewright record`. */
+/** Options of the command `gatewright inspect --output`. */
 export interface RecordOptions extends ServerReference {
   readonly output: string;
 }
@@ -74,7 +74,7 @@ export async function runInspect(terminal: Terminal, options: InspectOptions): P
   });
 }
 
-/** Runs `gatewright record` until Ctrl-C or SIGTERM, or until nothing reads the standard output. */
+/** Runs `gatewright inspect --output` until Ctrl-C or SIGTERM, or until nothing reads the standard output. */
 export async function runRecord(terminal: Terminal, options: RecordOptions): Promise<void> {
   const { stdout, stderr, isTTY, cwd } = terminal;
   const { output } = options;

@@ -23,9 +23,9 @@ interface Options extends ClusterOptions {
 
 export function registerCommand(terminal: Terminal): Command {
   const command = new Command("register")
-    .summary("register the webhooks when all replicas are ready")
+    .summary("wait for the rollout, register the webhooks, and check that they answer")
     .description(
-      "Creates the webhook configurations when all replicas of the Deployment are ready. A server with `registration` in its file does this itself; then you need this command only after `gatewright unregister`.",
+      "Waits until all replicas are ready, creates the webhook configurations, and checks that the API server can call the webhooks. The command also undoes `gatewright unregister`. A server with `registration` in its file registers without this command.",
     )
     .addOption(configOption())
     .option(
@@ -49,7 +49,10 @@ export function registerCommand(terminal: Terminal): Command {
     .action((options: Options) => run(terminal, options));
   addClusterOptions(command);
   addExamples(command, [
-    ["gatewright register -c gatewright.yaml", "after you apply the manifests"],
+    [
+      "gatewright register -c gatewright.yaml",
+      "after you apply the manifests, or to undo gatewright unregister",
+    ],
     ["gatewright register -c gatewright.yaml --dry-run -o yaml", "show the webhook configurations"],
   ]);
   return command;

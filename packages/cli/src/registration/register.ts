@@ -25,7 +25,7 @@ import {
 } from "@gatewright/kubernetes/registration";
 import { inspectConfigFile } from "../config-file/load-config-file.ts";
 import type { InspectedConfigFile } from "../config-file/parse-config.ts";
-import { readCaFile } from "../certs/patch-ca-bundle.ts";
+import { readCaFile } from "./read-ca-file.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Print } from "../terminal/progress.ts";
 import type { Terminal } from "../terminal/terminal.ts";
@@ -121,7 +121,7 @@ export async function planRegistration(
   if (caFile === undefined) {
     return { settings, endpoints, ca: await getCaSource(inspected, settings) };
   }
-  const { pem } = await readCaFile(resolve(cwd, caFile), `--ca-file ${caFile}`);
+  const pem = await readCaFile(resolve(cwd, caFile), `--ca-file ${caFile}`);
   return { settings, endpoints, ca: { kind: "pem", pem } };
 }
 
@@ -144,7 +144,7 @@ async function getCaSource(
   const source = files === undefined ? "the development certificate's CA" : "tls.files.ca";
   const developmentCa = join(development?.folder ?? ".gatewright", "ca.crt");
   const pemFile = resolve(dirname(path), files?.ca ?? developmentCa);
-  const { pem } = await readCaFile(pemFile, `${source} ${pemFile}`).catch((error: CommandError) => {
+  const pem = await readCaFile(pemFile, `${source} ${pemFile}`).catch((error: CommandError) => {
     // The file often exists only in the server's pods.
     throw new CommandError(`${error.message}\nto use another file, use --ca-file`, error.exitCode);
   });

@@ -16,7 +16,7 @@ interface Options extends ClusterOptions {
 
 export function unregisterCommand(terminal: Terminal): Command {
   const command = new Command("unregister")
-    .summary("delete the webhook configurations, in any state of the server")
+    .summary("in an emergency: let all requests pass without a review; register undoes this")
     .description(
       "Deletes the webhook configurations of a Gatewright server, and lists them. The server does not register them again until you run `gatewright register`. The command also works while all servers are down.",
     )

@@ -30,7 +30,7 @@ interface Line {
 }
 
 /**
- * Reads the files of `gatewright record`.
+ * Reads the files of `gatewright inspect --output`.
  *
  * @throws CommandError with file and line if a line is not a recorded review
  */
@@ -64,7 +64,7 @@ export async function readRequests(
         // Two recordings can have the same review.
         lines.set(parsed.id, { place, review: parsed });
       } else {
-        const message = `${place}: the line is not a recorded review: use a file of gatewright record`;
+        const message = `${place}: the line is not a recorded review: use a file of gatewright inspect --output`;
         throw new CommandError(message, exitCodes.wrongUsage);
       }
     }

@@ -387,7 +387,7 @@ other changes: 1 request
     expect(await replay("-c", "new.yaml")).to.deep.equal({
       code: 2,
       out: "",
-      err: "reviews.jsonl:2: the line is not a recorded review: use a file of gatewright record\n",
+      err: "reviews.jsonl:2: the line is not a recorded review: use a file of gatewright inspect --output\n",
     });
     expect((await replay("--fail-on", "warning")).err).to.match(/^--fail-on has no effect/);
   });

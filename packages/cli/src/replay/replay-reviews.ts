@@ -41,7 +41,7 @@ const OF_MANIFESTS = {
   ...{ failOn: "--fail-on", namespace: "--namespace", newCluster: "--new-cluster" },
   ...{ old: "--old", snapshot: "--snapshot" },
 };
-const DEFAULTS: Readonly<Record<string, string>> = { failOn: "denied", namespace: "default" };
+const DEFAULTS: Readonly<Record<string, string>> = { failOn: "denied" };
 
 /**
  * Reviews recorded requests again, and shows the differences to an old configuration file or to the recorded results.
@@ -55,7 +55,7 @@ export async function replayReviews(
 ): Promise<void> {
   const wrong = files.find((file) => !file.endsWith(".jsonl"));
   if (wrong !== undefined || files.length === 0) {
-    const message = `--against and recorded reviews need only files of gatewright record, such as reviews.jsonl${wrong === undefined ? "" : `, not ${wrong}`}`;
+    const message = `--against and recorded reviews need only files of gatewright inspect --output, such as reviews.jsonl${wrong === undefined ? "" : `, not ${wrong}`}`;
     throw new CommandError(message, exitCodes.wrongUsage);
   }
   const given = options as unknown as Readonly<Record<string, unknown>>;

@@ -1,6 +1,6 @@
 import { basename, dirname, resolve } from "node:path";
 import type { UserInfo } from "@gatewright/core";
-import { Command } from "commander";
+import { Command, Option } from "commander";
 import { writeFiles } from "../manifests/write-files.ts";
 import { addClusterOptions, type ClusterOptions, withCluster } from "../cluster.ts";
 import { CommandError, exitCodes, exitWith } from "../terminal/errors.ts";
@@ -23,7 +23,8 @@ interface Options extends ClusterOptions {
   readonly against?: string;
   readonly as?: string;
   readonly asGroup?: readonly string[];
-  readonly namespace: string;
+  readonly cluster?: boolean;
+  readonly namespace?: string;
   readonly objects?: readonly string[];
   readonly diff?: boolean;
   readonly exclude?: readonly string[];
@@ -35,18 +36,30 @@ interface Options extends ClusterOptions {
   readonly snapshot?: string;
 }
 
+/** Options that cannot be used with `--cluster`. */
+const FOR_FILES = "against as asGroup objects diff exclude newCluster old snapshot".split(" ");
+
 export function reviewCommand(terminal: Terminal): Command {
   const command = new Command("review")
-    .summary("review manifests before they are applied")
+    .summary("review manifests before they are applied, or existing objects with --cluster")
     .description(
-      "Reviews manifests with the plugins of a configuration file, as the webhooks would when the manifests are applied. No cluster is needed. The command reads YAML and JSON, and also recorded AdmissionReviews.",
+      "Reviews manifests with the plugins of a configuration file, as the webhooks would when the manifests are applied. No cluster is needed. The command reads YAML and JSON, and also recorded AdmissionReviews. With --cluster, it reviews the objects of a cluster as if they were created again, and writes nothing to the cluster.",
     )
     .argument("[files...]", "manifests, folders of them, or - for standard input")
     .addOption(configOption())
     .option("--against <file>", "old configuration file, to compare it for recorded reviews")
     .option("--as <user>", "user who applies the objects; by default an administrator")
     .option("--as-group <group>", "a group of this user; may be repeated", collect)
-    .option("-n, --namespace <name>", "namespace of objects that name none", "default")
+    .addOption(
+      new Option(
+        "--cluster",
+        "review the existing objects of a cluster instead of files",
+      ).conflicts(FOR_FILES),
+    )
+    .option(
+      "-n, --namespace <name>",
+      'namespace of objects that name none, by default "default"; with --cluster: only this namespace',
+    )
     .option(
       "--objects <file...>",
       "objects that exist in the cluster, for plugins that read them; all objects of each kind",
@@ -73,6 +86,7 @@ export function reviewCommand(terminal: Terminal): Command {
   addClusterOptions(command);
   addExamples(command, [
     ["gatewright review k8s/ -c gatewright.yaml", "all manifests of a folder"],
+    ["gatewright review --cluster", "existing objects, before an installation or a policy change"],
     ["helm template shop ./chart | gatewright review - -n shop", "a chart"],
     [
       "kustomize build overlays/prod | gatewright review - --as dev@example.com --as-group dev",
@@ -95,9 +109,10 @@ export function reviewCommand(terminal: Terminal): Command {
 }
 
 async function run(terminal: Terminal, files: readonly string[], options: Options): Promise<void> {
-  const { snapshot, skip } = options;
-  if ((snapshot === undefined) === (files.length === 0)) {
-    const message = "name the files to review, or - for standard input, or only --snapshot FILE";
+  const { cluster, snapshot, skip, namespace = "default" } = options;
+  if ((snapshot === undefined && !cluster) === (files.length === 0)) {
+    const message =
+      "name the files to review, or - for standard input, or only --cluster or --snapshot FILE";
     throw new CommandError(message, exitCodes.wrongUsage);
   }
   if (options.against !== undefined || files.some((file) => file.endsWith(".jsonl"))) {
@@ -112,6 +127,10 @@ async function run(terminal: Terminal, files: readonly string[], options: Option
     importPlugin: (name) => import(name),
     ...{ env: terminal.env, skip },
   });
+  if (cluster) {
+    const { reviewCluster } = await import("../scan/review-cluster.ts");
+    return reviewCluster(terminal, config, options);
+  }
   if (snapshot !== undefined) {
     const { createSnapshot } = await import("./snapshot.ts");
     const text = await withCluster(terminal, options, (connection, say) =>
@@ -122,10 +141,13 @@ async function run(terminal: Terminal, files: readonly string[], options: Option
   const report = await withProgress(terminal, "reading", async (say) => {
     const { readGivenObjects, readObjects } = await import("./read-objects.ts");
     const given = await readGivenObjects(terminal, options.objects ?? []);
-    const { old, namespace } = options;
+    const { old } = options;
     const { objects, changes, ...rest } = await (old === undefined
       ? { ...(await readObjects(terminal, files, options)), changes: undefined }
-      : (await import("./old-objects.ts")).readChanges(terminal, files, old, options));
+      : (await import("./old-objects.ts")).readChanges(terminal, files, old, {
+          ...options,
+          namespace,
+        }));
     const { reviewObjects } = await import("./review-objects.ts");
     const { createPluginLogger } = await import("../terminal/plugin-log.ts");
     const reviewed = await reviewObjects({

@@ -145,6 +145,18 @@ describe("scanCluster(connection, options)", () => {
     expect(one.checked).to.equal(2);
   });
 
+  it("skips and names a plugin with a controller", async () => {
+    const plugin = definePlugin({
+      name: "with-controller",
+      reads: { "v1/namespaces": [] },
+      validate: { on: { "v1/configmaps": ["CREATE"] }, handle: (_, { deny }) => deny("no") },
+      reconcile: { resource: "v1/namespaces", handle() {} },
+    });
+    const { violations, pluginsWithController } = await scan(objects, [plugin(), needsTeam()]);
+    expect(violations.map((one) => one.plugin)).to.deep.equal(["needs-team", "needs-team"]);
+    expect(pluginsWithController).to.deep.equal(["with-controller"]);
+  });
+
   it("runs validators after mutators", async () => {
     const addsTeam = definePlugin({
       name: "adds-team",

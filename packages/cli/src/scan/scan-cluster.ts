@@ -29,13 +29,7 @@ import {
   type WebhookCall,
   withoutServerFields,
 } from "../review/review-request.ts";
-import {
-  creationRules,
-  getEnforcement,
-  getResources,
-  hasPlugin,
-  selectWebhooks,
-} from "./select-webhooks.ts";
+import { creationRules, getEnforcement, getResources, selectWebhooks } from "./select-webhooks.ts";
 
 /** Objects of one workload that a plugin denies for the same reason. */
 export interface Violation {
@@ -83,8 +77,8 @@ export interface ScanReport {
   readonly podChanges: readonly PodChange[];
   readonly errors: readonly ScanError[];
   readonly warnings: readonly ScanWarning[];
-  /** Namespaces without an owner. Empty unless the plugin namespace-tenancy is configured. */
-  readonly namespacesWithoutOwner: readonly string[];
+  /** Plugins that did not run, because they have a controller. */
+  readonly pluginsWithController: readonly string[];
 }
 
 export interface ScanOptions {
@@ -104,7 +98,6 @@ const WORKLOADS = [
   ...["apps/v1/deployments", "apps/v1/statefulsets", "apps/v1/daemonsets"],
   "batch/v1/cronjobs",
 ];
-const OWNERS = "tenancy.gatewright.dev/owners";
 
 // Time limit for each page of a list. An API server under load can need minutes.
 const LIST_TIMEOUT_MS = 300_000;
@@ -122,7 +115,7 @@ export async function scanCluster(
   options: ScanOptions,
 ): Promise<ScanReport> {
   const { webhooks, namespace } = options;
-  const selected = await selectWebhooks(webhooks);
+  const { selected, pluginsWithController } = await selectWebhooks(webhooks);
   const rules =
     Object.keys(selected).length === 0
       ? []
@@ -168,17 +161,7 @@ export async function scanCluster(
       await pipeline.close();
     }
   }
-  const withoutOwner = namespaces
-    // The namespace of Gatewright itself.
-    .filter(({ metadata }) => metadata?.labels?.["app.kubernetes.io/managed-by"] !== "gatewright")
-    .filter(({ metadata }) => !metadata?.annotations?.[OWNERS])
-    .map(({ metadata }) => metadata?.name ?? "")
-    // Kubernetes reserves names that begin with `kube-`.
-    .filter((name) => !name.startsWith("kube-"));
-  return {
-    ...findings.report(),
-    namespacesWithoutOwner: hasPlugin(webhooks, "namespace-tenancy") ? withoutOwner : [],
-  };
+  return { ...findings.report(), pluginsWithController };
 }
 
 async function existingNamespace(
@@ -273,7 +256,7 @@ function ignoreNotServed(error: unknown): readonly KubernetesObject[] {
 
 /** Returns a connection that rejects all writes, so that plugins cannot change the cluster. */
 function readOnly(connection: ClusterConnection): ClusterConnection {
-  const refuse = () => Promise.reject(new Error("gatewright scan writes nothing"));
+  const refuse = () => Promise.reject(new Error("gatewright review --cluster writes nothing"));
   // The API server does not store the SubjectAccessReviews of `context.can`.
   const create: ClusterConnection["create"] = (resource, ...call) =>
     resource === ACCESS_REVIEWS ? connection.create(resource, ...call) : refuse();
@@ -293,7 +276,7 @@ async function untilReady(pipeline: Pipeline, say: Print): Promise<void> {
 
 type Findings = ReturnType<typeof createFindings>;
 
-/** Collects the results of plugins for the report of `gatewright scan`, and combines equal ones. */
+/** Collects the results of plugins for the report of `gatewright review --cluster`, and combines equal ones. */
 function createFindings(webhooks: ScanOptions["webhooks"]) {
   const violations = new Map<string, Violation>();
   const podChanges = new Map<string, PodChange>();

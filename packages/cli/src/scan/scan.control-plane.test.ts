@@ -19,7 +19,7 @@ const MESSAGE =
 const asRoot = { securityContext: { runAsNonRoot: true, runAsUser: 0 } };
 const containers = [{ name: "main", image: "example.com/app:1" }];
 
-describe("gatewright scan, on a real API server", () => {
+describe("gatewright review --cluster, on a real API server", () => {
   const folder = useConfigurations();
   let plane: ControlPlane;
   before(async () => {
@@ -61,7 +61,10 @@ describe("gatewright scan, on a real API server", () => {
 
   const scan = async (...args: string[]) => {
     const terminal = createTestTerminal({ cwd: folder.path() });
-    const code = await runGatewright(["scan", "--kubeconfig", plane.kubeconfig, ...args], terminal);
+    const code = await runGatewright(
+      ["review", "--cluster", "--kubeconfig", plane.kubeconfig, ...args],
+      terminal,
+    );
     return { code, out: terminal.out(), err: terminal.err() };
   };
 
@@ -117,7 +120,7 @@ describe("gatewright scan, on a real API server", () => {
       ],
       errors: [],
       warnings: [],
-      namespacesWithoutOwner: [],
+      pluginsWithController: [],
     });
     const table = await scan();
     expect(table.out).to.equal(`PLUGIN           NAMESPACE   OWNER            OBJECTS   MESSAGE
@@ -134,18 +137,33 @@ Denied Pods keep running, but cannot be created again, for example after a node 
     expect(await versions()).to.deep.equal(before);
   });
 
-  it("runs all of Gatewright's plugins, without an etcd cluster", async () => {
+  it("names the skipped plugins of Gatewright, and needs no etcd cluster", async () => {
     const config = fileURLToPath(new URL("../../test/doctor/four-plugins.yaml", import.meta.url));
     const { out, err } = await scan("-c", config, "-o", "json");
     expect(out, err).to.not.equal("");
-    const { checked, violations, errors, namespacesWithoutOwner } = JSON.parse(out);
+    const { checked, violations, errors, pluginsWithController } = JSON.parse(out);
     expect([checked, violations.length, errors]).to.deep.equal([4, 2, []]);
-    expect(namespacesWithoutOwner).to.deep.equal(["default", "shop"]);
+    expect(pluginsWithController).to.have.members(["namespace-tenancy", "namespace-quota"]);
+    expect((await scan("-c", config)).out).to.include(
+      "namespace-quota was skipped: its controller",
+    );
+  });
+
+  it("exits with 2 for files, and for options that need files", async () => {
+    for (const [args, message] of [
+      [["k8s/"], "or only --cluster"],
+      [["--diff"], "option '--cluster' cannot be used with option '--diff'"],
+      [["-o", "sarif"], "--output sarif needs files: with --cluster, use text or json"],
+    ] as const) {
+      const { code, out, err } = await scan(...args);
+      expect([code, out]).to.deep.equal([2, ""]);
+      expect(err).to.include(message);
+    }
   });
 
   it("exits with 3 for a user without permission to list the objects", async () => {
     const terminal = createTestTerminal({ cwd: folder.path() });
-    const args = ["scan", "--kubeconfig", plane.kubeconfigFor("alice")];
+    const args = ["review", "--cluster", "--kubeconfig", plane.kubeconfigFor("alice")];
     expect(await runGatewright(args, terminal)).to.equal(3);
     expect(terminal.err()).to.match(/namespaces.*forbidden.*\[GW_CLUSTER\]/i);
   });

@@ -14,33 +14,25 @@ import type { ClusterObjects } from "@gatewright/doctor/model";
 
 type Webhooks = Readonly<Record<string, WebhookOptions>>;
 
-/**
- * Plugins that `gatewright scan` does not run, because their decisions depend on the user or on the state of the
- * namespace.
- */
-const NOT_ABOUT_OBJECTS = ["namespace-tenancy", "namespace-quota"];
-
 export const getEntry = (entry: WebhookOptions["plugins"][number]): PluginEntry =>
   "plugin" in entry ? entry : { plugin: entry };
 
-export function hasPlugin(webhooks: Webhooks, name: string): boolean {
-  return Object.values(webhooks).some(({ plugins }) =>
-    plugins.some((entry) => getEntry(entry).plugin.name === name),
-  );
-}
-
 /**
- * Returns the webhooks for `gatewright scan`, without plugins such as `namespace-quota` that cannot check existing
- * objects.
+ * Returns the webhooks for `gatewright review --cluster`, and the names of the plugins that are left out because they
+ * have a controller. Their reviews rely on the work of this controller, which does not run in the command.
  */
-export async function selectWebhooks(webhooks: Webhooks): Promise<Record<string, WebhookOptions>> {
-  const selected = await filterPlugins(
-    webhooks,
-    ({ plugin }, description) =>
-      !NOT_ABOUT_OBJECTS.includes(plugin.name) && creationRules(description).length > 0,
-  );
-  return Object.fromEntries(
-    Object.entries(selected).map(([name, webhook]) => {
+export async function selectWebhooks(
+  webhooks: Webhooks,
+): Promise<{ selected: Webhooks; pluginsWithController: string[] }> {
+  const withController = new Set<string>();
+  const found = await filterPlugins(webhooks, ({ plugin }, description) => {
+    if (creationRules(description).length === 0) return false;
+    if (plugin.definition.reconcile === undefined) return true;
+    withController.add(plugin.name);
+    return false;
+  });
+  const selected = Object.fromEntries(
+    Object.entries(found).map(([name, webhook]) => {
       const plugins = webhook.plugins.map((entry) => ({
         ...getEntry(entry),
         // The scan also reports the denials of plugins with the enforcement `warn` or `audit`.
@@ -51,6 +43,7 @@ export async function selectWebhooks(webhooks: Webhooks): Promise<Record<string,
       return [name, { ...webhook, plugins }];
     }),
   );
+  return { selected, pluginsWithController: [...withController] };
 }
 
 /**

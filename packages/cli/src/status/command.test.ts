@@ -7,7 +7,7 @@ import { useConfigurations } from "../../test/configuration-folder.ts";
 import { createTestTerminal } from "../../test/test-terminal.ts";
 import { runGatewright } from "../run-gatewright.ts";
 
-describe("gatewright status, inspect and record", () => {
+describe("gatewright status and inspect", () => {
   const folder = useConfigurations();
   let requested = "";
   // An API server for which the user has no rights.
@@ -36,7 +36,7 @@ describe("gatewright status, inspect and record", () => {
 
   it("find the server of the configuration file", async () => {
     expect(await find("status")).to.equal("gatewright-system/gatewright");
-    for (const command of [["status"], ["inspect"], ["record", "-o", "-"]]) {
+    for (const command of [["status"], ["inspect"], ["inspect", "-o", "-"]]) {
       expect(await find(...command, "-c", "guard.yaml"), command[0]).to.equal("guards/guard");
     }
     expect(await find("status", "-c", "guard.yaml", "--name", "other")).to.equal("guards/other");

@@ -1,5 +1,6 @@
 import { once } from "node:events";
 import { type IncomingMessage, request } from "node:http";
+import { isIP } from "node:net";
 import { resolve } from "node:path";
 import { type Duplex, duplexPair, finished, PassThrough } from "node:stream";
 import { text } from "node:stream/consumers";
@@ -22,6 +23,8 @@ export interface PodClient {
   readLog(pod: V1Pod): Promise<string>;
   /** Sends a GET to a port of the Pod, as `connect` does. */
   get(pod: V1Pod, port: "https" | "metrics", path: string): Promise<string>;
+  /** Returns the certificates that the Pod sends to callers of `host`, as PEM. */
+  readChain(pod: V1Pod, host: string): Promise<string>;
   /** Connects to a port of the Pod's loopback address, as `kubectl port-forward` does. */
   connect(pod: V1Pod, port: number): Promise<Duplex>;
 }
@@ -42,7 +45,7 @@ export function isStarted(pod: V1Pod): boolean {
 /** Maximum number of log lines that are read from a Pod. */
 const LOG_LINES = 100_000;
 
-/** @param timeoutMs - time limit for the answer to a GET, in milliseconds */
+/** @param timeoutMs - time limit for the answer of a Pod, in milliseconds */
 export function connectToPods(
   { cwd }: Pick<Terminal, "cwd">,
   { kubeconfig, context }: ClusterOptions,
@@ -83,6 +86,31 @@ export function connectToPods(
     }
     return near;
   };
+  /** Runs `work` with a connection to a named port of a Pod, and closes the connection. */
+  const withPort = async (
+    pod: V1Pod,
+    port: "https" | "metrics",
+    work: (connection: Duplex) => Promise<string>,
+  ): Promise<string> => {
+    const ports = pod.spec?.containers.flatMap((one) => one.ports ?? []);
+    const number = ports?.find((one) => one.name === port)?.containerPort;
+    if (number === undefined) {
+      const advice = port === "metrics" ? ": set metrics: { port: 9090 } in the configuration" : "";
+      throw new Error(`the Pod has no port ${port}${advice}`);
+    }
+    const connection = await connect(pod, number);
+    // The option `timeout` of requests and sockets has no effect on such a connection.
+    const timer = setTimeout(
+      () => connection.destroy(new Error("the Pod does not answer")),
+      timeoutMs,
+    );
+    try {
+      return await work(connection);
+    } finally {
+      clearTimeout(timer);
+      connection.destroy();
+    }
+  };
   return {
     list: async (namespace, labelSelector) =>
       (await explain(api.listNamespacedPod({ namespace, labelSelector }))).items,
@@ -96,38 +124,32 @@ export function connectToPods(
       );
       return (await Promise.all(logs)).join("\n");
     },
-    async get(pod, port, path) {
-      const ports = pod.spec?.containers.flatMap((one) => one.ports ?? []);
-      const number = ports?.find((one) => one.name === port)?.containerPort;
-      if (number === undefined) {
-        const advice =
-          port === "metrics" ? ": set metrics: { port: 9090 } in the configuration" : "";
-        throw new Error(`the Pod has no port ${port}${advice}`);
-      }
-      const connection = await connect(pod, number);
-      const sent = request({
-        ...{ path: `/${path}`, headers: { Host: "127.0.0.1" } },
-        // The certificate is for the Service, and the kubelet does not verify it either.
-        createConnection: () =>
-          port === "https"
-            ? connectTls({ socket: connection, rejectUnauthorized: false })
-            : connection,
-      }).end();
-      // The request's own option `timeout` has no effect on such a connection.
-      const timer = setTimeout(
-        () => connection.destroy(new Error("the Pod does not answer")),
-        timeoutMs,
-      );
-      try {
+    get: (pod, port, path) =>
+      withPort(pod, port, (connection) => {
+        const sent = request({
+          ...{ path: `/${path}`, headers: { Host: "127.0.0.1" } },
+          // The certificate is for the Service, and the kubelet does not verify it either.
+          createConnection: () =>
+            port === "https"
+              ? connectTls({ socket: connection, rejectUnauthorized: false })
+              : connection,
+        }).end();
         // The connection can also fail after the first part of the answer.
         const failed = new Promise<never>((_, reject) => sent.on("error", reject));
         const answer = once(sent, "response") as Promise<[IncomingMessage]>;
-        return await Promise.race([failed, answer.then(([response]) => text(response))]);
-      } finally {
-        clearTimeout(timer);
-        connection.destroy();
-      }
-    },
+        return Promise.race([failed, answer.then(([response]) => text(response))]);
+      }),
+    readChain: (pod, host) =>
+      withPort(pod, "https", async (connection) => {
+        const servername = isIP(host) > 0 ? "" : host;
+        // The certificate is only read, and no data is sent.
+        const socket = connectTls({ socket: connection, servername, rejectUnauthorized: false });
+        await new Promise((done, reject) => socket.on("secureConnect", done).on("error", reject));
+        let chain = "";
+        let next = socket.getPeerX509Certificate();
+        for (; next !== undefined; next = next.issuerCertificate) chain += next.toString();
+        return chain;
+      }),
     connect,
   };
 }

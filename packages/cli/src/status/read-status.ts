@@ -1,5 +1,7 @@
 import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
+import { findRefusal } from "@gatewright/core/internal";
 import type { WebhookConfiguration } from "@gatewright/kubernetes";
+import { getCalledHost } from "@gatewright/kubernetes/certificates";
 import {
   CONFIGURATIONS,
   createRolloutCheck,
@@ -60,6 +62,10 @@ export async function readStatus(
       if (row !== undefined) return [row];
       const { texts } = await readAll("log", await running, podClient.readLog);
       return [{ subject: "registration", status: "error", details: getLoggedReason(texts) }];
+    }),
+    attempt("caBundle", async () => {
+      const found = await listConfigurations(connection, `${namespace}/${name}`);
+      return checkCaBundles(found, (await pods).filter(isStarted), podClient);
     }),
     attempt("metrics", async () => {
       const read = (pod: V1Pod) => podClient.get(pod, "metrics", "metrics");
@@ -215,6 +221,35 @@ async function getRegistration(
   }
   const details = `${reason}. ${REACHABILITY_ADVICE}. To allow requests without a review meanwhile, run gatewright unregister`;
   return { subject, status: "error", details };
+}
+
+/** Checks the certificate that each Pod sends against the `caBundle` of each webhook, by the rules of API servers. */
+async function checkCaBundles(
+  configurations: readonly WebhookConfiguration[],
+  pods: readonly V1Pod[],
+  podClient: PodClient,
+): Promise<StatusRow[]> {
+  const all = configurations.flatMap(({ webhooks }) => webhooks);
+  if (all[0] === undefined) return [];
+  const host = getCalledHost(all[0].clientConfig);
+  // Other clients can add webhooks of other servers.
+  const webhooks = all.filter(({ clientConfig }) => getCalledHost(clientConfig) === host);
+  const check = (pod: V1Pod) => {
+    const subject = `certificate of ${pod.metadata?.name}`;
+    return attempt(subject, async () => {
+      const chain = await podClient.readChain(pod, host);
+      for (const { name, clientConfig } of webhooks) {
+        const refusal = findRefusal(chain, { caBundle: atob(clientConfig.caBundle ?? ""), host });
+        if (refusal === undefined) continue;
+        return [{ subject, status: "error", details: `webhook ${name}: ${refusal.message}` }];
+      }
+      return [];
+    });
+  };
+  const problems = (await Promise.all(pods.map(check))).flat();
+  if (problems.length > 0 || pods.length === 0) return problems;
+  const details = "all webhooks trust the certificates of all replicas";
+  return [{ subject: "caBundle", status: "ok", details }];
 }
 
 /** Returns why the webhooks are not registered, from the newest log line of the registration. */

@@ -4,6 +4,7 @@ import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import { useConfigurations } from "../../test/configuration-folder.ts";
 import { getOwnAddress, startReplicas } from "../../test/replicas.ts";
+import { testCa } from "../../test/test-ca.ts";
 import { createTestTerminal } from "../../test/test-terminal.ts";
 import { runGatewright } from "../run-gatewright.ts";
 import type { StatusRow } from "./read-status.ts";
@@ -68,6 +69,7 @@ describe("gatewright status", () => {
     expect(withoutNumbers).to.deep.equal([
       "replicas: ok: 2 replicas are available",
       "registration: ok: the API server can call the registered webhooks",
+      "caBundle: ok: all webhooks trust the certificates of all replicas",
       "certificates: ok: leaf: N days left, ca: N days left",
       "caches: ok: all are current",
       "exception: warning: run-as-nonroot: legacy/* ends in N days",
@@ -89,6 +91,26 @@ describe("gatewright status", () => {
       "last hour: ok: run-as-nonroot: 2 denials, 0 errors",
       "last hour: error: broken: 0 denials, 1 errors",
     ]);
+  });
+
+  it("names a webhook whose caBundle does not verify the certificate of a replica", async () => {
+    // The server would repair its own configurations, so this is a copy with another name.
+    const path = "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations";
+    const { metadata, webhooks } = (await plane.request(`${path}/gatewright`)).body;
+    const clientConfig = { ...webhooks[0].clientConfig, caBundle: btoa(await testCa()) };
+    const { labels, annotations } = metadata;
+    const body = {
+      metadata: { name: "stale", labels, annotations },
+      webhooks: [{ ...webhooks[0], name: "stale.example.com", clientConfig, rules: [] }],
+    };
+    expect(await plane.request(path, { body })).to.include({ status: 201 });
+    const { lines } = await status();
+    await plane.request(`${path}/stale`, { method: "DELETE" });
+    const found = lines.filter((line) => /^(?:certificate of|caBundle)/.test(line));
+    expect(found).to.have.length(2);
+    expect(found[1]).to.match(
+      /^certificate of gatewright-1: error: webhook stale\.example\.com: the certificate is issued by .* the caBundle does not have this CA/,
+    );
   });
 
   it("names the missing permission for each part that it cannot read", async () => {
@@ -128,6 +150,7 @@ describe("gatewright status", () => {
     const text = lines.join("\n");
     expect(text).to.match(/^pod gatewright-0: error: port \d+ of the Pod refused the connection$/m);
     expect(text).to.match(/^metrics of gatewright-0: unknown: port \d+ of the Pod refused/m);
+    expect(text).to.match(/^certificate of gatewright-0: unknown: port \d+ of the Pod refused/m);
     expect(text).to.match(/^registration: error: .* meanwhile, run gatewright unregister$/m);
     expect(text).to.match(/^certificates: ok: /m);
   });

@@ -1,6 +1,6 @@
-/** Exit codes of the `gatewright` command. `gatewright --help` explains them. */
+/** Exit codes of the `gatewright` command. docs/cli.md explains them. */
 export const exitCodes = {
-  /** Success. For `doctor`, `review`, `scan` and `certs show`: no problem was found. */
+  /** Success. For `doctor`, `review` and `status`: no problem was found. */
   done: 0,
   /** The command found a problem or could not do its work, or the server could not start. */
   refused: 1,

@@ -2,44 +2,45 @@ import { readFileSync } from "node:fs";
 import { Command, InvalidArgumentError, Option } from "commander";
 import type { Terminal } from "./terminal.ts";
 
+/** The subcommands, by their heading in `gatewright --help`. */
+export type CommandGroups = Readonly<Record<string, readonly ((terminal: Terminal) => Command)[]>>;
+
+const FOOTER = `
+Most commands read gatewright.yaml, or the file of -c FILE. A new project: npm create gatewright
+Options and examples: gatewright COMMAND --help. Other options: --version, --no-color`;
+
+/** What to do instead of an unknown command, by its words after `gatewright`. */
+const HINTS: ReadonlyMap<string, string> = new Map([
+  ["scan", "to review existing objects, run gatewright review --cluster"],
+  ["record", "to record reviews, run gatewright inspect --output FILE"],
+  ["tenancy", "to list controllers, run npx @gatewright/plugin-namespace-tenancy"],
+  ["certs show", "to check the certificates, run gatewright status"],
+  ["certs create", "to create a certificate, use tls.secret, cert-manager or openssl"],
+  ["certs patch-ca-bundle", "to set caBundle, run gatewright register --ca-file FILE"],
+]);
+
 /**
  * Creates the `gatewright` command with its subcommands. Errors and `--help` throw a CommanderError, and do not end the
  * process.
  */
-export function createProgram(
-  terminal: Terminal,
-  commands: readonly ((terminal: Terminal) => Command)[],
-): Command {
+export function createProgram(terminal: Terminal, groups: CommandGroups): Command {
   const program = new Command("gatewright")
-    .description(
-      "Runs and manages admission webhooks for Kubernetes. Most commands read the server's configuration file: -c FILE.",
-    )
-    .version(version(), "--version", "print the version")
-    .option("--no-color", "no colors; the same as NO_COLOR=1")
-    .helpOption("-h, --help", "print this help")
-    .helpCommand("help [command]", "print the help of a command");
-  addExamples(program, [
-    ["gatewright serve -c gatewright.yaml", "run the server"],
-    [
-      "gatewright manifests -c gatewright.yaml | kubectl apply --server-side --force-conflicts -f -",
-      "install it in a cluster",
-    ],
-    ["gatewright manifests --help", "the help of a command"],
-  ]);
-  program.addHelpText(
-    "after",
-    `
-Exit codes:
-  0  done; doctor, review, scan and certs show found no problem
-  1  the command found a problem or could not do its work, or the server could not start
-  2  the command line or the configuration is wrong; nothing was changed
-  3  the API server cannot be reached, or it refused a call
-  4  a bug in Gatewright: report it with the printed stack`,
-  );
-  for (const command of commands)
-    program.addCommand(command(terminal).copyInheritedSettings(program));
+    .usage("COMMAND [options]")
+    .version(version(), "--version")
+    .option("--no-color")
+    .addHelpText("after", FOOTER);
+  for (const [heading, commands] of Object.entries(groups)) {
+    for (const create of commands) {
+      program.addCommand(create(terminal).copyInheritedSettings(program).helpGroup(`${heading}:`));
+    }
+  }
   for (const each of [program, ...descendants(program)]) prepare(each, terminal);
-  return program;
+  // The help must fit on one screen. Subcommands would inherit an earlier setting.
+  return program.configureHelp({
+    visibleOptions: () => [],
+    visibleCommands: ({ commands }) => [...commands],
+    subcommandTerm: (command) => command.name(),
+  });
 }
 
 /**
@@ -54,18 +55,27 @@ function prepare(command: Command, { stdout, stderr, columns, colours, isTTY }: 
     .configureOutput({
       writeOut: (text) => stdout.write(text),
       writeErr: (text) => stderr.write(text),
-      outputError: (text, write) => write(text.replace(/^error: /, "")),
+      outputError: (text, write) => write(addHint(command, text.replace(/^error: /, ""))),
       getOutHelpWidth: () => (isTTY.stdout ? columns : 100),
       getErrHelpWidth: () => (isTTY.stdout ? columns : 100),
       getOutHasColors: () => colours,
       getErrHasColors: () => colours && isTTY.stderr,
     });
+  if (command.commands.length > 0)
+    command.helpCommand("help [command]", "print the help of a command");
   const path = getPath(command);
   command.showHelpAfterError(
     command.commands.length === 0
       ? `(for the options, run ${path} --help)`
       : `(for the commands, run ${path} --help; write options after the command: ${path} COMMAND -c FILE)`,
   );
+}
+
+/** Replaces commander's suggestion for an unknown command, if there is a better hint. */
+function addHint(command: Command, error: string): string {
+  const [line, name] = /^unknown command '(.*)'/.exec(error) ?? [];
+  const hint = HINTS.get(`${getPath(command)} ${name}`.replace("gatewright ", ""));
+  return hint === undefined ? error : `${line}\n(${hint})\n`;
 }
 
 function descendants(command: Command): Command[] {

@@ -53,18 +53,27 @@ export async function writeReport(
   outputs: readonly Output[],
   report: ReviewReport,
 ): Promise<void> {
-  const text: Output = { format: "text", file: undefined };
-  // Standard output gets the text report if no other format is written there.
-  const hasStdout = outputs.some(({ file }) => file === undefined);
-  for (const { format, file } of hasStdout ? outputs : [text, ...outputs]) {
-    const formatted = formats[format](report, terminal);
-    if (file === undefined) terminal.stdout.write(formatted);
-    else await writeFiles(terminal, dirname(file), new Map([[basename(file), formatted]]));
-  }
+  await writeOutputs(terminal, outputs, (format) => formats[format](report, terminal));
   const isAnnotated = outputs.some(({ format }) => format === "github");
   // The runner of GitHub Actions also reads annotations from standard error.
   if (terminal.env["GITHUB_ACTIONS"] === "true" && !isAnnotated) {
     terminal.stderr.write(formats.github(report, terminal));
+  }
+}
+
+/** Writes the text of each requested format to its file, or to standard output. */
+export async function writeOutputs(
+  terminal: Terminal,
+  outputs: readonly Output[],
+  getText: (format: Format) => string,
+): Promise<void> {
+  const text: Output = { format: "text", file: undefined };
+  // Standard output gets the text report if no other format is written there.
+  const hasStdout = outputs.some(({ file }) => file === undefined);
+  for (const { format, file } of hasStdout ? outputs : [text, ...outputs]) {
+    const formatted = getText(format);
+    if (file === undefined) terminal.stdout.write(formatted);
+    else await writeFiles(terminal, dirname(file), new Map([[basename(file), formatted]]));
   }
 }
 

@@ -1,5 +1,7 @@
+import { once } from "node:events";
+import { connect } from "node:tls";
 import { createServer, definePlugin, type Server } from "@gatewright/core";
-import { silentLogger } from "@gatewright/core/internal";
+import { readCertificates, silentLogger } from "@gatewright/core/internal";
 import { connectCluster, selfManagedCertificate } from "@gatewright/kubernetes";
 import { useControlPlane } from "@gatewright/test-infra/shared-control-plane";
 import { type ControlPlane, waitUntil } from "@gatewright/testing/control-plane";
@@ -9,7 +11,6 @@ import { useConfigurations } from "../../test/configuration-folder.ts";
 import { createTestTerminal } from "../../test/test-terminal.ts";
 import { runGatewright } from "../run-gatewright.ts";
 import { rotateCa } from "./rotate.ts";
-import type { ShowReport } from "./show.ts";
 
 const FILE = `
 tls: { secret: { name: kept } }
@@ -17,7 +18,7 @@ deployment: { name: hook, namespace: default }
 webhooks: {}
 `;
 
-describe("gatewright certs, with a real API server", () => {
+describe("gatewright certs rotate, with a real API server", () => {
   const folder = useConfigurations();
   let plane: ControlPlane;
   let server: Server;
@@ -54,11 +55,6 @@ describe("gatewright certs, with a real API server", () => {
     const code = await runGatewright(["certs", ...args, ...to], terminal);
     return { code, out: terminal.out(), err: terminal.err() };
   };
-  const show = async (...args: string[]): Promise<ShowReport & { code: number }> => {
-    const { code, out, err } = await run("show", "-o", "json", ...args);
-    expect(err).to.equal("");
-    return { code, ...(JSON.parse(out) as ShowReport) };
-  };
   const secret = "/api/v1/namespaces/default/secrets/kept";
   const bundle = async (): Promise<string> =>
     (await plane.request(secret)).body.data["ca.crt"] as string;
@@ -81,44 +77,16 @@ describe("gatewright certs, with a real API server", () => {
     expect(status).to.equal(201);
   };
 
-  it("show: prints the certificate of the Secret, or of a running server with --connect", async () => {
-    const { code, certificate, cas, problems, from } = await show();
-    expect([code, problems, from]).to.deep.equal([0, [], "Secret default/kept"]);
-    expect(certificate?.subjectAltNames).to.include("hook.default.svc");
-    expect(cas).to.have.length(1);
-    expect((await run("show")).out).to.contain("\nno webhook is registered for this Service");
-    const served = await show("--connect", `127.0.0.1:${server.port}`);
-    expect(served.certificate).to.deep.equal(certificate);
-    expect([served.code, served.problems]).to.deep.equal([0, []]);
-    const nobody = await run("show", "--connect", "127.0.0.1:1");
-    expect([nobody.code, nobody.err]).to.deep.equal([
-      1,
-      "--connect 127.0.0.1:1: connect ECONNREFUSED 127.0.0.1:1\n",
-    ]);
-  });
+  /** Connects to the server as an API server with this caBundle. Rejects if the certificate is not trusted. */
+  const call = async (caBundle: string): Promise<void> => {
+    const options = { host: "127.0.0.1", port: server.port, servername: "hook.default.svc" };
+    const socket = connect({ ...options, ca: atob(caBundle) });
+    await once(socket, "secureConnect").finally(() => socket.destroy());
+  };
 
-  it("show: tells for each registered webhook whether its caBundle verifies the certificate", async () => {
+  it("replaces the CA after every registered caBundle has the new CA", async () => {
     await register(await bundle());
-    const good = await show();
-    expect([good.code, good.webhooks]).to.deep.equal([
-      0,
-      ["a", "b"].map((name) => ({
-        webhook: `ValidatingWebhookConfiguration hook, webhook ${name}.example.com`,
-        verifies: true,
-        why: null,
-      })),
-    ]);
-    await register(Buffer.from(plane.ca).toString("base64"));
-    const { code, out } = await run("show");
-    expect(code).to.equal(1);
-    expect(out).to.match(
-      /webhook b\.example\.com +the certificate is issued by "[^"]+", and the caBundle does not have this CA: .+\n/,
-    );
-  });
-
-  it("rotate: replaces the CA after every registered caBundle has the new CA", async () => {
-    await register(await bundle());
-    const before = await show();
+    const before = await bundle();
     const late = await run("rotate", "--timeout", "0");
     expect(late).to.include({ code: 1, out: "" });
     expect(late.err).to.contain("webhook a.example.com does not have the new CA after 0 s");
@@ -134,14 +102,14 @@ describe("gatewright certs, with a real API server", () => {
     await waitUntil(() => said.some((what) => what.includes("webhook a.example.com")), {
       what: "the command to wait",
     });
-    expect((await show()).certificate).to.deep.equal(before.certificate);
+    await call(before);
     await register(await bundle());
     await rotation;
     await connection.close();
-    const { code, cas, webhooks } = await show("--connect", `127.0.0.1:${server.port}`);
-    expect([code, cas.length]).to.deep.equal([0, 1]);
-    expect(cas[0]?.fingerprint256).not.to.equal(before.cas[0]?.fingerprint256);
-    expect(webhooks.every(({ verifies }) => verifies)).to.equal(true);
+    const after = await bundle();
+    expect(readCertificates(atob(after)).certificates).to.have.length(1);
+    await call(after);
+    expect(await call(before).catch((error: Error) => error)).to.be.an("error");
   });
 
   it("exits with 1 if the Secret does not exist, or Gatewright does not manage it", async () => {
@@ -154,7 +122,5 @@ describe("gatewright certs, with a real API server", () => {
       body: { metadata: { name: "foreign" } },
     });
     expect(await run("rotate", "--secret", "foreign")).to.include({ code: 1 });
-    expect(await run("show", "--secret", "none")).to.include({ code: 1, out: "" });
-    expect(await run("show", "--secret", "foreign")).to.include({ code: 1 });
   });
 });

@@ -1,58 +1,34 @@
-import { resolve } from "node:path";
-import { Command } from "commander";
-import { exitWith, exitCodes } from "../terminal/errors.ts";
-import { addExamples, configOption, failOnOption, skipOption } from "../terminal/program.ts";
-import {
-  formatTable,
-  oneLine,
-  type OutputFormat,
-  outputOption,
-  writeOutput,
-} from "../terminal/output.ts";
+import { type ClusterOptions, withCluster } from "../cluster.ts";
+import type { InspectedConfigFile } from "../config-file/parse-config.ts";
+import { registeredConfigurations } from "../doctor/input/read-config.ts";
+import { type Output, writeOutputs } from "../review/output/write-report.ts";
+import { CommandError, exitWith, exitCodes } from "../terminal/errors.ts";
+import { formatTable, jsonText, oneLine } from "../terminal/output.ts";
+import { createPluginLogger } from "../terminal/plugin-log.ts";
 import type { Terminal } from "../terminal/terminal.ts";
-import { addClusterOptions, type ClusterOptions, withCluster } from "../cluster.ts";
-import type { ScanReport, ScanWarning, Violation } from "./scan-cluster.ts";
+import { scanCluster, type ScanReport, type ScanWarning, type Violation } from "./scan-cluster.ts";
 
 interface Options extends ClusterOptions {
-  readonly config: string;
   readonly failOn: "denied" | "warning";
   readonly namespace?: string;
-  readonly output: OutputFormat;
+  readonly output?: readonly Output[];
   readonly skip?: readonly string[];
 }
 
-export function scanCommand(terminal: Terminal): Command {
-  const command = new Command("scan")
-    .summary("list existing objects that the webhooks would deny, and Pods that they would change")
-    .description(
-      "Lists existing objects that the plugins of a configuration file would deny if the objects were created again. The plugins run in this command: nothing needs to be installed, and nothing is written to the cluster. The list also has the objects of plugins with the enforcement warn or audit.",
-    )
-    .addOption(configOption())
-    .option("--namespace <name>", "only this namespace")
-    .addOption(failOnOption())
-    .addOption(outputOption())
-    .addOption(skipOption())
-    .action((options: Options) => run(terminal, options));
-  addClusterOptions(command);
-  addExamples(command, [
-    ["gatewright scan -c gatewright.yaml", "before the installation, or before a policy change"],
-    ["gatewright scan --namespace shop -o json", "one namespace, as JSON"],
-  ]);
-  return command;
-}
-
-async function run(terminal: Terminal, options: Options): Promise<void> {
-  const { inspectConfigFile } = await import("../config-file/load-config-file.ts");
-  const { registeredConfigurations } = await import("../doctor/input/read-config.ts");
-  const { scanCluster } = await import("./scan-cluster.ts");
-  const { createPluginLogger } = await import("../terminal/plugin-log.ts");
-  const inspected = await inspectConfigFile(resolve(terminal.cwd, options.config), {
-    importPlugin: (name) => import(name),
-    ...{ env: terminal.env, skip: options.skip },
-  });
-  const { webhooks } = inspected.options;
-  const configurations = await registeredConfigurations(inspected);
-  const { namespace } = options;
+/** Runs `gatewright review --cluster`. */
+export async function reviewCluster(
+  terminal: Terminal,
+  config: InspectedConfigFile,
+  options: Options,
+): Promise<void> {
+  const { namespace, output = [] } = options;
+  const other = output.find(({ format }) => format !== "text" && format !== "json");
+  if (other !== undefined) {
+    const message = `--output ${other.format} needs files: with --cluster, use text or json`;
+    throw new CommandError(message, exitCodes.wrongUsage);
+  }
+  const { webhooks } = config.options;
+  const configurations = await registeredConfigurations(config);
   const found = await withCluster(terminal, options, (connection, say) =>
     scanCluster(connection, {
       ...{ webhooks, configurations, namespace, say },
@@ -60,7 +36,9 @@ async function run(terminal: Terminal, options: Options): Promise<void> {
     }),
   );
   const report = { ...found, ...(options.skip && { skippedPlugins: options.skip }) };
-  await writeOutput(terminal, options.output, report, () => reportText(report));
+  await writeOutputs(terminal, output, (format) =>
+    format === "json" ? jsonText(report) : reportText(report),
+  );
   const { violations, errors, warnings } = report;
   const failures = violations.length + errors.length;
   if (failures > 0 || (options.failOn === "warning" && warnings.length > 0)) {
@@ -69,7 +47,7 @@ async function run(terminal: Terminal, options: Options): Promise<void> {
 }
 
 function reportText(report: ScanReport & { skippedPlugins?: readonly string[] }): string {
-  const { checked, violations, podChanges, errors, warnings, namespacesWithoutOwner } = report;
+  const { checked, violations, podChanges, errors, warnings, pluginsWithController } = report;
   const table = {
     columns: ["PLUGIN", "NAMESPACE", "OWNER", "OBJECTS", "MESSAGE"],
     rows: violations.map(({ plugin, enforcement, namespace, owner, objects, message }) => [
@@ -101,9 +79,10 @@ function reportText(report: ScanReport & { skippedPlugins?: readonly string[] })
         `plugin ${plugin} failed for ${objects.length} objects, such as ${objects[0]}: ${oneLine(message)}\n`,
     ),
     ...[...Map.groupBy(warnings, ({ plugin }) => plugin)].map(formatWarnings),
-    ...(namespacesWithoutOwner.length > 0
-      ? [`namespaces without an owner: ${namespacesWithoutOwner.join(", ")}\n`]
-      : []),
+    ...pluginsWithController.map(
+      (plugin) =>
+        `${plugin} was skipped: its controller (reconcile) does not run in this command\n`,
+    ),
     ...(report.skippedPlugins ?? []).map((plugin) => `${plugin} was skipped (--skip)\n`),
     `${denied.size} of ${checked} objects would be denied${more > 0 ? `, and ${more} more if all plugins were enforced` : ""}${warned > 0 ? `; ${warned} had warnings` : ""}\n${advice}`,
   ].join("\n");

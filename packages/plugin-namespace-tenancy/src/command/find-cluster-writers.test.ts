@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { parse } from "yaml";
-import { belongsTo, namespace } from "../../../plugin-namespace-tenancy/test/objects.ts";
+import { belongsTo, namespace } from "../../test/objects.ts";
 import { type ClusterObjects, findClusterWriters } from "./find-cluster-writers.ts";
 import { formatClusterWriters } from "./format-cluster-writers.ts";
 
@@ -103,7 +103,7 @@ const cluster: ClusterObjects = {
   ].map(account),
 };
 
-describe("gatewright tenancy controllers", () => {
+describe("findClusterWriters(objects)", () => {
   it("prints a valid configuration with a reason for each entry, and comments for entries with a problem", () => {
     const text = formatClusterWriters(findClusterWriters(cluster));
     expect(parse(text)).to.deep.equal({

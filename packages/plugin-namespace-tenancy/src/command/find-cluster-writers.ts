@@ -1,6 +1,12 @@
-import { type DeepReadonly, type KubernetesObject, SYSTEM_CONTROLLERS } from "@gatewright/core";
-import { builtinResources, type ObjectOf } from "@gatewright/core/internal";
-import { getOwnership, toName } from "@gatewright/plugin-namespace-tenancy";
+import {
+  type DeepReadonly,
+  type KubernetesObject,
+  type ObjectOf,
+  SYSTEM_CONTROLLERS,
+} from "@gatewright/core";
+import { builtinResources } from "@gatewright/core/internal";
+import { getOwnership } from "../ownership.ts";
+import { toName } from "../role-bindings.ts";
 
 type ClusterRole = DeepReadonly<ObjectOf<"rbac.authorization.k8s.io/v1/clusterroles">>;
 type ClusterRoleBinding = DeepReadonly<

@@ -1,0 +1,54 @@
+import { readFile, stat } from "node:fs/promises";
+import { join } from "node:path";
+import { expect } from "chai";
+import { describe, it } from "mocha";
+import { parse } from "yaml";
+import { useConfigurations } from "../../test/configuration-folder.ts";
+import { createTestTerminal } from "../../test/test-terminal.ts";
+import { runGatewright } from "../run-gatewright.ts";
+
+describe("gatewright certs create-client", () => {
+  const folder = useConfigurations();
+  const run = async (args: string[]) => {
+    const terminal = createTestTerminal({ cwd: folder.path() });
+    const code = await runGatewright(["certs", ...args], terminal);
+    return { code, out: terminal.out(), err: terminal.err() };
+  };
+
+  it("writes a kubeconfig for the host that the API server calls", async () => {
+    const hosts = {
+      "deployment: { name: hook, namespace: shop }": "hook.shop.svc",
+      "registration: { service: { name: a, namespace: b, port: 8443 } }": "a.b.svc:8443",
+      "registration: { url: https://hooks.example.com:443/x }": "hooks.example.com",
+    };
+    for (const [index, [text, host]] of Object.entries(hosts).entries()) {
+      await folder.write("client.yaml", text);
+      const out = `client-${index}`;
+      const args = ["create-client", "-c", "client.yaml", "--output-dir", out, "--path", "/etc/x/"];
+      const made = await run(args);
+      expect(made.code, made.err).to.equal(0);
+      expect(made.out + made.err).not.to.include("PRIVATE");
+      const file = join(folder.path(), out, "kubeconfig.yaml");
+      const { users } = parse(await readFile(file, "utf8")) as { users: { name: string }[] };
+      expect(users.map(({ name }) => name)).to.deep.equal([host]);
+      expect((await stat(file)).mode & 0o777).to.equal(0o600);
+    }
+  });
+
+  it("overwrites no file", async () => {
+    await folder.write("client.yaml", "deployment: {}");
+    const args = ["create-client", "-c", "client.yaml", "--output-dir", "twice"];
+    expect(await run(args)).to.include({ code: 0 });
+    const err = "twice/admission.yaml already exists: choose another folder\n";
+    expect(await run(args)).to.deep.equal({ code: 1, out: "", err });
+  });
+
+  it("exits with 2 if --path is relative", async () => {
+    const result = await run(["create-client", "--output-dir", "a", "--path", "etc"]);
+    expect(result).to.deep.equal({
+      code: 2,
+      out: "",
+      err: "--path etc must be an absolute path\n",
+    });
+  });
+});
