@@ -7,9 +7,6 @@ import { restoreOwners } from "./restore-owners.ts";
 import { reconcileRoleBindings } from "./role-bindings.ts";
 import { createState } from "./state.ts";
 
-export { getOwnership } from "./ownership.ts";
-export { toName } from "./role-bindings.ts";
-
 /** Without these exemptions, Services would keep dead Pods while no replica answers. */
 const getExemptUsernames = ({ controllers }: Config) => [...SYSTEM_CONTROLLERS, ...controllers];
 

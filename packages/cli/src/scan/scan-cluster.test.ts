@@ -148,7 +148,7 @@ describe("scanCluster(connection, options)", () => {
   it("skips and names a plugin with a controller", async () => {
     const plugin = definePlugin({
       name: "with-controller",
-      reads: { "v1/namespaces": [] },
+      reads: { "v1/namespaces": () => true },
       validate: { on: { "v1/configmaps": ["CREATE"] }, handle: (_, { deny }) => deny("no") },
       reconcile: { resource: "v1/namespaces", handle() {} },
     });

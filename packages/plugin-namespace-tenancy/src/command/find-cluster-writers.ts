@@ -1,17 +1,15 @@
 import {
   type DeepReadonly,
   type KubernetesObject,
-  type ObjectOf,
+  type Kinds,
   SYSTEM_CONTROLLERS,
 } from "@gatewright/core";
 import { builtinResources } from "@gatewright/core/internal";
 import { getOwnership } from "../ownership.ts";
 import { toName } from "../role-bindings.ts";
 
-type ClusterRole = DeepReadonly<ObjectOf<"rbac.authorization.k8s.io/v1/clusterroles">>;
-type ClusterRoleBinding = DeepReadonly<
-  ObjectOf<"rbac.authorization.k8s.io/v1/clusterrolebindings">
->;
+type ClusterRole = DeepReadonly<Kinds["rbac.authorization.k8s.io/v1/clusterroles"]>;
+type ClusterRoleBinding = DeepReadonly<Kinds["rbac.authorization.k8s.io/v1/clusterrolebindings"]>;
 type Namespace = DeepReadonly<Pick<KubernetesObject, "metadata">>;
 
 /** Input of `findClusterWriters`: objects of a cluster. */
