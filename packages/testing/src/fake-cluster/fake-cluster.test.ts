@@ -31,6 +31,18 @@ describe("createFakeCluster({ objects, customResources })", () => {
     );
   });
 
+  it("starts with a terminating object, if the object has a deletionTimestamp and a finalizer", async () => {
+    const ending = (finalizers: string[]) => ({
+      ...namespace("shop"),
+      metadata: { name: "shop", deletionTimestamp: "2026-01-01T00:00:00Z", finalizers },
+    });
+    const cluster = createFakeCluster({ objects: [ending(["example.com/held"])] });
+    expect((await cluster.get("v1/namespaces", "shop"))?.metadata).to.have.property(
+      "deletionTimestamp",
+    );
+    expect(() => createFakeCluster({ objects: [ending([])] })).to.throw("add metadata.finalizers");
+  });
+
   it("suggests the plural of a resource, and the option for custom resources", async () => {
     const messageOf = (resource: string) =>
       createFakeCluster()

@@ -26,6 +26,7 @@ export interface FakeClusterOptions {
   /**
    * The initial objects, in any order, with their Namespaces.
    * The namespace `default` always exists. Objects can have a `creationTimestamp` in the past.
+   * Objects with a `deletionTimestamp` and finalizers are terminating.
    */
   objects?: readonly KubernetesObject[];
   /** Custom resources by key, such as `{ "example.com/v1/widgets": { kind: "Widget" } }`. @default none */
@@ -175,6 +176,17 @@ export function createFakeCluster(options: FakeClusterOptions = {}): ClusterConn
     const served = findServed(key, object);
     if (isDefault && object !== first) objects.update(served, object);
     else objects.create(served, object, object.metadata?.creationTimestamp ?? undefined);
+  }
+  // Last, because nothing can be created in a terminating namespace.
+  for (const object of [...others, ...namespaces]) {
+    const { name = "", namespace, deletionTimestamp, finalizers = [] } = object.metadata ?? {};
+    if (!deletionTimestamp) continue;
+    if (finalizers.length === 0) {
+      throw new TypeError(
+        `${object.kind} ${name} has a deletionTimestamp, so it would be gone: add metadata.finalizers`,
+      );
+    }
+    objects.delete(findServed(directory.keyOf(object), object), name, { namespace });
   }
   return connection;
 }
