@@ -24,7 +24,7 @@ export default definePlugin({
   checkConfig,
   reads,
   writes: {
-    [ROLE_BINDINGS]: ["create", "patch", "delete"],
+    [ROLE_BINDINGS]: ["create", "update", "patch", "delete"],
     "v1/namespaces": ["create", "patch"],
     [CONFIGURATIONS]: ["create", "patch"],
   },

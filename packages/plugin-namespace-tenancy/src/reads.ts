@@ -14,6 +14,9 @@ export const ENFORCED_SINCE = "gatewright.dev/enforced-since";
 /** Annotation on the webhook configuration with its uid and this time, after the owners of all namespaces were checked. */
 export const CHECKED = `${PREFIX}checked`;
 
+/** Annotation on the webhook configuration with the namespaces whose owners this check could not restore. */
+export const UNRESTORED = `${PREFIX}unrestored`;
+
 /** What the plugin keeps of each object. Users can fill all other annotations and labels with a megabyte. */
 export const reads = {
   "v1/namespaces": ({ metadata, status }: DeepReadonly<Kinds["v1/namespaces"]>) => {
@@ -33,20 +36,25 @@ export const reads = {
   // Only Gatewright and administrators can write RoleBindings with these names. Those of users can be very large.
   [ROLE_BINDINGS]: {
     names: MANAGED_NAMES,
-    keep: ({ metadata, roleRef, subjects }: DeepReadonly<Kinds[typeof ROLE_BINDINGS]>) => ({
-      name: metadata.name,
-      creator: metadata.annotations?.[CREATOR] ?? "",
-      finalizers: metadata.finalizers ?? [],
-      roleRef,
-      subjects: subjects ?? [],
-    }),
+    keep(binding: DeepReadonly<Kinds[typeof ROLE_BINDINGS]>) {
+      const { metadata, roleRef, subjects = [] } = binding;
+      const { name, annotations, finalizers = [], deletionTimestamp } = metadata;
+      return {
+        ...{ name, finalizers, roleRef, subjects },
+        creator: annotations?.[CREATOR] ?? "",
+        // Without the rights of the role, the server can remove finalizers only if all other fields stay the same.
+        terminating: deletionTimestamp === undefined ? undefined : binding,
+      };
+    },
   },
   [CONFIGURATIONS]: ({ metadata, webhooks }: DeepReadonly<Kinds[typeof CONFIGURATIONS]>) => ({
     name: metadata.name,
     uid: metadata.uid,
+    resourceVersion: metadata.resourceVersion,
     creationTimestamp: metadata.creationTimestamp ?? "",
     enforcedSince: metadata.annotations?.[ENFORCED_SINCE],
     checked: metadata.annotations?.[CHECKED],
+    unrestored: (metadata.annotations?.[UNRESTORED] ?? "").split(",").filter((name) => name !== ""),
     webhooks: webhooks?.map(({ name, namespaceSelector }) => ({ name, namespaceSelector })) ?? [],
   }),
 };

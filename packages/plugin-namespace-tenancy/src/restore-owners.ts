@@ -1,15 +1,44 @@
 import { setTimeout as delay } from "node:timers/promises";
-import type { Cluster, ReconcileContext } from "@gatewright/core";
+import type { Cluster, DeepReadonly, ReconcileContext } from "@gatewright/core";
 import type { Config } from "./config.ts";
-import { CREATOR, getOwnership, MEMBERS, type NamespaceObject, OWNERS } from "./ownership.ts";
-import { CHECKED, CONFIGURATIONS, type Kept, ROLE_BINDINGS } from "./reads.ts";
+import {
+  CREATOR,
+  getOwnership,
+  MEMBERS,
+  type NamespaceObject,
+  type Ownership,
+  OWNERS,
+} from "./ownership.ts";
+import { CHECKED, CONFIGURATIONS, type Kept, ROLE_BINDINGS, UNRESTORED } from "./reads.ts";
 import { isManaged, toName } from "./role-bindings.ts";
 import { listExcluded, type State } from "./state.ts";
 
 /** Milliseconds after which all API servers call a new webhook. */
 const API_SERVERS_MS = 5_000;
 
+/** Milliseconds between attempts to restore the owners of a namespace that does not change. */
+const RETRY_MS = 60_000;
+
 type Context = ReconcileContext<Config, State, Kept>;
+type Namespace = DeepReadonly<Kept["v1/namespaces"]>;
+
+async function findConfiguration({ cluster, state }: Pick<Context, "cluster" | "state">) {
+  const all = await cluster.list(CONFIGURATIONS);
+  return all.find(({ webhooks }) => webhooks.some(({ name }) => name === state.webhook));
+}
+
+/** Returns the owners and members of an existing namespace, which is closed if the server could not restore them. */
+export async function readOwnership(
+  namespace: NamespaceObject,
+  context: Pick<Context, "cluster" | "state">,
+): Promise<Ownership> {
+  const { name = "", creationTimestamp } = namespace.metadata ?? {};
+  // `gatewright review` needs no webhook configurations for a Namespace that is only in a file.
+  const configuration = creationTimestamp ? await findConfiguration(context) : undefined;
+  return configuration?.unrestored.includes(name)
+    ? { state: "closed", why: "the server cannot restore its owners; see the server's log" }
+    : getOwnership(namespace);
+}
 
 /**
  * Checks the owners of all namespaces if this plugin did not review all requests for some time. Users could then change
@@ -23,8 +52,7 @@ export async function restoreOwners(
   { cluster, config, state }: Context,
 ): Promise<number> {
   const { log } = state;
-  const all = await cluster.list(CONFIGURATIONS);
-  const ours = all.find(({ webhooks }) => webhooks.some(({ name }) => name === state.webhook));
+  const ours = await findConfiguration({ cluster, state });
   const since = ours && getStart(ours);
   if (ours === undefined || since === undefined) {
     if (state.checked !== "") {
@@ -41,14 +69,24 @@ export async function restoreOwners(
   if (isExcluded && !state.excluded.includes(reconciled)) return 2 * API_SERVERS_MS;
   const { name, uid, checked } = ours;
   const period = `${uid} ${since}`;
-  if (state.checked === period || checked === period) return 0;
-  const waitMs = since + API_SERVERS_MS - Date.now();
-  if (waitMs > 0) return waitMs;
+  const record = (unrestored: readonly string[], resourceVersion?: string) =>
+    cluster.apply(CONFIGURATIONS, {
+      apiVersion: "admissionregistration.k8s.io/v1",
+      kind: "ValidatingWebhookConfiguration",
+      metadata: {
+        ...{ name, uid, resourceVersion },
+        annotations: { [CHECKED]: period, [UNRESTORED]: unrestored.join() },
+      },
+    });
   const check = async (): Promise<void> => {
+    const failed = new Set<string>();
     for (let isChanged = true; isChanged; ) {
       isChanged = false;
       for (const namespace of await cluster.list("v1/namespaces")) {
-        isChanged = (await restore(namespace, since, { cluster, config, log })) || isChanged;
+        if (failed.has(namespace.metadata.name)) continue;
+        const result = await restore(namespace, since, { cluster, config, log });
+        if (result === "failed") failed.add(namespace.metadata.name);
+        if (result === "changed") isChanged = true;
       }
       // The cache gets the changes later, and RoleBindings must not be written from the old annotations.
       if (isChanged) await delay(100);
@@ -62,15 +100,25 @@ export async function restoreOwners(
         "Kubernetes deletes these namespaces when their owner references refer to deleted objects. Users could add owner references while this plugin did not review all requests. Remove those that you do not know",
       );
     }
-    await cluster.apply(CONFIGURATIONS, {
-      apiVersion: "admissionregistration.k8s.io/v1",
-      kind: "ValidatingWebhookConfiguration",
-      metadata: { name, uid, annotations: { [CHECKED]: period } },
-    });
+    await record([...failed]);
+    state.unrestored = [...failed];
     state.checked = period;
   };
-  state.checking ??= check().finally(() => (state.checking = undefined));
-  await state.checking;
+  if (state.checked !== period && checked !== period) {
+    const waitMs = since + API_SERVERS_MS - Date.now();
+    if (waitMs > 0) return waitMs;
+    state.checking ??= check().finally(() => (state.checking = undefined));
+    await state.checking;
+    return state.unrestored.includes(reconciled) ? RETRY_MS : 0;
+  }
+  const unrestored = checked === period ? ours.unrestored : state.unrestored;
+  if (!unrestored.includes(reconciled)) return 0;
+  // The RoleBindings are the only record of the owners, so they stay until the cache has the restored annotations.
+  const namespace = await cluster.get("v1/namespaces", reconciled);
+  const result = namespace ? await restore(namespace, since, { cluster, config, log }) : "same";
+  if (result !== "same") return RETRY_MS;
+  const others = unrestored.filter((one) => one !== reconciled);
+  await record(others, ours.resourceVersion);
   return 0;
 }
 
@@ -88,38 +136,25 @@ function getStart({
   return since === undefined ? undefined : Math.max(created, Date.parse(since));
 }
 
-/**
- * Restores the owners and members of a namespace from its RoleBindings, or removes them if it has none.
- *
- * @returns whether anything had to be changed
- */
+/** Restores the owners and members of a namespace from its RoleBindings, or removes them if it has none. */
 async function restore(
-  namespace: NamespaceObject,
+  namespace: Namespace,
   since: number,
   { cluster, config, log }: Pick<Context, "cluster" | "config" | "log">,
-): Promise<boolean> {
+): Promise<"same" | "changed" | "failed"> {
   const restored = await findRestored(namespace, since, config, cluster);
-  if (restored === undefined) return false;
-  const { name = "", uid, annotations: before } = namespace.metadata ?? {};
-  let written: Record<string, string> = {};
-  const write = (annotations: Record<string, string>) => {
-    written = annotations;
-    return cluster.apply("v1/namespaces", {
-      ...{ apiVersion: "v1", kind: "Namespace", metadata: { name, uid, annotations } },
-    });
-  };
+  if (restored === undefined) return "same";
+  const { name, uid, annotations: before } = namespace.metadata;
   try {
-    // If the other annotations leave no space, an empty list of owners closes the namespace.
-    const { metadata } = await write(restored).catch((error: { status?: number }) => {
-      if (error.status !== 422) throw error;
-      return write({ [OWNERS]: "[]" });
+    const { metadata } = await cluster.apply("v1/namespaces", {
+      ...{ apiVersion: "v1", kind: "Namespace", metadata: { name, uid, annotations: restored } },
     });
-    if (restored[OWNERS] !== "") {
+    if (restored[OWNERS]) {
       log.warn(
         { namespace: name, owners: restored[OWNERS] },
         "set the owners, members and creator of a namespace as in its RoleBindings, because users could change them while this plugin did not review all requests",
       );
-    } else if (before?.[OWNERS]) {
+    } else if (before[OWNERS]) {
       const command = getCommand(namespace);
       const hint = command === undefined ? "" : ". If they are right, run the command";
       log.warn(
@@ -128,14 +163,14 @@ async function restore(
       );
     }
     // With enforcement: warn, writes are only logged.
-    const isSent = metadata.resourceVersion !== undefined;
-    return isSent && Object.entries(written).some(([key, text]) => before?.[key] !== text);
+    return metadata.resourceVersion === undefined ? "same" : "changed";
   } catch (err) {
-    const { status = 0 } = err as { status?: number };
-    // One namespace must not stop the check of the others, for example if it was deleted in the meantime.
-    if (status < 400 || status === 429 || status >= 500) throw err;
-    log.error({ err, namespace: name }, "cannot restore the owners of a namespace");
-    return false;
+    // Users can cause each status, even 500 with an object that is too large for etcd. Other namespaces must go on.
+    log.error(
+      { err, namespace: name, command: `kubectl edit namespace ${name}` },
+      "cannot restore the owners of a namespace, so it is closed and keeps its RoleBindings. Remove the cause, such as large annotations. The server then restores the owners",
+    );
+    return "failed";
   }
 }
 
@@ -151,21 +186,22 @@ function getCommand(namespace: NamespaceObject): string | undefined {
 
 /** Returns the annotations of a namespace according to its RoleBindings, or undefined if nothing must change. */
 async function findRestored(
-  { metadata }: NamespaceObject,
+  { metadata, isEnding }: Namespace,
   since: number,
   config: Config,
   cluster: Cluster<Kept>,
 ): Promise<Record<string, string> | undefined> {
-  const { name = "", creationTimestamp, annotations = {} } = metadata ?? {};
+  const { name, creationTimestamp, annotations } = metadata;
   const bindings = await cluster.list(ROLE_BINDINGS, { namespace: name });
   const [owners, members] = (["owners", "members"] as const).map((who) =>
-    bindings.find((one) => isManaged(one, who, config)),
+    // A finalizer can keep a forged RoleBinding that an administrator has deleted.
+    bindings.find((one) => isManaged(one, who, config) && (isEnding || !one.terminating)),
   );
   if (owners === undefined) {
     const written = [OWNERS, MEMBERS, CREATOR].filter((key) => annotations[key]);
     // The webhooks have reviewed a namespace that is newer. Both times are in whole seconds.
     if (written.length === 0 || Date.parse(creationTimestamp ?? "") > since) return undefined;
-    return Object.fromEntries([OWNERS, ...written].map((key) => [key, ""]));
+    return Object.fromEntries(written.map((key) => [key, ""]));
   }
   const names = owners.subjects.map(toName);
   const restored = {

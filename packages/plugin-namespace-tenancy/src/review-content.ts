@@ -8,14 +8,9 @@ import {
   type Problem,
   type Write,
 } from "./messages.ts";
-import {
-  getOwnership,
-  getRole,
-  isAccountsOf,
-  isReserved,
-  type OwnedNamespace,
-} from "./ownership.ts";
+import { getRole, isAccountsOf, isReserved, type OwnedNamespace } from "./ownership.ts";
 import { MANAGED_NAMES } from "./reads.ts";
+import { readOwnership } from "./restore-owners.ts";
 import { type RoleBinding, toName } from "./role-bindings.ts";
 import { formatNames, isController, isKubelet, isNamed, quoteName } from "./users.ts";
 
@@ -53,7 +48,7 @@ export async function reviewContent(write: Write, context: Context): Promise<voi
   }
   const isBinding =
     resource.resource === "rolebindings" && resource.group === "rbac.authorization.k8s.io";
-  const ownership = getOwnership(found);
+  const ownership = await readOwnership(found, context);
   if (ownership.state === "unowned" || (await isReserved(namespace, context))) {
     if (config.unowned === "closed") return refuse(isClosed(namespace, "it has no owner"));
   } else if (ownership.state === "closed") {

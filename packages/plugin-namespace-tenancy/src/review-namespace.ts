@@ -20,6 +20,7 @@ import {
   OWNERS,
   PREFIX,
 } from "./ownership.ts";
+import { readOwnership } from "./restore-owners.ts";
 import type { State } from "./state.ts";
 import { formatNames, isController, isNamed, quoteName, type User } from "./users.ts";
 
@@ -158,12 +159,11 @@ async function findCreationProblems(
   if (problems.length > 0 || isProvisioner) return problems;
 
   const all = await cluster.list("v1/namespaces");
-  // While the webhooks are not registered, somebody else can write this user's name into the annotation.
-  const created = all.filter(
-    (one) =>
-      one.metadata.annotations?.[CREATOR] === username && getOwnership(one).state === "owned",
-  );
-  const names = new Set(created.map(({ metadata }) => metadata.name ?? ""));
+  const names = new Set<string>();
+  for (const one of all.filter(({ metadata }) => metadata.annotations[CREATOR] === username)) {
+    // While the webhooks are not registered, somebody else can write this user's name into the annotation.
+    if ((await readOwnership(one, context)).state === "owned") names.add(one.metadata.name);
+  }
   const now = Date.now();
   for (const [one, { creator: by, at }] of state.recent) {
     // The cache has the namespace after a moment. Forged reviews could otherwise fill the memory.
@@ -194,7 +194,7 @@ async function findUpdateProblems(
     return changed === undefined ? [] : [onlyAdministrators(user, name, changed)];
   }
   const isTheirs = !(await isReserved(name, context));
-  const now = isTheirs ? getOwnership(before) : ({ state: "unowned" } as const);
+  const now = isTheirs ? await readOwnership(before, context) : ({ state: "unowned" } as const);
   let role: "owner" | "member" | "outsider" = isProvisioner ? "owner" : "outsider";
   if (role !== "owner" && now.state === "owned") {
     const found = getRole(user, now);

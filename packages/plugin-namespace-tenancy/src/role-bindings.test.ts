@@ -273,9 +273,8 @@ describe("RoleBindings of namespace-tenancy", () => {
   });
 
   it("are written although the API server refuses to restore the owners of another namespace", async () => {
-    const sizes: Record<string, number> = { full: 3, "completely-full": 0 };
     const old = { creationTimestamp: "2026-01-01T00:00:00Z" };
-    const names = [...Object.keys(sizes), "team-a"];
+    const names = ["full", "team-a"];
     cluster = createCluster(
       ...names.map((name) => namespace(name, belongsTo(["eve"]), old)),
       ...names.map((name) =>
@@ -284,17 +283,15 @@ describe("RoleBindings of namespace-tenancy", () => {
     );
     const { apply } = cluster;
     cluster.apply = async (resource, object, options) => {
-      const { name = "", annotations: given = {} } = object.metadata ?? {};
-      const text = Object.values(given).join("");
-      if (resource === "v1/namespaces" && text.length >= (sizes[name] ?? Infinity)) {
-        throw Object.assign(new Error("annotations: Too long"), { status: 422 });
+      if (object.metadata?.name === "full") {
+        throw Object.assign(new Error("etcdserver: request is too large"), { status: 500 });
       }
       return apply(resource, object, options);
     };
     await register();
     await create("v1/namespaces", namespace("new", belongsTo(["alice"])));
     await run();
-    expect((await annotations("full"))?.[OWNERS]).to.equal("[]");
+    expect(await bindings("full")).to.deep.equal({ "gatewright-owners": "admin: alice" });
     expect((await annotations("team-a"))?.[OWNERS]).to.equal('["alice"]');
     expect(await bindings("new")).to.deep.equal({ "gatewright-owners": "admin: alice" });
   });

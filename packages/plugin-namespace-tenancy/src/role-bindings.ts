@@ -41,16 +41,25 @@ export async function reconcileRoleBindings(
       (before?.creator ?? "") === creator;
     const isHeld = isEnding && names.length > 0 && mayNeedTenants(namespace, held.length);
     const wasHeld = before !== undefined && held.includes(before);
+    // A deleted RoleBinding gives access until its last finalizer is gone, and users could add finalizers.
+    const finalizers = before?.finalizers.filter((one) => one === FINALIZER && isHeld && isRole);
+    if (before?.terminating !== undefined && finalizers?.length !== before.finalizers.length) {
+      const metadata = { ...before.terminating.metadata, finalizers };
+      await cluster.update(ROLE_BINDINGS, { ...before.terminating, metadata });
+      return;
+    }
     if (isRole && isSame && isHeld === wasHeld) return;
     // In a terminating namespace, the API server creates nothing.
     if (isEnding && !isRole) return;
     // The roleRef of a RoleBinding cannot change.
     if (!isEnding && before !== undefined && (names.length === 0 || !isRole)) {
       await cluster.delete(ROLE_BINDINGS, MANAGED[who], { namespace: name });
+      // The deletion starts the next call, which removes the finalizers.
+      if (before.finalizers.length > 0) return;
     }
     if (!isEnding && names.length === 0) return;
     const labels = { "app.kubernetes.io/managed-by": "gatewright" };
-    await cluster.apply(ROLE_BINDINGS, {
+    const written = cluster.apply(ROLE_BINDINGS, {
       apiVersion: `${API_GROUP}/v1`,
       kind: "RoleBinding",
       metadata: {
@@ -61,6 +70,14 @@ export async function reconcileRoleBindings(
       },
       roleRef: { apiGroup: API_GROUP, kind: "ClusterRole", name: config.clusterRoles[who] },
       subjects: names.map(toSubject),
+    });
+    await written.catch(async (error: { status?: number }) => {
+      // Users could make a RoleBinding too large for a change, to keep their access. The next call creates a new one.
+      const hasRemoved = before?.subjects.some((one) => !names.includes(toName(one)));
+      if (hasRemoved && !isEnding && [403, 413, 422, 500].includes(error.status ?? 0)) {
+        await cluster.delete(ROLE_BINDINGS, MANAGED[who], { namespace: name });
+      }
+      throw error;
     });
     log.info({ roleBinding: MANAGED[who], subjects: names.length }, "wrote a RoleBinding");
   };
@@ -86,7 +103,7 @@ function mayNeedTenants({ remainingFinalizers }: Namespace, held: number): boole
 
 /** Returns whether a RoleBinding gives the owners or members of a namespace their ClusterRole. */
 export function isManaged(
-  { name, roleRef }: Kept[typeof ROLE_BINDINGS],
+  { name, roleRef }: DeepReadonly<Kept[typeof ROLE_BINDINGS]>,
   who: keyof typeof MANAGED,
   { clusterRoles }: Config,
 ): boolean {

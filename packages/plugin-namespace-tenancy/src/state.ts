@@ -14,6 +14,8 @@ export interface State {
   readonly log: Logger;
   /** The uid of the webhook configuration for which all owners were checked. */
   checked: string | undefined;
+  /** Namespaces whose owners this check could not restore. The cache gets this list later. */
+  unrestored: readonly string[];
   /** The check of all owners that runs now. */
   checking: Promise<void> | undefined;
 }
@@ -42,6 +44,6 @@ export function createState({ webhook, namespaceSelectors, log }: SetupContext):
     .filter((key) => key !== NAME_LABEL);
   return {
     ...{ webhook, excluded, selectedLabels, log },
-    ...{ recent: new Map(), checked: undefined, checking: undefined },
+    ...{ recent: new Map(), checked: undefined, unrestored: [], checking: undefined },
   };
 }
