@@ -141,6 +141,22 @@ importers:
         specifier: 2.9.1
         version: 2.9.1
 
+  examples/recipes:
+    dependencies:
+      '@gatewright/core':
+        specifier: workspace:^
+        version: link:../../packages/core
+    devDependencies:
+      '@gatewright/kubernetes':
+        specifier: workspace:^
+        version: link:../../packages/kubernetes
+      '@gatewright/testing':
+        specifier: workspace:^
+        version: link:../../packages/testing
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
+
   examples/server:
     dependencies:
       '@gatewright/core':

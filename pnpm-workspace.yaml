@@ -2,6 +2,7 @@ packages:
   - "packages/*"
   # Not examples/custom-webhook: a stranger's project, which npm installs from packed tarballs.
   - examples/server
+  - examples/recipes
   - e2e
   - bench
   # Etcd clusters, simulated nodes and builds of Kubernetes, for our own tests.

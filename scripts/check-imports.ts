@@ -19,7 +19,7 @@ const unlistedFolders = readdirSync("packages/core/src", { withFileTypes: true }
   .filter((name) => !(coreFolders as readonly string[]).includes(name));
 const sources = globSync([
   "packages/*/src/**/*.ts",
-  "examples/server/src/**/*.ts",
+  "examples/{recipes,server}/src/**/*.ts",
   "{e2e,bench,scripts,test-infra}/**/*.ts",
 ]).filter((file) => !hasUsing(file));
 

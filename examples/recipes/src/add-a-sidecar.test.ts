@@ -1,0 +1,37 @@
+import assert from "node:assert/strict";
+import { creates, PluginTester } from "@gatewright/testing";
+import plugin from "./add-a-sidecar.ts";
+
+const image = "registry.example.com/log-shipper:1.4";
+const pod = (shipLogs: string, spec = {}) => ({
+  apiVersion: "v1",
+  kind: "Pod",
+  metadata: { name: "web", labels: { "example.com/ship-logs": shipLogs } },
+  spec: { containers: [{ name: "web", image: "nginx" }], ...spec },
+});
+
+// PluginTester also checks that a second call adds no second sidecar.
+PluginTester.run(plugin, {
+  config: { image },
+  allows: [
+    { name: "a Pod that wants no sidecar", request: creates(pod("false")) },
+    {
+      name: "a Pod with its own log-shipper",
+      request: creates(pod("true", { containers: [{ name: "log-shipper", image: "own" }] })),
+    },
+  ],
+  patches: [
+    {
+      request: creates(pod("true")),
+      object: ({ spec }) => assert.equal(spec.initContainers[0].image, image),
+    },
+    {
+      name: "the sidecar starts before other init containers",
+      request: creates(pod("true", { initContainers: [{ name: "migrate", image: "flyway" }] })),
+      object({ spec }) {
+        assert.equal(spec.initContainers[0].name, "log-shipper");
+        assert.equal(spec.initContainers[1].name, "migrate");
+      },
+    },
+  ],
+});

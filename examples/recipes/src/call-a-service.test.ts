@@ -1,0 +1,45 @@
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { creates, PluginTester, updates } from "@gatewright/testing";
+import plugin from "./call-a-service.ts";
+
+const scanner = createServer(({ url = "" }, response) => {
+  const answer = url.endsWith("busy") ? {} : { critical: url.endsWith("old") ? 2 : 0 };
+  response.setHeader("connection", "close").end(JSON.stringify(answer));
+});
+await once(scanner.listen(0, "127.0.0.1").unref(), "listening");
+
+const pod = (image: string, spec = {}) => ({
+  apiVersion: "v1",
+  kind: "Pod",
+  metadata: { name: "web" },
+  spec: { containers: [{ name: "web", image }], ...spec },
+});
+const [good, bad] = [pod("nginx:1.29"), pod("nginx:old")];
+const debugged = pod("nginx:1.29", { ephemeralContainers: [{ name: "sh", image: "nginx:old" }] });
+const message = "nginx:old has 2 critical flaws";
+
+PluginTester.run(plugin, {
+  config: { url: `http://127.0.0.1:${(scanner.address() as AddressInfo).port}` },
+  allows: [
+    creates(good),
+    { name: "an image that the Pod already has", request: updates(bad, bad) },
+    {
+      name: "an answer without a number",
+      request: creates(pod("nginx:busy")),
+      warnings: ["nginx:busy was not scanned"],
+    },
+    {
+      name: "a scanner that is down",
+      request: creates(bad),
+      config: { url: "http://127.0.0.1:2" },
+      warnings: ["nginx:old was not scanned"],
+    },
+  ],
+  denies: [
+    { request: creates(bad), message },
+    { request: updates(good, bad), message },
+    { request: updates(good, debugged, { subResource: "ephemeralcontainers" }), message },
+  ],
+});

@@ -1,0 +1,41 @@
+import { type DeepReadonly, definePlugin, type Kinds } from "@gatewright/core";
+
+function getImages(pod: DeepReadonly<Kinds["v1/pods"]> | null) {
+  const { initContainers, containers, ephemeralContainers } = pod?.spec ?? {};
+  const all = [initContainers, containers, ephemeralContainers].flatMap((list) => list ?? []);
+  return new Set(all.map(({ image = "" }) => image));
+}
+
+export default definePlugin({
+  name: "call-a-service",
+  config: {
+    type: "object",
+    additionalProperties: false,
+    required: ["url"],
+    properties: { url: { type: "string" } },
+  },
+  connects: ({ url }) => [url],
+  validate: {
+    // `kubectl set image` is an UPDATE, and `kubectl debug` adds an ephemeral container.
+    on: { "v1/pods": ["CREATE", "UPDATE"], "v1/pods/ephemeralcontainers": ["UPDATE"] },
+    async handle({ object, oldObject }, { config, signal, deny, warn, log }) {
+      // One timeout for all images. After the plugin's deadline, it is too late for a warning.
+      const timeout = AbortSignal.any([signal, AbortSignal.timeout(3_000)]);
+      const oldImages = getImages(oldObject);
+      for (const image of getImages(object)) {
+        if (oldImages.has(image)) continue;
+        try {
+          const url = new URL(`/flaws?image=${encodeURIComponent(image)}`, config.url);
+          const response = await fetch(url, { signal: timeout });
+          if (!response.ok) throw new Error(`the scanner answered ${response.status}`);
+          const { critical } = (await response.json()) as { critical?: unknown };
+          if (typeof critical !== "number") throw new Error("the answer has no number of flaws");
+          if (critical > 0) deny(`${image} has ${critical} critical flaws`);
+        } catch (error) {
+          warn(`${image} was not scanned`);
+          log.error({ err: error, image }, "the scanner failed");
+        }
+      }
+    },
+  },
+});

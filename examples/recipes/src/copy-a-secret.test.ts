@@ -1,0 +1,37 @@
+import assert from "node:assert/strict";
+import { createFakeCluster, creates, PluginTester, reconcile } from "@gatewright/testing";
+import { it } from "mocha";
+import plugin from "./copy-a-secret.ts";
+
+const namespace = (name: string, copy?: string) => ({
+  apiVersion: "v1",
+  kind: "Namespace",
+  metadata: { name, labels: { "example.com/copy-registry": copy } },
+});
+const secret = (namespace: string, token: string) => ({
+  apiVersion: "v1",
+  kind: "Secret",
+  metadata: { name: "registry", namespace },
+  data: { token: btoa(token) },
+});
+
+PluginTester.run(plugin, {
+  allows: [creates(namespace("guests", "false"))],
+  patches: [{ request: creates(namespace("shop")), object: namespace("shop", "true") }],
+});
+
+it("copy-a-secret creates and updates the copies in namespaces with the label", async () => {
+  const cluster = createFakeCluster({
+    objects: [
+      ...[namespace("platform"), secret("platform", "new")],
+      ...[namespace("shop", "true"), secret("shop", "old")],
+      ...[namespace("search", "true"), namespace("guests", "false")],
+    ],
+  });
+  await reconcile(plugin(), { cluster });
+  const { items } = await cluster.list("v1/secrets");
+  await cluster.close();
+  const found = items.map(({ metadata, data }) => [metadata?.namespace, { ...(data as object) }]);
+  const data = { token: btoa("new") };
+  assert.deepEqual(Object.fromEntries(found), { platform: data, shop: data, search: data });
+});

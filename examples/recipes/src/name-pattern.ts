@@ -1,0 +1,19 @@
+import { definePlugin, SYSTEM_CONTROLLERS } from "@gatewright/core";
+
+// Without ^ and $, a part of the name would be enough.
+const PATTERN = /^[a-z][a-z0-9]*-(dev|staging|prod)(-[a-z0-9]+)?$/;
+
+export default definePlugin({
+  name: "name-pattern",
+  validate: {
+    // A name never changes, so older namespaces keep working.
+    on: { "v1/namespaces": ["CREATE"] },
+    exemptUsernames: SYSTEM_CONTROLLERS,
+    handle({ object }, { deny }) {
+      if (PATTERN.test(object.metadata.name ?? "")) return;
+      deny("must be TEAM-dev, TEAM-staging or TEAM-prod, with an optional suffix: shop-dev-2", {
+        field: "metadata.name",
+      });
+    },
+  },
+});

@@ -1,0 +1,36 @@
+import { createFakeCluster, deletes, PluginTester, updates } from "@gatewright/testing";
+import plugin from "./protect-argo-cd.ts";
+
+const configMap = (currency: string, metadata = {}) => ({
+  apiVersion: "v1",
+  kind: "ConfigMap",
+  metadata: {
+    name: "settings",
+    annotations: { "argocd.argoproj.io/tracking-id": "shop:/ConfigMap:default/settings" },
+    ...metadata,
+  },
+  data: { currency },
+});
+const [stored, changed] = [configMap("EUR"), configMap("USD")];
+const message = "the Argo CD application shop manages settings: change it in Git";
+
+PluginTester.run(plugin, {
+  cluster: () =>
+    createFakeCluster({
+      can: ({ username }, { verb }) => username === "on-call" && verb === "bypass-argo-cd",
+    }),
+  allows: [
+    updates(stored, changed, { user: "on-call" }),
+    { name: "a finalizer", request: updates(stored, configMap("EUR", { finalizers: ["a.b/c"] })) },
+    { name: "a copy", request: deletes(configMap("EUR", { name: "copy" })) },
+  ],
+  denies: [
+    { request: updates(stored, changed), message },
+    { request: deletes(stored), message },
+    {
+      name: "the removal of the annotation",
+      request: updates(stored, configMap("EUR", { annotations: {} })),
+      message,
+    },
+  ],
+});

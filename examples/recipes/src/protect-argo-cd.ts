@@ -1,0 +1,39 @@
+import {
+  type DeepReadonly,
+  definePlugin,
+  type KubernetesObject,
+  SYSTEM_CONTROLLERS,
+} from "@gatewright/core";
+
+const TRACKING_ID = "argocd.argoproj.io/tracking-id";
+const ARGO_CD = "system:serviceaccount:argocd:argocd-application-controller";
+
+/** Leaves out the status, finalizers and other annotations, which controllers change. */
+function getContent(object: DeepReadonly<KubernetesObject> | null) {
+  const { labels, annotations } = object?.metadata ?? {};
+  const metadata = { labels, id: annotations?.[TRACKING_ID] };
+  return JSON.stringify({ ...object, metadata, status: undefined });
+}
+
+export default definePlugin({
+  name: "protect-argo-cd",
+  validate: {
+    on: {
+      "apps/v1/deployments": ["UPDATE", "DELETE"],
+      "apps/v1/statefulsets": ["UPDATE", "DELETE"],
+      "v1/services": ["UPDATE", "DELETE"],
+      "v1/configmaps": ["UPDATE", "DELETE"],
+    },
+    exemptUsernames: [ARGO_CD, ...SYSTEM_CONTROLLERS],
+    async handle({ object, oldObject, namespace, resource }, { can, deny }) {
+      const { name, annotations } = oldObject.metadata;
+      const id = annotations?.[TRACKING_ID];
+      // The copy of an object has the id of the original, and Argo CD ignores the copy.
+      if (!id?.endsWith(`/${oldObject.kind}:${namespace}/${name}`)) return;
+      if (getContent(object) === getContent(oldObject)) return;
+      const key = `${oldObject.apiVersion}/${resource.resource}`;
+      if (await can({ verb: "bypass-argo-cd", resource: key, namespace, name })) return;
+      deny(`the Argo CD application ${id.split(":")[0]} manages ${name}: change it in Git`);
+    },
+  },
+});

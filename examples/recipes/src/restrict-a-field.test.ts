@@ -1,0 +1,32 @@
+import { PluginTester, updates } from "@gatewright/testing";
+import plugin from "./restrict-a-field.ts";
+
+const metadata = { name: "web" };
+const deployment = (spec: object) => ({
+  apiVersion: "apps/v1",
+  kind: "Deployment",
+  metadata,
+  spec,
+});
+const scale = (spec: object) => ({ apiVersion: "autoscaling/v1", kind: "Scale", metadata, spec });
+const [two, ten] = [deployment({ replicas: 2 }), deployment({ replicas: 10 })];
+const message = "only the group sre may change this field";
+
+PluginTester.run(plugin, {
+  config: { group: "sre" },
+  allows: [
+    { name: "a member of the group", request: updates(two, ten, { groups: ["sre"] }) },
+    { name: "another field", request: updates(two, deployment({ replicas: 2, paused: true })) },
+  ],
+  denies: [
+    { request: updates(two, ten, { groups: ["developers"] }), message, field: "spec.replicas" },
+    {
+      name: "kubectl scale --replicas=0, which sends no number",
+      request: updates(scale({ replicas: 2 }), scale({}), {
+        resource: "apps/v1/deployments",
+        subResource: "scale",
+      }),
+      message,
+    },
+  ],
+});

@@ -1,0 +1,21 @@
+import { definePlugin, SYSTEM_CONTROLLERS } from "@gatewright/core";
+
+export default definePlugin({
+  name: "restrict-a-field",
+  config: {
+    type: "object",
+    additionalProperties: false,
+    required: ["group"],
+    properties: { group: { type: "string" } },
+  },
+  validate: {
+    // `kubectl scale` updates the subresource, not the Deployment.
+    on: { "apps/v1/deployments": ["UPDATE"], "apps/v1/deployments/scale": ["UPDATE"] },
+    exemptUsernames: SYSTEM_CONTROLLERS,
+    handle({ object, oldObject, userInfo }, { config, deny }) {
+      if (object.spec?.replicas === oldObject.spec?.replicas) return;
+      if (userInfo.groups?.includes(config.group)) return;
+      deny(`only the group ${config.group} may change this field`, { field: "spec.replicas" });
+    },
+  },
+});

@@ -1,0 +1,34 @@
+import { createFakeCluster, creates, PluginTester, updates } from "@gatewright/testing";
+import plugin from "./unique-values.ts";
+
+const service = (name: string, hosts: string) => ({
+  apiVersion: "v1",
+  kind: "Service",
+  metadata: {
+    name,
+    namespace: "default",
+    annotations: { "external-dns.alpha.kubernetes.io/hostname": hosts },
+  },
+});
+const web = service("web", "shop.example.com");
+const search = service("search", "search.example.com");
+const duplicate = service("search", "shop.example.com");
+const message = "shop.example.com belongs to the Service default/web";
+
+PluginTester.run(plugin, {
+  cluster: () => createFakeCluster({ objects: [web] }),
+  allows: [
+    creates(search),
+    { name: "the owner itself", request: creates(web) },
+    { name: "a duplicate that is older than the plugin", request: updates(duplicate, duplicate) },
+  ],
+  denies: [
+    { request: creates(duplicate), message },
+    { request: updates(search, duplicate), message },
+    {
+      name: "another spelling, in a list",
+      request: creates(service("search", "a.example.com, Shop.example.com.")),
+      message,
+    },
+  ],
+});

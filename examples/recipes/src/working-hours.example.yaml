@@ -1,0 +1,29 @@
+# Without working days, the result is the same on each day. Try `days: [Mon, Tue, Wed, Thu, Fri]`.
+config: { timeZone: Europe/Berlin, days: [] }
+denied:
+  - apply:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: web
+      spec:
+        replicas: 2
+        selector: { matchLabels: { app: web } }
+        template:
+          metadata: { labels: { app: web } }
+          spec:
+            containers: [{ name: web, image: "nginx:1.29" }]
+    message: "metadata.annotations: no rollouts outside of working hours. In an emergency, set example.com/emergency to a new reason"
+allowed:
+  - apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: web
+      annotations: { example.com/emergency: checkout is down }
+    spec:
+      replicas: 2
+      selector: { matchLabels: { app: web } }
+      template:
+        metadata: { labels: { app: web } }
+        spec:
+          containers: [{ name: web, image: "nginx:1.29" }]

@@ -1,0 +1,51 @@
+import { mock } from "node:test";
+import { creates, PluginTester, updates } from "@gatewright/testing";
+import { after, before, describe } from "mocha";
+import plugin from "./working-hours.ts";
+
+const deployment = (image: string, reason?: string, replicas = 2) => ({
+  apiVersion: "apps/v1",
+  kind: "Deployment",
+  metadata: { name: "web", annotations: { "example.com/emergency": reason } },
+  spec: { replicas, template: { spec: { containers: [{ name: "web", image }] } } },
+});
+const request = updates(deployment("web:1"), deployment("web:2"));
+const message = /^no rollouts outside of working hours/;
+
+describe("on a Friday in summer, at 16:00 in Berlin", () => {
+  before(() => mock.timers.enable({ apis: ["Date"], now: new Date("2026-07-03T14:00:00Z") }));
+  after(() => mock.timers.reset());
+
+  PluginTester.run(plugin, {
+    config: { timeZone: "Europe/Berlin" },
+    allows: [
+      { name: "15:00 in London", request, config: { timeZone: "Europe/London" } },
+      { name: "8:00 in Denver", request, config: { timeZone: "America/Denver" } },
+      { name: "scaling", request: updates(deployment("web:1"), deployment("web:1", undefined, 9)) },
+      {
+        name: "an emergency",
+        request: updates(deployment("web:1"), deployment("web:2", "outage")),
+        auditAnnotations: { emergency: "outage" },
+      },
+    ],
+    denies: [
+      { request, message },
+      { request: creates(deployment("web:1")), message },
+      { name: "7:00 in Phoenix", request, config: { timeZone: "America/Phoenix" }, message },
+      {
+        name: "Saturday in Auckland",
+        request,
+        config: { timeZone: "Pacific/Auckland", fromHour: 0 },
+        message,
+      },
+      {
+        name: "the reason of an earlier emergency",
+        request: updates(deployment("web:1", "outage"), deployment("web:2", "outage")),
+        message,
+      },
+    ],
+    rejectsConfig: [
+      { config: { timeZone: "UTC", fromHour: 22 }, message: /greater than fromHour/ },
+    ],
+  });
+});

@@ -1,0 +1,43 @@
+import { definePlugin } from "@gatewright/core";
+
+const REASON = "example.com/emergency";
+const DAYS = ["Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"];
+const FORMAT = { weekday: "short", hour: "numeric", hourCycle: "h23" } as const;
+
+export default definePlugin({
+  name: "working-hours",
+  config: {
+    type: "object",
+    additionalProperties: false,
+    required: ["timeZone"],
+    properties: {
+      timeZone: { type: "string" },
+      days: { type: "array", items: { type: "string", enum: DAYS }, default: DAYS.slice(0, 5) },
+      fromHour: { type: "integer", minimum: 0, maximum: 23, default: 8 },
+      untilHour: { type: "integer", minimum: 1, maximum: 24, default: 16 },
+    },
+  },
+  checkConfig({ fromHour, untilHour }) {
+    if (fromHour >= untilHour) throw new Error("/untilHour: must be greater than fromHour");
+  },
+  // With an unknown time zone, the server does not start.
+  setup: ({ config: { timeZone } }) => new Intl.DateTimeFormat("en-US", { ...FORMAT, timeZone }),
+  validate: {
+    on: { "apps/v1/deployments": ["CREATE", "UPDATE"] },
+    handle({ object, oldObject }, { config, state: clock, deny, audit }) {
+      const template = JSON.stringify(object.spec?.template);
+      if (template === JSON.stringify(oldObject?.spec?.template)) return;
+      const parts = clock.formatToParts(Date.now());
+      const now = Object.fromEntries(parts.map(({ type, value }) => [type, value]));
+      const [day, hour] = [now["weekday"] ?? "", Number(now["hour"])];
+      if (config.days.includes(day) && hour >= config.fromHour && hour < config.untilHour) return;
+      // The annotation stays on the Deployment, so only a new reason counts.
+      const reason = object.metadata.annotations?.[REASON];
+      const isNew = reason !== oldObject?.metadata.annotations?.[REASON];
+      if (reason && isNew) return audit("emergency", reason);
+      deny(`no rollouts outside of working hours. In an emergency, set ${REASON} to a new reason`, {
+        field: "metadata.annotations",
+      });
+    },
+  },
+});
