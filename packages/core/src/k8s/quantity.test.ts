@@ -9,6 +9,10 @@ describe("parseQuantity(quantity)", () => {
     const invalid = [undefined, "lots", "1 Gi", "1KB"].map(parseQuantity);
     expect(invalid).to.deep.equal([undefined, undefined, undefined, undefined]);
   });
+
+  it("accepts a sign, which the API server does not remove", () => {
+    expect(["+21Gi", "+5", "-500m"].map(parseQuantity)).to.deep.equal([21 * 2 ** 30, 5, -0.5]);
+  });
 });
 
 describe("checkQuantities(quantities, pointer)", () => {
@@ -30,6 +34,7 @@ describe("checkQuantities(quantities, pointer)", () => {
       ["ephemeral-storage", "2GB", '"2GB" is no quantity: use 2Gi'],
       ["hugepages-2Mi", "4m", '"4m" is only 0.004 bytes: use 4Mi'],
       ["cpu", "500Mi", '"500Mi" is no number of CPUs: use a quantity such as 500m or 2'],
+      ["cpu", "-1", '"-1" is negative'],
       ["pods", "500m", '"500m" is not a whole number'],
     ] as const) {
       expect(() => check({ b: { [resource]: quantity } })).to.throw(`/a/b/${resource}: ${message}`);

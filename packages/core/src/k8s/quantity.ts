@@ -15,7 +15,8 @@ const MIN_BYTES = 2 ** 20;
  */
 export function parseQuantity(quantity: unknown): number | undefined {
   const [, number, suffix = ""] =
-    /^(\d+\.?\d*|\.\d+)([eE][-+]?\d+|[numk]|[MGTPE]|[KMGTPE]i)?$/.exec(String(quantity)) ?? [];
+    /^([-+]?(?:\d+\.?\d*|\.\d+))([eE][-+]?\d+|[numk]|[MGTPE]|[KMGTPE]i)?$/.exec(String(quantity)) ??
+    [];
   if (number === undefined) return undefined;
   if (suffix.endsWith("i")) return Number(number) * 1024 ** ("KMGTPE".indexOf(suffix[0] ?? "") + 1);
   return Number(number + (DECIMAL_SUFFIXES[suffix] ?? suffix));
@@ -47,6 +48,7 @@ export function findQuantityMistakes(quantities: object, pointer: string): Confi
 
 function findMistake(resource: string, text: string): string | undefined {
   const amount = parseQuantity(text);
+  if ((amount ?? 0) < 0) return `"${text}" is negative`;
   if (/(^|\.)cpu$/.test(resource)) {
     if (amount !== undefined && !/[MGTPE]$|i$/.test(text)) return undefined;
     return `"${text}" is no number of CPUs: use a quantity such as 500m or 2`;
