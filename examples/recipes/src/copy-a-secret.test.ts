@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import type { Kinds } from "@gatewright/core";
 import { createFakeCluster, creates, PluginTester, reconcile } from "@gatewright/testing";
 import { it } from "mocha";
 import plugin from "./copy-a-secret.ts";
@@ -6,7 +7,7 @@ import plugin from "./copy-a-secret.ts";
 const namespace = (name: string, copy?: string) => ({
   apiVersion: "v1",
   kind: "Namespace",
-  metadata: { name, labels: { "example.com/copy-registry": copy } },
+  metadata: { name, labels: copy ? { "example.com/copy-registry": copy } : {} },
 });
 const secret = (namespace: string, token: string) => ({
   apiVersion: "v1",
@@ -31,7 +32,10 @@ it("copy-a-secret creates and updates the copies in namespaces with the label", 
   await reconcile(plugin(), { cluster });
   const { items } = await cluster.list("v1/secrets");
   await cluster.close();
-  const found = items.map(({ metadata, data }) => [metadata?.namespace, { ...(data as object) }]);
-  const data = { token: btoa("new") };
-  assert.deepEqual(Object.fromEntries(found), { platform: data, shop: data, search: data });
+  const secrets = items as Kinds["v1/secrets"][];
+  const found = secrets.map(({ metadata, data }) => [
+    metadata.namespace,
+    atob(data?.["token"] ?? ""),
+  ]);
+  assert.deepEqual(Object.fromEntries(found), { platform: "new", shop: "new", search: "new" });
 });

@@ -1,0 +1,293 @@
+import { once } from "node:events";
+import { createServer as createHttpServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { join } from "node:path";
+import { createServer, type KubernetesObject, type Plugin } from "@gatewright/core";
+import { connectCluster } from "@gatewright/kubernetes";
+import { useControlPlane } from "@gatewright/test-infra/shared-control-plane";
+import {
+  type ApiResponse,
+  type ControlPlane,
+  registerServer,
+  waitUntil,
+} from "@gatewright/testing/control-plane";
+import { expect } from "chai";
+import { afterEach, before, describe, it } from "mocha";
+import { parse } from "yaml";
+import type { Example } from "../../../packages/policies/test/policies.ts";
+import { names, readRecipeFile } from "./recipes.ts";
+
+const RBAC = "rbac.authorization.k8s.io";
+const ALL = { apiGroups: ["*"], resources: ["*"] };
+const VERBS = ["get", "list", "watch", "create", "update", "patch", "delete"];
+const USERS = { alice: ["developers"], bob: ["developers", "sre"], gatewright: [] };
+
+let plane: ControlPlane;
+/** The namespace of the current test. */
+let namespace: string;
+let uninstall: (() => Promise<void>) | undefined;
+
+describe("recipes on a real API server", () => {
+  before(async () => {
+    plane = await useControlPlane(import.meta.filename, {
+      users: USERS,
+      controllerManagerArgs: ["--horizontal-pod-autoscaler-sync-period=1s"],
+    });
+    await grant("Group", "developers", [{ ...ALL, verbs: VERBS }]);
+    const schema = {
+      openAPIV3Schema: { type: "object", "x-kubernetes-preserve-unknown-fields": true },
+    };
+    const versions = ["v1", "v1beta1"].map((name) => ({
+      name,
+      schema,
+      served: true,
+      storage: name === "v1",
+    }));
+    await store({
+      apiVersion: "apiextensions.k8s.io/v1",
+      kind: "CustomResourceDefinition",
+      metadata: { name: "databases.example.com" },
+      spec: {
+        group: "example.com",
+        scope: "Namespaced",
+        names: { kind: "Database", plural: "databases" },
+        versions,
+      },
+    });
+  });
+  afterEach(async () => {
+    await uninstall?.();
+    uninstall = undefined;
+  });
+
+  for (const name of names) {
+    it(`${name} gives the answers in its example`, async () => {
+      const { allowed = [], denied = [], changed = [] } = await install(name);
+      expect([...allowed, ...denied, ...changed]).not.to.have.length(0);
+      for (const { apply: object, delete: deleted, message } of denied) {
+        const options = { method: "DELETE", user: "alice" };
+        expectDenial(
+          await (object ? apply(object) : plane.request(pathOf(deleted ?? expect.fail()), options)),
+          message,
+        );
+      }
+      for (const { apply: object, to } of changed)
+        expect((await apply(object)).body).to.containSubset(to);
+      for (const object of allowed) expectSuccess(await apply(object));
+    });
+  }
+
+  it("call-a-service checks each way into a Pod, and warns if the scanner hangs", async () => {
+    await using scanner = createHttpServer(({ url = "" }, response) => {
+      if (url.endsWith("slow")) return;
+      response.end(JSON.stringify({ critical: url.endsWith("old") ? 2 : 0 }));
+    });
+    await once(scanner.listen(0, "127.0.0.1"), "listening");
+    await install("call-a-service", {
+      url: `http://127.0.0.1:${(scanner.address() as AddressInfo).port}`,
+    });
+    await kubectl("run web --image=new");
+    for (const command of [
+      "run a --image=old",
+      "set image pod/web web=old",
+      "debug web --image=old",
+    ]) {
+      await kubectl(command, { denial: "old has 2 critical flaws" });
+    }
+    expect((await kubectl("run b --image=slow")).stderr).to.contain("slow was not scanned");
+    scanner.closeAllConnections();
+  });
+
+  it("add-a-sidecar changes the Pods of a Deployment", async () => {
+    await install("add-a-sidecar");
+    const labels = { "example.com/ship-logs": "true" };
+    const template = {
+      metadata: { labels },
+      spec: { containers: [{ name: "web", image: "nginx" }] },
+    };
+    const spec = { selector: { matchLabels: labels }, template };
+    await store({ apiVersion: "apps/v1", kind: "Deployment", metadata: { name: "web" }, spec });
+    const pods = `/api/v1/namespaces/${namespace}/pods`;
+    const pod = await waitUntil(async () => (await plane.request(pods)).body.items[0], {
+      what: "a Pod",
+    });
+    expect(pod.spec.initContainers)
+      .to.have.length(1)
+      .and.containSubset([{ name: "log-shipper" }]);
+  });
+
+  it("restrict-a-field lets only the group and the autoscaler scale", async () => {
+    await install("restrict-a-field");
+    await kubectl("scale deployment web --replicas=0", { denial: "only the group sre" });
+    await kubectl("scale deployment web --replicas=1", { user: "bob" });
+    await kubectl("autoscale deployment web --min=3 --max=4");
+    const path = `/apis/apps/v1/namespaces/${namespace}/deployments/web`;
+    await waitUntil(async () => (await plane.request(path)).body.spec.replicas === 3, {
+      what: "the autoscaler",
+    });
+  });
+
+  it("name-pattern checks generated names", async () => {
+    await install("name-pattern");
+    const create = (generateName: string) =>
+      plane.request("/api/v1/namespaces", { body: { metadata: { generateName } } });
+    expectSuccess(await create("shop-dev-"));
+    expectDenial(await create("shop-dev"), "must be TEAM-dev");
+  });
+
+  it("custom-resource checks other versions", async () => {
+    await install("custom-resource");
+    const database = {
+      apiVersion: "example.com/v1beta1",
+      kind: "Database",
+      metadata: { name: "a" },
+    };
+    expectDenial(await apply({ ...database, spec: { tier: "production" } }), "at least 3 replicas");
+  });
+
+  it("copy-a-secret copies the Secret, follows its changes, and restores a deleted copy", async () => {
+    const { existing = [] } = await install("copy-a-secret");
+    const source = existing[1] ?? expect.fail();
+    const copyIn = (namespace: string) => ({
+      ...source,
+      metadata: { name: "registry", namespace },
+    });
+    const waitForCopy = (data: unknown) =>
+      waitUntil(
+        async () =>
+          expect((await plane.request(pathOf(copyIn("new")))).body.data).to.deep.equal(data),
+        { what: "the copy" },
+      );
+    // The API server refuses each change of this Secret. The other namespace must get its copy anyway.
+    await store({ ...copyIn(namespace), data: {}, immutable: true });
+    await kubectl(`label namespace ${namespace} example.com/copy-registry=true`);
+    await kubectl("create namespace new");
+    await waitForCopy({ token: btoa("one") });
+    const data = { password: btoa("two") };
+    await store({ ...source, data });
+    await waitForCopy(data);
+    expectSuccess(await plane.request(pathOf(copyIn("new")), { method: "DELETE" }));
+    await waitForCopy(data);
+    expect((await plane.request(pathOf(copyIn("default")))).status).to.equal(404);
+  });
+
+  it("working-hours allows scaling, but no restart after an emergency", async () => {
+    const { allowed = [] } = await install("working-hours");
+    await store(allowed[0] ?? expect.fail());
+    await kubectl('patch deployment web --patch={"spec":{"replicas":0}}');
+    await kubectl("rollout restart deployment web", {
+      denial: "no rollouts outside of working hours",
+    });
+  });
+
+  it("team-limits counts each spelling of a quantity", async () => {
+    const { allowed = [] } = await install("team-limits");
+    for (const storage of ["+21Gi", "1e12", "0.5Ti"]) {
+      const spec = { accessModes: ["ReadWriteOnce"], resources: { requests: { storage } } };
+      expectDenial(await apply({ ...(allowed[0] ?? expect.fail()), spec }), "its limit is 100Gi");
+    }
+  });
+
+  it("protect-argo-cd allows Argo CD, and users with the verb bypass-argo-cd", async () => {
+    await install("protect-argo-cd");
+    const argoCd = "system:serviceaccount:argocd:argocd-application-controller";
+    const label = "label configmap settings --namespace=shop";
+    await kubectl(`${label} a=1 --as=${argoCd} --as-group=developers`, { user: "admin" });
+    await kubectl(`${label} b=1`, { user: "bob", denial: "change it in Git" });
+    await grant("User", "bob", [
+      { apiGroups: [""], resources: ["configmaps"], verbs: ["bypass-argo-cd"] },
+    ]);
+    await waitUntil(() => kubectl(`${label} b=1`, { user: "bob" }), { what: "the new right" });
+  });
+});
+
+let installations = 0;
+
+/** Creates the existing objects of a recipe's example, and then starts and registers a server with the recipe. */
+async function install(name: string, config?: object): Promise<Example> {
+  const example = parse(readRecipeFile(`${name}.example.yaml`)) as Example;
+  const { default: plugin } = (await import(`../src/${name}.ts`)) as {
+    default: (config?: object) => Plugin;
+  };
+  namespace = `${name}-${++installations}`;
+  await store({
+    apiVersion: "v1",
+    kind: "Namespace",
+    metadata: { name: namespace, labels: example.namespaceLabels ?? {} },
+  });
+  await store({ apiVersion: "v1", kind: "ServiceAccount", metadata: { name: "default" } });
+  for (const object of example.existing ?? []) await store(object);
+  await grant("User", "gatewright", [{ ...ALL, verbs: VERBS }]);
+  const server = await createServer({
+    webhooks: { "recipes.example.com": { plugins: [plugin(config ?? example.config)] } },
+    cluster: () => connectCluster({ kubeconfig: plane.kubeconfigFor("gatewright") }),
+    leaderElection: { namespace },
+    ...{ port: 0, host: "127.0.0.1", log: "silent", shutdown: { gracePeriodSeconds: 0 } },
+    tls: { development: { folder: join(plane.dir, "webhooks") } },
+  });
+  uninstall = () => server.close();
+  // From now on, the server has only the rights that the recipe declares.
+  const leases = { apiGroups: ["coordination.k8s.io"], resources: ["leases"], verbs: VERBS };
+  await grant("User", "gatewright", [...server.policyRules, leases]);
+  const { unregister } = await registerServer(plane, server);
+  uninstall = async () => {
+    await unregister();
+    await server.close();
+  };
+  return example;
+}
+
+async function grant(kind: "User" | "Group", name: string, rules: object[]): Promise<void> {
+  const common = { apiVersion: `${RBAC}/v1`, metadata: { name } };
+  await store({ ...common, kind: "ClusterRole", rules });
+  const roleRef = { apiGroup: RBAC, kind: "ClusterRole", name };
+  await store({
+    ...common,
+    kind: "ClusterRoleBinding",
+    roleRef,
+    subjects: [{ apiGroup: RBAC, kind, name }],
+  });
+}
+
+function pathOf({ apiVersion, kind, metadata }: KubernetesObject): string {
+  const root = apiVersion === "v1" ? "/api/v1" : `/apis/${apiVersion}`;
+  const isNamespaced = !/^(?:Namespace|Cluster|CustomResource)/.test(kind);
+  const scope = isNamespaced ? `/namespaces/${metadata?.namespace ?? namespace}` : "";
+  return `${root}${scope}/${kind.toLowerCase()}s/${metadata?.name}`;
+}
+
+/** Applies an object, by default as a dry run of a developer. */
+function apply(
+  body: KubernetesObject,
+  user = "alice",
+  query = "&dryRun=All",
+): Promise<ApiResponse> {
+  const path = `${pathOf(body)}?fieldManager=test&force=true${query}`;
+  return plane.request(path, {
+    method: "PATCH",
+    contentType: "application/apply-patch+yaml",
+    body,
+    user,
+  });
+}
+
+async function store<T extends KubernetesObject>(object: T): Promise<void> {
+  expectSuccess(await apply(object, "admin", ""));
+}
+
+/** Runs kubectl, and expects success or a denial. */
+async function kubectl(command: string, { user = "alice", denial = "" } = {}) {
+  const result = await plane.kubectl([`--namespace=${namespace}`, ...command.split(" ")], { user });
+  expect(result.exitCode, result.stderr).to.equal(denial === "" ? 0 : 1);
+  expect(result.stderr).to.contain(denial);
+  return result;
+}
+
+function expectSuccess({ status, text }: ApiResponse): void {
+  expect(status, text).to.be.within(200, 299);
+}
+
+function expectDenial({ status, text, body }: ApiResponse, message: string): void {
+  expect(status, text).to.equal(403);
+  expect(body.message).to.contain(message);
+}
