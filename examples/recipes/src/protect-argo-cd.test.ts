@@ -1,4 +1,4 @@
-import { createFakeCluster, deletes, PluginTester, updates } from "@gatewright/testing";
+import { deletes, PluginTester, updates } from "@gatewright/testing";
 import plugin from "./protect-argo-cd.ts";
 
 const configMap = (currency: string, metadata = {}) => ({
@@ -15,12 +15,11 @@ const [stored, changed] = [configMap("EUR"), configMap("USD")];
 const message = "the Argo CD application shop manages settings: change it in Git";
 
 PluginTester.run(plugin, {
-  cluster: () =>
-    createFakeCluster({
-      can: ({ username }, { verb }) => username === "on-call" && verb === "bypass-argo-cd",
-    }),
   allows: [
-    updates(stored, changed, { user: "on-call" }),
+    {
+      name: "Argo CD",
+      request: updates(stored, changed, { serviceAccount: "argocd:argocd-application-controller" }),
+    },
     { name: "a finalizer", request: updates(stored, configMap("EUR", { finalizers: ["a.b/c"] })) },
     { name: "a copy", request: deletes(configMap("EUR", { name: "copy" })) },
   ],

@@ -25,14 +25,12 @@ export default definePlugin({
       "v1/configmaps": ["UPDATE", "DELETE"],
     },
     exemptUsernames: [ARGO_CD, ...SYSTEM_CONTROLLERS],
-    async handle({ object, oldObject, namespace, resource }, { can, deny }) {
+    handle({ object, oldObject, namespace }, { deny }) {
       const { name, annotations } = oldObject.metadata;
       const id = annotations?.[TRACKING_ID];
       // The copy of an object has the id of the original, and Argo CD ignores the copy.
       if (!id?.endsWith(`/${oldObject.kind}:${namespace}/${name}`)) return;
       if (getContent(object) === getContent(oldObject)) return;
-      const key = `${oldObject.apiVersion}/${resource.resource}`;
-      if (await can({ verb: "bypass-argo-cd", resource: key, namespace, name })) return;
       deny(`the Argo CD application ${id.split(":")[0]} manages ${name}: change it in Git`);
     },
   },

@@ -1,5 +1,5 @@
 import { mock } from "node:test";
-import { creates, PluginTester, updates } from "@gatewright/testing";
+import { createFakeCluster, creates, PluginTester, updates } from "@gatewright/testing";
 import { after, before, describe } from "mocha";
 import plugin from "./working-hours.ts";
 
@@ -10,7 +10,9 @@ const deployment = (image: string, reason?: string, replicas = 2) => ({
   spec: { replicas, template: { spec: { containers: [{ name: "web", image }] } } },
 });
 const request = updates(deployment("web:1"), deployment("web:2"));
-const message = /^no rollouts outside of working hours/;
+const emergency = (user: string) =>
+  updates(deployment("web:1"), deployment("web:2", "outage"), { user });
+const message = /^no rollouts now/;
 
 describe("on a Friday in summer, at 16:00 in Berlin", () => {
   before(() => mock.timers.enable({ apis: ["Date"], now: new Date("2026-07-03T14:00:00Z") }));
@@ -18,18 +20,23 @@ describe("on a Friday in summer, at 16:00 in Berlin", () => {
 
   PluginTester.run(plugin, {
     config: { timeZone: "Europe/Berlin" },
+    cluster: () =>
+      createFakeCluster({
+        can: ({ username }, { verb }) => username === "on-call" && verb === "emergency-rollout",
+      }),
     allows: [
       { name: "15:00 in London", request, config: { timeZone: "Europe/London" } },
       { name: "8:00 in Denver", request, config: { timeZone: "America/Denver" } },
       { name: "scaling", request: updates(deployment("web:1"), deployment("web:1", undefined, 9)) },
       {
         name: "an emergency",
-        request: updates(deployment("web:1"), deployment("web:2", "outage")),
+        request: emergency("on-call"),
         auditAnnotations: { emergency: "outage" },
       },
     ],
     denies: [
       { request, message },
+      { request: emergency("bob"), message: "you need the verb emergency-rollout on deployments" },
       { request: creates(deployment("web:1")), message },
       { name: "7:00 in Phoenix", request, config: { timeZone: "America/Phoenix" }, message },
       {

@@ -24,7 +24,7 @@ export default definePlugin({
   setup: ({ config: { timeZone } }) => new Intl.DateTimeFormat("en-US", { ...FORMAT, timeZone }),
   validate: {
     on: { "apps/v1/deployments": ["CREATE", "UPDATE"] },
-    handle({ object, oldObject }, { config, state: clock, deny, audit }) {
+    async handle({ object, oldObject, namespace }, { config, state: clock, can, deny, audit }) {
       const template = JSON.stringify(object.spec?.template);
       if (template === JSON.stringify(oldObject?.spec?.template)) return;
       const parts = clock.formatToParts(Date.now());
@@ -34,10 +34,13 @@ export default definePlugin({
       // The annotation stays on the Deployment, so only a new reason counts.
       const reason = object.metadata.annotations?.[REASON];
       const isNew = reason !== oldObject?.metadata.annotations?.[REASON];
-      if (reason && isNew) return audit("emergency", reason);
-      deny(`no rollouts outside of working hours. In an emergency, set ${REASON} to a new reason`, {
-        field: "metadata.annotations",
-      });
+      const field = "metadata.annotations";
+      if (!reason || !isNew) {
+        return deny(`no rollouts now. In an emergency, set ${REASON} to a new reason`, { field });
+      }
+      const action = { verb: "emergency-rollout", resource: "apps/v1/deployments", namespace };
+      if (await can(action)) audit("emergency", reason);
+      else deny(`you need the verb ${action.verb} on deployments`, { field });
     },
   },
 });

@@ -171,13 +171,17 @@ describe("recipes on a real API server", () => {
     expect((await plane.request(pathOf(copyIn("default")))).status).to.equal(404);
   });
 
-  it("working-hours allows scaling, but no restart after an emergency", async () => {
-    const { allowed = [] } = await install("working-hours");
-    await store(allowed[0] ?? expect.fail());
-    await kubectl('patch deployment web --patch={"spec":{"replicas":0}}');
-    await kubectl("rollout restart deployment web", {
-      denial: "no rollouts outside of working hours",
-    });
+  it("working-hours allows one emergency rollout for a user with the verb", async () => {
+    await install("working-hours");
+    const metadata = { annotations: { "example.com/emergency": "outage" } };
+    const template = { metadata: { labels: { version: "2" } } };
+    const command = `patch deployment web --patch=${JSON.stringify({ metadata, spec: { template } })}`;
+    await grant("Group", "sre", [
+      { apiGroups: ["apps"], resources: ["deployments"], verbs: ["emergency-rollout"] },
+    ]);
+    await kubectl(command, { denial: "you need the verb emergency-rollout" });
+    await kubectl(command, { user: "bob" });
+    await kubectl("rollout restart deployment web", { user: "bob", denial: "no rollouts now" });
   });
 
   it("team-limits counts each spelling of a quantity", async () => {
@@ -188,16 +192,12 @@ describe("recipes on a real API server", () => {
     }
   });
 
-  it("protect-argo-cd allows Argo CD, and users with the verb bypass-argo-cd", async () => {
+  it("protect-argo-cd allows Argo CD, but no administrator", async () => {
     await install("protect-argo-cd");
     const argoCd = "system:serviceaccount:argocd:argocd-application-controller";
     const label = "label configmap settings --namespace=shop";
     await kubectl(`${label} a=1 --as=${argoCd} --as-group=developers`, { user: "admin" });
-    await kubectl(`${label} b=1`, { user: "bob", denial: "change it in Git" });
-    await grant("User", "bob", [
-      { apiGroups: [""], resources: ["configmaps"], verbs: ["bypass-argo-cd"] },
-    ]);
-    await waitUntil(() => kubectl(`${label} b=1`, { user: "bob" }), { what: "the new right" });
+    await kubectl(`${label} b=1`, { user: "admin", denial: "change it in Git" });
   });
 });
 
