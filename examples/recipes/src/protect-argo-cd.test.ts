@@ -16,6 +16,7 @@ const message = "the Argo CD application shop manages settings: change it in Git
 
 PluginTester.run(plugin, {
   allows: [
+    { name: "an emergency", request: updates(stored, changed, { groups: ["on-call"] }) },
     {
       name: "Argo CD",
       request: updates(stored, changed, { serviceAccount: "argocd:argocd-application-controller" }),

@@ -25,7 +25,8 @@ export default definePlugin({
       "v1/configmaps": ["UPDATE", "DELETE"],
     },
     exemptUsernames: [ARGO_CD, ...SYSTEM_CONTROLLERS],
-    handle({ object, oldObject, namespace }, { deny }) {
+    handle({ object, oldObject, namespace, userInfo }, { deny }) {
+      if (userInfo.groups?.includes("on-call")) return;
       const { name, annotations } = oldObject.metadata;
       const id = annotations?.[TRACKING_ID];
       // The copy of an object has the id of the original, and Argo CD ignores the copy.
