@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { mkdir, rename, rm, symlink } from "node:fs/promises";
+import { mkdir, rename, rm, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "chai";
 import { before, describe, it } from "mocha";
@@ -103,6 +103,15 @@ describe("gatewright review --old", () => {
     const args = ["api.yaml", "--old", "git:main", "-c", "../gatewright.yaml"];
     const { results } = await review(join(repository(), "k8s"), args);
     expect(results).to.deep.equal(["UPDATE api.yaml api denied"]);
+  });
+
+  it("reviews all objects as new in a folder that the old commit lacks", async () => {
+    const added = join(repository(), "added");
+    await mkdir(added);
+    await writeFile(join(added, "a.yaml"), pod("a", 5));
+    const { results } = await review(added, [".", "--old", "git:main", "-c", "../gatewright.yaml"]);
+    await rm(added, { recursive: true });
+    expect(results).to.deep.equal(["CREATE a.yaml a allowed"]);
   });
 
   it("compares standard input with a file", async () => {

@@ -1,5 +1,5 @@
 import { execFile } from "node:child_process";
-import { mkdtemp, rm, stat } from "node:fs/promises";
+import { mkdir, mkdtemp, rm, stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { isDeepStrictEqual, promisify } from "node:util";
@@ -172,6 +172,8 @@ async function checkOut(
   const tree = join(folder, "tree");
   const args = ["checkout-index", "-z", "--stdin", `--prefix=${tree}/`];
   await runGit(root, args, { env, input: needed.join("\0") });
+  // git creates no folder if the old commit has no manifests in it.
+  await mkdir(join(tree, prefix), { recursive: true });
   return join(tree, prefix);
 }
 
