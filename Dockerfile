@@ -2,7 +2,7 @@
 #
 #     docker build -t registry.example.com/gatewright:0.1.0 .
 #
-# docs/image.md says what is in it, and how to build one with plugins of your own.
+# docs/deploying.md says what is in it, and how to build one with plugins of your own.
 
 # Nothing that is built depends on the platform: one build serves all of them.
 FROM --platform=$BUILDPLATFORM node:24-trixie-slim@sha256:0820eaa85e07d0490446dd01d14707e17e6108a36988cf374899cd057eb3812d AS build

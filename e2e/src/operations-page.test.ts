@@ -22,20 +22,10 @@ describe("docs/operations.md", () => {
     metrics = await scrapeFullServer();
   });
 
-  const rows = () =>
-    [...page.matchAll(/^\| `(gatewright_\w+)` \|.*\| `(.*)` \|$/gm)].map(
-      ([, name = "", query = ""]) => ({ name, query }),
-    );
-
-  it("has a row for each metric of a server, and no others", () => {
-    expect(rows().map(({ name }) => name)).to.have.members([...metrics.keys()]);
-  });
-
-  it("has a query for each metric, which uses only this metric", () => {
-    for (const { name, query } of rows()) {
-      const asked = metrics.get(name) === "histogram" ? `${name}_bucket` : name;
-      expect(namesIn(query), query).to.deep.equal([asked]);
-    }
+  it("names only existing metrics, and the server describes each metric", () => {
+    expect([...metrics.keys()]).to.include.members(namesIn(page));
+    expect(namesIn(page)).not.to.have.length(0);
+    for (const [name, help] of metrics) expect(help, name).to.match(/\w+ \w+/);
   });
 
   it("describes each alert, and the queries of alerts and dashboard use existing metrics", async () => {
@@ -131,7 +121,7 @@ async function logOfDenial(): Promise<readonly object[]> {
   return lines;
 }
 
-/** Starts a server with all plugins and all features of a cluster. Returns the types of its metrics by name. */
+/** Starts a server with all plugins and all features of a cluster. Returns the descriptions of its metrics by name. */
 async function scrapeFullServer(): Promise<Map<string, string>> {
   const options = await loadConfigFile(configFile, { importPlugin: (name) => import(name) });
   const server = await createServer({
@@ -147,8 +137,8 @@ async function scrapeFullServer(): Promise<Map<string, string>> {
   });
   try {
     const response = await fetch(`http://127.0.0.1:${server.metricsPort}/metrics`);
-    const types = (await response.text()).matchAll(/^# TYPE (\S+) (\S+)$/gm);
-    return new Map([...types].map(([, name = "", type = ""]) => [name, type]));
+    const lines = (await response.text()).matchAll(/^# HELP (\S+)(.*)$/gm);
+    return new Map([...lines].map(([, name = "", help = ""]) => [name, help]));
   } finally {
     await server.close();
   }

@@ -1,4 +1,4 @@
-# Last, and by hand: once the server is up. HOST:PORT and CA are put in by the command in the README.
+# Apply this file after the server has started. The command in ../README.md replaces the address and the CA.
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingWebhookConfiguration
 metadata:

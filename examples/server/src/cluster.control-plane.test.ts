@@ -1,4 +1,4 @@
-// Runs the commands of cluster/README.md with a real API server, and compares the output with the README.
+// Runs the commands of README.md with a real API server, and compares the output with the README.
 import { execFile } from "node:child_process";
 import { mkdir, readFile, symlink } from "node:fs/promises";
 import { join } from "node:path";
@@ -21,7 +21,7 @@ const run = promisify(execFile);
 
 /** Returns the commands of the README, each with the output that the README shows, if any. */
 async function steps(): Promise<{ command: string; shown: string | undefined }[]> {
-  const readme = await readFile(join(CLUSTER, "README.md"), "utf8");
+  const readme = await readFile(join(EXAMPLE, "README.md"), "utf8");
   const blocks = readme.matchAll(/```sh\n(.*?)```\n(?:\n```text\n(.*?)```\n)?/gs);
   return [...blocks].map(([, command = "", shown]) => ({ command, shown }));
 }
@@ -55,7 +55,7 @@ describe("examples/server/cluster/webhooks.yaml", () => {
   });
 });
 
-describe("examples/server/cluster/README.md, with a real API server", () => {
+describe("examples/server/README.md, with a real API server", () => {
   let plane: ControlPlane;
   let folder: Folder;
   let port: string;

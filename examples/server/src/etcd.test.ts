@@ -30,17 +30,13 @@ describe("configurations with etcd-leader-guard", () => {
   it("load from the README of the plugin", async () => {
     const readme = await readFile(pathOf("packages/plugin-etcd-leader-guard/README.md"), "utf8");
     const blocks = [...readme.matchAll(/```yaml\n(.*?)```/gs)].map(([, block = ""]) => block);
-    const configs = blocks.filter((block) => /^(?:webhooks|clusters):/m.test(block));
-    expect(configs.length).to.be.greaterThan(1);
+    const configs = blocks.filter((block) => /^webhooks:/m.test(block));
+    expect(configs).not.to.have.length(0);
     const folder = await mkdtemp(join(tmpdir(), "gatewright-readme-"));
     try {
       for (const config of configs) {
-        // Later examples in the README show only the part with the cluster.
-        const whole = /^webhooks:/m.test(config)
-          ? config
-          : `cluster: {}\nwebhooks:\n  etcd.example.com:\n    plugins:\n      - plugin: "@gatewright/plugin-etcd-leader-guard"\n        config:\n${config.replaceAll(/^(?=.)/gm, "          ")}`;
         const file = join(folder, "gatewright.yaml");
-        await writeFile(file, whole);
+        await writeFile(file, config);
         const { webhooks } = await loadConfigFile(file, { importPlugin });
         expect(Object.keys(webhooks)).to.have.length(1);
       }

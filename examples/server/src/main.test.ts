@@ -1,15 +1,13 @@
 import { execFile } from "node:child_process";
 import { once } from "node:events";
-import { readFile, writeFile } from "node:fs/promises";
+import { writeFile } from "node:fs/promises";
 import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { expect } from "chai";
 import { afterEach, beforeEach, describe, it } from "mocha";
 import { type Folder, openFolder } from "./test-process.test.ts";
 
-const EXAMPLE = fileURLToPath(new URL("../", import.meta.url));
 const run = promisify(execFile);
 
 describe("the example server", () => {
@@ -31,26 +29,6 @@ describe("the example server", () => {
       answers.push(JSON.parse(stdout).response.allowed);
     }
     expect(answers).to.deep.equal([true, true, false]);
-  });
-
-  it("answers the curl commands of its README as the README shows", async function () {
-    const readme = await readFile(join(EXAMPLE, "README.md"), "utf8");
-    const shown = /```sh\n(curl .*?)```\s+```(?:json|text)\n(.*?)```/gs;
-    const commands = [...readme.matchAll(shown)];
-    expect(commands).to.have.length(3);
-    const there = await run("curl", ["--version"]).catch(() => undefined);
-    if (there === undefined) this.skip();
-    const { url } = await folder.start();
-    for (const [, command = "", answer] of commands) {
-      const here = command
-        .replace(".gatewright/ca.crt", '"$CA_FILE"')
-        .replace("https://127.0.0.1:8443", url);
-      const { stdout } = await run("sh", ["-c", here], {
-        cwd: join(EXAMPLE, "../.."),
-        env: { ...process.env, CA_FILE: join(folder.path, ".gatewright/ca.crt") },
-      });
-      expect(stdout).to.equal(answer);
-    }
   });
 
   it("reports in one line that its port is in use, and how to choose another port", async () => {

@@ -13,10 +13,10 @@ PORT overrides the port of the file.
 `;
 const ALONE = "gatewright.yaml";
 const WITH_CLUSTER = "cluster/gatewright.yaml";
-const NOT_YET_CALLED = `The cluster does not call this server yet. To register the webhooks, see examples/server/cluster/README.md
+const NOT_YET_CALLED = `The cluster does not call this server yet. To register the webhooks, see examples/server/README.md
 `;
 const NEED_CLUSTER = `These plugins need a cluster, and do not run: namespace-tenancy, namespace-quota. To run them with your cluster:
-  npm start -- --kubeconfig ~/.kube/config    (see examples/server/cluster/README.md)
+  npm start -- --kubeconfig ~/.kube/config    (see examples/server/README.md)
 The plugin etcd-leader-guard needs an etcd cluster: see examples/server/etcd/README.md
 `;
 const SAMPLES = { mutate: ["defaults", "override"], validate: ["conflict"] };

@@ -5,7 +5,6 @@ import { allChecks, families } from "./run-checks.ts";
 import type { Check } from "./check.ts";
 
 const PAGE = new URL("../../../docs/doctor/checks.md", import.meta.url);
-const GUIDE = new URL("../../../docs/doctor.md", import.meta.url);
 const ADVICE = "run: UPDATE_SNAPSHOTS=1 mocha packages/doctor/src/checks-page.test.ts";
 
 const HEAD = `# What \`gatewright doctor\` finds
@@ -38,11 +37,5 @@ describe("docs/doctor/checks.md", () => {
     expect(new Set(numbers).size).to.equal(allChecks.length);
     expect(numbers).not.to.include("");
     expect(numbers).to.deep.equal(numbers.toSorted());
-  });
-
-  it("has the ids that docs/doctor.md names", async () => {
-    const named = (await readFile(GUIDE, "utf8")).match(/GWD\d{3}(?:-[a-z-]+)?/g) ?? [];
-    const known = allChecks.flatMap(({ id }) => [id, id.slice(0, 6)]);
-    expect(known).to.include.members(named);
   });
 });

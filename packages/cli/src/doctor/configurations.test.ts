@@ -46,7 +46,6 @@ describe("gatewright doctor, for complete configurations", () => {
     ]);
   });
 
-  /** docs/doctor.md lists the same findings. */
   const published: Record<string, readonly string[]> = {
     "cert-manager": [
       "warning GWD113 webhook.cert-manager.io",
@@ -77,7 +76,7 @@ describe("gatewright doctor, for complete configurations", () => {
     gatekeeper: ["namespaces-created: no"],
   };
   for (const [name, findings] of Object.entries(published)) {
-    it(`finds the problems of ${name} that docs/doctor.md lists`, async () => {
+    it(`finds the problems of the published manifests of ${name}`, async () => {
       const { objects } = await readManifests(terminal, [`published/${name}.yaml`]);
       expect(found(objects)).to.deep.equal(findings);
       const stopped = inspectWebhooks({ objects, complete: false })

@@ -150,7 +150,7 @@ function checkDeployment(
   if (image === undefined) {
     error(
       "/deployment",
-      "needs an image with your plugins: set image or use --image. See https://github.com/gatewright/gatewright/blob/main/docs/image.md",
+      "needs an image with your plugins: set image or use --image. See https://github.com/gatewright/gatewright/blob/main/docs/deploying.md#2-the-image",
     );
   } else if (!isImageReference(image)) {
     error("/deployment/image", `must be host/name:tag in lower case, not "${image}"`);

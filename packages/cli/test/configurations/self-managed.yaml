@@ -1,4 +1,4 @@
-# As docs/deploying.md has it.
+# Similar to the example in docs/configuration.md.
 metrics: { port: 9090 }
 cluster: {}
 tls: { secret: {} }
