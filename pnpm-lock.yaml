@@ -110,6 +110,9 @@ importers:
       '@gatewright/core':
         specifier: workspace:^
         version: link:../packages/core
+      '@gatewright/inspector':
+        specifier: workspace:^
+        version: link:../packages/inspector
       '@gatewright/kubernetes':
         specifier: workspace:^
         version: link:../packages/kubernetes

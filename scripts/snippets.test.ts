@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { findSnippets } from "./snippets.ts";
+import { findCommands, findSnippets } from "./snippets.ts";
 
 const fence = "```";
 
@@ -31,5 +31,29 @@ describe("findSnippets(file, markdown)", () => {
 
   it("fails with the line of a fence that is never closed", () => {
     expect(() => findSnippets("a.md", `text\n${fence}ts\ncode\n`)).to.throw("a.md:2:");
+  });
+});
+
+describe("findCommands", () => {
+  it("finds commands in scripts, consoles, workflows and sentences", () => {
+    const markdown = [
+      ...["Run `gatewright", "status`, not `kubectl get deployment gatewright -o yaml`."],
+      ...[
+        `${fence}sh`,
+        "helm template a |",
+        "  gatewright doctor - # a comment",
+        "A=1 npm run dev",
+        fence,
+      ],
+      ...[`${fence}console`, "$ npx gatewright review \\", "  k8s/", "1 denied", fence],
+      ...[`${fence}yaml`, "# gatewright serve reads this", "  - run: npx @gatewright/a", fence],
+    ].join("\n");
+    expect(findCommands(markdown)).to.deep.equal([
+      { command: "helm template a | gatewright doctor -", isInline: false },
+      { command: "A=1 npm run dev", isInline: false },
+      { command: "npx gatewright review k8s/", isInline: false },
+      { command: "npx @gatewright/a", isInline: false },
+      { command: "gatewright status", isInline: true },
+    ]);
   });
 });

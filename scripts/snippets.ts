@@ -55,3 +55,24 @@ export function findSnippets(file: string, markdown: string): Snippet[] {
   if (open !== undefined) throw new Error(`${file}:${open.line}: this fence is never closed`);
   return snippets;
 }
+
+/** Matches a call of Gatewright's programs or of an npm script, also after variables or in a pipe. */
+const call =
+  /(?:^|[|&;(] *)(?:\w+=\S* )*(?:gatewright [a-z-]|npx (?:-\S+ )*@?gatewright|node packages\/cli\/|npm (?:create gatewright|run \w))/;
+
+/** Returns the command lines of a Markdown text that call Gatewright or an npm script, without comments. */
+export function findCommands(markdown: string): { command: string; isInline: boolean }[] {
+  const lines = findSnippets("", markdown)
+    .filter(({ language }) => !["ts", "json"].includes(language))
+    .flatMap(({ code }) => code.replaceAll(/(?:\\|(?<=\|))\n/g, " ").split("\n"))
+    // Removes the prompt of a console, or the key of a workflow's step.
+    .map((line) => line.replace(/^ *(?:\$ |(?:- )?run: |- )?/, "").replace(/(?:^| )#.*/, ""));
+  const prose = markdown.replaceAll(/^ *```[^]*?^ *```/gm, "");
+  const spans = [...prose.matchAll(/`([^`]+)`/g)].map(([, span = ""]) => span);
+  return [...lines, ...spans]
+    .map((text, index) => ({
+      command: text.replaceAll(/\s+/g, " ").trim(),
+      isInline: index >= lines.length,
+    }))
+    .filter(({ command }) => call.test(command));
+}

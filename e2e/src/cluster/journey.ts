@@ -21,7 +21,7 @@ const nextImage = "ghcr.io/gatewright/gatewright:test-next";
 const namespace = "gatewright-system";
 const folder = mkdtempSync(join(tmpdir(), "gatewright-cluster-"));
 
-/** The configuration file of docs/deploying.md, with six plugins. */
+/** The configuration file of docs/configuration.md, with six plugins. */
 const configuration = parse(`
 metrics: { port: 9090 }
 cluster: {}
@@ -290,6 +290,20 @@ describe("Gatewright in a cluster", function () {
     await install((config) => {
       config.deployment.image = nextImage;
     });
+    await install();
+  });
+
+  step("gatewright status and gatewright inspect reach the replicas", async () => {
+    await install((config) => {
+      config.inspector = {};
+    });
+    expect(await run("gatewright status")).to.match(/^caBundle +ok/m);
+    // Both commands run until Ctrl-C.
+    const page = await run(`
+      timeout --preserve-status --signal INT 15 gatewright inspect -o reviews.jsonl
+      timeout --preserve-status --signal INT 10 gatewright inspect 2>&1`);
+    expect(page).to.include("http://");
+    expect(await run("cat reviews.jsonl")).to.include('"namespace":"writes"');
     await install();
   });
 
