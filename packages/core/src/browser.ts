@@ -6,7 +6,7 @@ export { createReviewers, type Reviewer, type ReviewOptions } from "./admission/
 export { callMutatingWebhooks } from "./admission/admission-order.ts";
 export { formatDenial } from "./admission/handler-context.ts";
 export type { Outcome } from "./admission/outcome.ts";
-export { ConfigurationError, GatewrightError } from "./errors.ts";
+export { ClusterError, ConfigurationError, GatewrightError } from "./errors.ts";
 export type { AdmissionRequest } from "./k8s/admission-review.ts";
 export { matchesLabelSelector, parseLabelSelector } from "./k8s/label-selector.ts";
 export { toValidatingRequest } from "./k8s/object.ts";

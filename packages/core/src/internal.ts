@@ -14,7 +14,7 @@ export { formatDenial } from "./admission/handler-context.ts";
 export { type PluginDenial } from "./admission/outcome.ts";
 export { type UnenforcedResult } from "./admission/unenforced.ts";
 export { createPipeline, type Pipeline, type PipelineOptions } from "./pipeline/pipeline.ts";
-export type { Reviewer, ReviewOptions } from "./admission/reviewer.ts";
+export { createReviewers, type Reviewer, type ReviewOptions } from "./admission/reviewer.ts";
 export type { PluginError } from "./admission/run-handler.ts";
 export { type Cache, type CacheOptions, startCache } from "./cluster/cache.ts";
 export type { ObjectSelection } from "./cluster/cluster.ts";
@@ -28,6 +28,8 @@ export type {
   WriteOptions,
 } from "./cluster/connection.ts";
 export { systemClock } from "./cluster/clock.ts";
+export { createTransform } from "./cluster/keep.ts";
+export { createScopedCluster } from "./cluster/scoped-cluster.ts";
 export { createStore, type Store } from "./cluster/store.ts";
 export { createIssue, errorCodes, toJsonPointer } from "./errors.ts";
 export type { NodeHandler } from "./http/http-handler.ts";

@@ -35,3 +35,4 @@ export {
   removeConfigurations,
   writeConfigurations,
 } from "./registration/write-configurations.ts";
+export { toRegisteredWebhook } from "./registration/webhook-configurations.ts";

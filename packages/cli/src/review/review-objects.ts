@@ -1,10 +1,6 @@
 import { setImmediate } from "node:timers/promises";
 import { GatewrightError, type KubernetesObject, type Logger } from "@gatewright/core";
-import {
-  type AdmissionObject,
-  createPipeline,
-  findNewPodTemplate,
-} from "@gatewright/core/internal";
+import { createPipeline } from "@gatewright/core/internal";
 import { indexClusterObjects, parseHooks } from "@gatewright/doctor/model";
 import type { InspectedConfigFile } from "../config-file/parse-config.ts";
 import { registeredConfigurations } from "../doctor/input/read-config.ts";
@@ -12,11 +8,11 @@ import { createReceiverCheck, filterPlugins, getEntry } from "../scan/select-web
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Print } from "../terminal/progress.ts";
 import { createSubjects, refuse, type Subject, type SubjectOptions } from "./create-subjects.ts";
-import { applyDefaults } from "./defaults.ts";
 import { createGivenCluster } from "./given-cluster.ts";
 import type { ObjectReview } from "./report.ts";
 import { createQuotaCheck } from "./resource-quota.ts";
 import { createRequestReview, type RequestReview } from "./review-request.ts";
+import { reviewSubject, sortSubjects } from "./review-subject.ts";
 import { toDiff, toMessages, toPodMessages, toPointer } from "./to-messages.ts";
 
 export interface ReviewOptions extends SubjectOptions {
@@ -78,45 +74,32 @@ export async function reviewObjects(options: ReviewOptions): Promise<ObjectRevie
     });
     const findQuotaError = createQuotaCheck(given.map(({ object }) => object as KubernetesObject));
     const results = new Map<Subject, ObjectReview>();
-    // Namespaces are first, because plugins read them in the reviews of other objects.
-    const isNamespace = ({ resource }: Subject) => resource === "v1/namespaces";
-    const ordered = subjects.toSorted((a, b) => Number(isNamespace(b)) - Number(isNamespace(a)));
+    const ordered = sortSubjects(subjects);
     for (const [index, subject] of ordered.entries()) {
       if (index % 1000 === 999) say(`reviewed ${index + 1} of ${ordered.length} objects`);
       // Timers do not run between promises, so the progress would not be shown.
       if (index % 100 === 99) await setImmediate();
       const { request, resource, placeOf, refusal } = subject;
-      const { object, oldObject } = request as { [K in "object" | "oldObject"]: KubernetesObject };
       if (refusal !== undefined) {
         const unchanged = { object: request.object, patch: [] };
         results.set(subject, toObjectReview(subject, unchanged, [refusal], options));
         continue;
       }
-      if (resource !== undefined && oldObject === null) cluster.remove(resource, object);
-      else if (resource !== undefined) cluster.put(resource, oldObject);
-      const result = await review(request);
-      if (resource !== undefined && result.object !== null) {
-        cluster.put(resource, result.object as unknown as KubernetesObject);
-      }
+      const { pods, ...result } = await reviewSubject(subject, review, cluster);
       // A plugin stops at its first missing object. The user gets all missing resources at once.
       const missing = new Map(
-        [...cluster.takeMissing()].map(([plugin, found]) => {
+        [...result.missing].map(([plugin, found]) => {
           const others = (reads.get(plugin) ?? []).filter((one) => !cluster.isComplete(one));
           return [plugin, new Set([...found, ...others])];
         }),
       );
       const messages = toMessages(result.calls, placeOf, missing, getEnforcement);
-      const pods = findNewPodTemplate({ ...request, object: result.object });
       if (pods !== undefined) {
-        const pod = applyDefaults(pods.request.object as unknown as KubernetesObject);
-        const podRequest = { ...pods.request, object: pod as unknown as AdmissionObject };
-        const { calls } = await review(podRequest);
         // Most plugins that miss objects here miss them in the review of the workload, too.
-        const missingForPods = cluster.takeMissing();
         const known = new Set(messages.map(({ plugin }) => plugin));
         const placeInPod = (field: string) => placeOf(toPointer(`${pods.path}.${field}`));
         messages.push(
-          ...toPodMessages(calls, placeInPod, missingForPods).filter(
+          ...toPodMessages(pods.calls, placeInPod, pods.missing).filter(
             ({ kind, plugin }) => kind === "change" || !known.has(plugin),
           ),
         );

@@ -1,4 +1,3 @@
-import { randomUUID } from "node:crypto";
 import type {
   AdmissionRequest,
   KubernetesObject,
@@ -220,7 +219,7 @@ export function createRequest(content: RequestContent): AdmissionRequest {
     { group, version, resource },
   ];
   return {
-    uid: randomUUID(),
+    uid: crypto.randomUUID(),
     ...{ kind: ofKind, resource: ofResource, requestKind: ofKind, requestResource: ofResource },
     // As from the API server, mutators get no name for an object with `generateName`.
     ...(name !== "" && { name }),

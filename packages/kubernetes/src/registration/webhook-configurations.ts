@@ -131,7 +131,7 @@ export function webhookConfigurations(
     const ofPhase = endpoints.filter((endpoint) => endpoint.phase === phase);
     return {
       phase,
-      webhooks: ofPhase.map((endpoint) => registered(endpoint, options, environment)),
+      webhooks: ofPhase.map((endpoint) => toRegisteredWebhook(endpoint, options, environment)),
       notEnforced: ofPhase
         .filter(
           ({ plugins, notEnforced: { length } = [] }) => length > 0 && length === plugins.length,
@@ -167,9 +167,10 @@ export function webhookConfigurations(
     }));
 }
 
-function registered(
+/** Returns the entry for one endpoint in a webhook configuration, with the default exclusions. */
+export function toRegisteredWebhook(
   endpoint: WebhookEndpoint,
-  { clientConfig, caBundle }: WebhookConfigurationsOptions,
+  { clientConfig, caBundle }: Pick<WebhookConfigurationsOptions, "clientConfig" | "caBundle">,
   environment: InstallationRef,
 ): RegisteredWebhook {
   const { path, phase, rules, disableDefaultExclusions: include = [] } = endpoint;
