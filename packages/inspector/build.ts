@@ -1,7 +1,8 @@
 /** Bundles the page of the inspector into `dist/page`: `node packages/inspector/build.ts`. */
-import { copyFileSync, existsSync, globSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { build } from "esbuild";
+import { readLicenses } from "./read-licenses.ts";
 
 const source = join(import.meta.dirname, "page");
 const target = join(import.meta.dirname, "dist/page");
@@ -21,17 +22,5 @@ const { metafile } = await build({
 });
 for (const file of ["index.html", "icon.svg"]) copyFileSync(join(source, file), join(target, file));
 
-/** The licenses of the bundled packages require that their text is distributed with the page. */
-const packages = Object.keys(metafile.inputs).map(
-  (file) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(file)?.[0],
-);
-const licenses = [...new Set(packages)]
-  .filter((folder) => folder !== undefined)
-  .sort()
-  .map((folder) => {
-    const path = join(import.meta.dirname, folder);
-    const [license] = globSync(join(path, "LICEN[CS]E*"));
-    if (license === undefined || !existsSync(license)) throw new Error(`${folder} has no license`);
-    return `${folder.replace(/^.*node_modules\//, "")}\n\n${readFileSync(license, "utf8")}`;
-  });
-writeFileSync(join(target, "LICENSES.txt"), licenses.join(`\n${"-".repeat(80)}\n\n`));
+const inputs = Object.keys(metafile.inputs).map((file) => join(import.meta.dirname, file));
+writeFileSync(join(target, "LICENSES.txt"), readLicenses(inputs));

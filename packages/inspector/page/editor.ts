@@ -1,12 +1,14 @@
 /** The YAML editor. The page loads this file when an editor opens. */
 import { yaml } from "@codemirror/lang-yaml";
 import { HighlightStyle, syntaxHighlighting } from "@codemirror/language";
-import { EditorView, keymap } from "@codemirror/view";
+import { EditorView, type EditorViewConfig, keymap } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 import { minimalSetup } from "codemirror";
 
 const colors = HighlightStyle.define([
   { tag: [tags.propertyName, tags.definition(tags.propertyName)], color: "var(--key)" },
+  { tag: tags.keyword, color: "var(--error)" },
+  { tag: tags.string, color: "var(--allowed)" },
   { tag: tags.comment, color: "var(--muted)" },
 ]);
 
@@ -21,34 +23,49 @@ const theme = EditorView.theme({
   },
 });
 
-/** Creates an editor in the element, with the cursor in the given line. */
+/** Creates an editor in the element. `label` is its name for screen readers. */
+export function createView(
+  parent: HTMLElement,
+  text: string,
+  label: string,
+  extensions: NonNullable<EditorViewConfig["extensions"]>,
+): EditorView {
+  // In a shadow root, CodeMirror's styles need no <style> element, which the Content-Security-Policy forbids.
+  const root = parent.shadowRoot ?? parent.attachShadow({ mode: "open" });
+  return new EditorView({
+    parent: root,
+    root,
+    doc: text,
+    extensions: [
+      extensions,
+      minimalSetup,
+      syntaxHighlighting(colors),
+      theme,
+      EditorView.lineWrapping,
+      EditorView.contentAttributes.of({ "aria-label": label }),
+    ],
+  });
+}
+
+/** Moves the focus to the editor, and the cursor to the start of a line. */
+export function focusLine(view: EditorView, lineIndex: number): void {
+  const { from } = view.state.doc.line(Math.min(lineIndex + 1, view.state.doc.lines));
+  view.dispatch({
+    selection: { anchor: from },
+    effects: EditorView.scrollIntoView(from, { y: "center" }),
+  });
+  view.focus();
+}
+
+/** Creates an editor for an object, with the cursor in the given line. */
 export function createEditor(
   parent: HTMLElement,
   text: string,
   lineIndex: number,
   onSubmit: () => void,
 ): EditorView {
-  // In a shadow root, CodeMirror's styles need no <style> element, which the Content-Security-Policy forbids.
-  const root = parent.shadowRoot ?? parent.attachShadow({ mode: "open" });
-  const view = new EditorView({
-    parent: root,
-    root,
-    doc: text,
-    extensions: [
-      keymap.of([{ key: "Mod-Enter", run: () => (onSubmit(), true) }]),
-      minimalSetup,
-      yaml(),
-      syntaxHighlighting(colors),
-      theme,
-      EditorView.lineWrapping,
-      EditorView.contentAttributes.of({ "aria-label": "Object as YAML" }),
-    ],
-  });
-  const { from } = view.state.doc.line(lineIndex + 1);
-  view.dispatch({
-    selection: { anchor: from },
-    effects: EditorView.scrollIntoView(from, { y: "center" }),
-  });
-  view.focus();
+  const submit = keymap.of([{ key: "Mod-Enter", run: () => (onSubmit(), true) }]);
+  const view = createView(parent, text, "Object as YAML", [submit, yaml()]);
+  focusLine(view, lineIndex);
   return view;
 }

@@ -1,15 +1,13 @@
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { createServer, definePlugin } from "@gatewright/core";
 import type { StartedPlugins } from "@gatewright/core/internal";
 import { useControlPlane } from "@gatewright/test-infra/shared-control-plane";
 import { registerServer } from "@gatewright/testing/control-plane";
-import chromium, { inflate } from "@sparticuz/chromium";
 import { expect } from "chai";
 import { after, afterEach, before, beforeEach, describe, it } from "mocha";
-import { type Browser, type Page, chromium as playwright } from "playwright-core";
+import type { Browser, Page } from "playwright-core";
 import {
   type Inspector,
   type InspectorOptions,
@@ -17,6 +15,7 @@ import {
   ReviewStore,
   startInspector,
 } from "@gatewright/inspector";
+import { axe, launchBrowser } from "../test/browser.ts";
 import { deniedPod } from "../test/sample-reviews.ts";
 
 const noHostNetwork = definePlugin({
@@ -31,22 +30,6 @@ const noHostNetwork = definePlugin({
   },
 });
 
-/** Puts axe-core into a page. The Content-Security-Policy does not apply to code of the test. */
-const axe = await readFile(new URL(import.meta.resolve("axe-core/axe.min.js")), "utf8");
-
-/**
- * Unpacks the Chromium of the npm package into the folder for temporary files, with the libraries that not every Linux
- * has.
- */
-async function unpackChromium() {
-  const archive = new URL("../bin/al2023.tar.br", import.meta.resolve("@sparticuz/chromium"));
-  const libraries = join(await inflate(fileURLToPath(archive)), "lib");
-  return {
-    executablePath: await chromium.executablePath(),
-    env: { ...process.env, LD_LIBRARY_PATH: libraries } as Record<string, string>,
-  };
-}
-
 describe("page of the inspector", () => {
   let browser: Browser;
   let page: Page;
@@ -56,9 +39,7 @@ describe("page of the inspector", () => {
   let opened: (() => unknown)[];
 
   before(async () => {
-    browser = await playwright.launch(
-      process.platform === "linux" ? await unpackChromium() : { channel: "chrome" },
-    );
+    browser = await launchBrowser();
   });
   after(() => browser?.close());
   beforeEach(async () => {

@@ -1,89 +1,16 @@
-import { useEffect, useMemo, useRef, useState } from "preact/hooks";
-import type { RecordedFinding } from "../src/recorded-review.ts";
-import { shorten } from "./review-parts.tsx";
+import { useMemo } from "preact/hooks";
+import { Diff, MarkedYaml, type MarkedYamlProps } from "./marked-yaml.tsx";
 import { diffYaml, toYamlLines } from "./yaml.ts";
 
-/** A browser needs seconds for objects of a megabyte. */
-const MAX_LINES = 1000;
-
-interface YamlViewProps {
-  value: unknown;
-  /** Shown below the lines of their fields. */
-  findings?: readonly RecordedFinding[];
-  /** The field to scroll to. A new object scrolls again. @default the field of the first finding */
-  target?: { readonly field: string } | undefined;
-}
+type YamlViewProps = { value: unknown } & Pick<MarkedYamlProps, "findings" | "target">;
 
 /** Shows a value as YAML, with marked fields. */
-export function YamlView({ value, findings = [], target }: YamlViewProps) {
-  const [showsAll, setShowsAll] = useState(false);
-  const box = useRef<HTMLPreElement>(null);
-  const targetLine = useRef<HTMLDivElement>(null);
+export function YamlView({ value, ...others }: YamlViewProps) {
   const { lines, lineOf } = useMemo(() => toYamlLines(value), [value]);
-  const marks = Map.groupBy(
-    findings.filter(({ field }) => field),
-    ({ field = "" }) => lineOf(field),
-  );
-  const field = target?.field ?? findings.find((finding) => finding.field)?.field;
-  const targetIndex = field && lineOf(field);
-  const last = Math.max(MAX_LINES, ...[...marks.keys()].map((line) => line + 10));
-  const shown = showsAll ? lines : lines.slice(0, last);
-  useEffect(() => {
-    if (box.current === null || targetLine.current === null) return;
-    box.current.scrollTop = targetLine.current.offsetTop - box.current.clientHeight / 3;
-    if (target) box.current.scrollIntoView({ block: "nearest" });
-  }, [value, target]);
-
-  return (
-    <pre ref={box} class="yaml" tabIndex={0}>
-      {shown.map(({ indent, key, rest }, index) => {
-        const found = marks.get(index) ?? [];
-        return (
-          <>
-            <div
-              class={found[0] ? `line marked ${found[0].kind}` : "line"}
-              ref={index === targetIndex ? targetLine : null}
-            >
-              {indent}
-              <span class="key">{key}</span>
-              {shorten(rest)}
-            </div>
-            {found.map(({ plugin, message, kind }) => (
-              <div class={`note ${kind}`}>
-                <b>{plugin}</b> {shorten(message)}
-              </div>
-            ))}
-          </>
-        );
-      })}
-      {shown.length < lines.length && (
-        <button type="button" onClick={() => setShowsAll(true)}>
-          Show all {lines.length} lines
-        </button>
-      )}
-    </pre>
-  );
+  return <MarkedYaml lines={lines} lineOf={lineOf} {...others} />;
 }
 
 /** Shows the changes between two values as a diff of their YAML. */
 export function DiffView({ before, after }: { before: unknown; after: unknown }) {
-  const hunks = useMemo(() => diffYaml(before, after), [before, after]);
-  if (hunks === undefined) return <p>There are too many changes to show them as a diff.</p>;
-  if (hunks.length === 0) return <p>Both objects are equal.</p>;
-  return (
-    <pre class="yaml diff" tabIndex={0}>
-      {hunks.map(({ lines, oldStart }) => (
-        <>
-          <div class="hunk">Line {oldStart}</div>
-          {lines.slice(0, MAX_LINES).map((line) => {
-            const text = shorten(line);
-            if (line.startsWith("+")) return <ins>{text}</ins>;
-            if (line.startsWith("-")) return <del>{text}</del>;
-            return <div>{text}</div>;
-          })}
-          {lines.length > MAX_LINES && <p>{lines.length - MAX_LINES} more lines</p>}
-        </>
-      ))}
-    </pre>
-  );
+  return <Diff hunks={useMemo(() => diffYaml(before, after), [before, after])} />;
 }

@@ -1,0 +1,103 @@
+/** Shows YAML that is already divided into lines. The playground uses these parts without a YAML library. */
+import { useEffect, useRef, useState } from "preact/hooks";
+import type { RecordedFinding } from "../src/recorded-review.ts";
+import { shorten } from "./review-parts.tsx";
+import type { YamlLine } from "./yaml.ts";
+
+/** A browser needs seconds for objects of a megabyte. */
+const MAX_LINES = 1000;
+
+export interface MarkedYamlProps {
+  lines: readonly YamlLine[];
+  /** Returns the index of the line of a field. */
+  lineOf: (field: string) => number;
+  /** Shown below the lines of their fields. */
+  findings?: readonly RecordedFinding[];
+  /** The field to scroll to. A new object scrolls again. @default the field of the first finding */
+  target?: { readonly field: string } | undefined;
+  /** Adds a button to each finding, which calls this function. */
+  onEdit?: (field: string) => void;
+}
+
+/** Shows lines of YAML, with marked fields. */
+export function MarkedYaml({ lines, lineOf, findings = [], target, onEdit }: MarkedYamlProps) {
+  const [showsAll, setShowsAll] = useState(false);
+  const box = useRef<HTMLPreElement>(null);
+  const targetLine = useRef<HTMLDivElement>(null);
+  const marks = Map.groupBy(
+    findings.filter(({ field }) => field),
+    ({ field = "" }) => lineOf(field),
+  );
+  const field = target?.field ?? findings.find((finding) => finding.field)?.field;
+  const targetIndex = field && lineOf(field);
+  const last = Math.max(MAX_LINES, ...[...marks.keys()].map((line) => line + 10));
+  const shown = showsAll ? lines : lines.slice(0, last);
+  useEffect(() => {
+    if (box.current === null || targetLine.current === null) return;
+    box.current.scrollTop = targetLine.current.offsetTop - box.current.clientHeight / 3;
+    if (target) box.current.scrollIntoView({ block: "nearest" });
+  }, [lines, target]);
+
+  return (
+    <pre ref={box} class="yaml" tabIndex={0}>
+      {shown.map(({ indent, key, rest }, index) => {
+        const found = marks.get(index) ?? [];
+        return (
+          <>
+            <div
+              class={found[0] ? `line marked ${found[0].kind}` : "line"}
+              ref={index === targetIndex ? targetLine : null}
+            >
+              {indent}
+              <span class="key">{key}</span>
+              {shorten(rest)}
+            </div>
+            {found.map(({ plugin, message, kind, field = "" }) => (
+              <div class={`note ${kind}`}>
+                <b>{plugin}</b> {shorten(message)}
+                {onEdit && (
+                  <button type="button" aria-label={`Edit ${field}`} onClick={() => onEdit(field)}>
+                    Edit
+                  </button>
+                )}
+              </div>
+            ))}
+          </>
+        );
+      })}
+      {shown.length < lines.length && (
+        <button type="button" onClick={() => setShowsAll(true)}>
+          Show all {lines.length} lines
+        </button>
+      )}
+    </pre>
+  );
+}
+
+/** A changed part of a text. Each line begins with `+`, `-` or a space. */
+export interface Hunk {
+  readonly oldStart: number;
+  readonly lines: readonly string[];
+}
+
+/** Shows the result of `diffYaml`. */
+export function Diff({ hunks }: { hunks: readonly Hunk[] | undefined }) {
+  if (hunks === undefined) return <p>There are too many changes to show them as a diff.</p>;
+  if (hunks.length === 0) return <p>Both objects are equal.</p>;
+  return (
+    <pre class="yaml diff" tabIndex={0}>
+      {hunks.map(({ lines, oldStart }) => (
+        <>
+          <div class="hunk">Line {oldStart}</div>
+          {lines.slice(0, MAX_LINES).map((line) => {
+            const text = shorten(line);
+            if (line.startsWith("+")) return <ins>{text}</ins>;
+            if (line.startsWith("-")) return <del>{text}</del>;
+            return <div>{text}</div>;
+          })}
+          {lines.length > MAX_LINES && <p>{lines.length - MAX_LINES} more lines</p>}
+        </>
+      ))}
+    </pre>
+  );
+}
