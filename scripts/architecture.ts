@@ -37,6 +37,7 @@ export const packageImports: Readonly<Record<string, readonly string[]>> = {
   doctor: ["core", "kubernetes"],
   inspector: ["core"],
   cli: ["core", "doctor", "inspector", "kubernetes", "policies", "testing"],
+  playground: ["cli", "core", "doctor", "inspector", "kubernetes"],
   "create-gatewright": [],
   policies: ["core"],
   "plugin-run-as-nonroot": ["core"],

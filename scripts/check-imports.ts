@@ -18,7 +18,7 @@ const unlistedFolders = readdirSync("packages/core/src", { withFileTypes: true }
   .map(({ name }) => name)
   .filter((name) => !(coreFolders as readonly string[]).includes(name));
 const sources = globSync([
-  "packages/*/src/**/*.ts",
+  "packages/*/src/**/*.{ts,tsx}",
   "examples/{recipes,server}/src/**/*.ts",
   "{e2e,bench,scripts,test-infra}/**/*.ts",
 ]).filter((file) => !hasUsing(file));

@@ -83,7 +83,11 @@ export function importRules(): IForbiddenRuleType[] {
       comment:
         "Another package is imported by its name: its entry is all it promises. Tests share fixtures.",
       severity: "error",
-      from: { path: "^((?:packages|examples)/[^/]+|e2e|bench|scripts|test-infra)/" },
+      from: {
+        path: "^((?:packages|examples)/[^/]+|e2e|bench|scripts|test-infra)/",
+        // The playground is not published. It bundles source files that the other packages do not export.
+        pathNot: "^packages/playground/",
+      },
       to: {
         path: "^(?:packages|examples)/",
         pathNot: ["^$1/", "^packages/[^/]+/test/"],

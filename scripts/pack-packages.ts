@@ -26,7 +26,8 @@ export function packPackages(folder: string): string[] {
   mkdirSync(folder, { recursive: true });
   const tarballs = `${folder}/{create-,}gatewright-*.tgz`;
   for (const old of globSync(tarballs)) rmSync(old);
-  const pack = ["-r", "--filter=./packages/*", "pack", "--pack-destination", resolve(folder)];
+  const published = ["--filter=./packages/*", "--filter=!@gatewright/playground"];
+  const pack = ["-r", ...published, "pack", "--pack-destination", resolve(folder)];
   execFileSync("npx", ["-y", "pnpm@12.21.0", ...pack], { stdio: ["ignore", "ignore", "inherit"] });
   const packed = globSync(tarballs).toSorted();
   for (const tarball of packed) linkToRepository(tarball);

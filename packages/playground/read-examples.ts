@@ -1,0 +1,87 @@
+/** Reads the ready policies and the recipes with their examples, for the build and for the tests. */
+import { globSync, readFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import type { KubernetesObject, Plugin } from "@gatewright/core";
+import runAsNonRoot from "@gatewright/plugin-run-as-nonroot";
+import { parse } from "yaml";
+import { toYaml } from "../inspector/page/yaml.ts";
+import { type Example as ExampleFile, readPolicies } from "../policies/test/policies.ts";
+import type { Entry, Example } from "./src/catalog.ts";
+import { toConfigTexts } from "./src/config-texts.ts";
+import type { Schema } from "./src/messages.ts";
+
+/** The namespace of the examples, as in the tests of the policies. */
+export const NAMESPACE = "example";
+
+const read = (file: string) => readFileSync(file, "utf8");
+
+/** Returns the policies of `@gatewright/policies`, and run-as-nonroot. */
+export async function readReadyPolicies() {
+  const example = parse(read(join(import.meta.dirname, "src/run-as-nonroot.example.yaml")));
+  return [
+    ...(await readPolicies()),
+    { name: "run-as-nonroot", plugin: runAsNonRoot, example: example as ExampleFile },
+  ]
+    .map(({ name, plugin, example }) => {
+      return { name, plugin: plugin as (config?: object) => Plugin, example };
+    })
+    .toSorted((a, b) => a.name.localeCompare(b.name));
+}
+
+export async function readCatalog(): Promise<Entry[]> {
+  return (await readReadyPolicies()).map(({ name, plugin, example }) => {
+    const { description = "Pods run as a user other than root", config } = plugin().definition;
+    const policies = { [name]: toConfigTexts(example.config) };
+    return {
+      ...{ name, description, examples: listExamples(example) },
+      ...(config && { schema: config as Schema }),
+      state: { ...toSharedState(example), policies, runsCode: false },
+    };
+  });
+}
+
+export function readRecipes(): Entry[] {
+  const files = globSync(join(import.meta.dirname, "../../examples/recipes/src/*.example.yaml"));
+  return files.toSorted().map((file) => {
+    const example = parse(read(file)) as ExampleFile;
+    const readBeside = (ending: string) => read(file.replace(/\.example\.yaml$/, ending));
+    const own = { code: readBeside(".ts"), config: toConfigTexts(example.config) };
+    return {
+      name: basename(file, ".example.yaml"),
+      description: /^# (.*)/.exec(readBeside(".md"))?.[1] ?? "",
+      state: { ...toSharedState(example), ...own, policies: {}, runsCode: true },
+      examples: listExamples(example),
+    };
+  });
+}
+
+/** Returns the objects that are older than the policy, with the namespace of the example if it has labels. */
+export function listExisting({ existing = [], namespaceLabels: labels }: ExampleFile) {
+  const namespace = { apiVersion: "v1", kind: "Namespace", metadata: { name: NAMESPACE, labels } };
+  return [...(labels ? [namespace] : []), ...existing] as KubernetesObject[];
+}
+
+function toSharedState(example: ExampleFile) {
+  return {
+    ...{ namespace: NAMESPACE, user: "", groups: "" },
+    existing: listExisting(example).map(toYaml).join("---\n"),
+    webhook: toYaml(example.webhook ?? { podTemplates: "deny" }),
+  };
+}
+
+function listExamples({ denied = [], changed = [], allowed = [] }: ExampleFile): Example[] {
+  const toExample = (
+    result: string,
+    object?: KubernetesObject,
+    command: Example["command"] = "apply",
+  ) => {
+    const action = command === "delete" ? "delete " : "";
+    const label = `${result}: ${action}${object?.kind} ${object?.metadata?.name}`;
+    return { label, command, manifest: toYaml(object) };
+  };
+  return [
+    ...denied.map((one) => toExample("denied", one.apply ?? one.delete, one.delete && "delete")),
+    ...changed.map(({ apply }) => toExample("changed", apply)),
+    ...allowed.map((object) => toExample("allowed", object)),
+  ];
+}

@@ -1,0 +1,23 @@
+import type { Schema } from "./messages.ts";
+import type { State } from "./state.ts";
+
+/** A ready policy or a recipe, with its examples. Denied and changed examples are first. */
+export interface Entry {
+  readonly name: string;
+  readonly description: string;
+  readonly schema?: Schema;
+  /** The parts of the state that all examples share. */
+  readonly state: Partial<State>;
+  readonly examples: readonly Example[];
+}
+
+export interface Example extends Pick<State, "manifest" | "command"> {
+  /** `denied: Pod web` */
+  readonly label: string;
+}
+
+const NONROOT = "run-as-nonroot";
+
+/** Returns the module of a ready policy, as `gatewright.yaml` names it. */
+export const getModule = (name: string) =>
+  name === NONROOT ? `@gatewright/plugin-${name}` : `@gatewright/policies/${name}`;

@@ -1,0 +1,64 @@
+/** The messages between the page and its worker. */
+import type { Hunk } from "../../inspector/page/marked-yaml.tsx";
+import type { YamlLine } from "../../inspector/page/yaml.ts";
+import type { RecordedFinding } from "../../inspector/src/recorded-review.ts";
+import type { State } from "./state.ts";
+
+export interface Question {
+  readonly state: State;
+  /** The source of `sandbox/compiler.ts`, if the user's plugin must run. The worker cannot load files. */
+  readonly compiler?: string | undefined;
+}
+
+/** The parts of a JSON Schema that a form shows. */
+export interface Schema {
+  readonly type?: string | readonly string[];
+  readonly description?: string;
+  readonly enum?: readonly unknown[];
+  readonly default?: unknown;
+  readonly examples?: readonly unknown[];
+  readonly items?: Schema;
+  readonly required?: readonly string[];
+  readonly properties?: Readonly<Record<string, Schema>>;
+}
+
+/** A mistake in the input, which prevents the review. */
+export interface Mistake {
+  readonly source: "manifest" | "existing" | "code" | "config" | "review";
+  readonly message: string;
+  /** Starts at 1. */
+  readonly line?: number | undefined;
+}
+
+export interface Finding extends RecordedFinding {
+  /** The line of `field` in the editor. Starts at 1. */
+  readonly manifestLine?: number;
+  /** The index of the line of `field` in `ObjectResult.lines`. */
+  readonly lineIndex?: number;
+  /** The line of an error in the user's plugin. Starts at 1. */
+  readonly codeLine?: number | undefined;
+}
+
+/** The review of one document. */
+export interface ObjectResult {
+  /** `Deployment web` */
+  readonly title: string;
+  readonly result: "allowed" | "changed" | "denied" | "error";
+  /** The lines that kubectl prints. */
+  readonly output: readonly string[];
+  readonly findings: readonly Finding[];
+  /** The document as YAML. Empty if no finding has a field. */
+  readonly lines: readonly YamlLine[];
+  readonly diffs: readonly { title: string; hunks: readonly Hunk[] | undefined }[];
+}
+
+export interface Answer {
+  readonly mistakes: readonly Mistake[];
+  readonly objects: readonly ObjectResult[];
+  /** The reasons why a real cluster can give another answer. */
+  readonly notes: readonly string[];
+  /** The name of the user's plugin, and the schema of its configuration. */
+  readonly plugin?: { readonly name: string; readonly schema: Schema | undefined };
+  /** The text of `gatewright.yaml`. */
+  readonly configFile?: string;
+}

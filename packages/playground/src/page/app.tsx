@@ -1,0 +1,272 @@
+import catalog from "bundled:catalog";
+import { useEffect, useErrorBoundary, useLayoutEffect, useMemo, useState } from "preact/hooks";
+import { ResultIcon } from "../../../inspector/page/review-parts.tsx";
+import type { Entry } from "../catalog.ts";
+import type { Answer, Mistake } from "../messages.ts";
+import type { State } from "../state.ts";
+import type { Mark } from "./editor.ts";
+import { ConfigForm, Policies, RequestForm } from "./forms.tsx";
+import { getExample, loadRecipes, type Opened } from "./open-link.ts";
+import { getWorst, type GoTo, Results, summarize } from "./results.tsx";
+import type { Sandbox } from "./sandbox.ts";
+import { getLink, TakeAway } from "./take-away.tsx";
+import { TextEditor } from "./text-editor.tsx";
+
+const TABS = {
+  manifest: "Manifest",
+  code: "Write a policy",
+  config: "Ready policies",
+  existing: "Cluster",
+  take: "Take it with you",
+};
+type Tab = keyof typeof TABS;
+
+function Tabs({ selected, onSelect }: { selected: Tab; onSelect: (tab: Tab) => void }) {
+  const tabs = Object.keys(TABS) as Tab[];
+  const onKeyDown = ({ key }: KeyboardEvent) => {
+    const index = tabs.indexOf(selected);
+    const next = { ArrowLeft: index - 1, ArrowRight: (index + 1) % tabs.length, Home: 0, End: -1 }[
+      key
+    ];
+    const tab = next === undefined ? undefined : tabs.at(next);
+    if (tab === undefined) return;
+    onSelect(tab);
+    document.getElementById(`tab-${tab}`)?.focus();
+  };
+  return (
+    <div class="tabs" role="tablist" aria-label="Input" onKeyDown={onKeyDown}>
+      {tabs.map((tab) => (
+        <button
+          {...{ type: "button", role: "tab", id: `tab-${tab}`, "aria-controls": `panel-${tab}` }}
+          aria-selected={tab === selected}
+          tabIndex={tab === selected ? 0 : -1}
+          onClick={() => onSelect(tab)}
+        >
+          {TABS[tab]}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+interface ExamplesProps {
+  entries: readonly Entry[];
+  selected: string;
+  onSelect: (key: string, changes: Partial<State>) => void;
+}
+
+function Examples({ entries, selected, onSelect }: ExamplesProps) {
+  const select = (key: string) => {
+    const [name, index] = key.split("/");
+    const entry = entries.find((one) => one.name === name);
+    if (entry !== undefined) onSelect(key, getExample(entry, Number(index)));
+  };
+  return (
+    <select
+      aria-label="Example"
+      value={selected}
+      onInput={(event) => select(event.currentTarget.value)}
+    >
+      <option value="" disabled>
+        Open an example…
+      </option>
+      {entries.map(({ name, description, examples }) => (
+        <optgroup label={description}>
+          {examples.map(({ label }, index) => (
+            <option value={`${name}/${index}`}>{`${name}, ${label}`}</option>
+          ))}
+        </optgroup>
+      ))}
+    </select>
+  );
+}
+
+function listMarks(answer: Answer | undefined, source: Mistake["source"]): Mark[] {
+  const { mistakes = [], objects = [] } = answer ?? {};
+  const ofFindings = objects
+    .flatMap(({ findings }) => findings)
+    .map(({ manifestLine, codeLine, kind, enforcement }) => ({
+      line: { manifest: manifestLine, code: codeLine }[source as string],
+      isWarning: kind === "warning" || enforcement !== undefined,
+    }));
+  const all = [...mistakes.filter((mistake) => mistake.source === source), ...ofFindings];
+  return all.filter((mark) => Number.isInteger(mark.line)) as Mark[];
+}
+
+interface AppProps {
+  opened: Opened;
+  sandbox: Sandbox;
+  isEmbedded: boolean;
+}
+
+export function App({ opened, sandbox, isEmbedded }: AppProps) {
+  const [state, setState] = useState(opened.state);
+  const [isForeign, setIsForeign] = useState(opened.isForeign);
+  const [example, setExample] = useState(opened.example ?? "");
+  const [tab, setTab] = useState<Tab>(state.runsCode ? "code" : "manifest");
+  const [target, setTarget] = useState<{ source: string; line: number }>();
+  const [answer, setAnswer] = useState<Answer>();
+  const [plugin, setPlugin] = useState<Answer["plugin"]>();
+  const [recipes, setRecipes] = useState<readonly Entry[]>([]);
+  const hasAnswer = answer !== undefined;
+  const runsCode = state.runsCode && !isForeign;
+
+  useLayoutEffect(() => {
+    sandbox.review({ ...state, runsCode }, (next) => {
+      setAnswer(next);
+      // The form of the plugin stays while its code has a mistake.
+      if (next.plugin !== undefined || !runsCode) setPlugin(next.plugin);
+    });
+  }, [state, runsCode]);
+  useEffect(() => {
+    if (hasAnswer) void loadRecipes().then(setRecipes);
+  }, [hasAnswer]);
+  // A plugin can forge an answer of any shape. The user's input must survive this.
+  useErrorBoundary(() => {
+    const message = "The plugin has damaged the result.";
+    setAnswer({ mistakes: [{ source: "review", message }], objects: [], notes: [] });
+    setPlugin(undefined);
+    sandbox.reset();
+  });
+
+  const change = (changes: Partial<State>) => {
+    setState((old) => ({ ...old, ...changes }));
+    setExample("");
+  };
+  const openExample = (key: string, changes: Partial<State>) => {
+    if (runsCode) sandbox.reset();
+    change(changes);
+    setExample(key);
+    if (changes.code !== undefined) setIsForeign(false);
+    setTab(changes.code === undefined ? "manifest" : "code");
+  };
+  const goTo: GoTo = (source, line) => {
+    setTab(source as Tab);
+    setTarget({ source, line });
+  };
+  const marks = useMemo(() => {
+    const list = (source: Mistake["source"]) => listMarks(answer, source);
+    return { manifest: list("manifest"), existing: list("existing"), code: list("code") };
+  }, [answer]);
+  const editor = (source: keyof typeof marks, label: string) => (
+    <TextEditor
+      {...{ label, text: state[source], marks: marks[source], mayLoad: hasAnswer }}
+      language={source === "code" ? "typescript" : "yaml"}
+      target={target?.source === source ? target : undefined}
+      onChange={(text) => change({ [source]: text, ...(source === "code" && { runsCode: true }) })}
+    />
+  );
+  const panel = (name: Tab) =>
+    ({
+      role: "tabpanel",
+      id: `panel-${name}`,
+      "aria-labelledby": `tab-${name}`,
+      hidden: tab !== name,
+    }) as const;
+  const active = [
+    ...Object.keys(state.policies),
+    ...(runsCode ? [plugin?.name ?? "your plugin"] : []),
+  ];
+  const examples = (
+    <Examples entries={[...catalog, ...recipes]} selected={example} onSelect={openExample} />
+  );
+  const privacy = "Runs in your browser. Nothing is sent anywhere.";
+
+  return (
+    <div class={isEmbedded ? "playground embedded" : "playground"}>
+      {!isEmbedded && (
+        <header class="top">
+          <h1>
+            <a href="../">Gatewright</a> playground
+          </h1>
+          <p class="status connected">{privacy}</p>
+          {examples}
+        </header>
+      )}
+      <main>
+        {isEmbedded && <h1 class="hidden">Gatewright playground</h1>}
+        <section class="input" aria-label="Input">
+          <Tabs selected={tab} onSelect={setTab} />
+          <div {...panel("manifest")}>{editor("manifest", "Manifest as YAML")}</div>
+          <div {...panel("code")}>
+            {isForeign ? (
+              <div class="notice">
+                <p>
+                  This plugin comes from the link, and does not run yet. Read it first. It cannot
+                  use the network.
+                </p>
+                <button
+                  type="button"
+                  class="primary"
+                  onClick={() => {
+                    setIsForeign(false);
+                    change({ runsCode: true });
+                    goTo("code", 1);
+                  }}
+                >
+                  Run this plugin
+                </button>
+              </div>
+            ) : (
+              <label class="switch">
+                <input
+                  type="checkbox"
+                  checked={runsCode}
+                  onChange={() => change({ runsCode: !runsCode })}
+                />
+                Run this plugin as I type <small>The page does not check types.</small>
+              </label>
+            )}
+            {editor("code", "Plugin in TypeScript")}
+            <ConfigForm
+              schema={plugin?.schema}
+              texts={state.config}
+              onChange={(config) => change({ config })}
+            />
+          </div>
+          <div {...panel("config")}>
+            <Policies {...{ state, change }} />
+          </div>
+          <div {...panel("existing")}>
+            <RequestForm {...{ state, change }} />
+            <p>
+              Existing objects{" "}
+              <small>Plugins can read them. To apply one of them again is an update.</small>
+            </p>
+            {editor("existing", "Existing objects as YAML")}
+          </div>
+          <div {...panel("take")}>
+            {tab === "take" && answer && <TakeAway {...{ state, answer }} />}
+          </div>
+        </section>
+        <section class="output" aria-label="Result" tabIndex={0}>
+          <header>
+            <h2>
+              {answer && <ResultIcon result={getWorst(answer)} />}
+              <span role="status">{answer ? summarize(answer) : "Loading…"}</span>
+            </h2>
+            <small>
+              {active.length === 0 ? "No policy is selected." : `Policies: ${active.join(", ")}`}
+            </small>
+          </header>
+          {opened.problem && state === opened.state && <p class="notice">{opened.problem}</p>}
+          {isForeign && state.runsCode && (
+            <p class="notice">This result is without the plugin from the link.</p>
+          )}
+          {answer && <Results {...{ answer, state, goTo }} />}
+        </section>
+      </main>
+      {isEmbedded && (
+        <footer>
+          <small>{privacy}</small>
+          <a
+            href={state === opened.state ? location.pathname + location.hash : getLink(state)}
+            target="_blank"
+          >
+            Open the full playground
+          </a>
+        </footer>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,158 @@
+import catalog from "bundled:catalog";
+import { useId } from "preact/hooks";
+import type { Schema } from "../messages.ts";
+import type { ConfigTexts, State } from "../state.ts";
+
+/** Shows `code` in a description as code. */
+const formatCode = (text = "") =>
+  text.split("`").map((part, index) => (index % 2 === 1 ? <code>{part}</code> : part));
+
+interface FieldProps {
+  name: string;
+  schema: Schema;
+  isRequired?: boolean | undefined;
+  text: string;
+  onChange: (text: string) => void;
+}
+
+/** A form field for one property of a JSON Schema. `config-texts.ts` parses its text. */
+export function Field({ name, schema, isRequired, text, onChange }: FieldProps) {
+  const id = useId();
+  const { type, items, description, examples } = schema;
+  const choices = type === "boolean" ? [true, false] : schema.enum;
+  const isYaml = type === "object" || items?.type === "object";
+  const format = (value: unknown) => {
+    if (typeof value === "string") return value;
+    return Array.isArray(value) && !isYaml ? value.join(", ") : JSON.stringify(value);
+  };
+  const example = examples && `For example: ${format(examples[0])}`;
+  const placeholder = schema.default === undefined ? example : format(schema.default);
+  const common = {
+    ...{ id, value: text, "aria-describedby": `${id}-help`, spellcheck: false },
+    onInput: (event: Event) => onChange((event.target as HTMLInputElement).value),
+  };
+  const hints = [isRequired && "required", isYaml ? "YAML" : type === "array" && "with commas"];
+  return (
+    <div class="form-field">
+      <label for={id}>
+        {name} <small>{hints.filter(Boolean).join(", ")}</small>
+      </label>
+      {choices ? (
+        <select {...common}>
+          <option value="">{placeholder ? `default: ${placeholder}` : "not set"}</option>
+          {choices.map((choice) => (
+            <option value={format(choice)}>{format(choice)}</option>
+          ))}
+        </select>
+      ) : isYaml ? (
+        <textarea
+          {...common}
+          placeholder={placeholder}
+          rows={Math.min(12, text.split("\n").length + 1)}
+        />
+      ) : (
+        <input {...common} placeholder={placeholder} autocapitalize="off" />
+      )}
+      <small id={`${id}-help`}>{formatCode(description)}</small>
+    </div>
+  );
+}
+
+interface ConfigFormProps {
+  schema: Schema | undefined;
+  texts: ConfigTexts;
+  onChange: (texts: ConfigTexts) => void;
+}
+
+/** The form for the configuration of a plugin. */
+export function ConfigForm({ schema, texts, onChange }: ConfigFormProps) {
+  return (
+    <div class="form">
+      {Object.entries(schema?.properties ?? {}).map(([name, property]) => (
+        <Field
+          key={name}
+          {...{ name, schema: property, isRequired: schema?.required?.includes(name) }}
+          text={Object.hasOwn(texts, name) ? (texts[name] ?? "") : ""}
+          onChange={(text) => onChange({ ...texts, [name]: text })}
+        />
+      ))}
+    </div>
+  );
+}
+
+export interface StateProps {
+  state: State;
+  change: (changes: Partial<State>) => void;
+}
+
+/** The ready policies, each with its form, and the settings of the webhook. */
+export function Policies({ state: { policies, webhook }, change }: StateProps) {
+  return (
+    <>
+      <ul class="policies">
+        {catalog.map(({ name, description, schema, state: example }) => {
+          const { [name]: texts, ...others } = policies;
+          const toggle = () =>
+            change({ policies: texts ? others : { ...others, ...example.policies } });
+          return (
+            <li>
+              <label>
+                <input type="checkbox" checked={texts !== undefined} onChange={toggle} />
+                <b>{name}</b> <span>{description}</span>
+              </label>
+              {texts && (
+                <ConfigForm
+                  {...{ schema, texts }}
+                  onChange={(changed) => change({ policies: { ...policies, [name]: changed } })}
+                />
+              )}
+            </li>
+          );
+        })}
+      </ul>
+      <Field
+        name="Settings of the webhook"
+        schema={{
+          type: "object",
+          description:
+            "`podTemplates: deny` also denies workloads whose Pods would be denied. With `enforcement: warn`, users only get warnings.",
+        }}
+        text={webhook}
+        onChange={(text) => change({ webhook: text })}
+      />
+    </>
+  );
+}
+
+const REQUEST_FIELDS = [
+  ["namespace", "Namespace", { default: "default" }],
+  ["user", "User", { default: "kubernetes-admin" }],
+  ["groups", "Groups", { type: "array" }],
+] as const;
+
+/** The parts of a request that are not in the manifest. */
+export function RequestForm({ state, change }: StateProps) {
+  return (
+    <div class="form columns">
+      <label class="form-field">
+        Command
+        <select
+          value={state.command}
+          onInput={({ currentTarget }) =>
+            change({ command: currentTarget.value as State["command"] })
+          }
+        >
+          <option value="apply">kubectl apply</option>
+          <option value="delete">kubectl delete</option>
+        </select>
+      </label>
+      {REQUEST_FIELDS.map(([key, name, schema]) => (
+        <Field
+          {...{ name, schema }}
+          text={state[key]}
+          onChange={(text) => change({ [key]: text })}
+        />
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,32 @@
+import { render } from "preact";
+import { App } from "./app.tsx";
+import { openLink } from "./open-link.ts";
+import { createSandbox } from "./sandbox.ts";
+
+const isEmbedded = new URLSearchParams(location.search).has("embed");
+
+/** Uses the dark theme while the embedding page has the class `dark`. */
+function followParentTheme(): void {
+  // `frameElement` is null for a parent with another origin.
+  const root = frameElement?.ownerDocument.documentElement;
+  if (root === undefined) return;
+  const update = () =>
+    document.documentElement.classList.toggle("dark", root.classList.contains("dark"));
+  new MutationObserver(update).observe(root, { attributeFilter: ["class"] });
+  update();
+}
+
+const sandbox = createSandbox();
+
+async function show(): Promise<void> {
+  const { hash } = location;
+  const opened = await openLink(hash);
+  if (hash !== location.hash) return;
+  sandbox.reset();
+  // With a new key, nothing remains of the previous link, such as the user's consent.
+  render(<App key={hash} {...{ opened, sandbox, isEmbedded }} />, document.body);
+}
+
+if (isEmbedded) followParentTheme();
+addEventListener("hashchange", () => void show());
+void show();

@@ -1,0 +1,56 @@
+import catalog from "bundled:catalog";
+import type { Entry } from "../catalog.ts";
+import { initialState, parseState, type State } from "../state.ts";
+
+/** The content of a link. */
+export interface Opened {
+  readonly state: State;
+  /** Whether a stranger can have written `state.code`. Such code runs only after the user agrees. */
+  readonly isForeign: boolean;
+  /** The key of an example, such as `no-latest-tag/0`. */
+  readonly example?: string;
+  readonly problem?: string;
+}
+
+export const loadRecipes = async () => (await import("bundled:recipes")).default;
+
+/** Returns the parts of the state that an example sets. */
+export function getExample({ state, examples }: Entry, index: number): Partial<State> {
+  const { label: _, ...own } = examples[index] ?? {};
+  return { ...state, ...own };
+}
+
+/** Reads a fragment: `#policy=NAME`, `#recipe=NAME` or `#state=…`. */
+export async function openLink(hash: string): Promise<Opened> {
+  const [, key, value = ""] = /^#(policy|recipe|state)=(.*)/.exec(hash) ?? [];
+  const initial = { state: initialState, isForeign: false };
+  if (key === undefined) return initial;
+  try {
+    if (key === "state") {
+      const state = parseState(
+        value,
+        catalog.map(({ name }) => name),
+      );
+      const isBundled =
+        state.code === initialState.code ||
+        (await loadRecipes()).some((recipe) => recipe.state.code === state.code);
+      return { state, isForeign: !isBundled };
+    }
+    const entry = (key === "policy" ? catalog : await loadRecipes()).find(
+      ({ name }) => name === value,
+    );
+    if (entry === undefined) {
+      return {
+        ...initial,
+        problem: `The link names an unknown ${key}. This is the first example.`,
+      };
+    }
+    const state = { ...initialState, ...getExample(entry, 0) };
+    return { state, isForeign: false, example: `${value}/0` };
+  } catch {
+    return {
+      ...initial,
+      problem: "The link is incomplete, damaged or too long. This is the first example.",
+    };
+  }
+}

@@ -1,0 +1,63 @@
+import { useState } from "preact/hooks";
+import type { Answer } from "../messages.ts";
+import { describeProject } from "../project.ts";
+import { type State, toFragment } from "../state.ts";
+
+/** Returns a link to the full page with this state. */
+export const getLink = (state: State) =>
+  `${location.origin}${location.pathname}#${toFragment(state)}`;
+
+function Copyable({ title, help, text }: { title: string; help?: string; text: string }) {
+  const [copy, setCopy] = useState<{ text: string; status: string }>();
+  const copyText = async () => {
+    try {
+      await navigator.clipboard.writeText(text);
+      setCopy({ text, status: "Copied" });
+    } catch {
+      setCopy({ text, status: "Cannot copy. Select the text instead." });
+    }
+  };
+  const rows = Math.min(12, text.trimEnd().split("\n").length);
+  return (
+    <section class="copyable">
+      <header>
+        <h2>{title}</h2>
+        <small role="status">{copy?.text === text && copy.status}</small>
+        <button type="button" aria-label={`Copy ${title}`} onClick={() => void copyText()}>
+          Copy
+        </button>
+      </header>
+      {help && <small>{help}</small>}
+      <textarea readOnly wrap="off" aria-label={title} rows={rows} value={text} />
+    </section>
+  );
+}
+
+/** The link, the files and the command for the reviewed state. */
+export function TakeAway({ state, answer }: { state: State; answer: Answer }) {
+  const { files, command } = describeProject(state, answer);
+  const hasPlugins = answer.plugin !== undefined || Object.keys(state.policies).length > 0;
+  return (
+    <>
+      <Copyable
+        title="Link"
+        help="The link contains all your input, after the #. Browsers do not send this part to a server."
+        text={getLink(state)}
+      />
+      {answer.configFile === undefined || !hasPlugins ? (
+        <p>To get a project, select at least one policy, and correct all mistakes.</p>
+      ) : (
+        <>
+          {files.map(({ path, text }) => (
+            <Copyable title={path} text={text} />
+          ))}
+          <Copyable
+            title="Command"
+            help="Creates a project with these files, and reviews your manifest. It needs bash or zsh, and Node 22.18 or newer."
+            text={command}
+          />
+        </>
+      )}
+    </>
+  );
+}

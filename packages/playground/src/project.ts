@@ -1,0 +1,37 @@
+import { getModule } from "./catalog.ts";
+import type { Answer } from "./messages.ts";
+import type { State } from "./state.ts";
+
+/** Removes characters that a terminal would take for keys, such as Ctrl-C. The texts can come from a stranger's link. */
+const toPrintable = (text: string) =>
+  `${text
+    .replaceAll("\t", "  ")
+    .replaceAll(/[^\P{Cc}\n]/gu, "")
+    .trimEnd()}\n`;
+
+/** Returns the files of a project with the policies of the page, and a shell command that creates this project. */
+export function describeProject(state: State, { configFile = "", plugin }: Answer) {
+  const files = [{ path: "gatewright.yaml", text: toPrintable(configFile) }];
+  if (plugin !== undefined) {
+    const path = `plugins/${plugin.name.replaceAll(/[^a-z0-9-]/g, "")}.ts`;
+    files.push({ path, text: toPrintable(state.code) });
+  }
+  const written = [
+    ...files,
+    { path: "samples/playground.yaml", text: toPrintable(state.manifest) },
+  ];
+  let end = "END";
+  while (written.some(({ text }) => text.includes(end))) end += Math.floor(Math.random() * 10);
+  const template = plugin ? "validate --resource apps/v1/deployments" : "policies";
+  const packages = Object.keys(state.policies).map((name) =>
+    getModule(name).split("/", 2).join("/"),
+  );
+  const command = [
+    `npm create gatewright@latest my-policies -- --template ${template} &&`,
+    "cd my-policies && {",
+    ...written.map(({ path, text }) => `cat > ${path} <<'${end}'\n${text}${end}`),
+    `} && ${["npm install", ...new Set(packages)].join(" ")} &&`,
+    "npx gatewright review samples/playground.yaml --new-cluster\n",
+  ].join("\n");
+  return { files, command };
+}

@@ -1,0 +1,7 @@
+/** The page loads this file when a plugin of the user runs for the first time. */
+import { transform } from "sucrase";
+
+/** Converts TypeScript to CommonJS with the same line numbers. Does not check types. */
+export function compile(code: string): string {
+  return transform(code, { transforms: ["typescript", "imports"], disableESTransforms: true }).code;
+}

@@ -1,0 +1,59 @@
+import { ConfigurationError } from "@gatewright/core";
+import { ManifestError } from "../../../cli/src/files/parse-manifests.ts";
+import type { Mistake } from "../messages.ts";
+
+/** The name of the user's plugin in stack traces. */
+export const PLUGIN_FILE = "playground-plugin.ts";
+
+/** Returns the line of the user's plugin that has caused an error. */
+export function findCodeLine(error: unknown): number | undefined {
+  // Errors of the compiler have `loc`.
+  const { loc, stack, cause } = Object(error) as Error & { loc?: { line: number } };
+  const line = loc?.line ?? new RegExp(`${PLUGIN_FILE}:(\\d+)`).exec(String(stack))?.[1];
+  if (line !== undefined) return Number(line);
+  return cause === undefined ? undefined : findCodeLine(cause);
+}
+
+/** Returns the last line with a text that a message quotes, such as a wrong resource. For errors without a position. */
+function findQuotedLine(message: string, code: string): number | undefined {
+  const lines = code.split("\n");
+  const quotes = message.replace(/^plugin ".*?"/, "").matchAll(/["']([^"']+)["']/g);
+  return [...quotes]
+    .map(([, text = ""]) => lines.findLastIndex((line) => line.includes(text)) + 1)
+    .find((line) => line > 0);
+}
+
+export const getMessage = (error: unknown) =>
+  error instanceof Error ? error.message : String(error);
+
+/** The input that the worker reads when an error occurs. */
+export interface Input {
+  readonly code?: string;
+  /** The names of the webhook's plugins. */
+  readonly names?: readonly string[];
+}
+
+/** Converts an error to the mistakes that the page shows. */
+export function toMistakes(
+  source: Mistake["source"],
+  error: unknown,
+  { code = "", names = [] }: Input = {},
+): Mistake[] {
+  const message = getMessage(error);
+  if (error instanceof ManifestError) return [{ source, message, line: error.place.line }];
+  if (error instanceof ConfigurationError) {
+    return error.issues.map(({ code: errorCode, pointer, message }) => {
+      if (errorCode === "GW_PLUGIN_INVALID") {
+        return { source: "code", message, line: findQuotedLine(message, code) };
+      }
+      const [, index, path] =
+        /^\/webhooks\/[^/]+(?:\/plugins\/(\d+)\/config)?\/?(.*)/.exec(pointer) ?? [];
+      const place = [names[Number(index)] ?? "the webhook", path].filter(Boolean).join(": ");
+      return { source: "config", message: `${place}: ${message}` };
+    });
+  }
+  const line =
+    findCodeLine(error) ?? (source === "code" ? findQuotedLine(message, code) : undefined);
+  if (line === undefined) return [{ source, message }];
+  return [{ source: "code", message: message.replace(/ \(\d+:\d+\)$/, ""), line }];
+}

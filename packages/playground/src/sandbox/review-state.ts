@@ -1,0 +1,157 @@
+/** Reviews the manifest of the page with the code of `gatewright review --new-cluster`. */
+import policies from "bundled:policies";
+import type { Plugin, UserInfo } from "@gatewright/core";
+import { ACCESS_REVIEWS, isRecord } from "@gatewright/core/internal";
+import { getPath, indexClusterObjects, type SourceObject } from "@gatewright/doctor/model";
+import { ManifestError, parseManifests } from "../../../cli/src/files/parse-manifests.ts";
+import { createSubjects } from "../../../cli/src/review/create-subjects.ts";
+import { createGivenCluster } from "../../../cli/src/review/given-cluster.ts";
+import { createRequestReview } from "../../../cli/src/review/review-request.ts";
+import { reviewSubject, sortSubjects } from "../../../cli/src/review/review-subject.ts";
+import { parseYaml, toYaml } from "../../../inspector/page/yaml.ts";
+import { getModule } from "../catalog.ts";
+import { parseConfig } from "../config-texts.ts";
+import type { Answer, Mistake, ObjectResult, Question, Schema } from "../messages.ts";
+import { type ConfigTexts, type State, WEBHOOK } from "../state.ts";
+import { getMessage, toMistakes } from "./mistakes.ts";
+import { importPlugin, INSTALLATION, startPlugins } from "./start-plugins.ts";
+import { toResult } from "./to-result.ts";
+
+/** The page stays fast with this number of results. */
+const MAX_OBJECTS = 200;
+
+export async function reviewState({ state, compiler }: Question): Promise<Answer> {
+  const mistakes: Mistake[] = [];
+  const names: string[] = [];
+  const attempt = async <T>(source: Mistake["source"], run: () => T) => {
+    try {
+      return await run();
+    } catch (error) {
+      mistakes.push(...toMistakes(source, error, { code: state.code, names }));
+      return undefined;
+    }
+  };
+  const sources = await attempt("manifest", () => parseObjects(state.manifest));
+  const existing = await attempt("existing", () => parseObjects(state.existing));
+  const own = compiler
+    ? await attempt("code", () => importPlugin(state.code, compiler))
+    : undefined;
+  const plugin = own && { name: own().name, schema: own().definition.config as Schema | undefined };
+
+  const { namespace: home, name } = INSTALLATION;
+  const cluster = createGivenCluster(`system:serviceaccount:${home}:${name}`, home, true);
+  const started = await attempt("config", async () => {
+    const settings = parseYaml(state.webhook) ?? {};
+    if (!isRecord(settings)) throw new Error("The settings of the webhook must be a YAML map.");
+    const entries = Object.entries(state.policies).map(([name, texts]) =>
+      configure(getModule(name), policies[name] as (config?: object) => Plugin, texts),
+    );
+    if (own) entries.push(configure(`my-policies/${own().name}`, own, state.config));
+    const plugins = entries.map((entry) => entry.plugin);
+    names.push(...plugins.map(({ name }) => name));
+    const listed = entries.map(({ module, config }) => ({ plugin: module, config }));
+    const configFile = toYaml({
+      ...{ apiVersion: "gatewright.dev/v1", kind: "Configuration", cluster: {} },
+      ...{ metrics: { port: 9090 }, tls: { secret: {} }, registration: {} },
+      webhooks: { [WEBHOOK]: { ...settings, plugins: listed } },
+    });
+    return { configFile, ...(await startPlugins({ ...settings, plugins }, cluster.connection)) };
+  });
+  const common = { mistakes, ...(plugin && { plugin }) };
+  if (!sources || !existing || !started || mistakes.length > 0) {
+    return { ...common, objects: [], notes: [] };
+  }
+
+  const { plugins, reviewers, hooks, configFile } = started;
+  const notes = new Set<string>();
+  if (sources.length > MAX_OBJECTS) {
+    notes.add(
+      `The page reviews only the first ${MAX_OBJECTS} objects. Use gatewright review for more.`,
+    );
+  }
+  const shown = sources.slice(0, MAX_OBJECTS);
+  const namespace = state.namespace.trim() || "default";
+  const given = [...existing, ...addNamespace(namespace, [...existing, ...shown])];
+  const changes = { deleted: shown, unchanged: [], old: new Map() };
+  const input = state.command === "delete" ? { objects: [], changes } : { objects: shown };
+  const userInfo = getUserInfo(state);
+  const subjects = createSubjects({ ...input, given, namespace, userInfo }, cluster, hooks);
+  const objects = indexClusterObjects({ objects: [...given, ...shown], complete: true });
+  const review = createRequestReview({ reviewers, hooks, objects });
+  const results: ObjectResult[] = [];
+  for (const subject of sortSubjects(subjects)) {
+    const index = subjects.indexOf(subject);
+    const reviewed = subject.refusal ? undefined : await reviewSubject(subject, review, cluster);
+    const result = toResult(shown[index] as SourceObject, subject, reviewed);
+    results[index] = result;
+    for (const [name, missing] of reviewed?.missing ?? []) {
+      if (!missing.has(ACCESS_REVIEWS)) continue;
+      notes.add(
+        `${name} asks what the user may do. Only a cluster knows this, so can() fails here.`,
+      );
+    }
+    if (reviewed?.calls.some(({ uncertainty }) => uncertainty !== undefined)) {
+      notes.add(
+        `Only a cluster knows whether the webhook receives ${result.title}. The result is without the webhook.`,
+      );
+    } else if (reviewed?.calls.length === 0 && !reviewed.pods?.calls.length) {
+      notes.add(
+        `No policy receives ${result.title}. The policies are for other requests, or the webhook excludes it.`,
+      );
+    }
+  }
+  for (const { name, access, connections, reconcile } of plugins) {
+    if (access.reads.size > 0) {
+      const resources = [...access.reads.keys()].map((key) => key.split("/").at(-1)).join(", ");
+      notes.add(
+        `${name} reads ${resources}. It sees only the manifest and the existing objects on this page.`,
+      );
+    }
+    if (connections.length > 0)
+      notes.add(`${name} calls a service. On this page, each call fails.`);
+    if (reconcile) notes.add(`${name} has a controller, which does not run on this page.`);
+  }
+  return { ...common, objects: results, notes: [...notes], configFile };
+}
+
+function configure(module: string, factory: (config?: object) => Plugin, texts: ConfigTexts) {
+  const { name, definition } = factory();
+  try {
+    const config = parseConfig(texts, definition.config as Schema | undefined);
+    return { module, config, plugin: factory(config) };
+  } catch (cause) {
+    throw new Error(`${name}: ${getMessage(cause)}`, { cause });
+  }
+}
+
+/** @throws ManifestError if a document is not a Kubernetes object */
+function parseObjects(text: string): SourceObject[] {
+  const sources = parseManifests("", text);
+  for (const { object, placeOf } of sources) {
+    const has = (field: string) => typeof getPath(object, ...field.split(".")) === "string";
+    const name = has("metadata.generateName") ? "metadata.generateName" : "metadata.name";
+    const missing = ["apiVersion", "kind", name].find((field) => !has(field));
+    if (missing === undefined) continue;
+    const place = { file: "", line: 1, column: 1, ...placeOf?.("") };
+    throw new ManifestError(`not a Kubernetes object: ${missing} is missing`, place);
+  }
+  return sources;
+}
+
+/** Returns the default namespace as an object, unless a document defines it. In a cluster, it would exist. */
+function addNamespace(name: string, sources: readonly SourceObject[]): SourceObject[] {
+  const isDefined = sources.some(
+    ({ object }) =>
+      getPath(object, "kind") === "Namespace" && getPath(object, "metadata", "name") === name,
+  );
+  return isDefined ? [] : [{ object: { apiVersion: "v1", kind: "Namespace", metadata: { name } } }];
+}
+
+function getUserInfo({ user, groups }: State): UserInfo | undefined {
+  const own = groups.split(",").map((group) => group.trim());
+  if (user.trim() === "" && own.join("") === "") return undefined;
+  return {
+    username: user.trim() || "user",
+    groups: [...own.filter(Boolean), "system:authenticated"],
+  };
+}

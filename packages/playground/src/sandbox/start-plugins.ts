@@ -1,0 +1,93 @@
+/** Starts plugins as a server does, but without caches, metrics and controllers, which need Node. */
+import * as core from "@gatewright/core";
+import {
+  createReviewers,
+  createScopedCluster,
+  createTransform,
+  isPlugin,
+  loadWebhooks,
+} from "@gatewright/core/internal";
+import { parseHooks } from "@gatewright/doctor/model";
+import { toRegisteredWebhook } from "@gatewright/kubernetes/registration";
+import { WEBHOOK } from "../state.ts";
+import type { compile } from "./compiler.ts";
+import { PLUGIN_FILE } from "./mistakes.ts";
+
+export const INSTALLATION = {
+  name: "gatewright",
+  namespace: "gatewright-system",
+  deployment: "gatewright",
+};
+
+type Factory = (config?: object) => core.Plugin;
+
+// oxlint-disable-next-line no-eval -- The sandbox exists to run this code.
+const evaluate: (code: string) => unknown = eval;
+
+let compileOnce: typeof compile | undefined;
+
+/** Runs the user's TypeScript, and returns its default export. */
+export function importPlugin(code: string, compiler: string): Factory {
+  compileOnce ??= evaluate(`${compiler};compiler.compile`) as typeof compile;
+  const exports: { default?: Factory } = {};
+  const run = evaluate(
+    `(function (exports, require) {${compileOnce(code)}\n})\n//# sourceURL=${PLUGIN_FILE}`,
+  ) as (exports: object, require: (name: string) => unknown) => void;
+  run(exports, (name) => {
+    if (name === "@gatewright/core") return core;
+    throw new Error(`Cannot import "${name}". The playground has only @gatewright/core.`);
+  });
+  if (typeof exports.default === "function" && isPlugin(exports.default())) return exports.default;
+  throw new Error("The file has no plugin. Write: export default definePlugin({ … })");
+}
+
+const nothing = () => {};
+const createMetric = () => ({
+  inc: nothing,
+  dec: nothing,
+  set: nothing,
+  remove: nothing,
+  observe: nothing,
+});
+const metrics = { counter: createMetric, gauge: createMetric, histogram: createMetric };
+
+/**
+ * Checks the configuration, connects the plugins to a cluster, and calls their `setup`.
+ *
+ * @returns the plugins, their reviewers, and the entries that a server would register in the cluster
+ */
+export async function startPlugins(
+  options: core.WebhookOptions,
+  connection: core.ClusterConnection,
+) {
+  const webhooks = options.plugins.length === 0 ? [] : await loadWebhooks({ [WEBHOOK]: options });
+  const plugins = webhooks.flatMap((webhook) => webhook.plugins);
+  const { namespaceSelector } = options;
+  const namespaceSelectors = namespaceSelector ? { [WEBHOOK]: namespaceSelector } : {};
+  for (const plugin of plugins) {
+    const { name, access, definition, config, log, webhook } = plugin;
+    plugin.connect = async () => connection;
+    plugin.openCluster = createScopedCluster(name, access, {
+      connection,
+      username: () => connection.username(),
+      // If a cache is not current, each read goes to the connection.
+      getCaches: (read) =>
+        read.selections.map((selection) => {
+          const transform = createTransform(read);
+          return { resource: read.resource, selection, transform, isCurrent: () => false } as never;
+        }),
+    });
+    plugin.state = await definition.setup?.({ config, log, webhook, namespaceSelectors, metrics });
+  }
+  const reviewers = [...createReviewers(webhooks, {}, connection).values()];
+  const client = { clientConfig: { service: INSTALLATION } };
+  const configurations = reviewers.map(({ endpoint }) => ({
+    object: {
+      apiVersion: "admissionregistration.k8s.io/v1",
+      kind: `${endpoint.phase === "mutate" ? "Mutating" : "Validating"}WebhookConfiguration`,
+      metadata: { name: INSTALLATION.name },
+      webhooks: [toRegisteredWebhook(endpoint, client, INSTALLATION)],
+    },
+  }));
+  return { plugins, reviewers, hooks: parseHooks(configurations) };
+}

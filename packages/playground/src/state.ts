@@ -1,0 +1,106 @@
+/** The input of the playground, and its form in a link. */
+
+/** The texts in the form of a plugin's configuration, by property. */
+export type ConfigTexts = Readonly<Record<string, string>>;
+
+/** Everything that the user has entered. The page keeps texts, and only the worker parses them. */
+export interface State {
+  readonly manifest: string;
+  readonly command: "apply" | "delete";
+  /** The namespace of objects that name none. */
+  readonly namespace: string;
+  /** Empty for an administrator. */
+  readonly user: string;
+  /** The groups of the user, with commas between them. */
+  readonly groups: string;
+  /** Objects that exist in the cluster, as YAML. */
+  readonly existing: string;
+  /** Settings of the webhook as YAML, such as `podTemplates: deny`. */
+  readonly webhook: string;
+  /** The selected ready policies, by name. */
+  readonly policies: Readonly<Record<string, ConfigTexts>>;
+  /** The user's plugin in TypeScript. */
+  readonly code: string;
+  readonly config: ConfigTexts;
+  readonly runsCode: boolean;
+}
+
+export const WEBHOOK = "policies.example.com";
+
+export const initialState: State = {
+  manifest: `apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: web
+spec:
+  replicas: 2
+  selector:
+    matchLabels: { app: web }
+  template:
+    metadata:
+      labels: { app: web }
+    spec:
+      containers:
+        - name: web
+          image: nginx:latest
+          securityContext:
+            privileged: true
+`,
+  ...{ command: "apply", namespace: "default", user: "", groups: "", existing: "" },
+  webhook: "podTemplates: deny\n",
+  policies: { "pod-security": {}, "no-latest-tag": {} },
+  code: `import { definePlugin } from "@gatewright/core";
+
+export default definePlugin({
+  name: "owner-label",
+  validate: {
+    on: { "apps/v1/deployments": ["CREATE", "UPDATE"] },
+    handle({ object }, { deny }) {
+      if (!object.metadata.labels?.["owner"]) {
+        deny("the label is required", { field: "metadata.labels[owner]" });
+      }
+    },
+  },
+});
+`,
+  config: {},
+  runsCode: false,
+};
+
+const MAX_FRAGMENT_LENGTH = 1_000_000;
+
+/** Returns the fragment of a link with the whole state, without `#`. */
+export function toFragment(state: State): string {
+  const bytes = new TextEncoder().encode(JSON.stringify(state));
+  const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
+  return `state=${base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "")}`;
+}
+
+const isObject = (value: unknown): value is Record<string, unknown> =>
+  typeof value === "object" && value !== null;
+
+const isTexts = (value: unknown) =>
+  isObject(value) && Object.values(value).every((one) => typeof one === "string");
+
+/**
+ * Parses the value of `state` in a link. Anybody can have written it.
+ *
+ * @throws Error if the value is too long, or is not a state
+ */
+export function parseState(encoded: string, policyNames: readonly string[]): State {
+  if (encoded.length > MAX_FRAGMENT_LENGTH) throw new Error("the state is too long");
+  const binary = atob(encoded.replaceAll("-", "+").replaceAll("_", "/"));
+  const bytes = Uint8Array.from(binary, (character) => character.charCodeAt(0));
+  const state = { ...initialState, ...JSON.parse(new TextDecoder().decode(bytes)) } as State;
+  const isValid =
+    Object.entries(initialState).every(
+      ([key, value]) => typeof state[key as keyof State] === typeof value,
+    ) &&
+    ["apply", "delete"].includes(state.command) &&
+    isTexts(state.config) &&
+    Object.entries(state.policies).every(
+      ([name, texts]) => policyNames.includes(name) && isTexts(texts),
+    );
+  if (!isValid) throw new Error("the state is not valid");
+  return state;
+}
