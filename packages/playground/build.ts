@@ -22,6 +22,11 @@ const withoutNode: Plugin = {
         ? { path: join(root, "src/sandbox/net.ts") }
         : undefined,
     );
+    onResolve({ filter: /\/match-conditions\.js$/ }, ({ importer }) =>
+      importer.endsWith("matches-request.js")
+        ? { path: join(root, "src/sandbox/late-libraries.ts") }
+        : undefined,
+    );
     onResolve({ filter: FOR_NODE }, () => ({ external: true, sideEffects: false }));
     onResolve({ filter: /^\..*\.js$/ }, ({ path, resolveDir }) =>
       resolveDir.includes("node_modules")
@@ -37,10 +42,16 @@ export async function buildPlayground(target: string): Promise<void> {
   const inputs = new Set<string>();
   const toModule = (value: unknown) => `export default ${JSON.stringify(value)}`;
   const generators: Record<string, () => string | Promise<string>> = {
-    catalog: () => toModule(catalog),
-    recipes: () => toModule(readRecipes()),
-    worker: async () => toModule(await bundleScript("worker")),
-    compiler: async () => toModule(await bundleScript("compiler", { globalName: "compiler" })),
+    catalog: () =>
+      toModule(
+        catalog.map(({ name, state, examples }) => ({
+          name,
+          state,
+          examples: examples.slice(0, 1),
+        })),
+      ),
+    examples: () => toModule({ policies: catalog, recipes: readRecipes() }),
+    libraries: async () => toModule(await bundleScript("libraries", { globalName: "libraries" })),
     policies: () =>
       `${catalog.map(({ name }, index) => `import p${index} from "${getModule(name)}";`).join("")}
        export default { ${catalog.map(({ name }, index) => `"${name}": p${index}`).join()} }`,
@@ -80,11 +91,10 @@ export async function buildPlayground(target: string): Promise<void> {
   copyFileSync(join(root, "src/page/index.html"), join(target, "index.html"));
   copyFileSync(join(root, "../inspector/page/icon.svg"), join(target, "icon.svg"));
 
-  // In a <script> element, `<!--` would change how the browser finds the element's end.
-  const script = (await bundleScript("frame")).replaceAll("<!--", "\\x3c!--");
+  const [script, worker] = [await bundleScript("frame"), await bundleScript("worker")];
   const sandbox = readFileSync(join(root, "src/sandbox/sandbox.html"), "utf8")
     .replace("HASH", createHash("sha256").update(script).digest("base64"))
-    .replace("SCRIPT", () => script);
+    .replace(/SCRIPT|WORKER/g, (name) => (name === "SCRIPT" ? script : worker));
   writeFileSync(join(target, "sandbox.html"), sandbox);
   writeFileSync(join(target, "LICENSES.txt"), readLicenses([...inputs]));
 }

@@ -1,13 +1,14 @@
 /** The modules that `build.ts` generates. */
 
+/** The ready policies, each with only its name and its first example. */
 declare module "bundled:catalog" {
   const catalog: readonly import("./catalog.ts").Entry[];
   export default catalog;
 }
 
-declare module "bundled:recipes" {
-  const recipes: readonly import("./catalog.ts").Entry[];
-  export default recipes;
+declare module "bundled:examples" {
+  const examples: Record<"policies" | "recipes", readonly import("./catalog.ts").Entry[]>;
+  export default examples;
 }
 
 declare module "bundled:policies" {
@@ -15,12 +16,7 @@ declare module "bundled:policies" {
   export default policies;
 }
 
-declare module "bundled:worker" {
-  const source: string;
-  export default source;
-}
-
-declare module "bundled:compiler" {
+declare module "bundled:libraries" {
   const source: string;
   export default source;
 }

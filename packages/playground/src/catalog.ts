@@ -4,7 +4,7 @@ import type { State } from "./state.ts";
 /** A ready policy or a recipe, with its examples. Denied and changed examples are first. */
 export interface Entry {
   readonly name: string;
-  readonly description: string;
+  readonly description?: string;
   readonly schema?: Schema;
   /** The parts of the state that all examples share. */
   readonly state: Partial<State>;

@@ -6,9 +6,12 @@ import type { State } from "./state.ts";
 
 export interface Question {
   readonly state: State;
-  /** The source of `sandbox/compiler.ts`, if the user's plugin must run. The worker cannot load files. */
-  readonly compiler?: string | undefined;
+  /** The source of `sandbox/libraries.ts`, after the worker has asked for it. */
+  readonly libraries?: string;
 }
+
+/** The worker sends this text instead of an answer, if the review needs `libraries`. */
+export const NEEDS_LIBRARIES = "needs libraries";
 
 /** The parts of a JSON Schema that a form shows. */
 export interface Schema {

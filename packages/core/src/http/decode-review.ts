@@ -101,7 +101,7 @@ function parse<T>(text: string, parser: (text: string) => T): T {
   }
 }
 
-const [QUOTE, BACKSLASH, COMMA, COLON, LIST, OBJECT] = Buffer.from('"\\,:[{');
+const [QUOTE, BACKSLASH, COMMA, COLON, LIST, OBJECT] = new TextEncoder().encode('"\\,:[{');
 
 /** Counts the values of a JSON text without parsing it. Objects, lists and members of objects count twice. */
 function countValues(json: Buffer): number {

@@ -6,10 +6,10 @@ import type { Answer, Mistake } from "../messages.ts";
 import type { State } from "../state.ts";
 import type { Mark } from "./editor.ts";
 import { ConfigForm, Policies, RequestForm } from "./forms.tsx";
-import { getExample, loadRecipes, type Opened } from "./open-link.ts";
+import { getExample, getLink, loadExamples, type Opened } from "./open-link.ts";
 import { getWorst, type GoTo, Results, summarize } from "./results.tsx";
-import type { Sandbox } from "./sandbox.ts";
-import { getLink, TakeAway } from "./take-away.tsx";
+import { DAMAGED, type Sandbox, toFailure } from "./sandbox.ts";
+import type { TakeAway } from "./take-away.tsx";
 import { TextEditor } from "./text-editor.tsx";
 
 const TABS = {
@@ -71,7 +71,7 @@ function Examples({ entries, selected, onSelect }: ExamplesProps) {
         Open an example…
       </option>
       {entries.map(({ name, description, examples }) => (
-        <optgroup label={description}>
+        <optgroup label={description ?? name}>
           {examples.map(({ label }, index) => (
             <option value={`${name}/${index}`}>{`${name}, ${label}`}</option>
           ))}
@@ -79,6 +79,13 @@ function Examples({ entries, selected, onSelect }: ExamplesProps) {
       ))}
     </select>
   );
+}
+
+/** Loads the last tab when it opens. */
+function LateTakeAway(props: Parameters<typeof TakeAway>[0]) {
+  const [loaded, setLoaded] = useState<{ TakeAway: typeof TakeAway }>();
+  useEffect(() => void import("./take-away.tsx").then(setLoaded), []);
+  return loaded ? <loaded.TakeAway {...props} /> : null;
 }
 
 function listMarks(answer: Answer | undefined, source: Mistake["source"]): Mark[] {
@@ -107,7 +114,7 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
   const [target, setTarget] = useState<{ source: string; line: number }>();
   const [answer, setAnswer] = useState<Answer>();
   const [plugin, setPlugin] = useState<Answer["plugin"]>();
-  const [recipes, setRecipes] = useState<readonly Entry[]>([]);
+  const [entries, setEntries] = useState({ policies: catalog, recipes: [] as readonly Entry[] });
   const hasAnswer = answer !== undefined;
   const runsCode = state.runsCode && !isForeign;
 
@@ -119,12 +126,11 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
     });
   }, [state, runsCode]);
   useEffect(() => {
-    if (hasAnswer) void loadRecipes().then(setRecipes);
+    if (hasAnswer) void loadExamples().then(setEntries);
   }, [hasAnswer]);
   // A plugin can forge an answer of any shape. The user's input must survive this.
   useErrorBoundary(() => {
-    const message = "The plugin has damaged the result.";
-    setAnswer({ mistakes: [{ source: "review", message }], objects: [], notes: [] });
+    setAnswer(toFailure(DAMAGED));
     setPlugin(undefined);
     sandbox.reset();
   });
@@ -168,7 +174,7 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
     ...(runsCode ? [plugin?.name ?? "your plugin"] : []),
   ];
   const examples = (
-    <Examples entries={[...catalog, ...recipes]} selected={example} onSelect={openExample} />
+    <Examples entries={Object.values(entries).flat()} selected={example} onSelect={openExample} />
   );
   const privacy = "Runs in your browser. Nothing is sent anywhere.";
 
@@ -225,7 +231,7 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
             />
           </div>
           <div {...panel("config")}>
-            <Policies {...{ state, change }} />
+            <Policies {...{ state, change }} catalog={entries.policies} />
           </div>
           <div {...panel("existing")}>
             <RequestForm {...{ state, change }} />
@@ -236,7 +242,9 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
             {editor("existing", "Existing objects as YAML")}
           </div>
           <div {...panel("take")}>
-            {tab === "take" && answer && <TakeAway {...{ state, answer }} />}
+            {tab === "take" && answer && (
+              <LateTakeAway {...{ state, answer }} link={getLink(state)} />
+            )}
           </div>
         </section>
         <section class="output" aria-label="Result" tabIndex={0}>

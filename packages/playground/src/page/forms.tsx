@@ -1,5 +1,5 @@
-import catalog from "bundled:catalog";
 import { useId } from "preact/hooks";
+import type { Entry } from "../catalog.ts";
 import type { Schema } from "../messages.ts";
 import type { ConfigTexts, State } from "../state.ts";
 
@@ -86,7 +86,11 @@ export interface StateProps {
 }
 
 /** The ready policies, each with its form, and the settings of the webhook. */
-export function Policies({ state: { policies, webhook }, change }: StateProps) {
+export function Policies({
+  state: { policies, webhook },
+  change,
+  catalog,
+}: StateProps & { catalog: readonly Entry[] }) {
   return (
     <>
       <ul class="policies">

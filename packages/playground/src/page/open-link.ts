@@ -1,6 +1,6 @@
 import catalog from "bundled:catalog";
 import type { Entry } from "../catalog.ts";
-import { initialState, parseState, type State } from "../state.ts";
+import { initialState, parseState, type State, toFragment } from "../state.ts";
 
 /** The content of a link. */
 export interface Opened {
@@ -12,13 +12,19 @@ export interface Opened {
   readonly problem?: string;
 }
 
-export const loadRecipes = async () => (await import("bundled:recipes")).default;
+export const loadExamples = async () => (await import("bundled:examples")).default;
+
+const loadRecipes = async () => (await loadExamples()).recipes;
 
 /** Returns the parts of the state that an example sets. */
 export function getExample({ state, examples }: Entry, index: number): Partial<State> {
   const { label: _, ...own } = examples[index] ?? {};
   return { ...state, ...own };
 }
+
+/** Returns a link to the full page with this state. */
+export const getLink = (state: State) =>
+  `${location.origin}${location.pathname}#${toFragment(state)}`;
 
 /** Reads a fragment: `#policy=NAME`, `#recipe=NAME` or `#state=…`. */
 export async function openLink(hash: string): Promise<Opened> {

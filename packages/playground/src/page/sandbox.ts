@@ -1,16 +1,20 @@
 /** Sends the state to the worker in `sandbox.html`, and ends the worker if it takes too long. */
-import type { Answer, Question } from "../messages.ts";
+import { type Answer, NEEDS_LIBRARIES, type Question } from "../messages.ts";
 import type { State } from "../state.ts";
 
 const LIMIT_SECONDS = 5;
-/** After this time, a review gives way to a newer one. So the repair of an endless loop need not wait for the limit. */
-const GIVE_WAY_MS = 1000;
+/** After this time, a newer review ends an older one. So the repair of an endless loop need not wait for the limit. */
+const REPLACE_AFTER_MS = 1000;
 /** A longer answer would block the page. */
 const MAX_ANSWER_LENGTH = 1_000_000;
 
-const fail = (message: string): Answer => {
+const TOO_SLOW = `The review was stopped after ${LIMIT_SECONDS} seconds. Look for an endless loop, or for very large input.`;
+export const DAMAGED = "The plugin has damaged the result.";
+
+/** Returns the answer for a review that has failed. */
+export function toFailure(message: string): Answer {
   return { mistakes: [{ source: "review", message }], objects: [], notes: [] };
-};
+}
 
 export interface Sandbox {
   /** Reviews the state. Skips the states that are replaced before their review begins. */
@@ -25,30 +29,26 @@ export function createSandbox(): Sandbox {
   Object.assign(frame, { src: "sandbox.html", hidden: true });
   const loaded = new Promise((resolve) => frame.addEventListener("load", resolve));
   document.head.append(frame);
-  const stop = () => frame.contentWindow?.postMessage("stop", "*");
-  let next: { state: State; onAnswer: (answer: Answer) => void } | undefined;
+  let next: Parameters<Sandbox["review"]> | undefined;
   let isBusy = false;
-  let cancel: (() => void) | undefined;
+  let reset: (() => void) | undefined;
 
-  /** Returns undefined if the review was cancelled. */
-  function ask(question: Question): Promise<Answer | undefined> {
-    const { promise, resolve } = Promise.withResolvers<Answer | undefined>();
+  /** Returns undefined if a newer review or a reset has ended this review. */
+  function ask(question: Question) {
+    const { promise, resolve } = Promise.withResolvers<ReturnType<typeof parse> | undefined>();
     const { port1, port2 } = new MessageChannel();
     const began = performance.now();
-    const end = (answer?: Answer) => (stop(), resolve(answer));
-    cancel = end;
+    const stop = (answer?: Answer) => {
+      frame.contentWindow?.postMessage("stop", "*");
+      resolve(answer);
+    };
+    reset = stop;
     const timer = setInterval(() => {
       const elapsed = performance.now() - began;
-      if (next !== undefined && elapsed > GIVE_WAY_MS) end();
-      else if (elapsed > LIMIT_SECONDS * 1000) {
-        end(
-          fail(
-            `The review was stopped after ${LIMIT_SECONDS} seconds. Look for an endless loop, or for very large input.`,
-          ),
-        );
-      }
+      if (next !== undefined && elapsed > REPLACE_AFTER_MS) stop();
+      else if (elapsed > LIMIT_SECONDS * 1000) stop(toFailure(TOO_SLOW));
     }, 100);
-    port1.addEventListener("message", ({ data }) => resolve(parseAnswer(data)), { once: true });
+    port1.addEventListener("message", ({ data }) => resolve(parse(data)), { once: true });
     port1.start();
     frame.contentWindow?.postMessage(question, "*", [port2]);
     return promise.finally(() => {
@@ -57,41 +57,51 @@ export function createSandbox(): Sandbox {
     });
   }
 
+  async function review(state: State): Promise<Answer | undefined> {
+    const first = await ask({ state });
+    if (first !== NEEDS_LIBRARIES) return first;
+    const libraries = await import("bundled:libraries").catch(() => undefined);
+    if (libraries === undefined) {
+      return toFailure(
+        "Cannot load a part of the page. Check the connection, and load the page again.",
+      );
+    }
+    if (next !== undefined) return undefined;
+    const second = await ask({ state, libraries: libraries.default });
+    return second === NEEDS_LIBRARIES ? toFailure(DAMAGED) : second;
+  }
+
   async function work(): Promise<void> {
     isBusy = true;
     await loaded;
     while (next !== undefined) {
-      const { state, onAnswer } = next;
+      const [state, onAnswer] = next;
       next = undefined;
-      const answer = await (state.runsCode
-        ? import("bundled:compiler")
-        : Promise.resolve(undefined)
-      ).then(
-        (compiler) => (next ? undefined : ask({ state, compiler: compiler?.default })),
-        () => fail("Cannot load the compiler. Check the connection, and load the page again."),
-      );
+      const answer = await review(state);
       if (answer !== undefined) onAnswer(answer);
     }
     isBusy = false;
   }
 
   return {
-    review(state, onAnswer) {
-      next = { state, onAnswer };
+    review(...given) {
+      next = given;
       if (!isBusy) void work();
     },
-    reset: () => cancel?.(),
+    reset: () => reset?.(),
   };
 }
 
-/** A plugin can forge the answer. As JSON, it cannot contain objects that Preact would render as elements. */
-function parseAnswer(data: unknown): Answer {
-  if (typeof data !== "string" || data.length > MAX_ANSWER_LENGTH) {
-    return fail("The result is too large to show. Review fewer or smaller objects.");
+/** A plugin can forge the answer. As JSON, the answer cannot contain objects that Preact renders as elements. */
+function parse(data: unknown): Answer | typeof NEEDS_LIBRARIES {
+  if (data === NEEDS_LIBRARIES) return data;
+  if (typeof data !== "string") return toFailure(DAMAGED);
+  if (data.length > MAX_ANSWER_LENGTH) {
+    return toFailure("The result is too large to show. Review fewer or smaller objects.");
   }
   try {
     return JSON.parse(data) as Answer;
   } catch {
-    return fail("The plugin has damaged the result.");
+    return toFailure(DAMAGED);
   }
 }

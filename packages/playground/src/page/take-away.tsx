@@ -1,11 +1,7 @@
 import { useState } from "preact/hooks";
 import type { Answer } from "../messages.ts";
 import { describeProject } from "../project.ts";
-import { type State, toFragment } from "../state.ts";
-
-/** Returns a link to the full page with this state. */
-export const getLink = (state: State) =>
-  `${location.origin}${location.pathname}#${toFragment(state)}`;
+import type { State } from "../state.ts";
 
 function Copyable({ title, help, text }: { title: string; help?: string; text: string }) {
   const [copy, setCopy] = useState<{ text: string; status: string }>();
@@ -34,7 +30,7 @@ function Copyable({ title, help, text }: { title: string; help?: string; text: s
 }
 
 /** The link, the files and the command for the reviewed state. */
-export function TakeAway({ state, answer }: { state: State; answer: Answer }) {
+export function TakeAway({ state, answer, link }: { state: State; answer: Answer; link: string }) {
   const { files, command } = describeProject(state, answer);
   const hasPlugins = answer.plugin !== undefined || Object.keys(state.policies).length > 0;
   return (
@@ -42,7 +38,7 @@ export function TakeAway({ state, answer }: { state: State; answer: Answer }) {
       <Copyable
         title="Link"
         help="The link contains all your input, after the #. Browsers do not send this part to a server."
-        text={getLink(state)}
+        text={link}
       />
       {answer.configFile === undefined || !hasPlugins ? (
         <p>To get a project, select at least one policy, and correct all mistakes.</p>

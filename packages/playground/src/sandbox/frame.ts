@@ -1,8 +1,8 @@
 /** The script of `sandbox.html`. It passes each question to a worker, and ends the worker when the page says "stop". */
-import source from "bundled:worker";
 
 // Only the attribute `sandbox` hides the storage of the site's origin. Another site could embed this file without it.
 if (origin === "null") {
+  const source = document.getElementById("worker")?.textContent ?? "";
   const url = URL.createObjectURL(new Blob([source], { type: "text/javascript" }));
   let worker: Worker | undefined;
   addEventListener("message", ({ source: sender, data, ports }) => {

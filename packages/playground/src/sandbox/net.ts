@@ -1,20 +1,24 @@
 /** The parts of `node:net` that the policy no-external-ips uses. */
-import ipaddr from "ipaddr.js";
+import type { IPv4, IPv6 } from "ipaddr.js";
+import { getLibraries } from "./late-libraries.ts";
 
 export function isIP(address: string): number {
+  const { ipaddr } = getLibraries();
   if (ipaddr.IPv4.isValidFourPartDecimal(address)) return 4;
   return ipaddr.IPv6.isValid(address) ? 6 : 0;
 }
 
 export class BlockList {
-  readonly #ranges: ReturnType<typeof ipaddr.parseCIDR>[] = [];
+  readonly #ranges: [IPv4 | IPv6, number][] = [];
 
   addSubnet(address: string, length: number): void {
     if (isIP(address) === 0) throw new Error("invalid address");
-    this.#ranges.push(ipaddr.parseCIDR(`${address}/${length}`));
+    this.#ranges.push(getLibraries().ipaddr.parseCIDR(`${address}/${length}`));
   }
 
   check(address: string): boolean {
-    return isIP(address) !== 0 && this.#ranges.some((range) => ipaddr.parse(address).match(range));
+    if (isIP(address) === 0) return false;
+    const parsed = getLibraries().ipaddr.parse(address);
+    return this.#ranges.some((range) => parsed.match(range));
   }
 }

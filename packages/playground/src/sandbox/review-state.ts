@@ -11,7 +11,7 @@ import { reviewSubject, sortSubjects } from "../../../cli/src/review/review-subj
 import { parseYaml, toYaml } from "../../../inspector/page/yaml.ts";
 import { getModule } from "../catalog.ts";
 import { parseConfig } from "../config-texts.ts";
-import type { Answer, Mistake, ObjectResult, Question, Schema } from "../messages.ts";
+import type { Answer, Mistake, ObjectResult, Schema } from "../messages.ts";
 import { type ConfigTexts, type State, WEBHOOK } from "../state.ts";
 import { getMessage, toMistakes } from "./mistakes.ts";
 import { importPlugin, INSTALLATION, startPlugins } from "./start-plugins.ts";
@@ -20,7 +20,7 @@ import { toResult } from "./to-result.ts";
 /** The page stays fast with this number of results. */
 const MAX_OBJECTS = 200;
 
-export async function reviewState({ state, compiler }: Question): Promise<Answer> {
+export async function reviewState(state: State): Promise<Answer> {
   const mistakes: Mistake[] = [];
   const names: string[] = [];
   const attempt = async <T>(source: Mistake["source"], run: () => T) => {
@@ -33,9 +33,7 @@ export async function reviewState({ state, compiler }: Question): Promise<Answer
   };
   const sources = await attempt("manifest", () => parseObjects(state.manifest));
   const existing = await attempt("existing", () => parseObjects(state.existing));
-  const own = compiler
-    ? await attempt("code", () => importPlugin(state.code, compiler))
-    : undefined;
+  const own = state.runsCode ? await attempt("code", () => importPlugin(state.code)) : undefined;
   const plugin = own && { name: own().name, schema: own().definition.config as Schema | undefined };
 
   const { namespace: home, name } = INSTALLATION;

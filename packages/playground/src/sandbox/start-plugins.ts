@@ -10,7 +10,7 @@ import {
 import { parseHooks } from "@gatewright/doctor/model";
 import { toRegisteredWebhook } from "@gatewright/kubernetes/registration";
 import { WEBHOOK } from "../state.ts";
-import type { compile } from "./compiler.ts";
+import { evaluate, getLibraries } from "./late-libraries.ts";
 import { PLUGIN_FILE } from "./mistakes.ts";
 
 export const INSTALLATION = {
@@ -21,17 +21,11 @@ export const INSTALLATION = {
 
 type Factory = (config?: object) => core.Plugin;
 
-// oxlint-disable-next-line no-eval -- The sandbox exists to run this code.
-const evaluate: (code: string) => unknown = eval;
-
-let compileOnce: typeof compile | undefined;
-
 /** Runs the user's TypeScript, and returns its default export. */
-export function importPlugin(code: string, compiler: string): Factory {
-  compileOnce ??= evaluate(`${compiler};compiler.compile`) as typeof compile;
+export function importPlugin(code: string): Factory {
   const exports: { default?: Factory } = {};
   const run = evaluate(
-    `(function (exports, require) {${compileOnce(code)}\n})\n//# sourceURL=${PLUGIN_FILE}`,
+    `(function (exports, require) {${getLibraries().compile(code)}\n})\n//# sourceURL=${PLUGIN_FILE}`,
   ) as (exports: object, require: (name: string) => unknown) => void;
   run(exports, (name) => {
     if (name === "@gatewright/core") return core;

@@ -1,10 +1,20 @@
 /** Answers the questions of the page. All input is parsed here, so that the page can end work that takes too long. */
-import type { Answer, Question } from "../messages.ts";
+import { type Answer, NEEDS_LIBRARIES, type Question } from "../messages.ts";
+import { loadLibraries, needsLibraries } from "./late-libraries.ts";
 import { toMistakes } from "./mistakes.ts";
 import { reviewState } from "./review-state.ts";
 
+// Browsers have this function only for secure origins, and the sandbox has no origin.
+crypto.randomUUID ??= () =>
+  "xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx".replaceAll("x", () =>
+    Math.floor(Math.random() * 16).toString(16),
+  ) as never;
+
 addEventListener("message", ({ data, ports: [port] }: MessageEvent<Question>) => {
-  void reviewState(data)
+  if (data.libraries !== undefined) loadLibraries(data.libraries);
+  void reviewState(data.state)
     .catch((error): Answer => ({ mistakes: toMistakes("review", error), objects: [], notes: [] }))
-    .then((answer) => port?.postMessage(JSON.stringify(answer), []));
+    .then((answer) => {
+      port?.postMessage(needsLibraries() ? NEEDS_LIBRARIES : JSON.stringify(answer), []);
+    });
 });

@@ -1,5 +1,8 @@
-/** The page loads this file when a plugin of the user runs for the first time. */
+/** The large libraries that the first view does not need. The page loads them when the worker asks for them. */
 import { transform } from "sucrase";
+
+export { default as ipaddr } from "ipaddr.js";
+export { evaluateMatchConditions } from "../../../doctor/src/match/match-conditions.ts";
 
 /** Converts TypeScript to CommonJS with the same line numbers. Does not check types. */
 export function compile(code: string): string {

@@ -1,0 +1,29 @@
+/** Gives access to `libraries.ts`. The worker cannot load files, so the page sends their source. */
+import type * as Libraries from "./libraries.ts";
+
+// oxlint-disable-next-line no-eval -- The sandbox exists to run code from texts.
+export const evaluate: (code: string) => unknown = eval;
+
+let libraries: typeof Libraries | undefined;
+let isUsed = false;
+
+export function loadLibraries(source: string): void {
+  libraries = evaluate(`${source};libraries`) as typeof Libraries;
+}
+
+/** Returns whether a review has failed because the libraries are not loaded. */
+export const needsLibraries = () => isUsed && libraries === undefined;
+
+/** @throws Error if the libraries are not loaded. The page then repeats its question with them */
+export function getLibraries(): typeof Libraries {
+  isUsed = true;
+  if (libraries === undefined) throw new Error("the libraries are not loaded");
+  return libraries;
+}
+
+/** Replaces the doctor's function in the bundle, so that only webhooks with match conditions need CEL. */
+export const evaluateMatchConditions: typeof Libraries.evaluateMatchConditions = (
+  conditions,
+  request,
+) =>
+  conditions.length === 0 ? "yes" : getLibraries().evaluateMatchConditions(conditions, request);
