@@ -1,4 +1,5 @@
 /** Reads the ready policies and the recipes with their examples, for the build and for the tests. */
+import { partialDeepStrictEqual } from "node:assert";
 import { globSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import type { KubernetesObject, Plugin } from "@gatewright/core";
@@ -63,7 +64,7 @@ export function listExisting({ existing = [], namespaceLabels: labels }: Example
 
 function toSharedState(example: ExampleFile) {
   return {
-    ...{ namespace: NAMESPACE, user: "", groups: "" },
+    ...{ namespace: NAMESPACE, user: "", groups: "", can: false },
     existing: listExisting(example).map(toYaml).join("---\n"),
     webhook: toYaml(example.webhook ?? { podTemplates: "deny" }),
   };
@@ -81,7 +82,19 @@ function listExamples({ denied = [], changed = [], allowed = [] }: ExampleFile):
   };
   return [
     ...denied.map((one) => toExample("denied", one.apply ?? one.delete, one.delete && "delete")),
-    ...changed.map(({ apply }) => toExample("changed", apply)),
+    ...changed.map(({ apply, to }) =>
+      toExample(contains(apply, to) ? "allowed" : "changed", apply),
+    ),
     ...allowed.map((object) => toExample("allowed", object)),
   ];
+}
+
+/** Returns whether an object has these fields. Some examples in `changed` show that a field stays. */
+function contains(object: object, fields: object): boolean {
+  try {
+    partialDeepStrictEqual(object, fields);
+    return true;
+  } catch {
+    return false;
+  }
 }

@@ -20,6 +20,12 @@ export function describeProject(state: State, { configFile = "", plugin }: Answe
     ...files,
     { path: "samples/playground.yaml", text: toPrintable(state.manifest) },
   ];
+  const options = ["--new-cluster"];
+  if (state.existing.trim() !== "") {
+    written.push({ path: "existing.yaml", text: toPrintable(state.existing) });
+    options.push("--objects existing.yaml");
+  }
+  if (/^[a-z0-9][a-z0-9-]*$/.test(state.namespace)) options.push(`-n ${state.namespace}`);
   let end = "END";
   while (written.some(({ text }) => text.includes(end))) end += Math.floor(Math.random() * 10);
   const template = plugin ? "validate --resource apps/v1/deployments" : "policies";
@@ -31,7 +37,7 @@ export function describeProject(state: State, { configFile = "", plugin }: Answe
     "cd my-policies && {",
     ...written.map(({ path, text }) => `cat > ${path} <<'${end}'\n${text}${end}`),
     `} && ${["npm install", ...new Set(packages)].join(" ")} &&`,
-    "npx gatewright review samples/playground.yaml --new-cluster\n",
+    `npx gatewright review samples/playground.yaml ${options.join(" ")}\n`,
   ].join("\n");
   return { files, command };
 }

@@ -13,6 +13,8 @@ export interface State {
   readonly user: string;
   /** The groups of the user, with commas between them. */
   readonly groups: string;
+  /** The answer to each call of `can` by a plugin. */
+  readonly can: boolean;
   /** Objects that exist in the cluster, as YAML. */
   readonly existing: string;
   /** Settings of the webhook as YAML, such as `podTemplates: deny`. */
@@ -46,7 +48,7 @@ spec:
           securityContext:
             privileged: true
 `,
-  ...{ command: "apply", namespace: "default", user: "", groups: "", existing: "" },
+  ...{ command: "apply", namespace: "default", user: "", groups: "", can: false, existing: "" },
   webhook: "podTemplates: deny\n",
   policies: { "pod-security": {}, "no-latest-tag": {} },
   code: `import { definePlugin } from "@gatewright/core";

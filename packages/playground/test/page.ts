@@ -68,6 +68,8 @@ export async function startPlayground() {
 
 export type Playground = Awaited<ReturnType<typeof startPlayground>>;
 
-/** Waits until the result contains a text. */
-export const waitForResult = (page: Page, text: string | RegExp) =>
-  page.getByRole("region", { name: "Result" }).filter({ hasText: text }).waitFor();
+export const getResult = (page: Page) => page.getByRole("region", { name: "Result" });
+
+/** Waits until the result is for the current input, and contains a text. */
+export const waitForResult = (page: Page, text: string | RegExp = "") =>
+  page.locator('[aria-label="Result"][aria-busy="false"]', { hasText: text }).waitFor();

@@ -1,85 +1,17 @@
 import catalog from "bundled:catalog";
-import { useEffect, useErrorBoundary, useLayoutEffect, useMemo, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useMemo, useState } from "preact/hooks";
 import { ResultIcon } from "../../../inspector/page/review-parts.tsx";
 import type { Entry } from "../catalog.ts";
 import type { Answer, Mistake } from "../messages.ts";
 import type { State } from "../state.ts";
 import type { Mark } from "./editor.ts";
 import { ConfigForm, Policies, RequestForm } from "./forms.tsx";
-import { getExample, getLink, loadExamples, type Opened } from "./open-link.ts";
+import { Examples, type Tab, TABS, Tabs } from "./navigation.tsx";
+import { getLink, loadExamples, type Opened } from "./open-link.ts";
 import { getWorst, type GoTo, Results, summarize } from "./results.tsx";
-import { DAMAGED, type Sandbox, toFailure } from "./sandbox.ts";
+import type { Sandbox } from "./sandbox.ts";
 import type { TakeAway } from "./take-away.tsx";
 import { TextEditor } from "./text-editor.tsx";
-
-const TABS = {
-  manifest: "Manifest",
-  code: "Write a policy",
-  config: "Ready policies",
-  existing: "Cluster",
-  take: "Take it with you",
-};
-type Tab = keyof typeof TABS;
-
-function Tabs({ selected, onSelect }: { selected: Tab; onSelect: (tab: Tab) => void }) {
-  const tabs = Object.keys(TABS) as Tab[];
-  const onKeyDown = ({ key }: KeyboardEvent) => {
-    const index = tabs.indexOf(selected);
-    const next = { ArrowLeft: index - 1, ArrowRight: (index + 1) % tabs.length, Home: 0, End: -1 }[
-      key
-    ];
-    const tab = next === undefined ? undefined : tabs.at(next);
-    if (tab === undefined) return;
-    onSelect(tab);
-    document.getElementById(`tab-${tab}`)?.focus();
-  };
-  return (
-    <div class="tabs" role="tablist" aria-label="Input" onKeyDown={onKeyDown}>
-      {tabs.map((tab) => (
-        <button
-          {...{ type: "button", role: "tab", id: `tab-${tab}`, "aria-controls": `panel-${tab}` }}
-          aria-selected={tab === selected}
-          tabIndex={tab === selected ? 0 : -1}
-          onClick={() => onSelect(tab)}
-        >
-          {TABS[tab]}
-        </button>
-      ))}
-    </div>
-  );
-}
-
-interface ExamplesProps {
-  entries: readonly Entry[];
-  selected: string;
-  onSelect: (key: string, changes: Partial<State>) => void;
-}
-
-function Examples({ entries, selected, onSelect }: ExamplesProps) {
-  const select = (key: string) => {
-    const [name, index] = key.split("/");
-    const entry = entries.find((one) => one.name === name);
-    if (entry !== undefined) onSelect(key, getExample(entry, Number(index)));
-  };
-  return (
-    <select
-      aria-label="Example"
-      value={selected}
-      onInput={(event) => select(event.currentTarget.value)}
-    >
-      <option value="" disabled>
-        Open an example…
-      </option>
-      {entries.map(({ name, description, examples }) => (
-        <optgroup label={description ?? name}>
-          {examples.map(({ label }, index) => (
-            <option value={`${name}/${index}`}>{`${name}, ${label}`}</option>
-          ))}
-        </optgroup>
-      ))}
-    </select>
-  );
-}
 
 /** Loads the last tab when it opens. */
 function LateTakeAway(props: Parameters<typeof TakeAway>[0]) {
@@ -113,6 +45,8 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
   const [tab, setTab] = useState<Tab>(state.runsCode ? "code" : "manifest");
   const [target, setTarget] = useState<{ source: string; line: number }>();
   const [answer, setAnswer] = useState<Answer>();
+  const [reviewed, setReviewed] = useState<State>();
+  const [codeKey, setCodeKey] = useState(0);
   const [plugin, setPlugin] = useState<Answer["plugin"]>();
   const [entries, setEntries] = useState({ policies: catalog, recipes: [] as readonly Entry[] });
   const hasAnswer = answer !== undefined;
@@ -121,6 +55,7 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
   useLayoutEffect(() => {
     sandbox.review({ ...state, runsCode }, (next) => {
       setAnswer(next);
+      setReviewed(state);
       // The form of the plugin stays while its code has a mistake.
       if (next.plugin !== undefined || !runsCode) setPlugin(next.plugin);
     });
@@ -128,12 +63,6 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
   useEffect(() => {
     if (hasAnswer) void loadExamples().then(setEntries);
   }, [hasAnswer]);
-  // A plugin can forge an answer of any shape. The user's input must survive this.
-  useErrorBoundary(() => {
-    setAnswer(toFailure(DAMAGED));
-    setPlugin(undefined);
-    sandbox.reset();
-  });
 
   const change = (changes: Partial<State>) => {
     setState((old) => ({ ...old, ...changes }));
@@ -143,7 +72,12 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
     if (runsCode) sandbox.reset();
     change(changes);
     setExample(key);
-    if (changes.code !== undefined) setIsForeign(false);
+    setTarget(undefined);
+    if (isForeign && changes.code !== undefined) {
+      setIsForeign(false);
+      // In the old editor, "undo" would restore the stranger's code, and run it.
+      setCodeKey(codeKey + 1);
+    }
     setTab(changes.code === undefined ? "manifest" : "code");
   };
   const goTo: GoTo = (source, line) => {
@@ -156,6 +90,7 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
   }, [answer]);
   const editor = (source: keyof typeof marks, label: string) => (
     <TextEditor
+      key={source === "code" ? codeKey : source}
       {...{ label, text: state[source], marks: marks[source], mayLoad: hasAnswer }}
       language={source === "code" ? "typescript" : "yaml"}
       target={target?.source === source ? target : undefined}
@@ -176,6 +111,7 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
   const examples = (
     <Examples entries={Object.values(entries).flat()} selected={example} onSelect={openExample} />
   );
+  const tabs = (Object.keys(TABS) as Tab[]).filter((one) => !isEmbedded || one !== "take");
   const privacy = "Runs in your browser. Nothing is sent anywhere.";
 
   return (
@@ -192,7 +128,7 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
       <main>
         {isEmbedded && <h1 class="hidden">Gatewright playground</h1>}
         <section class="input" aria-label="Input">
-          <Tabs selected={tab} onSelect={setTab} />
+          <Tabs tabs={tabs} selected={tab} onSelect={setTab} />
           <div {...panel("manifest")}>{editor("manifest", "Manifest as YAML")}</div>
           <div {...panel("code")}>
             {isForeign ? (
@@ -247,7 +183,7 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
             )}
           </div>
         </section>
-        <section class="output" aria-label="Result" tabIndex={0}>
+        <section class="output" aria-label="Result" aria-busy={reviewed !== state} tabIndex={0}>
           <header>
             <h2>
               {answer && <ResultIcon result={getWorst(answer)} />}

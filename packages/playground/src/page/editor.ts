@@ -56,6 +56,7 @@ export function createEditor(
       if (docChanged && !transactions[0]?.annotation(fromPage)) onChange(state.doc.toString());
     }),
   ]);
+  let hasScrolled = false;
   return {
     setText(insert: string) {
       const { doc } = view.state;
@@ -65,7 +66,15 @@ export function createEditor(
         annotations: fromPage.of(true),
       });
     },
-    setMarks: (given: readonly Mark[]) => view.dispatch({ effects: setMarks.of(given) }),
+    setMarks(given: readonly Mark[]) {
+      view.dispatch({ effects: setMarks.of(given) });
+      const first = view.state.field(marks).iter();
+      if (hasScrolled || first.value === null) return;
+      hasScrolled = true;
+      // In a small editor, the first marked line would be out of sight.
+      const effects = EditorView.scrollIntoView(first.from, { y: "nearest", yMargin: 60 });
+      if (!view.hasFocus) view.dispatch({ effects });
+    },
     focusLine: (line: number) => focusLine(view, line - 1),
     destroy: () => view.destroy(),
   };

@@ -157,6 +157,12 @@ export function RequestForm({ state, change }: StateProps) {
           onChange={(text) => change({ [key]: text })}
         />
       ))}
+      <label class="switch">
+        <input type="checkbox" checked={state.can} onChange={() => change({ can: !state.can })} />
+        <span>
+          The user has each permission that a plugin asks for with <code>can()</code>
+        </span>
+      </label>
     </div>
   );
 }

@@ -9,10 +9,10 @@ const REPLACE_AFTER_MS = 1000;
 const MAX_ANSWER_LENGTH = 1_000_000;
 
 const TOO_SLOW = `The review was stopped after ${LIMIT_SECONDS} seconds. Look for an endless loop, or for very large input.`;
-export const DAMAGED = "The plugin has damaged the result.";
+const DAMAGED = "The plugin has damaged the result.";
 
 /** Returns the answer for a review that has failed. */
-export function toFailure(message: string): Answer {
+function toFailure(message: string): Answer {
   return { mistakes: [{ source: "review", message }], objects: [], notes: [] };
 }
 
@@ -100,7 +100,7 @@ function parse(data: unknown): Answer | typeof NEEDS_LIBRARIES {
     return toFailure("The result is too large to show. Review fewer or smaller objects.");
   }
   try {
-    return JSON.parse(data) as Answer;
+    return { ...toFailure(DAMAGED), ...JSON.parse(data) } as Answer;
   } catch {
     return toFailure(DAMAGED);
   }

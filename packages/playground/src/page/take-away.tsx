@@ -13,7 +13,7 @@ function Copyable({ title, help, text }: { title: string; help?: string; text: s
       setCopy({ text, status: "Cannot copy. Select the text instead." });
     }
   };
-  const rows = Math.min(12, text.trimEnd().split("\n").length);
+  const rows = Math.min(20, text.trimEnd().split("\n").length);
   return (
     <section class="copyable">
       <header>

@@ -1,6 +1,6 @@
 /** Reviews the manifest of the page with the code of `gatewright review --new-cluster`. */
 import policies from "bundled:policies";
-import type { Plugin, UserInfo } from "@gatewright/core";
+import type { ClusterConnection, Plugin, UserInfo } from "@gatewright/core";
 import { ACCESS_REVIEWS, isRecord } from "@gatewright/core/internal";
 import { getPath, indexClusterObjects, type SourceObject } from "@gatewright/doctor/model";
 import { ManifestError, parseManifests } from "../../../cli/src/files/parse-manifests.ts";
@@ -38,6 +38,17 @@ export async function reviewState(state: State): Promise<Answer> {
 
   const { namespace: home, name } = INSTALLATION;
   const cluster = createGivenCluster(`system:serviceaccount:${home}:${name}`, home, true);
+  const notes = new Set<string>();
+  const connection: ClusterConnection = {
+    ...cluster.connection,
+    async create(resource, object, options) {
+      if (resource !== ACCESS_REVIEWS) return cluster.connection.create(resource, object, options);
+      notes.add(
+        `${options.plugin} asks what the user may do. The page answers ${state.can ? "yes" : "no"}, as set in the tab Cluster.`,
+      );
+      return { ...object, status: { allowed: state.can } };
+    },
+  };
   const started = await attempt("config", async () => {
     const settings = parseYaml(state.webhook) ?? {};
     if (!isRecord(settings)) throw new Error("The settings of the webhook must be a YAML map.");
@@ -53,7 +64,7 @@ export async function reviewState(state: State): Promise<Answer> {
       ...{ metrics: { port: 9090 }, tls: { secret: {} }, registration: {} },
       webhooks: { [WEBHOOK]: { ...settings, plugins: listed } },
     });
-    return { configFile, ...(await startPlugins({ ...settings, plugins }, cluster.connection)) };
+    return { configFile, ...(await startPlugins({ ...settings, plugins }, connection)) };
   });
   const common = { mistakes, ...(plugin && { plugin }) };
   if (!sources || !existing || !started || mistakes.length > 0) {
@@ -61,7 +72,6 @@ export async function reviewState(state: State): Promise<Answer> {
   }
 
   const { plugins, reviewers, hooks, configFile } = started;
-  const notes = new Set<string>();
   if (sources.length > MAX_OBJECTS) {
     notes.add(
       `The page reviews only the first ${MAX_OBJECTS} objects. Use gatewright review for more.`,
@@ -82,12 +92,6 @@ export async function reviewState(state: State): Promise<Answer> {
     const reviewed = subject.refusal ? undefined : await reviewSubject(subject, review, cluster);
     const result = toResult(shown[index] as SourceObject, subject, reviewed);
     results[index] = result;
-    for (const [name, missing] of reviewed?.missing ?? []) {
-      if (!missing.has(ACCESS_REVIEWS)) continue;
-      notes.add(
-        `${name} asks what the user may do. Only a cluster knows this, so can() fails here.`,
-      );
-    }
     if (reviewed?.calls.some(({ uncertainty }) => uncertainty !== undefined)) {
       notes.add(
         `Only a cluster knows whether the webhook receives ${result.title}. The result is without the webhook.`,

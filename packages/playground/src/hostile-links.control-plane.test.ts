@@ -1,0 +1,179 @@
+import { expect } from "chai";
+import { afterEach, beforeEach, describe, it } from "mocha";
+import type { Page } from "playwright-core";
+import { getResult, type Playground, waitForResult } from "../test/page.ts";
+import { usePlayground } from "../test/use-playground.ts";
+import { initialState } from "./state.ts";
+
+const HTML = `<img src=/leak id=injected><script>alert(1)</script><a href="javascript:alert(1)">`;
+
+/** Returns a plugin that runs statements in its handler. */
+const toPlugin = (statements: string) => `import { definePlugin } from "@gatewright/core";
+  export default definePlugin({
+    name: "stranger",
+    validate: { on: { "apps/v1/deployments": ["CREATE"] }, async handle(_, { deny }) { ${statements} } },
+  });`;
+
+describe("playground with a hostile link", () => {
+  let playground: Playground;
+  let page: Page;
+  beforeEach(async () => {
+    playground = await usePlayground();
+    playground.requests.length = 0;
+    page = await playground.openWindow();
+  });
+  afterEach(() => page.close());
+
+  const editor = (name: string) => page.getByRole("textbox", { name });
+  const agree = () => page.getByRole("button", { name: "Run this plugin" }).click();
+  const openPlugin = (code: string) =>
+    page.goto(playground.toLink({ code, runsCode: true, policies: {} }));
+  async function expectNoLeak(): Promise<void> {
+    expect(await page.locator("#injected").count()).to.equal(0);
+    expect(playground.requests.filter(({ path }) => path.includes("leak"))).to.deep.equal([]);
+  }
+
+  it("shows HTML in manifests, names and configurations as text", async () => {
+    const spec = { containers: [{ name: HTML, image: HTML }] };
+    const manifest = JSON.stringify({
+      apiVersion: "v1",
+      kind: "Pod",
+      metadata: { name: HTML },
+      spec,
+    });
+    await page.goto(
+      playground.toLink({
+        manifest,
+        namespace: HTML,
+        user: HTML,
+        policies: { "image-digests": {} },
+      }),
+    );
+    await waitForResult(page, `Denied: Pod ${HTML}`);
+    for (const part of [".terminal", ".line.marked", ".note"]) {
+      expect(await page.locator(part).textContent()).to.contain("<img src=/leak");
+    }
+    await page.getByRole("tab", { name: "Take it" }).click();
+    await editor("Command").waitFor();
+    await expectNoLeak();
+    await page.goto(playground.toLink({ webhook: `${JSON.stringify(HTML)}: 1` }));
+    await waitForResult(page, `unknown key "${HTML}"`);
+    await expectNoLeak();
+  });
+
+  it("shows the first example for a damaged link", async () => {
+    for (const link of ["state=%%%", "policy=__proto__", "recipe=../main"]) {
+      await page.goto("about:blank");
+      await page.goto(`${playground.url}#${link}`);
+      await waitForResult(page, /Denied: Deployment web.*This is the first example/);
+    }
+  });
+
+  it("runs the code of each link only after the user agrees, also after an edit or an undo", async () => {
+    const code = toPlugin('deny("ran " + 6 * 7)');
+    await openPlugin(code);
+    await editor("Plugin").press("Space");
+    await waitForResult(page, /Allowed.*without the plugin/);
+    expect(playground.requests.map(({ path }) => path).join()).not.to.contain("libraries");
+    await agree();
+    await waitForResult(page, "ran 42");
+
+    await openPlugin(`${code}// another link`);
+    await waitForResult(page, /Allowed.*without the plugin/);
+    await page.getByLabel("Example").selectOption("name-pattern/0");
+    await waitForResult(page, "Denied: Namespace");
+    await editor("Plugin").press("ControlOrMeta+z");
+    expect(await editor("Plugin").textContent()).not.to.contain("stranger");
+  });
+
+  it("lets a plugin send nothing and read no storage, after the user agrees", async () => {
+    const url = `${playground.url}leak.js`;
+    await openPlugin(
+      toPlugin(`
+        const url = "${url}";
+        const opened = (source) => new Promise((resolve, reject) => {
+          source.onopen = source.onload = source.onmessage = source.onsuccess = resolve;
+          source.onerror = reject;
+        });
+        const inWorker = (code) => opened(new Worker(URL.createObjectURL(new Blob([code]))));
+        const attempts = {
+          fetch: () => fetch(url, { mode: "no-cors" }),
+          import: () => (0, eval)("(url) => import(url)")(url),
+          importScripts: () => importScripts(url),
+          WebSocket: () => opened(new WebSocket(url.replace("http", "ws"))),
+          EventSource: () => opened(new EventSource(url)),
+          XMLHttpRequest: () => { const one = new XMLHttpRequest(); one.open("GET", url, false); one.send(); },
+          FontFace: () => new FontFace("a", "url(" + url + ")").load(),
+          Worker: () => opened(new Worker(url)),
+          nested: () => inWorker("importScripts('" + url + "'); postMessage(1)"),
+          caches: async () => (await caches.open("a")).add(url),
+          indexedDB: () => opened(indexedDB.open("a")),
+          RTCPeerConnection: () => new RTCPeerConnection(),
+        };
+        const worked = [];
+        for (const [name, attempt] of Object.entries(attempts)) {
+          try { await attempt(); worked.push(name); } catch {}
+        }
+        deny(Object.keys(attempts).length + " attempts, worked: [" + worked + "]");`),
+    );
+    await agree();
+    await waitForResult(page, "12 attempts");
+    expect(await getResult(page).textContent()).to.contain("worked: []");
+    await expectNoLeak();
+  });
+
+  it("renders no element from an answer that a plugin forges", async () => {
+    const element = `{ type: "img", props: { id: "injected", src: "/leak" }, constructor: undefined, __v: 1 }`;
+    const answer = (notes: string) => `{ mistakes: [], notes: ${notes}, objects: [
+      { title: "forged", result: "allowed", output: [], findings: [], lines: [], diffs: [] }] }`;
+    for (const [forged, expected] of [
+      [answer(`[${element}]`), "has damaged the result"],
+      [
+        `JSON.stringify(${answer(`[${element}, { ...${element}, constructor: null }]`)})`,
+        "Allowed: forged",
+      ],
+    ]) {
+      await openPlugin(
+        toPlugin(`const { postMessage } = MessagePort.prototype;
+          MessagePort.prototype.postMessage = function () { postMessage.call(this, ${forged}); };`),
+      );
+      await agree();
+      await waitForResult(page, expected);
+      await expectNoLeak();
+    }
+  });
+
+  it("stops an endless loop, and reviews the repaired plugin", async () => {
+    await openPlugin(toPlugin("for (;;);"));
+    await agree();
+    await waitForResult(page, "stopped after 5 seconds");
+    await editor("Plugin").fill(initialState.code);
+    await waitForResult(page, "the label is required");
+  });
+
+  it("stays usable with a YAML bomb, and with a regular expression that never ends", async () => {
+    const levels = Array.from(
+      { length: 12 },
+      (_, n) => `a${n + 1}: &a${n + 1} [${`*a${n},`.repeat(9)}]`,
+    );
+    const bomb = ["a0: &a0 x", ...levels].join("\n");
+    await page.goto(
+      playground.toLink({ manifest: bomb, policies: { "registry-mirror": { mirrors: bomb } } }),
+    );
+    await waitForResult(page, /too many aliases.*registry-mirror: mirrors: Excessive alias count/);
+
+    const expression = `"${"a".repeat(60)}!".matches("^(a+)+$")`;
+    await page.goto(
+      playground.toLink({
+        webhook: JSON.stringify({
+          podTemplates: "deny",
+          matchConditions: [{ name: "a", expression }],
+        }),
+      }),
+    );
+    await page.getByRole("tab", { name: "Ready policies" }).click();
+    await waitForResult(page, "stopped after 5 seconds");
+    await editor("Settings of the webhook").fill("podTemplates: deny");
+    await waitForResult(page, "Denied: Deployment web");
+  });
+});

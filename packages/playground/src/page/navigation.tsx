@@ -1,0 +1,77 @@
+import type { Entry } from "../catalog.ts";
+import type { State } from "../state.ts";
+import { getExample } from "./open-link.ts";
+
+export const TABS = {
+  manifest: "Manifest",
+  code: "Write a policy",
+  config: "Ready policies",
+  existing: "Cluster",
+  take: "Take it with you",
+};
+export type Tab = keyof typeof TABS;
+
+interface TabsProps {
+  tabs: readonly Tab[];
+  selected: Tab;
+  onSelect: (tab: Tab) => void;
+}
+
+export function Tabs({ tabs, selected, onSelect }: TabsProps) {
+  const onKeyDown = ({ key }: KeyboardEvent) => {
+    const index = tabs.indexOf(selected);
+    const next = { ArrowLeft: index - 1, ArrowRight: (index + 1) % tabs.length, Home: 0, End: -1 }[
+      key
+    ];
+    const tab = next === undefined ? undefined : tabs.at(next);
+    if (tab === undefined) return;
+    onSelect(tab);
+    document.getElementById(`tab-${tab}`)?.focus();
+  };
+  return (
+    <div class="tabs" role="tablist" aria-label="Input" onKeyDown={onKeyDown}>
+      {tabs.map((tab) => (
+        <button
+          {...{ type: "button", role: "tab", id: `tab-${tab}`, "aria-controls": `panel-${tab}` }}
+          aria-selected={tab === selected}
+          tabIndex={tab === selected ? 0 : -1}
+          onClick={() => onSelect(tab)}
+        >
+          {TABS[tab]}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+interface ExamplesProps {
+  entries: readonly Entry[];
+  selected: string;
+  onSelect: (key: string, changes: Partial<State>) => void;
+}
+
+export function Examples({ entries, selected, onSelect }: ExamplesProps) {
+  const select = (key: string) => {
+    const [name, index] = key.split("/");
+    const entry = entries.find((one) => one.name === name);
+    if (entry !== undefined) onSelect(key, getExample(entry, Number(index)));
+  };
+  return (
+    <select
+      aria-label="Example"
+      value={selected}
+      onInput={(event) => select(event.currentTarget.value)}
+    >
+      <option value="" disabled>
+        Open an example…
+      </option>
+      {entries.map(({ name, description, examples }) => (
+        <optgroup label={description ?? name}>
+          {examples.map(({ label }, index) => (
+            <option value={`${name}/${index}`}>{`${name}, ${label}`}</option>
+          ))}
+        </optgroup>
+      ))}
+    </select>
+  );
+}
