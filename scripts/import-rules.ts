@@ -6,8 +6,13 @@ import { coreFolders, packageImports, reviewFolders } from "./architecture.ts";
 const coreSource = "^packages/core/src/";
 const testFile = "\\.test\\.ts$";
 
-/** Paths of tests and of files that only tests use. Published files must not import them. */
-const testOnly = [testFile, "^packages/[^/]+/test/", "^(?:e2e|bench|scripts|test-infra)/"];
+/** Paths of tests and of files that only tests and builds use. Published files must not import them. */
+const testOnly = [
+  testFile,
+  "^packages/[^/]+/test/",
+  "^packages/playground/[^/]+\\.ts$",
+  "^(?:e2e|bench|scripts|test-infra)/",
+];
 
 const escape = (text: string) => text.replaceAll(/[.*+?^${}()|[\]\\/]/g, "\\$&");
 
@@ -67,7 +72,8 @@ export function importRules(): IForbiddenRuleType[] {
       comment: "The import leads nowhere. If it names a package of this workspace, build first.",
       severity: "error",
       from: {},
-      to: { couldNotResolve: true, pathNot: `^(?:node:)?${matchAny(builtinModules)}$` },
+      // The build of the playground generates the modules `bundled:…`.
+      to: { couldNotResolve: true, pathNot: `^(?:node:)?${matchAny(builtinModules)}$|^bundled:` },
     },
     {
       name: "not-in-package-json",

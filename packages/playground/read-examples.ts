@@ -9,24 +9,25 @@ import { toYaml } from "../inspector/page/yaml.ts";
 import { type Example as ExampleFile, readPolicies } from "../policies/test/policies.ts";
 import type { Entry, Example } from "./src/catalog.ts";
 import { toConfigTexts } from "./src/config-texts.ts";
-import type { Schema } from "./src/messages.ts";
 
 /** The namespace of the examples, as in the tests of the policies. */
 export const NAMESPACE = "example";
 
 const read = (file: string) => readFileSync(file, "utf8");
 
+interface ReadyPolicy {
+  name: string;
+  plugin(config?: object): Plugin;
+  example: ExampleFile;
+}
+
 /** Returns the policies of `@gatewright/policies`, and run-as-nonroot. */
-export async function readReadyPolicies() {
+export async function readReadyPolicies(): Promise<ReadyPolicy[]> {
   const example = parse(read(join(import.meta.dirname, "src/run-as-nonroot.example.yaml")));
   return [
     ...(await readPolicies()),
     { name: "run-as-nonroot", plugin: runAsNonRoot, example: example as ExampleFile },
-  ]
-    .map(({ name, plugin, example }) => {
-      return { name, plugin: plugin as (config?: object) => Plugin, example };
-    })
-    .toSorted((a, b) => a.name.localeCompare(b.name));
+  ].toSorted((a, b) => a.name.localeCompare(b.name));
 }
 
 export async function readCatalog(): Promise<Entry[]> {
@@ -35,7 +36,7 @@ export async function readCatalog(): Promise<Entry[]> {
     const policies = { [name]: toConfigTexts(example.config) };
     return {
       ...{ name, description, examples: listExamples(example) },
-      ...(config && { schema: config as Schema }),
+      ...(config && { schema: config }),
       state: { ...toSharedState(example), policies, runsCode: false },
     };
   });

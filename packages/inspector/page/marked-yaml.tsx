@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { RecordedFinding } from "../src/recorded-review.ts";
 import { shorten } from "./review-parts.tsx";
-import type { YamlLine } from "./yaml.ts";
+import type { Hunk, YamlLine } from "./yaml.ts";
 
 /** A browser needs seconds for objects of a megabyte. */
 const MAX_LINES = 1000;
@@ -72,12 +72,6 @@ export function MarkedYaml({ lines, lineOf, findings = [], target, onEdit }: Mar
       )}
     </pre>
   );
-}
-
-/** A changed part of a text. Each line begins with `+`, `-` or a space. */
-export interface Hunk {
-  readonly oldStart: number;
-  readonly lines: readonly string[];
 }
 
 /** Shows the result of `diffYaml`. */

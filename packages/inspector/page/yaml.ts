@@ -10,6 +10,12 @@ export interface YamlLine {
   readonly rest: string;
 }
 
+/** A changed part of a text. Each line begins with `+`, `-` or a space. */
+export interface Hunk {
+  readonly oldStart: number;
+  readonly lines: readonly string[];
+}
+
 /** kubectl reads YAML 1.1, in which `0644` is an octal number and `yes` is `true`. */
 const version = "1.1";
 

@@ -1,6 +1,5 @@
 /** The messages between the page and its worker. */
-import type { Hunk } from "../../inspector/page/marked-yaml.tsx";
-import type { YamlLine } from "../../inspector/page/yaml.ts";
+import type { Hunk, YamlLine } from "../../inspector/page/yaml.ts";
 import type { RecordedFinding } from "../../inspector/src/recorded-review.ts";
 import type { State } from "./state.ts";
 

@@ -119,7 +119,7 @@ export async function reviewState(state: State): Promise<Answer> {
 function configure(module: string, factory: (config?: object) => Plugin, texts: ConfigTexts) {
   const { name, definition } = factory();
   try {
-    const config = parseConfig(texts, definition.config as Schema | undefined);
+    const config = parseConfig(texts, definition.config);
     return { module, config, plugin: factory(config) };
   } catch (cause) {
     throw new Error(`${name}: ${getMessage(cause)}`, { cause });

@@ -76,7 +76,7 @@ function toFindings({ outcome }: WebhookCall): Finding[] {
     }),
     ...errors.map(({ plugin, cause }): Finding => ({ plugin, kind: "error", ...describe(cause) })),
     ...warnedBy.map((warning): Finding => ({ ...warning, kind: "warning" })),
-    ...unenforced.map(({ error, exception: _, ...finding }): Finding => {
+    ...unenforced.map(({ error, ...finding }): Finding => {
       return { ...finding, ...(error && describe(error.cause)) };
     }),
   ];
