@@ -7,11 +7,8 @@
 # Nothing that is built depends on the platform: one build serves all of them.
 FROM --platform=$BUILDPLATFORM node:24-trixie-slim@sha256:0820eaa85e07d0490446dd01d14707e17e6108a36988cf374899cd057eb3812d AS build
 WORKDIR /build
-# A layer of its own: only a change of the lockfile downloads all packages again.
-COPY pnpm-lock.yaml pnpm-workspace.yaml ./
-RUN npx -y pnpm@12.21.0 fetch
 COPY . .
-RUN npx -y pnpm@12.21.0 install --frozen-lockfile --offline
+RUN npx -y pnpm@12.21.0 install --frozen-lockfile --filter '!@gatewright/site' --filter '!@gatewright/playground' --filter '!@gatewright/recipes'
 RUN npx -y pnpm@12.21.0 run build
 # Files instead of links, and flat: a configuration's plugins are found from wherever the command looks.
 RUN npx -y pnpm@12.21.0 --filter @gatewright/image deploy --prod --config.node-linker=hoisted /app

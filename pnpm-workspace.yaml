@@ -5,6 +5,7 @@ packages:
   - examples/recipes
   - e2e
   - bench
+  - site
   # Etcd clusters, simulated nodes and builds of Kubernetes, for our own tests.
   - test-infra
   # What goes into the container image: see Dockerfile.

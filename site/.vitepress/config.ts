@@ -1,0 +1,65 @@
+import { join } from "node:path";
+import { slug } from "github-slugger";
+import { defineConfig } from "vitepress";
+import { adaptMarkdown } from "../src/markdown.ts";
+import { BASE, type Page, REPOSITORY, ROOT, read } from "../src/page.ts";
+import { createSidebar } from "../src/sidebar.ts";
+
+const pages: Page[] = JSON.parse(read("site/.cache/pages.json"));
+
+export default defineConfig({
+  title: "Gatewright",
+  description: "Admission webhooks for Kubernetes, in TypeScript",
+  base: BASE,
+  srcDir: ".cache/pages",
+  outDir: "dist",
+  cacheDir: ".cache/vite",
+  metaChunk: true,
+  ignoreDeadLinks: "localhostLinks",
+  head: [["link", { rel: "icon", href: `${BASE}icon.svg` }]],
+  vite: { publicDir: join(ROOT, "site/public"), build: { chunkSizeWarningLimit: 2000 } },
+  markdown: {
+    // The same anchors as on GitHub.
+    anchor: { slugify: (heading) => slug(heading) },
+    attrs: { disable: true },
+    theme: { light: "github-light-high-contrast", dark: "github-dark-default" },
+    config: (md) => adaptMarkdown(md, pages),
+  },
+  transformPageData({ relativePath, frontmatter }) {
+    // The playground and source files need the width.
+    if (/^(policies|recipes)\/(?!index)|run-as-nonroot/.test(relativePath)) frontmatter["aside"] = false;
+    if (relativePath.startsWith("reference/")) frontmatter["outline"] = [2, 3];
+  },
+  themeConfig: {
+    logo: { src: "/icon.svg", alt: "" },
+    nav: [
+      { text: "Documentation", link: "/start" },
+      { text: "Policies", link: "/policies/" },
+      { text: "Recipes", link: "/recipes/" },
+      { text: "Playground", link: "/playground/", target: "_self" },
+      { text: "GitHub", link: REPOSITORY },
+    ],
+    sidebar: createSidebar(pages),
+    search: {
+      provider: "local",
+      options: {
+        detailedView: true,
+        // VitePress sends the text of these functions to the browser, so they cannot use other variables.
+        miniSearch: {
+          options: {
+            // A name such as GW_CLUSTER is one word, and its parts are also words.
+            tokenize: (text) => [
+              ...(text.match(/[\p{L}\p{N}]+/gu) ?? []),
+              ...(text.match(/\w+_\w+/g) ?? []),
+            ],
+          },
+          searchOptions: {
+            combineWith: "AND",
+            boostDocument: (id: string) =>
+              /\/(errors|alerts)\/(\w+)\.html#(gw_|gatewright)/.test(id) ? 2 : 1,
+          },
+        },
+      },
+    },
+  },
+});

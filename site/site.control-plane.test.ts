@@ -1,0 +1,161 @@
+import { execFile } from "node:child_process";
+import { once } from "node:events";
+import { existsSync, globSync, readFileSync } from "node:fs";
+import { createServer, type Server } from "node:http";
+import type { AddressInfo } from "node:net";
+import { basename, join } from "node:path";
+import { promisify } from "node:util";
+import { expect } from "chai";
+import { after, afterEach, before, beforeEach, describe, it } from "mocha";
+import type { Browser, Page } from "playwright-core";
+import sirv from "sirv";
+import { launchBrowser } from "../packages/inspector/test/browser.ts";
+import { BASE, REPOSITORY, read } from "./src/page.ts";
+
+const DIST = "site/dist";
+const findAll = (text: string, pattern: RegExp) =>
+  [...text.matchAll(pattern)].map(([, found = ""]) => found);
+const findNames = (pattern: string) =>
+  globSync(pattern).map((file) => basename(file, ".example.yaml"));
+
+const policies = findNames("packages/policies/src/*/*.example.yaml");
+const recipes = findNames("examples/recipes/src/*.example.yaml");
+
+describe("the site", () => {
+  let server: Server;
+  let url: string;
+  let browser: Browser;
+  let page: Page;
+  let problems: string[];
+
+  before(async () => {
+    await promisify(execFile)(process.execPath, ["site/build.ts"]);
+    const serve = sirv(DIST);
+    server = createServer((request, response) => {
+      request.url = request.url?.replace(BASE, "/");
+      serve(request, response);
+    }).listen(0, "127.0.0.1");
+    await once(server, "listening");
+    url = `http://127.0.0.1:${(server.address() as AddressInfo).port}${BASE}`;
+    browser = await launchBrowser();
+  });
+  after(async () => {
+    await browser?.close();
+    await server?.[Symbol.asyncDispose]();
+  });
+  beforeEach(async () => {
+    problems = [];
+    page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
+    page.setDefaultTimeout(60_000);
+    page.on("pageerror", (error) => problems.push(error.message));
+    page.on("console", (message) => message.type() === "error" && problems.push(message.text()));
+    await page.context().route(
+      ({ href }) => !href.startsWith(url),
+      (route) => {
+        problems.push(`A request leaves the site: ${route.request().url()}`);
+        return route.abort();
+      },
+    );
+  });
+  afterEach(async () => {
+    await page.close();
+    expect(problems).to.deep.equal([]);
+  });
+
+  it("links only to existing pages, anchors and files of the repository", () => {
+    const files = globSync("**/*.html", { cwd: DIST });
+    const texts = new Map(files.map((file) => [file, read(join(DIST, file))]));
+    const exists = ({ href, origin, pathname, hash }: URL) => {
+      const [, source] = new RegExp(`^${REPOSITORY}/(?:blob|tree)/main/([^#]*)`).exec(href) ?? [];
+      if (source !== undefined) return existsSync(source);
+      if (origin !== new URL(url).origin) return true;
+      const file = pathname.replace(/\/$/, "/index.html").slice(BASE.length);
+      if (!pathname.startsWith(BASE) || !existsSync(join(DIST, file))) return false;
+      // The fragment of the playground is its state.
+      if (hash === "" || file === "playground/index.html") return true;
+      return texts.get(file)?.includes(` id="${decodeURIComponent(hash.slice(1))}"`);
+    };
+    const links = [...texts].flatMap(([file, html]) =>
+      findAll(html, /<\w[^<>]* (?:href|src)="([^"]*)"/g).map((href) => ({ file, href })),
+    );
+    expect(links).to.have.length.above(1000);
+    const dead = links.filter(({ file, href }) => !exists(new URL(href, url + file)));
+    expect(dead).to.deep.equal([]);
+  });
+
+  it("loads no script, style, font or image from other hosts on any page", () => {
+    const foreign = globSync(`${DIST}/**/*.{html,css}`).flatMap((file) =>
+      findAll(
+        readFileSync(file, "utf8"),
+        /(?:<\w[^<>]* src=|<link[^<>]* href=|url\(|@import ?)["']?((?:https?:)?\/\/[^"')]*)/g,
+      ),
+    );
+    expect(foreign).to.deep.equal([]);
+  });
+
+  it("shows a denied example and three ways on, on the first page", async () => {
+    await page.goto(url);
+    await page.frameLocator(".playground").getByText("denied the request").first().waitFor();
+    expect(await page.locator(".vp-doc li a").count()).to.equal(3);
+    await page.getByRole("link", { name: "Install ready policies" }).click();
+    await page.getByRole("heading", { name: "Install ready policies" }).waitFor();
+    await page.getByRole("link", { name: "Playground", exact: true }).first().click();
+    await page.getByText("denied the request").first().waitFor();
+  });
+
+  it("embeds the playground of each ready policy in the policy's page", async () => {
+    expect(policies).to.include("no-latest-tag");
+    for (const name of policies) {
+      expect(read(`${DIST}/policies/${name}.html`)).to.include(`?embed#policy=${name}"`);
+    }
+    await page.goto(`${url}policies/no-latest-tag.html`);
+    const playground = page.frameLocator(".playground");
+    await playground.getByText("has no version").first().waitFor();
+    await page.getByRole("link", { name: "no-node-ports", exact: true }).first().click();
+    await playground.getByText("NodePort").first().waitFor();
+  });
+
+  it("shows each recipe with its plugin, its test and a link to the playground", async () => {
+    expect(recipes).not.to.have.length(0);
+    for (const name of recipes) {
+      await page.goto(`${url}recipes/${name}.html`);
+      const blocks = await page.locator(".language-ts code").allTextContents();
+      const files = [".ts", ".test.ts"].map((end) => read(`examples/recipes/src/${name}${end}`));
+      expect(blocks).to.include.members(files.map((code) => code.trimEnd()));
+    }
+    await page.getByRole("link", { name: "Open in the playground" }).click();
+    await page.getByText("definePlugin").first().waitFor();
+  });
+
+  describe("search", () => {
+    /** Searches for the name, and waits until the first result is the given URL. */
+    async function expectFirstResult(name: string, route: string) {
+      await page.locator("#localsearch-input").fill(name);
+      await page.locator(`#localsearch-list li:first-child a[href^="${BASE}${route}"]`).waitFor();
+    }
+    beforeEach(async () => {
+      await page.goto(url, { waitUntil: "networkidle" });
+      await page.getByRole("button", { name: "Search" }).click();
+    });
+
+    it("finds the page of each error code first", async () => {
+      const codes = new Set(findAll(read("packages/core/src/errors.ts"), /\b(GW_[A-Z_]+)/g));
+      expect(codes).to.include("GW_PLUGIN_TIMEOUT");
+      for (const code of codes) await expectFirstResult(code, `errors/${code}.html`);
+    });
+
+    it("finds the page of each alert first", async () => {
+      const source = read("packages/cli/src/manifests/objects/prometheus-rule.ts");
+      const alerts = findAll(source, /alert\(\s*"(\w+)"/g).map((name) => `Gatewright${name}`);
+      expect(alerts).to.include("GatewrightUnreachable");
+      for (const alert of alerts) await expectFirstResult(alert, `alerts/${alert}.html`);
+    });
+  });
+
+  it("has reference pages from docstrings, the JSON Schema and --help", () => {
+    const reference = (name: string) => read(`${DIST}/reference/${name}.html`);
+    expect(reference("core")).to.include('id="defineplugin"');
+    expect(reference("configuration")).to.include("webhooks.NAME.plugins[].enforcement");
+    expect(reference("commands")).to.include("Usage: gatewright certs rotate");
+  });
+});

@@ -1,0 +1,12 @@
+# The pages of the alerts show the PrometheusRule of this configuration.
+metrics: { port: 9090 }
+tls: { secret: {} }
+cluster: {}
+registration: {}
+deployment:
+  serviceMonitor: { enabled: true }
+  prometheusRule: { enabled: true }
+webhooks:
+  policies.example.com:
+    plugins:
+      - plugin: "@gatewright/policies/no-latest-tag"

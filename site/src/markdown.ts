@@ -1,0 +1,58 @@
+/** Makes Markdown that was written for GitHub work on the site. */
+import { existsSync, statSync } from "node:fs";
+import { join, posix } from "node:path";
+import type { MarkdownRenderer } from "vitepress";
+import { BASE, type Page, REPOSITORY, ROOT } from "./page.ts";
+
+/** Returns the block for the languages `playground` and `playground-link`. */
+function renderPlayground(language: string, fragment: string): string {
+  const hash = fragment === "" ? "" : `#${fragment}`;
+  // Without `target`, the router of VitePress would look for a page of its own.
+  return language === "playground"
+    ? `<iframe class="playground" title="Playground" src="${BASE}playground/?embed${hash}"></iframe>`
+    : `<p><a class="open-playground" target="_self" href="${BASE}playground/${hash}">Open in the playground</a></p>`;
+}
+
+export function adaptMarkdown(md: MarkdownRenderer, pages: Page[]): void {
+  // Pages of errors and alerts share their source with a document, which comes first.
+  const findPage = (file: string) =>
+    pages.find(({ source }) => source === file || source === posix.join(file, "README.md"));
+
+  /** Returns the URL for a link: a page of the site, or a file on GitHub. */
+  function toUrl(href: string, { source }: Page): string {
+    if (/^([a-z]+:|#)/.test(href)) return href;
+    const [path = "", hash = ""] = href.split(/(?=#)/);
+    const file = posix.join(posix.dirname(source), path);
+    const page = findPage(file);
+    if (page?.source.endsWith(".md")) return `/${page.route}.md${hash}`;
+    if (!existsSync(join(ROOT, file))) throw new Error(`${source}: ${href} does not exist.`);
+    const kind = statSync(join(ROOT, file)).isDirectory() ? "tree" : "blob";
+    return `${REPOSITORY}/${kind}/main/${file}${hash}`;
+  }
+
+  md.core.ruler.push("repository-links", ({ tokens, env }) => {
+    const page = pages.find(({ route }) => `${route}.md` === env.relativePath);
+    if (page === undefined) return;
+    for (const token of tokens.flatMap(({ children }) => children ?? [])) {
+      if (token.type === "link_open") token.attrSet("href", toUrl(token.attrGet("href")!, page));
+      if (token.type !== "image") continue;
+      const image = join(ROOT, posix.dirname(page.source), token.attrGet("src")!);
+      token.attrSet("src", posix.relative(posix.dirname(env.path), image));
+    }
+  });
+
+  const { rules } = md.renderer;
+  const renderFence = rules.fence!;
+  rules.fence = (tokens, index, ...rest) => {
+    const { info, content } = tokens[index]!;
+    return info.startsWith("playground")
+      ? renderPlayground(info, content.trim())
+      : renderFence(tokens, index, ...rest);
+  };
+
+  // Vue would evaluate the text in double braces.
+  for (const name of ["text", "code_inline"]) {
+    const render = rules[name]!;
+    rules[name] = (...args) => render(...args).replaceAll("{{", "{&#123;");
+  }
+}

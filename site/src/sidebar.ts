@@ -1,0 +1,48 @@
+import type { DefaultTheme } from "vitepress";
+import { getTitle } from "./documents.ts";
+import { type Page, read } from "./page.ts";
+
+/** The groups in their order, with patterns of routes. A page belongs to the last group that matches. */
+const GROUPS: [string, RegExp][] = [
+  ["Guides", /^docs\//],
+  ["Start", /^(start|docs\/is-this-for-you)$/],
+  ["Ready policies", /^(policies\/|packages\/plugin-)/],
+  ["Recipes", /^recipes\//],
+  ["Packages", /^packages\/(?!plugin-)/],
+  ["Examples", /^examples\//],
+  ["Reference", /^reference\//],
+  ["Error codes", /^errors\//],
+  ["Alerts", /^alerts\//],
+  ["Project", /^(?!start$|index$)[^/]+$|^bench\/|^docs\/(architecture|decisions\/index)$/],
+];
+
+/** The names of the pages that begin a group, by route. */
+const FIRST_PAGES: Record<string, string> = {
+  start: "Get started",
+  "policies/index": "All policies",
+  "recipes/index": "All recipes",
+};
+
+/** Returns the sidebar. Guides have the order in which the README first links to them. */
+export function createSidebar(pages: Page[]): DefaultTheme.SidebarItem[] {
+  const readme = read("README.md");
+  const getRank = ({ route, source }: Page) => {
+    if (route in FIRST_PAGES) return -1;
+    const position = route.startsWith("docs/") ? readme.indexOf(`](${source}`) : -1;
+    return position === -1 ? readme.length : position;
+  };
+  // The list of decisions links to each decision.
+  const listed = pages.filter(({ route }) => !/^docs\/decisions\/\d/.test(route));
+  const groups = Map.groupBy(
+    listed.toSorted((a, b) => getRank(a) - getRank(b)),
+    ({ route }) => GROUPS.findLast(([, pattern]) => pattern.test(route))?.[0],
+  );
+  return [...new Set(["Start", ...GROUPS.map(([text]) => text)])].map((text) => ({
+    text,
+    collapsed: text !== "Start",
+    items: (groups.get(text) ?? []).map((page) => ({
+      text: FIRST_PAGES[page.route] ?? getTitle(page),
+      link: `/${page.route.replace(/index$/, "")}`,
+    })),
+  }));
+}
