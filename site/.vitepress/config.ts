@@ -27,7 +27,8 @@ export default defineConfig({
   },
   transformPageData({ relativePath, frontmatter }) {
     // The playground and source files need the width.
-    if (/^(policies|recipes)\/(?!index)|run-as-nonroot/.test(relativePath)) frontmatter["aside"] = false;
+    if (/^(policies|recipes)\/(?!index)|run-as-nonroot/.test(relativePath))
+      frontmatter["aside"] = false;
     if (relativePath.startsWith("reference/")) frontmatter["outline"] = [2, 3];
   },
   themeConfig: {

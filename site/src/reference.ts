@@ -6,7 +6,8 @@ import { type Page, ROOT, read, runGatewright, toBlock } from "./page.ts";
 
 /** Returns the help of a command and of all its subcommands. */
 function describeCommand(words: string[]): string[] {
-  const help = runGatewright(...words, "--help");
+  // The site shows only commands that a test runs, and no test runs the examples.
+  const help = runGatewright(...words, "--help").replace(/^Examples:\n(?: .*\n)+/m, "");
   const lists = help.match(/^(?:Commands|\d\. .*):\n(?: .*\n)+/gm)?.join("") ?? "";
   const names = lists.match(/(?<=^ {2})(?!help )[a-z-]+/gm) ?? [];
   return [
@@ -96,7 +97,9 @@ export async function createApiPages(): Promise<Page[]> {
   };
   const app = await Application.bootstrapWithPlugins({
     ...pluginOptions,
-    plugin: ["markdown", "missing-exports"].map((name) => import.meta.resolve(`typedoc-plugin-${name}`)),
+    plugin: ["markdown", "missing-exports"].map((name) =>
+      import.meta.resolve(`typedoc-plugin-${name}`),
+    ),
     externalPattern: ["**/node_modules/**", "**/kubernetes-types/**"],
     entryPoints: Object.keys(ENTRIES).map((folder) => join(ROOT, "packages", folder, "index.d.ts")),
     tsconfig: join(ROOT, "site/src/api.tsconfig.json"),

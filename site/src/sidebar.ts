@@ -23,6 +23,9 @@ const FIRST_PAGES: Record<string, string> = {
   "recipes/index": "All recipes",
 };
 
+const getName = (page: Page) =>
+  FIRST_PAGES[page.route] ?? getTitle(page).replace("@gatewright/plugin-", "");
+
 /** Returns the sidebar. Guides have the order in which the README first links to them. */
 export function createSidebar(pages: Page[]): DefaultTheme.SidebarItem[] {
   const readme = read("README.md");
@@ -34,14 +37,16 @@ export function createSidebar(pages: Page[]): DefaultTheme.SidebarItem[] {
   // The list of decisions links to each decision.
   const listed = pages.filter(({ route }) => !/^docs\/decisions\/\d/.test(route));
   const groups = Map.groupBy(
-    listed.toSorted((a, b) => getRank(a) - getRank(b)),
+    listed.toSorted(
+      (a, b) => getRank(a) - getRank(b) || getName(a).localeCompare(getName(b), "en"),
+    ),
     ({ route }) => GROUPS.findLast(([, pattern]) => pattern.test(route))?.[0],
   );
   return [...new Set(["Start", ...GROUPS.map(([text]) => text)])].map((text) => ({
     text,
     collapsed: text !== "Start",
     items: (groups.get(text) ?? []).map((page) => ({
-      text: FIRST_PAGES[page.route] ?? getTitle(page),
+      text: getName(page),
       link: `/${page.route.replace(/index$/, "")}`,
     })),
   }));
