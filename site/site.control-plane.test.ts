@@ -108,6 +108,9 @@ describe("the site", () => {
     for (const name of policies) {
       expect(read(`${DIST}/policies/${name}.html`)).to.include(`?embed#policy=${name}"`);
     }
+    expect(read(`${DIST}/packages/plugin-run-as-nonroot/index.html`)).to.include(
+      "#policy=run-as-nonroot",
+    );
     await page.goto(`${url}policies/no-latest-tag.html`);
     const playground = page.frameLocator(".playground");
     await playground.getByText("has no version").first().waitFor();
@@ -131,7 +134,7 @@ describe("the site", () => {
     /** Searches for the name, and waits until the first result is the given URL. */
     async function expectFirstResult(name: string, route: string) {
       await page.locator("#localsearch-input").fill(name);
-      await page.locator(`#localsearch-list li:first-child a[href^="${BASE}${route}"]`).waitFor();
+      await page.locator(`#localsearch-list li:first-child > a[href^="${BASE}${route}"]`).waitFor();
     }
     beforeEach(async () => {
       await page.goto(url, { waitUntil: "networkidle" });

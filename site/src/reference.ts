@@ -93,6 +93,8 @@ export async function createApiPages(): Promise<Page[]> {
     expandParameters: true,
     sanitizeComments: true,
     useHTMLAnchors: true,
+    // TypeDoc and VitePress number equal headings differently.
+    anchorPrefix: "api-",
     parametersFormat: "table",
   };
   const app = await Application.bootstrapWithPlugins({
