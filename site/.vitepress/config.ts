@@ -56,8 +56,11 @@ export default defineConfig({
           },
           searchOptions: {
             combineWith: "AND",
-            boostDocument: (id: string) =>
-              /\/(errors|alerts)\/(\w+)\.html#(gw_|gatewright)/.test(id) ? 2 : 1,
+            boostDocument: (id: string) => {
+              if (/\/(errors|alerts)\/\w+\.html#(gw_|gatewright)/.test(id)) return 2;
+              // The reference has many short sections, which would hide the guides.
+              return id.includes("/reference/") ? 0.4 : 1;
+            },
           },
         },
       },
