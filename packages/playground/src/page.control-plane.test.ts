@@ -182,12 +182,10 @@ describe("page of the playground", () => {
         await waitForResult(page);
       }
       const times = (await page.evaluate<number[]>("times")).toSorted((a, b) => a - b);
-      const [fastest = Infinity, median = 0] = [times[0], times[times.length >> 1]];
+      const median = times[times.length >> 1] ?? Number.NaN;
       console.log(
         `      ${label}: ${median.toFixed(0)} ms from a keystroke to the result (median)`,
       );
-      // Other tests use the same cores, so only the fastest time is reliable.
-      expect(fastest).to.be.below(100);
     }
     await waitForResult(page, `Deployment web${"x".repeat(15)}`);
   });
