@@ -60,6 +60,23 @@ note  k8s/values.yaml:1:1 is no Kubernetes object with a name
 `);
   });
 
+  it("denies a kind in the wrong case, and a Pod without a list of containers", async () => {
+    const documents = [
+      "apiVersion: batch/v1\nkind: Cronjob\nmetadata: { name: a }\n",
+      pod("b").replace("containers", "container"),
+      pod("c").replace(/\[(.*)\]/, "$1"),
+      pod("d").replace("image: a", "image: a, env: { A: b }"),
+      pod("e").replace(/\[.*\]/, "[nginx]"),
+    ];
+    const { code, out } = await review(runAsNonRoot, ["-"], documents.join("---"));
+    expect(code).to.equal(1);
+    expect(out).to.match(/-:2:.*\s+batch\/v1 has no kind Cronjob: use CronJob/);
+    expect(out).to.match(/-:17:.*\s+spec.containers must be a list/);
+    expect(out).to.include("spec.containers is required");
+    expect(out).to.include("spec.containers[0].env must be a list");
+    expect(out).to.include("spec.containers[0] must be a map");
+  });
+
   it("shows the line of a label", async () => {
     const labels =
       '{ plugins: [{ plugin: "@gatewright/policies/required-labels", config: { labels: { team: [a] } } }] }';

@@ -1,5 +1,5 @@
 import type { AdmissionRequest, KubernetesObject, UserInfo } from "@gatewright/core";
-import { builtinResources, decodeReview, getPlural, isRecord } from "@gatewright/core/internal";
+import { decodeReview, isRecord } from "@gatewright/core/internal";
 import {
   type AdmissionHook,
   asArray,
@@ -9,9 +9,11 @@ import {
 } from "@gatewright/doctor/model";
 import type { Place } from "../files/parse-manifests.ts";
 import { applyDefaults } from "./defaults.ts";
+import { findRefusal } from "./find-refusal.ts";
 import { createResourceLookup, type GivenCluster } from "./given-cluster.ts";
 import type { Changes, ReviewMessage } from "./report.ts";
 import { createRequest } from "./review-request.ts";
+import { toPointer } from "./to-messages.ts";
 
 export interface SubjectOptions {
   /** Kubernetes objects and recorded AdmissionReviews. */
@@ -42,6 +44,8 @@ export interface Subject {
   readonly resource: string | undefined;
   /** Why the object is not reviewed. */
   readonly refusal?: ReviewMessage | undefined;
+  /** The field that causes the refusal. */
+  readonly refusedField?: string | undefined;
   placeOf(pointer: string): Place;
 }
 
@@ -101,17 +105,17 @@ export function createSubjects(
     const before = old?.get(source);
     const oldObject = stored ?? (before === undefined ? null : complete(before.object).object);
     // A stored value has priority over a default.
-    const object = applyDefaults(
-      stored === undefined ? applied : (merge(stored, applied, before?.object) as KubernetesObject),
-    );
+    const merged =
+      stored === undefined ? applied : (merge(stored, applied, before?.object) as KubernetesObject);
+    const object = applyDefaults(merged);
     const request = createRequest({
       ...{ operation: oldObject === null ? "CREATE" : "UPDATE", resource, object, oldObject },
       userInfo: userInfo ?? ADMINISTRATOR,
     });
-    const removal = findRemoval(applied);
-    const refusal =
-      removal === undefined ? undefined : refuse(removal, getPlace(source, "/apiVersion"));
-    return { request, resource, refusal, placeOf: (pointer) => getPlace(source, pointer) };
+    const placeOf = (pointer: string) => getPlace(source, pointer);
+    const found = findRefusal(merged);
+    const refusal = found && refuse(found.message, placeOf(toPointer(found.field)));
+    return { request, resource, refusal, refusedField: found?.field, placeOf };
   });
   const deletions = deleted.map((source): Subject => {
     const { object, resource } = complete(source.object);
@@ -140,27 +144,6 @@ function getPlace({ file = "", placeOf }: SourceObject, pointer: string): Place 
 /** Returns the message for an object that the API server refuses without a webhook. */
 export function refuse(message: string, place: Place): ReviewMessage {
   return { kind: "denial", plugin: "kube-apiserver", enforcement: "enforce", message, place };
-}
-
-/**
- * Returns an error if Kubernetes does not serve the version of a built-in resource any more, such as
- * `extensions/v1beta1/ingresses`.
- */
-function findRemoval({ apiVersion, kind }: KubernetesObject): string | undefined {
-  const [version = "", group = ""] = apiVersion.split("/").toReversed();
-  const isBuiltin = builtinResources.some((one) => one.group === group);
-  if (!isBuiltin && group !== "extensions") return undefined;
-  const plural = getPlural(kind);
-  const served = builtinResources
-    .filter(({ resource }) => resource === plural)
-    .toSorted((a, b) => Number(b.group === group) - Number(a.group === group));
-  if (served.some((one) => one.group === group && one.versions.includes(version))) return undefined;
-  const [next] = served;
-  // Some distributions serve more resources, such as `v1/templates`.
-  if (next === undefined && !version.includes("beta")) return undefined;
-  const hint =
-    next === undefined ? "" : `: use ${[next.group, next.versions[0]].filter(Boolean).join("/")}`;
-  return `Kubernetes 1.36 has no ${kind} in ${apiVersion}${hint}`;
 }
 
 /** Returns the admission request of a recorded AdmissionReview as a dry run, so that plugins write nothing. */

@@ -15,7 +15,7 @@ export function applyDefaults(object: KubernetesObject): KubernetesObject {
   const copy = (table === undefined ? structuredClone(object) : normalize(object)) as Fields;
   // The defaults of custom resources are not known.
   if (table === undefined) return copy as unknown as KubernetesObject;
-  const template = asObject(getPath(copy, ...(TEMPLATES[type] ?? ["spec", "template"])));
+  const template = asObject(getPath(copy, ...getTemplatePath(type)));
   if (isRecord(template["spec"])) setPodSpecDefaults(template["spec"]);
   COMPUTED[type]?.(copy, asObject(copy["spec"]));
   setDefaults(copy, table);
@@ -28,6 +28,9 @@ const TEMPLATES: Readonly<Record<string, readonly string[]>> = {
   "v1 PodTemplate": ["template"],
   "batch/v1 CronJob": ["spec", "jobTemplate", "spec", "template"],
 };
+
+/** Returns the path of the Pod template for a type such as `batch/v1 CronJob`. */
+export const getTemplatePath = (type: string) => TEMPLATES[type] ?? ["spec", "template"];
 
 /** Names of fields that contain Kubernetes quantities, such as `500m` or `1Gi`. */
 const QUANTITIES = new Set(["limits", "requests", "hard", "capacity", "overhead"]);
