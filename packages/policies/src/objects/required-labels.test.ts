@@ -28,12 +28,12 @@ PluginTester.run(plugin, {
     {
       name: "an empty value",
       request: creates(withLabels({ "example.com/team": "", stage: "prod" })),
-      message: "the label is missing: set any value",
+      message: "the label example.com/team is missing: set any value",
     },
     {
       name: "the removal of a label",
       request: updates(complete, withLabels({ stage: "prod" })),
-      message: "the label is missing: set any value",
+      message: "the label example.com/team is missing: set any value",
     },
   ],
   rejectsConfig: [

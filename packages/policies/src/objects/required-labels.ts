@@ -48,7 +48,7 @@ export default definePlugin({
         const isOld = oldObject !== null && value === oldObject.metadata?.labels?.[label];
         const isAllowed = allowed.some((one) => value && matchesGlob(one, value));
         if (isOld || isAllowed || (value === "" && allowed.includes(""))) continue;
-        const problem = value ? `${value} is not allowed` : "the label is missing";
+        const problem = value ? `${value} is not allowed` : `the label ${label} is missing`;
         const values = allowed.includes("*") ? "any value" : allowed.join(" or ");
         deny(`${problem}: set ${values}`, { field: `metadata.labels["${label}"]` });
       }
