@@ -72,6 +72,7 @@ function toSharedState(example: ExampleFile) {
 }
 
 function listExamples({ denied = [], changed = [], allowed = [] }: ExampleFile): Example[] {
+  const labels: string[] = [];
   const toExample = (
     result: string,
     object?: KubernetesObject,
@@ -79,7 +80,9 @@ function listExamples({ denied = [], changed = [], allowed = [] }: ExampleFile):
   ) => {
     const action = command === "delete" ? "delete " : "";
     const label = `${result}: ${action}${object?.kind} ${object?.metadata?.name}`;
-    return { label, command, manifest: toYaml(object) };
+    labels.push(label);
+    const count = labels.filter((one) => one === label).length;
+    return { label: count > 1 ? `${label} (${count})` : label, command, manifest: toYaml(object) };
   };
   return [
     ...denied.map((one) => toExample("denied", one.apply ?? one.delete, one.delete && "delete")),

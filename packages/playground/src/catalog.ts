@@ -18,6 +18,10 @@ export interface Example extends Pick<State, "manifest" | "command"> {
 
 const NONROOT = "run-as-nonroot";
 
+/** Returns the path of a ready policy's page on the site. */
+export const getPage = (name: string) =>
+  name === NONROOT ? `packages/plugin-${name}/index.html` : `policies/${name}.html`;
+
 /** Returns the module of a ready policy, as `gatewright.yaml` names it. */
 export const getModule = (name: string) =>
   name === NONROOT ? `@gatewright/plugin-${name}` : `@gatewright/policies/${name}`;

@@ -72,18 +72,24 @@ describe("playground with a hostile link", () => {
   it("runs the code of each link only after the user agrees, also after an edit or an undo", async () => {
     const code = toPlugin('deny("ran " + 6 * 7)');
     await openPlugin(code);
+    const link = page.url();
     await editor("Plugin").press("Space");
-    await waitForResult(page, /Allowed.*without the plugin/);
+    await waitForResult(page, /Not checked.*without the plugin/);
+    await page.waitForURL((url) => url.href !== link);
+    await page.reload();
+    await waitForResult(page, /Not checked.*without the plugin/);
     expect(playground.requests.map(({ path }) => path).join()).not.to.contain("libraries");
     await agree();
     await waitForResult(page, "ran 42");
 
     await openPlugin(`${code}// another link`);
-    await waitForResult(page, /Allowed.*without the plugin/);
+    await waitForResult(page, /Not checked.*without the plugin/);
     await page.getByLabel("Example").selectOption("name-pattern/0");
     await waitForResult(page, "Denied: Namespace");
     await editor("Plugin").press("ControlOrMeta+z");
     expect(await editor("Plugin").textContent()).not.to.contain("stranger");
+    await page.goBack();
+    await waitForResult(page, /Not checked.*without the plugin/);
   });
 
   it("lets a plugin send nothing and read no storage, after the user agrees", async () => {

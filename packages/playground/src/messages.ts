@@ -46,6 +46,8 @@ export interface ObjectResult {
   /** `Deployment web` */
   readonly title: string;
   readonly result: "allowed" | "changed" | "denied" | "error";
+  /** Why no policy receives the object. */
+  readonly unchecked?: string | undefined;
   /** The lines that kubectl prints. */
   readonly output: readonly string[];
   readonly findings: readonly Finding[];
@@ -59,6 +61,8 @@ export interface Answer {
   readonly objects: readonly ObjectResult[];
   /** The reasons why a real cluster can give another answer. */
   readonly notes: readonly string[];
+  /** The lines that plugins write with `log` and `console`. */
+  readonly logs?: readonly string[];
   /** The name of the user's plugin, and the schema of its configuration. */
   readonly plugin?: { readonly name: string; readonly schema: Schema | undefined };
   /** The text of `gatewright.yaml`. */

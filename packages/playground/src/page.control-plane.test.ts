@@ -137,6 +137,9 @@ describe("page of the playground", () => {
   it("has a command that creates a project with the same denials, and runs no text of the manifest", async () => {
     const manifest = `${DEPLOYMENT}---\nkind: ConfigMap\napiVersion: v1\nmetadata: { name: a }\ndata: { a: "\nEND\n$(echo $((6 * 7)) ran >&2)\u0003" }`;
     await page.goto(playground.toLink({ manifest, code: PLUGIN, runsCode: true }));
+    await tab("Take it with you").click();
+    await page.getByText("The project does not contain the plugin").waitFor();
+    await button("Show the plugin").click();
     await button("Run this plugin").click();
     await waitForResult(page, "höchstens 5");
     await tab("Take it with you").click();
@@ -228,11 +231,64 @@ describe("page of the playground", () => {
     await waitForResult(page, "2 allowed");
   });
 
+  it("keeps the user's plugin running after a reload, and after going back from an example", async () => {
+    await page.goto(`${playground.url}#recipe=name-pattern`);
+    await editor("Plugin").fill(PLUGIN);
+    await tab("Manifest").click();
+    await editor("Manifest").fill(DEPLOYMENT);
+    await page.waitForURL(({ hash }) =>
+      Buffer.from(hash.slice("#state=".length), "base64url").includes("replicas: 7"),
+    );
+    await page.reload();
+    await waitForResult(page, "höchstens 5");
+    await page.getByLabel("Example").selectOption("name-pattern/0");
+    await waitForResult(page, "Denied: Namespace");
+    const labels = await page.getByLabel("Example").locator("option").allTextContents();
+    expect(labels).to.deep.equal([...new Set(labels)]);
+    await page.goBack();
+    await waitForResult(page, "höchstens 5");
+  });
+
+  it("has no green headline for invalid objects, warnings and objects that no policy receives", async () => {
+    const pod =
+      "apiVersion: v1\nkind: Pod\nmetadata: { name: a }\nspec:\n  containers: { name: a }";
+    const claim = "apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: { name: a }";
+    for (const [state, icon, text] of [
+      [{ manifest: DEPLOYMENT, webhook: "" }, "Warning", "Deployment shop, 1 warning"],
+      [
+        { manifest: claim },
+        "Not checked",
+        "No selected policy is for CREATE of persistentvolumeclaims",
+      ],
+      [{ webhook: "enforcement: warn" }, "Warning", "Deployment web, 2 warnings"],
+      [{ manifest: pod }, "Denied", "spec.containers must be a list"],
+    ] as const) {
+      await page.goto(playground.toLink(state));
+      await waitForResult(page, text);
+      expect(await page.locator("h2 .icon").getAttribute("aria-label")).to.equal(icon);
+    }
+    await page.locator(".cm-line.denial", { hasText: "containers:" }).waitFor();
+  });
+
+  it("shows the log lines of a plugin, and why fetch fails", async () => {
+    await page.goto(playground.toLink({ runsCode: true }));
+    await editor("Plugin").fill(
+      initialState.code.replace(
+        "handle({ object }, { deny }) {",
+        'async handle({ object }, { deny, log }) { console.log("a", [1]); log.info({ b: 2 }, "c"); await fetch("http://127.0.0.1");',
+      ),
+    );
+    await waitForResult(
+      page,
+      /the playground has no network.*line 7.*log: a \[1\]\sinfo: {"b":2} c/s,
+    );
+  });
+
   it("says what it cannot know, and which objects the webhook does not receive", async () => {
     await page.goto(`${playground.url}#policy=ingress-hosts`);
     await waitForResult(page, "ingress-hosts reads ingresses. It sees only");
     await page.goto(playground.toLink({ namespace: "kube-system" }));
-    await waitForResult(page, /Allowed.*No policy receives Deployment web/);
+    await waitForResult(page, /Not checked: Deployment web.*excludes the namespace kube-system/);
     await tab("Cluster").click();
     await editor("Namespace").fill("shop");
     await tab("Write a policy").click();

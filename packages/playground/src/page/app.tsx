@@ -1,17 +1,19 @@
 import catalog from "bundled:catalog";
 import { useEffect, useLayoutEffect, useMemo, useState } from "preact/hooks";
-import { ResultIcon } from "../../../inspector/page/review-parts.tsx";
 import type { Entry } from "../catalog.ts";
 import type { Answer, Mistake } from "../messages.ts";
-import type { State } from "../state.ts";
+import { initialState, type State } from "../state.ts";
 import type { Mark } from "./editor.ts";
 import { ConfigForm, Policies, RequestForm } from "./forms.tsx";
-import { Examples, type Tab, TABS, Tabs } from "./navigation.tsx";
-import { getLink, loadExamples, type Opened } from "./open-link.ts";
-import { getWorst, type GoTo, Results, summarize } from "./results.tsx";
+import { DocsLink, Examples, type Tab, TABS, Tabs } from "./navigation.tsx";
+import { getLink, loadExamples, type Opened, saveDraft } from "./open-link.ts";
+import { type GoTo, Results, SummaryIcon, summarize } from "./results.tsx";
 import type { Sandbox } from "./sandbox.ts";
 import type { TakeAway } from "./take-away.tsx";
 import { TextEditor } from "./text-editor.tsx";
+
+/** Safari throws an error if a page changes its address more than 100 times in 30 seconds. */
+const SAVE_AFTER_MS = 350;
 
 /** Loads the last tab when it opens. */
 function LateTakeAway(props: Parameters<typeof TakeAway>[0]) {
@@ -63,6 +65,14 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
   useEffect(() => {
     if (hasAnswer) void loadExamples().then(setEntries);
   }, [hasAnswer]);
+  useLayoutEffect(() => {
+    if (isEmbedded || state === opened.state) return undefined;
+    const { hash } = location;
+    // With another fragment, the user has opened another link meanwhile.
+    const save = () => hash === location.hash && saveDraft(state, isForeign);
+    const timer = setTimeout(save, SAVE_AFTER_MS);
+    return () => clearTimeout(timer);
+  }, [state, isForeign]);
 
   const change = (changes: Partial<State>) => {
     setState((old) => ({ ...old, ...changes }));
@@ -70,6 +80,10 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
   };
   const openExample = (key: string, changes: Partial<State>) => {
     if (runsCode) sandbox.reset();
+    // The user's work stays in the previous history entry.
+    saveDraft(state, isForeign);
+    history.pushState(null, "");
+    saveDraft({ ...state, ...changes }, isForeign && changes.code === undefined);
     change(changes);
     setExample(key);
     setTarget(undefined);
@@ -160,6 +174,9 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
               </label>
             )}
             {editor("code", "Plugin in TypeScript")}
+            <small>
+              <DocsLink page="packages/core/index.html#a-plugin">The plugin interface</DocsLink>
+            </small>
             <ConfigForm
               schema={plugin?.schema}
               texts={state.config}
@@ -178,6 +195,14 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
             {editor("existing", "Existing objects as YAML")}
           </div>
           <div {...panel("take")}>
+            {!runsCode && state.code !== initialState.code && (
+              <p class="notice">
+                The project does not contain the plugin. To include the plugin, run it first.
+                <button type="button" onClick={() => goTo("code", 1)}>
+                  Show the plugin
+                </button>
+              </p>
+            )}
             {tab === "take" && answer && (
               <LateTakeAway {...{ state, answer }} link={getLink(state)} />
             )}
@@ -186,7 +211,7 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
         <section class="output" aria-label="Result" aria-busy={reviewed !== state} tabIndex={0}>
           <header>
             <h2>
-              {answer && <ResultIcon result={getWorst(answer)} />}
+              {answer && <SummaryIcon answer={answer} />}
               <span role="status">{answer ? summarize(answer) : "Loading…"}</span>
             </h2>
             <small>

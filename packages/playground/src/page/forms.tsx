@@ -1,7 +1,8 @@
 import { useId } from "preact/hooks";
-import type { Entry } from "../catalog.ts";
+import { type Entry, getPage } from "../catalog.ts";
 import type { Schema } from "../messages.ts";
 import type { ConfigTexts, State } from "../state.ts";
+import { DocsLink } from "./navigation.tsx";
 
 /** Shows `code` in a description as code. */
 const formatCode = (text = "") =>
@@ -102,7 +103,10 @@ export function Policies({
             <li>
               <label>
                 <input type="checkbox" checked={texts !== undefined} onChange={toggle} />
-                <b>{name}</b> <span>{description}</span>
+                <b>{name}</b>{" "}
+                <span>
+                  {description}. <DocsLink page={getPage(name)}>Documentation</DocsLink>
+                </span>
               </label>
               {texts && (
                 <ConfigForm

@@ -17,6 +17,7 @@ function followParentTheme(): void {
 }
 
 const sandbox = createSandbox();
+let shown = 0;
 
 async function show(): Promise<void> {
   const { hash } = location;
@@ -24,7 +25,7 @@ async function show(): Promise<void> {
   if (hash !== location.hash) return;
   sandbox.reset();
   // With a new key, nothing remains of the previous link, such as the user's consent.
-  render(<App key={hash} {...{ opened, sandbox, isEmbedded }} />, document.body);
+  render(<App key={++shown} {...{ opened, sandbox, isEmbedded }} />, document.body);
 }
 
 if (isEmbedded) followParentTheme();

@@ -1,3 +1,4 @@
+import type { ComponentChildren } from "preact";
 import type { Entry } from "../catalog.ts";
 import type { State } from "../state.ts";
 import { getExample } from "./open-link.ts";
@@ -10,6 +11,13 @@ export const TABS = {
   take: "Take it with you",
 };
 export type Tab = keyof typeof TABS;
+
+/** A link to a page of the site. */
+export const DocsLink = ({ page, children }: { page: string; children: ComponentChildren }) => (
+  <a href={`../${page}`} target="_blank">
+    {children}
+  </a>
+);
 
 interface TabsProps {
   tabs: readonly Tab[];

@@ -26,6 +26,14 @@ export function getExample({ state, examples }: Entry, index: number): Partial<S
 export const getLink = (state: State) =>
   `${location.origin}${location.pathname}#${toFragment(state)}`;
 
+/**
+ * Writes the state into the address bar, so that a reload and "Back" restore it. The history entry also records the
+ * user's consent, because a link cannot set `history.state`.
+ */
+export function saveDraft(state: State, isForeign: boolean): void {
+  history.replaceState(isForeign ? null : { ownCode: state.code }, "", getLink(state));
+}
+
 /** Reads a fragment: `#policy=NAME`, `#recipe=NAME` or `#state=…`. */
 export async function openLink(hash: string): Promise<Opened> {
   const [, key, value = ""] = /^#(policy|recipe|state)=(.*)/.exec(hash) ?? [];
@@ -37,10 +45,11 @@ export async function openLink(hash: string): Promise<Opened> {
         value,
         catalog.map(({ name }) => name),
       );
-      const isBundled =
+      const isTrusted =
+        state.code === history.state?.ownCode ||
         state.code === initialState.code ||
         (await loadRecipes()).some((recipe) => recipe.state.code === state.code);
-      return { state, isForeign: !isBundled };
+      return { state, isForeign: !isTrusted };
     }
     const entry = (key === "policy" ? catalog : await loadRecipes()).find(
       ({ name }) => name === value,

@@ -7,6 +7,7 @@ import {
 } from "../../../inspector/page/review-parts.tsx";
 import type { Answer, Mistake, ObjectResult } from "../messages.ts";
 import type { State } from "../state.ts";
+import { DocsLink } from "./navigation.tsx";
 
 /** Moves the cursor to a line of an editor. */
 export type GoTo = (source: Mistake["source"], line: number) => void;
@@ -19,21 +20,69 @@ const SOURCES = {
   review: "The review has failed",
 };
 
+/** Counts warnings, and findings that are not enforced. */
+const countWarnings = (objects: readonly ObjectResult[]) =>
+  objects
+    .flatMap(({ findings }) => findings)
+    .filter(({ kind, enforcement }) => kind === "warning" || enforcement).length;
+
+const getName = ({ result, unchecked }: ObjectResult) =>
+  unchecked ? "Not checked" : resultNames[result];
+
 /** Returns the result in a few words, such as `2 denied, 1 allowed`. */
 export function summarize({ mistakes: [mistake], objects }: Answer): string {
   if (mistake !== undefined) return SOURCES[mistake.source];
   const [first] = objects;
   if (first === undefined) return "The manifest is empty";
-  if (objects.length === 1) return `${resultNames[first.result]}: ${shorten(first.title)}`;
-  const groups = Object.entries(Object.groupBy(objects, ({ result }) => result));
-  return groups.map(([result, all]) => `${all.length} ${result}`).join(", ");
+  const count = countWarnings(objects);
+  const warnings = count === 0 ? "" : `, ${count} warning${count === 1 ? "" : "s"}`;
+  if (objects.length === 1) return `${getName(first)}: ${shorten(first.title)}${warnings}`;
+  const groups = Object.entries(Object.groupBy(objects, getName));
+  return groups.map(([name, all]) => `${all?.length} ${name.toLowerCase()}`).join(", ") + warnings;
 }
 
-/** Returns the worst result of all objects. */
-export function getWorst({ mistakes, objects }: Answer): ObjectResult["result"] {
-  if (mistakes.length > 0) return "error";
-  const order = ["denied", "error", "changed"] as const;
-  return order.find((one) => objects.some(({ result }) => result === one)) ?? "allowed";
+/** The symbol for the worst result. It is green only if all objects are checked, and have no warnings. */
+export function SummaryIcon({
+  answer: { mistakes, objects },
+}: {
+  answer: Pick<Answer, "mistakes" | "objects">;
+}) {
+  const has = (one: string) => objects.some(({ result }) => result === one);
+  if (has("denied")) return <ResultIcon result="denied" />;
+  if (has("error") || mistakes.length > 0) return <ResultIcon result="error" />;
+  if (countWarnings(objects) > 0) {
+    return (
+      <span class="icon error" role="img" aria-label="Warning">
+        !
+      </span>
+    );
+  }
+  if (has("changed")) return <ResultIcon result="changed" />;
+  if (objects.length === 0 || objects.some(({ unchecked }) => unchecked)) {
+    return (
+      <span class="icon unchecked" role="img" aria-label="Not checked">
+        –
+      </span>
+    );
+  }
+  return <ResultIcon result="allowed" />;
+}
+
+/** Shows each error code in a text as a link to its page. */
+const linkCodes = (text: string) =>
+  text
+    .split(/\b(GW_[A-Z_]+)/)
+    .map((part, index) =>
+      index % 2 === 1 ? <DocsLink page={`errors/${part}.html`}>{part}</DocsLink> : part,
+    );
+
+function Logs({ answer: { logs = [] } }: { answer: Answer }) {
+  return logs.length === 0 ? null : (
+    <section>
+      <h3>Log</h3>
+      <pre class="terminal">{logs.join("\n")}</pre>
+    </section>
+  );
 }
 
 function Details({ object, goTo }: { object: ObjectResult; goTo: GoTo }) {
@@ -42,6 +91,7 @@ function Details({ object, goTo }: { object: ObjectResult; goTo: GoTo }) {
   const codeLine = findings.find((one) => one.codeLine)?.codeLine;
   return (
     <>
+      {object.unchecked && <p>{shorten(object.unchecked)}</p>}
       <Findings findings={findings.filter(({ field }) => !field)} />
       {codeLine && (
         <button type="button" onClick={() => goTo("code", codeLine)}>
@@ -70,19 +120,22 @@ export function Results({ answer, state, goTo }: { answer: Answer; state: State;
   const { mistakes, objects, notes } = answer;
   if (mistakes.length > 0) {
     return (
-      <ul class="findings">
-        {mistakes.slice(0, 20).map(({ source, message, line }) => (
-          <li class="error">
-            <p class="message">{shorten(message)}</p>
-            {line && (
-              <button type="button" class="field" onClick={() => goTo(source, line)}>
-                Line {line} of the{" "}
-                {{ code: "plugin", existing: "existing objects" }[source as string] ?? source}
-              </button>
-            )}
-          </li>
-        ))}
-      </ul>
+      <>
+        <ul class="findings">
+          {mistakes.slice(0, 20).map(({ source, message, line }) => (
+            <li class="error">
+              <p class="message">{shorten(message)}</p>
+              {line && (
+                <button type="button" class="field" onClick={() => goTo(source, line)}>
+                  Line {line} of the{" "}
+                  {{ code: "plugin", existing: "existing objects" }[source as string] ?? source}
+                </button>
+              )}
+            </li>
+          ))}
+        </ul>
+        <Logs answer={answer} />
+      </>
     );
   }
   if (objects.length === 0)
@@ -94,19 +147,22 @@ export function Results({ answer, state, goTo }: { answer: Answer; state: State;
         {objects
           .flatMap(({ output }) => output)
           .map((line) => (
-            <div class={/^(?:Error|Warning)/i.exec(line)?.[0].toLowerCase()}>{shorten(line)}</div>
+            <div class={/^(?:Error|Warning)/i.exec(line)?.[0].toLowerCase()}>
+              {linkCodes(shorten(line))}
+            </div>
           ))}
       </pre>
       {objects.map((object) => (
         <section>
           {objects.length > 1 && (
             <h3 class="object">
-              <ResultIcon result={object.result} /> {shorten(object.title)}
+              <SummaryIcon answer={{ mistakes, objects: [object] }} /> {shorten(object.title)}
             </h3>
           )}
           <Details {...{ object, goTo }} />
         </section>
       ))}
+      <Logs answer={answer} />
       <section class="limits">
         <h3>What this page cannot know</h3>
         <ul>

@@ -2,6 +2,7 @@ import { useState } from "preact/hooks";
 import type { Answer } from "../messages.ts";
 import { describeProject } from "../project.ts";
 import type { State } from "../state.ts";
+import { DocsLink } from "./navigation.tsx";
 
 function Copyable({ title, help, text }: { title: string; help?: string; text: string }) {
   const [copy, setCopy] = useState<{ text: string; status: string }>();
@@ -52,6 +53,9 @@ export function TakeAway({ state, answer, link }: { state: State; answer: Answer
             help="Creates a project with these files, and reviews your manifest. It needs bash or zsh, and Node 22.18 or newer."
             text={command}
           />
+          <p>
+            Next: <DocsLink page="docs/deploying.html">Install the project in a cluster</DocsLink>
+          </p>
         </>
       )}
     </>

@@ -1,8 +1,18 @@
 /** Reviews the manifest of the page with the code of `gatewright review --new-cluster`. */
 import policies from "bundled:policies";
-import type { ClusterConnection, Plugin, UserInfo } from "@gatewright/core";
-import { ACCESS_REVIEWS, isRecord } from "@gatewright/core/internal";
-import { getPath, indexClusterObjects, type SourceObject } from "@gatewright/doctor/model";
+import type { AdmissionRequest, ClusterConnection, Plugin, UserInfo } from "@gatewright/core";
+import {
+  ACCESS_REVIEWS,
+  includesValue,
+  isRecord,
+  matchesResource,
+} from "@gatewright/core/internal";
+import {
+  type AdmissionHook,
+  getPath,
+  indexClusterObjects,
+  type SourceObject,
+} from "@gatewright/doctor/model";
 import { ManifestError, parseManifests } from "../../../cli/src/files/parse-manifests.ts";
 import { createSubjects } from "../../../cli/src/review/create-subjects.ts";
 import { createGivenCluster } from "../../../cli/src/review/given-cluster.ts";
@@ -97,9 +107,10 @@ export async function reviewState(state: State): Promise<Answer> {
         `Only a cluster knows whether the webhook receives ${result.title}. The result is without the webhook.`,
       );
     } else if (reviewed?.calls.length === 0 && !reviewed.pods?.calls.length) {
-      notes.add(
-        `No policy receives ${result.title}. The policies are for other requests, or the webhook excludes it.`,
-      );
+      results[index] = {
+        ...result,
+        unchecked: explainUnchecked(subject.request, reviewed.pods?.request, hooks),
+      };
     }
   }
   for (const { name, access, connections, reconcile } of plugins) {
@@ -114,6 +125,30 @@ export async function reviewState(state: State): Promise<Answer> {
     if (reconcile) notes.add(`${name} has a controller, which does not run on this page.`);
   }
   return { ...common, objects: results, notes: [...notes], configFile };
+}
+
+/** Returns why no webhook receives a request, or the request for the Pods of a workload. */
+function explainUnchecked(
+  request: AdmissionRequest,
+  ofPods: AdmissionRequest | undefined,
+  hooks: readonly AdmissionHook[],
+): string {
+  const hasRule = ({ operation, resource: { group, resource } }: AdmissionRequest) =>
+    hooks
+      .flatMap(({ rules }) => rules)
+      .some(
+        ({ apiGroups, operations, resources }) =>
+          includesValue(apiGroups, group) &&
+          includesValue(operations, operation) &&
+          matchesResource(resources, resource, ""),
+      );
+  const { operation, resource, namespace } = request;
+  if (!hasRule(request) && !(ofPods && hasRule(ofPods))) {
+    return `No selected policy is for ${operation} of ${resource.resource}.`;
+  }
+  return ["kube-system", "kube-node-lease", INSTALLATION.namespace].includes(namespace ?? "")
+    ? `By default, the webhook excludes the namespace ${namespace}.`
+    : "The webhook excludes this request, by a selector, a match condition or a default exclusion.";
 }
 
 function configure(module: string, factory: (config?: object) => Plugin, texts: ConfigTexts) {

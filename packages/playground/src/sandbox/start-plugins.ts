@@ -11,6 +11,7 @@ import { parseHooks } from "@gatewright/doctor/model";
 import { toRegisteredWebhook } from "@gatewright/kubernetes/registration";
 import { WEBHOOK } from "../state.ts";
 import { evaluate, getLibraries } from "./late-libraries.ts";
+import { logger } from "./logs.ts";
 import { PLUGIN_FILE } from "./mistakes.ts";
 
 export const INSTALLATION = {
@@ -54,7 +55,8 @@ export async function startPlugins(
   options: core.WebhookOptions,
   connection: core.ClusterConnection,
 ) {
-  const webhooks = options.plugins.length === 0 ? [] : await loadWebhooks({ [WEBHOOK]: options });
+  const webhooks =
+    options.plugins.length === 0 ? [] : await loadWebhooks({ [WEBHOOK]: options }, logger);
   const plugins = webhooks.flatMap((webhook) => webhook.plugins);
   const { namespaceSelector } = options;
   const namespaceSelectors = namespaceSelector ? { [WEBHOOK]: namespaceSelector } : {};

@@ -22,7 +22,7 @@ const listCertain = (review: RequestReview | undefined) =>
 /** @param review - undefined if the API server refuses the object without a webhook */
 export function toResult(
   source: SourceObject,
-  { request, refusal, placeOf }: Subject,
+  { request, refusal, refusedField = "kind", placeOf }: Subject,
   review: SubjectReview | undefined,
 ): ObjectResult {
   const calls = listCertain(review);
@@ -31,7 +31,7 @@ export function toResult(
       kind === "deny" || (kind === "error" && endpoint.failurePolicy === "Fail"),
   );
   const own: Finding[] = refusal
-    ? [{ plugin: refusal.plugin, kind: "denial", message: refusal.message, field: "apiVersion" }]
+    ? [{ plugin: refusal.plugin, kind: "denial", message: refusal.message, field: refusedField }]
     : calls.flatMap(toFindings);
   const all = [...own, ...toPodFindings(review, own)];
   // A webhook that is called a second time repeats its findings.

@@ -1,6 +1,7 @@
 /** Answers the questions of the page. All input is parsed here, so that the page can end work that takes too long. */
 import { type Answer, NEEDS_LIBRARIES, type Question } from "../messages.ts";
 import { loadLibraries, needsLibraries } from "./late-libraries.ts";
+import { captureConsole, takeLogs } from "./logs.ts";
 import { toMistakes } from "./mistakes.ts";
 import { reviewState } from "./review-state.ts";
 
@@ -10,11 +11,22 @@ crypto.randomUUID ??= () =>
     Math.floor(Math.random() * 16).toString(16),
   ) as never;
 
+captureConsole();
+
+// The Content-Security-Policy blocks each request, and the browser's error does not say why.
+const { fetch: blockedFetch } = globalThis;
+globalThis.fetch = (...given) => {
+  // Only an error from before the request has the plugin's line in its stack.
+  const error = new TypeError("fetch failed: the playground has no network");
+  return blockedFetch(...given).catch(() => Promise.reject(error));
+};
+
 addEventListener("message", ({ data, ports: [port] }: MessageEvent<Question>) => {
   if (data.libraries !== undefined) loadLibraries(data.libraries);
   void reviewState(data.state)
     .catch((error): Answer => ({ mistakes: toMistakes("review", error), objects: [], notes: [] }))
     .then((answer) => {
-      port?.postMessage(needsLibraries() ? NEEDS_LIBRARIES : JSON.stringify(answer), []);
+      const text = JSON.stringify({ ...answer, logs: takeLogs() });
+      port?.postMessage(needsLibraries() ? NEEDS_LIBRARIES : text, []);
     });
 });

@@ -1,0 +1,40 @@
+/** Collects the lines that plugins write with `log` and `console`, so that the page can show them. */
+import type { Logger } from "@gatewright/core";
+
+const MAX_LINES = 100;
+const MAX_LENGTH = 2000;
+
+const lines: string[] = [];
+
+/** Returns the lines since the previous call. */
+export const takeLogs = () => lines.splice(0);
+
+function format(value: unknown): string {
+  if (typeof value !== "object" || value instanceof Error) return String(value);
+  try {
+    return JSON.stringify(value);
+  } catch {
+    return "(not JSON)";
+  }
+}
+
+const createMethod =
+  (level: string) =>
+  (...values: unknown[]) => {
+    if (lines.length === MAX_LINES) lines.push("More lines are not shown.");
+    if (lines.length > MAX_LINES) return;
+    lines.push(`${level}: ${values.map(format).join(" ")}`.slice(0, MAX_LENGTH));
+  };
+
+const methods = {
+  debug: createMethod("debug"),
+  info: createMethod("info"),
+  warn: createMethod("warn"),
+  error: createMethod("error"),
+};
+
+export const logger: Logger = { ...methods, child: () => logger };
+
+export function captureConsole(): void {
+  Object.assign(console, methods, { log: createMethod("log") });
+}
