@@ -130,6 +130,30 @@ describe("the site", () => {
     await page.getByText("definePlugin").first().waitFor();
   });
 
+  it("has a first command and the emergency exit on the pages of alerts and plugin errors", () => {
+    for (const route of ["alerts/GatewrightCallsFail", "errors/GW_PLUGIN_ERROR"]) {
+      expect(read(`${DIST}/${route}.html`)).to.match(/gatewright status[^]*#in-an-emergency/);
+    }
+  });
+
+  it("has the pages that the playground links to", async () => {
+    await page.goto(`${url}playground/`);
+    await page.getByRole("tab", { name: "Write a policy" }).click();
+    const editor = page.getByRole("textbox", { name: "Plugin" });
+    await editor.fill((await editor.innerText()).replace("object.metadata", "object.missing"));
+    await page.getByRole("link", { name: "GW_PLUGIN_ERROR" }).waitFor();
+    await page.getByRole("tab", { name: "Take it with you" }).click();
+    await page.getByRole("link", { name: "Install the project" }).waitFor();
+    const links = await page.evaluate<string[]>(
+      '[...document.querySelectorAll("main a")].map(({ href }) => href)',
+    );
+    expect(links).to.have.length.above(policies.length + 3);
+    for (const link of links) {
+      const [file, anchor = "app"] = link.slice(url.length).split("#");
+      expect(read(`${DIST}/${file}`), link).to.include(` id="${anchor}"`);
+    }
+  });
+
   describe("search", () => {
     /** Searches for the name, and waits until the first result is the given URL. */
     async function expectFirstResult(name: string, route: string) {
@@ -145,6 +169,12 @@ describe("the site", () => {
       const codes = new Set(findAll(read("packages/core/src/errors.ts"), /\b(GW_[A-Z_]+)/g));
       expect(codes).to.include("GW_PLUGIN_TIMEOUT");
       for (const code of codes) await expectFirstResult(code, `errors/${code}.html`);
+    });
+
+    it("finds how to exclude a namespace, and what to do in an emergency", async () => {
+      await expectFirstResult("exclude namespace", "docs/registration.html#exclude-a-namespace");
+      await page.locator("#localsearch-input").fill("failed calling webhook");
+      await page.locator('#localsearch-list a[href$="deploying.html#in-an-emergency"]').waitFor();
     });
 
     it("finds the page of each alert first", async () => {

@@ -12,6 +12,12 @@ interface Alert {
   annotations: { summary: string };
 }
 
+const FIRST_STEPS = `In a cluster, first run \`gatewright status\`, and read [the log](operations.md#logs).
+If the webhooks block urgent work, [remove them](deploying.md#in-an-emergency).`;
+
+/** Errors of a running server that can block requests. */
+const BLOCKING = /^GW_PLUGIN_(?:ERROR|TIMEOUT)$/;
+
 /** Finds the sections and table rows of the documentation whose name matches the pattern `name`. */
 function findEntries(documents: Page[], name: string) {
   const section = new RegExp(`^#{2,} \`?(${name})\`?\\n([^]*?)(?=^#{2,} |(?![^]))`, "gm");
@@ -39,7 +45,7 @@ export function createErrorPages(documents: Page[]): Page[] {
   return findEntries(documents, "GW_[A-Z_]+").map(({ name, source, text }) => ({
     route: `errors/${name}`,
     source,
-    markdown: `# ${name}\n\n${text}`,
+    markdown: `# ${name}\n\n${text}\n\n${BLOCKING.test(name) ? FIRST_STEPS : ""}`,
   }));
 }
 
@@ -60,7 +66,7 @@ export function createAlertPages(documents: Page[]): Page[] {
     const markdown = [
       `# ${alert}`,
       annotations.summary.replaceAll(/\{\{ \$labels\.(\w+) \}\}/g, "`<$1>`"),
-      `## What to do\n\n${entry.text}`,
+      `## What to do\n\n${FIRST_STEPS}\n\n${entry.text}`,
       `## The rule\n\nThe alert has the severity \`${labels.severity}\`. It fires when this query has a result for ${duration}:`,
       toBlock("text", expr),
     ].join("\n\n");
