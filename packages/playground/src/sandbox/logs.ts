@@ -10,9 +10,10 @@ const lines: string[] = [];
 export const takeLogs = () => lines.splice(0);
 
 function format(value: unknown): string {
-  if (typeof value !== "object" || value instanceof Error) return String(value);
+  if (value instanceof Error) return `${value.name}: ${value.message}`;
+  if (typeof value === "string" || typeof value === "number") return String(value);
   try {
-    return JSON.stringify(value);
+    return JSON.stringify(value) ?? typeof value;
   } catch {
     return "(not JSON)";
   }
