@@ -137,10 +137,12 @@ describe("the site", () => {
   });
 
   it("has the pages that the playground links to", async () => {
-    await page.goto(`${url}playground/`);
-    await page.getByRole("tab", { name: "Write a policy" }).click();
-    const editor = page.getByRole("textbox", { name: "Plugin" });
-    await editor.fill((await editor.innerText()).replace("object.metadata", "object.missing"));
+    const code = `import { definePlugin } from "@gatewright/core";
+      const validate = { on: { "apps/v1/deployments": ["CREATE"] }, handle: () => missing };
+      export default definePlugin({ name: "broken", validate });`;
+    const state = JSON.stringify({ code, policies: {}, runsCode: true });
+    await page.goto(`${url}playground/#state=${Buffer.from(state).toString("base64url")}`);
+    await page.getByRole("button", { name: "Run this plugin" }).click();
     await page.getByRole("link", { name: "GW_PLUGIN_ERROR" }).waitFor();
     await page.getByRole("tab", { name: "Take it with you" }).click();
     await page.getByRole("link", { name: "Install the project" }).waitFor();
