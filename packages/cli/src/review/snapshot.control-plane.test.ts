@@ -35,7 +35,8 @@ export default definePlugin({
   },
 });
 `;
-const POD = "{ apiVersion: v1, kind: Pod, metadata: { name: a, namespace: shop }, spec: {} }";
+const POD =
+  "{ apiVersion: v1, kind: Pod, metadata: { name: a, namespace: shop }, spec: { containers: [{ name: a, image: a }] } }";
 
 describe("gatewright review --snapshot, on a real API server", () => {
   const folder = useConfigurations();
