@@ -70,6 +70,17 @@ const readTests: Record<string, ClusterTest> = {
     );
     ok(resourceVersion);
   },
+  "continues a list with `limit`": async (cluster, namespace) => {
+    for (const name of ["a", "b", "c"]) {
+      await cluster.create(CONFIGS, configMap(namespace, name), writer);
+    }
+    const first = await cluster.list(CONFIGS, { namespace, limit: 2 });
+    const next = await cluster.list(CONFIGS, { namespace, limit: 2, continue: first.continue });
+    deepEqual(
+      [next.items.map(({ metadata }) => metadata?.name), next.continue],
+      [["c"], undefined],
+    );
+  },
   "fails with 404 for a resource that the cluster does not have": async (cluster) => {
     const apiVersion = "not-served.gatewright.dev/v1";
     const resource = `${apiVersion}/widgets`;

@@ -36,6 +36,8 @@ export interface ObjectListOptions extends ObjectSelection, CallOptions {
    * @default all objects
    */
   limit?: number | undefined;
+  /** The `continue` of a list with `limit`. Returns the next objects, or rejects with 410 if the list has expired. */
+  continue?: string | undefined;
   /**
    * Called for each object as soon as it arrives. The list contains the returned objects, so a long list of large
    * objects needs little memory.
@@ -65,6 +67,8 @@ export interface ObjectList {
   readonly kind?: string | undefined;
   /** The version of the list, from which a watch can continue. */
   readonly resourceVersion: string;
+  /** Set if a list with `limit` has more objects. */
+  readonly continue?: string | undefined;
 }
 
 /**

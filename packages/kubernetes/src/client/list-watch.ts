@@ -56,7 +56,7 @@ export async function listAll(
   };
   const getAllPages = async (): Promise<ObjectList> => {
     let items: KubernetesObject[] = [];
-    for (let token: string | undefined; ; ) {
+    for (let token = options.continue; ; ) {
       const page = await getPage(token);
       items = items.concat(toObjects(page).map(transform));
       token = page.metadata?.continue || undefined;
@@ -65,6 +65,7 @@ export async function listAll(
         items,
         kind: getItemKind(page),
         resourceVersion: page.metadata?.resourceVersion ?? "",
+        ...(token !== undefined && { continue: token }),
       };
     }
   };
@@ -73,6 +74,7 @@ export async function listAll(
   } catch (error) {
     // All pages show the state at one moment, which can expire before the last page.
     if (!(error instanceof ClusterError && error.status === 410)) throw error;
+    if (options.continue !== undefined) throw error;
     return await getAllPages();
   }
 }

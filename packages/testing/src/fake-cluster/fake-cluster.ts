@@ -106,14 +106,18 @@ export function createFakeCluster(options: FakeClusterOptions = {}): ClusterConn
       const list = await call(rest, () => {
         const served = directory.find(resource);
         const matches = parseLabelSelector(labelSelector);
-        const items = objects
+        const all = objects
           .all(served)
           .filter(({ metadata }) => namespace === undefined || metadata.namespace === namespace)
           .filter(({ metadata }) => name === undefined || metadata.name === name)
-          .filter(({ metadata }) => matches(metadata.labels))
-          .slice(0, limit)
-          .map((object) => inVersion(object, served));
-        return { items, resourceVersion: events.version() };
+          .filter(({ metadata }) => matches(metadata.labels));
+        const start = Number(rest.continue ?? 0);
+        const end = start + (limit ?? all.length);
+        return {
+          items: all.slice(start, end).map((object) => inVersion(object, served)),
+          resourceVersion: events.version(),
+          ...(end < all.length && { continue: String(end) }),
+        };
       });
       return transform === undefined ? list : { ...list, items: list.items.map(transform) };
     },
