@@ -1,12 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { inspect } from "node:util";
-import {
-  type ClusterConnection,
-  ClusterError,
-  type KubernetesObject,
-  type Logger,
-  type WebhookOptions,
-} from "@gatewright/core";
+import type { ClusterConnection, KubernetesObject, Logger, WebhookOptions } from "@gatewright/core";
 import {
   ACCESS_REVIEWS,
   type AdmissionObject,
@@ -29,6 +23,7 @@ import {
   type WebhookCall,
   withoutServerFields,
 } from "../review/review-request.ts";
+import { listInPages } from "./list-in-pages.ts";
 import { creationRules, getEnforcement, getResources, selectWebhooks } from "./select-webhooks.ts";
 
 /** Objects of one workload that a plugin denies for the same reason. */
@@ -90,7 +85,17 @@ export interface ScanOptions {
   readonly say: Print;
   /** For the log lines of plugins. @default none */
   readonly log?: Logger;
+  /** Returns whether to scan a resource, such as `v1/pods`. @default all resources that the plugins review */
+  readonly isSelected?: (resource: string) => boolean;
+  readonly signal?: AbortSignal;
 }
+
+/** Receives the results for one object. For a workload without Pods, they are the results for a new Pod. */
+type OnReview = (
+  object: KubernetesObject,
+  calls: readonly WebhookCall[],
+  isPod: boolean,
+) => void | Promise<void>;
 
 const PODS = "v1/pods";
 /** Workloads that can exist without Pods, such as a Deployment with 0 replicas. */
@@ -99,8 +104,6 @@ const WORKLOADS = [
   "batch/v1/cronjobs",
 ];
 
-// Time limit for each page of a list. An API server under load can need minutes.
-const LIST_TIMEOUT_MS = 300_000;
 const READY_TIMEOUT_MS = 30_000;
 
 /**
@@ -114,30 +117,44 @@ export async function scanCluster(
   connection: ClusterConnection,
   options: ScanOptions,
 ): Promise<ScanReport> {
-  const { webhooks, namespace } = options;
+  const findings = createFindings(options.webhooks);
+  const { pluginsWithController } = await scanObjects(connection, options, findings.add);
+  return { ...findings.report(), pluginsWithController };
+}
+
+/** Scans like `scanCluster`, but passes each result to `onReview`. Only one page of objects is in memory at a time. */
+export async function scanObjects(
+  connection: ClusterConnection,
+  options: ScanOptions,
+  onReview: OnReview,
+): Promise<Pick<ScanReport, "pluginsWithController">> {
+  const { webhooks, namespace, signal } = options;
   const { selected, pluginsWithController } = await selectWebhooks(webhooks);
   const rules =
     Object.keys(selected).length === 0
       ? []
       : creationRules(await describeServer({ webhooks: selected }));
-  const read = async (resource: string, within?: string) => {
+  const read = (resource: string, within?: string) => {
     options.say(`reading ${resource}`);
-    const limits = { namespace: within, timeoutMs: LIST_TIMEOUT_MS };
-    return (await connection.list(resource, limits)).items;
+    return listInPages(connection, resource, { namespace: within, signal });
+  };
+  const readWithoutDetails = async (resource: string) => {
+    const found: KubernetesObject[] = [];
+    for await (const object of read(resource)) found.push(withoutDetails(object));
+    return found;
   };
   const namespaces =
     namespace === undefined
-      ? await read("v1/namespaces")
+      ? await readWithoutDetails("v1/namespaces")
       : [await existingNamespace(connection, namespace)];
   const hasCustom = rules.some((rule) =>
     rule.apiGroups.some((one) => one === "*" || isCustomGroup(one)),
   );
   const definitions = hasCustom
-    ? await read("apiextensions.k8s.io/v1/customresourcedefinitions")
+    ? await readWithoutDetails("apiextensions.k8s.io/v1/customresourcedefinitions")
     : [];
   const objects = [...namespaces, ...definitions].map((object) => ({ object }));
   const clusterObjects = indexClusterObjects({ objects, complete: true });
-  const findings = createFindings(webhooks);
   if (rules.length > 0) {
     const cluster = readOnly(connection);
     const pipeline = await createPipeline({
@@ -147,7 +164,7 @@ export async function scanCluster(
     try {
       const resources = getResources(rules, clusterObjects, namespace);
       const username = await connection.username();
-      await untilReady(pipeline, options.say);
+      await untilReady(pipeline, options);
       await checkObjects({
         ...options,
         pipeline,
@@ -155,13 +172,21 @@ export async function scanCluster(
         username,
         resources,
         read,
-        findings,
+        onReview,
       });
     } finally {
       await pipeline.close();
     }
   }
-  return { ...findings.report(), pluginsWithController };
+  return { pluginsWithController };
+}
+
+/** Returns a Namespace or a CustomResourceDefinition without its large fields, which select no webhooks. */
+function withoutDetails({ metadata, ...object }: KubernetesObject): KubernetesObject {
+  const { name = "", labels = {} } = metadata ?? {};
+  const spec = object.spec as { versions?: readonly object[] } | undefined;
+  const versions = spec?.versions?.map((version) => ({ ...version, schema: undefined }));
+  return { ...object, metadata: { name, labels }, spec: { ...spec, versions } };
 }
 
 async function existingNamespace(
@@ -178,12 +203,12 @@ interface ObjectsToCheck extends ScanOptions, Pick<RequestReviewOptions, "object
   /** User name in the requests that the plugins receive. */
   readonly username: string;
   readonly resources: ReadonlySet<string>;
-  read(resource: string, namespace?: string): Promise<readonly KubernetesObject[]>;
-  readonly findings: Findings;
+  read(resource: string, namespace?: string): AsyncIterable<KubernetesObject>;
+  readonly onReview: OnReview;
 }
 
 async function checkObjects(options: ObjectsToCheck): Promise<void> {
-  const { configurations, namespace, say, username, resources, read, findings } = options;
+  const { configurations, namespace, say, username, resources, read, onReview } = options;
   const hooks = parseHooks(configurations.map((object) => ({ object })));
   const reviewers = [...options.pipeline.reviewers.values()];
   const review = createRequestReview({ ...options, reviewers, hooks });
@@ -195,16 +220,19 @@ async function checkObjects(options: ObjectsToCheck): Promise<void> {
       ...{ object: withoutServerFields(next), oldObject: null },
     });
     const { calls } = await review(request);
-    if (calls.length > 0) findings.add(object, calls, created === PODS);
+    await onReview(object, calls, created === PODS);
   };
   const readAll = async function* (resource: string) {
-    const existing = await read(resource, namespace).catch(ignoreNotServed);
-    for (const [index, object] of existing.entries()) {
-      if (index % 1000 === 999) say(`checked ${index + 1} of ${existing.length} ${resource}`);
+    if (options.isSelected?.(resource) === false) return;
+    let count = 0;
+    for await (const object of read(resource, namespace)) {
+      options.signal?.throwIfAborted();
+      if (++count % 1000 === 0) say(`checked ${count} ${resource}`);
       if (object.metadata?.deletionTimestamp === undefined) yield object;
     }
   };
-  const getId = (object: KubernetesObject) => `${object.metadata?.namespace}/${findOwner(object)}`;
+  const getId = (object: KubernetesObject) =>
+    `${object.metadata?.namespace}/${formatOwner(object)}`;
   const withPods = new Set<string>();
   for (const resource of resources) {
     for await (const object of readAll(resource)) {
@@ -228,30 +256,38 @@ function getKubelet({ metadata, ...pod }: KubernetesObject) {
   return { username: `system:node:${nodeName}`, groups: ["system:nodes", "system:authenticated"] };
 }
 
-/** Returns the workload that an object belongs to, such as `Deployment/web`. Without one, returns the object. */
-function findOwner({ kind, metadata = {} }: KubernetesObject): string {
+function formatOwner(object: KubernetesObject): string {
+  const { kind, name } = findWorkload(object);
+  return `${kind}/${name}`;
+}
+
+/** Returns the workload that an object belongs to, such as a Deployment. Without one, returns the object. */
+export function findWorkload({
+  apiVersion,
+  kind,
+  metadata = {},
+}: KubernetesObject): OwnerReference {
   const { name = "", labels } = metadata;
   const references = (metadata["ownerReferences"] ?? []) as readonly OwnerReference[];
-  const owner = references.find(({ controller }) => controller === true) ?? { kind, name };
+  const owner = references.find(({ controller }) => controller === true) ?? {
+    apiVersion,
+    kind,
+    name,
+  };
   // A Deployment adds the hash of its Pod template to the name of a ReplicaSet, and a CronJob adds a time to its Jobs.
   const hash = `-${labels?.["pod-template-hash"]}`;
   if (owner.kind === "ReplicaSet" && owner.name.endsWith(hash)) {
-    return `Deployment/${owner.name.slice(0, -hash.length)}`;
+    return { ...owner, kind: "Deployment", name: owner.name.slice(0, -hash.length) };
   }
   const cronJob = owner.kind === "Job" ? /^(.+)-\d{8,}$/.exec(owner.name)?.[1] : undefined;
-  return cronJob === undefined ? `${owner.kind}/${owner.name}` : `CronJob/${cronJob}`;
+  return cronJob === undefined ? owner : { ...owner, kind: "CronJob", name: cronJob };
 }
 
 interface OwnerReference {
+  readonly apiVersion: string;
   readonly kind: string;
   readonly name: string;
   readonly controller?: boolean;
-}
-
-/** Returns an empty list for a resource that this version of Kubernetes does not have (404). */
-function ignoreNotServed(error: unknown): readonly KubernetesObject[] {
-  if (error instanceof ClusterError && error.status === 404) return [];
-  throw error;
 }
 
 /** Returns a connection that rejects all writes, so that plugins cannot change the cluster. */
@@ -264,17 +300,15 @@ function readOnly(connection: ClusterConnection): ClusterConnection {
 }
 
 /** Waits until the plugins have filled their caches. Otherwise, they would call the API server for each object. */
-async function untilReady(pipeline: Pipeline, say: Print): Promise<void> {
+async function untilReady(pipeline: Pipeline, { say, signal }: ScanOptions): Promise<void> {
   const until = performance.now() + READY_TIMEOUT_MS;
   for (;;) {
     const unready = await pipeline.unready();
     if (unready.length === 0 || performance.now() > until) return;
     say(`waiting for ${unready.join(", ")}`);
-    await delay(50);
+    await delay(50, undefined, { signal });
   }
 }
-
-type Findings = ReturnType<typeof createFindings>;
 
 /** Collects the results of plugins for the report of `gatewright review --cluster`, and combines equal ones. */
 function createFindings(webhooks: ScanOptions["webhooks"]) {
@@ -285,10 +319,11 @@ function createFindings(webhooks: ScanOptions["webhooks"]) {
   let checked = 0;
   return {
     add(object: KubernetesObject, calls: readonly WebhookCall[], isPod: boolean): void {
+      if (calls.length === 0) return;
       checked++;
       const { name = "", namespace = "" } = object.metadata ?? {};
       const label = `${object.kind}/${name}`;
-      const owner = findOwner(object);
+      const owner = formatOwner(object);
       const place = (one: string) => (namespace === "" ? one : `${namespace}/${one}`);
       for (const { outcome, endpoint } of calls) {
         for (const denial of outcome.denials) {

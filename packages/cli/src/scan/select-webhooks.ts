@@ -121,7 +121,7 @@ export function createReceiverCheck(
 /**
  * Returns the rules by which webhooks receive new objects. Rules for subresources such as `pods/eviction` are left out.
  */
-export function creationRules({ endpoints }: ServerDescription): Rule[] {
+export function creationRules({ endpoints }: Pick<ServerDescription, "endpoints">): Rule[] {
   return endpoints.flatMap(({ rules }) =>
     rules.filter(
       ({ operations, resources }) =>

@@ -1,0 +1,30 @@
+import { type ClusterConnection, ClusterError } from "@gatewright/core";
+import { createFakeCluster } from "@gatewright/testing";
+import { expect } from "chai";
+import { describe, it } from "mocha";
+import { listInPages } from "./list-in-pages.ts";
+
+describe("listInPages(connection, resource, options)", () => {
+  it("yields each object once, page by page, also if the list expires", async () => {
+    const names = Array.from({ length: 250 }, (_, index) => `n${1000 + index}`);
+    const objects = names.map((name) => ({
+      apiVersion: "v1",
+      kind: "Namespace",
+      metadata: { name },
+    }));
+    const cluster = createFakeCluster({ objects });
+    const found: unknown[] = [];
+    const foundAtCall: number[] = [];
+    const list: ClusterConnection["list"] = async (...call) => {
+      if (foundAtCall.push(found.length) === 3)
+        throw new ClusterError("too old", { status: 410, reason: "Expired" });
+      return cluster.list(...call);
+    };
+    for await (const { metadata } of listInPages({ list }, "v1/namespaces", {})) {
+      found.push(metadata?.name);
+    }
+    await cluster.close();
+    expect(found).to.deep.equal(["default", ...names]);
+    expect(foundAtCall).to.deep.equal([0, 100, 200, 200, 200, 200]);
+  });
+});

@@ -1,0 +1,41 @@
+import { type ClusterConnection, ClusterError, type KubernetesObject } from "@gatewright/core";
+import type { ObjectListOptions } from "@gatewright/core/internal";
+
+// A server answers no reviews while it parses a page.
+const PAGE_SIZE = 100;
+// Time limit for each page. An API server under load can need minutes.
+const TIMEOUT_MS = 300_000;
+
+/**
+ * Yields the objects of a resource, and reads the next page only when it is needed. Yields nothing for a resource that
+ * the cluster does not have.
+ */
+export async function* listInPages(
+  connection: Pick<ClusterConnection, "list">,
+  resource: string,
+  options: Pick<ObjectListOptions, "namespace" | "name" | "signal">,
+): AsyncGenerator<KubernetesObject> {
+  let token: string | undefined;
+  let last = "";
+  let skipThrough = "";
+  for (;;) {
+    const page = await connection
+      .list(resource, { ...options, limit: PAGE_SIZE, continue: token, timeoutMs: TIMEOUT_MS })
+      .catch((error: unknown) => {
+        const status = error instanceof ClusterError ? error.status : undefined;
+        if (status === 404) return { items: [], continue: undefined };
+        if (status === 410 && token !== undefined) return undefined;
+        throw error;
+      });
+    // A list expires after five minutes. The new list has the same order: by namespace and name.
+    if (page === undefined) skipThrough = last;
+    for (const object of page?.items ?? []) {
+      const key = `${object.metadata?.namespace}/${object.metadata?.name}`;
+      if (key <= skipThrough) continue;
+      last = key;
+      yield object;
+    }
+    token = page?.continue;
+    if (page !== undefined && token === undefined) return;
+  }
+}
