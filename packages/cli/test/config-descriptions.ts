@@ -50,6 +50,9 @@ const descriptions: Readonly<Record<string, string>> = {
   inspector:
     "Records the last reviews in memory, without secrets, for `gatewright inspect`. Default: off.",
   "inspector.port": "Port on the Pod's loopback address.",
+  reports:
+    "The leader reviews existing objects at regular intervals, and writes the problems as reports of OpenReports, or as PolicyReports. Needs `cluster`. The map can be empty. Default: off.",
+  "reports.intervalSeconds": "Pause between two rounds, in seconds.",
   registration:
     "The server creates its webhook configurations when all replicas are ready, reverts changes by others, and deletes them on uninstall. The map can be empty. Default: none; use gatewright register.",
   "registration.name":

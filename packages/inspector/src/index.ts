@@ -15,7 +15,7 @@ export type {
   RecordedReview,
 } from "./recorded-review.ts";
 export { recordReviews } from "./record-reviews.ts";
-export { redactPatch } from "./redact.ts";
+export { createRedactor, type Redactor, redactPatch } from "./redact.ts";
 export { ReviewStore, type StoreListener } from "./review-store.ts";
 export { type Inspector, type InspectorOptions, startInspector } from "./start-inspector.ts";
 export { withInspector } from "./with-inspector.ts";

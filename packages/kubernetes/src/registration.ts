@@ -20,7 +20,7 @@ export {
   REACHABILITY_ADVICE,
   reachabilityEndpoint,
 } from "./registration/reachability.ts";
-export { getRolloutRoleName, rolloutRolePolicyRules } from "./rbac.ts";
+export { getReportsName, getRolloutRoleName, REPORT_APIS, rolloutRolePolicyRules } from "./rbac.ts";
 export { RULES_ANNOTATION } from "./registration/rollout-roles.ts";
 export {
   CONFIGURATIONS,

@@ -26,7 +26,13 @@ export async function loadConfigFile(
   path: string | URL,
   options: LoadConfigOptions = {},
 ): Promise<ServerOptions> {
-  const { options: loaded, file } = await inspectConfigFile(path, { env: process.env, ...options });
+  const inspected = await inspectConfigFile(path, { env: process.env, ...options });
+  const { file, registration } = inspected;
+  let loaded = inspected.options;
+  if (file.reports !== undefined) {
+    const { withReports } = await import("../reports/with-reports.ts");
+    loaded = withReports(loaded, { ...file.reports, registration });
+  }
   if (file.inspector === undefined) return loaded;
   const { withInspector } = await import("@gatewright/inspector");
   return withInspector(loaded, file.inspector.port);

@@ -82,12 +82,14 @@ export async function parseConfig(
 function* findContradictions({
   cluster,
   registration,
+  reports,
   tls,
 }: ConfigFile): Generator<ConfigurationIssue> {
   if (cluster === undefined) {
     const message = "needs a cluster: add cluster: {} to the file";
     if (tls?.secret !== undefined) yield createIssue("/tls/secret", message);
     if (registration !== undefined) yield createIssue("/registration", message);
+    if (reports !== undefined) yield createIssue("/reports", message);
   } else if (cluster.inCluster === true && (cluster.kubeconfig ?? cluster.context) !== undefined) {
     yield createIssue("/cluster/inCluster", "cannot be true if kubeconfig or context is set");
   }

@@ -167,6 +167,12 @@ export const configFileSchema = {
       ...optional,
       properties: { port: { type: "integer", minimum: 1, maximum: 65_535, default: 8400 } },
     },
+    reports: {
+      ...optional,
+      properties: {
+        intervalSeconds: { type: "integer", minimum: 1, maximum: 604_800, default: 600 },
+      },
+    },
     deployment,
     webhooks: {
       ...webhooksSchema,

@@ -22,7 +22,7 @@ export function toServerOptions(
 ): ServerOptions {
   const { webhooks: _webhooks, tls, cluster, registration, ...others } = file;
   const { apiVersion: _apiVersion, kind: _kind, deployment: _deployment, ...served } = others;
-  const { inspector: _inspector, ...rest } = served;
+  const { inspector: _inspector, reports: _reports, ...rest } = served;
   const folder = dirname(path);
   return {
     ...rest,

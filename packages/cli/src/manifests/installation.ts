@@ -67,6 +67,8 @@ export interface Installation
   readonly usesCluster: boolean;
   /** Permissions in all namespaces, and for cluster-scoped objects. */
   readonly clusterRules: readonly PolicyRule[];
+  /** Permissions for the option `reports`. Their ClusterRole owns the reports. */
+  readonly reportRules?: readonly PolicyRule[];
   /** Permissions in single namespaces. */
   readonly namespacedRules: readonly {
     readonly namespace: string;

@@ -7,6 +7,7 @@ import {
 } from "@gatewright/kubernetes";
 import { rolloutRolePolicyRules } from "@gatewright/kubernetes/registration";
 import type { InspectedConfigFile } from "../config-file/parse-config.ts";
+import { getReportAccess } from "../reports/access.ts";
 import type { Installation } from "./installation.ts";
 
 /**
@@ -14,10 +15,10 @@ import type { Installation } from "./installation.ts";
  */
 export function getAccess(
   { file, registration, secretName }: InspectedConfigFile,
-  { policyRules }: ServerDescription,
+  description: ServerDescription,
   { name, namespace }: { name: string; namespace: string },
-): Pick<Installation, "clusterRules" | "namespacedRules" | "usesCluster"> {
-  const { cluster, leases } = apart(policyRules);
+): Pick<Installation, "clusterRules" | "reportRules" | "namespacedRules" | "usesCluster"> {
+  const { cluster, leases } = apart(description.policyRules);
   const own: PolicyRule[] = [];
   if (secretName !== undefined) {
     own.push(...certificatePolicyRules({ name: secretName }));
@@ -31,6 +32,9 @@ export function getAccess(
     cluster.push({ apiGroups: ["apps"], resources: ["deployments"], verbs: ["get"] });
     cluster.push({ apiGroups: ["batch"], resources: ["cronjobs"], verbs: ["get"] });
   }
+  const reports = file.reports && getReportAccess(name, description);
+  cluster.push(...(reports?.cluster ?? []));
+  leases.push(...(reports?.leases ?? []));
   const rolloutRoles = rolloutRolePolicyRules(name);
   if (file.registration !== undefined) {
     const needed = registrationPolicyRules({ name: registration.name, deployment: name });
@@ -45,7 +49,12 @@ export function getAccess(
     rules: once([...rules, ...(file.registration === undefined ? [] : rolloutRoles.namespace)]),
   }));
   const all = [...cluster, ...namespacedRules.flatMap(({ rules }) => rules)];
-  return { clusterRules: cluster, namespacedRules, usesCluster: all.length > 0 };
+  return {
+    clusterRules: cluster,
+    ...(reports && { reportRules: reports.own }),
+    namespacedRules,
+    usesCluster: all.length > 0,
+  };
 }
 
 /** Separates the RBAC rules for Leases from the other RBAC rules of the plugins. */

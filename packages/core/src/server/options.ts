@@ -5,6 +5,7 @@ import type { AroundReview } from "../http/metrics-and-log.ts";
 import type { AroundHandler } from "../admission/run-handler.ts";
 import type { LeaderElectionOptions } from "../reconcile/leader-election.ts";
 import type { Logger, LogLevel } from "../logger.ts";
+import type { ClusterConnection } from "../cluster/connection.ts";
 import type { ClusterSource } from "../pipeline/open-cluster.ts";
 import type { CertificateProvider } from "../tls/certificate-source.ts";
 import type { RegistrationProvider } from "./registration.ts";
@@ -17,6 +18,8 @@ import type { WebhookOptions } from "../webhook/options.ts";
 export interface StartedPlugins {
   readonly endpoints: readonly WebhookEndpoint[];
   readonly log: Logger;
+  /** Returns the server's connection to the cluster. Rejects if the server has no `cluster`. */
+  connection(): Promise<ClusterConnection>;
   /** Reviews a request without HTTP, as a call of the API server to this URL path would. */
   review(path: string, request: AdmissionRequest): Promise<Outcome>;
 }

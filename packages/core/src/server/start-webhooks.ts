@@ -58,6 +58,7 @@ export async function startWebhooks(
   }
   const running: StartedPlugins = {
     log,
+    connection: cluster.connection,
     endpoints: [...pipeline.reviewers.values()].map(({ endpoint }) => endpoint),
     async review(path, request) {
       const handler = handlers.get(path);

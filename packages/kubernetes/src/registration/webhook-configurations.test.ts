@@ -123,6 +123,7 @@ describe("webhookConfigurations(endpoints, options)", () => {
       "gatewright-not-kubelets",
       "gatewright-not-ended-pods",
       "gatewright-not-itself",
+      "gatewright-not-own-reports",
       "gatewright-not-apiserver",
       "mine",
     ]);
@@ -155,6 +156,7 @@ describe("webhookConfigurations(endpoints, options)", () => {
       "gatewright-not-system-namespaces",
       "gatewright-not-certificatesigningrequests",
       "gatewright-not-itself",
+      "gatewright-not-own-reports",
       "gatewright-not-apiserver",
     ]);
     const { matchExpressions } =

@@ -1,6 +1,10 @@
 import { createHash } from "node:crypto";
 import type { ObjectToWrite } from "@gatewright/core/internal";
-import { getRolloutRoleName, RULES_ANNOTATION } from "@gatewright/kubernetes/registration";
+import {
+  getReportsName,
+  getRolloutRoleName,
+  RULES_ANNOTATION,
+} from "@gatewright/kubernetes/registration";
 import type { Installation } from "../installation.ts";
 import { clusterScoped, type ManifestObject, namespaced } from "../manifest.ts";
 
@@ -22,7 +26,7 @@ export function serviceAccountObject(installation: Installation) {
  * so that a manifest with fewer rules does not remove rights of old replicas.
  */
 export function rbacObjects(installation: Installation): ManifestObject[] {
-  const { name, namespace, clusterRules, namespacedRules, registers } = installation;
+  const { name, namespace, clusterRules, namespacedRules, reportRules, registers } = installation;
   const subjects = [{ kind: "ServiceAccount", name, namespace }];
   const annotations = rulesAnnotation(installation);
   return [{ namespace: undefined, rules: clusterRules }, ...namespacedRules]
@@ -44,6 +48,9 @@ export function rbacObjects(installation: Installation): ManifestObject[] {
       return [
         ...pair(name, registers ? { annotations } : {}, { rules: given.rules }),
         ...(registers ? pair(getRolloutRoleName(name), {}, {}) : []),
+        ...(namespace === undefined && reportRules !== undefined
+          ? pair(getReportsName(name), {}, { rules: reportRules })
+          : []),
       ];
     });
 }

@@ -1,0 +1,101 @@
+import type { PolicyRule } from "@gatewright/core";
+import {
+  builtinResources,
+  includesValue,
+  isCustomGroup,
+  isExempt,
+  isStored,
+  matchesResource,
+  parseResourceKey,
+  type ServerDescription,
+} from "@gatewright/core/internal";
+import { getReportsName, REPORT_APIS } from "@gatewright/kubernetes/registration";
+import { creationRules } from "../scan/select-webhooks.ts";
+
+type Endpoints = Pick<ServerDescription, "endpoints">;
+
+// The right to list Secrets would expose all of them. Events and Leases change all the time.
+const NEVER_LISTED = ["secrets", "events", "leases"];
+const WORKLOADS = ["deployments", "statefulsets", "daemonsets", "cronjobs"];
+
+/**
+ * Returns the resources that the server reviews for its reports. A plugin's rule for all groups selects
+ * only built-in resources, because an RBAC rule for all groups would include Secrets.
+ */
+function getListed(description: Endpoints): { group: string; resource: string }[] {
+  const rules = creationRules(description);
+  const isReviewed = (group: string, resource: string) =>
+    rules.some(
+      (rule) =>
+        includesValue(rule.apiGroups, group) && matchesResource(rule.resources, resource, ""),
+    );
+  const builtin = builtinResources
+    .filter((one) => isStored(one) && !isExempt(one) && !NEVER_LISTED.includes(one.resource))
+    .filter(
+      ({ group, resource }) =>
+        isReviewed(group, resource) || (WORKLOADS.includes(resource) && isReviewed("", "pods")),
+    );
+  const custom = rules.flatMap(({ apiGroups, resources }) =>
+    apiGroups
+      .filter((group) => isCustomGroup(group) && !REPORT_APIS.some((api) => api.group === group))
+      .flatMap((group) => resources.map((one) => ({ group, resource: one.replace(/\/\*$/, "") })))
+      .filter(({ resource }) => !resource.includes("/")),
+  );
+  const all = [...builtin, ...custom];
+  return [...new Map(all.map((one) => [`${one.group}/${one.resource}`, one])).values()];
+}
+
+/** Returns a function that tells whether the server reviews a resource, such as `v1/pods`, for its reports. */
+export function createResourceCheck(description: Endpoints): (resource: string) => boolean {
+  const listed = getListed(description);
+  return (key) => {
+    const { group = "", resource = "" } = parseResourceKey(key) ?? {};
+    return listed.some((one) => one.group === group && includesValue([one.resource], resource));
+  };
+}
+
+/**
+ * Returns the RBAC rules for the option `reports`: `own` for the ClusterRole that owns the reports, `cluster` for the
+ * server's ClusterRole, and `leases` for a Role.
+ *
+ * @param name - name of the server's Deployment and ClusterRole, and of its reports
+ */
+export function getReportAccess(
+  name: string,
+  description: Endpoints,
+): Record<"own" | "cluster" | "leases", PolicyRule[]> {
+  const own = getReportsName(name);
+  const roles = { apiGroups: ["rbac.authorization.k8s.io"], resources: ["clusterroles"] } as const;
+  const leases = { apiGroups: ["coordination.k8s.io"], resources: ["leases"] } as const;
+  const hasCustom = creationRules(description).some(({ apiGroups }) =>
+    apiGroups.some((group) => group === "*" || isCustomGroup(group)),
+  );
+  const list = (group: string, resource: string): PolicyRule => ({
+    apiGroups: [group],
+    resources: [resource],
+    verbs: ["list"],
+  });
+  return {
+    // By this rule, old replicas see that the configuration still has `reports`.
+    cluster: [{ ...roles, verbs: ["get"], resourceNames: [own] }],
+    own: [
+      { ...roles, verbs: ["get"], resourceNames: [name] },
+      { ...roles, verbs: ["get", "patch", "delete"], resourceNames: [own] },
+      { apiGroups: [""], resources: ["namespaces"], verbs: ["get", "list"] },
+      ...(hasCustom ? [list("apiextensions.k8s.io", "customresourcedefinitions")] : []),
+      ...getListed(description).map(({ group, resource }) => list(group, resource)),
+      // With server-side apply, `resourceNames` also restricts `create`.
+      ...REPORT_APIS.flatMap(({ group, resource }) =>
+        [resource, `cluster${resource}`].map((one) => ({
+          ...list(group, one),
+          verbs: ["list", "create", "patch", "delete"],
+          resourceNames: [name],
+        })),
+      ),
+    ],
+    leases: [
+      { ...leases, verbs: ["create"] },
+      { ...leases, verbs: ["get", "update"], resourceNames: [own] },
+    ],
+  };
+}
