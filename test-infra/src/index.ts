@@ -1,3 +1,4 @@
+export { requireSigningTools } from "./conda-programs.ts";
 export { startEtcd } from "./etcd/start-etcd.ts";
 export type { EtcdCluster, EtcdMember, EtcdOptions } from "./etcd/types.ts";
 export { requireGoModule } from "./go-module.ts";
