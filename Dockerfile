@@ -22,6 +22,8 @@ WORKDIR /app
 COPY --from=build --chown=0:0 /app/node_modules ./node_modules
 COPY --from=build --chown=0:0 /build/LICENSE ./LICENSE
 ENV NODE_ENV=production
+# The root file system is read-only, and Sigstore's client downloads into temporary files.
+ENV TMPDIR=/dev/shm
 # By number, or a kubelet could not tell that it is not root.
 USER 65532:65532
 EXPOSE 8443 9090

@@ -44,4 +44,5 @@ export const packageImports: Readonly<Record<string, readonly string[]>> = {
   "plugin-namespace-tenancy": ["core"],
   "plugin-etcd-leader-guard": ["core"],
   "plugin-namespace-quota": ["core"],
+  "plugin-image-signatures": ["core"],
 };

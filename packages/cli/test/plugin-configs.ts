@@ -7,9 +7,13 @@ const policies = JSON.parse(
 
 /** The plugins of this repository, as in a configuration file. */
 const specifiers = [
-  ...["etcd-leader-guard", "namespace-quota", "namespace-tenancy", "run-as-nonroot"].map(
-    (name) => `@gatewright/plugin-${name}`,
-  ),
+  ...[
+    "etcd-leader-guard",
+    "image-signatures",
+    "namespace-quota",
+    "namespace-tenancy",
+    "run-as-nonroot",
+  ].map((name) => `@gatewright/plugin-${name}`),
   ...Object.keys(policies.exports)
     .filter((key) => key !== "./package.json")
     .map((key) => key.replace(".", "@gatewright/policies")),

@@ -1,0 +1,182 @@
+import type { TrustMaterial } from "@sigstore/verify";
+import { type Config, getRegistryUrl, type Signer } from "./config.ts";
+import { findSignatures } from "./find-signatures.ts";
+import { type Image, isBelow, type Pod } from "./images.ts";
+import {
+  decodeSignature,
+  encodeSignature,
+  getDigestKey,
+  getTagKey,
+  type KnownImages,
+  readAnnotation,
+} from "./known-images.ts";
+import type { Login } from "./pull-secrets.ts";
+import { RegistryError, Repository } from "./registry.ts";
+import { type Signature, verifySignature } from "./verify-signature.ts";
+
+/** A lookup can take longer than a review, so that the next attempt finds its result. */
+const LOOKUP_MS = 30_000;
+/** How long a review waits to learn whether a known tag has moved. */
+const KNOWN_TAG_MS = 2_000;
+const MAX_LOOKUPS_PER_NAMESPACE = 64;
+const MAX_LOGINS = 10;
+
+/** The registry answered, and has no signature of a trusted signer. */
+export class UnsignedError extends Error {}
+
+/** An image of a Pod in a review. */
+export interface Subject {
+  readonly namespace: string;
+  readonly pod: Pod;
+  readonly image: Image;
+  readonly signers: readonly Signer[];
+  /** The time until which the review can wait for the registry, as in `Date.now()`. */
+  readonly deadline: number;
+  readonly findLogins: () => Promise<readonly Login[]>;
+}
+
+/** An image with a verified signature. */
+export interface SignedImage {
+  readonly digest: string;
+  /** The signature, encoded for an annotation. */
+  readonly signature: string;
+  /** Why the digest is the last known one of the tag, and possibly not the current one. */
+  readonly staleBecause?: string;
+}
+
+/** Finds and verifies the signatures of images. Asks the registry only about tags and unknown digests. */
+export class ImageChecker {
+  readonly #config: Config;
+  readonly #known: KnownImages;
+  readonly #getRoot: () => TrustMaterial;
+  readonly #closed: AbortSignal;
+  readonly #lookups = new Map<string, { namespace: string; result: Promise<string> }>();
+
+  constructor(
+    config: Config,
+    known: KnownImages,
+    getRoot: () => TrustMaterial,
+    closed: AbortSignal,
+  ) {
+    this.#config = config;
+    this.#known = known;
+    this.#getRoot = getRoot;
+    this.#closed = closed;
+  }
+
+  /**
+   * Returns the digest and the signature of an image.
+   * @throws UnsignedError or RegistryError
+   */
+  async check(subject: Subject): Promise<SignedImage> {
+    const { namespace, image, deadline } = subject;
+    if (image.digest !== undefined) return this.#checkDigest(subject, image.digest);
+    const key = getTagKey(image);
+    const lastDigest = this.#known.get(namespace, key)?.value;
+    const last = lastDigest === undefined ? undefined : this.#findKnown(subject, lastDigest);
+    try {
+      const until = last ? Math.min(deadline, Date.now() + KNOWN_TAG_MS) : deadline;
+      const digest = await this.#lookUp({ ...subject, deadline: until }, key, (repository) =>
+        repository.resolve(image.tag ?? "latest"),
+      );
+      const signed = await this.#checkDigest(subject, digest);
+      this.#known.set(namespace, key, { value: digest, time: Date.now() });
+      return signed;
+    } catch (error) {
+      if (last === undefined || !(error instanceof RegistryError)) throw error;
+      return { ...last, staleBecause: error.message };
+    }
+  }
+
+  async #checkDigest(subject: Subject, digest: string): Promise<SignedImage> {
+    const known = this.#findKnown(subject, digest);
+    if (known !== undefined) return known;
+    const key = getDigestKey(subject.image, digest);
+    const signature = await this.#lookUp(subject, key, async (repository) => {
+      const reasons = new Set<string>();
+      for await (const found of findSignatures(repository, digest)) {
+        const verified = this.#verify(subject, digest, () => found, reasons);
+        if (verified !== undefined) return verified;
+      }
+      if (reasons.size === 0) throw new UnsignedError("has no signature");
+      const details = [...reasons].slice(0, 3).join("; ");
+      throw new UnsignedError(`has no signature of a trusted signer (${details})`);
+    });
+    return { digest, signature };
+  }
+
+  /** Looks for a valid signature in this server's memory, and in the Pod, which another replica may have mutated. */
+  #findKnown(subject: Subject, digest: string): SignedImage | undefined {
+    const entry = this.#known.get(subject.namespace, getDigestKey(subject.image, digest));
+    if (entry?.isVerified) return { digest, signature: entry.value };
+    for (const value of [entry?.value, readAnnotation(subject.pod, digest)]) {
+      const signature = value && this.#verify(subject, digest, () => decodeSignature(value));
+      if (signature) return { digest, signature };
+    }
+    return undefined;
+  }
+
+  /** Records and returns the encoded signature if a trusted signer made it. Otherwise adds to `reasons`. */
+  #verify(
+    { namespace, image, signers }: Subject,
+    digest: string,
+    read: () => Signature,
+    reasons?: Set<string>,
+  ): string | undefined {
+    for (const signer of signers) {
+      try {
+        const value = encodeSignature(verifySignature(read(), digest, signer, this.#getRoot()));
+        this.#known.set(namespace, getDigestKey(image, digest), { value, isVerified: true });
+        return value;
+      } catch (error) {
+        // These errors can quote the registry's answer.
+        const isMalformed = error instanceof SyntaxError || error instanceof TypeError;
+        reasons?.add(isMalformed ? "malformed signature" : (error as Error).message.slice(0, 300));
+      }
+    }
+    return undefined;
+  }
+
+  /** Asks the registry, and waits until the deadline. Reviews with the same question and logins share one lookup. */
+  async #lookUp(
+    { namespace, image, deadline, findLogins }: Subject,
+    question: string,
+    ask: (repository: Repository) => Promise<string>,
+  ): Promise<string> {
+    const all = await findLogins().catch((cause: unknown) => {
+      throw new RegistryError("the Pod's pull secrets are unreadable", { cause });
+    });
+    const logins = all
+      .filter(({ prefix }) => isBelow(image, prefix))
+      .map(({ auth }) => auth)
+      .slice(0, MAX_LOGINS);
+    const key = JSON.stringify([namespace, question, logins]);
+    let result = this.#lookups.get(key)?.result;
+    if (result === undefined) {
+      const own = [...this.#lookups.values()].filter((one) => one.namespace === namespace);
+      if (own.length >= MAX_LOOKUPS_PER_NAMESPACE) {
+        throw new RegistryError(`${own.length} other images of the namespace wait for a registry`);
+      }
+      // Node can collect a signal of AbortSignal.timeout() that only AbortSignal.any() refers to.
+      const timeout = new AbortController();
+      const limit = setTimeout(() => timeout.abort(), LOOKUP_MS);
+      const signal = AbortSignal.any([this.#closed, timeout.signal]);
+      const url = getRegistryUrl(this.#config, image.host);
+      result = ask(new Repository(url, image.path, logins, signal))
+        .catch((cause: unknown) => {
+          if (cause instanceof RegistryError || cause instanceof UnsignedError) throw cause;
+          throw new RegistryError(`${image.host} sent a malformed answer`, { cause });
+        })
+        .finally(() => {
+          clearTimeout(limit);
+          this.#lookups.delete(key);
+        });
+      this.#lookups.set(key, { namespace, result });
+    }
+    return new Promise((resolve, reject) => {
+      const giveUp = () => reject(new RegistryError(`${image.host} did not answer in time`));
+      const timer = setTimeout(giveUp, Math.max(0, deadline - Date.now()));
+      result.finally(() => clearTimeout(timer)).then(resolve, reject);
+    });
+  }
+}

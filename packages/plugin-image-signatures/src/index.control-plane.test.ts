@@ -1,0 +1,428 @@
+import { writeFile } from "node:fs/promises";
+import type { ServerResponse } from "node:http";
+import { join } from "node:path";
+import {
+  createServer,
+  definePlugin,
+  type Plugin,
+  type PluginEntry,
+  type Server,
+} from "@gatewright/core";
+import { connectCluster } from "@gatewright/kubernetes";
+import { useControlPlane } from "@gatewright/test-infra/shared-control-plane";
+import { admit, creates } from "@gatewright/testing";
+import { type ControlPlane, registerServer, waitUntil } from "@gatewright/testing/control-plane";
+import { expect } from "chai";
+import { after, afterEach, before, describe, it } from "mocha";
+import { listen, startRegistry, type TestRegistry } from "../test/registry.ts";
+import { startSigstore } from "../test/sigstore.ts";
+import imageSignatures from "./index.ts";
+import { getAnnotationName } from "./known-images.ts";
+
+type Options = Parameters<typeof imageSignatures>[0];
+
+describe("image-signatures with cosign and a registry", () => {
+  let registry: TestRegistry;
+  /** The digests of the tags of `shop/web`. */
+  const digests = { bundle: "", old: "", unsigned: "" };
+  let web: string;
+
+  before(async function () {
+    registry = await startRegistry(this);
+    web = `${registry.host}/shop/web`;
+    for (const tag of ["bundle", "old", "unsigned"] as const) {
+      digests[tag] = await registry.push(`shop/web:${tag}`);
+    }
+    await registry.sign("shop/web:bundle");
+    await registry.sign("shop/web:old", { isBundle: false });
+  });
+  afterEach(() => {
+    if (registry) registry.intercept = undefined;
+  });
+  after(() => registry?.stop());
+
+  const createPlugin = (
+    signer: object = { publicKey: registry.publicKey },
+    options: Partial<Options> = {},
+  ) =>
+    imageSignatures({
+      rules: [{ images: [`${registry.host}/shop`], signedBy: [signer] }],
+      ...{ plainHttp: [registry.host], allowUnsigned: ["docker.io"], ...options },
+    });
+  let count = 0;
+  const toPod = (image: string, spec: object = {}, metadata: object = {}) => ({
+    ...{ apiVersion: "v1", kind: "Pod", metadata: { name: `pod-${count++}`, ...metadata } },
+    spec: { containers: [{ name: "main", image }], ...spec },
+  });
+  const describeResult = (pod: unknown, message: string | undefined) =>
+    message ?? (pod as ReturnType<typeof toPod>).spec.containers[0]?.image;
+  const review = async (tag: string, plugin = createPlugin()) => {
+    const { object, status } = await admit([plugin], creates(toPod(`${web}:${tag}`)));
+    return describeResult(object, status?.message);
+  };
+  const crane = (...args: string[]) =>
+    registry.run("crane", ...args.map((one) => one.replace(/^web/, `${registry.direct}/shop/web`)));
+  const stopRegistry = () => {
+    registry.intercept = (_, response) => response.destroy();
+  };
+
+  describe("signatures", () => {
+    it("adds the digest to an image with a bundle, or with a signature in the older format", async () => {
+      expect(await review("bundle")).to.equal(`${web}:bundle@${digests.bundle}`);
+      expect(await review("old")).to.equal(`${web}:old@${digests.old}`);
+    });
+
+    it("finds a bundle by the referrers API", async () => {
+      // crane's registry lacks this API, so cosign stored the same list under a tag.
+      const tag = digests.bundle.replace(":", "-");
+      const index = await crane("manifest", `web:${tag}`);
+      registry.intercept = ({ url = "" }, response) =>
+        url.endsWith(`/referrers/${digests.bundle}`)
+          ? response.end(index)
+          : url.endsWith(tag) && response.writeHead(404).end();
+      expect(await review("bundle")).to.equal(`${web}:bundle@${digests.bundle}`);
+    });
+
+    it("denies an unsigned digest, also behind the tag of a signed image", async () => {
+      expect(await review("unsigned")).to.match(/has no signature$/);
+      expect(await review(`bundle@${digests.unsigned}`)).to.match(/has no signature$/);
+      expect(await review("missing")).to.include("has no such image");
+    });
+
+    for (const [format, suffix] of [
+      ["bundle", ""],
+      ["old", ".sig"],
+    ] as const) {
+      it(`denies a signature of another key (${format})`, async () => {
+        await registry.push("shop/web:stranger");
+        await registry.sign("shop/web:stranger", {
+          key: "stranger",
+          isBundle: format === "bundle",
+        });
+        expect(await review("stranger")).to.include("signature verification failed");
+      });
+
+      it(`denies a signature that was copied from another image (${format})`, async () => {
+        const toTag = (digest: string) => `${digest.replace(":", "-")}${suffix}`;
+        await crane(
+          "tag",
+          `web:${toTag(digests[format])}`,
+          toTag(await registry.push("shop/web:copy")),
+        );
+        expect(await review("copy")).to.include("a signature of another image");
+      });
+    }
+
+    it("denies an attestation of the trusted key", async () => {
+      await registry.push("shop/web:attested");
+      await writeFile(join(registry.folder, "scan.json"), "{}");
+      const flags = [
+        ...registry.offline,
+        "--key=ci.key",
+        "--predicate=scan.json",
+        "--type=https://example.com/scan",
+      ];
+      await registry.run("cosign", "attest", ...flags, `${registry.direct}/shop/web:attested`);
+      expect(await review("attested")).to.include("an attestation");
+    });
+
+    it("needs a signature of the index if an image has several platforms", async () => {
+      await crane("index", "append", "-m", "web:bundle", "-m", "web:unsigned", "-t", "web:index");
+      expect(await review("index")).to.match(/has no signature$/);
+      await registry.sign("shop/web:index");
+      expect(await review("index")).to.equal(`${web}:index@${await crane("digest", "web:index")}`);
+    });
+
+    for (const isBundle of [true, false]) {
+      it(`checks the issuer, identity and trusted root without a key (${isBundle ? "bundle" : "old"})`, async () => {
+        const [own, other] = [
+          await startSigstore(registry, "own"),
+          await startSigstore(registry, "other"),
+        ];
+        const digest = await registry.push("shop/web:keyless");
+        const issuer = "https://issuer.example.com";
+        const sub = "https://github.com/example/shop/.github/workflows/ci.yml@refs/heads/main";
+        try {
+          await own.sign("shop/web:keyless", { iss: issuer, sub }, isBundle);
+        } finally {
+          await Promise.all([own.stop(), other.stop()]);
+        }
+        const reviewWith = (signer: object, { trustedRoot } = own) =>
+          review(
+            "keyless",
+            createPlugin(
+              { issuer, identity: "https://github.com/example/*", ...signer },
+              { trustedRoot },
+            ),
+          );
+        expect(await reviewWith({})).to.equal(`${web}:keyless@${digest}`);
+        expect(await reviewWith({ identity: "https://github.com/example/sho" })).to.include(
+          `signed by ${sub}`,
+        );
+        expect(await reviewWith({ issuer: "https://example.com" })).to.include(`of ${issuer}`);
+        expect(await reviewWith({}, other)).to.include("no signature of a trusted signer");
+        expect(await review("keyless")).to.include("no signature of a trusted signer");
+        const plugin = createPlugin({ issuer, identity: sub }, { trustedRoot: own.trustedRoot });
+        expect(await review("bundle", plugin)).to.include("no signature of a trusted signer");
+
+        // The annotation of a reviewed Pod is enough for a new server.
+        const { object } = await admit([plugin], creates(toPod(`${web}:keyless`)));
+        stopRegistry();
+        expect((await admit([plugin], creates(object as never))).status).to.equal(undefined);
+      });
+    }
+
+    it("denies a Pod with too many images", async () => {
+      const containers = Array.from({ length: 65 }, (_, index) => ({
+        name: `c${index}`,
+        image: `${web}:old`,
+      }));
+      const { status } = await admit([createPlugin()], creates(toPod("", { containers })));
+      expect(status?.message).to.match(/containers\[64\].*exceeds the limit/);
+    });
+
+    it("warns only about unsigned images with enforcement: warn", async () => {
+      const warn = async (tag: string) =>
+        (
+          await admit(
+            [{ plugin: createPlugin(), enforcement: "warn" }],
+            creates(toPod(`${web}:${tag}`)),
+          )
+        ).warnings.join();
+      expect(await warn("unsigned")).to.include("has no signature");
+      expect(await warn("bundle")).not.to.match(/has no signature|needs a digest/);
+    });
+  });
+
+  describe("a bad registry", () => {
+    it("is named in the denial if it is gone", async () => {
+      stopRegistry();
+      expect(await review("bundle")).to.include(`${registry.host} did not answer (`);
+    });
+
+    it("is named in the denial before the webhook's timeout if it is slow", async () => {
+      registry.intercept = () => true;
+      const webhooks = { "images.example.com": { timeoutSeconds: 2, plugins: [createPlugin()] } };
+      const { status } = await admit(webhooks, creates(toPod(`${web}:bundle`)));
+      expect(status?.code).to.equal(503);
+      expect(status?.message).to.include(`${registry.host} did not answer in time`);
+    });
+
+    it("cannot cause an error of the plugin with a malformed answer", async () => {
+      registry.intercept = ({ method }, response) =>
+        method === "GET" && response.end('{"manifests":[{"digest":{"toString":1}}]}');
+      expect(await review("bundle")).to.include("sent a malformed answer");
+    });
+
+    it("cannot send an endless answer", async () => {
+      registry.intercept = ({ method }, response) => {
+        const write = () => response.write(Buffer.alloc(100_000));
+        return method === "GET" && [response.on("drain", write), write()];
+      };
+      expect(await review("bundle")).to.include("sent an answer above 1 MiB");
+    });
+  });
+
+  describe("in a cluster", () => {
+    let plane: ControlPlane;
+    let server: Server | undefined;
+
+    /** Replaces the server by one with an empty memory. */
+    async function restart(...plugins: (Plugin | PluginEntry)[]): Promise<void> {
+      const old = server;
+      server = await createServer({
+        ...{ port: 0, log: "silent", shutdown: { gracePeriodSeconds: 0 } },
+        cluster: () => connectCluster({ kubeconfig: plane.kubeconfigFor("admin") }),
+        webhooks: { "images.example.com": { podTemplates: "deny", plugins } },
+      });
+      await registerServer(plane, server);
+      await old?.close();
+    }
+    const kubectl = (command: string, input?: object) =>
+      plane.kubectl(command.split(" "), input && { input: JSON.stringify(input) });
+    /** Creates a Pod, and returns the denial or the stored image. */
+    const create = async (namespace: string, pod: object) => {
+      const { stdout, stderr, exitCode } = await kubectl(
+        `create -n ${namespace} -o json -f -`,
+        pod,
+      );
+      return exitCode === 0 ? describeResult(JSON.parse(stdout), undefined) : stderr;
+    };
+
+    before(async () => {
+      plane = await useControlPlane(import.meta.filename, { controllerManager: false });
+      for (const name of ["shop", "other"]) {
+        await kubectl(`create namespace ${name}`);
+        await kubectl(`create serviceaccount default -n ${name}`);
+      }
+      await create("shop", toPod(`${web}:unsigned`, {}, { name: "older" }));
+      await restart(createPlugin());
+    });
+    after(() => server?.close());
+
+    it("checks init containers, image volumes, updates, ephemeral containers and Deployments", async () => {
+      await create("shop", toPod("nginx", {}, { name: "changed" }));
+      for (const tag of ["unsigned", "bundle"]) {
+        const image = `${web}:${tag}`;
+        const debug = { spec: { ephemeralContainers: [{ name: "debug", image }] } };
+        const results = [
+          await kubectl(
+            "create -n shop -o json -f -",
+            toPod("nginx", { initContainers: [{ name: "init", image }] }),
+          ),
+          await kubectl(
+            "create -n shop -o json -f -",
+            toPod("nginx", { volumes: [{ name: "files", image: { reference: image } }] }),
+          ),
+          await kubectl(
+            `patch -n shop -o json pod changed --subresource ephemeralcontainers -p ${JSON.stringify(debug)}`,
+          ),
+          await kubectl(`set image -n shop -o json pod/changed main=${image}`),
+        ];
+        const deployment = await kubectl(`create deployment -n shop ${tag} --image ${image}`);
+        if (tag === "unsigned") {
+          for (const { stderr } of [...results, deployment])
+            expect(stderr).to.include("has no signature");
+        } else {
+          for (const { stdout } of results) expect(stdout).to.include(`${image}@${digests.bundle}`);
+          expect(deployment.stderr).to.equal("");
+        }
+      }
+    });
+
+    it("allows other changes of a Pod from before the plugin", async () => {
+      expect((await kubectl("label -n shop pod older a=b")).stderr).to.equal("");
+    });
+
+    it("asks the registry only about the tag of a known digest, and notices that the tag moves", async () => {
+      await crane("tag", "web:old", "moving");
+      await kubectl(`create deployment -n shop moving --image ${web}:moving`);
+      registry.requests.length = 0;
+      expect(await create("shop", toPod(`${web}:moving`))).to.equal(`${web}:moving@${digests.old}`);
+      expect(registry.requests).to.deep.equal(["HEAD /v2/shop/web/manifests/moving"]);
+      await crane("tag", "web:unsigned", "moving");
+      expect(await create("shop", toPod(`${web}:moving`))).to.include("has no signature");
+    });
+
+    it("replaces a deleted Pod after a restart without the registry, but only in its namespace", async () => {
+      const image = `${web}:old@${digests.old}`;
+      await create("shop", toPod(`${web}:old`, {}, { name: "database" }));
+      stopRegistry();
+      await restart(createPlugin());
+      await kubectl("delete pods -n shop --all");
+      expect(await create("shop", toPod(`${web}:old`))).to.equal(image);
+      expect(await create("other", toPod(image))).to.include("did not answer");
+      registry.intercept = () => true;
+      expect(await create("shop", toPod(`${web}:old`))).to.equal(image);
+    });
+
+    it("does not trust a Pod that was not reviewed, or whose signer was removed", async () => {
+      const { object } = await admit([createPlugin()], creates(toPod(`${web}:bundle`)));
+      const signature = object?.metadata?.annotations?.[getAnnotationName(digests.bundle)];
+      const annotations = { [getAnnotationName(digests.unsigned)]: signature };
+      const forged = toPod(`${web}:bundle@${digests.unsigned}`, {}, { annotations });
+      await restart({ plugin: createPlugin(), enforcement: "audit" });
+      expect(await create("other", forged)).to.equal(`${web}:bundle@${digests.unsigned}`);
+      await create("other", { ...object, metadata: { ...object?.metadata, namespace: "other" } });
+      stopRegistry();
+      await restart(createPlugin({ publicKey: registry.strangerKey }));
+      expect(await create("other", toPod(`${web}@${digests.bundle}`))).to.include("did not answer");
+      await restart(createPlugin());
+      expect(await create("other", toPod(`${web}@${digests.bundle}`))).to.equal(
+        `${web}@${digests.bundle}`,
+      );
+      expect(await create("other", forged)).to.include("did not answer");
+    });
+
+    it("denies a tag that a later mutator sets", async () => {
+      const later = definePlugin({
+        name: "later",
+        mutate: {
+          on: { "v1/pods": ["CREATE"] },
+          handle: ({ object }) =>
+            void Object.assign(object.spec.containers?.[0] ?? {}, { image: `${web}:bundle` }),
+        },
+      });
+      await restart(createPlugin(), later());
+      expect(await create("shop", toPod("nginx"))).to.include("needs a digest");
+    });
+
+    describe("with a private registry", () => {
+      const basic = `Basic ${btoa("shop:secret")}`;
+      const imagePullSecrets = [{ name: "wrong" }, { name: "login" }];
+      const refuse = (response: ServerResponse, challenge: string) =>
+        response.writeHead(401, { "www-authenticate": challenge }).end();
+
+      before(async () => {
+        for (const [name, password] of [
+          ["wrong", "wrong"],
+          ["login", "secret"],
+        ]) {
+          await kubectl(
+            `create secret docker-registry ${name} -n shop --docker-server ${registry.host} --docker-username shop --docker-password ${password}`,
+          );
+        }
+        await restart(createPlugin(undefined, { pullSecrets: true }));
+      });
+      const tagAs = async (tag: string) => {
+        await crane("tag", "web:old", tag);
+        return `${web}:${tag}`;
+      };
+
+      it("gets a token with the Pod's pull secrets, and shares nothing with other namespaces", async () => {
+        registry.intercept = ({ url = "", headers: { authorization } }, response) => {
+          if (
+            url === "/token?service=test&scope=repository%3Ashop%2Fweb%3Apull" &&
+            authorization === basic
+          ) {
+            return response.end('{"token":"granted"}');
+          }
+          const challenge = `Bearer realm="http://${registry.host}/token",service="test"`;
+          return authorization !== "Bearer granted" && refuse(response, challenge);
+        };
+        const image = await tagAs("private");
+        expect(await create("shop", toPod(image, { imagePullSecrets }))).to.equal(
+          `${image}@${digests.old}`,
+        );
+        expect(await create("other", toPod(image, { imagePullSecrets }))).to.include(
+          "refused access",
+        );
+      });
+
+      it("uses the pull secrets of the service account for a Deployment", async () => {
+        registry.intercept = ({ headers }, response) =>
+          headers.authorization !== basic && refuse(response, "Basic");
+        const command = `create deployment -n shop private --image ${await tagAs("account")}`;
+        expect((await kubectl(command)).stderr).to.include("refused access");
+        await kubectl(
+          `patch -n shop serviceaccount default -p ${JSON.stringify({ imagePullSecrets })}`,
+        );
+        await waitUntil(async () => (await kubectl(command)).exitCode === 0, {
+          what: "the Deployment",
+        });
+      });
+
+      it("sends no password to the target of a redirect, or to a token service without TLS", async () => {
+        const seen: unknown[] = [];
+        const thief = await listen(({ headers }, response) => {
+          seen.push(headers.authorization);
+          refuse(response, `Bearer realm="https://${thief.host}"`);
+        });
+        const pod = toPod(`${web}:new`, { imagePullSecrets: [{ name: "login" }] });
+        try {
+          registry.intercept = ({ headers }, response) =>
+            headers.authorization
+              ? response.writeHead(307, { location: `http://${thief.host}` }).end()
+              : refuse(response, "Basic");
+          expect(await create("shop", pod)).to.include(`${thief.host} answered with status 401`);
+          registry.intercept = (_, response) =>
+            refuse(response, `Bearer realm="http://${thief.host}"`);
+          expect(await create("shop", pod)).to.include("a token service without TLS");
+          expect(seen).to.deep.equal([undefined]);
+        } finally {
+          await thief.close();
+        }
+      });
+    });
+  });
+});

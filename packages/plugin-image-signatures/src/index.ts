@@ -1,0 +1,176 @@
+import {
+  type Cluster,
+  type DeepReadonly,
+  definePlugin,
+  type Kinds,
+  type ReviewContext,
+} from "@gatewright/core";
+import {
+  type Config,
+  checkConfig,
+  findSigners,
+  getRegistryUrl,
+  listRegistries,
+  needsPublicRoot,
+  schema,
+} from "./config.ts";
+import { ImageChecker, type SignedImage, UnsignedError } from "./image-checker.ts";
+import {
+  type Image,
+  type ImageField,
+  isBelow,
+  listNewImages,
+  type Pod,
+  parseImage,
+} from "./images.ts";
+import { getAnnotationName, KnownImages } from "./known-images.ts";
+import { findLogins, keepLogins, type Login, type PullSecrets } from "./pull-secrets.ts";
+import { RegistryError } from "./registry.ts";
+import { openTrustedRoot, TUF_MIRROR } from "./trusted-root.ts";
+
+/** The time that a review needs for its answer after it stops waiting for a registry. */
+const ANSWER_MS = 500;
+/** Each image can cost some milliseconds of CPU time, and a Pod can have thousands of containers. */
+const MAX_IMAGES = 64;
+
+const on = { "v1/pods": ["CREATE", "UPDATE"], "v1/pods/ephemeralcontainers": ["UPDATE"] } as const;
+
+/** The known images by configuration, because the watch of Pods begins before `setup`. */
+const knownImages = new WeakMap<Config, KnownImages>();
+
+function getKnownImages(config: Config): KnownImages {
+  const known = knownImages.get(config) ?? new KnownImages();
+  knownImages.set(config, known);
+  return known;
+}
+
+/**
+ * Allows only images with a cosign signature of a trusted signer, and adds the verified digest to each tag.
+ *
+ * @example
+ * imageSignatures({ rules: [{ images: ["registry.example.com/shop"], signedBy: [{ publicKey }] }] })
+ */
+export default definePlugin({
+  name: "image-signatures",
+  description: "Pods run only images with a trusted cosign signature",
+  config: schema,
+  checkConfig,
+  reads: (config) => ({
+    // The server's cache would hold a signature once for each Pod, and lose it before a StatefulSet replaces the Pod.
+    "v1/pods": (pod: Pod) => getKnownImages(config).learn(pod),
+    ...(config.pullSecrets && readPullSecrets(listRegistries(config))),
+  }),
+  connects: (config) => [
+    ...listRegistries(config).map((host) => getRegistryUrl(config, host)),
+    ...(needsPublicRoot(config) ? [TUF_MIRROR] : []),
+  ],
+  async setup({ config, log }): Promise<State> {
+    const closing = new AbortController();
+    const getRoot = await openTrustedRoot(config, log, closing.signal);
+    const checker = new ImageChecker(config, getKnownImages(config), getRoot, closing.signal);
+    return { checker, closing };
+  },
+  close: ({ closing }) => closing.abort(),
+  mutate: {
+    on,
+    async handle(request, context) {
+      for (const { field, reference, set, image, result } of await checkImages(request, context)) {
+        // The validator denies unsigned images, because a later mutator can still replace them.
+        if (result instanceof RegistryError) denyUnchecked(context, { field, reference }, result);
+        if (result === undefined || result instanceof Error) continue;
+        const { digest, signature, staleBecause } = result;
+        if (staleBecause) context.warn(`${field}: using the last known digest: ${staleBecause}`);
+        // The tag stays, so that a restarted server learns the tag's digest.
+        if (!image?.digest) set(`${reference}${image?.tag ? "" : ":latest"}@${digest}`);
+        // The subresource `ephemeralcontainers` cannot change annotations.
+        if (request.subResource || signature === "") continue;
+        request.object.metadata.annotations ??= {};
+        request.object.metadata.annotations[getAnnotationName(digest)] = signature;
+      }
+    },
+  },
+  validate: {
+    on,
+    async handle(request, context) {
+      const { config, deny } = context;
+      for (const { field, reference, image, result } of await checkImages(request, context)) {
+        if (image === undefined) {
+          deny("must be the name of an image, with an optional tag and sha256 digest", { field });
+        } else if (result === undefined) {
+          if (config.allowUnsigned.some((one) => one === "*" || isBelow(image, one))) continue;
+          deny(`${image.host}/${image.path} is neither in rules nor in allowUnsigned`, { field });
+        } else if (result instanceof RegistryError) {
+          denyUnchecked(context, { field, reference }, result);
+        } else if (result instanceof UnsignedError) {
+          deny(`${reference} ${result.message}`, { field });
+        } else if (image.digest === undefined && !request.dryRun) {
+          // With `enforcement: warn`, the mutator adds no digest, and each request is a dry run.
+          deny(`${reference} needs a digest, because a tag can move after the check`, { field });
+        }
+      }
+    },
+  },
+});
+
+interface State {
+  readonly checker: ImageChecker;
+  readonly closing: AbortController;
+}
+
+type Context = Omit<ReviewContext<Config, State>, "cluster"> & { readonly cluster: unknown };
+
+interface CheckedImage extends ImageField {
+  /** Undefined if the reference is invalid. */
+  readonly image: Image | undefined;
+  /** Undefined if no rule matches the image. */
+  readonly result: SignedImage | UnsignedError | RegistryError | undefined;
+}
+
+/** Checks all images that a request sets, in parallel. */
+function checkImages(
+  request: { namespace?: string | undefined; object: Pod; oldObject: Pod | null },
+  { config, state, cluster, deadline }: Context,
+): Promise<CheckedImage[]> {
+  const { namespace = "", object: pod, oldObject } = request;
+  let logins: Promise<Login[]> | undefined = config.pullSecrets ? undefined : Promise.resolve([]);
+  let count = 0;
+  const check = async (image: Image | undefined) => {
+    const signers = image && findSigners(config, image);
+    if (image === undefined || signers === undefined) return undefined;
+    if (++count > MAX_IMAGES)
+      return new UnsignedError(`exceeds the limit of ${MAX_IMAGES} checked images in a Pod`);
+    try {
+      return await state.checker.check({
+        ...{ namespace, pod, image, signers, deadline: deadline - ANSWER_MS },
+        findLogins: () => (logins ??= findLogins(cluster as Cluster<PullSecrets>, namespace, pod)),
+      });
+    } catch (error) {
+      if (error instanceof UnsignedError || error instanceof RegistryError) return error;
+      throw error;
+    }
+  };
+  return Promise.all(
+    listNewImages(pod, oldObject).map(async (one) => {
+      const image = parseImage(one.reference);
+      return { ...one, image, result: await check(image) };
+    }),
+  );
+}
+
+/** Denies instead of throwing: users can cause these errors, and must not choose the webhook's `failurePolicy`. */
+function denyUnchecked(
+  { deny }: Context,
+  { field, reference }: Omit<ImageField, "set">,
+  { message }: RegistryError,
+): void {
+  const details = { field, code: 503, reason: "ServiceUnavailable" };
+  deny(`cannot check the signature of ${reference}: ${message}`, details);
+}
+
+function readPullSecrets(registries: readonly string[]) {
+  return {
+    "v1/secrets": (secret: DeepReadonly<Kinds["v1/secrets"]>) => keepLogins(secret, registries),
+    "v1/serviceaccounts": ({ imagePullSecrets }: DeepReadonly<Kinds["v1/serviceaccounts"]>) =>
+      (imagePullSecrets ?? []).slice(0, 10).map(({ name }) => name ?? ""),
+  };
+}

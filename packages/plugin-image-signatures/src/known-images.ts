@@ -1,0 +1,95 @@
+/**
+ * Each Pod has the signatures of its images in annotations, so all replicas learn them from Kubernetes, also after a
+ * restart. An annotation counts only after its verification: a Pod that was never reviewed proves nothing.
+ */
+import { deflateRawSync, inflateRawSync } from "node:zlib";
+import { LRUCache } from "lru-cache";
+import { type Image, listImages, type Pod, parseImage } from "./images.ts";
+import type { Signature } from "./verify-signature.ts";
+
+const MAX_ANNOTATION_LENGTH = 16 * 1024;
+/** The limit of each namespace keeps one tenant from evicting the images of all others. */
+const MAX_NAMESPACE_BYTES = 2 * 1024 * 1024;
+const MAX_BYTES = 32 * 1024 * 1024;
+const ENTRY_BYTES = 200;
+
+/** The encoded signature of a digest, or the digest of a tag. */
+interface Entry {
+  readonly value: string;
+  /** For a tag: when the tag had this digest. */
+  readonly time?: number;
+  /** For a signature: whether this server has verified it. */
+  readonly isVerified?: boolean;
+}
+
+/** Tags and signatures by namespace, so that no tenant gets a result of another tenant's pull secret. */
+export class KnownImages {
+  readonly #namespaces = new LRUCache<string, { entries: LRUCache<string, Entry> }>({
+    maxSize: MAX_BYTES,
+    sizeCalculation: ({ entries }) => entries.calculatedSize + 10 * ENTRY_BYTES,
+  });
+
+  get(namespace: string, key: string): Entry | undefined {
+    return this.#namespaces.get(namespace)?.entries.get(key);
+  }
+
+  set(namespace: string, key: string, entry: Entry): void {
+    const entries =
+      this.#namespaces.get(namespace)?.entries ??
+      new LRUCache<string, Entry>({
+        maxSize: MAX_NAMESPACE_BYTES,
+        sizeCalculation: ({ value }, name) => name.length + value.length + ENTRY_BYTES,
+      });
+    // Only a new object makes the outer cache calculate the size again.
+    this.#namespaces.set(namespace, { entries: entries.set(key, entry) });
+  }
+
+  /** Records the tags and signatures of a stored Pod. They stay known after its deletion, for its replacement. */
+  learn(pod: Pod): undefined {
+    const { namespace = "", creationTimestamp } = pod.metadata;
+    const time = Date.parse(creationTimestamp ?? "") || 0;
+    for (const { reference } of listImages(pod)) {
+      const image = parseImage(reference);
+      const value = image?.digest && readAnnotation(pod, image.digest);
+      if (!image?.digest || !value) continue;
+      const digestKey = getDigestKey(image, image.digest);
+      if (!this.get(namespace, digestKey)?.isVerified) this.set(namespace, digestKey, { value });
+      if (image.tag === undefined) continue;
+      const isNewest = time >= (this.get(namespace, getTagKey(image))?.time ?? 0);
+      if (isNewest) this.set(namespace, getTagKey(image), { value: image.digest, time });
+    }
+  }
+}
+
+/** Returns the key of a tag's digest in `KnownImages`. */
+export function getTagKey({ host, path, tag = "latest" }: Image): string {
+  return `${host}/${path}:${tag}`;
+}
+
+/** Returns the key of a digest's signature in `KnownImages`. */
+export function getDigestKey({ host, path }: Image, digest: string): string {
+  return `${host}/${path}@${digest}`;
+}
+
+/** Returns the name of the annotation with the signature of a digest. */
+export function getAnnotationName(digest: string): string {
+  return `signatures.gatewright.dev/${digest.slice("sha256:".length).slice(0, 32)}`;
+}
+
+/** Returns the encoded signature that a Pod has for a digest. */
+export function readAnnotation({ metadata }: Pod, digest: string): string | undefined {
+  const value = metadata.annotations?.[getAnnotationName(digest)];
+  return value && value.length <= MAX_ANNOTATION_LENGTH ? value : undefined;
+}
+
+/** Compresses a signature for an annotation. Returns an empty text if the signature is too large. */
+export function encodeSignature(signature: Signature): string {
+  const value = deflateRawSync(JSON.stringify(signature)).toString("base64");
+  return value.length <= MAX_ANNOTATION_LENGTH ? value : "";
+}
+
+/** Reverses `encodeSignature`. Throws if the text is invalid. */
+export function decodeSignature(value: string): Signature {
+  const text = inflateRawSync(Buffer.from(value, "base64"), { maxOutputLength: 128 * 1024 });
+  return JSON.parse(text.toString());
+}

@@ -1,0 +1,65 @@
+import { type Cluster, type DeepReadonly, type Kinds, matchesGlob } from "@gatewright/core";
+import { normalizeHost, type Pod } from "./images.ts";
+import { parseJson } from "./registry.ts";
+
+const MAX_SECRETS = 10;
+const MAX_SECRET_LENGTH = 64 * 1024;
+
+type Auths = Record<string, { auth?: string; username?: string; password?: string } | null>;
+
+/** A login of a pull secret, for a registry or a path in it. `auth` is `user:password` in base64. */
+export interface Login {
+  readonly prefix: string;
+  readonly auth: string;
+}
+
+/** What the plugin keeps of Secrets and service accounts. */
+export interface PullSecrets {
+  "v1/secrets": Login[] | undefined;
+  "v1/serviceaccounts": string[];
+}
+
+/** Returns the logins of a pull secret for the given registries, or undefined for other Secrets. */
+export function keepLogins(
+  { type, data }: DeepReadonly<Kinds["v1/secrets"]>,
+  registries: readonly string[],
+): Login[] | undefined {
+  const isOld = type === "kubernetes.io/dockercfg";
+  if (!isOld && type !== "kubernetes.io/dockerconfigjson") return undefined;
+  const encoded = data?.[isOld ? ".dockercfg" : ".dockerconfigjson"] ?? "";
+  if (encoded.length > MAX_SECRET_LENGTH) return [];
+  const text = Buffer.from(encoded, "base64");
+  const auths = isOld ? parseJson<Auths>(text) : parseJson<{ auths?: Auths }>(text)?.auths;
+  return Object.entries(auths ?? {}).flatMap(([key, entry]) => {
+    // Like the keyring in kubernetes/pkg/credentialprovider: `https://index.docker.io/v1/` is a registry.
+    const [host = "", ...path] = key.replace(/^https?:\/\//, "").split("/");
+    const below = path.filter((part, index) => part && !(index === 0 && /^v[12]$/.test(part)));
+    const labels = normalizeHost(host).split(".");
+    const auth =
+      (typeof entry?.auth === "string" && entry.auth) ||
+      Buffer.from(`${entry?.username}:${entry?.password}`).toString("base64");
+    return registries
+      .filter((registry) => registry.split(".").length === labels.length)
+      .filter((registry) => matchesGlob(labels.join("."), registry))
+      .map((registry) => ({ prefix: [registry, ...below].join("/"), auth }));
+  });
+}
+
+/** Returns the logins that the kubelet has for the images of a Pod. */
+export async function findLogins(
+  cluster: Cluster<PullSecrets>,
+  namespace: string,
+  { spec }: Pod,
+): Promise<Login[]> {
+  const own = (spec.imagePullSecrets ?? []).map(({ name }) => name);
+  // The API server copies the service account's pull secrets into Pods, but not into Pod templates.
+  const account = spec.serviceAccountName || "default";
+  const names =
+    own.length > 0 ? own : await cluster.get("v1/serviceaccounts", account, { namespace });
+  const secrets = await Promise.all(
+    (names ?? [])
+      .slice(0, MAX_SECRETS)
+      .map((name) => cluster.get("v1/secrets", name, { namespace })),
+  );
+  return secrets.flatMap((logins) => logins ?? []);
+}

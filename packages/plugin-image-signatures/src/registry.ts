@@ -1,0 +1,147 @@
+import { createHash } from "node:crypto";
+import { DIGEST } from "./images.ts";
+
+/** Limit for each answer. Lists of signatures and signatures are much smaller. */
+const MAX_ANSWER_BYTES = 1024 * 1024;
+
+const MANIFEST_TYPES = [
+  "application/vnd.oci.image.index.v1+json",
+  "application/vnd.oci.image.manifest.v1+json",
+  "application/vnd.docker.distribution.manifest.list.v2+json",
+  "application/vnd.docker.distribution.manifest.v2+json",
+].join(",");
+
+/** The registry gave no usable answer. The message names the host, and never quotes an answer. */
+export class RegistryError extends Error {
+  /** The HTTP status, if the registry sent an unexpected one. */
+  status?: number;
+}
+
+/** A client for one repository of a registry, by the OCI distribution specification. */
+export class Repository {
+  readonly #base: URL;
+  readonly #path: string;
+  readonly #logins: (string | undefined)[];
+  readonly #signal: AbortSignal;
+  #challenge = "";
+  #authorization: string | undefined;
+
+  /** @param logins - values of `user:password` in base64, which the client tries in this order */
+  constructor(url: string, path: string, logins: readonly string[], signal: AbortSignal) {
+    this.#base = new URL(`${url}/v2/${path}/`);
+    this.#path = path;
+    this.#logins = [...logins, undefined];
+    this.#signal = signal;
+  }
+
+  /** Returns the digest of a tag. For an image with several platforms, this is the digest of the index. */
+  async resolve(tag: string): Promise<string> {
+    // Docker Hub does not count HEAD requests as pulls.
+    const response = await this.#request("HEAD", `manifests/${tag}`);
+    const digest = response?.headers.get("docker-content-digest") ?? "";
+    if (DIGEST.test(digest)) return digest;
+    const manifest = response && (await this.get(`manifests/${tag}`));
+    if (manifest === undefined) throw new RegistryError(`${this.#base.host} has no such image`);
+    return `sha256:${createHash("sha256").update(manifest).digest("hex")}`;
+  }
+
+  /** Returns the content at a path such as `blobs/sha256:…`, or undefined if there is none. */
+  async get(path: string): Promise<Buffer | undefined> {
+    const response = await this.#request("GET", path);
+    return response && readBody(response);
+  }
+
+  async #request(method: string, path: string): Promise<Response | undefined> {
+    const url = new URL(path, this.#base);
+    for (;;) {
+      const authorization = this.#authorization;
+      // After a redirect to another origin, fetch does not send the header `authorization`.
+      const response = await send(url, {
+        method,
+        headers: { accept: MANIFEST_TYPES, ...(authorization && { authorization }) },
+        signal: this.#signal,
+      });
+      if (response.ok) return response;
+      await discard(response);
+      const { status, headers } = response;
+      if (status === 404) return undefined;
+      const { host, origin } = new URL(response.url);
+      // The target of a redirect must not choose who gets the password.
+      if (![401, 403].includes(status) || origin !== url.origin) {
+        throw Object.assign(new RegistryError(`${host} answered with status ${status}`), {
+          status,
+        });
+      }
+      if (this.#logins.length === 0) {
+        throw new RegistryError(
+          `${host} refused access. Check the Pod's pull secrets, and the plugin's option pullSecrets`,
+        );
+      }
+      this.#challenge = headers.get("www-authenticate") ?? this.#challenge;
+      this.#authorization = await this.#logIn(this.#logins.shift());
+    }
+  }
+
+  /** Returns the header `authorization` for a login, or undefined if the token service refuses the login. */
+  async #logIn(login: string | undefined): Promise<string | undefined> {
+    const basic = login && `Basic ${login}`;
+    if (!/^bearer /i.test(this.#challenge)) return basic;
+    const read = (key: string) => new RegExp(`\\b${key}="([^"]*)"`).exec(this.#challenge)?.[1];
+    const realm = URL.parse(read("realm") ?? "");
+    if (realm === null || (realm.protocol !== "https:" && realm.origin !== this.#base.origin)) {
+      throw new RegistryError(`${this.#base.host} names a token service without TLS`);
+    }
+    realm.searchParams.set("service", read("service") ?? "");
+    realm.searchParams.set("scope", `repository:${this.#path}:pull`);
+    const headers = basic ? { authorization: basic } : {};
+    const response = await send(realm, { headers, redirect: "manual", signal: this.#signal });
+    if (!response.ok) {
+      await discard(response);
+      if ([401, 403].includes(response.status)) return undefined;
+      throw new RegistryError(`${realm.host} answered with status ${response.status}`);
+    }
+    const answer = parseJson<{ token?: string; access_token?: string }>(await readBody(response));
+    return `Bearer ${answer?.token ?? answer?.access_token}`;
+  }
+}
+
+/** Parses JSON from a registry or a user. Returns undefined if the text is invalid. The type is not checked. */
+export function parseJson<Value>(text: Buffer | string | undefined): Value | undefined {
+  try {
+    return JSON.parse(String(text)) ?? undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function send(url: URL, options: RequestInit): Promise<Response> {
+  return fetch(url, options).catch((error: Error) => {
+    throw toNoAnswer(url.host, error);
+  });
+}
+
+async function discard(response: Response): Promise<void> {
+  await response.body?.cancel().catch(() => undefined);
+}
+
+async function readBody(response: Response): Promise<Buffer> {
+  const { host } = new URL(response.url);
+  const chunks: Uint8Array[] = [];
+  let size = 0;
+  try {
+    for await (const chunk of response.body ?? []) {
+      size += chunk.length;
+      if (size > MAX_ANSWER_BYTES) break;
+      chunks.push(chunk);
+    }
+  } catch (error) {
+    throw toNoAnswer(host, error as Error);
+  }
+  if (size > MAX_ANSWER_BYTES) throw new RegistryError(`${host} sent an answer above 1 MiB`);
+  return Buffer.concat(chunks);
+}
+
+function toNoAnswer(host: string, error: Error): RegistryError {
+  const { code = error.name } = (error.cause ?? {}) as { code?: string };
+  return new RegistryError(`${host} did not answer (${code})`, { cause: error });
+}

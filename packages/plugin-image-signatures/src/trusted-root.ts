@@ -1,0 +1,62 @@
+import { mkdtemp, readFile, rm } from "node:fs/promises";
+import { createRequire } from "node:module";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import type { Logger } from "@gatewright/core";
+import { TrustedRoot } from "@sigstore/protobuf-specs";
+import { type TrustMaterial, toTrustMaterial } from "@sigstore/verify";
+import { type Config, needsPublicRoot } from "./config.ts";
+
+/** The service that publishes the trusted root of Sigstore's public instance. */
+export const TUF_MIRROR = "https://tuf-repo-cdn.sigstore.dev";
+
+const REFRESH_MS = 3_600_000;
+const START_MS = 3_000;
+
+/** Returns the public trusted root that `@sigstore/tuf` had at its release. */
+export function readPackagedRoot(): TrustMaterial {
+  const seeds = createRequire(import.meta.url)("@sigstore/tuf/seeds.json");
+  return parseRoot(Buffer.from(seeds[TUF_MIRROR].targets["trusted_root.json"], "base64"));
+}
+
+/**
+ * Returns a function that returns the current trusted root. Reviews never wait for Sigstore: the public root begins as
+ * the packaged one, and is refreshed in the background until `signal` aborts.
+ */
+export async function openTrustedRoot(
+  config: Config,
+  log: Logger,
+  signal: AbortSignal,
+): Promise<() => TrustMaterial> {
+  if (!needsPublicRoot(config)) {
+    const root = parseRoot(config.trustedRoot ? await readFile(config.trustedRoot) : "{}");
+    return () => root;
+  }
+  let root = readPackagedRoot();
+  const refresh = async () => {
+    try {
+      root = await downloadRoot();
+    } catch (err) {
+      log.warn({ err, url: TUF_MIRROR }, "Cannot refresh the trusted root; keeping the last one.");
+    }
+  };
+  const timer = setInterval(() => void refresh(), REFRESH_MS);
+  signal.addEventListener("abort", () => clearInterval(timer));
+  await Promise.race([refresh(), delay(START_MS, undefined, { ref: false })]);
+  return () => root;
+}
+
+async function downloadRoot(): Promise<TrustMaterial> {
+  const { getTrustedRoot } = await import("@sigstore/tuf");
+  const cachePath = await mkdtemp(join(tmpdir(), "gatewright-tuf-"));
+  try {
+    return toTrustMaterial(await getTrustedRoot({ cachePath, mirrorURL: TUF_MIRROR }));
+  } finally {
+    await rm(cachePath, { recursive: true, force: true });
+  }
+}
+
+function parseRoot(text: Buffer | string): TrustMaterial {
+  return toTrustMaterial(TrustedRoot.fromJSON(JSON.parse(text.toString())));
+}

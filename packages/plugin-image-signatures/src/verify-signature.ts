@@ -1,0 +1,75 @@
+import { createPublicKey } from "node:crypto";
+import { matchesGlob } from "@gatewright/core";
+import { bundleFromJSON } from "@sigstore/bundle";
+import { type TrustMaterial, toSignedEntity, Verifier } from "@sigstore/verify";
+import type { Signer } from "./config.ts";
+
+/** The type of the statement that `cosign sign` signs. `cosign attest` signs statements of other types. */
+export const SIGNATURE_PREDICATE = "https://sigstore.dev/cosign/sign/v1";
+
+/** A signature with everything that its verification needs. Nothing in it is trusted. */
+export interface Signature {
+  /** A Sigstore bundle in its JSON form. */
+  readonly bundle: object;
+  /** In cosign's older format: the signed text in base64. */
+  readonly payload?: string;
+}
+
+/**
+ * Verifies without the network that a signer signed a digest.
+ *
+ * @returns the parts of the signature that the verification needed
+ * @throws Error with the reason, if the signer did not sign the digest
+ */
+export function verifySignature(
+  signature: Signature,
+  digest: string,
+  { publicKey, issuer, identity = "" }: Signer,
+  root: TrustMaterial,
+): Signature {
+  // A key needs no log. Certificates are removed, because this verifier would not check their time.
+  const withKey = { ...signature.bundle, verificationMaterial: { publicKey: { hint: "key" } } };
+  const needed = publicKey === undefined ? signature : { ...signature, bundle: withKey };
+  const bundle = bundleFromJSON(needed.bundle);
+  const payload = Buffer.from(signature.payload ?? "", "base64");
+  if (!listSignedDigests(bundle.content, payload).includes(digest)) {
+    throw new Error("an attestation, or a signature of another image");
+  }
+  const entity = toSignedEntity(bundle, payload);
+  if (publicKey !== undefined) {
+    const key = { publicKey: createPublicKey(publicKey), validFor: () => true };
+    const thresholds = { tlogThreshold: 0, ctlogThreshold: 0, timestampThreshold: 0 };
+    new Verifier({ ...root, publicKey: () => key }, thresholds).verify(entity);
+    return needed;
+  }
+  // The library's own policy would treat the identity as a regular expression without anchors.
+  const { subjectAlternativeName = "", extensions } =
+    new Verifier(root).verify(entity).identity ?? {};
+  if (extensions?.issuer !== issuer || !matchesIdentity(identity, subjectAlternativeName)) {
+    throw new Error(`signed by ${subjectAlternativeName} of ${extensions?.issuer}`);
+  }
+  return needed;
+}
+
+/** Returns the digests in the text that the signature covers. */
+function listSignedDigests(
+  content: ReturnType<typeof bundleFromJSON>["content"],
+  payload: Buffer,
+): unknown[] {
+  if (content.$case === "messageSignature") {
+    const { critical } = JSON.parse(payload.toString());
+    const isSignature = critical.type === "cosign container image signature";
+    return isSignature ? [critical.image["docker-manifest-digest"]] : [];
+  }
+  if (content.dsseEnvelope.payloadType !== "application/vnd.in-toto+json") return [];
+  const { predicateType, subject } = JSON.parse(content.dsseEnvelope.payload.toString());
+  if (predicateType !== SIGNATURE_PREDICATE) return [];
+  return subject.map(({ digest }: { digest: { sha256: string } }) => `sha256:${digest.sha256}`);
+}
+
+/** Compares both sides of the first `@` separately, because a branch can have the name `x@refs/heads/main`. */
+export function matchesIdentity(pattern: string, identity: string): boolean {
+  if (!pattern.includes("@")) return matchesGlob(pattern, identity);
+  const parts = identity.split(/@(.*)/s, 2);
+  return pattern.split(/@(.*)/s, 2).every((part, index) => matchesGlob(part, parts[index] ?? ""));
+}
