@@ -56,6 +56,9 @@ for name in kube-controller-manager kube-scheduler; do
 done
 
 # ---- nodes: node 1 has the network of this machine, and node 2 its own
+# Tests can start a registry without TLS at this address.
+mkdir -p "$cache/nodes/registries/$nodes.1:5000"
+printf 'server = "%s"\n[host."%s"]\n' "http://$nodes.1:5000"{,} >"$cache/nodes/registries/$nodes.1:5000/hosts.toml"
 for node in 1 2; do
   name=node-$node ip=$nodes.$node folder=$cache/nodes/$node
   # `ip netns exec` would hide the cgroups.
@@ -93,6 +96,8 @@ state = '$sockets/$name'
   address = '$sockets/$name.sock'
 [plugins.'io.containerd.cri.v1.images'.pinned_images]
   sandbox = 'registry.k8s.io/pause:3.10'
+[plugins.'io.containerd.cri.v1.images'.registry]
+  config_path = '$cache/nodes/registries'
 [plugins.'io.containerd.cri.v1.runtime']
   restrict_oom_score_adj = true # root can lack CAP_SYS_RESOURCE
 [plugins.'io.containerd.cri.v1.runtime'.cni]

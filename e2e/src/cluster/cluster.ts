@@ -19,6 +19,8 @@ interface ClusterCommands {
   cutPower?: string;
   /** Restarts kube-apiserver with the flags in `APISERVER_FLAGS`. */
   restartApiServer?: string;
+  /** An address of this machine from which the nodes pull images without TLS. */
+  registry?: string;
 }
 
 /**
@@ -49,6 +51,7 @@ export async function openCluster(): Promise<ClusterCommands> {
       loadImage: `source ${scripts}/common.sh && load_images`,
       cutPower: `${scripts}/down.sh && ${scripts}/up.sh`,
       restartApiServer: `source ${scripts}/common.sh && stop kube-apiserver && ${scripts}/up.sh`,
+      registry: "172.30.0.1:5000",
     };
   }
   const context = await sh("kubectl config current-context");

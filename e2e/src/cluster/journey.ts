@@ -2,13 +2,15 @@
  * Installs Gatewright in a real cluster, and does what users and operators do. `npm run test:cluster` runs this file.
  * While each step runs, other clients create Pods. `--grep TEXT` selects steps.
  */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import type { ClusterConnection } from "@gatewright/core";
 import { connectCluster } from "@gatewright/kubernetes";
-import { requireProgram } from "@gatewright/test-infra";
+import { requireProgram, requireSigningTools } from "@gatewright/test-infra";
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
@@ -399,6 +401,84 @@ describe("Gatewright in a cluster", function () {
       if (commands.cutPower === undefined) this.skip();
       await sh(commands.cutPower);
       await untilHealthy();
+    },
+    ["failed"],
+  );
+
+  step(
+    "only signed images run, also after a power cut without the registry",
+    async function () {
+      const { registry, cutPower } = commands;
+      if (registry === undefined || cutPower === undefined) return this.skip();
+      const { cosign, crane } = await requireSigningTools(this);
+      const server = spawn(crane, ["registry", "serve", "--address", registry], {
+        stdio: "ignore",
+      });
+      const stopped = once(server, "close");
+      const web = `${registry}/shop/web`;
+      const kubectl = "kubectl --namespace signed";
+      const getPod = (path: string) => `${kubectl} get pods --output jsonpath='{.items[*]${path}}'`;
+      try {
+        await waitUntil(() => run(`${crane} catalog --insecure ${registry} && echo up`), {
+          what: "the registry",
+        });
+        const digest = await run(`
+          export COSIGN_PASSWORD=
+          docker save --output busybox.tar busybox:1.37
+          ${crane} push --insecure busybox.tar ${web}:1 >&2
+          ${crane} mutate --insecure --label signed=no --tag ${web}:2 ${web}:1 >&2
+          ${cosign} generate-key-pair >&2
+          ${cosign} sign --yes --key cosign.key --use-signing-config=false --tlog-upload=false --allow-http-registry ${web}:1 >&2
+          ${crane} digest --insecure ${web}:1`);
+        const rules = [{ images: [web], signedBy: [{ publicKey: await run("cat cosign.pub") }] }];
+        await install((config) => {
+          config.webhooks["pods.example.com"].plugins.push({
+            plugin: "@gatewright/plugin-image-signatures",
+            config: { rules, allowUnsigned: ["docker.io/library"], plainHttp: [registry] },
+          });
+        });
+        await run(`
+          kubectl rollout status deployment/gatewright --namespace ${namespace}
+          kubectl delete namespace signed --ignore-not-found
+          kubectl create namespace signed`);
+        // API servers keep their connections to the old replicas for some time.
+        await delay(10_000);
+        await expectFailure(`${kubectl} run unsigned --image ${web}:2`, /has no signature/);
+        // Only this node gets the image before the registry stops.
+        const pod = {
+          nodeSelector: { "kubernetes.io/hostname": "node-2" },
+          terminationGracePeriodSeconds: 1,
+        };
+        await run(`
+          ${kubectl} create deployment web --image ${web}:1 --replicas 0 -- sleep 3600
+          ${kubectl} patch deployment web --patch '${JSON.stringify({ spec: { replicas: 1, template: { spec: pod } } })}'
+          ${kubectl} rollout status deployment/web --timeout 120s`);
+        expect(await run(getPod(".spec.containers[0].image"))).to.equal(`${web}:1@${digest}`);
+
+        server.kill();
+        await stopped;
+        await sh(cutPower);
+        await waitUntil(
+          () => run(`${getPod(".status.containerStatuses[0].restartCount")} | grep '[1-9]'`),
+          {
+            what: "the restart of the signed container",
+            timeoutMs: 300_000,
+          },
+        );
+        await untilHealthy();
+        // The restarted server reviews the new Pod.
+        await run(`${kubectl} delete pods --all`);
+        await waitUntil(() => run(`${getPod(".status.phase")} | grep -x Running`), {
+          what: "a new Pod with the signed image",
+          timeoutMs: 300_000,
+        });
+        expect(await run(getPod(".spec.containers[0].image"))).to.equal(`${web}:1@${digest}`);
+        await expectFailure(`${kubectl} run new --image ${web}:2`, /5000 did not answer/);
+      } finally {
+        server.kill();
+      }
+      await run("kubectl delete namespace signed");
+      await install();
     },
     ["failed"],
   );
