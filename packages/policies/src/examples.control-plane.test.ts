@@ -1,77 +1,257 @@
+import { readFileSync } from "node:fs";
 import type { KubernetesObject } from "@gatewright/core";
 import { getPlural } from "@gatewright/core/internal";
 import { useControlPlane } from "@gatewright/test-infra/shared-control-plane";
+import { admit, createFakeCluster, creates, updates } from "@gatewright/testing";
 import { type ApiResponse, type ControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
-import { before, describe, it } from "mocha";
+import { after, before, describe, it } from "mocha";
+import { parse } from "yaml";
+import { createAdmissionPolicies } from "../../cli/src/api-server/admission-policies.ts";
+import { parseConfig } from "../../cli/src/config-file/parse-config.ts";
 import { type Policy, readPolicies } from "../test/policies.ts";
 
 const LABEL = "gatewright.dev/example";
-const policies = await readPolicies();
+/** A namespace without policies. */
+const PLAIN = "plain";
+const policies = (await readPolicies()).filter(({ celText }) => celText !== undefined);
+const edgeCases = parse(readFileSync(new URL("../test/edge-cases.yaml", import.meta.url), "utf8")) as {
+  images: string[];
+  pods: object[];
+  services: object[];
+};
 
-/** Each CEL policy is enforced in a namespace of its own, and must give the answers of the plugin beside it. */
-describe("CEL policies in the documentation, on a real API server", () => {
+const pod = (spec: object, metadata: object = {}): KubernetesObject => ({
+  ...{ apiVersion: "v1", kind: "Pod", metadata: { name: "web", ...metadata }, spec },
+});
+const podWith = (image: string, metadata?: object) =>
+  pod({ containers: [{ name: "web", image }] }, metadata);
+
+/** Returns the objects in the examples of a policy and its neighbors, and the edge cases. */
+function listObjects({ area, example: own, celText = "" }: Policy): KubernetesObject[] {
+  const examples = area === "objects" ? [own] : policies.filter((one) => one.area === area).map((one) => one.example);
+  const objects = [
+    ...examples.flatMap(({ allowed = [], denied = [], changed = [] }) => [
+      ...allowed,
+      ...[...denied, ...changed].flatMap(({ apply }) => apply ?? []),
+    ]),
+    ...(area === "images" ? edgeCases.images.map((image) => podWith(image)) : []),
+    ...(area === "network" ? [] : edgeCases.pods.map((spec) => pod(spec))),
+    ...(area === "network" ? edgeCases.services : []).map((spec) => ({
+      ...{ apiVersion: "v1", kind: "Service", metadata: { name: "web" } },
+      spec: { ports: [{ port: 80 }], ...spec },
+    })),
+  ];
+  const unique = [...new Map(objects.map((one) => [JSON.stringify(one), one])).values()];
+  return celText.includes("\npatch:") ? unique : unique.flatMap(withDeployment);
+}
+
+/** Each configuration is enforced in a namespace of its own. */
+describe("policies with runs: api-server, on a real API server", () => {
   let plane: ControlPlane;
+  let installed = 0;
+  const compared = { allowed: 0, denied: 0, warned: 0, changed: 0 };
   before(async () => {
     plane = await useControlPlane(import.meta.filename);
+    await createNamespace(PLAIN, {});
+  });
+  after(() => console.log(`      compared with ${installed} configurations: ${JSON.stringify(compared)}`));
+
+  const cases = new Map<Policy, Case[]>();
+  before("install the policies", async () => {
+    for (const policy of policies) {
+      const { config, otherConfigs = [] } = policy.example;
+      const own: Case[] = [];
+      for (const one of [config, ...otherConfigs]) own.push(await install(policy, { config: one }));
+      cases.set(policy, own);
+    }
+    await waitForPolicies();
   });
 
-  for (const { name, cel, example } of policies) {
-    if (cel === undefined) continue;
-    it(`the CEL policy of ${name} gives the answers in the example`, async () => {
-      for (const object of cel) expectSuccess(await apply(limitTo(name, object)));
-      await createNamespaces(name, example);
-      for (const { apply: applied, message } of example.denied ?? []) {
-        for (const object of withDeployment(applied ?? expect.fail())) {
-          const { status, text } = await waitForPolicy(object, name, ({ status }) => status >= 400);
-          expect(status, `${message} ${text}`).to.be.within(400, 499);
-        }
+  for (const policy of policies) {
+    it(`${policy.name} gives the answers of its plugin, with each configuration`, async () => {
+      const outcomes = new Set<string>();
+      for (const one of cases.get(policy) ?? []) {
+        for (const object of listObjects(policy)) outcomes.add(await compare(one, object));
       }
-      for (const { apply: object, to } of example.changed ?? []) {
-        const answer = await waitForPolicy(object, name, ({ body }) => includes(body, to));
-        expect(answer.body).to.containSubset(to);
-      }
-      for (const { apply: object, to } of [
-        ...(example.denied ?? []).map(({ apply }) => ({ apply, to: {} })),
-        ...(example.changed ?? []),
-      ]) {
+      expect([...outcomes]).to.include.oneOf(["denied", "changed"]);
+      const [first = expect.fail()] = cases.get(policy) ?? [];
+      const { denied = [], changed = [] } = policy.example;
+      for (const { apply: object } of [...denied, ...changed]) {
         if (object?.kind !== "Pod") continue;
-        const answer = await createMirrorPod(object, name);
+        const [plain, answer] = [await createMirrorPod(object, PLAIN), await createMirrorPod(object, first.namespace)];
         expectSuccess(answer);
-        expect(includes(answer.body, to), "a mirror Pod").to.equal(includes(object, to));
-      }
-      // The denials and changes above have shown that the policy is in effect.
-      for (const object of (example.allowed ?? []).flatMap(withDeployment)) {
-        expectSuccess(await apply(object, { namespace: name, dryRun: true }));
+        expect(toComparable(answer.body), "a mirror Pod").to.deep.equal(toComparable(plain.body));
       }
     });
   }
 
-  /** Limits the binding of a CEL policy to the namespaces with a label. */
-  function limitTo(name: string, object: KubernetesObject): KubernetesObject {
-    const { spec } = object as { spec?: { policyName?: string; matchResources?: object } };
-    if (spec?.policyName === undefined) return object;
-    const namespaceSelector = { matchLabels: { [LABEL]: name } };
-    const matchResources = { ...spec.matchResources, namespaceSelector };
-    return { ...object, spec: { ...spec, matchResources } };
+  const named = (name: string) => policies.find((one) => one.name === name) ?? expect.fail();
+  const compareAll = async (one: Case, objects: KubernetesObject[]) => {
+    const outcomes = [];
+    for (const object of objects) outcomes.push(await compare(one, object));
+    return outcomes.join(" ");
+  };
+
+  it("applies enforcement, podTemplates and exceptions as the server does", async () => {
+    const exception = { namespace: "case-*", name: "old", reason: "a test", until: "2999-12-31" };
+    const settings: [object, string][] = [
+      [{ enforcement: "warn" }, "warned warned warned warned warned"],
+      [{ enforcement: "audit" }, "allowed allowed allowed allowed allowed"],
+      [{ podTemplates: "warn" }, "denied warned denied warned denied"],
+      [{ podTemplates: "off" }, "denied allowed denied allowed denied"],
+      [{ exceptions: [exception] }, "denied denied allowed allowed allowed"],
+      [{ exceptions: [{ ...exception, namespace: "case" }] }, "denied denied denied denied denied"],
+      // The exception ends after the manifests were created.
+      [{ exceptions: [{ ...exception, until: "2020-01-01" }] }, "denied denied denied denied denied"],
+    ];
+    const all = [];
+    for (const [entry, expected] of settings) {
+      all.push({ one: await install(named("no-latest-tag"), entry), expected });
+    }
+    await waitForPolicies();
+    // Users cannot extend an exception with this field.
+    const creationTimestamp = "2019-01-01T00:00:00Z";
+    const owner = { apiVersion: "apps/v1", kind: "ReplicaSet", name: "old-5d4", uid: "1", controller: true };
+    const objects = [
+      ...["web", "old"].flatMap((name) => withDeployment(podWith("nginx", { name, creationTimestamp }))),
+      podWith("nginx", { labels: { "pod-template-hash": "5d4" }, ownerReferences: [owner] }),
+    ];
+    for (const { one, expected } of all) expect(await compareAll(one, objects)).to.equal(expected);
+  });
+
+  it("reviews CronJobs, ephemeral containers and resized Pods, and lets old Pods change", async () => {
+    const resources = { requests: { cpu: "1", memory: "1Gi" }, limits: { memory: "2Gi" } };
+    const old = pod({ containers: [{ name: "web", image: "nginx", resources }] }, { name: "older" });
+    const withOld = (name: string) => {
+      const { example, ...policy } = named(name);
+      return install({ ...policy, example: { existing: [old] } }, { config: example.config });
+    };
+    const tags = await withOld("no-latest-tag");
+    const mirror = await withOld("registry-mirror");
+    const ratio = await withOld("limit-request-ratio");
+    await waitForPolicies();
+    const template = { spec: { restartPolicy: "Never", containers: [{ name: "a", image: "nginx" }] } };
+    const spec = { schedule: "@daily", jobTemplate: { spec: { template } } };
+    const cronJob = { apiVersion: "batch/v1", kind: "CronJob", metadata: { name: "a" }, spec };
+    const labelled = { ...old, metadata: { name: "older", labels: { a: "b" } } };
+    expect(await compareAll(tags, [cronJob, labelled])).to.equal("denied allowed");
+    const patch = ({ namespace }: Case, subresource: string, spec: object) =>
+      plane.request(`${pathOf("Pod", namespace)}/older/${subresource}?dryRun=All`, {
+        ...{ method: "PATCH", contentType: "application/strategic-merge-patch+json", body: { spec } },
+      });
+    const debug = { ephemeralContainers: [{ name: "debug", image: "nginx" }] };
+    expect((await patch(tags, "ephemeralcontainers", debug)).text).to.contain("nginx has no version");
+    expect((await patch(mirror, "ephemeralcontainers", debug)).body).to.containSubset({
+      spec: {
+        containers: [{ image: "nginx" }],
+        ephemeralContainers: [{ image: "mirror.example.com/docker/library/nginx" }],
+      },
+    });
+    const resize = { containers: [{ name: "web", resources: { limits: { memory: "3Gi" } } }] };
+    expect((await patch(ratio, "resize", resize)).text).to.contain("at most 2 times the request");
+  });
+
+  it("applies selectors, match conditions and the default exclusions", async () => {
+    const webhook = {
+      objectSelector: { matchExpressions: [{ key: "app", operator: "NotIn", values: ["example"] }] },
+      matchConditions: [{ name: "a", expression: "object.metadata.name != 'skipped'" }],
+    };
+    const { namespace } = await install(named("no-latest-tag"), {}, webhook);
+    await createNamespace("gatewright-system", { [LABEL]: namespace });
+    await waitForPolicies();
+    const statuses = [];
+    for (const object of [
+      ...withDeployment(podWith("nginx")),
+      ...withDeployment(podWith("nginx", { labels: { app: "other" } })),
+      podWith("nginx", { labels: { app: "example" } }),
+      podWith("nginx", { name: "skipped" }),
+      podWith("nginx", { namespace: "gatewright-system" }),
+    ]) {
+      statuses.push((await apply(object, namespace, true)).status);
+    }
+    expect(statuses).to.deep.equal([403, 201, 403, 403, 201, 201, 201]);
+  });
+
+  type Case = Awaited<ReturnType<typeof install>>;
+
+  /** Creates a namespace with the existing objects of the example, and applies the manifests of a configuration file. */
+  async function install({ name, example }: Policy, entry: object, webhook: object = {}) {
+    const namespace = `case-${++installed}`;
+    const labels = { ...example.namespaceLabels, [LABEL]: namespace };
+    const objects = [await createNamespace(namespace, labels)];
+    for (const object of example.existing ?? []) {
+      const labelled = object.kind === "Namespace" ? { ...object, metadata: { ...object.metadata, labels } } : object;
+      expectSuccess(await apply(labelled, namespace));
+    }
+    const plugins = [{ plugin: `@gatewright/policies/${name}`, runs: "api-server", ...entry }];
+    const namespaceSelector = { matchLabels: { [LABEL]: namespace } };
+    const settings = { podTemplates: "deny", namespaceSelector, plugins, ...webhook };
+    const file = { cluster: {}, webhooks: { [`${namespace}.example.com`]: settings } };
+    const config = await parseConfig(JSON.stringify(file), import.meta.filename);
+    for (const object of (await createAdmissionPolicies(config, Date.parse("2019-01-01"))).objects) {
+      expectSuccess(await apply(object as KubernetesObject, namespace));
+    }
+    return { namespace, objects, webhooks: config.options.webhooks };
   }
 
-  /** Creates the objects that are older than the policy. Then a label enforces the policy in their namespaces. */
-  async function createNamespaces(
-    name: string,
-    { existing = [], namespaceLabels }: Policy["example"],
-  ) {
-    const metadata = { name, ...(namespaceLabels && { labels: namespaceLabels }) };
-    const objects = [{ apiVersion: "v1", kind: "Namespace", metadata }, ...existing];
-    for (const object of objects) expectSuccess(await apply(object, { namespace: name }));
+  /** Waits until the API server uses all policies. It loads those of one kind together. */
+  async function waitForPolicies() {
+    const validating = await install(named("no-node-ports"), {});
+    const mutating = await install(named("zone-spread"), {});
+    const service = named("no-node-ports").example.denied?.[0]?.apply ?? expect.fail();
+    const labelled = podWith("nginx", { labels: { app: "a" } });
     await waitUntil(
-      async () => (await plane.request(`${pathOf("ServiceAccount", name)}/default`)).status === 200,
-      { what: `the service account of ${name}` },
+      async () =>
+        (await apply(service, validating.namespace, true)).status === 403 &&
+        (await apply(labelled, mutating.namespace, true)).text.includes("ScheduleAnyway"),
+      { what: "the policies" },
     );
-    for (const object of objects.filter(({ kind }) => kind === "Namespace")) {
-      const labels = { ...object.metadata?.labels, [LABEL]: name };
-      expectSuccess(await apply({ ...object, metadata: { ...object.metadata, labels } }));
+  }
+
+  /** Expects the same answer for an object from the API server and from the plugin, and returns its kind. */
+  async function compare({ namespace: own, objects, webhooks }: Case, object: KubernetesObject) {
+    const { kind, apiVersion, metadata: { name, namespace = own } = {} } = object;
+    const answer = await apply(object, own, true);
+    // The plugin gets the object with the defaults of the API server.
+    const complete = await addDefaults(object);
+    const sent = { ...complete, metadata: { ...complete.metadata, namespace } };
+    const old = await plane.request(`${pathOf(kind, namespace, apiVersion)}/${name}`);
+    const request = old.status === 200 ? updates(old.body as KubernetesObject, sent) : creates(sent);
+    const result = await admit(webhooks, request, { cluster: createFakeCluster({ objects }) });
+    const facts = `${JSON.stringify(object)} in ${own}: ${answer.text.slice(0, 600)}`;
+    expect(answer.text, "an error in CEL").not.to.match(/resulted in error|failed expression/i);
+    expect(answer.status < 300 ? 200 : answer.status, facts).to.equal(result.allowed ? 200 : 403);
+    const isWarned = result.warnings.length > 0;
+    expect(String(answer.headers["warning"]).includes("AdmissionPolicy"), facts).to.equal(isWarned);
+    const isChanged = JSON.stringify(result.object) !== JSON.stringify(request.object);
+    if (result.allowed && kind === "Pod" && old.status !== 200) {
+      const expected = isChanged ? await addDefaults(result.object as KubernetesObject) : complete;
+      expect(toComparable(answer.body), facts).to.deep.equal(toComparable(expected));
     }
+    const outcome = !result.allowed ? "denied" : isWarned ? "warned" : isChanged ? "changed" : "allowed";
+    compared[outcome]++;
+    return outcome;
+  }
+
+  const completed = new Map<string, KubernetesObject>();
+  async function addDefaults({ metadata, ...rest }: KubernetesObject): Promise<KubernetesObject> {
+    const { name = "", labels = {}, annotations = {}, ownerReferences = [] } = metadata ?? {};
+    const object = { ...rest, metadata: { name, labels, annotations, ownerReferences } };
+    const key = JSON.stringify(object);
+    if (!completed.has(key)) {
+      const answer = await plane.request(`${pathOf(rest.kind, PLAIN, rest.apiVersion)}?dryRun=All`, { body: object });
+      expectSuccess(answer);
+      completed.set(key, answer.body as KubernetesObject);
+    }
+    return completed.get(key) ?? expect.fail();
+  }
+
+  async function createNamespace(name: string, labels: Record<string, string>) {
+    const answer = await apply({ apiVersion: "v1", kind: "Namespace", metadata: { name, labels } }, name);
+    expectSuccess(answer);
+    expectSuccess(await apply({ apiVersion: "v1", kind: "ServiceAccount", metadata: { name: "default" } }, name));
+    return answer.body as KubernetesObject;
   }
 
   /** Sends the request of a kubelet that runs this Pod as a static Pod. */
@@ -85,65 +265,43 @@ describe("CEL policies in the documentation, on a real API server", () => {
     });
   }
 
-  /** Applies an object as a dry run, and again while the API server does not use a new policy yet. */
-  async function waitForPolicy(
-    object: KubernetesObject,
-    namespace: string,
-    isExpected: (answer: ApiResponse) => boolean,
-  ): Promise<ApiResponse> {
-    let answer: ApiResponse | undefined;
-    const request = async () =>
-      isExpected((answer = await apply(object, { namespace, dryRun: true })));
-    await waitUntil(request, { what: "the answer of the policy" }).catch(() => {});
-    return answer ?? expect.fail();
-  }
-
-  function pathOf(kind: string, namespace: string, apiVersion = "v1"): string {
-    const isNamespaced = !/^(?:Namespace|\w+AdmissionPolicy(?:Binding)?)$/.test(kind);
-    const root = apiVersion.includes("/") ? `/apis/${apiVersion}` : `/api/${apiVersion}`;
-    return `${root}${isNamespaced ? `/namespaces/${namespace}` : ""}/${getPlural(kind)}`;
-  }
-
-  function apply(
-    { apiVersion, kind, metadata, ...rest }: KubernetesObject,
-    { namespace = "default", dryRun = false } = {},
-  ): Promise<ApiResponse> {
+  function apply(body: KubernetesObject, namespace: string, dryRun = false): Promise<ApiResponse> {
+    const { apiVersion, kind, metadata } = body;
     const path = `${pathOf(kind, metadata?.namespace ?? namespace, apiVersion)}/${metadata?.name}`;
     const query = `?fieldManager=kubectl&force=true${dryRun ? "&dryRun=All" : ""}`;
-    const body = { apiVersion, kind, metadata, ...rest };
     return plane.request(`${path}${query}`, {
       ...{ method: "PATCH", contentType: "application/apply-patch+yaml", body },
     });
   }
 });
 
+function pathOf(kind: string, namespace: string, apiVersion = "v1"): string {
+  const isNamespaced = !/^(?:Namespace|\w+AdmissionPolicy(?:Binding)?)$/.test(kind);
+  const root = apiVersion.includes("/") ? `/apis/${apiVersion}` : `/api/${apiVersion}`;
+  return `${root}${isNamespaced ? `/namespaces/${namespace}` : ""}/${getPlural(kind)}`;
+}
+
+/** Returns the fields of a Pod that policies change, without the random name of its token's volume. */
+function toComparable(pod: unknown): unknown {
+  const { metadata: { labels, annotations } = {}, spec } = pod as KubernetesObject;
+  return JSON.parse(JSON.stringify({ labels, annotations, spec }).replaceAll(/kube-api-access-\w+/g, ""));
+}
+
 /** Returns the object, and for a Pod also a Deployment with the same Pod. */
 function withDeployment(object: KubernetesObject): KubernetesObject[] {
-  if (object.kind !== "Pod") return [object];
+  const { spec } = object as { spec?: { restartPolicy?: string } };
+  if (object.kind !== "Pod" || spec?.restartPolicy !== undefined) return [object];
   const { name, namespace, labels, annotations } = object.metadata ?? {};
   const metadata = { labels: { app: "example", ...labels }, ...(annotations && { annotations }) };
   const deployment = {
     apiVersion: "apps/v1",
     kind: "Deployment",
     metadata: { name, namespace, labels },
-    spec: {
-      selector: { matchLabels: { app: "example" } },
-      template: { metadata, spec: (object as { spec?: object }).spec },
-    },
+    spec: { selector: { matchLabels: { app: metadata.labels.app } }, template: { metadata, spec } },
   };
   return [object, deployment as KubernetesObject];
 }
 
 function expectSuccess({ status, text }: ApiResponse): void {
   expect(status, text).to.be.within(200, 299);
-}
-
-/** Returns whether an object has at least these fields. */
-function includes(actual: unknown, expected: object): boolean {
-  try {
-    expect(actual).to.containSubset(expected);
-    return true;
-  } catch {
-    return false;
-  }
 }

@@ -3,7 +3,7 @@ import { basename, dirname, join } from "node:path/posix";
 import type { Plugin } from "@gatewright/core";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { stringify } from "yaml";
+import { parse, stringify } from "yaml";
 import { type Policy, readPolicies } from "../test/policies.ts";
 
 const root = join(import.meta.dirname, "..");
@@ -38,7 +38,7 @@ interface Option {
 }
 
 /** Returns the page of a policy: its configuration, an example, and the CEL policy that does the same. */
-function toPage({ name, source, plugin, example, cel, celText }: Policy): string {
+function toPage({ name, source, plugin, example, celText }: Policy): string {
   const { config = {}, namespaceLabels } = example;
   const { config: schema, description } = plugin.definition;
   const { properties = {}, required = [] } = (schema ?? {}) as {
@@ -89,7 +89,7 @@ function toPage({ name, source, plugin, example, cel, celText }: Policy): string
           yaml(changed.to),
         ]),
     "## Without a webhook",
-    ...(celText === undefined ? [] : [describeCel(cel), fence("yaml", celText)]),
+    ...(celText === undefined ? [] : [describeCel(celText, source), fence("yaml", celText)]),
     ...(example.cel === undefined ? [] : [example.cel.trim()]),
     "## Source",
     `[${file}](../${source}) is also an example for [plugins of your own](../../core/README.md#a-plugin).${describeImports(source)}`,
@@ -106,10 +106,10 @@ function describeImports(source: string): string {
   return files.length === 0 ? "" : ` It uses ${files.join(", ")}.`;
 }
 
-function describeCel(cel: Policy["cel"]): string {
-  const isMutating = cel?.some(({ kind }) => kind === "MutatingAdmissionPolicy");
-  const version = isMutating ? "1.36" : "1.30";
-  return `From Kubernetes ${version} on, the API server can enforce this policy itself, without Gatewright:`;
+function describeCel(text: string, source: string): string {
+  const { patch, include, since = patch === undefined ? "1.30" : "1.36" } = parse(text) as Record<string, string | undefined>;
+  const shared = include === undefined ? "" : `, with [${include}](../${join(dirname(source), include)})`;
+  return `From Kubernetes ${since} on, [\`runs: api-server\`](../README.md#without-a-server) uses this CEL${shared}:`;
 }
 
 describe("documentation of the policies", () => {
@@ -121,7 +121,7 @@ describe("documentation of the policies", () => {
       const configured = (plugin as (config?: object) => Plugin)(example.config);
       expect(configured.config).to.equal(example.config);
       expect(example.denied ?? example.changed, "an example").to.have.length.above(0);
-      expect(policy.cel ?? example.cel, "a CEL policy, or the reason why there is none").to.be.ok;
+      expect(policy.celText ?? example.cel, "a CEL policy, or the reason why there is none").to.be.ok;
       expectFile(`docs/${name}.md`, toPage(policy));
     });
   }
@@ -141,8 +141,8 @@ describe("documentation of the policies", () => {
     const lists = Object.entries(AREAS).map(([area, title]) => {
       const rows = policies
         .filter((policy) => policy.area === area)
-        .map(({ name, plugin, cel }) => {
-          const mark = name === "pod-security" ? "built in" : cel === undefined ? "no" : "with CEL";
+        .map(({ name, plugin, celText }) => {
+          const mark = name === "pod-security" ? "built in" : celText === undefined ? "no" : "yes";
           return `| [${name}](docs/${name}.md) | ${plugin.definition.description} | ${mark} |`;
         });
       return [

@@ -1,12 +1,14 @@
 import { globSync, readFileSync, existsSync } from "node:fs";
 import { basename, join } from "node:path";
 import type { KubernetesObject, PluginFactory } from "@gatewright/core";
-import { parse, parseAllDocuments } from "yaml";
+import { parse } from "yaml";
 
 /** Objects that users apply, and the expected answers: the file `<policy>.example.yaml`. */
 export interface Example {
   /** The policy's configuration. */
   config?: object;
+  /** More configurations, with which the plugin and the API server must also agree. */
+  otherConfigs?: object[];
   /** For the page: facts that users need before they enforce the policy. */
   note?: string;
   /** For the page: settings of the webhook, such as `namespaceSelector`. @default `podTemplates` for Pods */
@@ -37,8 +39,7 @@ export interface Policy {
   readonly source: string;
   readonly plugin: PluginFactory;
   readonly example: Example;
-  /** Objects that make the API server itself enforce the policy, if that is possible. */
-  readonly cel: KubernetesObject[] | undefined;
+  /** The file `<policy>.cel.yaml`, if the API server itself can enforce the policy. */
   readonly celText: string | undefined;
 }
 
@@ -57,7 +58,6 @@ export async function readPolicies(): Promise<Policy[]> {
         ...{ name: basename(source, ".ts"), area: source.split("/")[1] ?? "", source, plugin },
         example: parse(readFileSync(join(root, file), "utf8")) as Example,
         celText,
-        cel: celText && parseAllDocuments(celText).map((one) => one.toJS() as KubernetesObject),
       } as Policy;
     }),
   );

@@ -15,7 +15,8 @@ export interface LoadConfigOptions {
 
 /**
  * Reads a YAML configuration file, imports its plugins, and returns the options for `createServer`. Plugins and
- * relative paths are resolved from the file's folder. `gatewright.schema.json` describes each key.
+ * relative paths are resolved from the file's folder. `gatewright.schema.json` describes each key. Plugins with
+ * `runs: api-server` are left out.
  *
  * @throws ConfigurationError with all mistakes, each with file, line, column and pointer
  * @example
@@ -28,7 +29,7 @@ export async function loadConfigFile(
 ): Promise<ServerOptions> {
   const inspected = await inspectConfigFile(path, { env: process.env, ...options });
   const { file, registration } = inspected;
-  let loaded = inspected.options;
+  let loaded = requireServer(inspected);
   if (file.reports !== undefined) {
     const { withReports } = await import("../reports/with-reports.ts");
     loaded = withReports(loaded, { ...file.reports, registration });
@@ -36,6 +37,18 @@ export async function loadConfigFile(
   if (file.inspector === undefined) return loaded;
   const { withInspector } = await import("@gatewright/inspector");
   return withInspector(loaded, file.inspector.port);
+}
+
+/**
+ * Returns the options of the server of a configuration file.
+ *
+ * @throws ConfigurationError if the API server runs all plugins
+ */
+export function requireServer({ server, path, locate }: InspectedConfigFile): ServerOptions {
+  if (server !== undefined) return server;
+  const message =
+    "all plugins have runs: api-server, so there is no server and no webhook: apply the output of gatewright manifests";
+  throw new ConfigurationError([locate({ code: "GW_CONFIG_INVALID", pointer: "/webhooks", message })], path);
 }
 
 /**

@@ -1,5 +1,5 @@
 import { parse } from "node:path";
-import { ConfigurationError, type ServerOptions } from "@gatewright/core";
+import { ConfigurationError, type PluginEntry, type ServerOptions, type WebhookOptions } from "@gatewright/core";
 import {
   type ConfigurationIssue,
   createIssue,
@@ -11,10 +11,22 @@ import {
 } from "@gatewright/core/internal";
 import { importPlugin, type PluginSource } from "./import-plugin.ts";
 
-/** The webhooks of a configuration file, and the issues that were found in them. */
+/** A plugin in a configuration file. */
+export interface FileEntry {
+  /** The place in the file, such as `/webhooks/a.example.com/plugins/0`. */
+  readonly pointer: string;
+  /** The value of the key `plugin`. */
+  readonly specifier: string;
+  /** Whether the plugin has `runs: api-server`. */
+  readonly inApiServer: boolean;
+  /** The plugin's webhook, without other plugins. */
+  readonly alone: ServerOptions["webhooks"];
+}
+
+/** The plugins of a configuration file, and the issues that were found in them. */
 export interface FileWebhooks {
   /** Valid only if there are no issues. */
-  readonly webhooks: ServerOptions["webhooks"];
+  readonly entries: readonly FileEntry[];
   readonly issues: readonly ConfigurationIssue[];
 }
 
@@ -32,7 +44,7 @@ export async function loadFileWebhooks(
   const { webhooks: listed, cluster } = isRecord(file) ? file : {};
   const issues: ConfigurationIssue[] = [];
   // The file's schema reports this mistake.
-  if (!isRecord(listed)) return { webhooks: {}, issues };
+  if (!isRecord(listed)) return { entries: [], issues };
   // The JSON Schemas of the plugins' configurations, by the pointer of the plugin.
   const schemas = new Map<string, unknown>();
   const skipped = new Set<string>();
@@ -43,7 +55,7 @@ export async function loadFileWebhooks(
     return name !== undefined;
   };
   const loadEntry = async (entry: unknown, pointer: string): Promise<unknown> => {
-    const { plugin: specifier, config, ...settings } = isRecord(entry) ? entry : {};
+    const { plugin: specifier, config, runs: _runs, ...settings } = isRecord(entry) ? entry : {};
     // The file's schema reports entries without a plugin.
     if (typeof specifier !== "string" || specifier === "") return undefined;
     // The package of a skipped plugin can be missing on this machine.
@@ -58,19 +70,26 @@ export async function loadFileWebhooks(
     schemas.set(pointer, plugin.definition.config);
     return { ...settings, plugin };
   };
-  const entries: [string, unknown][] = [];
+  const entries: FileEntry[] = [];
+  const pairs: [string, unknown][] = [];
   for (const [name, webhook] of Object.entries(listed)) {
     if (!isRecord(webhook) || !Array.isArray(webhook["plugins"])) {
-      entries.push([name, webhook]);
+      pairs.push([name, webhook]);
       continue;
     }
     const plugins: unknown[] = [];
     for (const [index, entry] of webhook["plugins"].entries()) {
-      plugins.push(await loadEntry(entry, toJsonPointer("webhooks", name, "plugins", index)));
+      const pointer = toJsonPointer("webhooks", name, "plugins", index);
+      const loaded = await loadEntry(entry, pointer);
+      plugins.push(loaded);
+      if (loaded === undefined) continue;
+      const { plugin: specifier, runs } = entry as { plugin: string; runs?: string };
+      const alone = { [name]: { ...webhook, plugins: [loaded as PluginEntry] } };
+      entries.push({ pointer, specifier, inApiServer: runs === "api-server", alone });
     }
-    entries.push([name, { ...webhook, plugins }]);
+    pairs.push([name, { ...webhook, plugins }]);
   }
-  const webhooks = Object.fromEntries(entries) as ServerOptions["webhooks"];
+  const webhooks = Object.fromEntries(pairs) as ServerOptions["webhooks"];
   try {
     const loaded = await loadWebhooks(webhooks, silentLogger);
     if (cluster === undefined) issues.push(...missingCluster(loaded));
@@ -104,12 +123,16 @@ export async function loadFileWebhooks(
       ),
     );
   }
-  if (skip.length === 0 || issues.length > 0) return { webhooks, issues };
-  const remaining = Object.entries(webhooks).flatMap(([name, webhook]) => {
-    const plugins = webhook.plugins.filter((one) => one !== undefined);
-    return plugins.length === 0 ? [] : [[name, { ...webhook, plugins }]];
-  });
-  return { webhooks: Object.fromEntries(remaining), issues };
+  return { entries, issues };
+}
+
+/** Returns the webhooks with only these plugins. */
+export function joinEntries(entries: readonly FileEntry[]): ServerOptions["webhooks"] {
+  const webhooks: Record<string, WebhookOptions> = {};
+  for (const [name, one] of entries.flatMap(({ alone }) => Object.entries(alone))) {
+    webhooks[name] = { ...one, plugins: [...(webhooks[name]?.plugins ?? []), ...one.plugins] };
+  }
+  return webhooks;
 }
 
 /** An example value from a plugin's JSON Schema, and the configuration key of this value. */

@@ -2,7 +2,7 @@ import { resolve } from "node:path";
 import { ConfigurationError, type ServerOptions } from "@gatewright/core";
 import { type ConfigurationIssue, createIssue, validateSchema } from "@gatewright/core/internal";
 import type { PluginSource } from "./import-plugin.ts";
-import { loadFileWebhooks } from "./load-plugins.ts";
+import { type FileEntry, joinEntries, loadFileWebhooks } from "./load-plugins.ts";
 import { type Environment, parseYaml } from "./parse-yaml.ts";
 import { type ConfigFile, configFileSchema } from "./schema.ts";
 import {
@@ -20,8 +20,11 @@ export interface InspectedConfigFile {
   readonly path: string;
   /** The checked content, without defaults. */
   readonly file: ConfigFile;
-  /** The options of `createServer` from this file. */
+  /** The options of `createServer` with all plugins, for commands that review objects themselves. */
   readonly options: ServerOptions;
+  /** The options of the server in a cluster, without the plugins that the API server runs. Undefined if none remains. */
+  readonly server: ServerOptions | undefined;
+  readonly entries: readonly FileEntry[];
   /** How the webhooks are registered, by the server or by another tool. */
   readonly registration: FileRegistration;
   /** The Secret in which the server stores its certificate; undefined for other kinds of certificates. */
@@ -58,20 +61,27 @@ export async function parseConfig(
   }
   const path = resolve(named);
   const source = { file: path, importPlugin };
-  const { webhooks, issues } = await loadFileWebhooks(parsed.value, source, skip);
+  const { entries, issues } = await loadFileWebhooks(parsed.value, source, skip);
   const found = validateSchema(configFileSchema, parsed.value, "");
   const reported = new Set(found.map(({ pointer }) => pointer));
   found.push(...issues.filter(({ pointer }) => !reported.has(pointer)));
   if (found.length === 0) found.push(...findContradictions(parsed.value as ConfigFile));
+  if (found.length === 0 && entries.some(({ inApiServer }) => inApiServer)) {
+    const { findApiServerIssues } = await import("../api-server/find-issues.ts");
+    found.push(...(await findApiServerIssues(entries)));
+  }
   if (found.length > 0) {
     throw new ConfigurationError(found.map(parsed.locate).toSorted(byPlace), named);
   }
   const file = parsed.value as ConfigFile;
+  const served = entries.filter(({ inApiServer }) => !inApiServer);
   return {
     text,
     path,
     file,
-    options: toServerOptions(file, webhooks, path),
+    options: toServerOptions(file, joinEntries(entries), path),
+    server: served.length === 0 ? undefined : toServerOptions(file, joinEntries(served), path),
+    entries,
     registration: registrationSettings(file),
     secretName: certificateSettings(file)?.secret.name,
     locate: parsed.locate,

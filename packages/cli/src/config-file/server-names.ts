@@ -13,6 +13,7 @@ export interface ServerNames {
     url?: string;
   } | null;
   tls?: { secret?: { name?: string } | null } | null;
+  webhooks?: Record<string, { plugins?: ({ runs?: string } | null)[] } | null> | null;
 }
 
 /**

@@ -11,7 +11,7 @@ import type { Inspection } from "@gatewright/doctor";
 
 /** Result of `gatewright doctor`: the findings, and notes about objects that could not be checked. */
 export interface Report extends Inspection {
-  /** Sentences about what could not be checked. */
+  /** Hints, and sentences about what could not be checked. */
   readonly notes: readonly string[];
   /** Number of findings below `--severity`. */
   readonly hidden: number;

@@ -15,7 +15,7 @@ export function manifestsCommand(terminal: Terminal): Command {
   const command = new Command("manifests")
     .summary("write the manifests that install the server")
     .description(
-      "Writes the manifests that install the server of a configuration file: Namespace, ServiceAccount, RBAC for the plugins, ConfigMap, Deployment, Service, PodDisruptionBudget and NetworkPolicy. No cluster is needed.",
+      "Writes the manifests that install the server of a configuration file: Namespace, ServiceAccount, RBAC for the plugins, ConfigMap, Deployment, Service, PodDisruptionBudget and NetworkPolicy. Plugins with `runs: api-server` become admission policies. No cluster is needed.",
     )
     .addOption(configOption())
     .option("--image <image>", "the server's image; overrides deployment.image of the file")
@@ -65,9 +65,9 @@ async function write(terminal: Terminal, { config, image, output, outputDir }: M
   }
   const { planInstallation } = await import("./plan-installation.ts");
   const { render } = await import("./formats.ts");
-  const { installation, heading, warnings } = await planInstallation(terminal, config, image);
-  for (const warning of warnings) terminal.stderr.write(`${warning}\n`);
-  const files = await render(output, installation, heading);
+  const plan = await planInstallation(terminal, config, image);
+  for (const warning of plan.warnings) terminal.stderr.write(`${warning}\n`);
+  const files = await render(output, plan);
   if (outputDir === undefined) {
     for (const text of files.values()) terminal.stdout.write(text);
     return;

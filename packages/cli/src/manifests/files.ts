@@ -41,7 +41,7 @@ export function kustomizeBase(heading: string, objects: readonly ManifestObject[
     apiVersion: "kustomize.config.k8s.io/v1beta1",
     kind: "Kustomization",
     resources: [...files.keys()],
-    configMapGenerator,
+    ...(configMapGenerator.length > 0 && { configMapGenerator }),
   };
   return new Map([
     ["kustomization.yaml", comment(heading) + yamlText(kustomization)],

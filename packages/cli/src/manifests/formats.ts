@@ -1,9 +1,9 @@
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import { version } from "../terminal/program.ts";
 import { type Files, kustomizeBase, yamlStream } from "./files.ts";
-import type { Installation } from "./installation.ts";
 import { manifests } from "./manifests.ts";
 import { configMapPrefix } from "./objects/config-map.ts";
+import type { Plan } from "./plan-installation.ts";
 
 export type Format = "yaml" | "kustomize" | "helm";
 
@@ -11,23 +11,28 @@ export type Format = "yaml" | "kustomize" | "helm";
  * Returns the files that install a server in a cluster, as plain YAML, a kustomize base or a Helm chart. Plain YAML is
  * one file, `manifests.yaml`.
  *
- * @throws CommandError for a Helm chart with plugin files
+ * @throws CommandError for a Helm chart with plugin files or admission policies
  */
 export async function render(
   format: Format,
-  installation: Installation,
-  heading: string,
+  { installation, policies, heading }: Omit<Plan, "warnings">,
 ): Promise<Files> {
   switch (format) {
-    case "yaml":
-      return new Map([["manifests.yaml", yamlStream(heading, manifests(installation))]]);
-    case "kustomize":
+    case "yaml": {
+      const objects = [...policies, ...(installation ? manifests(installation) : [])];
+      return new Map([["manifests.yaml", yamlStream(heading, objects)]]);
+    }
+    case "kustomize": {
       // kustomize adds its own hash to the name, which also covers the configuration of an overlay.
-      return kustomizeBase(
-        heading,
-        manifests({ ...installation, configMapName: configMapPrefix(installation.name) }),
-      );
+      const server = installation && { ...installation, configMapName: configMapPrefix(installation.name) };
+      return kustomizeBase(heading, [...policies, ...(server ? manifests(server) : [])]);
+    }
     case "helm": {
+      if (installation === undefined || policies.length > 0) {
+        const message =
+          "a Helm chart cannot have plugins with runs: api-server, because its values cannot change their CEL: use --output yaml or kustomize";
+        throw new CommandError(message, exitCodes.wrongUsage);
+      }
       if (Object.keys(installation.pluginFiles ?? {}).length > 0) {
         const message =
           "a Helm chart cannot contain plugin files: add each plugin to the image as a package";
@@ -35,10 +40,10 @@ export async function render(
       }
       const { helmChart } = await import("./helm/helm-chart.ts");
       const { readPolicies } = await import("../config-file/policies.ts");
-      const policies = [...(await readPolicies())].filter(
+      const addable = [...(await readPolicies())].filter(
         ([, { reads, writes }]) => reads === undefined && writes === undefined,
       );
-      const names = policies.map(([name]) => name);
+      const names = addable.map(([name]) => name);
       return helmChart(heading, installation, version(), names);
     }
   }

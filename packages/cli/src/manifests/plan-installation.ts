@@ -1,9 +1,10 @@
 import { readFile } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
 import { ConfigurationError } from "@gatewright/core";
-import { describeServer, type ServerDescription } from "@gatewright/core/internal";
+import { type ConfigurationIssue, describeServer, type ServerDescription } from "@gatewright/core/internal";
 import { forbiddenExclusions } from "@gatewright/kubernetes/registration";
 import { asObject } from "@gatewright/doctor/model";
+import { createAdmissionPolicies } from "../api-server/admission-policies.ts";
 import { inspectConfigFile } from "../config-file/load-config-file.ts";
 import type { InspectedConfigFile } from "../config-file/parse-config.ts";
 import type { ConfigFile } from "../config-file/schema.ts";
@@ -12,6 +13,7 @@ import { shellQuote } from "../terminal/output.ts";
 import { version } from "../terminal/program.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { DASHBOARD_LABELS, type Installation, type Labelled } from "./installation.ts";
+import type { ManifestObject } from "./manifest.ts";
 import { getConfigMapName } from "./objects/config-map.ts";
 import { egressRules } from "./objects/network-policy.ts";
 import { getAccess } from "./rbac.ts";
@@ -25,7 +27,10 @@ import {
 
 /** Result of `planInstallation`: the checked settings of an installation, and warnings about the configuration file. */
 export interface Plan {
-  readonly installation: Installation;
+  /** Undefined if the API server runs all plugins. */
+  readonly installation: Installation | undefined;
+  /** The admission policies and bindings of the plugins with `runs: api-server`. */
+  readonly policies: readonly ManifestObject[];
   /** Comment for the top of the output: the source of the objects, and which objects are missing. */
   readonly heading: string;
   /** One line for each warning, with file, line and column. */
@@ -48,12 +53,27 @@ export async function planInstallation(
   const inspected = await inspectConfigFile(resolve(cwd, config), {
     importPlugin: (name) => import(name),
   });
+  const { objects: policies, warnings: ofPolicies } = await createAdmissionPolicies(inspected);
+  const format = (issues: readonly ConfigurationIssue[]) =>
+    issues
+      .map(inspected.locate)
+      .map(({ line, column, pointer, message }) => `${config}:${line}:${column}: ${pointer}: warning: ${message}`);
+  const file = shellQuote(basename(config));
+  const heading = [
+    `Created by gatewright manifests -c ${file}. To change the manifests, change that file and run the command again.`,
+    ...(policies.length === 0
+      ? []
+      : [`kubectl apply does not delete the admission policies of removed plugins. To find them, run:\n  gatewright status -c ${file}`]),
+  ].join("\n");
+  if (inspected.server === undefined) {
+    return { installation: undefined, policies, heading, warnings: format(ofPolicies) };
+  }
   const named = image ?? inspected.file.deployment?.image ?? getPublishedImage(inspected.file);
   const { errors, warnings } = checkInstallation(inspected.file, named);
   if (errors.length > 0 || named === undefined) {
     throw new ConfigurationError(errors.map(inspected.locate), config);
   }
-  const description = await describeServer(inspected.options);
+  const description = await describeServer(inspected.server);
   const installation = await createInstallation(inspected, description, named);
   const forbidden = installation.registers
     ? forbiddenExclusions(description.endpoints, installation.namespace)
@@ -62,13 +82,9 @@ export async function planInstallation(
   if (issues.length > 0) throw new ConfigurationError(issues.map(inspected.locate), config);
   return {
     installation,
-    heading: getHeading(basename(config), installation),
-    warnings: [...warnings, ...checkPluginConfigs(inspected)]
-      .map(inspected.locate)
-      .map(
-        ({ line, column, pointer, message }) =>
-          `${config}:${line}:${column}: ${pointer}: warning: ${message}`,
-      ),
+    policies,
+    heading: `${heading}\n${getHeading(basename(config), installation)}`,
+    warnings: format([...warnings, ...checkPluginConfigs(inspected), ...ofPolicies]),
   };
 }
 
@@ -109,7 +125,7 @@ function getHeading(
     needed.length === 0
       ? ""
       : `\nThe Pods start when these objects exist in the namespace ${namespace}: ${[...new Set(needed)].join(", ")}.`;
-  return `Created by gatewright manifests -c ${shellQuote(file)}. To change the manifests, change that file and run the command again.\n${registration}${missing}${callers}`;
+  return `${registration}${missing}${callers}`;
 }
 
 /** Defaults for fields of `deployment` in the configuration file. */

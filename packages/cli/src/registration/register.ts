@@ -23,7 +23,7 @@ import {
   setUnregistered,
   writeConfigurations,
 } from "@gatewright/kubernetes/registration";
-import { inspectConfigFile } from "../config-file/load-config-file.ts";
+import { inspectConfigFile, requireServer } from "../config-file/load-config-file.ts";
 import type { InspectedConfigFile } from "../config-file/parse-config.ts";
 import { readCaFile } from "./read-ca-file.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
@@ -110,7 +110,7 @@ export async function planRegistration(
   const inspected = await inspectConfigFile(resolve(cwd, config), {
     importPlugin: (name) => import(name),
   });
-  const description = await describeServer(inspected.options);
+  const description = await describeServer(requireServer(inspected));
   const { registration } = inspected;
   const settings = registrationSettings(registration, { namespace });
   const endpoints = [...description.endpoints, reachabilityEndpoint(settings.name)];

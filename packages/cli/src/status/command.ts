@@ -15,7 +15,7 @@ export function statusCommand(terminal: Terminal): Command {
   const command = new Command("status")
     .summary("show whether the server works, and what is wrong")
     .description(
-      "Shows the state of a server in a cluster: replicas, registration, certificates and whether each caBundle verifies them, caches, exceptions that end soon, and the denials and errors of the last hour by plugin. It changes nothing, and needs no configuration file.",
+      "Shows the state of a server in a cluster: replicas, registration, certificates and whether each caBundle verifies them, caches, exceptions that end soon, admission policies, and the denials and errors of the last hour by plugin. It changes nothing, and needs no configuration file.",
     )
     .addOption(outputOption())
     .action((options: StatusOptions) => run(terminal, options));
@@ -27,10 +27,13 @@ export function statusCommand(terminal: Terminal): Command {
 async function run(terminal: Terminal, options: StatusOptions): Promise<void> {
   const { readStatus } = await import("./read-status.ts");
   const { connectToPods } = await import("./pod-client.ts");
+  const { readPolicyStatus } = await import("../api-server/installed-policies.ts");
   const server = await selectServer(terminal, options);
-  const rows = await withCluster(terminal, options, (connection, say) => {
+  const rows = await withCluster(terminal, options, async (connection, say) => {
     say(`reading the status of ${server.namespace}/${server.name}`);
-    return readStatus(connection, connectToPods(terminal, options), server);
+    const { rows, hasServer } = await readPolicyStatus(terminal, connection, server);
+    if (!hasServer) return rows;
+    return [...(await readStatus(connection, connectToPods(terminal, options), server)), ...rows];
   });
   const paint = createColors(terminal);
   await writeOutput(terminal, options.output, rows, () => ({

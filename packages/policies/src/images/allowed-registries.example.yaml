@@ -1,3 +1,6 @@
+otherConfigs:
+  - { registries: [docker.io] }
+  - { registries: ["registry.example.com:5000/shop", docker.io/bitnami] }
 config:
   registries: [registry.example.com, docker.io/library]
 existing:

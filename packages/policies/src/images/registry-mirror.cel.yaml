@@ -1,45 +1,26 @@
-apiVersion: admissionregistration.k8s.io/v1
-kind: MutatingAdmissionPolicy
-metadata:
-  name: registry-mirror
-spec:
-  matchConstraints:
-    resourceRules:
-      - apiGroups: [""]
-        apiVersions: [v1]
-        resources: [pods]
-        operations: [CREATE]
-  matchConditions:
-    # A kubelet creates only mirror Pods of its static Pods, which run already.
-    - name: not-by-kubelet
-      expression: "!('system:nodes' in request.userInfo.groups)"
-  reinvocationPolicy: IfNeeded
-  variables:
-    # Images without a slash are official images of Docker. But Istio replaces the image `auto`, and `sha256:…` is the id of
-    # an image on the node.
-    - name: official
-      expression: >-
-        (object.spec.containers + object.spec.?initContainers.orValue([])).map(c, c.image)
-        .filter(image, !image.contains('/') && image != 'auto' && !image.startsWith('sha256:'))
-  mutations:
-    - patchType: ApplyConfiguration
-      applyConfiguration:
-        expression: >-
-          Object{spec: Object.spec{
-            containers: object.spec.containers.filter(c, c.image in variables.official)
-              .map(c, Object.spec.containers{
-                name: c.name, image: 'mirror.example.com/docker/library/' + c.image
-              }),
-            initContainers: object.spec.?initContainers.orValue([])
-              .filter(c, c.image in variables.official)
-              .map(c, Object.spec.initContainers{
-                name: c.name, image: 'mirror.example.com/docker/library/' + c.image
-              })
-          }}
----
-apiVersion: admissionregistration.k8s.io/v1
-kind: MutatingAdmissionPolicyBinding
-metadata:
-  name: registry-mirror
-spec:
-  policyName: registry-mirror
+include: image.cel.yaml
+affects: [allowed-registries]
+variables:
+  # For each new image: the registries that contain it, unless it is in a mirror already.
+  - name: registries
+    expression: >-
+      variables.repositories.map(repository, variables.config.mirrors.map(one, string(one)).filter(registry,
+        repository.startsWith(registry + '/') &&
+        !variables.config.mirrors.exists(one, repository.startsWith(variables.config.mirrors[one] + '/'))))
+  - name: mirrored
+    expression: >-
+      variables.registries.transformList(i, found, found.size() == 0 ? '' :
+        variables.config.mirrors[found.max()] + variables.fullNames[i].substring(found.max().size()))
+  - name: fields
+    expression: >-
+      ['initContainers', 'containers', 'ephemeralContainers'].map(key,
+        object.spec[?key].orValue([]).transformList(i, c,
+          variables.isNew || !variables.containers[1].exists(old, old.name == c.name && old.?image == c.?image),
+          {'path': '/spec/' + key + '/' + string(i) + '/image', 'image': string(c.?image.orValue(''))})).flatten() +
+      object.spec.?volumes.orValue([]).transformList(i, v, variables.isNew,
+        {'path': '/spec/volumes/' + string(i) + '/image/reference', 'image': string(v.?image.?reference.orValue(''))})
+patch: >-
+  variables.fields.filter(field,
+    field.image in variables.newImages && variables.mirrored[variables.newImages.indexOf(field.image)] != '')
+  .map(field, JSONPatch{
+    op: 'replace', path: field.path, value: variables.mirrored[variables.newImages.indexOf(field.image)]})

@@ -1,5 +1,7 @@
 config:
   mirrors: { docker.io: mirror.example.com/docker }
+otherConfigs:
+  - { mirrors: { docker.io: quay.io/hub, docker.io/library: mirror.example.com, registry.example.com: quay.io/own } }
 note: >
   [allowed-registries](allowed-registries.md) reviews the changed image. If you use both policies, also allow the
   mirror. If users must use the mirror, allow only the mirror: this policy does not change other names of a registry, such
@@ -24,4 +26,3 @@ changed:
       spec: { containers: [{ name: web, image: "sha256:4bc60a1e" }] }
     to:
       spec: { containers: [{ image: "sha256:4bc60a1e" }] }
-cel: This CEL policy changes only official images of Docker, such as `nginx`.

@@ -1,5 +1,9 @@
 config:
   allowed: [192.0.2.10]
+otherConfigs:
+  - {}
+  - { allowed: [192.0.2.5/24, "2001:db8::/32"] }
+  - { allowed: ["::/0"] }
 note: >
   Users who may change `services/status` can do the same with the address of a load balancer. The ClusterRoles `edit` and
   `admin` do not allow this.

@@ -1,23 +1,13 @@
-apiVersion: admissionregistration.k8s.io/v1
-kind: ValidatingAdmissionPolicy
-metadata:
-  name: no-node-ports
-spec:
-  matchConstraints:
-    resourceRules:
-      - apiGroups: [""]
-        apiVersions: [v1]
-        resources: [services]
-        operations: [CREATE, UPDATE]
-  validations:
-    # Services that are older than the policy can still change.
-    - expression: object.spec.type != 'NodePort' || oldObject != null && oldObject.spec.type == 'NodePort'
-      message: "NodePort is not allowed: use ClusterIP with an Ingress"
----
-apiVersion: admissionregistration.k8s.io/v1
-kind: ValidatingAdmissionPolicyBinding
-metadata:
-  name: no-node-ports
-spec:
-  policyName: no-node-ports
-  validationActions: [Deny]
+variables:
+  - name: hasNodePorts
+    expression: >-
+      variables.objects.map(one, one.spec.type == 'NodePort' ||
+        one.spec.type == 'LoadBalancer' && !variables.config.allowLoadBalancers &&
+        (one.spec.?allocateLoadBalancerNodePorts.orValue(true) ||
+          one.spec.?ports.orValue([]).exists(port, has(port.nodePort))))
+validations:
+  # Services that are older than the policy can still change.
+  - expression: "!variables.hasNodePorts[0] || !variables.isNew && variables.hasNodePorts[1]"
+    messageExpression: >-
+      object.spec.type == 'NodePort' ? 'NodePort is not allowed: use ClusterIP with an Ingress'
+      : 'allocateLoadBalancerNodePorts must be false, and no port can have a nodePort'

@@ -1,3 +1,5 @@
+otherConfigs:
+  - { allowLoadBalancers: false }
 note: >
   A Service of type LoadBalancer also opens ports on the nodes, even if no load balancer is created for it. To limit this
   type, use [load-balancer-classes](load-balancer-classes.md). With `externalTrafficPolicy: Local`, load balancers always have

@@ -1,5 +1,7 @@
 config:
   labels: [team, cost-center]
+otherConfigs:
+  - { labels: [kubernetes.io/metadata.name, absent] }
 note: >
   If you change the labels of a namespace, only its new Pods get them.
 namespaceLabels: { team: shop, cost-center: "4711" }

@@ -1,3 +1,6 @@
+otherConfigs:
+  - { labels: { app: ["ex*", ""] } }
+  - { labels: { team: [s.op, search] }, resources: [apps/v1/deployments, v1/services] }
 config:
   labels: { team: ["*"], stage: [dev, test, prod] }
 allowed:

@@ -1,45 +1,28 @@
-apiVersion: admissionregistration.k8s.io/v1
-kind: MutatingAdmissionPolicy
-metadata:
-  name: graceful-shutdown
-spec:
-  matchConstraints:
-    resourceRules:
-      - apiGroups: [""]
-        apiVersions: [v1]
-        resources: [pods]
-        operations: [CREATE]
-  reinvocationPolicy: Never
-  matchConditions:
-    # A kubelet creates only mirror Pods of its static Pods, which run already.
-    - name: not-by-kubelet
-      expression: "!('system:nodes' in request.userInfo.groups)"
-    # The Pods of Jobs have another restart policy, and get no requests. Some Pods must end at once.
-    - name: serves-requests
-      expression: object.spec.restartPolicy == 'Always' && object.spec.terminationGracePeriodSeconds > 0
-    - name: needs-sleep
-      expression: object.spec.containers.exists(c, !has(c.lifecycle) || !has(c.lifecycle.preStop))
-  mutations:
-    - patchType: ApplyConfiguration
-      applyConfiguration:
-        expression: >-
-          Object{spec: Object.spec{
-            terminationGracePeriodSeconds: object.spec.terminationGracePeriodSeconds + 10,
-            containers: object.spec.containers
-              .filter(c, !has(c.lifecycle) || !has(c.lifecycle.preStop))
-              .map(c, Object.spec.containers{
-                name: c.name,
-                lifecycle: Object.spec.containers.lifecycle{
-                  preStop: Object.spec.containers.lifecycle.preStop{
-                    sleep: Object.spec.containers.lifecycle.preStop.sleep{seconds: 10}
-                  }
-                }
-              })
-          }}
----
-apiVersion: admissionregistration.k8s.io/v1
-kind: MutatingAdmissionPolicyBinding
-metadata:
-  name: graceful-shutdown
-spec:
-  policyName: graceful-shutdown
+matchConditions:
+  # The Pods of Jobs have another restart policy, and get no requests. Some Pods must end at once.
+  - name: serves-requests
+    expression: object.spec.restartPolicy == 'Always' && object.spec.terminationGracePeriodSeconds != 0
+  - name: needs-sleep
+    expression: object.spec.containers.exists(c, !c.?lifecycle.?preStop.hasValue())
+variables:
+  # The seconds for which each hook sleeps, also with commands such as `sleep 1m`.
+  - name: sleeps
+    expression: >-
+      (object.spec.?initContainers.orValue([]) + object.spec.containers).map(c,
+        int(c.?lifecycle.?preStop.?sleep.?seconds.orValue(
+          c.?lifecycle.?preStop.?exec.?command.orValue([]).map(word, string(word)).join(' ')
+          .findAll(r'\bsleep +[0-9]+[smh]?')
+          .map(one, int(one.find('[0-9]+')) * (one.endsWith('h') ? 3600 : one.endsWith('m') ? 60 : 1)).sum())))
+patch: >-
+  object.spec.containers.transformList(i, c, !has(c.lifecycle),
+    JSONPatch{op: 'add', path: '/spec/containers/' + string(i) + '/lifecycle', value: {}}) +
+  object.spec.containers.transformList(i, c, !c.?lifecycle.?preStop.hasValue(), JSONPatch{
+    op: 'add', path: '/spec/containers/' + string(i) + '/lifecycle/preStop',
+    value: {'sleep': {'seconds': variables.config.sleepSeconds}}}) +
+  (has(object.metadata.annotations) ? [] : [JSONPatch{op: 'add', path: '/metadata/annotations', value: {}}]) +
+  ('gatewright.dev/graceful-shutdown' in object.metadata.?annotations.orValue({}) ? [] : [
+    JSONPatch{op: 'add', path: '/metadata/annotations/gatewright.dev~1graceful-shutdown',
+      value: string(variables.config.sleepSeconds) + 's'},
+    JSONPatch{op: 'add', path: '/spec/terminationGracePeriodSeconds',
+      value: (variables.sleeps + [int(object.spec.terminationGracePeriodSeconds)]).max() +
+        int(variables.config.sleepSeconds)}])

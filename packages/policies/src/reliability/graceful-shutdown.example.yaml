@@ -1,5 +1,7 @@
 config:
   sleepSeconds: 10
+otherConfigs:
+  - {}
 note: >
   The API server needs version 1.30 or newer, which has the field `sleep`.
 
@@ -16,4 +18,3 @@ changed:
       spec:
         terminationGracePeriodSeconds: 40
         containers: [{ name: web, lifecycle: { preStop: { sleep: { seconds: 10 } } } }]
-cel: This CEL policy does not read the hooks of other containers.

@@ -1,5 +1,8 @@
 config:
   probes: [readinessProbe, livenessProbe]
+otherConfigs:
+  - {}
+  - { probes: [startupProbe], ignoredContainers: ["w*"] }
 note: >
   Many ready-made containers have no readiness probe, such as `kube-rbac-proxy` and `cert-manager-controller`. Istio adds
   the probe of `istio-proxy` only to Pods. List such containers in `ignoredContainers`.

@@ -1,51 +1,24 @@
-apiVersion: admissionregistration.k8s.io/v1
-kind: MutatingAdmissionPolicy
-metadata:
-  name: zone-spread
-spec:
-  matchConstraints:
-    resourceRules:
-      - apiGroups: [""]
-        apiVersions: [v1]
-        resources: [pods]
-        operations: [CREATE]
-  reinvocationPolicy: IfNeeded
-  matchConditions:
-    # A kubelet creates only mirror Pods of its static Pods, which run already.
-    - name: not-by-kubelet
-      expression: "!('system:nodes' in request.userInfo.groups)"
-    # The Pods of Jobs have another restart policy, and often exchange much data.
-    - name: is-no-job
-      expression: object.spec.restartPolicy == 'Always'
-    - name: has-no-constraints
-      expression: >-
-        has(object.metadata.labels) && object.spec.?topologySpreadConstraints.orValue([]).size() == 0
-  variables:
-    # StatefulSets and many operators add labels with the index and the name of the Pod.
-    - name: labels
-      expression: >-
-        object.metadata.labels.transformMap(key, value,
-          key != 'apps.kubernetes.io/pod-index' && object.metadata.?name != optional.of(value), value)
-  mutations:
-    - patchType: JSONPatch
-      jsonPatch:
-        # With a constraint of its own, a Pod loses the scheduler's default constraints, which also spread over nodes.
-        expression: >-
-          variables.labels.size() == 0 ? [] : [JSONPatch{
-            op: 'add',
-            path: '/spec/topologySpreadConstraints',
-            value: ['topology.kubernetes.io/zone', 'kubernetes.io/hostname'].map(topologyKey,
-              {
-                'maxSkew': dyn(1),
-                'topologyKey': dyn(topologyKey),
-                'whenUnsatisfiable': dyn('ScheduleAnyway'),
-                'labelSelector': dyn({'matchLabels': variables.labels})
-              })
-          }]
----
-apiVersion: admissionregistration.k8s.io/v1
-kind: MutatingAdmissionPolicyBinding
-metadata:
-  name: zone-spread
-spec:
-  policyName: zone-spread
+matchConditions:
+  # The Pods of Jobs have another restart policy, and often exchange much data.
+  - name: is-no-job
+    expression: object.spec.restartPolicy == 'Always'
+  - name: has-no-constraints
+    expression: has(object.metadata.labels) && object.spec.?topologySpreadConstraints.orValue([]).size() == 0
+variables:
+  # StatefulSets and many operators add labels with the index and the name of the Pod.
+  - name: labels
+    expression: >-
+      object.metadata.labels.transformMap(key, value,
+        key != 'apps.kubernetes.io/pod-index' && object.metadata.?name != optional.of(value), value)
+# With a constraint of its own, a Pod loses the scheduler's default constraints, which also spread over nodes.
+patch: >-
+  variables.labels.size() == 0 ? [] : [JSONPatch{
+    op: 'add',
+    path: '/spec/topologySpreadConstraints',
+    value: ['topology.kubernetes.io/zone', 'kubernetes.io/hostname'].map(topologyKey, {
+      'maxSkew': dyn(1),
+      'topologyKey': dyn(topologyKey),
+      'whenUnsatisfiable': dyn('ScheduleAnyway'),
+      'labelSelector': dyn({'matchLabels': variables.labels})
+    })
+  }]

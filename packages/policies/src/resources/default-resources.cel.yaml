@@ -1,46 +1,25 @@
-apiVersion: admissionregistration.k8s.io/v1
-kind: MutatingAdmissionPolicy
-metadata:
-  name: default-resources
-spec:
-  matchConstraints:
-    resourceRules:
-      - apiGroups: [""]
-        apiVersions: [v1]
-        resources: [pods]
-        operations: [CREATE]
-  reinvocationPolicy: IfNeeded
-  matchConditions:
-    # A kubelet creates only mirror Pods of its static Pods, which run already.
-    - name: not-by-kubelet
-      expression: "!('system:nodes' in request.userInfo.groups)"
-    # Such a Pod has resources for all its containers together.
-    - name: no-shared-resources
-      expression: "!has(object.spec.resources)"
-  mutations:
-    - patchType: ApplyConfiguration
-      applyConfiguration:
-        expression: |
-          Object{spec: Object.spec{
-            containers: object.spec.containers.map(c, Object.spec.containers{
-              name: c.name,
-              resources: Object.spec.containers.resources{
-                requests: {
-                  'cpu': c.resources.?requests.?cpu.orValue('100m'),
-                  'memory': c.resources.?requests.?memory.orValue('128Mi')
-                },
-                // A limit must not be lower than the request.
-                limits: {'memory': c.resources.?limits.?memory.orValue(
-                  quantity(c.resources.?requests.?memory.orValue('0'))
-                    .isGreaterThan(quantity('256Mi')) ? c.resources.requests.memory : '256Mi'
-                )}
-              }
-            })
-          }}
----
-apiVersion: admissionregistration.k8s.io/v1
-kind: MutatingAdmissionPolicyBinding
-metadata:
-  name: default-resources
-spec:
-  policyName: default-resources
+affects: [required-resources, limit-request-ratio]
+matchConditions:
+  # Such a Pod has resources for all its containers together.
+  - name: no-shared-resources
+    expression: "!has(object.spec.resources)"
+variables:
+  # The requests, and the limits. The exact name has priority over patterns, and `b*` over `*`.
+  - name: defaults
+    expression: >-
+      ['requests', 'limits'].map(kind, [variables.config.namespaces.map(one, string(one)).filter(one,
+        request.namespace.matches(variables.patterns[one]) && kind in variables.config.namespaces[one])]
+      .map(found, found.size() == 0 ? dyn({}) :
+        variables.config.namespaces[request.namespace in found ? request.namespace : found.max()][kind])[0])
+# A limit must not be lower than the request.
+patch: >-
+  ['initContainers', 'containers'].map(key, object.spec[?key].orValue([]).transformList(i, c,
+    ['requests', 'limits'].transformList(k, kind,
+      ['/spec/' + key + '/' + string(i) + '/resources/' + kind].map(path,
+        (kind in c.resources ? [] : [JSONPatch{op: 'add', path: path, value: {}}]) +
+        variables.defaults[k].filter(name, !c.resources[?kind][?name].hasValue()).map(name, JSONPatch{
+          op: 'add', path: path + '/' + jsonpatch.escapeKey(name),
+          value: [c.resources.?requests[?name].or(variables.defaults[0][?name]).orValue('0')].map(requested,
+            quantity(requested).isGreaterThan(quantity(variables.defaults[k][name]))
+              ? requested : variables.defaults[k][name])[0]
+        }))[0]).flatten()).flatten()).flatten()

@@ -2,6 +2,9 @@ config:
   namespaces:
     "*": { requests: { cpu: 100m, memory: 128Mi }, limits: { memory: 256Mi } }
     batch: { requests: { cpu: "1", memory: 1Gi }, limits: { memory: 1Gi } }
+otherConfigs:
+  - { namespaces: { "*": { limits: { cpu: 50m } }, "case-*": { requests: { cpu: 200m } }, other: { limits: { cpu: "9" } } } }
+  - { namespaces: { other: { requests: { cpu: "1" } } } }
 note: >
   **Running Pods keep their resources, but new ones get the limits.** Kubernetes kills a container that uses more memory
   than its limit. So first compare the limits with `kubectl top pods --containers`, or set only `requests`.
@@ -43,6 +46,4 @@ changed:
       spec:
         containers:
           - resources: { requests: { cpu: 100m, memory: 1Gi }, limits: { memory: 1Gi } }
-cel: >
-  This CEL policy ignores init containers, and has the same defaults for all namespaces. In a single namespace, you can
-  also use a LimitRange.
+cel: In a single namespace, you can also use a LimitRange.

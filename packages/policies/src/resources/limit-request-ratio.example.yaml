@@ -1,5 +1,8 @@
 config:
   maxLimitRequestRatio: { memory: 2 }
+otherConfigs:
+  - { maxLimitRequestRatio: { memory: 1.5, cpu: 3 } }
+  - { maxLimitRequestRatio: { memory: 100 } }
 note: >
   If LimitRanges set defaults in your namespaces, use `podTemplates: off`. Pods get these defaults when they are created,
   so Deployments do not have them yet.

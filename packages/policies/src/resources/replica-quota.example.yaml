@@ -1,5 +1,8 @@
 config:
   maxReplicas: 20
+otherConfigs:
+  - { maxReplicas: 1 }
+  - { maxReplicas: 100 }
 note: >
   The policy does not limit the Pods of Jobs, or the number of workloads. For this, use a ResourceQuota.
 existing:

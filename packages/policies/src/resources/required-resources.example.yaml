@@ -1,6 +1,9 @@
 config:
   requests: [cpu, memory]
   limits: [memory]
+otherConfigs:
+  - { requests: [], limits: [cpu] }
+  - { requests: [memory], limits: [] }
 note: >
   Many Helm charts set no resources. [default-resources](default-resources.md) adds the missing ones. The Pods are reviewed
   after this change.
@@ -61,4 +64,3 @@ denied:
             image: nginx:1.29
             resources: { requests: { cpu: 100m, memory: 64Mi } }
     message: "spec.containers[0].resources.limits.memory: is required, and must be above 0"
-cel: This CEL policy does not review `pods/resize`, with which users can set the limit of a running container to 0.

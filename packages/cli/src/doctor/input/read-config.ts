@@ -2,6 +2,8 @@ import { resolve } from "node:path";
 import { describeServer } from "@gatewright/core/internal";
 import { type WebhookConfiguration, webhookConfigurations } from "@gatewright/kubernetes";
 import { registrationSettings } from "@gatewright/kubernetes/registration";
+import { createAdmissionPolicies } from "../../api-server/admission-policies.ts";
+import { listMovable } from "../../api-server/find-issues.ts";
 import type { Terminal } from "../../terminal/terminal.ts";
 import { manifests } from "../../manifests/manifests.ts";
 import { planInstallation } from "../../manifests/plan-installation.ts";
@@ -18,19 +20,25 @@ const ANY_IMAGE = "gatewright";
 
 /**
  * Returns the objects that a server with this configuration file would have in a cluster, such as its Deployment and
- * webhook configurations.
+ * webhook configurations. A note lists the policies that need no webhook.
  *
  * @throws ConfigurationError if the file is invalid
  */
-export async function readConfig(terminal: Terminal, path: string): Promise<SourceObject[]> {
+export async function readConfig(terminal: Terminal, path: string): Promise<{ objects: SourceObject[]; notes: string[] }> {
   const inspected = await inspectConfigFile(resolve(terminal.cwd, path), {
     importPlugin: (name) => import(name),
   });
   const installed =
     inspected.file.deployment === undefined ? [] : await installedObjects(terminal, path);
   // The configurations have no `caBundle`, because the server writes this field itself.
-  const objects = [...(await registeredConfigurations(inspected)), ...installed];
-  return objects.map((object) => ({ object, file: path }));
+  const { server } = inspected;
+  const registered = server ? await registeredConfigurations({ ...inspected, options: server }) : [];
+  const { objects: policies } = await createAdmissionPolicies(inspected);
+  const movable = await listMovable(inspected.entries);
+  return {
+    objects: [...registered, ...policies, ...installed].map((object) => ({ object, file: path })),
+    notes: movable.length === 0 ? [] : [`these policies need no webhook if you add runs: api-server: ${movable.join(", ")}`],
+  };
 }
 
 /**
@@ -50,5 +58,5 @@ export async function registeredConfigurations({
 
 async function installedObjects(terminal: Terminal, path: string): Promise<object[]> {
   const { installation } = await planInstallation(terminal, path, ANY_IMAGE);
-  return manifests(installation);
+  return installation === undefined ? [] : manifests(installation);
 }

@@ -34,6 +34,9 @@ export function helpersTemplate(file: string, policies: readonly string[]): stri
 {{- $names := list -}}
 {{- range .webhooks -}}
 {{- range .plugins -}}
+{{- if eq (toString .runs) "api-server" -}}
+{{- fail (printf "%s has runs: api-server, but a chart has no admission policies: remove runs, or use gatewright manifests -o yaml" .plugin) -}}
+{{- end -}}
 {{- $names = append $names .plugin -}}
 {{- end -}}
 {{- end -}}

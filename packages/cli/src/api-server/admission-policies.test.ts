@@ -1,0 +1,96 @@
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { expect } from "chai";
+import { describe, it } from "mocha";
+import { parse, parseAllDocuments, stringify } from "yaml";
+import { configFolders, pluginModule } from "../../test/config-folder.ts";
+import { createTestTerminal } from "../../test/test-terminal.ts";
+import { loadConfigFile } from "../config-file/load-config-file.ts";
+import { runGatewright } from "../run-gatewright.ts";
+
+const policy = (name: string, settings: object = {}) => ({ plugin: `@gatewright/policies/${name}`, ...settings });
+const moved = (name: string, settings: object = {}) => policy(name, { runs: "api-server", ...settings });
+const SERVER = { cluster: {}, tls: { secret: {} }, registration: {} };
+const POD = "{ apiVersion: v1, kind: Pod, metadata: { name: a }, spec: { containers: [{ name: a, image: nginx }] } }";
+
+describe("runs: api-server", () => {
+  const createFolder = configFolders();
+  async function run(command: string, plugins: object[], others: object = {}) {
+    const file = stringify({ ...others, webhooks: { "a.example.com": { plugins } } });
+    const cwd = await createFolder({ "gatewright.yaml": file, "own.js": pluginModule("own"), "pod.yaml": POD });
+    const terminal = createTestTerminal({ cwd });
+    const code = await runGatewright(command.split(" "), terminal);
+    return { code, cwd, out: terminal.out(), err: terminal.err() };
+  }
+  const listKinds = (text: string) => parseAllDocuments(text).map((one) => one.get("kind"));
+
+  it("writes no server if the API server runs all plugins", async () => {
+    const { out, err } = await run("manifests", [moved("no-latest-tag"), moved("zone-spread")]);
+    expect(listKinds(out)).to.deep.equal([
+      ...["ValidatingAdmissionPolicy", "ValidatingAdmissionPolicyBinding"],
+      ...["MutatingAdmissionPolicy", "MutatingAdmissionPolicyBinding"],
+    ]);
+    expect(err).to.match(/^[^\n]*plugins\/1: warning: needs Kubernetes 1.36[^\n]*\n$/);
+    for (const command of ["serve", "register --dry-run"]) {
+      const { code, err } = await run(command, [moved("no-latest-tag")]);
+      expect([code, err.includes("there is no server")], err).to.deep.equal([2, true]);
+    }
+  });
+
+  it("leaves the plugin out of the server, its webhooks and its RBAC rules", async () => {
+    const plugins = [moved("namespace-labels", { config: { labels: ["a"] } }), policy("no-node-ports")];
+    const { cwd } = await run("manifests -o kustomize --output-dir base", plugins, SERVER);
+    const read = (file: string) => readFile(join(cwd, "base", file), "utf8");
+    expect(parse(await read("kustomization.yaml")).resources).to.include.members([
+      ...["deployment.yaml", "mutatingadmissionpolicy.yaml"],
+    ]);
+    expect(await read("clusterrole.yaml")).not.to.contain("namespaces");
+    const { webhooks } = await loadConfigFile(join(cwd, "gatewright.yaml"), { importPlugin: (name) => import(name) });
+    expect(webhooks["a.example.com"]?.plugins).to.have.length(1);
+    const { out } = await run("register --dry-run -o json", plugins, SERVER);
+    expect(out).to.contain("services").and.not.contain("MutatingWebhookConfiguration");
+  });
+
+  it("still reviews files with the plugin", async () => {
+    const { code, out } = await run("review pod.yaml", [moved("no-latest-tag")]);
+    expect([code, out.includes("nginx has no version")]).to.deep.equal([1, true]);
+  });
+
+  it("leaves out exceptions that have ended, and warns about the others", async () => {
+    const exceptions = [
+      { namespace: "ended", reason: "a", until: "2020-01-01" },
+      { namespace: "lasting", reason: "a", until: "2999-01-01" },
+    ];
+    const { out, err } = await run("manifests", [moved("no-latest-tag", { exceptions })]);
+    expect(out).to.contain("^lasting$").and.not.contain("^ended$");
+    expect(err).to.contain("apply the manifests again after 2999-01-01");
+  });
+
+  it("says why the API server cannot run a plugin", async () => {
+    const defaults = { config: { namespaces: {} } };
+    const templates = { podTemplates: "deny" };
+    for (const [plugins, reason] of [
+      [[{ plugin: "./own.js", runs: "api-server" }], "only @gatewright/policies have"],
+      [[moved("pod-security")], "gatewright policies pod-security shows the reason"],
+      [[moved("zone-spread", { enforcement: "warn" })], "cannot warn"],
+      [[policy("default-resources", defaults), moved("required-resources", templates)], "changes of default-resources"],
+      [[moved("default-resources", defaults), policy("required-resources", templates)], "changes of default-resources"],
+    ] as const) {
+      expect((await run("manifests", [...plugins], SERVER)).err).to.contain(reason);
+    }
+    const unrelated = [moved("default-resources", defaults), moved("no-latest-tag", templates)];
+    expect((await run("manifests", unrelated)).code).to.equal(0);
+    const { err } = await run("manifests -o helm --output-dir chart", [moved("no-latest-tag"), policy("no-node-ports")], SERVER);
+    expect(err).to.contain("use --output yaml or kustomize");
+  });
+
+  it("lets doctor list the policies that need no webhook", async () => {
+    const { out } = await run("doctor -c gatewright.yaml -o json", [
+      ...[moved("no-latest-tag"), policy("no-node-ports"), policy("pod-security")],
+      policy("zone-spread", { enforcement: "warn" }),
+    ]);
+    expect(JSON.parse(out).notes).to.deep.equal([
+      "these policies need no webhook if you add runs: api-server: @gatewright/policies/no-node-ports",
+    ]);
+  });
+});

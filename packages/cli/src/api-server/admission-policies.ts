@@ -1,0 +1,203 @@
+import { createHash } from "node:crypto";
+import type { LabelSelector } from "@gatewright/core";
+import {
+  type ConfigurationIssue,
+  createIssue,
+  describeServer,
+  isRecord,
+  loadWebhooks,
+  workloadRules,
+} from "@gatewright/core/internal";
+import { registrationSettings, toRegisteredWebhook } from "@gatewright/kubernetes/registration";
+import { DEFAULT_NAMESPACE } from "../cluster.ts";
+import type { FileEntry } from "../config-file/load-plugins.ts";
+import type { InspectedConfigFile } from "../config-file/parse-config.ts";
+import { clusterScoped, type ManifestObject } from "../manifests/manifest.ts";
+import {
+  type CelSource,
+  type NamedExpression,
+  readCelSource,
+  toLiteral,
+  toRegularExpression,
+} from "./cel-source.ts";
+
+type LoadedPlugin = Awaited<ReturnType<typeof loadWebhooks>>[number]["plugins"][number];
+type Exception = LoadedPlugin["exceptions"][number];
+
+/** The annotation with a hash of the `spec` of a policy or binding, without the API server's defaults. */
+export const CONTENT = "gatewright.dev/content";
+
+const ACTIONS = { enforce: ["Deny"], warn: ["Warn", "Audit"], audit: ["Audit"] } as const;
+const TEMPLATE =
+  "(request.kind.kind == 'CronJob' ? one.spec.jobTemplate.spec.template : one.spec.template)";
+
+/** Like `isMirrorPod` of core. */
+const NOT_MIRROR_POD = {
+  name: "gatewright-not-mirror-pods",
+  expression:
+    "!(request.operation == 'CREATE' && request.userInfo.username.startsWith('system:node:') && " +
+    "'system:nodes' in request.userInfo.groups && request.resource.resource == 'pods' && " +
+    "'kubernetes.io/config.mirror' in object.metadata.?annotations.orValue({}))",
+};
+
+/** Like `findNewPodTemplate` of core. */
+const NEW_TEMPLATE = {
+  name: "gatewright-new-pod-template",
+  expression:
+    "!object.metadata.?ownerReferences.orValue([]).exists(one, one.apiVersion == 'batch/v1' && one.kind == 'CronJob' || " +
+    "one.apiVersion == 'apps/v1' && one.kind == 'Deployment' && one.?controller.orValue(false)) && " +
+    `(oldObject == null || [object].map(one, ${TEMPLATE}) != [oldObject].map(one, ${TEMPLATE}))`,
+};
+
+/** Like `getNames` of core: the names of the object and of its workload. */
+const NAMES =
+  "([request.operation == 'CREATE' && has(object.metadata.generateName) ? " +
+  "object.metadata.generateName : object.metadata.?name.orValue('')] + " +
+  "object.metadata.?ownerReferences.orValue([]).filter(one, one.?controller.orValue(false) || one.kind == 'CronJob').map(one, " +
+  "one.kind == 'Job' && one.name.matches('.-[0-9]{8}$') || one.kind == 'ReplicaSet' && " +
+  "['pod-template-hash', 'rollouts-pod-template-hash'].exists(label, " +
+  "one.name.endsWith('-' + object.metadata.?labels[?label].orValue(''))) ? " +
+  "one.name.substring(0, one.name.lastIndexOf('-')) : one.name))";
+
+/**
+ * Returns the admission policies and bindings for the plugins with `runs: api-server`, and warnings about them.
+ *
+ * @param now - exceptions that have ended at this time are left out
+ */
+export async function createAdmissionPolicies(
+  config: InspectedConfigFile,
+  now = Date.now(),
+): Promise<{ objects: ManifestObject[]; warnings: ConfigurationIssue[] }> {
+  const objects: ManifestObject[] = [];
+  const warnings: ConfigurationIssue[] = [];
+  for (const entry of config.entries.filter(({ inApiServer }) => inApiServer)) {
+    const cel = readCelSource(entry.specifier) as CelSource;
+    const [webhook] = await loadWebhooks(entry.alone);
+    const loaded = webhook?.plugins[0] as LoadedPlugin;
+    const plugin = { ...loaded, exceptions: loaded.exceptions.filter(({ endsAt }) => now < endsAt) };
+    objects.push(...(await toObjects(config, entry, plugin, cel)));
+    const warn = (message: string) => warnings.push(createIssue(entry.pointer, message));
+    const since = cel.since ?? (cel.patch === undefined ? undefined : "1.36");
+    if (since !== undefined) {
+      warn(`needs Kubernetes ${since}. An older cluster does not enforce the policy: there, remove runs`);
+    }
+    const rest = cel.patch === undefined ? "for updates " : "";
+    for (const { namespace, until } of plugin.exceptions) {
+      warn(
+        `the exception for ${namespace} does not end ${rest}by itself, because CEL has no clock: create and apply the manifests again after ${until}`,
+      );
+    }
+  }
+  return { objects, warnings };
+}
+
+/** Returns the policy and the binding of one plugin, and with `podTemplates` a second pair for workloads. */
+async function toObjects(
+  { registration }: InspectedConfigFile,
+  { alone }: FileEntry,
+  plugin: LoadedPlugin,
+  cel: CelSource,
+): Promise<ManifestObject[]> {
+  const settings = registrationSettings(registration, { namespace: DEFAULT_NAMESPACE });
+  const { endpoints } = await describeServer({ webhooks: alone });
+  const [endpoint] = endpoints as [(typeof endpoints)[number]];
+  const { enforcement, podTemplates, exceptions, mutate, validate } = plugin;
+  const kind = `${cel.patch === undefined ? "Validating" : "Mutating"}AdmissionPolicy`;
+  const toPair = (isForWorkloads: boolean): ManifestObject[] => {
+    const rules = isForWorkloads ? workloadRules : ((validate ?? mutate)?.rules ?? []);
+    const name = `${settings.deployment}.${plugin.name}${isForWorkloads ? "-workloads" : ""}.${endpoint.name}`;
+    // The selectors, conditions and default exclusions are those of a webhook with only this plugin.
+    const webhook = toRegisteredWebhook({ ...endpoint, rules }, settings, settings);
+    const { namespaceSelector, objectSelector, matchPolicy, failurePolicy } = webhook;
+    const policy = {
+      failurePolicy,
+      matchConstraints: { resourceRules: webhook.rules, matchPolicy, namespaceSelector, objectSelector },
+      matchConditions: [
+        ...(webhook.matchConditions ?? []),
+        ...(isForWorkloads ? [NEW_TEMPLATE, ...selectTemplates(objectSelector)] : [NOT_MIRROR_POD]),
+        ...excludeExceptions(exceptions, cel.patch === undefined, isForWorkloads),
+        ...(cel.matchConditions ?? []).map((one) => ({ ...one, name: `gatewright-${one.name}` })),
+      ],
+      variables: [...listVariables(plugin.config, cel, isForWorkloads), ...(cel.variables ?? [])],
+      ...(cel.patch === undefined
+        ? { validations: cel.validations?.map((one) => ({ ...one, reason: "Forbidden" })) }
+        : {
+            reinvocationPolicy: webhook.reinvocationPolicy,
+            mutations: [{ patchType: "JSONPatch", jsonPatch: { expression: cel.patch } }],
+          }),
+    };
+    const isLimited = isForWorkloads && podTemplates === "warn" && enforcement === "enforce";
+    const binding = {
+      policyName: name,
+      ...(cel.patch === undefined && { validationActions: ACTIONS[isLimited ? "warn" : enforcement] }),
+    };
+    const metadata = clusterScoped({ name: settings.deployment }, name);
+    return Object.entries({ [kind]: policy, [`${kind}Binding`]: binding }).map(([kind, spec]) => {
+      const hash = createHash("sha256").update(JSON.stringify(spec)).digest("hex").slice(0, 16);
+      const apiVersion = "admissionregistration.k8s.io/v1";
+      return { apiVersion, kind, metadata: { ...metadata, annotations: { [CONTENT]: hash } }, spec };
+    });
+  };
+  return [...toPair(false), ...(podTemplates === "off" ? [] : toPair(true))];
+}
+
+/** Returns the variables that `CelSource` describes. */
+function listVariables(config: unknown, cel: CelSource, isForWorkloads: boolean): NamedExpression[] {
+  const listTexts = (value: unknown): string[] => {
+    if (Array.isArray(value)) return value.flatMap(listTexts);
+    if (isRecord(value)) return Object.entries(value).flatMap(listTexts);
+    return typeof value === "string" ? [value] : [];
+  };
+  const patterns = listTexts(config).map((text) => [text, toRegularExpression(text)]);
+  const variables = {
+    config: `dyn(${toLiteral(config ?? {})})`,
+    patterns: `dyn(${toLiteral(Object.fromEntries(patterns))})`,
+    objects: isForWorkloads
+      ? `[dyn(object)].map(one, ${TEMPLATE})`
+      : "oldObject == null ? [dyn(object)] : [dyn(object), dyn(oldObject)]",
+    isNew: isForWorkloads ? "true" : "oldObject == null",
+  };
+  return Object.entries(variables)
+    .filter(([name]) => JSON.stringify(cel).includes(`variables.${name}`))
+    .map(([name, expression]) => ({ name, expression }));
+}
+
+/** Returns the condition that the labels of a Pod template match a selector. They can differ from those of the workload. */
+function selectTemplates({ matchLabels = {}, matchExpressions = [] }: LabelSelector): NamedExpression[] {
+  const requirements = [
+    ...Object.entries(matchLabels).map(([key, value]) => ({ key, operator: "In", values: [value] })),
+    ...matchExpressions,
+  ].map(({ key, operator, values }) => {
+    const label = `${TEMPLATE}.?metadata.?labels[?${toLiteral(key)}]`;
+    const isIn = values === undefined ? "" : ` && ${label}.value() in ${toLiteral(values)}`;
+    return `${["In", "Exists"].includes(operator) ? "" : "!"}(${label}.hasValue()${isIn})`;
+  });
+  if (requirements.length === 0) return [];
+  const expression = `[object].all(one, ${requirements.join(" && ")})`;
+  return [{ name: "gatewright-selected-pods", expression }];
+}
+
+/** @param isValidating - only validating policies see the `creationTimestamp`, which the API server sets itself */
+function excludeExceptions(
+  exceptions: readonly Exception[],
+  isValidating: boolean,
+  isForWorkloads: boolean,
+): NamedExpression[] {
+  if (exceptions.length === 0) return [];
+  const matches = (pattern: string) => `matches(${toLiteral(toRegularExpression(pattern))})`;
+  // The names of the Pods begin with the name of their workload and a dash.
+  const names = isForWorkloads ? "['', '-'].map(end, object.metadata.?name.orValue('') + end)" : NAMES;
+  const conditions = exceptions.map(({ namespace, name, endsAt }) => {
+    const end = `timestamp(${toLiteral(new Date(endsAt - 1).toISOString())})`;
+    return [
+      `request.namespace.${matches(namespace)}`,
+      ...(name === "*" ? [] : [`${names}.exists(name, name.${matches(name)})`]),
+      ...(isValidating
+        ? [`(request.operation != 'CREATE' || timestamp(object.metadata.creationTimestamp) <= ${end})`]
+        : []),
+    ].join(" && ");
+  });
+  const isNamespaced = "has(request.namespace) && request.resource.resource != 'namespaces'";
+  const expression = `!(${isNamespaced} && (${conditions.join(" || ")}))`;
+  return [{ name: "gatewright-no-exception", expression }];
+}
