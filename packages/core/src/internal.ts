@@ -60,7 +60,12 @@ export {
   parseLabelSelector,
 } from "./k8s/label-selector.ts";
 export { isEqualData, isRecord, toFrozenData, toValidatingRequest } from "./k8s/object.ts";
-export { createPod, findNewPodTemplate, setDefaultRequests, workloadRules } from "./k8s/pod-template.ts";
+export {
+  createPod,
+  findNewPodTemplate,
+  setDefaultRequests,
+  workloadRules,
+} from "./k8s/pod-template.ts";
 export { findQuantityMistakes, toQuantity } from "./k8s/quantity.ts";
 export { parseResourceKey, type ResourceParts } from "./k8s/resource.ts";
 export { findResourceMistake, listOperations } from "./k8s/resource-mistakes.ts";

@@ -15,7 +15,9 @@ const LABEL = "gatewright.dev/example";
 /** A namespace without policies. */
 const PLAIN = "plain";
 const policies = (await readPolicies()).filter(({ celText }) => celText !== undefined);
-const edgeCases = parse(readFileSync(new URL("../test/edge-cases.yaml", import.meta.url), "utf8")) as {
+const edgeCases = parse(
+  readFileSync(new URL("../test/edge-cases.yaml", import.meta.url), "utf8"),
+) as {
   images: string[];
   pods: object[];
   services: object[];
@@ -29,7 +31,10 @@ const podWith = (image: string, metadata?: object) =>
 
 /** Returns the objects in the examples of a policy and its neighbors, and the edge cases. */
 function listObjects({ area, example: own, celText = "" }: Policy): KubernetesObject[] {
-  const examples = area === "objects" ? [own] : policies.filter((one) => one.area === area).map((one) => one.example);
+  const examples =
+    area === "objects"
+      ? [own]
+      : policies.filter((one) => one.area === area).map((one) => one.example);
   const objects = [
     ...examples.flatMap(({ allowed = [], denied = [], changed = [] }) => [
       ...allowed,
@@ -55,7 +60,9 @@ describe("policies with runs: api-server, on a real API server", () => {
     plane = await useControlPlane(import.meta.filename);
     await createNamespace(PLAIN, {});
   });
-  after(() => console.log(`      compared with ${installed} configurations: ${JSON.stringify(compared)}`));
+  after(() =>
+    console.log(`      compared with ${installed} configurations: ${JSON.stringify(compared)}`),
+  );
 
   const cases = new Map<Policy, Case[]>();
   before("install the policies", async () => {
@@ -79,7 +86,10 @@ describe("policies with runs: api-server, on a real API server", () => {
       const { denied = [], changed = [] } = policy.example;
       for (const { apply: object } of [...denied, ...changed]) {
         if (object?.kind !== "Pod") continue;
-        const [plain, answer] = [await createMirrorPod(object, PLAIN), await createMirrorPod(object, first.namespace)];
+        const [plain, answer] = [
+          await createMirrorPod(object, PLAIN),
+          await createMirrorPod(object, first.namespace),
+        ];
         expectSuccess(answer);
         expect(toComparable(answer.body), "a mirror Pod").to.deep.equal(toComparable(plain.body));
       }
@@ -103,7 +113,10 @@ describe("policies with runs: api-server, on a real API server", () => {
       [{ exceptions: [exception] }, "denied denied allowed allowed allowed"],
       [{ exceptions: [{ ...exception, namespace: "case" }] }, "denied denied denied denied denied"],
       // The exception ends after the manifests were created.
-      [{ exceptions: [{ ...exception, until: "2020-01-01" }] }, "denied denied denied denied denied"],
+      [
+        { exceptions: [{ ...exception, until: "2020-01-01" }] },
+        "denied denied denied denied denied",
+      ],
     ];
     const all = [];
     for (const [entry, expected] of settings) {
@@ -112,9 +125,17 @@ describe("policies with runs: api-server, on a real API server", () => {
     await waitForPolicies();
     // Users cannot extend an exception with this field.
     const creationTimestamp = "2019-01-01T00:00:00Z";
-    const owner = { apiVersion: "apps/v1", kind: "ReplicaSet", name: "old-5d4", uid: "1", controller: true };
+    const owner = {
+      apiVersion: "apps/v1",
+      kind: "ReplicaSet",
+      name: "old-5d4",
+      uid: "1",
+      controller: true,
+    };
     const objects = [
-      ...["web", "old"].flatMap((name) => withDeployment(podWith("nginx", { name, creationTimestamp }))),
+      ...["web", "old"].flatMap((name) =>
+        withDeployment(podWith("nginx", { name, creationTimestamp })),
+      ),
       podWith("nginx", { labels: { "pod-template-hash": "5d4" }, ownerReferences: [owner] }),
     ];
     for (const { one, expected } of all) expect(await compareAll(one, objects)).to.equal(expected);
@@ -122,7 +143,10 @@ describe("policies with runs: api-server, on a real API server", () => {
 
   it("reviews CronJobs, ephemeral containers and resized Pods, and lets old Pods change", async () => {
     const resources = { requests: { cpu: "1", memory: "1Gi" }, limits: { memory: "2Gi" } };
-    const old = pod({ containers: [{ name: "web", image: "nginx", resources }] }, { name: "older" });
+    const old = pod(
+      { containers: [{ name: "web", image: "nginx", resources }] },
+      { name: "older" },
+    );
     const withOld = (name: string) => {
       const { example, ...policy } = named(name);
       return install({ ...policy, example: { existing: [old] } }, { config: example.config });
@@ -131,17 +155,25 @@ describe("policies with runs: api-server, on a real API server", () => {
     const mirror = await withOld("registry-mirror");
     const ratio = await withOld("limit-request-ratio");
     await waitForPolicies();
-    const template = { spec: { restartPolicy: "Never", containers: [{ name: "a", image: "nginx" }] } };
+    const template = {
+      spec: { restartPolicy: "Never", containers: [{ name: "a", image: "nginx" }] },
+    };
     const spec = { schedule: "@daily", jobTemplate: { spec: { template } } };
     const cronJob = { apiVersion: "batch/v1", kind: "CronJob", metadata: { name: "a" }, spec };
     const labelled = { ...old, metadata: { name: "older", labels: { a: "b" } } };
     expect(await compareAll(tags, [cronJob, labelled])).to.equal("denied allowed");
     const patch = ({ namespace }: Case, subresource: string, spec: object) =>
       plane.request(`${pathOf("Pod", namespace)}/older/${subresource}?dryRun=All`, {
-        ...{ method: "PATCH", contentType: "application/strategic-merge-patch+json", body: { spec } },
+        ...{
+          method: "PATCH",
+          contentType: "application/strategic-merge-patch+json",
+          body: { spec },
+        },
       });
     const debug = { ephemeralContainers: [{ name: "debug", image: "nginx" }] };
-    expect((await patch(tags, "ephemeralcontainers", debug)).text).to.contain("nginx has no version");
+    expect((await patch(tags, "ephemeralcontainers", debug)).text).to.contain(
+      "nginx has no version",
+    );
     expect((await patch(mirror, "ephemeralcontainers", debug)).body).to.containSubset({
       spec: {
         containers: [{ image: "nginx" }],
@@ -154,7 +186,9 @@ describe("policies with runs: api-server, on a real API server", () => {
 
   it("applies selectors, match conditions and the default exclusions", async () => {
     const webhook = {
-      objectSelector: { matchExpressions: [{ key: "app", operator: "NotIn", values: ["example"] }] },
+      objectSelector: {
+        matchExpressions: [{ key: "app", operator: "NotIn", values: ["example"] }],
+      },
       matchConditions: [{ name: "a", expression: "object.metadata.name != 'skipped'" }],
     };
     const { namespace } = await install(named("no-latest-tag"), {}, webhook);
@@ -181,7 +215,10 @@ describe("policies with runs: api-server, on a real API server", () => {
     const labels = { ...example.namespaceLabels, [LABEL]: namespace };
     const objects = [await createNamespace(namespace, labels)];
     for (const object of example.existing ?? []) {
-      const labelled = object.kind === "Namespace" ? { ...object, metadata: { ...object.metadata, labels } } : object;
+      const labelled =
+        object.kind === "Namespace"
+          ? { ...object, metadata: { ...object.metadata, labels } }
+          : object;
       expectSuccess(await apply(labelled, namespace));
     }
     const plugins = [{ plugin: `@gatewright/policies/${name}`, runs: "api-server", ...entry }];
@@ -189,7 +226,8 @@ describe("policies with runs: api-server, on a real API server", () => {
     const settings = { podTemplates: "deny", namespaceSelector, plugins, ...webhook };
     const file = { cluster: {}, webhooks: { [`${namespace}.example.com`]: settings } };
     const config = await parseConfig(JSON.stringify(file), import.meta.filename);
-    for (const object of (await createAdmissionPolicies(config, Date.parse("2019-01-01"))).objects) {
+    for (const object of (await createAdmissionPolicies(config, Date.parse("2019-01-01")))
+      .objects) {
       expectSuccess(await apply(object as KubernetesObject, namespace));
     }
     return { namespace, objects, webhooks: config.options.webhooks };
@@ -217,7 +255,8 @@ describe("policies with runs: api-server, on a real API server", () => {
     const complete = await addDefaults(object);
     const sent = { ...complete, metadata: { ...complete.metadata, namespace } };
     const old = await plane.request(`${pathOf(kind, namespace, apiVersion)}/${name}`);
-    const request = old.status === 200 ? updates(old.body as KubernetesObject, sent) : creates(sent);
+    const request =
+      old.status === 200 ? updates(old.body as KubernetesObject, sent) : creates(sent);
     const result = await admit(webhooks, request, { cluster: createFakeCluster({ objects }) });
     const facts = `${JSON.stringify(object)} in ${own}: ${answer.text.slice(0, 600)}`;
     expect(answer.text, "an error in CEL").not.to.match(/resulted in error|failed expression/i);
@@ -229,7 +268,13 @@ describe("policies with runs: api-server, on a real API server", () => {
       const expected = isChanged ? await addDefaults(result.object as KubernetesObject) : complete;
       expect(toComparable(answer.body), facts).to.deep.equal(toComparable(expected));
     }
-    const outcome = !result.allowed ? "denied" : isWarned ? "warned" : isChanged ? "changed" : "allowed";
+    const outcome = !result.allowed
+      ? "denied"
+      : isWarned
+        ? "warned"
+        : isChanged
+          ? "changed"
+          : "allowed";
     compared[outcome]++;
     return outcome;
   }
@@ -240,7 +285,10 @@ describe("policies with runs: api-server, on a real API server", () => {
     const object = { ...rest, metadata: { name, labels, annotations, ownerReferences } };
     const key = JSON.stringify(object);
     if (!completed.has(key)) {
-      const answer = await plane.request(`${pathOf(rest.kind, PLAIN, rest.apiVersion)}?dryRun=All`, { body: object });
+      const answer = await plane.request(
+        `${pathOf(rest.kind, PLAIN, rest.apiVersion)}?dryRun=All`,
+        { body: object },
+      );
       expectSuccess(answer);
       completed.set(key, answer.body as KubernetesObject);
     }
@@ -248,9 +296,17 @@ describe("policies with runs: api-server, on a real API server", () => {
   }
 
   async function createNamespace(name: string, labels: Record<string, string>) {
-    const answer = await apply({ apiVersion: "v1", kind: "Namespace", metadata: { name, labels } }, name);
+    const answer = await apply(
+      { apiVersion: "v1", kind: "Namespace", metadata: { name, labels } },
+      name,
+    );
     expectSuccess(answer);
-    expectSuccess(await apply({ apiVersion: "v1", kind: "ServiceAccount", metadata: { name: "default" } }, name));
+    expectSuccess(
+      await apply(
+        { apiVersion: "v1", kind: "ServiceAccount", metadata: { name: "default" } },
+        name,
+      ),
+    );
     return answer.body as KubernetesObject;
   }
 
@@ -284,7 +340,9 @@ function pathOf(kind: string, namespace: string, apiVersion = "v1"): string {
 /** Returns the fields of a Pod that policies change, without the random name of its token's volume. */
 function toComparable(pod: unknown): unknown {
   const { metadata: { labels, annotations } = {}, spec } = pod as KubernetesObject;
-  return JSON.parse(JSON.stringify({ labels, annotations, spec }).replaceAll(/kube-api-access-\w+/g, ""));
+  return JSON.parse(
+    JSON.stringify({ labels, annotations, spec }).replaceAll(/kube-api-access-\w+/g, ""),
+  );
 }
 
 /** Returns the object, and for a Pod also a Deployment with the same Pod. */

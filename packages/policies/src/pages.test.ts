@@ -107,8 +107,13 @@ function describeImports(source: string): string {
 }
 
 function describeCel(text: string, source: string): string {
-  const { patch, include, since = patch === undefined ? "1.30" : "1.36" } = parse(text) as Record<string, string | undefined>;
-  const shared = include === undefined ? "" : `, with [${include}](../${join(dirname(source), include)})`;
+  const {
+    patch,
+    include,
+    since = patch === undefined ? "1.30" : "1.36",
+  } = parse(text) as Record<string, string | undefined>;
+  const shared =
+    include === undefined ? "" : `, with [${include}](../${join(dirname(source), include)})`;
   return `From Kubernetes ${since} on, [\`runs: api-server\`](../README.md#without-a-server) uses this CEL${shared}:`;
 }
 
@@ -121,7 +126,8 @@ describe("documentation of the policies", () => {
       const configured = (plugin as (config?: object) => Plugin)(example.config);
       expect(configured.config).to.equal(example.config);
       expect(example.denied ?? example.changed, "an example").to.have.length.above(0);
-      expect(policy.celText ?? example.cel, "a CEL policy, or the reason why there is none").to.be.ok;
+      expect(policy.celText ?? example.cel, "a CEL policy, or the reason why there is none").to.be
+        .ok;
       expectFile(`docs/${name}.md`, toPage(policy));
     });
   }

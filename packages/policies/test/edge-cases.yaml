@@ -13,7 +13,8 @@ images:
   - registry.example.com.evil.test/web:1
   - quay.io/hub/web:1
 pods:
-  - initContainers: [{ name: init, image: "quay.io/init", resources: { requests: { memory: 1Gi } } }]
+  - initContainers:
+      [{ name: init, image: "quay.io/init", resources: { requests: { memory: 1Gi } } }]
     containers: [{ name: web, image: "registry.example.com/web:1" }]
   - containers: [{ name: web, image: "registry.example.com/web:1" }]
     imagePullSecrets: [{ name: hub }]

@@ -8,16 +8,25 @@ import { createTestTerminal } from "../../test/test-terminal.ts";
 import { loadConfigFile } from "../config-file/load-config-file.ts";
 import { runGatewright } from "../run-gatewright.ts";
 
-const policy = (name: string, settings: object = {}) => ({ plugin: `@gatewright/policies/${name}`, ...settings });
-const moved = (name: string, settings: object = {}) => policy(name, { runs: "api-server", ...settings });
+const policy = (name: string, settings: object = {}) => ({
+  plugin: `@gatewright/policies/${name}`,
+  ...settings,
+});
+const moved = (name: string, settings: object = {}) =>
+  policy(name, { runs: "api-server", ...settings });
 const SERVER = { cluster: {}, tls: { secret: {} }, registration: {} };
-const POD = "{ apiVersion: v1, kind: Pod, metadata: { name: a }, spec: { containers: [{ name: a, image: nginx }] } }";
+const POD =
+  "{ apiVersion: v1, kind: Pod, metadata: { name: a }, spec: { containers: [{ name: a, image: nginx }] } }";
 
 describe("runs: api-server", () => {
   const createFolder = configFolders();
   async function run(command: string, plugins: object[], others: object = {}) {
     const file = stringify({ ...others, webhooks: { "a.example.com": { plugins } } });
-    const cwd = await createFolder({ "gatewright.yaml": file, "own.js": pluginModule("own"), "pod.yaml": POD });
+    const cwd = await createFolder({
+      "gatewright.yaml": file,
+      "own.js": pluginModule("own"),
+      "pod.yaml": POD,
+    });
     const terminal = createTestTerminal({ cwd });
     const code = await runGatewright(command.split(" "), terminal);
     return { code, cwd, out: terminal.out(), err: terminal.err() };
@@ -38,14 +47,19 @@ describe("runs: api-server", () => {
   });
 
   it("leaves the plugin out of the server, its webhooks and its RBAC rules", async () => {
-    const plugins = [moved("namespace-labels", { config: { labels: ["a"] } }), policy("no-node-ports")];
+    const plugins = [
+      moved("namespace-labels", { config: { labels: ["a"] } }),
+      policy("no-node-ports"),
+    ];
     const { cwd } = await run("manifests -o kustomize --output-dir base", plugins, SERVER);
     const read = (file: string) => readFile(join(cwd, "base", file), "utf8");
     expect(parse(await read("kustomization.yaml")).resources).to.include.members([
       ...["deployment.yaml", "mutatingadmissionpolicy.yaml"],
     ]);
     expect(await read("clusterrole.yaml")).not.to.contain("namespaces");
-    const { webhooks } = await loadConfigFile(join(cwd, "gatewright.yaml"), { importPlugin: (name) => import(name) });
+    const { webhooks } = await loadConfigFile(join(cwd, "gatewright.yaml"), {
+      importPlugin: (name) => import(name),
+    });
     expect(webhooks["a.example.com"]?.plugins).to.have.length(1);
     const { out } = await run("register --dry-run -o json", plugins, SERVER);
     expect(out).to.contain("services").and.not.contain("MutatingWebhookConfiguration");
@@ -73,14 +87,24 @@ describe("runs: api-server", () => {
       [[{ plugin: "./own.js", runs: "api-server" }], "only @gatewright/policies have"],
       [[moved("pod-security")], "gatewright policies pod-security shows the reason"],
       [[moved("zone-spread", { enforcement: "warn" })], "cannot warn"],
-      [[policy("default-resources", defaults), moved("required-resources", templates)], "changes of default-resources"],
-      [[moved("default-resources", defaults), policy("required-resources", templates)], "changes of default-resources"],
+      [
+        [policy("default-resources", defaults), moved("required-resources", templates)],
+        "changes of default-resources",
+      ],
+      [
+        [moved("default-resources", defaults), policy("required-resources", templates)],
+        "changes of default-resources",
+      ],
     ] as const) {
       expect((await run("manifests", [...plugins], SERVER)).err).to.contain(reason);
     }
     const unrelated = [moved("default-resources", defaults), moved("no-latest-tag", templates)];
     expect((await run("manifests", unrelated)).code).to.equal(0);
-    const { err } = await run("manifests -o helm --output-dir chart", [moved("no-latest-tag"), policy("no-node-ports")], SERVER);
+    const { err } = await run(
+      "manifests -o helm --output-dir chart",
+      [moved("no-latest-tag"), policy("no-node-ports")],
+      SERVER,
+    );
     expect(err).to.contain("use --output yaml or kustomize");
   });
 

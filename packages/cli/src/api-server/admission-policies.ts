@@ -74,12 +74,17 @@ export async function createAdmissionPolicies(
     const cel = readCelSource(entry.specifier) as CelSource;
     const [webhook] = await loadWebhooks(entry.alone);
     const loaded = webhook?.plugins[0] as LoadedPlugin;
-    const plugin = { ...loaded, exceptions: loaded.exceptions.filter(({ endsAt }) => now < endsAt) };
+    const plugin = {
+      ...loaded,
+      exceptions: loaded.exceptions.filter(({ endsAt }) => now < endsAt),
+    };
     objects.push(...(await toObjects(config, entry, plugin, cel)));
     const warn = (message: string) => warnings.push(createIssue(entry.pointer, message));
     const since = cel.since ?? (cel.patch === undefined ? undefined : "1.36");
     if (since !== undefined) {
-      warn(`needs Kubernetes ${since}. An older cluster does not enforce the policy: there, remove runs`);
+      warn(
+        `needs Kubernetes ${since}. An older cluster does not enforce the policy: there, remove runs`,
+      );
     }
     const rest = cel.patch === undefined ? "for updates " : "";
     for (const { namespace, until } of plugin.exceptions) {
@@ -111,7 +116,12 @@ async function toObjects(
     const { namespaceSelector, objectSelector, matchPolicy, failurePolicy } = webhook;
     const policy = {
       failurePolicy,
-      matchConstraints: { resourceRules: webhook.rules, matchPolicy, namespaceSelector, objectSelector },
+      matchConstraints: {
+        resourceRules: webhook.rules,
+        matchPolicy,
+        namespaceSelector,
+        objectSelector,
+      },
       matchConditions: [
         ...(webhook.matchConditions ?? []),
         ...(isForWorkloads ? [NEW_TEMPLATE, ...selectTemplates(objectSelector)] : [NOT_MIRROR_POD]),
@@ -129,20 +139,31 @@ async function toObjects(
     const isLimited = isForWorkloads && podTemplates === "warn" && enforcement === "enforce";
     const binding = {
       policyName: name,
-      ...(cel.patch === undefined && { validationActions: ACTIONS[isLimited ? "warn" : enforcement] }),
+      ...(cel.patch === undefined && {
+        validationActions: ACTIONS[isLimited ? "warn" : enforcement],
+      }),
     };
     const metadata = clusterScoped({ name: settings.deployment }, name);
     return Object.entries({ [kind]: policy, [`${kind}Binding`]: binding }).map(([kind, spec]) => {
       const hash = createHash("sha256").update(JSON.stringify(spec)).digest("hex").slice(0, 16);
       const apiVersion = "admissionregistration.k8s.io/v1";
-      return { apiVersion, kind, metadata: { ...metadata, annotations: { [CONTENT]: hash } }, spec };
+      return {
+        apiVersion,
+        kind,
+        metadata: { ...metadata, annotations: { [CONTENT]: hash } },
+        spec,
+      };
     });
   };
   return [...toPair(false), ...(podTemplates === "off" ? [] : toPair(true))];
 }
 
 /** Returns the variables that `CelSource` describes. */
-function listVariables(config: unknown, cel: CelSource, isForWorkloads: boolean): NamedExpression[] {
+function listVariables(
+  config: unknown,
+  cel: CelSource,
+  isForWorkloads: boolean,
+): NamedExpression[] {
   const listTexts = (value: unknown): string[] => {
     if (Array.isArray(value)) return value.flatMap(listTexts);
     if (isRecord(value)) return Object.entries(value).flatMap(listTexts);
@@ -163,9 +184,16 @@ function listVariables(config: unknown, cel: CelSource, isForWorkloads: boolean)
 }
 
 /** Returns the condition that the labels of a Pod template match a selector. They can differ from those of the workload. */
-function selectTemplates({ matchLabels = {}, matchExpressions = [] }: LabelSelector): NamedExpression[] {
+function selectTemplates({
+  matchLabels = {},
+  matchExpressions = [],
+}: LabelSelector): NamedExpression[] {
   const requirements = [
-    ...Object.entries(matchLabels).map(([key, value]) => ({ key, operator: "In", values: [value] })),
+    ...Object.entries(matchLabels).map(([key, value]) => ({
+      key,
+      operator: "In",
+      values: [value],
+    })),
     ...matchExpressions,
   ].map(({ key, operator, values }) => {
     const label = `${TEMPLATE}.?metadata.?labels[?${toLiteral(key)}]`;
@@ -186,14 +214,18 @@ function excludeExceptions(
   if (exceptions.length === 0) return [];
   const matches = (pattern: string) => `matches(${toLiteral(toRegularExpression(pattern))})`;
   // The names of the Pods begin with the name of their workload and a dash.
-  const names = isForWorkloads ? "['', '-'].map(end, object.metadata.?name.orValue('') + end)" : NAMES;
+  const names = isForWorkloads
+    ? "['', '-'].map(end, object.metadata.?name.orValue('') + end)"
+    : NAMES;
   const conditions = exceptions.map(({ namespace, name, endsAt }) => {
     const end = `timestamp(${toLiteral(new Date(endsAt - 1).toISOString())})`;
     return [
       `request.namespace.${matches(namespace)}`,
       ...(name === "*" ? [] : [`${names}.exists(name, name.${matches(name)})`]),
       ...(isValidating
-        ? [`(request.operation != 'CREATE' || timestamp(object.metadata.creationTimestamp) <= ${end})`]
+        ? [
+            `(request.operation != 'CREATE' || timestamp(object.metadata.creationTimestamp) <= ${end})`,
+          ]
         : []),
     ].join(" && ");
   });

@@ -48,7 +48,9 @@ export async function readPolicyStatus(
 ): Promise<{ rows: StatusRow[]; hasServer: boolean }> {
   const path = resolve(terminal.cwd, config);
   // The status of the server must not depend on a valid file, or on its plugins.
-  const file = existsSync(path) ? await readServerNames(terminal, config).catch(() => {}) : undefined;
+  const file = existsSync(path)
+    ? await readServerNames(terminal, config).catch(() => {})
+    : undefined;
   const places = Object.values(file?.webhooks ?? {})
     .flatMap((webhook) => webhook?.plugins ?? [])
     .map((entry) => entry?.runs);
@@ -63,7 +65,9 @@ export async function readPolicyStatus(
     const { objects = [] } = hasPolicies
       ? await createAdmissionPolicies(await inspectConfigFile(path, { importPlugin }))
       : {};
-    const contents = new Map(installed.map((one) => [getId(one), one.metadata?.annotations?.[CONTENT]]));
+    const contents = new Map(
+      installed.map((one) => [getId(one), one.metadata?.annotations?.[CONTENT]]),
+    );
     const differing = objects.filter(
       (one) => contents.get(getId(one)) !== one.metadata.annotations?.[CONTENT],
     );
@@ -75,7 +79,10 @@ export async function readPolicyStatus(
     const ids = new Set(objects.map(getId));
     const removed = file?.webhooks ? installed.filter((one) => !ids.has(getId(one))) : [];
     if (removed.length > 0) {
-      add("error", `policies that are not in ${config} are still installed: run ${toDeleteCommand(removed)}`);
+      add(
+        "error",
+        `policies that are not in ${config} are still installed: run ${toDeleteCommand(removed)}`,
+      );
     }
     const count = new Set(installed.map(({ metadata }) => metadata?.name)).size;
     if (rows.length === 0 && count > 0) add("ok", `admission policies: ${count}`);

@@ -48,7 +48,10 @@ export function requireServer({ server, path, locate }: InspectedConfigFile): Se
   if (server !== undefined) return server;
   const message =
     "all plugins have runs: api-server, so there is no server and no webhook: apply the output of gatewright manifests";
-  throw new ConfigurationError([locate({ code: "GW_CONFIG_INVALID", pointer: "/webhooks", message })], path);
+  throw new ConfigurationError(
+    [locate({ code: "GW_CONFIG_INVALID", pointer: "/webhooks", message })],
+    path,
+  );
 }
 
 /**

@@ -1,5 +1,10 @@
 import { parse } from "node:path";
-import { ConfigurationError, type PluginEntry, type ServerOptions, type WebhookOptions } from "@gatewright/core";
+import {
+  ConfigurationError,
+  type PluginEntry,
+  type ServerOptions,
+  type WebhookOptions,
+} from "@gatewright/core";
 import {
   type ConfigurationIssue,
   createIssue,

@@ -130,7 +130,12 @@ const plugin = {
   ...closed,
   required: ["plugin"],
   errorMessage: 'must be a map: plugin: "@gatewright/plugin-run-as-nonroot"',
-  properties: { plugin: text, runs: { enum: ["server", "api-server"], default: "server" }, ...pluginSettings, config: { type: "object" } },
+  properties: {
+    plugin: text,
+    runs: { enum: ["server", "api-server"], default: "server" },
+    ...pluginSettings,
+    config: { type: "object" },
+  },
 } as const;
 
 /**

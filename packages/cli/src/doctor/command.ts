@@ -110,8 +110,13 @@ async function readSnapshot(
   const notes = [...unread, ...found.notes];
   const isPartial = unread.length > 0;
   const { readConfig } = await import("./input/read-config.ts");
-  const own = config === undefined ? { objects: [], notes: [] } : await readConfig(terminal, config);
-  return { snapshot: { objects: [...objects, ...own.objects], complete: false }, notes: [...notes, ...own.notes], isPartial };
+  const own =
+    config === undefined ? { objects: [], notes: [] } : await readConfig(terminal, config);
+  return {
+    snapshot: { objects: [...objects, ...own.objects], complete: false },
+    notes: [...notes, ...own.notes],
+    isPartial,
+  };
 }
 
 function getIds(text: string): string[] {

@@ -24,7 +24,10 @@ export async function render(
     }
     case "kustomize": {
       // kustomize adds its own hash to the name, which also covers the configuration of an overlay.
-      const server = installation && { ...installation, configMapName: configMapPrefix(installation.name) };
+      const server = installation && {
+        ...installation,
+        configMapName: configMapPrefix(installation.name),
+      };
       return kustomizeBase(heading, [...policies, ...(server ? manifests(server) : [])]);
     }
     case "helm": {

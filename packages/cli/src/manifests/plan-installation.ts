@@ -1,7 +1,11 @@
 import { readFile } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
 import { ConfigurationError } from "@gatewright/core";
-import { type ConfigurationIssue, describeServer, type ServerDescription } from "@gatewright/core/internal";
+import {
+  type ConfigurationIssue,
+  describeServer,
+  type ServerDescription,
+} from "@gatewright/core/internal";
 import { forbiddenExclusions } from "@gatewright/kubernetes/registration";
 import { asObject } from "@gatewright/doctor/model";
 import { createAdmissionPolicies } from "../api-server/admission-policies.ts";
@@ -57,13 +61,18 @@ export async function planInstallation(
   const format = (issues: readonly ConfigurationIssue[]) =>
     issues
       .map(inspected.locate)
-      .map(({ line, column, pointer, message }) => `${config}:${line}:${column}: ${pointer}: warning: ${message}`);
+      .map(
+        ({ line, column, pointer, message }) =>
+          `${config}:${line}:${column}: ${pointer}: warning: ${message}`,
+      );
   const file = shellQuote(basename(config));
   const heading = [
     `Created by gatewright manifests -c ${file}. To change the manifests, change that file and run the command again.`,
     ...(policies.length === 0
       ? []
-      : [`kubectl apply does not delete the admission policies of removed plugins. To find them, run:\n  gatewright status -c ${file}`]),
+      : [
+          `kubectl apply does not delete the admission policies of removed plugins. To find them, run:\n  gatewright status -c ${file}`,
+        ]),
   ].join("\n");
   if (inspected.server === undefined) {
     return { installation: undefined, policies, heading, warnings: format(ofPolicies) };

@@ -55,7 +55,10 @@ async function run(terminal: Terminal, options: Options, isMissing: boolean): Pr
     const result = await unregister(connection, named, dryRun);
     const { listInstalled, toDeleteCommand } = await import("../api-server/installed-policies.ts");
     // The webhooks are unregistered, so an error here must not fail the command.
-    const policies = await listInstalled(connection, named.installation?.split("/")[1] ?? named.name).catch(() => []);
+    const policies = await listInstalled(
+      connection,
+      named.installation?.split("/")[1] ?? named.name,
+    ).catch(() => []);
     if (policies.length === 0) return result;
     const note = `the API server still runs the policies with runs: api-server. To stop them, run ${toDeleteCommand(policies)}`;
     return { ...result, notes: [...result.notes, note] };

@@ -1,7 +1,14 @@
 config:
   mirrors: { docker.io: mirror.example.com/docker }
 otherConfigs:
-  - { mirrors: { docker.io: quay.io/hub, docker.io/library: mirror.example.com, registry.example.com: quay.io/own } }
+  - {
+      mirrors:
+        {
+          docker.io: quay.io/hub,
+          docker.io/library: mirror.example.com,
+          registry.example.com: quay.io/own,
+        },
+    }
 note: >
   [allowed-registries](allowed-registries.md) reviews the changed image. If you use both policies, also allow the
   mirror. If users must use the mirror, allow only the mirror: this policy does not change other names of a registry, such

@@ -3,7 +3,14 @@ config:
     "*": { requests: { cpu: 100m, memory: 128Mi }, limits: { memory: 256Mi } }
     batch: { requests: { cpu: "1", memory: 1Gi }, limits: { memory: 1Gi } }
 otherConfigs:
-  - { namespaces: { "*": { limits: { cpu: 50m } }, "case-*": { requests: { cpu: 200m } }, other: { limits: { cpu: "9" } } } }
+  - {
+      namespaces:
+        {
+          "*": { limits: { cpu: 50m } },
+          "case-*": { requests: { cpu: 200m } },
+          other: { limits: { cpu: "9" } },
+        },
+    }
   - { namespaces: { other: { requests: { cpu: "1" } } } }
 note: >
   **Running Pods keep their resources, but new ones get the limits.** Kubernetes kills a container that uses more memory

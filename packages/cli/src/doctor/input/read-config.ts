@@ -24,7 +24,10 @@ const ANY_IMAGE = "gatewright";
  *
  * @throws ConfigurationError if the file is invalid
  */
-export async function readConfig(terminal: Terminal, path: string): Promise<{ objects: SourceObject[]; notes: string[] }> {
+export async function readConfig(
+  terminal: Terminal,
+  path: string,
+): Promise<{ objects: SourceObject[]; notes: string[] }> {
   const inspected = await inspectConfigFile(resolve(terminal.cwd, path), {
     importPlugin: (name) => import(name),
   });
@@ -32,12 +35,17 @@ export async function readConfig(terminal: Terminal, path: string): Promise<{ ob
     inspected.file.deployment === undefined ? [] : await installedObjects(terminal, path);
   // The configurations have no `caBundle`, because the server writes this field itself.
   const { server } = inspected;
-  const registered = server ? await registeredConfigurations({ ...inspected, options: server }) : [];
+  const registered = server
+    ? await registeredConfigurations({ ...inspected, options: server })
+    : [];
   const { objects: policies } = await createAdmissionPolicies(inspected);
   const movable = await listMovable(inspected.entries);
   return {
     objects: [...registered, ...policies, ...installed].map((object) => ({ object, file: path })),
-    notes: movable.length === 0 ? [] : [`these policies need no webhook if you add runs: api-server: ${movable.join(", ")}`],
+    notes:
+      movable.length === 0
+        ? []
+        : [`these policies need no webhook if you add runs: api-server: ${movable.join(", ")}`],
   };
 }
 

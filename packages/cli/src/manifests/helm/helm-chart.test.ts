@@ -1,4 +1,5 @@
 import { fileURLToPath } from "node:url";
+import { expect } from "chai";
 import { describe, it } from "mocha";
 import { expectSnapshot } from "../../../test/snapshot.ts";
 import { createTestTerminal } from "../../../test/test-terminal.ts";
@@ -15,7 +16,7 @@ describe("helmChart(heading, installation, version)", () => {
       "everything.yaml",
       undefined,
     );
-    const text = [...helmChart(heading, installation, "1.2.3")].map(
+    const text = [...helmChart(heading, installation ?? expect.fail(), "1.2.3")].map(
       ([path, content]) => `==> ${path}\n${content}`,
     );
     await expectSnapshot(new URL("./snapshots/everything.txt", import.meta.url), text.join(""));
