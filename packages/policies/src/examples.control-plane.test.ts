@@ -7,8 +7,7 @@ import { type ApiResponse, type ControlPlane, waitUntil } from "@gatewright/test
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import { parse } from "yaml";
-import { createAdmissionPolicies } from "../../cli/src/api-server/admission-policies.ts";
-import { parseConfig } from "../../cli/src/config-file/parse-config.ts";
+import { loadBothWays } from "../../cli/test/admission-policies.ts";
 import { type Policy, readPolicies } from "../test/policies.ts";
 
 const LABEL = "gatewright.dev/example";
@@ -60,9 +59,7 @@ describe("policies with runs: api-server, on a real API server", () => {
     plane = await useControlPlane(import.meta.filename);
     await createNamespace(PLAIN, {});
   });
-  after(() =>
-    console.log(`      compared with ${installed} configurations: ${JSON.stringify(compared)}`),
-  );
+  after(() => console.log(`      compared answers: ${JSON.stringify(compared)}`));
 
   const cases = new Map<Policy, Case[]>();
   before("install the policies", async () => {
@@ -225,12 +222,9 @@ describe("policies with runs: api-server, on a real API server", () => {
     const namespaceSelector = { matchLabels: { [LABEL]: namespace } };
     const settings = { podTemplates: "deny", namespaceSelector, plugins, ...webhook };
     const file = { cluster: {}, webhooks: { [`${namespace}.example.com`]: settings } };
-    const config = await parseConfig(JSON.stringify(file), import.meta.filename);
-    for (const object of (await createAdmissionPolicies(config, Date.parse("2019-01-01")))
-      .objects) {
-      expectSuccess(await apply(object as KubernetesObject, namespace));
-    }
-    return { namespace, objects, webhooks: config.options.webhooks };
+    const { manifests, webhooks } = await loadBothWays(file, import.meta.filename, "2019-01-01");
+    for (const object of manifests) expectSuccess(await apply(object, namespace));
+    return { namespace, objects, webhooks };
   }
 
   /** Waits until the API server uses all policies. It loads those of one kind together. */

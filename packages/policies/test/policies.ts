@@ -58,7 +58,7 @@ export async function readPolicies(): Promise<Policy[]> {
         ...{ name: basename(source, ".ts"), area: source.split("/")[1] ?? "", source, plugin },
         example: parse(readFileSync(join(root, file), "utf8")) as Example,
         celText,
-      } as Policy;
+      };
     }),
   );
 }

@@ -110,9 +110,14 @@ describe("runs: api-server", () => {
 
   it("lets doctor list the policies that need no webhook", async () => {
     const { out } = await run("doctor -c gatewright.yaml -o json", [
-      ...[moved("no-latest-tag"), policy("no-node-ports"), policy("pod-security")],
+      ...[
+        moved("no-latest-tag", { podTemplates: "deny" }),
+        policy("no-node-ports"),
+        policy("pod-security"),
+      ],
       policy("zone-spread", { enforcement: "warn" }),
     ]);
+    expect(JSON.parse(out).findings).to.deep.equal([]);
     expect(JSON.parse(out).notes).to.deep.equal([
       "these policies need no webhook if you add runs: api-server: @gatewright/policies/no-node-ports",
     ]);

@@ -31,13 +31,12 @@ const ACTIONS = { enforce: ["Deny"], warn: ["Warn", "Audit"], audit: ["Audit"] }
 const TEMPLATE =
   "(request.kind.kind == 'CronJob' ? one.spec.jobTemplate.spec.template : one.spec.template)";
 
-/** Like `isMirrorPod` of core. */
+/** A kubelet creates only mirror Pods of its static Pods, which run already. */
 const NOT_MIRROR_POD = {
   name: "gatewright-not-mirror-pods",
   expression:
-    "!(request.operation == 'CREATE' && request.userInfo.username.startsWith('system:node:') && " +
-    "'system:nodes' in request.userInfo.groups && request.resource.resource == 'pods' && " +
-    "'kubernetes.io/config.mirror' in object.metadata.?annotations.orValue({}))",
+    "!(request.operation == 'CREATE' && request.resource.resource == 'pods' && " +
+    "request.userInfo.username.startsWith('system:node:') && 'system:nodes' in request.userInfo.groups)",
 };
 
 /** Like `findNewPodTemplate` of core. */
@@ -150,7 +149,10 @@ async function toObjects(
       return {
         apiVersion,
         kind,
-        metadata: { ...metadata, annotations: { [CONTENT]: hash } },
+        metadata: {
+          ...metadata,
+          annotations: { [CONTENT]: hash, "gatewright.dev/policy-of": settings.installation },
+        },
         spec,
       };
     });

@@ -40,12 +40,16 @@ export async function listInstalled(connection: ClusterConnection, name: string)
   return (await Promise.all(lists)).flat();
 }
 
-/** Compares the admission policies in the cluster with those of a configuration file, for `gatewright status`. */
-export async function readPolicyStatus(
+/**
+ * Returns the rows of `gatewright status`: those of the server, if the configuration file has one, and the differences
+ * between the admission policies of the file and of the cluster.
+ */
+export async function readStatusWithPolicies(
   terminal: Pick<Terminal, "cwd">,
   connection: ClusterConnection,
   { name, config = "gatewright.yaml" }: { readonly name: string; readonly config?: string },
-): Promise<{ rows: StatusRow[]; hasServer: boolean }> {
+  readServer: () => Promise<StatusRow[]>,
+): Promise<StatusRow[]> {
   const path = resolve(terminal.cwd, config);
   // The status of the server must not depend on a valid file, or on its plugins.
   const file = existsSync(path)
@@ -56,6 +60,7 @@ export async function readPolicyStatus(
     .map((entry) => entry?.runs);
   const hasPolicies = places.includes("api-server");
   const hasServer = !hasPolicies || places.some((one) => one !== "api-server");
+  const ofServer = hasServer ? await readServer() : [];
   const rows: StatusRow[] = [];
   const add = (status: StatusRow["status"], details: string) =>
     rows.push({ subject: "api-server", status, details });
@@ -89,5 +94,5 @@ export async function readPolicyStatus(
   } catch (error) {
     if (hasPolicies) add("unknown", (error as Error).message);
   }
-  return { rows, hasServer };
+  return [...ofServer, ...rows];
 }

@@ -27,13 +27,13 @@ export function statusCommand(terminal: Terminal): Command {
 async function run(terminal: Terminal, options: StatusOptions): Promise<void> {
   const { readStatus } = await import("./read-status.ts");
   const { connectToPods } = await import("./pod-client.ts");
-  const { readPolicyStatus } = await import("../api-server/installed-policies.ts");
+  const { readStatusWithPolicies } = await import("../api-server/installed-policies.ts");
   const server = await selectServer(terminal, options);
-  const rows = await withCluster(terminal, options, async (connection, say) => {
+  const rows = await withCluster(terminal, options, (connection, say) => {
     say(`reading the status of ${server.namespace}/${server.name}`);
-    const { rows, hasServer } = await readPolicyStatus(terminal, connection, server);
-    if (!hasServer) return rows;
-    return [...(await readStatus(connection, connectToPods(terminal, options), server)), ...rows];
+    return readStatusWithPolicies(terminal, connection, server, () =>
+      readStatus(connection, connectToPods(terminal, options), server),
+    );
   });
   const paint = createColors(terminal);
   await writeOutput(terminal, options.output, rows, () => ({

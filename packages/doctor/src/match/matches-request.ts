@@ -79,7 +79,10 @@ export function matchesHookRule(
 /** Groups the validating webhooks and the policies by their server. */
 export function groupByServer({ hooks }: CheckContext): AdmissionHook[][] {
   // A request bypasses a server only if it matches no webhook of the server.
-  return [...Map.groupBy(hooks.filter(isValidating), getServer).values()];
+  // The policies from one configuration file of Gatewright also complete each other.
+  const getGroup = (hook: AdmissionHook) =>
+    hook.annotations["gatewright.dev/policy-of"] ?? getServer(hook);
+  return [...Map.groupBy(hooks.filter(isValidating), getGroup).values()];
 }
 
 /** Finds the first webhook or policy whose rules match a request. Ignores selectors and match conditions. */
