@@ -40,6 +40,17 @@ function listObjects({ area, example: own, celText = "" }: Policy): KubernetesOb
       ...[...denied, ...changed].flatMap(({ apply }) => apply ?? []),
     ]),
     ...(area === "images" ? edgeCases.images.map((image) => podWith(image)) : []),
+    // The API server limits the cost of an expression.
+    ...(area === "network"
+      ? []
+      : [
+          pod({
+            containers: Array.from({ length: 50 }, (_, index) => ({
+              name: `c${index}`,
+              image: `nginx:${index}`,
+            })),
+          }),
+        ]),
     ...(area === "network" ? [] : edgeCases.pods.map((spec) => pod(spec))),
     ...(area === "network" ? edgeCases.services : []).map((spec) => ({
       ...{ apiVersion: "v1", kind: "Service", metadata: { name: "web" } },
@@ -119,6 +130,11 @@ describe("policies with runs: api-server, on a real API server", () => {
     for (const [entry, expected] of settings) {
       all.push({ one: await install(named("no-latest-tag"), entry), expected });
     }
+    const { config } = named("registry-mirror").example;
+    all.push({
+      one: await install(named("registry-mirror"), { config, exceptions: [exception] }),
+      expected: "changed allowed allowed allowed allowed",
+    });
     await waitForPolicies();
     // Users cannot extend an exception with this field.
     const creationTimestamp = "2019-01-01T00:00:00Z";

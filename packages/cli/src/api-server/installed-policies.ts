@@ -52,9 +52,11 @@ export async function readStatusWithPolicies(
 ): Promise<StatusRow[]> {
   const path = resolve(terminal.cwd, config);
   // The status of the server must not depend on a valid file, or on its plugins.
-  const file = existsSync(path)
+  const found = existsSync(path)
     ? await readServerNames(terminal, config).catch(() => {})
     : undefined;
+  // With --name, the file in this folder can belong to another installation.
+  const file = (found?.deployment?.name ?? "gatewright") === name ? found : undefined;
   const places = Object.values(file?.webhooks ?? {})
     .flatMap((webhook) => webhook?.plugins ?? [])
     .map((entry) => entry?.runs);

@@ -17,4 +17,5 @@ variables:
     expression: variables.exceeded[0].filter(one, one != '' && (variables.isNew || !(one in variables.exceeded[1])))
 validations:
   - expression: variables.denied.size() == 0
-    messageExpression: variables.denied.join('; ')
+    # The API server ignores a message above 5 KiB.
+    messageExpression: variables.denied.join('; ').find('^.{0,1000}')

@@ -16,4 +16,5 @@ variables:
     expression: variables.missing[0].filter(one, one != '' && (variables.isNew || !(one in variables.missing[1])))
 validations:
   - expression: variables.denied.size() == 0
-    messageExpression: variables.denied.join('; ')
+    # The API server ignores a message above 5 KiB.
+    messageExpression: variables.denied.join('; ').find('^.{0,1000}')
