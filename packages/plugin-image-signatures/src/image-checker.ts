@@ -1,3 +1,4 @@
+import { createHash } from "node:crypto";
 import type { TrustMaterial } from "@sigstore/verify";
 import { type Config, getRegistryUrl, type Signer } from "./config.ts";
 import { findSignatures } from "./find-signatures.ts";
@@ -11,14 +12,15 @@ import {
   readAnnotation,
 } from "./known-images.ts";
 import type { Login } from "./pull-secrets.ts";
+import type { Signature } from "./rebuild-signature.ts";
 import { RegistryError, Repository } from "./registry.ts";
-import { type Signature, verifySignature } from "./verify-signature.ts";
+import { LookupQueue, waitForTurn } from "./scheduling.ts";
+import { verifySignature } from "./verify-signature.ts";
 
 /** A lookup can take longer than a review, so that the next attempt finds its result. */
 const LOOKUP_MS = 30_000;
 /** How long a review waits to learn whether a known tag has moved. */
 const KNOWN_TAG_MS = 2_000;
-const MAX_LOOKUPS_PER_NAMESPACE = 64;
 const MAX_LOGINS = 10;
 
 /** The registry answered, and has no signature of a trusted signer. */
@@ -33,6 +35,13 @@ export interface Subject {
   /** The time until which the review can wait for the registry, as in `Date.now()`. */
   readonly deadline: number;
   readonly findLogins: () => Promise<readonly Login[]>;
+  /** The review's results for encoded signatures, because many containers can have the same one. */
+  readonly verifications: Map<string, Promise<string | undefined>>;
+}
+
+/** The question of a verification. A lookup outlives its review, so it must not refer to the Pod. */
+interface Claim extends Pick<Subject, "namespace" | "image" | "signers" | "deadline"> {
+  readonly digest: string;
 }
 
 /** An image with a verified signature. */
@@ -50,7 +59,8 @@ export class ImageChecker {
   readonly #known: KnownImages;
   readonly #getRoot: () => TrustMaterial;
   readonly #closed: AbortSignal;
-  readonly #lookups = new Map<string, { namespace: string; result: Promise<string> }>();
+  readonly #lookups = new Map<string, Promise<string>>();
+  readonly #queue = new LookupQueue();
 
   constructor(
     config: Config,
@@ -73,7 +83,7 @@ export class ImageChecker {
     if (image.digest !== undefined) return this.#checkDigest(subject, image.digest);
     const key = getTagKey(image);
     const lastDigest = this.#known.get(namespace, key)?.value;
-    const last = lastDigest === undefined ? undefined : this.#findKnown(subject, lastDigest);
+    const last = lastDigest === undefined ? undefined : await this.#findKnown(subject, lastDigest);
     try {
       const until = last ? Math.min(deadline, Date.now() + KNOWN_TAG_MS) : deadline;
       const digest = await this.#lookUp({ ...subject, deadline: until }, key, (repository) =>
@@ -89,14 +99,16 @@ export class ImageChecker {
   }
 
   async #checkDigest(subject: Subject, digest: string): Promise<SignedImage> {
-    const known = this.#findKnown(subject, digest);
+    const known = await this.#findKnown(subject, digest);
     if (known !== undefined) return known;
-    const key = getDigestKey(subject.image, digest);
+    const { namespace, image, signers } = subject;
+    const claim = { namespace, image, signers, digest, deadline: Date.now() + LOOKUP_MS };
+    const key = getDigestKey(image, digest);
     const signature = await this.#lookUp(subject, key, async (repository) => {
       const reasons = new Set<string>();
-      for await (const found of findSignatures(repository, digest)) {
-        const verified = this.#verify(subject, digest, () => found, reasons);
-        if (verified !== undefined) return verified;
+      for await (const read of findSignatures(repository, digest)) {
+        const verified = await this.#verify(claim, read, reasons);
+        if (verified !== undefined) return this.#record(claim, verified);
       }
       if (reasons.size === 0) throw new UnsignedError("has no signature");
       const details = [...reasons].slice(0, 3).join("; ");
@@ -106,28 +118,38 @@ export class ImageChecker {
   }
 
   /** Looks for a valid signature in this server's memory, and in the Pod, which another replica may have mutated. */
-  #findKnown(subject: Subject, digest: string): SignedImage | undefined {
-    const entry = this.#known.get(subject.namespace, getDigestKey(subject.image, digest));
+  async #findKnown(subject: Subject, digest: string): Promise<SignedImage | undefined> {
+    const { namespace, image, pod, signers, verifications } = subject;
+    const entry = this.#known.get(namespace, getDigestKey(image, digest));
     if (entry?.isVerified) return { digest, signature: entry.value };
-    for (const value of [entry?.value, readAnnotation(subject.pod, digest)]) {
-      const signature = value && this.#verify(subject, digest, () => decodeSignature(value));
-      if (signature) return { digest, signature };
+    const claim = { ...subject, digest };
+    for (const value of [entry?.value, readAnnotation(pod, digest)]) {
+      if (!value) continue;
+      const key = hash([digest, value, signers]);
+      const result = verifications.get(key) ?? this.#verify(claim, () => decodeSignature(value));
+      verifications.set(key, result);
+      const signature = await result;
+      if (signature) return { digest, signature: this.#record(claim, signature) };
     }
     return undefined;
   }
 
-  /** Records and returns the encoded signature if a trusted signer made it. Otherwise adds to `reasons`. */
-  #verify(
-    { namespace, image, signers }: Subject,
-    digest: string,
+  #record({ namespace, image, digest }: Claim, value: string): string {
+    this.#known.set(namespace, getDigestKey(image, digest), { value, isVerified: true });
+    return value;
+  }
+
+  /** Returns the encoded signature if a trusted signer made it. Otherwise adds to `reasons`. */
+  async #verify(
+    { namespace, signers, digest, deadline }: Claim,
     read: () => Signature,
     reasons?: Set<string>,
-  ): string | undefined {
+  ): Promise<string | undefined> {
     for (const signer of signers) {
+      await waitForTurn(namespace);
+      if (Date.now() > deadline) throw new RegistryError("the verification did not end in time");
       try {
-        const value = encodeSignature(verifySignature(read(), digest, signer, this.#getRoot()));
-        this.#known.set(namespace, getDigestKey(image, digest), { value, isVerified: true });
-        return value;
+        return encodeSignature(verifySignature(read(), digest, signer, this.#getRoot()));
       } catch (error) {
         // These errors can quote the registry's answer.
         const isMalformed = error instanceof SyntaxError || error instanceof TypeError;
@@ -150,19 +172,16 @@ export class ImageChecker {
       .filter(({ prefix }) => isBelow(image, prefix))
       .map(({ auth }) => auth)
       .slice(0, MAX_LOGINS);
-    const key = JSON.stringify([namespace, question, logins]);
-    let result = this.#lookups.get(key)?.result;
+    const key = hash([namespace, question, logins]);
+    let result = this.#lookups.get(key);
     if (result === undefined) {
-      const own = [...this.#lookups.values()].filter((one) => one.namespace === namespace);
-      if (own.length >= MAX_LOOKUPS_PER_NAMESPACE) {
-        throw new RegistryError(`${own.length} other images of the namespace wait for a registry`);
-      }
       // Node can collect a signal of AbortSignal.timeout() that only AbortSignal.any() refers to.
       const timeout = new AbortController();
       const limit = setTimeout(() => timeout.abort(), LOOKUP_MS);
       const signal = AbortSignal.any([this.#closed, timeout.signal]);
       const url = getRegistryUrl(this.#config, image.host);
-      result = ask(new Repository(url, image.path, logins, signal))
+      result = this.#queue
+        .run(namespace, () => ask(new Repository(url, image.path, logins, signal)))
         .catch((cause: unknown) => {
           if (cause instanceof RegistryError || cause instanceof UnsignedError) throw cause;
           throw new RegistryError(`${image.host} sent a malformed answer`, { cause });
@@ -171,7 +190,7 @@ export class ImageChecker {
           clearTimeout(limit);
           this.#lookups.delete(key);
         });
-      this.#lookups.set(key, { namespace, result });
+      this.#lookups.set(key, result);
     }
     return new Promise((resolve, reject) => {
       const giveUp = () => reject(new RegistryError(`${image.host} did not answer in time`));
@@ -179,4 +198,8 @@ export class ImageChecker {
       result.finally(() => clearTimeout(timer)).then(resolve, reject);
     });
   }
+}
+
+function hash(parts: readonly unknown[]): string {
+  return createHash("sha256").update(JSON.stringify(parts)).digest("base64");
 }

@@ -27,8 +27,8 @@ export function normalizeHost(host: string): string {
 
 /** Parses an image reference as the container runtime does. Returns undefined if the reference is invalid. */
 export function parseImage(reference: string): Image | undefined {
-  // The runtime accepts the id of any image on the node, which can be from any registry.
-  if (reference.length > 1_000 || /^sha256:|^[a-f\d]{64}$/.test(reference)) return undefined;
+  // The runtime accepts each prefix of the id of any image on the node, which can be from any registry.
+  if (reference.length > 1_000 || /^sha256:|^[a-f\d]+$/.test(reference)) return undefined;
   const [name = "", digest, ...rest] = reference.split("@");
   if (rest.length > 0 || (digest !== undefined && !DIGEST.test(digest))) return undefined;
   // Like splitDockerDomain in github.com/distribution/reference/normalize.go.

@@ -211,7 +211,7 @@ describe("image-signatures with cosign and a registry", () => {
     it("cannot cause an error of the plugin with a malformed answer", async () => {
       registry.intercept = ({ method }, response) =>
         method === "GET" && response.end('{"manifests":[{"digest":{"toString":1}}]}');
-      expect(await review("bundle")).to.include("sent a malformed answer");
+      expect(await review("bundle")).to.match(/has no signature$/);
     });
 
     it("cannot send an endless answer", async () => {
@@ -219,7 +219,7 @@ describe("image-signatures with cosign and a registry", () => {
         const write = () => response.write(Buffer.alloc(100_000));
         return method === "GET" && [response.on("drain", write), write()];
       };
-      expect(await review("bundle")).to.include("sent an answer above 1 MiB");
+      expect(await review("bundle")).to.include("sent an answer above 256 KiB");
     });
   });
 

@@ -66,7 +66,14 @@ describe("image-signatures without a registry", () => {
     expect(await review("nginx", ["*"])).to.equal("allowed");
     expect(await review("other/nginx", ["docker.io/library"])).to.include("is neither in rules");
     const id = "a".repeat(64);
-    for (const image of [id, `sha256:${id}`, "x.test/a/../b", `x.test/a@sha512:${id}${id}`]) {
+    for (const image of [
+      id,
+      "ba2a85c9cd9a",
+      "b",
+      `sha256:${id}`,
+      "x.test/a/../b",
+      `x.test/a@sha512:${id}${id}`,
+    ]) {
       expect(await review(image, ["*"]), image).to.include("must be the name of an image");
     }
   });
@@ -105,6 +112,16 @@ describe("image-signatures without a registry", () => {
       { prefix: "docker.io", auth: "hub" },
       { prefix: "eu.example.com/shop", auth: btoa("a:b") },
     ]);
+  });
+
+  it("keeps few logins of a Secret, and skips malformed ones", () => {
+    const keep = (auths: object) => {
+      const data = { ".dockercfg": btoa(JSON.stringify(auths)) };
+      return keepLogins({ type: "kubernetes.io/dockercfg", data } as never, ["a.test"]);
+    };
+    const many = Array.from({ length: 1_000 }, (_, index) => [`*.*/${index}`, { auth: "a" }]);
+    expect(keep(Object.fromEntries(many))).to.have.length(20);
+    expect(keep({ "a.test": { username: { toString: 1 } } })).to.deep.equal([]);
   });
 
   it("evicts only a namespace's own images when it has too many", () => {

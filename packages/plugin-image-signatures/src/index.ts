@@ -14,7 +14,7 @@ import {
   needsPublicRoot,
   schema,
 } from "./config.ts";
-import { ImageChecker, type SignedImage, UnsignedError } from "./image-checker.ts";
+import { ImageChecker, type SignedImage, type Subject, UnsignedError } from "./image-checker.ts";
 import {
   type Image,
   type ImageField,
@@ -83,7 +83,7 @@ export default definePlugin({
         // The tag stays, so that a restarted server learns the tag's digest.
         if (!image?.digest) set(`${reference}${image?.tag ? "" : ":latest"}@${digest}`);
         // The subresource `ephemeralcontainers` cannot change annotations.
-        if (request.subResource || signature === "") continue;
+        if (request.subResource) continue;
         request.object.metadata.annotations ??= {};
         request.object.metadata.annotations[getAnnotationName(digest)] = signature;
       }
@@ -134,6 +134,7 @@ function checkImages(
   const { namespace = "", object: pod, oldObject } = request;
   let logins: Promise<Login[]> | undefined = config.pullSecrets ? undefined : Promise.resolve([]);
   let count = 0;
+  const verifications: Subject["verifications"] = new Map();
   const check = async (image: Image | undefined) => {
     const signers = image && findSigners(config, image);
     if (image === undefined || signers === undefined) return undefined;
@@ -141,7 +142,7 @@ function checkImages(
       return new UnsignedError(`exceeds the limit of ${MAX_IMAGES} checked images in a Pod`);
     try {
       return await state.checker.check({
-        ...{ namespace, pod, image, signers, deadline: deadline - ANSWER_MS },
+        ...{ namespace, pod, image, signers, verifications, deadline: deadline - ANSWER_MS },
         findLogins: () => (logins ??= findLogins(cluster as Cluster<PullSecrets>, namespace, pod)),
       });
     } catch (error) {

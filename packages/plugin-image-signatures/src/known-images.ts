@@ -5,7 +5,7 @@
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 import { LRUCache } from "lru-cache";
 import { type Image, listImages, type Pod, parseImage } from "./images.ts";
-import type { Signature } from "./verify-signature.ts";
+import { MAX_SIGNATURE_BYTES, type Signature } from "./rebuild-signature.ts";
 
 const MAX_ANNOTATION_LENGTH = 16 * 1024;
 /** The limit of each namespace keeps one tenant from evicting the images of all others. */
@@ -82,14 +82,17 @@ export function readAnnotation({ metadata }: Pod, digest: string): string | unde
   return value && value.length <= MAX_ANNOTATION_LENGTH ? value : undefined;
 }
 
-/** Compresses a signature for an annotation. Returns an empty text if the signature is too large. */
+/** Compresses a signature for an annotation. Throws if the signature is too large. */
 export function encodeSignature(signature: Signature): string {
   const value = deflateRawSync(JSON.stringify(signature)).toString("base64");
-  return value.length <= MAX_ANNOTATION_LENGTH ? value : "";
+  if (value.length > MAX_ANNOTATION_LENGTH) throw new Error("too large for an annotation");
+  return value;
 }
 
 /** Reverses `encodeSignature`. Throws if the text is invalid. */
 export function decodeSignature(value: string): Signature {
-  const text = inflateRawSync(Buffer.from(value, "base64"), { maxOutputLength: 128 * 1024 });
+  const text = inflateRawSync(Buffer.from(value, "base64"), {
+    maxOutputLength: MAX_SIGNATURE_BYTES,
+  });
   return JSON.parse(text.toString());
 }

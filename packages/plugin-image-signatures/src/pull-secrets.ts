@@ -4,8 +4,13 @@ import { parseJson } from "./registry.ts";
 
 const MAX_SECRETS = 10;
 const MAX_SECRET_LENGTH = 64 * 1024;
+/** Limits for each Secret: the entries that the plugin reads, and the logins that it keeps. */
+const MAX_ENTRIES = 100;
+const MAX_LOGINS = 20;
+const MAX_KEY_LENGTH = 256;
+const MAX_AUTH_LENGTH = 8 * 1024;
 
-type Auths = Record<string, { auth?: string; username?: string; password?: string } | null>;
+type Auths = Record<string, { auth?: unknown; username?: unknown; password?: unknown } | null>;
 
 /** A login of a pull secret, for a registry or a path in it. `auth` is `user:password` in base64. */
 export interface Login {
@@ -30,19 +35,28 @@ export function keepLogins(
   if (encoded.length > MAX_SECRET_LENGTH) return [];
   const text = Buffer.from(encoded, "base64");
   const auths = isOld ? parseJson<Auths>(text) : parseJson<{ auths?: Auths }>(text)?.auths;
-  return Object.entries(auths ?? {}).flatMap(([key, entry]) => {
+  if (typeof auths !== "object" || auths === null) return [];
+  const keys = Object.keys(auths).slice(0, MAX_ENTRIES);
+  const logins = keys.flatMap((key) => {
+    const auth = readAuth(auths[key]);
+    if (!auth || auth.length > MAX_AUTH_LENGTH || key.length > MAX_KEY_LENGTH) return [];
     // Like the keyring in kubernetes/pkg/credentialprovider: `https://index.docker.io/v1/` is a registry.
     const [host = "", ...path] = key.replace(/^https?:\/\//, "").split("/");
     const below = path.filter((part, index) => part && !(index === 0 && /^v[12]$/.test(part)));
     const labels = normalizeHost(host).split(".");
-    const auth =
-      (typeof entry?.auth === "string" && entry.auth) ||
-      Buffer.from(`${entry?.username}:${entry?.password}`).toString("base64");
     return registries
       .filter((registry) => registry.split(".").length === labels.length)
       .filter((registry) => matchesGlob(labels.join("."), registry))
       .map((registry) => ({ prefix: [registry, ...below].join("/"), auth }));
   });
+  return logins.slice(0, MAX_LOGINS);
+}
+
+function readAuth(entry: Auths[string] | undefined): string | undefined {
+  const { auth, username, password } = entry ?? {};
+  if (typeof auth === "string" && auth !== "") return auth;
+  if (typeof username !== "string" || typeof password !== "string") return undefined;
+  return Buffer.from(`${username}:${password}`).toString("base64");
 }
 
 /** Returns the logins that the kubelet has for the images of a Pod. */

@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
 import { DIGEST } from "./images.ts";
 
-/** Limit for each answer. Lists of signatures and signatures are much smaller. */
-const MAX_ANSWER_BYTES = 1024 * 1024;
+/** Limit for each answer. A list with 30 keyless signatures in cosign's older format fits. */
+const MAX_ANSWER_BYTES = 256 * 1024;
 
 const MANIFEST_TYPES = [
   "application/vnd.oci.image.index.v1+json",
@@ -16,6 +16,9 @@ export class RegistryError extends Error {
   /** The HTTP status, if the registry sent an unexpected one. */
   status?: number;
 }
+
+/** The answer has more bytes than the client reads. */
+export class TooLargeError extends RegistryError {}
 
 /** A client for one repository of a registry, by the OCI distribution specification. */
 export class Repository {
@@ -46,9 +49,9 @@ export class Repository {
   }
 
   /** Returns the content at a path such as `blobs/sha256:…`, or undefined if there is none. */
-  async get(path: string): Promise<Buffer | undefined> {
+  async get(path: string, maxBytes = MAX_ANSWER_BYTES): Promise<Buffer | undefined> {
     const response = await this.#request("GET", path);
-    return response && readBody(response);
+    return response && readBody(response, maxBytes);
   }
 
   async #request(method: string, path: string): Promise<Response | undefined> {
@@ -124,20 +127,21 @@ async function discard(response: Response): Promise<void> {
   await response.body?.cancel().catch(() => undefined);
 }
 
-async function readBody(response: Response): Promise<Buffer> {
+async function readBody(response: Response, maxBytes = MAX_ANSWER_BYTES): Promise<Buffer> {
   const { host } = new URL(response.url);
   const chunks: Uint8Array[] = [];
   let size = 0;
   try {
     for await (const chunk of response.body ?? []) {
       size += chunk.length;
-      if (size > MAX_ANSWER_BYTES) break;
+      if (size > maxBytes) break;
       chunks.push(chunk);
     }
   } catch (error) {
     throw toNoAnswer(host, error as Error);
   }
-  if (size > MAX_ANSWER_BYTES) throw new RegistryError(`${host} sent an answer above 1 MiB`);
+  if (size > maxBytes)
+    throw new TooLargeError(`${host} sent an answer above ${maxBytes / 1024} KiB`);
   return Buffer.concat(chunks);
 }
 

@@ -3,17 +3,10 @@ import { matchesGlob } from "@gatewright/core";
 import { bundleFromJSON } from "@sigstore/bundle";
 import { type TrustMaterial, toSignedEntity, Verifier } from "@sigstore/verify";
 import type { Signer } from "./config.ts";
+import { rebuildSignature, type Signature } from "./rebuild-signature.ts";
 
 /** The type of the statement that `cosign sign` signs. `cosign attest` signs statements of other types. */
 export const SIGNATURE_PREDICATE = "https://sigstore.dev/cosign/sign/v1";
-
-/** A signature with everything that its verification needs. Nothing in it is trusted. */
-export interface Signature {
-  /** A Sigstore bundle in its JSON form. */
-  readonly bundle: object;
-  /** In cosign's older format: the signed text in base64. */
-  readonly payload?: string;
-}
 
 /**
  * Verifies without the network that a signer signed a digest.
@@ -27,11 +20,9 @@ export function verifySignature(
   { publicKey, issuer, identity = "" }: Signer,
   root: TrustMaterial,
 ): Signature {
-  // A key needs no log. Certificates are removed, because this verifier would not check their time.
-  const withKey = { ...signature.bundle, verificationMaterial: { publicKey: { hint: "key" } } };
-  const needed = publicKey === undefined ? signature : { ...signature, bundle: withKey };
+  const needed = rebuildSignature(signature, publicKey === undefined);
   const bundle = bundleFromJSON(needed.bundle);
-  const payload = Buffer.from(signature.payload ?? "", "base64");
+  const payload = Buffer.from(needed.payload ?? "", "base64");
   if (!listSignedDigests(bundle.content, payload).includes(digest)) {
     throw new Error("an attestation, or a signature of another image");
   }
