@@ -139,7 +139,9 @@ describe("ImageChecker", () => {
 
   it("lets other work run between verifications, and starts none after the deadline", async () => {
     const { seen, check } = await start();
-    const all = Promise.all([..."abcd"].map((name) => check(`${name}@${digest}`, { pod })));
+    const all = Promise.all(
+      ["a", "b", "c", "d"].map((name) => check(`${name}@${digest}`, { pod })),
+    );
     while (seen.verifications === 0) await setImmediate();
     expect(seen.verifications).to.be.below(4);
     await all;

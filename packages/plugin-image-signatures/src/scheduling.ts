@@ -8,44 +8,53 @@ const MAX_LOOKUPS_PER_NAMESPACE = 64;
 const MAX_RUNNING = 48;
 const MAX_RUNNING_PER_NAMESPACE = 8;
 
+/** The lookups of a namespace. */
+interface Share {
+  running: number;
+  /** A function for each waiting lookup, which starts the lookup. */
+  readonly waiting: (() => void)[];
+}
+
 /** Limits the lookups that run or wait. */
 export class LookupQueue {
-  readonly #waiting = new Set<{ namespace: string; start: () => void }>();
-  /** The namespace of each running lookup. */
-  readonly #running: string[] = [];
+  readonly #shares = new Map<string, Share>();
+  #size = 0;
+  #running = 0;
 
   /** Runs a lookup when the limits allow it. Rejects with a RegistryError if too many lookups wait. */
   async run<Result>(namespace: string, lookUp: () => Promise<Result>): Promise<Result> {
-    const all = [...this.#running, ...[...this.#waiting].map((one) => one.namespace)];
-    if (all.length >= MAX_LOOKUPS || count(all, namespace) >= MAX_LOOKUPS_PER_NAMESPACE) {
+    const share = this.#shares.get(namespace) ?? { running: 0, waiting: [] };
+    const own = share.running + share.waiting.length;
+    if (this.#size >= MAX_LOOKUPS || own >= MAX_LOOKUPS_PER_NAMESPACE) {
       throw new RegistryError("too many other images wait for a registry");
     }
+    this.#size++;
+    this.#shares.set(namespace, share);
     await new Promise<void>((start) => {
-      this.#waiting.add({ namespace, start });
-      this.#startWaiting();
+      share.waiting.push(start);
+      this.#startWaiting(share);
     });
     try {
       return await lookUp();
     } finally {
-      this.#running.splice(this.#running.indexOf(namespace), 1);
-      this.#startWaiting();
+      this.#size--;
+      this.#running--;
+      share.running--;
+      // The namespace moves to the end, so that the others come first.
+      this.#shares.delete(namespace);
+      if (share.running + share.waiting.length > 0) this.#shares.set(namespace, share);
+      for (const one of this.#shares.values()) this.#startWaiting(one);
     }
   }
 
-  #startWaiting(): void {
-    for (const lookup of this.#waiting) {
-      const own = count(this.#running, lookup.namespace);
-      const limit = own === 0 ? 2 * MAX_RUNNING : MAX_RUNNING;
-      if (own >= MAX_RUNNING_PER_NAMESPACE || this.#running.length >= limit) continue;
-      this.#waiting.delete(lookup);
-      this.#running.push(lookup.namespace);
-      lookup.start();
+  #startWaiting(share: Share): void {
+    while (share.waiting.length > 0 && share.running < MAX_RUNNING_PER_NAMESPACE) {
+      if (this.#running >= (share.running === 0 ? 2 : 1) * MAX_RUNNING) return;
+      this.#running++;
+      share.running++;
+      share.waiting.shift()?.();
     }
   }
-}
-
-function count(namespaces: readonly string[], namespace: string): number {
-  return namespaces.filter((one) => one === namespace).length;
 }
 
 const lastTurns = new Map<string, Promise<void>>();
