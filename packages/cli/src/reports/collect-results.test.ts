@@ -45,6 +45,17 @@ describe("createResultCollector(webhooks)", () => {
     expect(new Set(ids).size).to.equal(2);
   });
 
+  it("lists a denial with a code of 500 or more as an error", () => {
+    const collector = createResultCollector({});
+    const denials = [499, 500].map((code) => ({ plugin: `${code}`, message: "no", code }));
+    collector.add(pod("p"), calls({ denials }));
+    const results = collector.results().get("shop") ?? [];
+    expect(results.map((one) => `${one.policy} ${one.result}`)).to.have.members([
+      "499 fail",
+      "500 error",
+    ]);
+  });
+
   it("leaves out the cause of an error", () => {
     const collector = createResultCollector({});
     collector.add(

@@ -3,6 +3,7 @@ import type { KubernetesObject, WebhookOptions } from "@gatewright/core";
 import { formatDenial } from "@gatewright/core/internal";
 import { createRedactor } from "@gatewright/inspector";
 import type { WebhookCall } from "../review/review-request.ts";
+import { isUndecided } from "../review/to-messages.ts";
 import { findWorkload } from "../scan/scan-cluster.ts";
 import { getEnforcement } from "../scan/select-webhooks.ts";
 
@@ -74,7 +75,10 @@ export function createResultCollector(webhooks: Readonly<Record<string, WebhookO
             { policy, result, message: shorten(message, MAX_MESSAGE_BYTES), resources: [resource] },
             { enforcement: getEnforcement(webhooks, endpoint.name, policy) },
           );
-        for (const one of outcome.denials) add(one.plugin, "fail", redact(formatDenial(one)));
+        for (const one of outcome.denials) {
+          if (isUndecided(one)) add(one.plugin, "error", FAILED);
+          else add(one.plugin, "fail", redact(formatDenial(one)));
+        }
         for (const one of outcome.errors) add(one.plugin, "error", FAILED);
         for (const one of outcome.warnedBy ?? []) add(one.plugin, "warn", redact(one.message));
       }

@@ -325,6 +325,33 @@ spec: { selector: { matchLabels: { a: b } }, template: ${template} }
     expect(await getMessage("--new-cluster")).to.equal(undefined);
   });
 
+  it("shows a denial with the code 503 as unknown, and fails only if the plugin is enforced", async () => {
+    await folder.write(
+      "down.mjs",
+      `import { definePlugin } from "@gatewright/core";
+export default definePlugin({
+  name: "down",
+  validate: { on: { "v1/pods": ["CREATE"] }, handle: (_, { deny }) => deny("no registry", { code: 503 }) },
+});`,
+    );
+    const run = (setting: string, text: string) =>
+      review(`{ ${setting}, plugins: [{ plugin: ./down.mjs }] }`, ["-"], text);
+    const job = `{ apiVersion: batch/v1, kind: Job, metadata: { name: a }, spec: { template: { spec: { containers: [{ name: a, image: a }] } } } }`;
+    for (const [setting, text, exitCode, message] of [
+      ["enforcement: enforce", pod("a"), 1, /^\? .*failed: no registry/s],
+      ["enforcement: warn", pod("a"), 0, /failed: no registry/],
+      ["podTemplates: deny", job, 1, /^\? .*failed: no registry/s],
+      ["podTemplates: off", job, 0, /the Pods cannot be reviewed: no registry/],
+    ] as const) {
+      const { code, out } = await run(setting, text);
+      expect(out, setting)
+        .to.match(message)
+        .and.not.match(/✕|would deny|be denied/);
+      expect(out.split("no registry"), out).to.have.length(2);
+      expect(code, setting).to.equal(exitCode);
+    }
+  });
+
   it("counts new objects for the ResourceQuotas of --objects", async () => {
     await folder.write(
       "quota.yaml",

@@ -1,3 +1,4 @@
+import type { Outcome } from "@gatewright/core";
 import {
   ACCESS_REVIEWS,
   describeError,
@@ -15,6 +16,14 @@ import type { WebhookCall } from "./review-request.ts";
 const DENIES = /^(?:would deny|will deny the Pods): /;
 
 type Content = Omit<ReviewMessage, "place">;
+
+/** Returns whether a denial says nothing about the object, for example because a registry is down. */
+export function isUndecided({
+  code = 403,
+  retryAfterSeconds,
+}: Pick<Outcome["denials"][number], "code" | "retryAfterSeconds">): boolean {
+  return code >= 500 || retryAfterSeconds !== undefined;
+}
 
 /**
  * Converts the results of all webhooks for one object to messages for the report of `gatewright review`.
@@ -50,21 +59,23 @@ function ofCall({ outcome }: Omit<WebhookCall, "endpoint">): Content[] {
   const { denials, errors, patch, changedBy = [], warnedBy = [], unenforced } = outcome;
   const enforcement = "enforce";
   return [
-    ...denials.map(({ plugin, message, field, retryAfterSeconds }): Content => {
+    ...denials.map((denial): Content => {
+      const { plugin, message, field, retryAfterSeconds } = denial;
       const found = { plugin, enforcement, ...(field !== undefined && { field }) } as const;
-      // Whether a later request is allowed depends on the cluster.
-      return retryAfterSeconds === undefined
-        ? { kind: "denial", ...found, message }
-        : { kind: "unknown", ...found, message: `asks to try again later: ${message}` };
+      if (!isUndecided(denial)) return { kind: "denial", ...found, message };
+      const reason = retryAfterSeconds === undefined ? "failed" : "asks to try again later";
+      return { kind: "unknown", ...found, message: `${reason}: ${message}` };
     }),
     ...errors.map((error): Content => {
       return { kind: "unknown", plugin: error.plugin, enforcement, message: getReason(error) };
     }),
     ...warnedBy.map((warning): Content => ({ kind: "warning", enforcement, ...warning })),
     ...(patch.length > 0 ? [describeChange(changedBy.join(", "), patch)] : []),
-    ...unenforced.map(({ kind, message, error, exception, ...rest }): Content => {
+    ...unenforced.map(({ kind, message, error, exception, code = 403, ...rest }): Content => {
       const until = exception === undefined ? "" : ` (exception until ${exception.until})`;
       const text = error === undefined ? message.replace(DENIES, "") : getReason(error);
+      if (isUndecided({ code }))
+        return { ...rest, kind: "unknown", message: `failed: ${text}${until}` };
       return { ...rest, kind: kind === "error" ? "unknown" : kind, message: `${text}${until}` };
     }),
   ];
@@ -122,7 +133,8 @@ export function toPodMessages(
         // The controller tries again.
         .filter(({ retryAfterSeconds }) => retryAfterSeconds === undefined)
         .map((denial): ReviewMessage => {
-          const message = `the Pods will be denied: ${formatDenial(denial)}`;
+          const result = isUndecided(denial) ? "cannot be reviewed" : "will be denied";
+          const message = `the Pods ${result}: ${formatDenial(denial)}`;
           const place = placeOf(denial.field ?? "spec");
           return { ...common, kind: "warning", plugin: denial.plugin, message, place };
         }),

@@ -91,6 +91,20 @@ describe("scanCluster(connection, options)", () => {
     expect(selected.checked).to.equal(2);
   });
 
+  it("lists a denial with the code 503 as an error, and not as a violation", async () => {
+    const down = definePlugin({
+      name: "down",
+      validate: {
+        on: { "v1/configmaps": ["CREATE"] },
+        handle: (_request, { deny }) => deny("no registry", { code: 503 }),
+      },
+    });
+    expect(await scan(objects, [down()], { within: "web" })).to.deep.include({
+      violations: [],
+      errors: [{ plugin: "down", message: "no registry", objects: ["web/ConfigMap/c"] }],
+    });
+  });
+
   it("returns with each denial whether the plugin or its webhook only warns", async () => {
     const enforcements = async (entry: object, policy?: Partial<WebhookOptions>) =>
       (

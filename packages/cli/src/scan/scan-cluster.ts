@@ -15,7 +15,7 @@ import {
 import { parseHooks, indexClusterObjects } from "@gatewright/doctor/model";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Print } from "../terminal/progress.ts";
-import { formatPatch } from "../review/to-messages.ts";
+import { formatPatch, isUndecided } from "../review/to-messages.ts";
 import {
   createRequest,
   createRequestReview,
@@ -328,8 +328,12 @@ function createFindings(webhooks: ScanOptions["webhooks"]) {
       for (const { outcome, endpoint } of calls) {
         for (const denial of outcome.denials) {
           const { plugin } = denial;
-          const enforcement = getEnforcement(webhooks, endpoint.name, plugin);
           const message = formatDenial(denial);
+          if (isUndecided(denial)) {
+            known(errors, { plugin, message, objects: [] }).objects.push(place(label));
+            continue;
+          }
+          const enforcement = getEnforcement(webhooks, endpoint.name, plugin);
           const violation = { plugin, enforcement, namespace, owner, message, objects: [] };
           addOnce(known(violations, violation).objects, label);
         }

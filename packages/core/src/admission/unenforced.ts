@@ -14,6 +14,8 @@ export interface UnenforcedResult {
   message: string;
   /** Path of the denied field, if `kind` is `denial`. */
   field?: string;
+  /** HTTP status that the plugin set, if `kind` is `denial`. */
+  code?: number;
   /** The plugin's error, if `kind` is `error`. */
   error?: PluginError;
   /** Exception in the configuration that applied to the request. */
@@ -59,9 +61,12 @@ export function reportUnenforced(result: PluginResult): {
   for (const denial of denials) {
     // The client would try again, so the plugin has not decided yet.
     if (denial.retryAfterSeconds !== undefined) continue;
-    const { field } = denial;
+    const { field, code } = denial;
     const verb = deniesPods ? "will deny the Pods" : "would deny";
-    add("denial", `${verb}: ${formatDenial(denial)}`, field === undefined ? {} : { field });
+    add("denial", `${verb}: ${formatDenial(denial)}`, {
+      ...(field !== undefined && { field }),
+      ...(code !== undefined && { code }),
+    });
   }
   if (changes.length > 0) {
     const forUser = `would change: ${formatPatch(changes, true)}`;
