@@ -65,6 +65,31 @@ describe("runs: api-server", () => {
     expect(out).to.contain("services").and.not.contain("MutatingWebhookConfiguration");
   });
 
+  it("lets the reports list the plugin's objects, and read what the plugin reads", async () => {
+    const plugins = [
+      moved("namespace-labels", { config: { labels: ["a"] } }),
+      policy("no-node-ports"),
+    ];
+    const { out } = await run("manifests", plugins, { ...SERVER, reports: {} });
+    const { rules } = parseAllDocuments(out)
+      .map((one) => one.toJS())
+      .find(
+        ({ kind, metadata }) => kind === "ClusterRole" && metadata.name === "gatewright-reports",
+      );
+    expect(rules).to.deep.include.members([
+      { apiGroups: [""], resources: ["pods"], verbs: ["list"] },
+      { apiGroups: [""], resources: ["namespaces"], verbs: ["get", "list", "watch"] },
+    ]);
+  });
+
+  it("rejects reports if the API server runs all plugins", async () => {
+    const { code, err } = await run("manifests", [moved("no-latest-tag")], {
+      ...SERVER,
+      reports: {},
+    });
+    expect([code, err.includes("/reports: needs a server")], err).to.deep.equal([2, true]);
+  });
+
   it("still reviews files with the plugin", async () => {
     const { code, out } = await run("review pod.yaml", [moved("no-latest-tag")]);
     expect([code, out.includes("nginx has no version")]).to.deep.equal([1, true]);

@@ -16,7 +16,7 @@ export interface LoadConfigOptions {
 /**
  * Reads a YAML configuration file, imports its plugins, and returns the options for `createServer`. Plugins and
  * relative paths are resolved from the file's folder. `gatewright.schema.json` describes each key. Plugins with
- * `runs: api-server` are left out.
+ * `runs: api-server` run only for `reports`.
  *
  * @throws ConfigurationError with all mistakes, each with file, line, column and pointer
  * @example
@@ -32,7 +32,11 @@ export async function loadConfigFile(
   let loaded = requireServer(inspected);
   if (file.reports !== undefined) {
     const { withReports } = await import("../reports/with-reports.ts");
-    loaded = withReports(loaded, { ...file.reports, registration });
+    loaded = withReports(loaded, {
+      ...file.reports,
+      registration,
+      webhooks: inspected.options.webhooks,
+    });
   }
   if (file.inspector === undefined) return loaded;
   const { withInspector } = await import("@gatewright/inspector");

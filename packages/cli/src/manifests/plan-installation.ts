@@ -3,6 +3,7 @@ import { basename, dirname, join, resolve } from "node:path";
 import { ConfigurationError } from "@gatewright/core";
 import {
   type ConfigurationIssue,
+  createIssue,
   describeServer,
   type ServerDescription,
 } from "@gatewright/core/internal";
@@ -75,6 +76,11 @@ export async function planInstallation(
         ]),
   ].join("\n");
   if (inspected.server === undefined) {
+    if (inspected.file.reports !== undefined) {
+      const message =
+        "needs a server, but all plugins have runs: api-server: remove runs from one plugin, or remove reports and use gatewright review --cluster";
+      throw new ConfigurationError([inspected.locate(createIssue("/reports", message))], config);
+    }
     return { installation: undefined, policies, heading, warnings: format(ofPolicies) };
   }
   const named = image ?? inspected.file.deployment?.image ?? getPublishedImage(inspected.file);
@@ -201,7 +207,7 @@ export async function createInstallation(
     issuerRef: issuerRef && { kind: "Issuer", group: "cert-manager.io", ...issuerRef },
     webhookNames: Object.keys(file.webhooks).toSorted().join("|"),
     registers: file.registration !== undefined,
-    ...getAccess(inspected, description, deployment),
+    ...(await getAccess(inspected, description, deployment)),
   };
 }
 

@@ -13,11 +13,12 @@ import type { Installation } from "./installation.ts";
 /**
  * Returns the RBAC rules that the server needs for its plugins, its certificate and the registration of its webhooks.
  */
-export function getAccess(
-  { file, registration, secretName }: InspectedConfigFile,
+export async function getAccess(
+  inspected: InspectedConfigFile,
   description: ServerDescription,
   { name, namespace }: { name: string; namespace: string },
-): Pick<Installation, "clusterRules" | "reportRules" | "namespacedRules" | "usesCluster"> {
+): Promise<Pick<Installation, "clusterRules" | "reportRules" | "namespacedRules" | "usesCluster">> {
+  const { file, registration, secretName } = inspected;
   const { cluster, leases } = apart(description.policyRules);
   const own: PolicyRule[] = [];
   if (secretName !== undefined) {
@@ -32,7 +33,7 @@ export function getAccess(
     cluster.push({ apiGroups: ["apps"], resources: ["deployments"], verbs: ["get"] });
     cluster.push({ apiGroups: ["batch"], resources: ["cronjobs"], verbs: ["get"] });
   }
-  const reports = file.reports && getReportAccess(name, description);
+  const reports = file.reports && (await getReportAccess(name, inspected));
   cluster.push(...(reports?.cluster ?? []));
   leases.push(...(reports?.leases ?? []));
   const rolloutRoles = rolloutRolePolicyRules(name);

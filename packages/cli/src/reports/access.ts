@@ -1,6 +1,7 @@
 import type { PolicyRule } from "@gatewright/core";
 import {
   builtinResources,
+  describeServer,
   includesValue,
   isCustomGroup,
   isExempt,
@@ -10,6 +11,8 @@ import {
   type ServerDescription,
 } from "@gatewright/core/internal";
 import { getReportsName, REPORT_APIS } from "@gatewright/kubernetes/registration";
+import { joinEntries } from "../config-file/load-plugins.ts";
+import type { InspectedConfigFile } from "../config-file/parse-config.ts";
 import { creationRules } from "../scan/select-webhooks.ts";
 
 type Endpoints = Pick<ServerDescription, "endpoints">;
@@ -60,10 +63,15 @@ export function createResourceCheck(description: Endpoints): (resource: string) 
  *
  * @param name - name of the server's Deployment and ClusterRole, and of its reports
  */
-export function getReportAccess(
+export async function getReportAccess(
   name: string,
-  description: Endpoints,
-): Record<"own" | "cluster" | "leases", PolicyRule[]> {
+  { options, entries }: Pick<InspectedConfigFile, "options" | "entries">,
+): Promise<Record<"own" | "cluster" | "leases", PolicyRule[]>> {
+  const description = await describeServer(options);
+  // The server's ClusterRole has no rules for the plugins with `runs: api-server`.
+  const webhooks = joinEntries(entries.filter(({ inApiServer }) => inApiServer));
+  const reads =
+    Object.keys(webhooks).length === 0 ? [] : (await describeServer({ webhooks })).policyRules;
   const own = getReportsName(name);
   const roles = { apiGroups: ["rbac.authorization.k8s.io"], resources: ["clusterroles"] } as const;
   const leases = { apiGroups: ["coordination.k8s.io"], resources: ["leases"] } as const;
@@ -84,6 +92,7 @@ export function getReportAccess(
       { apiGroups: [""], resources: ["namespaces"], verbs: ["get", "list"] },
       ...(hasCustom ? [list("apiextensions.k8s.io", "customresourcedefinitions")] : []),
       ...getListed(description).map(({ group, resource }) => list(group, resource)),
+      ...reads,
       // With server-side apply, `resourceNames` also restricts `create`.
       ...REPORT_APIS.flatMap(({ group, resource }) =>
         [resource, `cluster${resource}`].map((one) => ({

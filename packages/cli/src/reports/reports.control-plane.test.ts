@@ -245,6 +245,21 @@ describe("the option reports, with the rights from gatewright manifests", () => 
     await untilReports(OLD, 1);
   });
 
+  it("lists the denials of a policy with runs: api-server", async () => {
+    const moved = `  moved.example.com:
+    plugins: [{ plugin: "@gatewright/policies/no-latest-tag", runs: api-server, enforcement: audit }]`;
+    await install(`${FILE}${moved}`);
+    await Promise.all(servers.map((server) => server.close()));
+    await startServer();
+    await waitUntil(
+      async () =>
+        (await readReports(OLD)).some(({ results = [] }) =>
+          results.some(({ policy, result }) => policy === "no-latest-tag" && result === "fail"),
+        ),
+      { what: "the result of no-latest-tag" },
+    );
+  });
+
   it("moves the reports to OpenReports, although its webhook blocks all other clients", async () => {
     // No server listens at this URL.
     const [configuration] = webhookConfigurations(servers[0]?.endpoints ?? [], {

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { ClusterConnection, PolicyRule, ServerOptions } from "@gatewright/core";
-import { runWithLease, type StartedPlugins } from "@gatewright/core/internal";
+import { describeServer, runWithLease, type StartedPlugins } from "@gatewright/core/internal";
 import { webhookConfigurations } from "@gatewright/kubernetes";
 import {
   findOwner,
@@ -17,6 +17,8 @@ interface ReportOptions {
   /** Pause between two rounds. @default 600 */
   readonly intervalSeconds?: number;
   readonly registration: FileRegistration;
+  /** All plugins, including those with `runs: api-server`. */
+  readonly webhooks: ServerOptions["webhooks"];
 }
 
 const CLUSTER_ROLES = "rbac.authorization.k8s.io/v1/clusterroles";
@@ -33,6 +35,7 @@ export function withReports(options: ServerOptions, reports: ReportOptions): Ser
   const onStart: ServerOptions["onStart"] = async (started) => {
     const { log } = started;
     const connection = await started.connection();
+    const { endpoints } = await describeServer({ webhooks: reports.webhooks });
     const stop = await options.onStart?.(started);
     const { deployment, namespace } = registrationSettings(reports.registration, connection);
     const lease = runWithLease({
@@ -40,7 +43,7 @@ export function withReports(options: ServerOptions, reports: ReportOptions): Ser
       ...{ namespace, ...options.leaderElection },
       lead() {
         const ending = new AbortController();
-        const running = runRounds(connection, { ...started, ...reports }, options, ending.signal);
+        const running = runRounds(connection, { ...reports, endpoints, log }, ending.signal);
         return {
           end() {
             ending.abort();
@@ -63,8 +66,13 @@ export function withReports(options: ServerOptions, reports: ReportOptions): Ser
 
 async function runRounds(
   connection: ClusterConnection,
-  { endpoints, log, registration, intervalSeconds = 600 }: StartedPlugins & ReportOptions,
-  { webhooks }: ServerOptions,
+  {
+    endpoints,
+    log,
+    registration,
+    webhooks,
+    intervalSeconds = 600,
+  }: Pick<StartedPlugins, "endpoints" | "log"> & ReportOptions,
   signal: AbortSignal,
 ): Promise<void> {
   const settings = registrationSettings(registration, connection);
