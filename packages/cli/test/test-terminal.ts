@@ -4,8 +4,9 @@ import type { Terminal } from "../src/terminal/terminal.ts";
 export interface TestTerminal extends Terminal {
   /** Returns everything that was written to standard output. */
   out(): string;
-  /** Returns everything that was written to standard error. */
+  /** Returns standard error without the lines of progress, which appear only on a slow machine. */
   err(): string;
+  errWithProgress(): string;
 }
 
 /** Creates a terminal without colours, with empty standard input, in the working directory of the tests. */
@@ -28,6 +29,7 @@ export function createTestTerminal(
       yield Buffer.from(stdin);
     })(),
     out: () => out,
-    err: () => err,
+    err: () => err.replaceAll(/^.* …\n/gm, ""),
+    errWithProgress: () => err,
   };
 }

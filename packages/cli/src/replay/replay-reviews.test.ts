@@ -158,7 +158,7 @@ describe("gatewright review reviews.jsonl", () => {
     const terminal = createTestTerminal({ cwd: folder.path() });
     const code = await runGatewright(["review", "reviews.jsonl", ...args], terminal);
     expect(terminal.out() + terminal.err()).not.to.include(SECRET);
-    return { code, out: terminal.out(), err: terminal.err().replaceAll(/.* …\n/g, "") };
+    return { code, out: terminal.out(), err: terminal.err() };
   }
   async function replayJson(...args: string[]) {
     const { out, err } = await replay(...args, "-o", "json");

@@ -32,7 +32,7 @@ describe("gatewright review", () => {
     await folder.write("gatewright.yaml", `cluster: {}\nwebhooks:\n  a.example.com: ${webhooks}`);
     const terminal = createTestTerminal({ cwd: folder.path(), stdin });
     const code = await runGatewright(["review", ...args], terminal);
-    return { code, out: terminal.out(), err: terminal.err().replaceAll(/.* …\n/g, "") };
+    return { code, out: terminal.out(), err: terminal.err() };
   }
   async function reviewJson(...args: Parameters<typeof review>) {
     const { out, err } = await review(args[0], [...args[1], "-o", "json"], args[2]);

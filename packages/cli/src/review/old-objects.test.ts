@@ -42,7 +42,7 @@ describe("gatewright review --old", () => {
     const results = objects.map(({ operation, place, name, result }) => {
       return `${operation} ${place.file} ${name} ${result}`;
     });
-    return { code, results: results.sort(), err: terminal.err().replaceAll(/.* …\n/g, "") };
+    return { code, results: results.sort(), err: terminal.err() };
   }
 
   before(async () => {

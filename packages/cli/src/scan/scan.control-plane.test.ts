@@ -196,7 +196,7 @@ Denied Pods keep running, but cannot be created again, for example after a node 
 
   it("leaves out the plugins of --skip, and names them", async () => {
     const { code, out, err } = await scan("--skip", "run-as-nonroot");
-    expect({ code, err: err.replaceAll(/.* …\n/g, "") }).to.deep.equal({ code: 0, err: "" });
+    expect({ code, err }).to.deep.equal({ code: 0, err: "" });
     expect(out).to.include("run-as-nonroot was skipped (--skip)").and.include("0 of 0 objects");
   });
 });

@@ -8,22 +8,22 @@ describe("withProgress(terminal, what, work)", () => {
   it("prints each step once, in its own line, without a terminal", async () => {
     const terminal = createTestTerminal();
     const work = async (say: (what: string) => void) => {
-      while (terminal.err() === "") await delay(1);
+      while (terminal.errWithProgress() === "") await delay(1);
       for (const what of ["1 of 2", "1 of 2", "2 of 2"]) say(what);
     };
     await withProgress(terminal, "reading", work, 0);
-    expect(terminal.err()).to.equal("reading …\n1 of 2 …\n2 of 2 …\n");
+    expect(terminal.errWithProgress()).to.equal("reading …\n1 of 2 …\n2 of 2 …\n");
   });
 
   it("shows the seconds in one line of a terminal, and removes the line if the work fails", async () => {
     const terminal = createTestTerminal({ isTTY: { stdin: true, stdout: true, stderr: true } });
     const work = async () => {
-      while (terminal.err().split("\r").length < 3) await delay(1);
+      while (terminal.errWithProgress().split("\r").length < 3) await delay(1);
       throw new Error("torn");
     };
     const failed = withProgress(terminal, "reading", work, 0).catch(({ message }) => message);
     expect(await failed).to.equal("torn");
-    const [first, last] = terminal.err().split(/\d+ s.*\d+ s/s);
+    const [first, last] = terminal.errWithProgress().split(/\d+ s.*\d+ s/s);
     expect([first, last]).to.deep.equal(["\rreading … ", "\u001B[K\r\u001B[K"]);
   });
 });
