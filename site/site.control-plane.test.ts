@@ -176,7 +176,9 @@ describe("the site", () => {
     it("finds how to exclude a namespace, and what to do in an emergency", async () => {
       await expectFirstResult("exclude namespace", "docs/registration.html#exclude-a-namespace");
       await page.locator("#localsearch-input").fill("failed calling webhook");
-      await page.locator('#localsearch-list a[href$="deploying.html#in-an-emergency"]').waitFor();
+      await page
+        .locator('#localsearch-list li > a[href$="deploying.html#in-an-emergency"]')
+        .waitFor();
     });
 
     it("finds the page of each alert first", async () => {

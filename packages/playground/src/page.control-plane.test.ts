@@ -45,7 +45,7 @@ async function runCommand(command: string) {
       if [ "$1" = create ]; then node "${packages}/create-gatewright/dist/main.js" "$3" "\${@:5}"
       else ln -s "${packages}/cli/node_modules" .; fi
     }
-    npx() { node "${packages}/cli/dist/main.js" "\${@:2}"; }\n`;
+    npx() { INIT_CWD="$PWD" node "${packages}/cli/dist/main.js" "\${@:2}"; }\n`;
   const { stdout, stderr } = spawnSync("bash", ["-c", functions + command], {
     cwd,
     encoding: "utf8",
