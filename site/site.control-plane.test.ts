@@ -163,7 +163,9 @@ describe("the site", () => {
       await page.locator(`#localsearch-list li:first-child > a[href^="${BASE}${route}"]`).waitFor();
     }
     beforeEach(async () => {
-      await page.goto(url, { waitUntil: "networkidle" });
+      await page.goto(url);
+      // The button works only after Vue has mounted. On this page, Playwright sometimes never reports "networkidle".
+      await page.waitForFunction('"__vue_app__" in document.getElementById("app")');
       await page.getByRole("button", { name: "Search" }).click();
     });
 
