@@ -29,6 +29,7 @@ export async function mutate(
     results.set(plugin, result);
     request = { ...request, object };
   }
+  if (results.size === plugins.length) return [...results.values()];
   // The others run last and in parallel, so that they take no time from enforced plugins.
   const dryRun = { ...request, dryRun: true };
   const others = plugins.filter((plugin) => !results.has(plugin));

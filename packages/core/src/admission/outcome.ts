@@ -59,24 +59,31 @@ export const ALLOWED: Outcome = Object.freeze({
 /** Combines the results of all plugins into one `Outcome` for the request. */
 export function combineResults(results: readonly PluginResult[]): Outcome {
   const denials: PluginDenial[] = [];
-  const errors = new Set<PluginError>();
+  const errors: PluginError[] = [];
+  const changes: PluginChange[] = [];
+  const changedBy: string[] = [];
   const warnings: string[] = [];
   const warnedBy: PluginWarning[] = [];
   const unenforced: UnenforcedResult[] = [];
   const auditAnnotations = new Map<string, string>();
+  let patch: readonly PatchOperation[] = [];
   for (const result of results) {
     const { plugin, error } = result;
-    for (const [key, value] of result.annotations) {
-      annotate(auditAnnotations, plugin.name, key, value);
+    const { name, enforcement } = plugin;
+    for (const [key, value] of result.annotations) annotate(auditAnnotations, name, key, value);
+    if (result.changes.length > 0) changes.push({ plugin: name, patch: result.changes });
+    if (result.changes.length > 0 && isApplied(plugin)) {
+      changedBy.push(name);
+      patch = [...patch, ...result.changes];
     }
-    if (plugin.enforcement !== "audit") {
-      warnedBy.push(...result.warnings.map((message) => ({ plugin: plugin.name, message })));
+    for (const message of result.warnings) {
+      if (enforcement !== "audit") warnedBy.push({ plugin: name, message });
+      if (enforcement === "enforce") warnings.push(message);
     }
-    if (plugin.enforcement === "enforce") {
-      warnings.push(...result.warnings);
-      denials.push(...result.denials.map((denial) => ({ ...denial, plugin: plugin.name })));
+    if (enforcement === "enforce") {
+      for (const denial of result.denials) denials.push({ ...denial, plugin: name });
       // In the review of a Pod template, several validators can have the same error, which comes from one mutator.
-      if (error !== undefined) errors.add(error);
+      if (error !== undefined && !errors.includes(error)) errors.push(error);
     } else {
       // Users are not told of changes that take effect, such as a namespace's owner.
       const report = reportUnenforced(isApplied(plugin) ? { ...result, changes: [] } : result);
@@ -84,28 +91,23 @@ export function combineResults(results: readonly PluginResult[]): Outcome {
       unenforced.push(...report.unenforced);
     }
   }
-  for (const [plugin, own = []] of Object.entries(
-    Object.groupBy(unenforced, (one) => one.plugin),
-  )) {
-    annotate(auditAnnotations, plugin, plugin, own.map(({ message }) => message).join("; "));
+  if (unenforced.length > 0) {
+    for (const [plugin, own] of Map.groupBy(unenforced, (one) => one.plugin)) {
+      annotate(auditAnnotations, plugin, plugin, own.map(({ message }) => message).join("; "));
+    }
   }
-  const kind = denials.length > 0 ? "deny" : errors.size > 0 ? "error" : "allow";
-  const applied = results.filter(
-    ({ plugin, changes }) => kind === "allow" && changes.length > 0 && isApplied(plugin),
-  );
+  const kind = denials.length > 0 ? "deny" : errors.length > 0 ? "error" : "allow";
   return {
     kind,
     denials,
-    errors: [...errors],
+    errors,
     warnings,
     warnedBy,
     auditAnnotations,
     unenforced,
-    patch: applied.flatMap(({ changes }) => changes),
-    changedBy: applied.map(({ plugin }) => plugin.name),
-    changes: results
-      .filter(({ changes }) => changes.length > 0)
-      .map(({ plugin, changes }) => ({ plugin: plugin.name, patch: changes })),
+    changes,
+    patch: kind === "allow" ? patch : [],
+    changedBy: kind === "allow" ? changedBy : [],
   };
 }
 
