@@ -73,6 +73,26 @@ async function expectFailure(command: string, message: RegExp): Promise<void> {
   expect(result, command).to.be.an("error").with.property("message").that.matches(message);
 }
 
+/** Installs a CustomResourceDefinition that accepts all fields, from the file `KIND.yaml`. */
+async function addDefinition(apiVersion: string, kind: string, scope = "Namespaced") {
+  const [group, name] = apiVersion.split("/");
+  const plural = `${kind.toLowerCase()}s`;
+  const schema = {
+    openAPIV3Schema: { type: "object", "x-kubernetes-preserve-unknown-fields": true },
+  };
+  const versions = [{ name, served: true, storage: true, schema }];
+  const definition = {
+    apiVersion: "apiextensions.k8s.io/v1",
+    kind: "CustomResourceDefinition",
+    metadata: { name: `${plural}.${group}` },
+    spec: { group, names: { kind, plural }, scope, versions },
+  };
+  writeFileSync(join(folder, `${kind}.yaml`), stringify(definition));
+  await run(`
+    kubectl apply -f ${kind}.yaml
+    kubectl wait --for condition=Established -f ${kind}.yaml`);
+}
+
 describe("Gatewright in a cluster", function () {
   this.timeout(900_000);
   const rows: object[] = [];
@@ -325,28 +345,7 @@ describe("Gatewright in a cluster", function () {
   });
 
   step("Prometheus can read the metrics with the ServiceMonitor", async () => {
-    const definition = {
-      apiVersion: "apiextensions.k8s.io/v1",
-      kind: "CustomResourceDefinition",
-      metadata: { name: "servicemonitors.monitoring.coreos.com" },
-      spec: {
-        group: "monitoring.coreos.com",
-        names: { kind: "ServiceMonitor", plural: "servicemonitors" },
-        scope: "Namespaced",
-        versions: [
-          {
-            ...{ name: "v1", served: true, storage: true },
-            schema: {
-              openAPIV3Schema: { type: "object", "x-kubernetes-preserve-unknown-fields": true },
-            },
-          },
-        ],
-      },
-    };
-    writeFileSync(join(folder, "definition.yaml"), stringify(definition));
-    await run(`
-      kubectl apply -f definition.yaml
-      kubectl wait --for condition=Established -f definition.yaml`);
+    await addDefinition("monitoring.coreos.com/v1", "ServiceMonitor");
     await install((config) => {
       config.deployment.serviceMonitor = { enabled: true };
     });
@@ -368,8 +367,51 @@ describe("Gatewright in a cluster", function () {
     );
     await run(`
       kubectl delete namespace monitoring
-      kubectl delete -f definition.yaml`);
+      kubectl delete -f ServiceMonitor.yaml`);
     await install();
+  });
+
+  step("the API server enforces a policy itself, and reports list older objects", async () => {
+    const create = "kubectl create service nodeport --namespace writes --tcp 80";
+    const listReports = "kubectl get reports.openreports.io --all-namespaces --output yaml";
+    await addDefinition("openreports.io/v1alpha1", "Report");
+    await addDefinition("openreports.io/v1alpha1", "ClusterReport", "Cluster");
+    const getPlugins = (config: typeof configuration) =>
+      config.webhooks["pods.example.com"].plugins;
+    await install((config) => {
+      getPlugins(config)[2].enforcement = "audit";
+    });
+    await waitUntil(() => run(`${create} old`), { what: "a Service with a node port" });
+    await install((config) => {
+      config.reports = {};
+      getPlugins(config)[2].runs = "api-server";
+    });
+    const denial = /ValidatingAdmissionPolicy .* denied request/;
+    await waitUntil(
+      () => expectFailure(`${create} new --dry-run=server`, denial).then(() => true),
+      {
+        what: "the denial by the API server",
+      },
+    );
+    const reports = await waitUntil(() => run(`${listReports} | grep -C 20 'name: old'`), {
+      what: "the report",
+      timeoutMs: 300_000,
+    });
+    expect(reports).to.include("policy: no-node-ports");
+
+    await install();
+    const status = await run("gatewright status").catch(String);
+    const [remove] = /kubectl delete validatingadmissionpolicy.*/.exec(status) ?? [];
+    expect(remove, status).to.be.a("string");
+    await waitUntil(async () => (await run(listReports)).includes("items: []"), {
+      what: "the deletion of the reports",
+      timeoutMs: 300_000,
+    });
+    await run(`
+      ${remove}
+      kubectl delete clusterrolebinding gatewright-reports
+      kubectl delete service old --namespace writes
+      kubectl delete -f Report.yaml -f ClusterReport.yaml`);
   });
 
   step("the emergency commands let requests pass in an outage", async () => {
