@@ -175,7 +175,8 @@ async function findCreationProblems(
     const message = `cannot create namespace ${quoteName(name)}: ${formatUser(user)} already has ${names.size} of at most ${limit} namespaces (${formatNames([...names].sort())})`;
     return [{ message }];
   }
-  if (!dryRun) state.recent.set(name, { creator: username, at: now });
+  // Only a forged review can have a longer name, which could fill the memory.
+  if (!dryRun && name.length <= 63) state.recent.set(name, { creator: username, at: now });
   return [];
 }
 

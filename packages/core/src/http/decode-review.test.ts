@@ -37,6 +37,13 @@ describe("decodeReview(body): DecodedReview", () => {
     "a null request": [reviewWith({}, { request: null }), /has no request$/],
     "no uid": [reviewWith({ uid: undefined }), /has no request$/],
     "no user": [reviewWith({ userInfo: undefined }), /has no request$/],
+    "a long uid": [reviewWith({ uid: "a".repeat(5_000) }), /^uid must be/],
+    "a long namespace": [reviewWith({ namespace: "a".repeat(5_000) }), /^namespace must be/],
+    "a list as its namespace": [reviewWith({ namespace: ["a"] }), /^namespace must be/],
+    "a long username": [
+      reviewWith({ userInfo: { username: "a".repeat(5_000) } }),
+      /^username must/,
+    ],
   };
   for (const [what, [body, message]] of Object.entries(bodies)) {
     it(`rejects a review with ${what}`, () => {

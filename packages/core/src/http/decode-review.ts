@@ -38,6 +38,9 @@ const MAX_LARGE_INTEGERS = 2 ** 18;
 /** Maximum number of levels in a review, because plugins can use recursive functions. API servers accept 10,000. */
 export const MAX_LEVELS = 1_000;
 
+/** Maximum length of a uid, a namespace or a username, because the server and its plugins keep them after a review. */
+const MAX_NAME_LENGTH = 4_096;
+
 /** Memory of an object or list and its copy, in bytes, by measurement. */
 const CONTAINER_BYTES = 400;
 
@@ -63,6 +66,9 @@ export function decodeReview(body: Buffer): DecodedReview {
     throw bad("apiVersion must be admission.k8s.io/v1 or admission.k8s.io/v1beta1");
   }
   if (!isRequest(request)) throw bad("the AdmissionReview has no request");
+  expectName("uid", request.uid);
+  expectName("namespace", request.namespace);
+  expectName("username", request.userInfo.username);
   // Go omits an empty object or writes null. Plugins get null in both cases.
   for (const field of ["object", "oldObject", "options"] as const) request[field] ??= null;
   const memory = 3 * body.length + CONTAINER_BYTES * containers;
@@ -91,6 +97,11 @@ function withoutObjects(decoded: DecodedReview, limit: string): DecodedReview {
 }
 
 const bad = (message: string) => new BadRequestError(400, message);
+
+function expectName(field: string, name: unknown): void {
+  if (name === undefined || (typeof name === "string" && name.length <= MAX_NAME_LENGTH)) return;
+  throw bad(`${field} must be a string of at most ${MAX_NAME_LENGTH} characters`);
+}
 
 function parse<T>(text: string, parser: (text: string) => T): T {
   try {
