@@ -41,6 +41,11 @@ export const schema = {
                   description: "The URL or email address of a keyless signer. * matches any text.",
                   type: "string",
                 },
+                sourceRepository: {
+                  description:
+                    "The URL of the repository whose CI job signed. * matches any text. By default, the repository needs the same owner as the identity.",
+                  type: "string",
+                },
               },
             },
           },
@@ -97,15 +102,17 @@ export function checkConfig({ rules }: Config): void {
   if (mistakes.length > 0) throw new Error(mistakes.join("\n"));
 }
 
-function findSignerMistake({ publicKey, issuer, identity }: Signer): string | undefined {
+function findSignerMistake(signer: Signer): string | undefined {
+  const { publicKey, issuer, identity, sourceRepository } = signer;
   if (publicKey === undefined && issuer && identity) {
     // Anybody can register an organization that matches https://github.com/example*.
-    const isNarrow = /^[^*]*$|^\w+:\/\/[^*/]+\/[^*/]+\/|^[^@/]+@[^*]+$/.test(identity);
-    return isNarrow
-      ? undefined
-      : "the identity matches strangers. Use * as in https://github.com/example/* or *@example.com";
+    const narrow = /^[^*]*$|^\w+:\/\/[^*/]+\/[^*/]+\/|^[^@/]+@[^*]+$/;
+    const wide = [identity, sourceRepository ?? ""].find((pattern) => !narrow.test(pattern));
+    return (
+      wide && `${wide} matches strangers. Use * as in https://github.com/example/* or *@example.com`
+    );
   }
-  if (publicKey === undefined || issuer !== undefined || identity !== undefined) {
+  if (publicKey === undefined || (issuer ?? identity ?? sourceRepository) !== undefined) {
     return "needs either publicKey, or issuer and identity";
   }
   try {

@@ -38,6 +38,8 @@ describe("verifySignature", () => {
   for (let level = 0; level < 12; level++) {
     overlapping = Buffer.concat([Buffer.from([4, 4]), wrap(4, overlapping)]);
   }
+  let nested = wrap(6, Buffer.alloc(3_000, 1));
+  for (let level = 0; level < 50; level++) nested = wrap(0x26, nested);
   const verifyKeyless = (certificate: Buffer, timestamp: Buffer) => {
     const entry = {
       ...{ logId: { keyId: "AAAA" }, kindVersion: { kind: "dsse", version: "0.0.2" } },
@@ -58,6 +60,7 @@ describe("verifySignature", () => {
     ["too many bytes", wrap(3, Buffer.alloc(9_000)), "too large"],
     ["a long number in an OID", wrap(6, Buffer.alloc(3_000, 255)), "too complex"],
     ["overlapping octet strings", overlapping, "too complex"],
+    ["nested OIDs", nested, "too complex"],
   ] as const) {
     it(`rejects a certificate or timestamp with ${name}`, () => {
       expect(() => verifyKeyless(der, Buffer.alloc(0))).to.throw(message);

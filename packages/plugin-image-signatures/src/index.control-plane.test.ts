@@ -140,16 +140,20 @@ describe("image-signatures with cosign and a registry", () => {
           await startSigstore(registry, "other"),
         ];
         const digest = await registry.push("shop/web:keyless");
+        const reused = `reused-${isBundle}`;
+        await registry.push(`shop/web:${reused}`);
         const issuer = "https://issuer.example.com";
         const sub = "https://github.com/example/shop/.github/workflows/ci.yml@refs/heads/main";
         try {
-          await own.sign("shop/web:keyless", { iss: issuer, sub }, isBundle);
+          const claims = { iss: issuer, sub, repository: "example/shop" };
+          await own.sign("shop/web:keyless", claims, isBundle);
+          await own.sign(`shop/web:${reused}`, { ...claims, repository: "example2/a" }, isBundle);
         } finally {
           await Promise.all([own.stop(), other.stop()]);
         }
-        const reviewWith = (signer: object, { trustedRoot } = own) =>
+        const reviewWith = (signer: object, { trustedRoot } = own, tag = "keyless") =>
           review(
-            "keyless",
+            tag,
             createPlugin(
               { issuer, identity: "https://github.com/example/*", ...signer },
               { trustedRoot },
@@ -160,6 +164,12 @@ describe("image-signatures with cosign and a registry", () => {
           `signed by ${sub}`,
         );
         expect(await reviewWith({ issuer: "https://example.com" })).to.include(`of ${issuer}`);
+        // A stranger's repository has called a reusable workflow of the organization.
+        const caller = "https://github.com/example2/a";
+        expect(await reviewWith({}, own, reused)).to.include(`for the repository ${caller}`);
+        const onlyCaller = { sourceRepository: caller };
+        expect(await reviewWith(onlyCaller, own, reused)).to.include(`${reused}@sha256:`);
+        expect(await reviewWith(onlyCaller)).to.include("for the repository");
         expect(await reviewWith({}, other)).to.include("no signature of a trusted signer");
         expect(await review("keyless")).to.include("no signature of a trusted signer");
         const plugin = createPlugin({ issuer, identity: sub }, { trustedRoot: own.trustedRoot });

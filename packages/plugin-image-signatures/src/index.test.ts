@@ -6,7 +6,7 @@ import { type Config, checkConfig, findSigners } from "./config.ts";
 import { parseImage } from "./images.ts";
 import imageSignatures from "./index.ts";
 import { KnownImages } from "./known-images.ts";
-import { keepLogins } from "./pull-secrets.ts";
+import { findLogins, keepLogins, keepSecretNames } from "./pull-secrets.ts";
 import { readPackagedRoot } from "./trusted-root.ts";
 import { matchesIdentity } from "./verify-signature.ts";
 
@@ -82,7 +82,12 @@ describe("image-signatures without a registry", () => {
     for (const [signer, message] of [
       [{ issuer: "a" }, "needs either"],
       [{ ...signedBy[0], identity: "a" }, "needs either"],
+      [{ ...signedBy[0], sourceRepository: "a" }, "needs either"],
       [{ publicKey: "cosign.pub" }, "PEM"],
+      [
+        { issuer: "a", identity: "b", sourceRepository: "https://github.com/example*" },
+        "strangers",
+      ],
       ...["*", "https://github.com/example*", "https://github.com/*/a", "*@*example.com"].map(
         (identity) => [{ issuer: "a", identity }, "strangers"] as const,
       ),
@@ -122,6 +127,30 @@ describe("image-signatures without a registry", () => {
     const many = Array.from({ length: 1_000 }, (_, index) => [`*.*/${index}`, { auth: "a" }]);
     expect(keep(Object.fromEntries(many))).to.have.length(20);
     expect(keep({ "a.test": { username: { toString: 1 } } })).to.deep.equal([]);
+  });
+
+  it("keeps no more of a Secret than its size, and at most 16 KiB", () => {
+    const countKept = (password: string, count: number) => {
+      const login = { username: "a", password };
+      const entries = Array.from({ length: count }, (_, index) => [`a.test/${index}`, login]);
+      const data = { ".dockercfg": btoa(JSON.stringify(Object.fromEntries(entries))) };
+      return keepLogins({ type: "kubernetes.io/dockercfg", data } as never, ["a.test"])?.length;
+    };
+    expect(countKept("a".repeat(3_000), 10)).to.equal(4);
+    // Each invalid byte becomes three bytes in UTF-8.
+    expect(countKept("\xff".repeat(1_000), 1)).to.equal(0);
+  });
+
+  it("neither keeps nor looks up pull secrets and service accounts with impossible names", async () => {
+    const name = "a".repeat(254);
+    const imagePullSecrets = [{ name }, { name: "login" }];
+    expect(keepSecretNames({ imagePullSecrets })).to.deep.equal(["login"]);
+    const asked: unknown[] = [];
+    const cluster = { get: async (_: string, one: string) => void asked.push(one) } as never;
+    for (const spec of [{ imagePullSecrets }, { serviceAccountName: name }]) {
+      await findLogins(cluster, "shop", { spec } as never);
+    }
+    expect(asked).to.deep.equal(["login"]);
   });
 
   it("evicts only a namespace's own images when it has too many", () => {

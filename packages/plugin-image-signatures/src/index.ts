@@ -12,6 +12,7 @@ import {
   getRegistryUrl,
   listRegistries,
   needsPublicRoot,
+  type Signer,
   schema,
 } from "./config.ts";
 import { ImageChecker, type SignedImage, type Subject, UnsignedError } from "./image-checker.ts";
@@ -24,7 +25,13 @@ import {
   parseImage,
 } from "./images.ts";
 import { getAnnotationName, KnownImages } from "./known-images.ts";
-import { findLogins, keepLogins, type Login, type PullSecrets } from "./pull-secrets.ts";
+import {
+  findLogins,
+  keepLogins,
+  keepSecretNames,
+  type Login,
+  type PullSecrets,
+} from "./pull-secrets.ts";
 import { RegistryError } from "./registry.ts";
 import { openTrustedRoot, TUF_MIRROR } from "./trusted-root.ts";
 
@@ -32,6 +39,7 @@ import { openTrustedRoot, TUF_MIRROR } from "./trusted-root.ts";
 const ANSWER_MS = 500;
 /** Each image can cost some milliseconds of CPU time, and a Pod can have thousands of containers. */
 const MAX_IMAGES = 64;
+const TOO_MANY = new UnsignedError(`exceeds the limit of ${MAX_IMAGES} checked images in a Pod`);
 
 const on = { "v1/pods": ["CREATE", "UPDATE"], "v1/pods/ephemeralcontainers": ["UPDATE"] } as const;
 
@@ -123,23 +131,18 @@ interface CheckedImage extends ImageField {
   /** Undefined if the reference is invalid. */
   readonly image: Image | undefined;
   /** Undefined if no rule matches the image. */
-  readonly result: SignedImage | UnsignedError | RegistryError | undefined;
+  result: SignedImage | UnsignedError | RegistryError | undefined;
 }
 
 /** Checks all images that a request sets, in parallel. */
-function checkImages(
+async function checkImages(
   request: { namespace?: string | undefined; object: Pod; oldObject: Pod | null },
   { config, state, cluster, deadline }: Context,
 ): Promise<CheckedImage[]> {
   const { namespace = "", object: pod, oldObject } = request;
   let logins: Promise<Login[]> | undefined = config.pullSecrets ? undefined : Promise.resolve([]);
-  let count = 0;
   const verifications: Subject["verifications"] = new Map();
-  const check = async (image: Image | undefined) => {
-    const signers = image && findSigners(config, image);
-    if (image === undefined || signers === undefined) return undefined;
-    if (++count > MAX_IMAGES)
-      return new UnsignedError(`exceeds the limit of ${MAX_IMAGES} checked images in a Pod`);
+  const check = async (image: Image, signers: readonly Signer[]) => {
     try {
       return await state.checker.check({
         ...{ namespace, pod, image, signers, verifications, deadline: deadline - ANSWER_MS },
@@ -150,12 +153,18 @@ function checkImages(
       throw error;
     }
   };
-  return Promise.all(
-    listNewImages(pod, oldObject).map(async (one) => {
-      const image = parseImage(one.reference);
-      return { ...one, image, result: await check(image) };
-    }),
-  );
+  const checks: Promise<unknown>[] = [];
+  const images = listNewImages(pod, oldObject).map((field) => {
+    const image = parseImage(field.reference);
+    const checked: CheckedImage = { ...field, image, result: undefined };
+    const signers = image && findSigners(config, image);
+    if (image === undefined || signers === undefined) return checked;
+    if (checks.length === MAX_IMAGES) checked.result = TOO_MANY;
+    else checks.push(check(image, signers).then((result) => (checked.result = result)));
+    return checked;
+  });
+  await Promise.all(checks);
+  return images;
 }
 
 /** Denies instead of throwing: users can cause these errors, and must not choose the webhook's `failurePolicy`. */
@@ -171,7 +180,6 @@ function denyUnchecked(
 function readPullSecrets(registries: readonly string[]) {
   return {
     "v1/secrets": (secret: DeepReadonly<Kinds["v1/secrets"]>) => keepLogins(secret, registries),
-    "v1/serviceaccounts": ({ imagePullSecrets }: DeepReadonly<Kinds["v1/serviceaccounts"]>) =>
-      (imagePullSecrets ?? []).slice(0, 10).map(({ name }) => name ?? ""),
+    "v1/serviceaccounts": keepSecretNames,
   };
 }

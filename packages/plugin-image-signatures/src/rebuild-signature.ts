@@ -11,6 +11,8 @@ export const BUNDLE = "application/vnd.dev.sigstore.bundle";
 export const MAX_SIGNATURE_BYTES = 32 * 1024;
 /** The parser visits about 300 elements in a certificate of GitHub Actions, and over 1,000 with rare names. */
 const MAX_DER_ELEMENTS = 4_000;
+/** Limit for all visited OIDs together. Nested OIDs could make the guard itself read the same bytes thousands of times. */
+const MAX_OID_BYTES = 16 * 1024;
 
 /** A signature with everything that its verification needs. Nothing in it is trusted. */
 export interface Signature {
@@ -110,6 +112,7 @@ function copyDer(base64: unknown, maxBytes: number): string {
   const copy = copyBytes(base64, maxBytes);
   const der = Buffer.from(copy, "base64");
   let count = 0;
+  let oidBytes = 0;
   const visit = (from: number, to: number): boolean => {
     let at = from;
     while (at < to) {
@@ -118,9 +121,9 @@ function copyDer(base64: unknown, maxBytes: number): string {
       const length = der.subarray(at + 2, start).reduce((sum, byte) => sum * 256 + byte, 0);
       at = start + (first < 0x80 ? first : length);
       if (at > der.length) return false;
-      const isLongOid =
-        (tag & 0xdf) === 6 && /[\x80-\xff]{40}/.test(der.toString("latin1", start, at));
-      if (isLongOid || ++count > MAX_DER_ELEMENTS) {
+      const oid = (tag & 0xdf) === 6 ? der.toString("latin1", start, at) : "";
+      oidBytes += oid.length;
+      if (++count > MAX_DER_ELEMENTS || oidBytes > MAX_OID_BYTES || /[\x80-\xff]{40}/.test(oid)) {
         throw new Error("a certificate or timestamp is too complex");
       }
       // An octet string can contain anything, so the parser continues after an error in it.

@@ -8,6 +8,9 @@ import { rebuildSignature, type Signature } from "./rebuild-signature.ts";
 /** The type of the statement that `cosign sign` signs. `cosign attest` signs statements of other types. */
 export const SIGNATURE_PREDICATE = "https://sigstore.dev/cosign/sign/v1";
 
+/** The extension of a certificate with the repository whose CI job ran. Source: fulcio/docs/oid-info.md */
+const SOURCE_REPOSITORY_URI = "1.3.6.1.4.1.57264.1.12";
+
 /**
  * Verifies without the network that a signer signed a digest.
  *
@@ -17,7 +20,7 @@ export const SIGNATURE_PREDICATE = "https://sigstore.dev/cosign/sign/v1";
 export function verifySignature(
   signature: Signature,
   digest: string,
-  { publicKey, issuer, identity = "" }: Signer,
+  { publicKey, issuer, identity = "", sourceRepository }: Signer,
   root: TrustMaterial,
 ): Signature {
   const needed = rebuildSignature(signature, publicKey === undefined);
@@ -34,12 +37,39 @@ export function verifySignature(
     return needed;
   }
   // The library's own policy would treat the identity as a regular expression without anchors.
-  const { subjectAlternativeName = "", extensions } =
-    new Verifier(root).verify(entity).identity ?? {};
+  const {
+    subjectAlternativeName = "",
+    extensions,
+    oids,
+  } = new Verifier(root).verify(entity).identity ?? {};
   if (extensions?.issuer !== issuer || !matchesIdentity(identity, subjectAlternativeName)) {
     throw new Error(`signed by ${subjectAlternativeName} of ${extensions?.issuer}`);
   }
+  const der = oids?.find(({ oid }) => oid?.id.join(".") === SOURCE_REPOSITORY_URI)?.value;
+  const source = der === undefined ? "" : readDerString(der);
+  const isTrusted =
+    sourceRepository === undefined
+      ? !hasOtherOwner(source, subjectAlternativeName)
+      : matchesGlob(sourceRepository, source);
+  if (!isTrusted) {
+    throw new Error(`signed for the repository ${source || "(none)"}; see sourceRepository`);
+  }
   return needed;
+}
+
+/** Returns the text of a DER string, which follows its tag and its length. */
+function readDerString(der: Buffer): string {
+  const length = der[1] ?? 0;
+  return der.toString("utf8", 2 + (length < 0x80 ? 0 : length - 0x80));
+}
+
+/**
+ * Returns whether a repository is on the same host as the identity, but has another owner. Anybody can call a public
+ * reusable workflow of GitHub Actions, and then signs with the identity of that workflow.
+ */
+function hasOtherOwner(repository: string, identity: string): boolean {
+  const [, , host, owner] = repository.split("/");
+  return identity.startsWith(`https://${host}/`) && identity.split("/")[3] !== owner;
 }
 
 /** Returns the digests in the text that the signature covers. */

@@ -76,7 +76,7 @@ export async function startSigstore(registry: TestRegistry, name: string) {
     trustedRoot,
     stop: server.close,
     /** Signs an image without a key, with a token that has these claims. */
-    async sign(image: string, claims: { iss: string; sub: string }, isBundle: boolean) {
+    async sign(image: string, claims: Record<string, string>, isBundle: boolean) {
       const token = [{ alg: "RS256" }, claims, "unsigned"]
         .map((part) => Buffer.from(JSON.stringify(part)).toString("base64url"))
         .join(".");
