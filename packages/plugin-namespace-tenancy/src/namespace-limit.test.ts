@@ -43,6 +43,12 @@ describe("maxNamespacesPerOwner", () => {
     expect((await create(replica, "team-bob", { user: "bob" })).allowed).to.equal(true);
   });
 
+  it("does not keep names that are too long for a namespace", async () => {
+    const replica = await start();
+    for (const letter of "abc") await create(replica, letter.repeat(64));
+    expect((await create(replica, "d")).allowed).to.equal(true);
+  });
+
   it("does not count a namespace that was allowed, but not created within a minute", async () => {
     const replica = await start();
     for (const name of ["a", "b", "c"]) await create(replica, name);
