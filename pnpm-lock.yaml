@@ -165,6 +165,9 @@ importers:
       '@gatewright/core':
         specifier: workspace:^
         version: link:../../packages/core
+      '@gatewright/inspector':
+        specifier: workspace:^
+        version: link:../../packages/inspector
       '@gatewright/kubernetes':
         specifier: workspace:^
         version: link:../../packages/kubernetes
@@ -180,13 +183,13 @@ importers:
       '@gatewright/plugin-run-as-nonroot':
         specifier: workspace:^
         version: link:../../packages/plugin-run-as-nonroot
+      '@gatewright/testing':
+        specifier: workspace:^
+        version: link:../../packages/testing
       gatewright:
         specifier: workspace:^
         version: link:../../packages/cli
     devDependencies:
-      '@gatewright/testing':
-        specifier: workspace:^
-        version: link:../../packages/testing
       yaml:
         specifier: 2.9.1
         version: 2.9.1

@@ -1,6 +1,6 @@
 import { execFile } from "node:child_process";
 import { once } from "node:events";
-import { writeFile } from "node:fs/promises";
+import { readFile, writeFile } from "node:fs/promises";
 import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
 import { promisify } from "node:util";
@@ -17,12 +17,19 @@ describe("the example server", () => {
   });
   afterEach(() => folder.close());
 
+  it("prints the labels and answers that its README shows, with --no-cluster", async () => {
+    const { greeting } = await folder.start(["--no-cluster"]);
+    const readme = await readFile(new URL("../README.md", import.meta.url), "utf8");
+    const [, shown] = /--no-cluster\n```\n\n```text\n(.*?)```/s.exec(readme) ?? [];
+    expect(greeting.replaceAll(/\$ curl .*/g, "$ curl …")).to.include(shown);
+  });
+
   it("prints curl commands that work in the user's shell and folder", async function () {
-    const { greeting } = await folder.start();
-    const commands = greeting.split("\n").filter((line) => line.trim().startsWith("curl "));
+    const { greeting } = await folder.start(["--no-cluster"]);
+    const commands = greeting.match(/(?<=\$ )curl .*/g) ?? [];
     expect(commands).to.have.length(3);
-    const there = await run("curl", ["--version"]).catch(() => undefined);
-    if (there === undefined) this.skip();
+    const curl = await run("curl", ["--version"]).catch(() => undefined);
+    if (curl === undefined) this.skip();
     const answers: boolean[] = [];
     for (const command of commands) {
       const { stdout } = await run("sh", ["-c", command], { cwd: folder.path });
@@ -31,11 +38,25 @@ describe("the example server", () => {
     expect(answers).to.deep.equal([true, true, false]);
   });
 
+  it("runs run-as-nonroot alone and says why, if the programs of Kubernetes cannot be had", async () => {
+    const env = { PORT: "0", PATH: "", XDG_CACHE_HOME: folder.path, GATEWRIGHT_SKIP_DOWNLOAD: "1" };
+    const { greeting } = await folder.start([], {
+      ...env,
+      KUBEBUILDER_ASSETS: "",
+      CONDA_EXE: "",
+      MAMBA_EXE: "",
+    });
+    expect(greeting).to.match(
+      /^Only run-as-nonroot runs\. .+\n.*micromamba.*\n\nGatewright listens/m,
+    );
+    expect(greeting).to.include('"runAsUser":1234').and.not.include("tenancy");
+  });
+
   it("reports in one line that its port is in use, and how to choose another port", async () => {
     const other = createServer().listen(0, "127.0.0.1");
     await once(other, "listening");
     const { port } = other.address() as AddressInfo;
-    const ended = await folder.run([], { PORT: `${port}` });
+    const ended = await folder.run(["--no-cluster"], { PORT: `${port}` });
     other.close();
     expect(ended).to.include({ code: 1, stdout: "" });
     expect(ended.stderr).to.match(/^cannot listen: .*another port: PORT=9443 npm start.*\n$/);

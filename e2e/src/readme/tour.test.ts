@@ -1,0 +1,98 @@
+// Runs the program of `npm start`, and compares its tour with README.md.
+import { type ChildProcessWithoutNullStreams, execFile, spawn } from "node:child_process";
+import { once } from "node:events";
+import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join, resolve } from "node:path";
+import { promisify } from "node:util";
+import { waitUntil } from "@gatewright/testing/control-plane";
+import { expect } from "chai";
+import { after, before, describe, it } from "mocha";
+
+const run = promisify(execFile);
+
+/** Removes what differs between runs: the line breaks, and which member is the leader. */
+const normalize = (text: string) => text.replaceAll(/\s+/g, " ").replaceAll(/etcd-\d/g, "etcd-N");
+
+describe("npm start", () => {
+  let folder: string;
+  let demo: ChildProcessWithoutNullStreams;
+  let printed = "";
+  const until = (condition: () => Promise<boolean> | boolean, what: string) =>
+    waitUntil(condition, { what, timeoutMs: 300_000 });
+  const find = (pattern: RegExp) => pattern.exec(printed)?.[1] ?? expect.fail(printed);
+
+  /** Runs a command in a shell, after the `export` that the demo has printed. */
+  async function sh(command: string): Promise<string> {
+    const script = `${find(/Try it yourself: +(.*)/)}; ${command} 2>&1 || true`;
+    return (await run("sh", ["-c", script])).stdout;
+  }
+
+  before(async () => {
+    const { scripts } = JSON.parse(readFileSync("package.json", "utf8"));
+    const [, main = ""] = / node (\S+)$/.exec(scripts.start) ?? [];
+    folder = mkdtempSync(join(tmpdir(), "gatewright-tour-"));
+    const env = { ...process.env, PORT: "0", INIT_CWD: folder };
+    demo = spawn(process.execPath, [resolve(main)], { cwd: folder, env });
+    for (const stream of [demo.stdout, demo.stderr]) {
+      stream.setEncoding("utf8").on("data", (text: string) => (printed += text));
+    }
+    await until(() => printed.includes("Press Ctrl-C") || demo.exitCode !== null, "the tour");
+    expect(demo.exitCode, printed).to.equal(null);
+  });
+  after(() => {
+    demo?.kill("SIGKILL");
+    rmSync(folder, { recursive: true });
+  });
+
+  it("prints the commands and answers that the README shows", () => {
+    const readme = readFileSync("README.md", "utf8");
+    const [, shown = expect.fail("no tour")] =
+      /```text\n(run-as-nonroot .*?)```/s.exec(readme) ?? [];
+    // The first column has the names of the plugins.
+    for (const line of shown.split("\n").map((text) => text.slice(19).replace("…", ""))) {
+      expect(normalize(printed)).to.include(normalize(line));
+    }
+  });
+
+  it("also shows a denial of run-as-nonroot, and prints no log line", () => {
+    expect(printed).to.include("denied: spec.securityContext.runAsUser").and.not.include('"level"');
+  });
+
+  it("replaces a deleted follower, so that the next one can be deleted", async () => {
+    const leader = find(/pod (etcd-\d) is the leader/);
+    const deleted = find(/pod "(etcd-\d)" deleted/);
+    const next = ["etcd-0", "etcd-1", "etcd-2"].find((name) => name !== leader && name !== deleted);
+    const isDeleted = async () =>
+      (await sh(`kubectl delete pod ${next} -n etcd`)).startsWith("pod ");
+    await until(isDeleted, "the deletion of the second follower");
+  });
+
+  it("prints the URL of a page that has each review", async () => {
+    const { body } = await fetch(`${find(/Each review: +(\S+)/)}/api/events`);
+    let events = "";
+    // The answer does not end.
+    for await (const text of body?.pipeThrough(new TextDecoderStream()) ?? []) {
+      events += text;
+      if (events.includes("is the leader")) break;
+    }
+    expect(events).to.include("is the leader");
+  });
+
+  it("leaves no process and no file behind after Ctrl-C", async () => {
+    const planeFolder = dirname(dirname(find(/KUBECONFIG=(\S+)/)));
+    const listProcesses = async () =>
+      (await run("ps", ["-Awwo", "args"])).stdout
+        .split("\n")
+        .filter((line) => line.includes(planeFolder));
+    expect((await listProcesses()).join())
+      .to.include("kube-apiserver")
+      .and.include("--name=etcd-");
+    const before = printed;
+    demo.kill("SIGINT");
+    expect(await once(demo, "close")).to.deep.equal([0, null]);
+    expect(printed).to.equal(before);
+    await until(async () => (await listProcesses()).length === 0, "the end of all processes");
+    expect(existsSync(planeFolder)).to.equal(false);
+  });
+});

@@ -1,0 +1,68 @@
+import { resolve } from "node:path";
+import { parseArgs } from "node:util";
+import { userFolder } from "./shell.ts";
+
+const HELP = `Usage: [PORT=8443] npm start -- [options]
+
+Runs the example server behind an API server on this machine, and shows its plugins at work.
+
+Options:
+  --no-cluster       start no API server: run only run-as-nonroot, and send sample requests to it
+  --kubeconfig FILE  use your own test cluster instead; see examples/server/README.md
+  --context NAME     context of the kubeconfig; by default the current one
+  --host NAME        name of this machine for your cluster; by default host.docker.internal
+  --config FILE      run the plugins of a configuration file instead, and start no API server
+  -h, --help         print this help`;
+
+export interface Arguments {
+  readonly port: number | undefined;
+  /** The user's own cluster. */
+  readonly cluster: { readonly kubeconfig?: string; readonly context?: string } | undefined;
+  /** The name by which the API server of this cluster calls this machine. */
+  readonly host: string;
+  readonly config: string | undefined;
+  readonly noCluster: boolean;
+}
+
+/**
+ * Returns the arguments and the variable `PORT`. For `--help`, prints the help and ends the process.
+ *
+ * @throws Error with one line for the user
+ */
+export function parseArguments(): Arguments {
+  const { values } = parseArgs({
+    options: {
+      "no-cluster": { type: "boolean", default: false },
+      kubeconfig: { type: "string" },
+      context: { type: "string" },
+      host: { type: "string" },
+      config: { type: "string" },
+      help: { type: "boolean", short: "h" },
+    },
+  });
+  const { "no-cluster": noCluster, kubeconfig, context, host, config, help } = values;
+  if (help) {
+    console.log(HELP);
+    process.exit();
+  }
+  const { PORT = "" } = process.env;
+  if (!/^\d*$/.test(PORT) || Number(PORT) > 65_535) {
+    throw new Error(`PORT must be a number from 0 to 65535, not "${PORT}"`);
+  }
+  const hasCluster = kubeconfig !== undefined || context !== undefined;
+  if (hasCluster && noCluster) {
+    throw new Error("--no-cluster contradicts --kubeconfig and --context: remove one of them");
+  }
+  if (!hasCluster && host !== undefined) throw new Error("--host needs --kubeconfig or --context");
+  const cluster = {
+    ...(kubeconfig !== undefined && { kubeconfig: resolve(userFolder, kubeconfig) }),
+    ...(context !== undefined && { context }),
+  };
+  return {
+    port: PORT === "" ? undefined : Number(PORT),
+    cluster: hasCluster ? cluster : undefined,
+    host: host ?? "host.docker.internal",
+    config: config === undefined ? undefined : resolve(userFolder, config),
+    noCluster,
+  };
+}

@@ -1,0 +1,133 @@
+/** An etcd cluster whose members are local processes, and follow the Pods of a StatefulSet. */
+import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import {
+  type Child,
+  type ControlPlane,
+  freePorts,
+  killOnParentExit,
+  startChild,
+  untilReady,
+  waitUntil,
+} from "@gatewright/testing/control-plane";
+
+const NAMES = ["etcd-0", "etcd-1", "etcd-2"];
+const TIMEOUT_MS = 120_000;
+
+const STATEFUL_SET = {
+  metadata: { name: "etcd" },
+  spec: {
+    replicas: NAMES.length,
+    // A member is healthy only together with another one.
+    podManagementPolicy: "Parallel",
+    selector: { matchLabels: { app: "etcd" } },
+    template: {
+      metadata: { labels: { app: "etcd" } },
+      spec: { containers: [{ name: "etcd", image: "etcd:3" }] },
+    },
+  },
+};
+
+export interface EtcdPods {
+  /** The client URLs, by the names of the Pods. */
+  readonly members: Record<string, string>;
+  /** Returns the name of the leader's Pod. */
+  findLeader(): Promise<string>;
+}
+
+/**
+ * Creates the StatefulSet `etcd` in the namespace `etcd`, and resolves when its Pods are ready.
+ *
+ * @param program - the path of etcd
+ */
+export async function startEtcdPods(plane: ControlPlane, program: string): Promise<EtcdPods> {
+  await plane.request("/api/v1/namespaces", { body: { metadata: { name: "etcd" } } });
+  await plane.request("/apis/apps/v1/namespaces/etcd/statefulsets", { body: STATEFUL_SET });
+
+  const ports = await freePorts(2 * NAMES.length);
+  const members = NAMES.map((name, index) => ({
+    name,
+    clientUrl: `http://127.0.0.1:${ports[2 * index]}`,
+    peerUrl: `http://127.0.0.1:${ports[2 * index + 1]}`,
+  }));
+  const guard = killOnParentExit(plane.dir);
+  const initialCluster = members.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join();
+  await Promise.all(
+    members.map(({ name, clientUrl, peerUrl }) =>
+      followPod(plane, name, async () => {
+        const child = await startChild({
+          name,
+          file: program,
+          args: [
+            `--name=${name}`,
+            `--data-dir=${join(plane.dir, name)}`,
+            `--listen-client-urls=${clientUrl}`,
+            `--advertise-client-urls=${clientUrl}`,
+            `--listen-peer-urls=${peerUrl}`,
+            `--initial-advertise-peer-urls=${peerUrl}`,
+            `--initial-cluster=${initialCluster}`,
+          ],
+          env: {},
+          logFile: join(plane.dir, "logs", `${name}.log`),
+          guard,
+        });
+        const isHealthy = async (signal: AbortSignal) =>
+          (await fetch(`${clientUrl}/health`, { signal })).ok;
+        await untilReady(child, isHealthy, TIMEOUT_MS);
+        return child;
+      }),
+    ),
+  );
+
+  return {
+    members: Object.fromEntries(members.map(({ name, clientUrl }) => [name, clientUrl])),
+    async findLeader() {
+      for (const { name, clientUrl } of members) {
+        const answer = await fetch(`${clientUrl}/v3/maintenance/status`, {
+          method: "POST",
+          body: "{}",
+        });
+        const status = (await answer.json()) as { leader?: string; header: { member_id: string } };
+        if (status.leader === status.header.member_id) return name;
+      }
+      throw new Error(`etcd has no leader. See its logs in ${join(plane.dir, "logs")}`);
+    },
+  };
+}
+
+/**
+ * Does the work of a kubelet for one Pod: starts its process, reports that the Pod is ready, and stops the process when
+ * the Pod is deleted. Then does the same for the next Pod with this name. Resolves when the first Pod is ready.
+ */
+async function followPod(plane: ControlPlane, name: string, start: () => Promise<Child>) {
+  const path = `/api/v1/namespaces/etcd/pods/${name}`;
+  const getUid = async (): Promise<string | undefined> =>
+    (await plane.request(path)).body.metadata?.uid;
+  const startPod = async (uid: string | undefined) => {
+    if (uid === undefined) return undefined;
+    const child = await start();
+    const status = { phase: "Running", conditions: [{ type: "Ready", status: "True" }] };
+    await plane.request(`${path}/status`, { method: "PATCH", body: { metadata: { uid }, status } });
+    return child;
+  };
+
+  await waitUntil(async () => (await getUid()) !== undefined, {
+    what: `the Pod ${name}`,
+    timeoutMs: TIMEOUT_MS,
+  });
+  let uid = await getUid();
+  let child = await startPod(uid);
+  const follow = async () => {
+    for (;;) {
+      await delay(500);
+      const current = await getUid();
+      if (current === uid) continue;
+      await child?.stop(5_000);
+      uid = current;
+      child = await startPod(uid);
+    }
+  };
+  follow().catch((error: Error) =>
+    console.error(`The demo no longer runs ${name}: ${error.message}`),
+  );
+}

@@ -1,0 +1,83 @@
+/** Runs kubectl commands that meet each reference plugin, and prints their answers. */
+import { setTimeout as delay } from "node:timers/promises";
+import { styleText } from "node:util";
+import { type ControlPlane, waitUntil } from "@gatewright/testing/control-plane";
+import type { EtcdPods } from "./etcd-pods.ts";
+import { quote } from "./shell.ts";
+
+const INDENT = 19;
+const WIDTH = 120;
+
+/** The words of kubectl and the API server before the reason for a denial. */
+const DENIAL = /^.*? (?:denied the request|is forbidden): /;
+
+export async function takeTour(plane: ControlPlane, etcd: EtcdPods): Promise<void> {
+  let label = "";
+  const begin = (plugin: string) => {
+    label = plugin;
+    console.log("");
+  };
+  const show = async (command: string, comment?: string) => {
+    const args = command.split(" ");
+    const typed = `$ kubectl ${args.map(quote).join(" ")}${comment ? `  # ${comment}` : ""}`;
+    console.log(styleText("bold", label.padEnd(INDENT)) + typed);
+    label = "";
+    const { exitCode, stdout, stderr } = await plane.kubectl(args);
+    const answer = `${stdout}${stderr}`.trim().replace(DENIAL, "denied: ");
+    for (const line of wrap(answer)) {
+      console.log(" ".repeat(INDENT) + styleText(exitCode === 0 ? "green" : "red", line));
+    }
+  };
+
+  // So only the plugins refuse what alice and bob do.
+  await plane.kubectl(["create", "clusterrole", "developer", "--verb=*", "--resource=*.*"]);
+  const users = ["--user=alice", "--user=bob"];
+  await plane.kubectl([
+    "create",
+    "clusterrolebinding",
+    "developers",
+    "--clusterrole=developer",
+    ...users,
+  ]);
+
+  begin("run-as-nonroot");
+  await show("run web --image=nginx:1.29");
+  await show("get pod web --output=jsonpath={.spec.securityContext}");
+  const root = { spec: { securityContext: { runAsNonRoot: true, runAsUser: 0 } } };
+  await show(`run root --image=nginx:1.29 --overrides=${JSON.stringify(root)}`);
+
+  // The plugin trusts no owner of the second in which its webhook was registered.
+  await delay(1_000);
+  begin("namespace-tenancy");
+  await show("create namespace team-a --as=alice");
+  await show("create configmap mine --namespace=team-a --as=bob");
+
+  await waitUntil(() => isCounted(plane, "team-a"), {
+    what: "the quota of team-a",
+    timeoutMs: 120_000,
+  });
+  begin("namespace-quota");
+  await show(
+    "create configmap first --namespace=team-a --as=alice",
+    "one besides kube-root-ca.crt",
+  );
+  await show("create configmap second --namespace=team-a --as=alice");
+
+  begin("etcd-leader-guard");
+  const leader = await etcd.findLeader();
+  await show(`delete pod ${leader} --namespace=etcd`);
+  const follower = Object.keys(etcd.members).find((name) => name !== leader);
+  await show(`delete pod ${follower} --namespace=etcd`, "a follower; its StatefulSet replaces it");
+}
+
+/** Returns whether the quota of a new namespace exists, and has counted the ConfigMap that each namespace gets. */
+async function isCounted(plane: ControlPlane, namespace: string): Promise<boolean> {
+  const { body } = await plane.request(`/api/v1/namespaces/${namespace}/resourcequotas`);
+  return body.items[0]?.status.used?.configmaps === "1";
+}
+
+/** Breaks a text between words, so that its lines fit beside the labels. */
+function wrap(text: string): string[] {
+  const width = Math.max(40, Math.min(process.stdout.columns || WIDTH, WIDTH) - INDENT);
+  return text.match(new RegExp(`\\S.{0,${width - 1}}(?=\\s|$)|\\S+`, "g")) ?? [];
+}
