@@ -69,6 +69,7 @@ export async function createMember(
   const { running, frozen, ...control } = createMemberProcess({
     ...context,
     name,
+    env: getEnv(context),
     args: async () => [
       ...flags(context, name),
       ...["--listen-client-urls", endpoint, "--advertise-client-urls", endpoint],
@@ -110,9 +111,20 @@ export async function createMember(
   };
 }
 
+/** Adds the settings that etcd 3.4 lacks. It ignores an unknown variable, but refuses an unknown flag. */
+function getEnv({ env, tls }: MemberContext): NodeJS.ProcessEnv {
+  return {
+    ...env,
+    ETCD_UNSAFE_NO_FSYNC: "true",
+    // The gateway of a member is a client of the same member.
+    ETCD_CLIENT_CERT_FILE: tls?.operator.certFile,
+    ETCD_CLIENT_KEY_FILE: tls?.operator.keyFile,
+  };
+}
+
 function flags({ dir, token, authToken, tls }: MemberContext, name: string): string[] {
   return [
-    ...["--name", name, "--data-dir", join(dir, "data", name), "--unsafe-no-fsync"],
+    ...["--name", name, "--data-dir", join(dir, "data", name)],
     ...["--initial-cluster-token", token],
     // With this check, etcd adds a member only when all members have been connected for 5 s.
     "--strict-reconfig-check=false",
@@ -121,9 +133,6 @@ function flags({ dir, token, authToken, tls }: MemberContext, name: string): str
       ? [
           ...["--cert-file", tls.server.certFile, "--key-file", tls.server.keyFile],
           ...["--client-cert-auth", "--trusted-ca-file", tls.caFile],
-          // The gateway of a member is a client of the same member.
-          ...["--client-cert-file", tls.operator.certFile],
-          ...["--client-key-file", tls.operator.keyFile],
         ]
       : []),
   ];

@@ -128,7 +128,7 @@ function once(step: () => Promise<void>): () => Promise<void> {
 async function createAuthToken(dir: string): Promise<string> {
   const { privateKey, publicKey } = generateKeyPairSync("ec", {
     namedCurve: "P-256",
-    privateKeyEncoding: { type: "pkcs8", format: "pem" },
+    privateKeyEncoding: { type: "sec1", format: "pem" },
     publicKeyEncoding: { type: "spki", format: "pem" },
   });
   const [priv, pub] = [join(dir, "token.key"), join(dir, "token.pub")];

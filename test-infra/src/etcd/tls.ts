@@ -105,8 +105,9 @@ async function issue(
     {
       subject: name === undefined ? sequence() : commonName(name),
       days: [-1, expired ? -1 / 24 : 1],
+      // The gateway of etcd 3.4 uses the member's certificate as its client certificate.
       extensions: isServer
-        ? [extendedKeyUsage(SERVER_AUTH), altNames("localhost", "127.0.0.1")]
+        ? [extendedKeyUsage(SERVER_AUTH, CLIENT_AUTH), altNames("localhost", "127.0.0.1")]
         : [extendedKeyUsage(CLIENT_AUTH)],
     },
     ca,

@@ -91,12 +91,17 @@ export async function startPlaneEtcd(context: ComponentContext): Promise<PlaneEt
   const data = etcdFolder === undefined ? join(dir, "etcd") : resolve(etcdFolder);
   // etcd has no users: on a port, each user of this machine could change all objects. For peers, etcd ignores the path
   // in `unix:///path`, and then opens an abstract socket for everybody. So the sockets are relative to `dir`.
+  // etcd 3.4 accepts only socket names in the form of a host and a port.
   const args = [
-    ...["--data-dir", data, "--unsafe-no-fsync", "--listen-peer-urls", "unix://peer.sock"],
-    ...["--listen-client-urls", "unix://etcd.sock", "--advertise-client-urls", "http://unused:1"],
+    `--data-dir=${data}`,
+    "--listen-peer-urls=unix://peer:0",
+    "--listen-client-urls=unix://etcd:0",
+    "--advertise-client-urls=http://unused:1",
   ];
-  const child = await startComponent(context, "etcd", context.binaries.etcd, args, dir);
-  const socket = join(dir, "etcd.sock");
+  // An old etcd ignores an unknown variable, but refuses an unknown flag.
+  const env = { ...context.env, ETCD_UNSAFE_NO_FSYNC: "true" };
+  const child = await startComponent({ ...context, env }, "etcd", context.binaries.etcd, args, dir);
+  const socket = join(dir, "etcd:0");
   await untilComponentReady(child, context, async (signal) => {
     const asking = request({ socketPath: socket, path: "/health", agent: false, signal }).end();
     const [response] = (await once(asking, "response")) as [IncomingMessage];

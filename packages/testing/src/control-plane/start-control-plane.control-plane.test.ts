@@ -51,7 +51,7 @@ describe("startControlPlane({ users, apiServerArgs, … })", () => {
       sockets.filter((line) => line.includes(`pid=${pid},`)).map((line) => line.split(/\s+/)[4]),
     );
     // An address with `@` is an abstract socket, which has no permissions.
-    expect(listening).to.have.members([new URL(plane.url).host, "etcd.sock", "peer.sock"]);
+    expect(listening).to.have.members([new URL(plane.url).host, "etcd:0", "peer:0"]);
     expect((await stat(plane.dir)).mode & 0o077).to.equal(0);
     const { status } = await plane.request("/api/v1/namespaces", {
       headers: { authorization: "Bearer none" },
