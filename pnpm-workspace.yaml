@@ -22,6 +22,10 @@ allowBuilds:
   # Its script only warns of version schemes.
   protobufjs: false
 
+# The version of the devDependency `node`, which runs all scripts. Otherwise, pnpm compares
+# `engines` with the Node that only starts the installation, and warns for each package on Node 20.
+nodeVersion: 24.21.0
+
 linkWorkspacePackages: true
 # One copy of each workspace package, linked: a built `dist` is seen at once.
 injectWorkspacePackages: false
