@@ -16,7 +16,7 @@ import type { EtcdCluster, EtcdMember, EtcdOptions } from "./types.ts";
 
 /**
  * Starts a real etcd cluster on this machine, without fsync, because its data is temporary.
- * This takes two seconds. `findControlPlane` downloads a missing binary first, which takes minutes.
+ * This takes two seconds. `findControlPlane` downloads a missing binary first.
  * The cluster ends with this process, for any reason.
  *
  * @throws {ControlPlaneUnavailable} if the binary is not available

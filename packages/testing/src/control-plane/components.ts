@@ -8,7 +8,7 @@ import {
   startChild,
   untilReady,
 } from "./child-process.ts";
-import type { ControlPlaneBinaries } from "./find-control-plane.ts";
+import type { ControlPlaneBinaries } from "./binaries.ts";
 import type { ApiClient } from "./kubectl.ts";
 
 /** Settings for starting the components of a control plane: etcd, kube-apiserver and kube-controller-manager. */

@@ -1,5 +1,5 @@
 import type { ApiRequest, ApiResponse, KubectlOptions, KubectlResult } from "./kubectl.ts";
-import type { ControlPlaneBinaries } from "./find-control-plane.ts";
+import type { ControlPlaneBinaries } from "./binaries.ts";
 
 /** Options of `startControlPlane`, which starts a real Kubernetes control plane for tests. */
 export interface ControlPlaneOptions {
@@ -13,7 +13,7 @@ export interface ControlPlaneOptions {
    * Whether kube-controller-manager runs. Plain webhook calls do not need it.
    * Needed for service accounts, ResourceQuotas, `kube-root-ca.crt`, the end of namespaces, and workload controllers.
    * Without kube-controller-manager, pods need no service account.
-   * @default true, but false if `KUBEBUILDER_ASSETS` contains no kube-controller-manager
+   * @default true, but false if `KUBEBUILDER_ASSETS` or `PATH` has no kube-controller-manager
    */
   controllerManager?: boolean;
   /** For `--admission-control-config-file`: an AdmissionConfiguration, or the path of a file with one. */
@@ -24,7 +24,7 @@ export interface ControlPlaneOptions {
   controllerManagerArgs?: string[];
   /** Receives one line of progress at a time. @default writes the line to stderr */
   log?: (line: string) => void;
-  /** The result of `findControlPlane()`. @default `findControlPlane()` is called, which can download the binaries */
+  /** The result of `findControlPlane()`. @default `findControlPlane()` is called, which can download the programs */
   binaries?: ControlPlaneBinaries;
   /**
    * Folder for the data of etcd. `stop()` does not remove it, so that the next control plane has the same objects.

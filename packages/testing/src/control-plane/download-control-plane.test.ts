@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
-import { readdirSync } from "node:fs";
+import { readdirSync, utimesSync } from "node:fs";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
@@ -92,8 +92,17 @@ const sha256 = (content: string | Buffer) => createHash("sha256").update(content
     expect(readdirSync(cache)).to.deep.equal([]);
   });
 
-  it("returns the reason of a failed download", async () => {
-    files.clear();
-    expect(await getError()).to.match(/cannot be downloaded: .*: 404 Not Found\. Set KUBEBUILDER/);
+  it("returns the reason of a failed download, and tries again only after an hour", async () => {
+    const published = files;
+    files = new Map();
+    const message = await getError();
+    expect(message).to.match(/the download failed \(.*: 404 Not Found\)/);
+    const failures = join(folder.path, ".cache/gatewright/failed-downloads");
+    expect(message).to.include(failures);
+    files = published;
+    expect(await getError()).to.equal(message);
+    const past = new Date(Date.now() - 3_700_000);
+    for (const name of readdirSync(failures)) utimesSync(join(failures, name), past, past);
+    expect(await getError()).to.equal("no error");
   });
 });

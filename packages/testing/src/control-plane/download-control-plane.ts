@@ -14,7 +14,7 @@ const OFFICIAL = {
 };
 
 const CONNECT_MS = 5_000;
-const SILENCE_MS = 30_000;
+const STALL_MS = 15_000;
 const PROGRESS_MS = 5_000;
 
 /**
@@ -22,7 +22,7 @@ const PROGRESS_MS = 5_000;
  *
  * @param workspace - existing folder for temporary files
  * @returns the folder in `workspace` with the binaries
- * @throws Error if a host does not answer within 5 s, or sends no data for 30 s
+ * @throws Error if a host does not answer within 5 s, or sends less than 1 MB in 15 s
  * @throws Error if a checksum differs, or the platform has no release
  */
 export async function downloadControlPlane(
@@ -33,6 +33,10 @@ export async function downloadControlPlane(
 ): Promise<string> {
   const { os, arch } = getPlatform();
   if (os !== "linux") throw new Error(`Kubernetes publishes no kube-apiserver for ${os}`);
+  const release = `etcd-v${etcd}-${os}-${arch}`;
+  const base = `${releases.etcd}/v${etcd}`;
+  // This small file comes first, so that a second host that is blocked does not waste the large downloads.
+  const sums = (await readText(`${base}/SHA256SUMS`)).split("\n").map((line) => line.split(/\s+/));
   log(`Downloading Kubernetes ${kubernetes} and etcd ${etcd} to the cache: once, about 300 MB`);
   const bin = join(workspace, "bin");
   await mkdir(bin);
@@ -42,9 +46,6 @@ export async function downloadControlPlane(
     await download(url, checksum, join(bin, name), log);
     await chmod(join(bin, name), 0o755);
   }
-  const release = `etcd-v${etcd}-${os}-${arch}`;
-  const base = `${releases.etcd}/v${etcd}`;
-  const sums = (await readText(`${base}/SHA256SUMS`)).split("\n").map((line) => line.split(/\s+/));
   const [checksum = ""] = sums.find(([, file]) => file === `${release}.tar.gz`) ?? [];
   const archive = join(workspace, "etcd.tar.gz");
   await download(`${base}/${release}.tar.gz`, checksum, archive, log);
@@ -55,9 +56,7 @@ export async function downloadControlPlane(
 
 async function readText(url: string): Promise<string> {
   const { response, alive } = await open(url);
-  const text = await response.text();
-  alive.end();
-  return text;
+  return response.text().finally(alive.end);
 }
 
 async function download(
@@ -75,8 +74,8 @@ async function download(
   const name = url.slice(url.lastIndexOf("/") + 1);
   await pipeline(async function* () {
     for await (const chunk of response.body ?? []) {
-      alive.refresh();
       hash.update(chunk);
+      if (megabytes(received + chunk.length) > megabytes(received)) alive.refresh();
       received += chunk.length;
       if (Date.now() - told >= PROGRESS_MS) {
         told = Date.now();
@@ -84,8 +83,7 @@ async function download(
       }
       yield chunk;
     }
-  }, createWriteStream(file));
-  alive.end();
+  }, createWriteStream(file)).finally(alive.end);
   const actual = hash.digest("hex");
   if (actual !== checksum) {
     const published = checksum || "missing";
@@ -97,13 +95,14 @@ async function download(
 
 /**
  * Sends a GET request for a download.
- * Aborts the request if the host does not answer within 5 s, or sends no data for 30 s.
+ * Aborts the request if the host does not answer within 5 s, or if `alive.refresh()` is not called for 15 s.
  */
 async function open(url: string) {
+  const { host } = new URL(url);
   const controller = new AbortController();
   const abortAfter = (milliseconds: number, what: string) =>
     setTimeout(() => {
-      controller.abort(new Error(`cannot download ${url}: ${what} for ${milliseconds / 1000} s`));
+      controller.abort(new Error(`${host}: ${what} in ${milliseconds / 1000} s`));
     }, milliseconds);
   const connecting = abortAfter(CONNECT_MS, "no answer");
   const response = await fetch(url, { signal: controller.signal })
@@ -111,14 +110,14 @@ async function open(url: string) {
       controller.signal.throwIfAborted();
       const { cause = error } = error as Error;
       const reason = cause instanceof Error ? cause.message : String(cause);
-      throw new Error(`cannot download ${url}: ${reason}`, { cause });
+      throw new Error(reason.includes(host) ? reason : `${host}: ${reason}`, { cause });
     })
     .finally(() => clearTimeout(connecting));
   if (!response.ok) {
     await response.body?.cancel();
     throw new Error(`${url}: ${response.status} ${response.statusText}`);
   }
-  const silence = abortAfter(SILENCE_MS, "no data");
+  const silence = abortAfter(STALL_MS, "less than 1 MB");
   return {
     response,
     alive: { refresh: () => silence.refresh(), end: () => clearTimeout(silence) },

@@ -1,13 +1,17 @@
-import { join } from "node:path";
+import { readFileSync } from "node:fs";
+import { delimiter, join } from "node:path";
 import { expect } from "chai";
 import { afterEach, beforeEach, describe, it } from "mocha";
 import { type TemporaryFolder, temporaryFolder } from "../../test/control-plane/folders.ts";
+import type { ControlPlaneVersions } from "./binaries.ts";
+import { killOnParentExit } from "./child-process.ts";
 import {
   ControlPlaneUnavailable,
   controlPlaneAvailable,
   controlPlaneVersions,
   findControlPlane,
 } from "./find-control-plane.ts";
+import { installFromConda } from "./install-from-conda.ts";
 import { getPlatform } from "./program-cache.ts";
 
 const names = ["kube-apiserver", "etcd", "kubectl", "kube-controller-manager"];
@@ -19,8 +23,11 @@ describe("findControlPlane({ env, log })", () => {
   let folder: TemporaryFolder;
   let env: NodeJS.ProcessEnv;
   let lines: string[];
-  const find = (more: NodeJS.ProcessEnv = {}) =>
-    findControlPlane({ env: { ...env, ...more }, log: (line) => void lines.push(line) });
+  const log = (line: string) => void lines.push(line);
+  // fetch() refuses this port without a connection.
+  const releases = { kubernetes: "http://127.0.0.1:1", etcd: "http://127.0.0.1:1" };
+  const find = (more: NodeJS.ProcessEnv = {}, versions?: ControlPlaneVersions) =>
+    findControlPlane({ env: { ...env, ...more }, log, releases, ...(versions && { versions }) });
   beforeEach(() => {
     folder = temporaryFolder();
     env = { HOME: join(folder.path, "home"), GATEWRIGHT_SKIP_DOWNLOAD: "1" };
@@ -28,8 +35,11 @@ describe("findControlPlane({ env, log })", () => {
   });
   afterEach(() => folder.remove());
 
-  const create = (within: string, programs = names) => {
-    for (const name of programs) folder.executable(join(within, name));
+  const create = (within: string, programs = names, version = "1.33.2") => {
+    for (const name of programs) {
+      const output = name === "etcd" ? "etcd Version: 3.4.23" : `Kubernetes v${version}`;
+      folder.executable(join(within, name), `#!/bin/sh\necho ${output}\n`);
+    }
     return join(folder.path, within);
   };
   async function failure(promise: Promise<unknown>): Promise<ControlPlaneUnavailable> {
@@ -52,6 +62,8 @@ describe("findControlPlane({ env, log })", () => {
     const KUBEBUILDER_ASSETS = create("assets", names.slice(0, 3));
     const found = await find({ KUBEBUILDER_ASSETS });
     expect(found).to.deep.equal({
+      source: "KUBEBUILDER_ASSETS",
+      versions: { kubernetes: "1.33.2", etcd: "3.4.23" },
       ...{ folder: KUBEBUILDER_ASSETS, kubeApiserver: join(KUBEBUILDER_ASSETS, "kube-apiserver") },
       ...{ etcd: join(KUBEBUILDER_ASSETS, "etcd"), kubectl: join(KUBEBUILDER_ASSETS, "kubectl") },
     });
@@ -70,7 +82,116 @@ describe("findControlPlane({ env, log })", () => {
     create(join("home/.cache", cached), names.slice(1));
     const error = await failure(find());
     expect(error.code).to.equal("NOTHING_FOUND");
-    expect(error.message).to.match(/GATEWRIGHT_SKIP_DOWNLOAD is set\. Set KUBEBUILDER_ASSETS to /);
+    expect(error.message).to.match(/^.*GATEWRIGHT_SKIP_DOWNLOAD is set\.\nUnset .*PATH\.$/);
+  });
+
+  it("combines programs from several folders of PATH, and passes over those that do not fit", async () => {
+    const old = create("old", ["kube-apiserver", "kubectl", "kube-controller-manager"], "1.29.9");
+    const servers = create("servers", ["kube-apiserver", "kube-controller-manager"]);
+    const tools = create("tools", ["kubectl", "etcd"], "1.34.0");
+    expect(await find({ PATH: [old, servers, tools].join(delimiter) })).to.deep.equal({
+      source: "PATH",
+      versions: { kubernetes: "1.33.2", etcd: "3.4.23" },
+      folder: servers,
+      kubeApiserver: join(servers, "kube-apiserver"),
+      kubeControllerManager: join(servers, "kube-controller-manager"),
+      kubectl: join(tools, "kubectl"),
+      etcd: join(tools, "etcd"),
+    });
+  });
+
+  it("accepts only Kubernetes 1.30 to 1.37 in PATH", async () => {
+    for (const version of ["1.30.0", "1.37.9"]) {
+      const found = await find({ PATH: create(version, names, version) });
+      expect(found.versions.kubernetes).to.equal(version);
+    }
+    for (const version of ["1.29.9", "1.38.0", "0.0.0"]) {
+      const error = await failure(find({ PATH: create(version, names, version) }));
+      expect(error.message).to.include("kube-apiserver in PATH is not version 1.30 to 1.37");
+    }
+  });
+
+  it("accepts no other release from any source if `versions` is set", async () => {
+    const other = create("other");
+    create(`home/.cache/gatewright/control-plane/conda-forge-1.34.3-etcd-3.4.16-${os}-${arch}`);
+    expect((await failure(find({ PATH: other }, controlPlaneVersions))).code).to.equal(
+      "NOTHING_FOUND",
+    );
+    const assets = await failure(find({ KUBEBUILDER_ASSETS: other }, controlPlaneVersions));
+    expect(assets.code).to.equal("ASSETS_VERSION_MISMATCH");
+    const same = await find({ PATH: other }, { kubernetes: "1.33.2", etcd: "3.4.23" });
+    expect(same.source).to.equal("PATH");
+  });
+
+  describe("if the official releases cannot be downloaded", () => {
+    /** Creates an installer that records its arguments, and then runs `script`. */
+    const createInstaller = (name: string, script: string) => {
+      const content = `#!/bin/sh\nPATH=/usr/bin:/bin\necho "$*" >> "${folder.path}/calls"\n${script}\n`;
+      folder.executable(join("installer", name), content);
+      return join(folder.path, "installer");
+    };
+    const succeed = () =>
+      `while [ "$1" != --prefix ]; do shift; done; mkdir "$2"; cp -R "${create("packages")}" "$2/bin"`;
+    const readCalls = () => readFileSync(join(folder.path, "calls"), "utf8").trim().split("\n");
+    beforeEach(() => {
+      delete env["GATEWRIGHT_SKIP_DOWNLOAD"];
+    });
+
+    for (const installer of ["micromamba", "mamba", "conda"]) {
+      it(`installs the programs once from conda-forge with ${installer}`, async () => {
+        const PATH = createInstaller(installer, succeed());
+        const found = await find({ PATH });
+        expect(found.source).to.equal("conda-forge");
+        expect(await find({ PATH })).to.deep.equal(found);
+        expect(readCalls()).to.have.length(1);
+        expect(readCalls()[0])
+          .to.include("--override-channels --channel=conda-forge --prefix")
+          .and.include(`kubernetes-server=${found.versions.kubernetes}`);
+      });
+    }
+
+    it("gives the reason and a remedy in two lines, and uses an installer as soon as there is one", async () => {
+      expect((await failure(find())).message).to.match(
+        /^.*the download failed .*neither micromamba nor conda is installed\.\nInstall micromamba.*$/,
+      );
+      const found = await find({ PATH: createInstaller("micromamba", succeed()) });
+      expect(found.source).to.equal("conda-forge");
+    });
+
+    it("runs a failing installer only once, and logs its error", async () => {
+      const PATH = createInstaller("conda", "echo no such package >&2; exit 1");
+      const errors = await Promise.all([failure(find({ PATH })), failure(find({ PATH }))]);
+      for (const { message } of errors) expect(message).to.include("conda could not install");
+      const calls = readCalls().length;
+      await failure(find({ PATH }));
+      // Only Linux has a lock for simultaneous calls.
+      expect(readCalls()).to.have.length(process.platform === "linux" ? 1 : calls);
+      expect(lines).to.include("  conda: no such package");
+    });
+
+    it("uses a PATH without kube-controller-manager only as the last source", async () => {
+      const partial = create("partial", names.slice(0, 3));
+      expect(await find({ PATH: partial })).to.not.have.property("kubeControllerManager");
+      expect(lines.at(-1)).to.include("PATH has no kube-controller-manager");
+      const PATH = [partial, createInstaller("conda", succeed())].join(delimiter);
+      expect((await find({ PATH })).source).to.equal("conda-forge");
+    });
+
+    it("ends an installer that hangs", async () => {
+      const workspace = folder.path;
+      const guard = killOnParentExit(workspace);
+      const message = await installFromConda({
+        packages: ["etcd"],
+        programs: ["etcd"],
+        workspace,
+        guard,
+        log,
+        env: { PATH: createInstaller("conda", "exec sleep 1000") },
+        stallTimeoutMs: 50,
+      }).catch((error: Error) => error.message);
+      await guard.release();
+      expect(message).to.equal("conda made no progress for 0.05 s");
+    });
   });
 
   it("fails in controlPlaneAvailable() only in CI if binaries are missing", async () => {
@@ -78,7 +199,7 @@ describe("findControlPlane({ env, log })", () => {
     for (const CI of ["", "false", "0"]) {
       const { available, reason } = await controlPlaneAvailable(options(CI));
       expect(available).to.equal(false);
-      expect(reason).to.include("Set KUBEBUILDER_ASSETS");
+      expect(reason).to.include("GATEWRIGHT_SKIP_DOWNLOAD is set");
     }
     const error = await failure(controlPlaneAvailable(options("true")));
     expect(error.code).to.equal("NOTHING_FOUND");

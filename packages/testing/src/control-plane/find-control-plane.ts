@@ -1,30 +1,39 @@
 import { join, resolve } from "node:path";
+import type { ControlPlaneBinaries, ControlPlaneVersions, FoundControlPlane } from "./binaries.ts";
 import { downloadControlPlane } from "./download-control-plane.ts";
-import { cachePrograms, findMissingPrograms } from "./program-cache.ts";
+import { findCondaInstaller, installFromConda, NO_INSTALLER } from "./install-from-conda.ts";
+import {
+  type CachedPrograms,
+  cachePrograms,
+  findMissingPrograms,
+  getCacheFolder,
+} from "./program-cache.ts";
+import { findControlPlaneInPath, readVersion } from "./programs-in-path.ts";
+import { openRecentFailures } from "./recent-failures.ts";
 
 /** The Kubernetes and etcd releases with which Gatewright is tested. */
-export const controlPlaneVersions = { kubernetes: "1.36.3", etcd: "3.6.8" };
+export const controlPlaneVersions: ControlPlaneVersions = { kubernetes: "1.36.3", etcd: "3.6.8" };
 
-/** The absolute paths of the programs of a Kubernetes control plane, such as etcd and kube-apiserver. */
-export interface ControlPlaneBinaries {
-  /** The folder with the binaries. */
-  folder: string;
-  etcd: string;
-  kubeApiserver: string;
-  kubectl: string;
-  /** The path of kube-controller-manager. Undefined if `KUBEBUILDER_ASSETS` lacks it, as in envtest's bundles. */
-  kubeControllerManager?: string;
-}
+/** The releases that are installed from conda-forge, which gets new releases later. */
+const condaVersions: ControlPlaneVersions = { kubernetes: "1.34.3", etcd: "3.4.16" };
+
+const programs = ["etcd", "kube-apiserver", "kube-controller-manager", "kubectl"];
 
 /** Options of `findControlPlane`, which finds or downloads the programs of a Kubernetes control plane. */
 export interface FindControlPlaneOptions {
-  /** The releases to download. @default controlPlaneVersions */
-  versions?: { kubernetes: string; etcd: string };
+  /**
+   * Accepts only these releases, from each source.
+   * @default Kubernetes 1.30 to 1.37, and `controlPlaneVersions` for a download
+   */
+  versions?: ControlPlaneVersions;
   /** The base URLs of the Kubernetes and etcd releases, for example on a mirror. @default the official ones */
   releases?: { kubernetes: string; etcd: string };
   /** Receives one line of progress at a time, without its line end. @default console.error */
   log?: (line: string) => void;
-  /** Read for `KUBEBUILDER_ASSETS`, `GATEWRIGHT_SKIP_DOWNLOAD`, `XDG_CACHE_HOME` and `HOME`. @default process.env */
+  /**
+   * Read for `KUBEBUILDER_ASSETS`, `GATEWRIGHT_SKIP_DOWNLOAD`, `PATH`, `XDG_CACHE_HOME` and `HOME`, and passed to conda.
+   * @default process.env
+   */
   env?: NodeJS.ProcessEnv;
 }
 
@@ -35,7 +44,9 @@ export interface FindControlPlaneOptions {
 export type ControlPlaneUnavailableCode =
   /** `KUBEBUILDER_ASSETS` is set, but the folder lacks a binary. Tests are never skipped for this reason. */
   | "ASSETS_INCOMPLETE"
-  /** There are no binaries in `KUBEBUILDER_ASSETS` or the cache, and they cannot or must not be downloaded. */
+  /** `KUBEBUILDER_ASSETS` has other releases than the option `versions`. Tests are never skipped for this reason. */
+  | "ASSETS_VERSION_MISMATCH"
+  /** This machine has no suitable programs, and they cannot or must not be downloaded. */
   | "NOTHING_FOUND";
 
 /** Thrown if the programs of a Kubernetes control plane are not available. The message says what to do. */
@@ -51,47 +62,154 @@ export class ControlPlaneUnavailable extends Error {
 
 /**
  * Finds the programs of a Kubernetes control plane, such as etcd.
- * Uses the first of these sources that works:
- * - the folder in the environment variable `KUBEBUILDER_ASSETS`, as controller-runtime's envtest does
- * - the user's cache
- * - a download of the official releases into the cache, unless `GATEWRIGHT_SKIP_DOWNLOAD=1` is set
+ * Uses the first of these sources that works, and never builds from source:
+ * 1. the folder in the environment variable `KUBEBUILDER_ASSETS`, as controller-runtime's envtest does
+ * 2. the official releases in the user's cache
+ * 3. the programs in `PATH`
+ * 4. the programs of conda-forge in the user's cache
+ * 5. a download of the official releases into the cache
+ * 6. an installation from conda-forge into the cache, with micromamba, mamba or conda
+ * 7. the programs in `PATH` without kube-controller-manager
  *
- * @throws {ControlPlaneUnavailable} if none of these works, or if `KUBEBUILDER_ASSETS` is incomplete
+ * `GATEWRIGHT_SKIP_DOWNLOAD=1` disables 5 and 6. After a failure, each of them is left out for an hour.
+ *
+ * @throws {ControlPlaneUnavailable} if none of these works, or if `KUBEBUILDER_ASSETS` is incomplete or has other
+ * releases than `versions`
  */
 export async function findControlPlane(
   options: FindControlPlaneOptions = {},
-): Promise<ControlPlaneBinaries> {
-  const { versions = controlPlaneVersions, log = console.error, env = process.env } = options;
-  if (env.KUBEBUILDER_ASSETS) return findAssets(resolve(env.KUBEBUILDER_ASSETS), log);
-  try {
-    const folder = await cachePrograms({
-      name: "control-plane",
-      version: `${versions.kubernetes}-etcd-${versions.etcd}`,
-      programs: ["etcd", "kube-apiserver", "kube-controller-manager", "kubectl"],
-      async create(workspace) {
-        const skip = env.GATEWRIGHT_SKIP_DOWNLOAD ?? "";
-        if (!["", "0", "false"].includes(skip)) throw new Error("GATEWRIGHT_SKIP_DOWNLOAD is set");
-        return downloadControlPlane(workspace, versions, log, options.releases);
-      },
-      ...{ log, env },
-    });
-    return getBinaries(folder, true);
-  } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
-    throw new ControlPlaneUnavailable(
-      "NOTHING_FOUND",
-      `No Kubernetes control plane for tests, and it cannot be downloaded: ${reason}. ` +
-        "Set KUBEBUILDER_ASSETS to a folder with kube-apiserver, etcd and kubectl. " +
-        "setup-envtest creates such a folder.",
-      { cause: error },
-    );
+): Promise<FoundControlPlane> {
+  const { log = console.error, env = process.env } = options;
+  if (env.KUBEBUILDER_ASSETS) {
+    return findAssets(resolve(env.KUBEBUILDER_ASSETS), options.versions, log);
   }
+  const official = getOfficialSource(options, log, env);
+  const conda = getCondaSource(options, log, env);
+  if (await isCached(official)) return getCached(official);
+  const inPath = await findControlPlaneInPath(env, options.versions);
+  if (inPath.found?.kubeControllerManager) return inPath.found;
+  if (await isCached(conda)) return getCached(conda);
+
+  const reasons = inPath.reason ? [inPath.reason] : [];
+  const failures = openRecentFailures(env);
+  let advice = "Unset GATEWRIGHT_SKIP_DOWNLOAD, or put the programs into PATH.";
+  if (isSet(env.GATEWRIGHT_SKIP_DOWNLOAD)) {
+    reasons.push("GATEWRIGHT_SKIP_DOWNLOAD is set");
+  } else {
+    const hasInstaller = (await findCondaInstaller(env)) !== undefined;
+    for (const source of hasInstaller ? [official, conda] : [official]) {
+      const reason = await fillCache(source, failures);
+      if (reason === undefined) return getCached(source);
+      reasons.push(reason);
+    }
+    if (!hasInstaller) reasons.push(NO_INSTALLER);
+    const remedy = hasInstaller ? "Put the programs into PATH" : "Install micromamba";
+    advice = `${remedy}, or check the network and delete ${failures.folder} to try again.`;
+  }
+  if (inPath.found) {
+    log("PATH has no kube-controller-manager of the same version as kube-apiserver");
+    return inPath.found;
+  }
+  throw new ControlPlaneUnavailable(
+    "NOTHING_FOUND",
+    `Found no kube-apiserver, kubectl and etcd: ${reasons.join(", and ")}.\n${advice}`,
+  );
+}
+
+/** A source whose programs are downloaded into the user's cache. */
+interface CachedSource {
+  source: FoundControlPlane["source"];
+  versions: ControlPlaneVersions;
+  /** Identifies the download among the recent failures. */
+  key: string;
+  cache: CachedPrograms;
+}
+
+function getOfficialSource(
+  { versions = controlPlaneVersions, releases }: FindControlPlaneOptions,
+  log: (line: string) => void,
+  env: NodeJS.ProcessEnv,
+): CachedSource {
+  const version = `${versions.kubernetes}-etcd-${versions.etcd}`;
+  const create = (workspace: string) =>
+    downloadControlPlane(workspace, versions, log, releases).catch((cause: Error) => {
+      throw new Error(`the download failed (${cause.message.trim().split("\n")[0]})`, { cause });
+    });
+  return {
+    source: "cache",
+    versions,
+    key: JSON.stringify([version, releases]),
+    cache: { name: "control-plane", version, programs, create, log, env },
+  };
+}
+
+function getCondaSource(
+  { versions = condaVersions }: FindControlPlaneOptions,
+  log: (line: string) => void,
+  env: NodeJS.ProcessEnv,
+): CachedSource {
+  const { kubernetes, etcd } = versions;
+  const version = `conda-forge-${kubernetes}-etcd-${etcd}`;
+  const packages = [
+    `kubernetes-server=${kubernetes}`,
+    `kubernetes-client=${kubernetes}`,
+    `etcd=${etcd}`,
+  ];
+  const create: CachedPrograms["create"] = (workspace, guard) =>
+    installFromConda({ packages, programs, workspace, guard, log, env });
+  return {
+    source: "conda-forge",
+    versions,
+    key: version,
+    cache: { name: "control-plane", version, programs, create, log, env },
+  };
+}
+
+async function isCached({ cache }: CachedSource): Promise<boolean> {
+  return (await findMissingPrograms(getCacheFolder(cache), programs)).length === 0;
+}
+
+function getCached({ source, versions, cache }: CachedSource): FoundControlPlane {
+  return { source, versions, ...getBinaries(getCacheFolder(cache), true) };
+}
+
+/** Downloads the programs of a source, unless this has failed recently. Returns the reason of a failure. */
+async function fillCache(
+  { key, cache }: CachedSource,
+  failures: ReturnType<typeof openRecentFailures>,
+): Promise<string | undefined> {
+  const refuseAfterFailure = async () => {
+    const reason = await failures.get(key);
+    if (reason !== undefined) throw new Error(reason);
+  };
+  try {
+    await refuseAfterFailure();
+    await cachePrograms({
+      ...cache,
+      async create(workspace, guard) {
+        // Another process can have failed while this process waited for the lock.
+        await refuseAfterFailure();
+        return cache.create(workspace, guard).catch(async (error: Error) => {
+          await failures.add(key, error.message);
+          throw error;
+        });
+      },
+    });
+    return undefined;
+  } catch (error) {
+    return (error as Error).message;
+  }
+}
+
+function isSet(variable = ""): boolean {
+  return !["", "0", "false"].includes(variable.toLowerCase());
 }
 
 async function findAssets(
   folder: string,
+  required: ControlPlaneVersions | undefined,
   log: (line: string) => void,
-): Promise<ControlPlaneBinaries> {
+): Promise<FoundControlPlane> {
   const missing = await findMissingPrograms(folder, ["kube-apiserver", "etcd", "kubectl"]);
   if (missing.length > 0) {
     throw new ControlPlaneUnavailable(
@@ -102,7 +220,19 @@ async function findAssets(
   }
   const [noManager] = await findMissingPrograms(folder, ["kube-controller-manager"]);
   if (noManager) log(`KUBEBUILDER_ASSETS (${folder}) has no kube-controller-manager`);
-  return getBinaries(folder, noManager === undefined);
+  const binaries = getBinaries(folder, noManager === undefined);
+  const [kubernetes, etcd] = await Promise.all([
+    readVersion(binaries.kubeApiserver),
+    readVersion(binaries.etcd),
+  ]);
+  if (required && (kubernetes !== required.kubernetes || etcd !== required.etcd)) {
+    throw new ControlPlaneUnavailable(
+      "ASSETS_VERSION_MISMATCH",
+      `KUBEBUILDER_ASSETS has Kubernetes ${kubernetes} and etcd ${etcd}, ` +
+        `but ${required.kubernetes} and ${required.etcd} are required. Unset KUBEBUILDER_ASSETS.`,
+    );
+  }
+  return { source: "KUBEBUILDER_ASSETS", versions: { kubernetes, etcd }, ...binaries };
 }
 
 function getBinaries(folder: string, hasControllerManager: boolean): ControlPlaneBinaries {
@@ -119,7 +249,7 @@ function getBinaries(folder: string, hasControllerManager: boolean): ControlPlan
 
 /** Says whether tests that need a Kubernetes control plane can run. If not, `reason` explains why. */
 export type ControlPlaneAvailability =
-  | { available: true; binaries: ControlPlaneBinaries; reason?: never }
+  | { available: true; binaries: FoundControlPlane; reason?: never }
   | { available: false; binaries?: never; reason: string };
 
 /**
@@ -148,8 +278,7 @@ export async function controlPlaneAvailable(
  * Throws all other errors, and in CI also this error.
  */
 export function getSkipReason(error: unknown, env: NodeJS.ProcessEnv = process.env): string {
-  const inCi = !["", "0", "false"].includes((env.CI ?? "").toLowerCase());
   const isMissing = error instanceof ControlPlaneUnavailable && error.code === "NOTHING_FOUND";
-  if (inCi || !isMissing) throw error;
+  if (isSet(env.CI) || !isMissing) throw error;
   return error.message;
 }

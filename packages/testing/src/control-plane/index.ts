@@ -1,3 +1,4 @@
+export type { ControlPlaneBinaries, ControlPlaneVersions, FoundControlPlane } from "./binaries.ts";
 export {
   type Child,
   type ChildOptions,
@@ -11,7 +12,6 @@ export { retryOnPortConflict } from "./components.ts";
 export type { ControlPlane, ControlPlaneOptions } from "./control-plane.ts";
 export {
   type ControlPlaneAvailability,
-  type ControlPlaneBinaries,
   ControlPlaneUnavailable,
   type ControlPlaneUnavailableCode,
   controlPlaneAvailable,
@@ -20,6 +20,7 @@ export {
   type FindControlPlaneOptions,
   getSkipReason,
 } from "./find-control-plane.ts";
+export { type CondaInstallation, installFromConda } from "./install-from-conda.ts";
 export type { ApiRequest, ApiResponse, KubectlOptions, KubectlResult } from "./kubectl.ts";
 export { type CachedPrograms, cachePrograms } from "./program-cache.ts";
 export {

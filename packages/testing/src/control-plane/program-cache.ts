@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { access, constants, mkdir, readdir, rename, rm, stat } from "node:fs/promises";
 import { createServer, type Server } from "node:net";
 import { homedir, hostname } from "node:os";
-import { basename, isAbsolute, join } from "node:path";
+import { basename, delimiter, dirname, isAbsolute, join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { killOnParentExit, type OrphanGuard } from "./child-process.ts";
 
@@ -33,10 +33,9 @@ export interface CachedPrograms {
  * @returns the absolute path of the folder `gatewright/<name>/<version>-<os>-<arch>` in the cache
  */
 export async function cachePrograms(options: CachedPrograms): Promise<string> {
-  const { name, version, programs, create, log, env } = options;
-  const { os, arch } = getPlatform();
-  const parent = join(getUserCache(env), "gatewright", name);
-  const folder = join(parent, `${version}-${os}-${arch}`);
+  const { programs, create, log } = options;
+  const folder = getCacheFolder(options);
+  const parent = dirname(folder);
   const isComplete = async () => (await findMissingPrograms(folder, programs)).length === 0;
   if (await isComplete()) return folder;
 
@@ -69,6 +68,24 @@ export async function cachePrograms(options: CachedPrograms): Promise<string> {
   }
 }
 
+/** Returns the folder of programs in the user's cache. The folder need not exist. */
+export function getCacheFolder({
+  name,
+  version,
+  env,
+}: Pick<CachedPrograms, "name" | "version" | "env">): string {
+  const { os, arch } = getPlatform();
+  return join(getUserCache(env), "gatewright", name, `${version}-${os}-${arch}`);
+}
+
+/** Returns all programs with a name in `PATH`, in its order. Ignores relative folders, such as `.`. */
+export async function findInPath(name: string, env: NodeJS.ProcessEnv): Promise<string[]> {
+  const folders = new Set(env.PATH?.split(delimiter).filter((folder) => isAbsolute(folder)));
+  const files = [...folders].map((folder) => join(folder, name));
+  const found = await Promise.all(files.map(isExecutable));
+  return files.filter((_, index) => found[index]);
+}
+
 /** Returns the names of the programs that are missing in a folder, or that this user cannot execute. */
 export async function findMissingPrograms(
   folder: string,
@@ -78,7 +95,7 @@ export async function findMissingPrograms(
   return programs.filter((_, index) => !found[index]);
 }
 
-async function isExecutable(path: string): Promise<boolean> {
+export async function isExecutable(path: string): Promise<boolean> {
   try {
     await access(path, constants.X_OK);
     return (await stat(path)).isFile();
@@ -93,7 +110,7 @@ export function getPlatform(): { os: string; arch: string } {
 }
 
 /** Returns the user's cache folder, such as `~/.cache`. All clones of the repository use this folder. */
-function getUserCache(env: NodeJS.ProcessEnv): string {
+export function getUserCache(env: NodeJS.ProcessEnv): string {
   // The XDG Base Directory Specification says that relative paths must be ignored.
   const xdg = env.XDG_CACHE_HOME;
   if (xdg && isAbsolute(xdg)) return xdg;

@@ -3,6 +3,7 @@ import { mkdir, mkdtemp, realpath, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { type ApiServer, startApiServer } from "./api-server.ts";
+import type { ControlPlaneBinaries } from "./binaries.ts";
 import { type Child, killOnParentExit } from "./child-process.ts";
 import {
   type ComponentContext,
@@ -12,18 +13,14 @@ import {
   startPlaneEtcd,
 } from "./components.ts";
 import type { ControlPlane, ControlPlaneOptions } from "./control-plane.ts";
-import {
-  type ControlPlaneBinaries,
-  ControlPlaneUnavailable,
-  findControlPlane,
-} from "./find-control-plane.ts";
+import { ControlPlaneUnavailable, findControlPlane } from "./find-control-plane.ts";
 import { createKubectl } from "./kubectl.ts";
 import { createUsers, type Users } from "./users.ts";
 import { waitUntil } from "./wait-until.ts";
 
 /**
  * Starts a real Kubernetes control plane on this machine: etcd, kube-apiserver and kube-controller-manager.
- * This takes a few seconds, or some minutes if the programs must be downloaded first.
+ * This takes a few seconds, or longer if `findControlPlane` must download the programs first.
  * The control plane ends with this process, for any reason.
  *
  * @throws {ControlPlaneUnavailable} if the binaries are not available

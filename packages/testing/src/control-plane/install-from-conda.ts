@@ -1,0 +1,127 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { copyFile, lstat, mkdir, readdir } from "node:fs/promises";
+import { basename, join } from "node:path";
+import type { OrphanGuard } from "./child-process.ts";
+import { findInPath, isExecutable } from "./program-cache.ts";
+
+/** Options of `installFromConda`. */
+export interface CondaInstallation {
+  /** The packages of conda-forge with their versions, such as `etcd=3.4.16`. */
+  packages: readonly string[];
+  /** The file names of the programs to keep. They must need no libraries of other packages. */
+  programs: readonly string[];
+  /** An empty temporary folder, as `cachePrograms` passes it to `create`. */
+  workspace: string;
+  guard: OrphanGuard;
+  /** Receives one line of progress at a time. */
+  log: (line: string) => void;
+  /** The environment variables of the installer. `PATH`, `MAMBA_EXE` and `CONDA_EXE` say where the installer is. */
+  env: NodeJS.ProcessEnv;
+  /** Milliseconds after which an installer that writes no data is ended. @default 45_000 */
+  stallTimeoutMs?: number;
+}
+
+export const NO_INSTALLER = "neither micromamba nor conda is installed";
+
+const PROGRESS_MS = 5_000;
+
+/** Returns the path of micromamba, mamba or conda, or undefined if none is installed. */
+export async function findCondaInstaller(env: NodeJS.ProcessEnv): Promise<string | undefined> {
+  for (const name of ["micromamba", "mamba", "conda"]) {
+    const [file] = await findInPath(name, env);
+    if (file) return file;
+  }
+  // The installers' setup for a shell defines a function and these variables, and need not change PATH.
+  for (const file of [env.MAMBA_EXE, env.CONDA_EXE]) {
+    if (file && (await isExecutable(file))) return file;
+  }
+  return undefined;
+}
+
+/**
+ * Installs programs from conda-forge with micromamba, mamba or conda. Uses no other channel.
+ *
+ * @returns the folder in `workspace` with the programs
+ * @throws Error with a message of one line, if there is no installer, or if the installer fails or hangs
+ */
+export async function installFromConda(installation: CondaInstallation): Promise<string> {
+  const { packages, programs, workspace, log, env } = installation;
+  const installer = await findCondaInstaller(env);
+  if (!installer) throw new Error(NO_INSTALLER);
+  log(`Installing ${packages.join(", ")} from conda-forge with ${basename(installer)}: once`);
+  const prefix = join(workspace, "env");
+  const channel = ["--override-channels", "--channel=conda-forge"];
+  const args = ["create", "--yes", "--quiet", ...channel, "--prefix", prefix, ...packages];
+  await runInstaller(installer, args, installation);
+  const bin = join(workspace, "bin");
+  await mkdir(bin);
+  // The originals can be symbolic links into the installer's cache.
+  for (const name of programs) await copyFile(join(prefix, "bin", name), join(bin, name));
+  return bin;
+}
+
+async function runInstaller(
+  installer: string,
+  args: string[],
+  { workspace, guard, log, env, stallTimeoutMs = 45_000 }: CondaInstallation,
+): Promise<void> {
+  const name = basename(installer);
+  // The installers print no progress into a pipe. With their cache in the workspace, its size shows the progress.
+  const downloads = join(workspace, "downloads");
+  await mkdir(downloads);
+  const child = spawn(installer, args, {
+    env: {
+      ...env,
+      CONDA_PKGS_DIRS: downloads,
+      TMPDIR: downloads,
+      CONDA_REGISTER_ENVS: "false",
+      MAMBA_REGISTER_ENVS: "false",
+    },
+    stdio: ["ignore", "ignore", "pipe"],
+  });
+  if (child.pid) guard.watch(child.pid);
+  let output = "";
+  child.stderr.setEncoding("utf8").on("data", (text: string) => (output += text));
+
+  const start = performance.now();
+  let size = 0;
+  let isStalled = false;
+  const stall = setTimeout(() => {
+    isStalled = true;
+    child.kill("SIGKILL");
+    // A child of the installer can keep the pipe open.
+    child.stderr.destroy();
+  }, stallTimeoutMs);
+  const showProgress = async () => {
+    const current = await getSize(downloads);
+    if (child.exitCode !== null || child.signalCode !== null) return;
+    if (current !== size) stall.refresh();
+    size = current;
+    const seconds = Math.round((performance.now() - start) / 1000);
+    log(`  ${name}: ${seconds} s, ${Math.round(size / 1_000_000)} MB`);
+  };
+  const progress = setInterval(() => void showProgress(), PROGRESS_MS);
+
+  try {
+    const [code] = await once(child, "close");
+    if (isStalled) throw new Error(`${name} made no progress for ${stallTimeoutMs / 1000} s`);
+    if (code === 0) return;
+    const lines = output.split("\n").filter((line) => line.trim() !== "");
+    for (const line of lines.slice(-5)) log(`  ${name}: ${line.trim()}`);
+    throw new Error(`${name} could not install the programs from conda-forge`, { cause: output });
+  } finally {
+    clearTimeout(stall);
+    clearInterval(progress);
+    if (child.pid) guard.forget(child.pid);
+  }
+}
+
+/** Returns the bytes in a folder whose files can vanish at any time. */
+async function getSize(folder: string): Promise<number> {
+  const names = await readdir(folder, { recursive: true }).catch(() => []);
+  const files = await Promise.all(
+    names.map((name) => lstat(join(folder, name)).catch(() => undefined)),
+  );
+  return files.reduce((sum, file) => sum + (file?.size ?? 0), 0);
+}

@@ -1,0 +1,71 @@
+import { execFile } from "node:child_process";
+import { dirname } from "node:path";
+import { promisify } from "node:util";
+import type { ControlPlaneVersions, FoundControlPlane } from "./binaries.ts";
+import { findInPath } from "./program-cache.ts";
+
+/** The minor versions of Kubernetes 1 that Gatewright supports. */
+const OLDEST = 30;
+const NEWEST = 37;
+
+/** Returns the version that a program of a control plane prints, such as `1.34.3`, or else `unknown`. */
+export async function readVersion(file: string): Promise<string> {
+  const args = file.endsWith("kubectl") ? ["version", "--client"] : ["--version"];
+  // Variables such as ETCD_VERSION and KUBECONFIG must not have effects.
+  const options = { env: { PATH: process.env.PATH }, timeout: 20_000 };
+  const { stdout } = await promisify(execFile)(file, args, options).catch(() => ({ stdout: "" }));
+  return /\d+\.\d+\.\d+/.exec(stdout)?.[0] ?? "unknown";
+}
+
+function getMinor(version: string, major: number): number {
+  return version.startsWith(`${major}.`) ? Number(version.split(".")[1]) : Number.NaN;
+}
+
+/**
+ * Finds programs in `PATH` that work together. They can be in different folders.
+ *
+ * @param required - the exact versions of kube-apiserver and etcd; by default, each supported version
+ * @returns neither `found` nor `reason` if `PATH` has no kube-apiserver at all
+ */
+export async function findControlPlaneInPath(
+  env: NodeJS.ProcessEnv,
+  required?: ControlPlaneVersions,
+): Promise<{ found?: FoundControlPlane; reason?: string }> {
+  const find = async (name: string, accepts: (version: string) => boolean) => {
+    for (const file of await findInPath(name, env)) {
+      const version = await readVersion(file);
+      if (accepts(version)) return { file, version };
+    }
+    return undefined;
+  };
+  if ((await findInPath("kube-apiserver", env)).length === 0) return {};
+  const server = await find("kube-apiserver", (version) =>
+    required
+      ? version === required.kubernetes
+      : getMinor(version, 1) >= OLDEST && getMinor(version, 1) <= NEWEST,
+  );
+  if (!server) {
+    const wanted = required?.kubernetes ?? `1.${OLDEST} to 1.${NEWEST}`;
+    return { reason: `the kube-apiserver in PATH is not version ${wanted}` };
+  }
+  const minor = getMinor(server.version, 1);
+  // The limits are those of Kubernetes' version skew policy.
+  const [etcd, kubectl, manager] = await Promise.all([
+    find("etcd", (version) => (required ? version === required.etcd : getMinor(version, 3) >= 4)),
+    find("kubectl", (version) => Math.abs(getMinor(version, 1) - minor) <= 1),
+    find("kube-controller-manager", (version) => [minor - 1, minor].includes(getMinor(version, 1))),
+  ]);
+  if (!etcd) return { reason: `PATH has no etcd ${required?.etcd ?? "3.4 or newer"}` };
+  if (!kubectl) return { reason: `PATH has no kubectl 1.${minor - 1} to 1.${minor + 1}` };
+  return {
+    found: {
+      source: "PATH",
+      versions: { kubernetes: server.version, etcd: etcd.version },
+      folder: dirname(server.file),
+      etcd: etcd.file,
+      kubeApiserver: server.file,
+      kubectl: kubectl.file,
+      ...(manager && { kubeControllerManager: manager.file }),
+    },
+  };
+}

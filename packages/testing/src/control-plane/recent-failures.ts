@@ -1,0 +1,31 @@
+import { createHash } from "node:crypto";
+import { mkdir, readFile, stat, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { getUserCache } from "./program-cache.ts";
+
+const RETRY_AFTER_MS = 3_600_000;
+
+/** Remembers failed downloads for an hour in the user's cache, so that not each test process waits for them again. */
+export function openRecentFailures(env: NodeJS.ProcessEnv) {
+  const folder = join(getUserCache(env), "gatewright", "failed-downloads");
+  const getFile = (key: string) => join(folder, createHash("sha256").update(key).digest("hex"));
+  return {
+    folder,
+    /** Returns the reason of a failure in the last hour. */
+    async get(key: string): Promise<string | undefined> {
+      try {
+        const { mtimeMs } = await stat(getFile(key));
+        if (Date.now() - mtimeMs > RETRY_AFTER_MS) return undefined;
+        return await readFile(getFile(key), "utf8");
+      } catch {
+        return undefined;
+      }
+    },
+    async add(key: string, reason: string): Promise<void> {
+      // An error of a full disk must not replace the reason.
+      await mkdir(folder, { recursive: true })
+        .then(() => writeFile(getFile(key), reason))
+        .catch(() => {});
+    },
+  };
+}
