@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { networkInterfaces, userInfo } from "node:os";
 import { join, resolve } from "node:path";
@@ -49,13 +50,13 @@ export async function startOwnCluster(
   { sample = [], reset = false }: DevOptions,
 ): Promise<DevCluster> {
   // This package is not in the image of a server.
-  const { startControlPlane } = await import("@gatewright/testing/control-plane").catch(
-    (error: NodeJS.ErrnoException) => {
-      if (error.code !== "ERR_MODULE_NOT_FOUND") throw error;
-      const message = "gatewright dev needs a package: npm install --save-dev @gatewright/testing";
-      throw new CommandError(message, exitCodes.refused);
-    },
-  );
+  const { findControlPlane, startControlPlane } = await import(
+    "@gatewright/testing/control-plane"
+  ).catch((error: NodeJS.ErrnoException) => {
+    if (error.code !== "ERR_MODULE_NOT_FOUND") throw error;
+    const message = "gatewright dev needs a package: npm install --save-dev @gatewright/testing";
+    throw new CommandError(message, exitCodes.refused);
+  });
   const kubeconfig = join(folder, "kubeconfig");
   const running = await openCluster(terminal, { kubeconfig }).catch(() => undefined);
   if (running !== undefined) {
@@ -66,8 +67,22 @@ export async function startOwnCluster(
   const state = join(folder, "etcd");
   if (reset) await rm(state, { recursive: true, force: true });
   const log = (line: string) => void terminal.stderr.write(`${line}\n`);
-  log("starting an API server on this machine");
-  const plane = await startControlPlane({ log, etcdFolder: state });
+  const binaries = await findControlPlane({ log }).catch(({ message }: Error) => {
+    const alternative = "To use an existing cluster instead, add --context or --kubeconfig.";
+    throw new CommandError(`${message}\n${alternative}`, exitCodes.refused);
+  });
+  const { versions, source } = binaries;
+  log(
+    `starting an API server on this machine: Kubernetes ${versions.kubernetes} (source: ${source})`,
+  );
+  const hasState = existsSync(state);
+  const plane = await startControlPlane({ binaries, log, etcdFolder: state }).catch(
+    (error: Error) => {
+      if (!hasState) throw error;
+      const advice = "If another version of etcd or Kubernetes has saved the state, use --reset.";
+      throw new CommandError(`${error.message}\n${advice}`, exitCodes.refused);
+    },
+  );
   await writeFile(kubeconfig, await readFile(plane.kubeconfig), { mode: 0o600 });
   return {
     connection: await openCluster(terminal, { kubeconfig }),
