@@ -3,6 +3,7 @@
  * `kubernetes-types`, `openapi.ts` reads the API, and `schema-files.ts` and `kinds-file.ts` create the files.
  */
 import { join } from "node:path";
+import { findOrBuildControlPlane } from "@gatewright/test-infra";
 import { startControlPlane } from "@gatewright/testing/control-plane";
 import { readServedApi, type ServedApi } from "./kubernetes-types/openapi.ts";
 import { generatedFiles, writeGeneratedFiles } from "./kubernetes-types/write-files.ts";
@@ -10,6 +11,7 @@ import { generatedFiles, writeGeneratedFiles } from "./kubernetes-types/write-fi
 /** Reads the API of a new API server, with all stable and beta versions, and without alpha versions. */
 export async function askControlPlane(): Promise<ServedApi> {
   const plane = await startControlPlane({
+    binaries: await findOrBuildControlPlane(),
     controllerManager: false,
     apiServerArgs: ["--runtime-config=api/beta=true"],
   });

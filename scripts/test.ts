@@ -44,6 +44,8 @@ const failures: string[] = [];
 const durations: { file: string; ms: number }[] = [];
 /** Why there is no control plane. */
 let skipReason: string | undefined;
+/** The versions and the source of the control plane. */
+let controlPlane: string | undefined;
 
 const toLine = (name: string, ms: number) => `${(ms / 1000).toFixed(1).padStart(6)} s  ${name}`;
 
@@ -97,13 +99,32 @@ async function run({ name, command, args }: Job): Promise<boolean> {
   return false;
 }
 
-/** Finds or builds the programs that the tests need, because a build takes minutes. */
+/**
+ * Finds the programs before the tests, which have time limits. The group `readme` takes each supported control plane.
+ * The group `others` needs the pinned one, and builds missing programs with Go.
+ */
 async function findPrograms(): Promise<void> {
   // These modules need the built packages.
   const { findOrBuildControlPlane, findProgram } = await import("../test-infra/src/programs.ts");
-  const { getSkipReason } = await import("@gatewright/testing/control-plane");
-  skipReason = await findOrBuildControlPlane().then(() => undefined, getSkipReason);
-  if (!chosen.includes("others")) return;
+  const { ControlPlaneUnavailable, findControlPlane, getSkipReason } = await import(
+    "@gatewright/testing/control-plane"
+  );
+  const isPinned = chosen.includes("others");
+  try {
+    const found = await (isPinned ? findOrBuildControlPlane() : findControlPlane());
+    const { source, versions, folder } = found;
+    if (!found.kubeControllerManager) {
+      const message = `The control plane has no kube-controller-manager. Add it to ${source}.`;
+      throw new ControlPlaneUnavailable("NOTHING_FOUND", message);
+    }
+    controlPlane = `Kubernetes ${versions.kubernetes} and etcd ${versions.etcd} (source: ${source})`;
+    console.log(`Using ${controlPlane}`);
+    // All test processes inherit this variable, and then look for no other release.
+    if (isPinned) process.env["KUBEBUILDER_ASSETS"] = folder;
+  } catch (error) {
+    skipReason = getSkipReason(error);
+  }
+  if (!isPinned) return;
   for (const name of ["actionlint", "helm"] as const) {
     // Without the program, its tests are skipped, but fail in CI.
     await findProgram(name).catch(({ message }: Error) => console.log(message));
@@ -119,15 +140,16 @@ process.on("exit", (code) => {
     console.log(toLine(file, ms));
   }
   console.log("");
+  if (controlPlane !== undefined) console.log(`The tests used ${controlPlane}.`);
   if (skipReason !== undefined) {
-    console.log(`Skipped the tests that need a control plane. ${skipReason}`);
-    console.log("You can also set KUBEBUILDER_ASSETS to a folder that setup-envtest has created.");
+    console.log(`Skipped the tests that need a control plane.\n${skipReason}`);
   }
   for (const failure of failures) console.log(`FAILED  ${failure}`);
   const skipped = counts.pending > 0 ? `, ${counts.pending} skipped` : "";
   console.log(`${counts.pass} passed, ${counts.fail} failed${skipped}`);
 });
 
+console.log("Building the packages");
 if (!(await run(runScript("build")))) process.exit();
 if (chosen.includes("readme") || chosen.includes("others")) {
   await findPrograms().catch(({ message }: Error) => {

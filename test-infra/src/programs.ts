@@ -3,13 +3,13 @@
  * `pnpm control-plane` does this for the control plane, and prints the folder.
  */
 import { mkdir } from "node:fs/promises";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import {
   cachePrograms,
-  type ControlPlaneBinaries,
   ControlPlaneUnavailable,
   controlPlaneVersions,
   findControlPlane,
+  type FoundControlPlane,
   getSkipReason,
 } from "@gatewright/testing/control-plane";
 import type { Context } from "mocha";
@@ -54,7 +54,7 @@ function getControlPlaneSet(release: KubernetesRelease): ProgramSet {
   });
   return {
     version: `${kubernetes}-etcd-${etcd}`,
-    cost: "6 minutes on two cores, 1.1 GB of modules, 300 MB of binaries",
+    cost: "6 to 14 minutes on two cores, 1.1 GB of modules, 300 MB of binaries",
     programs: {
       etcd: { module: "etcd", package: "go.etcd.io/etcd/server/v3", ldflags: "-s -w" },
       "kube-apiserver": getProgram("kube-apiserver"),
@@ -141,24 +141,29 @@ async function findOrBuild(
 }
 
 /**
- * Finds or downloads the binaries of a control plane, as the tests do. Otherwise builds them with Go.
+ * Finds or downloads exactly one release of a control plane. Otherwise builds it with Go.
+ * All programs are in one folder, which can be the value of `KUBEBUILDER_ASSETS`.
  * Call this before the tests, because they have a time limit.
  *
- * @throws {ControlPlaneUnavailable} if the build fails, or if `KUBEBUILDER_ASSETS` is incomplete
+ * @throws {ControlPlaneUnavailable} if the build fails, or if `KUBEBUILDER_ASSETS` is incomplete or has another release
  */
 export async function findOrBuildControlPlane(
   options: FindOptions = {},
   release: KubernetesRelease = "default",
-): Promise<ControlPlaneBinaries> {
+): Promise<FoundControlPlane> {
   const versions = getVersions(release);
   try {
-    return await findControlPlane({ ...options, versions });
+    const found = await findControlPlane({ ...options, versions });
+    const files = [found.etcd, found.kubectl, found.kubeControllerManager];
+    const isComplete = files.every((file) => file && dirname(file) === found.folder);
+    if (found.source !== "PATH" || isComplete) return found;
   } catch (error) {
     if (!(error instanceof ControlPlaneUnavailable && error.code === "NOTHING_FOUND")) throw error;
-    (options.log ?? console.error)(error.message);
-    await findOrBuild("control-plane", getControlPlaneSet(release), options);
-    return findControlPlane({ ...options, versions });
+    const [reason] = error.message.split("\n");
+    (options.log ?? console.error)(`Kubernetes ${versions.kubernetes} is required. ${reason}`);
   }
+  await findOrBuild("control-plane", getControlPlaneSet(release), options);
+  return findControlPlane({ ...options, versions });
 }
 
 /** Returns the path of a program in the user's cache. Builds the program first if necessary. */

@@ -3,6 +3,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { isRecord } from "@gatewright/core/internal";
+import { findOrBuildControlPlane } from "@gatewright/test-infra";
 import { startControlPlane } from "@gatewright/testing/control-plane";
 import { recordRequests } from "./record-requests.ts";
 import { samples } from "./samples.ts";
@@ -77,7 +78,7 @@ function omit(defaults: Defaults, isOmitted: (path: string) => boolean): Default
 }
 
 async function receiveSamples(): Promise<{ version: string; pairs: Map<string, Pair[]> }> {
-  await using plane = await startControlPlane();
+  await using plane = await startControlPlane({ binaries: await findOrBuildControlPlane() });
   const recorder = await recordRequests(plane);
   const pairs = new Map<string, Pair[]>();
   for (const sample of samples) {
