@@ -173,7 +173,7 @@ describe("runCreate(args, process)", () => {
   });
 
   it("prints its help and version", async () => {
-    expect((await run(["--help"])).out).to.match(/^Usage: npm create gatewright@latest /);
+    expect((await run(["--help"])).out).to.match(/^Usage: npm .*create.* FOLDER /);
     expect((await run(["--version"])).out).to.match(/^\d+\.\d+\.\d+\n$/);
   });
 });

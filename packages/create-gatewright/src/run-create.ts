@@ -16,7 +16,15 @@ const TEMPLATES = `validate: a plugin that denies objects
                      package: an npm package with plugins for others
                      policies: ready policies, without TypeScript`;
 
-const HELP = `Usage: npm create gatewright@latest FOLDER -- [options]
+// until-release
+const COMMAND = "npm run create --";
+const DEFAULT_FOLDER = "../my-policies";
+/* after-release
+const COMMAND = "npm create gatewright@latest --";
+const DEFAULT_FOLDER = "my-policies";
+*/
+
+const HELP = `Usage: ${COMMAND} FOLDER [options]
 
 Creates a project with an admission webhook for Kubernetes: a plugin, its test and a configuration file.
 On a terminal, the command asks for missing options. Elsewhere, it uses the defaults.
@@ -34,10 +42,12 @@ Options:
  * file is written.
  *
  * @param args - arguments after the name of the command
+ * @param install - installs the dependencies of the new project. Without it, the user is told to run `npm install`.
  */
 export async function runCreate(
   args: string[],
   { stdin, stdout, stderr }: Pick<NodeJS.Process, "stdin" | "stdout" | "stderr">,
+  install?: (folder: string) => void,
 ): Promise<number> {
   const closed = new AbortController();
   const terminal =
@@ -71,7 +81,7 @@ export async function runCreate(
       stdout.write(values.help === true ? HELP : `${getVersion()}\n`);
       return 0;
     }
-    const folder = await choose(positionals[0], "Folder", "my-policies", parseFolder);
+    const folder = await choose(positionals[0], "Folder", DEFAULT_FOLDER, parseFolder);
     const template = await choose(
       values.template,
       `Templates:          ${TEMPLATES}\nTemplate`,
@@ -94,12 +104,14 @@ export async function runCreate(
         parseKind(text, resource.resource),
       ));
     createProject(folder, { template, resource: { ...resource, kind } });
+    // Ctrl-C reaches npm only after the terminal has left its raw mode.
+    terminal?.removeAllListeners("close").close();
+    install?.(folder);
     const isPlain = /^[\w./:@%+,-]+$/.test(folder);
     const quoted = isPlain ? folder : `'${folder.replaceAll("'", String.raw`'\''`)}'`;
     const enter = folder === "." ? "" : `  cd ${quoted}\n`;
-    stdout.write(
-      `Created ${folder}. Now run:\n\n${enter}  npm install\n  npm ${hasPlugin ? "test" : "run dev"}\n`,
-    );
+    const next = `${install ? "" : "  npm install\n"}  npm ${hasPlugin ? "test" : "run dev"}\n`;
+    stdout.write(`Created ${folder}. Now run:\n\n${enter}${next}`);
     return 0;
   } catch (error) {
     const { message } = error as Error;
@@ -145,12 +157,12 @@ function parseArguments(args: string[]) {
     if (parsed.positionals.length < 2) return parsed;
   } catch (error) {
     const [unknownOption] = (error as Error).message.split(". ");
-    throw new Error(`${unknownOption}\nTo see all options, run: npm create gatewright -- --help`, {
+    throw new Error(`${unknownOption}\nTo see all options, run: ${COMMAND} --help`, {
       cause: error,
     });
   }
   throw new Error(
-    "too many arguments: write -- before the options, as in\nnpm create gatewright my-policies -- --template mutate",
+    `too many arguments: write -- before the options, as in\n${COMMAND} ../my-webhook --template mutate`,
   );
 }
 

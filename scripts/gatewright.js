@@ -1,0 +1,11 @@
+#!/usr/bin/env node
+// The root package.json names this file in "bin". So `npx gatewright` in a clone never downloads a package.
+import { existsSync } from "node:fs";
+
+const main = new URL("../packages/cli/dist/main.js", import.meta.url);
+if (existsSync(main)) {
+  await import(main.href);
+} else {
+  console.error("Gatewright is not built yet. Run this in the clone first: npm run setup");
+  process.exitCode = 1;
+}

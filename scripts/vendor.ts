@@ -1,0 +1,138 @@
+/** Installs the packages of this clone in another project, as tarballs in its folder `vendor`: `npm run vendor`. */
+import { execFileSync } from "node:child_process";
+import * as fs from "node:fs";
+import { join, resolve } from "node:path";
+
+const HELP = `Usage: npm run vendor -- FOLDER [PACKAGE...]
+
+Copies the packages of this clone to FOLDER/vendor, and installs the named ones in the npm project in FOLDER.
+Updates the packages of Gatewright that the project already has.
+
+Example: npm run vendor -- ../my-webhook @gatewright/core @gatewright/kubernetes`;
+
+const ROOT = join(import.meta.dirname, "..");
+
+type Versions = Record<string, string>;
+
+interface Manifest {
+  name: string;
+  version: string;
+  private?: boolean;
+  dependencies?: Versions;
+  devDependencies?: Versions;
+  peerDependencies?: Versions;
+  overrides?: Versions;
+  allowScripts?: Record<string, boolean>;
+}
+
+const readJson = <T = Manifest>(file: string) => JSON.parse(fs.readFileSync(file, "utf8")) as T;
+const writeJson = (file: string, value: object) =>
+  fs.writeFileSync(file, `${JSON.stringify(value, undefined, 2)}\n`);
+
+const packages = fs
+  .globSync("packages/*/package.json", { cwd: ROOT })
+  .map((file) => readJson(join(ROOT, file)))
+  .filter((manifest) => manifest.private !== true && manifest.name !== "create-gatewright");
+const names = packages.map(({ name }) => name).toSorted();
+
+const toFileName = (name: string) => name.replace("@", "").replace("/", "-");
+const toSpec = (name: string) => `file:vendor/${toFileName(name)}.tgz`;
+
+/** Changes the working directory to the folder in which the user called npm. npm runs scripts in the root folder. */
+export function enterUsersFolder(): void {
+  process.chdir(process.env["INIT_CWD"] ?? ".");
+}
+
+/**
+ * Copies the built packages to `vendor` in an npm project, and installs the project.
+ *
+ * @param added - packages of Gatewright that become dependencies of the project
+ * @throws Error if the folder has no package.json, a package is unknown, or npm fails
+ */
+export function vendorPackages(folder: string, added: readonly string[] = []): void {
+  const file = join(folder, "package.json");
+  if (!fs.existsSync(file)) {
+    throw new Error(`${file} does not exist. For a new project, run: npm run create -- ${folder}`);
+  }
+  const unknown = added.find((name) => !names.includes(name));
+  if (unknown !== undefined) {
+    throw new Error(`${unknown} is not a package of Gatewright. Choose from:\n${names.join("\n")}`);
+  }
+  console.log(`Copying Gatewright's packages to ${join(folder, "vendor")}`);
+  pack(resolve(folder, "vendor"));
+  writeJson(file, useTarballs(readJson(file), added));
+  removeInstalled(folder);
+  console.log("Installing the dependencies");
+  try {
+    execFileSync(
+      "npm",
+      ["install", "--no-audit", "--no-fund", "--prefer-offline", "--loglevel=warn"],
+      {
+        cwd: folder,
+        stdio: ["ignore", "inherit", "inherit"],
+      },
+    );
+  } catch (error) {
+    throw new Error(`npm install failed. Run it again in ${folder}.`, { cause: error });
+  }
+}
+
+/** Packs all packages, so that the project can add any of them without the clone. */
+function pack(vendor: string): void {
+  fs.mkdirSync(vendor, { recursive: true });
+  const filters = names.map((name) => `--filter=${name}`);
+  const args = ["-y", "pnpm@12.21.0", "-r", ...filters, "pack", "--pack-destination", vendor];
+  execFileSync("npx", args, { cwd: ROOT, stdio: ["ignore", "ignore", "inherit"] });
+  for (const { name, version } of packages) {
+    const path = join(vendor, toFileName(name));
+    fs.renameSync(`${path}-${version}.tgz`, `${path}.tgz`);
+  }
+}
+
+function useTarballs(manifest: Manifest, added: readonly string[]): Manifest {
+  const { dependencies = {}, devDependencies = {}, peerDependencies = {} } = manifest;
+  for (const name of names) {
+    if (name in dependencies) dependencies[name] = toSpec(name);
+    else if (name in devDependencies || name in peerDependencies)
+      devDependencies[name] = toSpec(name);
+    else if (added.includes(name)) {
+      (name === "@gatewright/testing" ? devDependencies : dependencies)[name] = toSpec(name);
+    }
+  }
+  // npm's scripts and npx find this Node first, so the project also runs on a machine with an older one.
+  devDependencies["node"] ??= process.versions.node;
+  // Without overrides, npm asks the registry for dependencies and peers, and a stranger can own these names there.
+  const overrides = Object.fromEntries(names.map((name) => [name, toSpec(name)]));
+  return {
+    ...manifest,
+    dependencies,
+    devDependencies,
+    overrides: { ...manifest.overrides, ...overrides },
+    // The package `node` installs its binary with a script.
+    allowScripts: { node: true, ...manifest.allowScripts },
+  };
+}
+
+/** Removes our packages from an earlier installation. New tarballs have the same version, but another checksum. */
+function removeInstalled(folder: string): void {
+  const paths = names.map((name) => `node_modules/${name}`);
+  for (const path of paths) fs.rmSync(join(folder, path), { recursive: true, force: true });
+  const file = join(folder, "package-lock.json");
+  if (!fs.existsSync(file)) return;
+  const lock = readJson<{ packages?: Record<string, unknown> }>(file);
+  for (const path of paths) delete lock.packages?.[path];
+  writeJson(file, lock);
+}
+
+if (import.meta.main) {
+  const [folder, ...added] = process.argv.slice(2);
+  enterUsersFolder();
+  try {
+    if (folder === undefined) throw new Error(HELP);
+    if (folder === "--help" || folder === "-h") console.log(HELP);
+    else vendorPackages(folder, added);
+  } catch (error) {
+    console.error((error as Error).message);
+    process.exitCode = 1;
+  }
+}
