@@ -14,9 +14,9 @@ export const toUnreleased = (text: string) => text.replaceAll(BLOCK, "$1");
 /** Returns a text as it reads after the first release, without markers. */
 export const toReleased = (text: string) => text.replaceAll(BLOCK, "$2");
 
-/** Returns the files of the repository in the working directory that match a pattern of `git grep`. */
-export function findFiles(pattern: string): string[] {
-  const list = execFileSync("git", ["grep", "-IlE", pattern], { encoding: "utf8" });
+/** Returns the text files of the repository that contain a word. */
+export function findFiles(word: string): string[] {
+  const list = execFileSync("git", ["grep", "-IlFe", word], { encoding: "utf8" });
   return list.trimEnd().split("\n");
 }
 

@@ -68,7 +68,7 @@ function toLocal(command: string): string {
     .replaceAll(/npx gatewright|node packages\/cli\/dist\/main\.js/g, "gatewright")
     .replace(/^(?:\w+=\S* )+(?=npm run dev)/, "")
     .replace(/npm create gatewright\S*(.*?)(?: --(?= )|$)/, "create-gatewright$1")
-    .replace(/npx (@gatewright\/[\w-]+)/, (_, name: string) =>
+    .replace(/npx --no -- (@gatewright\/[\w-]+)/, (_, name: string) =>
       Object.keys(readJson(`e2e/node_modules/${name}/package.json`).bin).join(),
     );
 }

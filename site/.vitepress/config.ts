@@ -38,7 +38,7 @@ export default defineConfig({
       { text: "Policies", link: "/policies/" },
       { text: "Recipes", link: "/recipes/" },
       { text: "Playground", link: "/playground/", target: "_self" },
-      { text: "GitHub", link: REPOSITORY },
+      ...(REPOSITORY === undefined ? [] : [{ text: "GitHub", link: REPOSITORY }]),
     ],
     sidebar: createSidebar(pages),
     search: {

@@ -4,6 +4,7 @@ tls: { secret: {} }
 cluster: {}
 registration: {}
 deployment:
+  image: registry.example.com/gatewright:1
   serviceMonitor: { enabled: true }
   prometheusRule: { enabled: true }
 webhooks:

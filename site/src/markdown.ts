@@ -18,14 +18,15 @@ export function adaptMarkdown(md: MarkdownRenderer, pages: Page[]): void {
   const findPage = (file: string) =>
     pages.find(({ source }) => source === file || source === posix.join(file, "README.md"));
 
-  /** Returns the URL for a link: a page of the site, or a file on GitHub. */
-  function toUrl(href: string, { source }: Page): string {
+  /** Returns the URL for a link: a page of the site, or a file on GitHub, if the repository is there. */
+  function toUrl(href: string, { source }: Page): string | undefined {
     if (/^([a-z]+:|#)/.test(href)) return href;
     const [path = "", hash = ""] = href.split(/(?=#)/);
     const file = posix.join(posix.dirname(source), path);
     const page = findPage(file);
     if (page?.source.endsWith(".md")) return `/${page.route}.md${hash}`;
     if (!existsSync(join(ROOT, file))) throw new Error(`${source}: ${href} does not exist.`);
+    if (REPOSITORY === undefined) return undefined;
     const kind = statSync(join(ROOT, file)).isDirectory() ? "tree" : "blob";
     return `${REPOSITORY}/${kind}/main/${file}${hash}`;
   }
@@ -33,8 +34,17 @@ export function adaptMarkdown(md: MarkdownRenderer, pages: Page[]): void {
   md.core.ruler.push("repository-links", ({ tokens, env }) => {
     const page = pages.find(({ route }) => `${route}.md` === env.relativePath);
     if (page === undefined) return;
-    for (const token of tokens.flatMap(({ children }) => children ?? [])) {
-      if (token.type === "link_open") token.attrSet("href", toUrl(token.attrGet("href")!, page));
+    const inline = tokens.flatMap(({ children }) => children ?? []);
+    for (const [index, token] of inline.entries()) {
+      if (token.type === "link_open") {
+        const url = toUrl(token.attrGet("href")!, page);
+        if (url !== undefined) token.attrSet("href", url);
+        else {
+          // Only the link's text remains.
+          token.type = "text";
+          inline.slice(index).find(({ type }) => type === "link_close")!.type = "text";
+        }
+      }
       if (token.type !== "image") continue;
       const image = join(ROOT, posix.dirname(page.source), token.attrGet("src")!);
       token.attrSet("src", posix.relative(posix.dirname(env.path), image));

@@ -3,7 +3,11 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
 export const ROOT = join(import.meta.dirname, "../..");
-export const REPOSITORY = "https://github.com/gatewright/gatewright";
+// until-release
+export const REPOSITORY: string | undefined = undefined;
+/* after-release
+export const REPOSITORY: string | undefined = "https://github.com/gatewright/gatewright";
+*/
 /** GitHub Pages serves the site under the name of the repository. */
 export const BASE = "/gatewright/";
 

@@ -18,8 +18,8 @@ import { parse, stringify } from "yaml";
 import { buildImage, openCluster, sh } from "./cluster.ts";
 import { createPods, type Writes } from "./writes.ts";
 
-const image = process.env["GATEWRIGHT_IMAGE"] ?? "ghcr.io/gatewright/gatewright:test";
-const nextImage = "ghcr.io/gatewright/gatewright:test-next";
+const image = process.env["GATEWRIGHT_IMAGE"] ?? "registry.example.com/gatewright:test";
+const nextImage = "registry.example.com/gatewright:test-next";
 const namespace = "gatewright-system";
 const folder = mkdtempSync(join(tmpdir(), "gatewright-cluster-"));
 

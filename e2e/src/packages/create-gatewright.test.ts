@@ -90,10 +90,10 @@ describe("npm create gatewright", () => {
   it("creates a project with ready policies, whose samples are allowed", async () => {
     const folder = await create("../ready", "--template", "policies");
     await project.expectRun("npm", "install", "--prefix", folder);
-    const command = `cd ${folder} && npm test && npx gatewright manifests`;
+    const command = `cd ${folder} && npm test && npx gatewright manifests --image registry.example.com/gatewright:1`;
     const output = await project.expectRun("sh", "-c", command);
     expect(output).to.include("1 object: 1 warning");
-    expect(output).to.include("image: ghcr.io/gatewright/gatewright:");
+    expect(output).to.include("image: registry.example.com/gatewright:1");
   });
 
   it("creates a package whose plugin others can install from npm", async () => {

@@ -9,7 +9,9 @@ import { configFile, gatewright, name, namespace } from "./gatewright-command.ts
  * kubeconfig with its token. There are no nodes, so the tests run servers in their own process, without a Deployment.
  */
 export async function installServerAccount({ plane, folder }: Cluster): Promise<string> {
-  const manifests = parseAllDocuments(await gatewright("manifests", "-c", configFile));
+  const manifests = parseAllDocuments(
+    await gatewright("manifests", "-c", configFile, "--image", "registry.example.com/gatewright:1"),
+  );
   const items = manifests
     .map((document) => document.toJS() as { kind: string })
     .filter(({ kind }) => /Namespace|ServiceAccount|Role/.test(kind));

@@ -21,7 +21,12 @@ describe("configurations with etcd-leader-guard", () => {
     let text = "";
     const terminal = { ...processTerminal(), stdout: { write: (more: string) => (text += more) } };
     const file = pathOf("examples/server/etcd/gatewright.yaml");
-    expect(await runGatewright(["manifests", "-c", file], terminal)).to.equal(0);
+    expect(
+      await runGatewright(
+        ["manifests", "-c", file, "--image", "registry.example.com/gatewright:1"],
+        terminal,
+      ),
+    ).to.equal(0);
     const names = parseAllDocuments(text).map((one) => one.getIn(["metadata", "name"]));
     expect(names).to.include("etcd-guard");
     expect(names.filter((name) => !String(name).includes("etcd"))).to.deep.equal([]);

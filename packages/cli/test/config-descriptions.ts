@@ -71,13 +71,13 @@ const descriptions: Readonly<Record<string, string>> = {
   "deployment.namespace":
     "Namespace of the objects. Default: gatewright-system in manifests; the pod's namespace in a server.",
   "deployment.image":
-    "The server's image, which contains the plugins. Default: the published image of this version, if it contains all plugins.",
+    "The server's image, which contains the plugins. Default: the published image of this version, if one exists and contains all plugins.",
   "deployment.imagePullPolicy": "When the kubelet pulls the image.",
   "deployment.imagePullSecrets": "Names of Secrets for the image registry. Default: none.",
   "deployment.replicas":
     "Number of servers. With only one, every restart is an outage. Use null with an autoscaler.",
   "deployment.resources":
-    "The container's requests and limits, as in a Pod. Default: measured values; see https://github.com/gatewright/gatewright/blob/main/docs/deploying.md.",
+    "The container's requests and limits, as in a Pod. Default: measured values; see docs/deploying.md in Gatewright's repository.",
   "deployment.priorityClassName": "The PriorityClass of the server's pods. It must exist.",
   "deployment.nodeSelector":
     "Labels of the nodes for the server's pods, as in a Pod. Default: all nodes.",

@@ -41,8 +41,10 @@ async function runCommand(command: string) {
   const cwd = await mkdtemp(join(tmpdir(), "gatewright-playground-"));
   const packages = join(import.meta.dirname, "../..");
   const functions = `
+    mkdir clone && cd clone
     npm() {
       if [ "$1" = create ]; then node "${packages}/create-gatewright/dist/main.js" "$3" "\${@:5}"
+      elif [ "$1" = run ]; then node "${packages}/create-gatewright/dist/main.js" "\${@:4}"
       else ln -s "${packages}/cli/node_modules" .; fi
     }
     npx() { INIT_CWD="$PWD" node "${packages}/cli/dist/main.js" "\${@:2}"; }\n`;

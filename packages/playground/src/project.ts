@@ -9,6 +9,14 @@ const toPrintable = (text: string) =>
     .replaceAll(/[^\P{Cc}\n]/gu, "")
     .trimEnd()}\n`;
 
+// until-release
+export const REQUIREMENTS = "Run it in a clone of Gatewright, with bash or zsh.";
+const toSpec = (name: string) => `./vendor/${name.replace("@", "").replace("/", "-")}.tgz`;
+/* after-release
+export const REQUIREMENTS = "It needs bash or zsh, and Node 22.18 or newer.";
+const toSpec = (name: string) => name;
+*/
+
 /** Returns the files of a project with the policies of the page, and a shell command that creates this project. */
 export function describeProject(state: State, { configFile = "", plugin }: Answer) {
   const files = [{ path: "gatewright.yaml", text: toPrintable(configFile) }];
@@ -33,10 +41,15 @@ export function describeProject(state: State, { configFile = "", plugin }: Answe
     getModule(name).split("/", 2).join("/"),
   );
   const command = [
+    // until-release
+    `npm run create -- ../my-policies --template ${template} &&`,
+    "cd ../my-policies && {",
+    /* after-release
     `npm create gatewright@latest my-policies -- --template ${template} &&`,
     "cd my-policies && {",
+    */
     ...written.map(({ path, text }) => `cat > ${path} <<'${end}'\n${text}${end}`),
-    `} && ${["npm install", ...new Set(packages)].join(" ")} &&`,
+    `} && ${["npm install", ...new Set(packages.map(toSpec))].join(" ")} &&`,
     `npx gatewright review samples/playground.yaml ${options.join(" ")}\n`,
   ].join("\n");
   return { files, command };

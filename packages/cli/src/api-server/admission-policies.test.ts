@@ -14,7 +14,12 @@ const policy = (name: string, settings: object = {}) => ({
 });
 const moved = (name: string, settings: object = {}) =>
   policy(name, { runs: "api-server", ...settings });
-const SERVER = { cluster: {}, tls: { secret: {} }, registration: {} };
+const SERVER = {
+  cluster: {},
+  tls: { secret: {} },
+  registration: {},
+  deployment: { image: "registry.example.com/gatewright:1" },
+};
 const POD =
   "{ apiVersion: v1, kind: Pod, metadata: { name: a }, spec: { containers: [{ name: a, image: nginx }] } }";
 

@@ -8,7 +8,7 @@ export function certsCommand(terminal: Terminal): Command {
   const command = new Command("certs")
     .summary("replace the server's CA, or create a client certificate for the API server")
     .description(
-      "A server with `tls.secret` creates and renews its certificate without these commands, and `gatewright status` checks the certificate; see https://github.com/gatewright/gatewright/blob/main/docs/certificates.md.",
+      "A server with `tls.secret` creates and renews its certificate without these commands, and `gatewright status` checks the certificate; see docs/certificates.md in Gatewright's repository.",
     );
   command.addCommand(rotateCommand(terminal)).addCommand(createClientCommand(terminal));
   return addExamples(command, [

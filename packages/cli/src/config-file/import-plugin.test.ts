@@ -70,7 +70,7 @@ describe("importPlugin(specifier, config, source)", () => {
     expect(await outcome("@nobody/plugin-has-this/sub")).to.equal(
       'GW_PLUGIN_NOT_FOUND the package "@nobody/plugin-has-this/sub" is not installed for FOLDER: if @nobody/plugin-has-this is your own project, run the server in its folder or its image; if it is a published package that you trust, run npm install @nobody/plugin-has-this',
     );
-    expect(await outcome("@gatewright/plugin-x")).to.match(/: run npm install \S+plugin-x$/);
+    expect(await outcome("@gatewright/plugin-x")).to.match(/run npm .* @gatewright\/plugin-x$/);
     expect(await outcome("data:text/javascript,1")).to.equal(
       'GW_PLUGIN_NOT_FOUND must be the name of a package, or a path that starts with "./" or "/"',
     );

@@ -6,6 +6,7 @@ import { pathToFileURL } from "node:url";
 import type { ErrorCode, Plugin } from "@gatewright/core";
 import { currentCode, describeError, isPlugin, watchPluginCode } from "@gatewright/core/internal";
 import { suggestPolicy } from "./policies.ts";
+import { getInstallAdvice } from "../distribution.ts";
 
 /** The places where the server looks for the plugins of a configuration file. */
 export interface PluginSource {
@@ -87,11 +88,10 @@ async function importModule(
     return notFound(`${start}; for a file in the same folder, write "./${specifier}"`);
   }
   const name = packageName(specifier);
-  const install = `run npm install ${name}`;
   // Anyone can publish a package with the name of a private project.
   const advice = name.startsWith("@gatewright/")
-    ? install
-    : `if ${name} is your own project, run the server in its folder or its image; if it is a published package that you trust, ${install}`;
+    ? getInstallAdvice(name)
+    : `if ${name} is your own project, run the server in its folder or its image; if it is a published package that you trust, run npm install ${name}`;
   return notFound(`${start} for ${folder}: ${advice}`);
 }
 

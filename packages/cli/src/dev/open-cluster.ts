@@ -7,6 +7,7 @@ import type { ClusterConnection, WebhookEndpoint } from "@gatewright/core";
 import { type ClusterOptions, openCluster } from "../cluster.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Terminal } from "../terminal/terminal.ts";
+import { getInstallAdvice } from "../distribution.ts";
 
 const NAME = "gatewright-dev";
 
@@ -54,7 +55,7 @@ export async function startOwnCluster(
     "@gatewright/testing/control-plane"
   ).catch((error: NodeJS.ErrnoException) => {
     if (error.code !== "ERR_MODULE_NOT_FOUND") throw error;
-    const message = "gatewright dev needs a package: npm install --save-dev @gatewright/testing";
+    const message = `gatewright dev needs a package: ${getInstallAdvice("@gatewright/testing")}`;
     throw new CommandError(message, exitCodes.refused);
   });
   const kubeconfig = join(folder, "kubeconfig");

@@ -32,10 +32,21 @@ describe("checks of gatewright manifests", () => {
   const getPointers = (err: string) =>
     [...err.matchAll(/^gatewright\.yaml:\d+:\d+: (\/\S+):/gm)].map(([, pointer]) => pointer);
 
-  it("use the published image for plugins that are in it, and otherwise ask for an image", async () => {
+  // until-release
+  it("say how to build and name an image, because none is published", async () => {
+    const { code, out, err } = await run(`${TLS}deployment: { ${VOLUMES} }${WEBHOOKS}`);
+    expect({ code, out }).to.deep.equal({ code: 2, out: "" });
+    expect(err).to.include("docker build -t IMAGE .").and.include("--image IMAGE");
+  });
+  /* after-release
+  it("use the published image for plugins that are in it", async () => {
     const { code, out, err } = await run(`${TLS}deployment: { ${VOLUMES} }${WEBHOOKS}`);
     expect({ code, err }).to.deep.equal({ code: 0, err: "" });
     expect(out).to.match(/^ +image: ghcr\.io\/gatewright\/gatewright:\d+\.\d+\.\d+$/m);
+  });
+  */
+
+  it("ask for an image if a plugin is a package of the user", async () => {
     const folder = join(cwd, "node_modules/my-policies");
     await mkdir(folder, { recursive: true });
     await writeFile(join(folder, "package.json"), '{ "type": "module", "exports": "./index.js" }');

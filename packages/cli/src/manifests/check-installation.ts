@@ -150,7 +150,9 @@ function checkDeployment(
   if (image === undefined) {
     error(
       "/deployment",
-      "needs an image with your plugins: set image or use --image. See https://github.com/gatewright/gatewright/blob/main/docs/deploying.md#2-the-image",
+      "needs an image with your plugins: build it with `docker build -t IMAGE .`, and push it with `docker push IMAGE`. " +
+        "Use your project's Dockerfile, or the one in Gatewright's repository if you have no plugin packages of your own. " +
+        "Then set deployment.image or use --image IMAGE, such as registry.example.com/my-webhook:1",
     );
   } else if (!isImageReference(image)) {
     error("/deployment/image", `must be host/name:tag in lower case, not "${image}"`);

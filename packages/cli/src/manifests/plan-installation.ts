@@ -14,6 +14,7 @@ import { inspectConfigFile } from "../config-file/load-config-file.ts";
 import type { InspectedConfigFile } from "../config-file/parse-config.ts";
 import type { ConfigFile } from "../config-file/schema.ts";
 import { DEFAULT_NAMESPACE } from "../cluster.ts";
+import { PUBLISHED_IMAGE } from "../distribution.ts";
 import { shellQuote } from "../terminal/output.ts";
 import { version } from "../terminal/program.ts";
 import type { Terminal } from "../terminal/terminal.ts";
@@ -104,13 +105,14 @@ export async function planInstallation(
 }
 
 /**
- * Returns the published image of this version. Returns undefined if a plugin needs another image, because the published
- * one contains only Gatewright's own packages.
+ * Returns the published image of this version. Returns undefined if there is none, or if a plugin needs another image.
+ * The published one contains only Gatewright's own packages.
  */
 function getPublishedImage({ webhooks }: ConfigFile): string | undefined {
+  if (PUBLISHED_IMAGE === undefined) return undefined;
   const plugins = Object.values(webhooks).flatMap((webhook) => webhook.plugins);
   const isIncluded = (plugin: string) => plugin.startsWith("@gatewright/") || isBeside(plugin);
-  const image = `ghcr.io/gatewright/gatewright:${version()}`;
+  const image = `${PUBLISHED_IMAGE}:${version()}`;
   return plugins.every(({ plugin }) => isIncluded(plugin)) ? image : undefined;
 }
 

@@ -19,7 +19,7 @@ cluster: {}
 events: true
 metrics: { port: 9090 }
 tls: { secret: {} }
-deployment: { namespace: gates }
+deployment: { namespace: gates, image: "registry.example.com/gatewright:1" }
 webhooks:
   all.example.com:
     plugins: [{ plugin: ./no-bad.mjs, enforcement: warn }]

@@ -574,7 +574,7 @@ webhooks:
     expect(await run("review", "-"))
       .to.include("localhost:5000")
       .and.not.include("example.com");
-    expect(await run("manifests"))
+    expect(await run("manifests", "--image", "registry.example.com/gatewright:1"))
       .to.include("- ${REGISTRY:-registry.example.com}\n")
       .and.not.include("localhost:5000");
   });

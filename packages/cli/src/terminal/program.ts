@@ -6,14 +6,14 @@ import type { Terminal } from "./terminal.ts";
 export type CommandGroups = Readonly<Record<string, readonly ((terminal: Terminal) => Command)[]>>;
 
 const FOOTER = `
-Most commands read gatewright.yaml, or the file of -c FILE. A new project: npm create gatewright
+Most commands read gatewright.yaml, or the file of -c FILE. A new project: see Gatewright's README
 Options and examples: gatewright COMMAND --help. Other options: --version, --no-color`;
 
 /** What to do instead of an unknown command, by its words after `gatewright`. */
 const HINTS: ReadonlyMap<string, string> = new Map([
   ["scan", "to review existing objects, run gatewright review --cluster"],
   ["record", "to record reviews, run gatewright inspect --output FILE"],
-  ["tenancy", "to list controllers, run npx @gatewright/plugin-namespace-tenancy"],
+  ["tenancy", "to list controllers, run npx --no -- @gatewright/plugin-namespace-tenancy"],
   ["certs show", "to check the certificates, run gatewright status"],
   ["certs create", "to create a certificate, use tls.secret, cert-manager or openssl"],
   ["certs patch-ca-bundle", "to set caBundle, run gatewright register --ca-file FILE"],

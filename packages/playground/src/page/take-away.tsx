@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
 import type { Answer } from "../messages.ts";
-import { describeProject } from "../project.ts";
+import { describeProject, REQUIREMENTS } from "../project.ts";
 import type { State } from "../state.ts";
 import { DocsLink } from "./navigation.tsx";
 
@@ -50,7 +50,7 @@ export function TakeAway({ state, answer, link }: { state: State; answer: Answer
           ))}
           <Copyable
             title="Command"
-            help="Creates a project with these files, and reviews your manifest. It needs bash or zsh, and Node 22.18 or newer."
+            help={`Creates a project with these files, and reviews your manifest. ${REQUIREMENTS}`}
             text={command}
           />
           <p>

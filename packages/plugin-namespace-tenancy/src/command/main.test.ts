@@ -20,7 +20,7 @@ const items = [
 const run = (input: string) =>
   spawnSync(process.execPath, [join(import.meta.dirname, "main.ts")], { input, encoding: "utf8" });
 
-describe("npx @gatewright/plugin-namespace-tenancy", () => {
+describe("npx --no -- @gatewright/plugin-namespace-tenancy", () => {
   it("prints the configuration, and the namespaces without an owner", () => {
     const { status, stdout } = run(JSON.stringify({ items }));
     expect([status, ...stdout.split("\n").slice(2)]).to.deep.equal([

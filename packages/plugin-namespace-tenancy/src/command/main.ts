@@ -10,7 +10,7 @@ Prints the administrators and controllers of a cluster for the plugin's config, 
 without an owner. The command reads the cluster's objects from standard input:
 
   kubectl get clusterroles,clusterrolebindings,namespaces,serviceaccounts -A -o json |
-    npx @gatewright/plugin-namespace-tenancy
+    npx --no -- @gatewright/plugin-namespace-tenancy
 `;
 
 /** Parses a list of kubectl. Returns undefined if the text is no such list, or if a kind is missing. */
