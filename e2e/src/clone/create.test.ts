@@ -1,0 +1,101 @@
+import { execFile } from "node:child_process";
+import * as fs from "node:fs";
+import { tmpdir } from "node:os";
+import { delimiter, join, resolve } from "node:path";
+import { promisify } from "node:util";
+import { expect } from "chai";
+import { after, before, describe, it } from "mocha";
+
+describe("projects with the packages of a clone", function () {
+  this.timeout(600_000);
+  let root: string;
+
+  before(() => {
+    root = fs.realpathSync(fs.mkdtempSync(join(tmpdir(), "gatewright-clone-")));
+  });
+  after(() => fs.rmSync(root, { recursive: true }));
+
+  const read = (file: string) => fs.readFileSync(join(root, file), "utf8");
+
+  /** Runs a script of the clone as npm does, but without the build, because other tests use the built files. */
+  function runScript(name: string, ...args: string[]) {
+    const env = { ...process.env, INIT_CWD: root };
+    return promisify(execFile)(process.execPath, [`scripts/${name}.ts`, ...args], { env });
+  }
+
+  /** Runs a command with the machine's Node. A request for a package in our scope fails. */
+  async function sh(folder: string, command: string): Promise<string> {
+    const { NODE_PATH: _, PATH = "", ...inherited } = process.env;
+    const path = PATH.split(delimiter).filter((entry) => !entry.startsWith(resolve(".")));
+    const env = {
+      ...inherited,
+      PATH: path.join(delimiter),
+      "npm_config_@gatewright:registry": "http://127.0.0.1:9",
+      npm_config_audit: "false",
+      npm_config_prefer_offline: "true",
+    };
+    const cwd = join(root, folder);
+    return (await promisify(execFile)("bash", ["-ec", command], { cwd, env })).stdout;
+  }
+
+  function expectOnlyTarballs(folder: string): void {
+    const { packages } = JSON.parse(read(`${folder}/package-lock.json`)) as {
+      packages: Record<string, { resolved?: string }>;
+    };
+    const ours = Object.entries(packages).filter(([path]) => path.includes("gatewright"));
+    expect(ours).not.to.have.length(0);
+    for (const [path, { resolved }] of ours) expect(resolved, path).to.match(/^file:vendor\//);
+  }
+
+  it("work after a move, with another package and with a plugin from the template package", async () => {
+    await runScript("create", "labels", "--template", "package");
+    expect(await sh("labels", "npm test && npm pack")).to.match(/^[ℹ#] pass [4-9]$/m);
+    await runScript("create", "first");
+    expect(read("first/README.md")).not.to.include("<!--");
+    fs.renameSync(join(root, "first"), join(root, "moved"));
+    await sh(
+      "moved",
+      `mv ../labels/labels-0.0.1.tgz vendor
+      npm install ./vendor/labels-0.0.1.tgz ./vendor/gatewright-plugin-run-as-nonroot.tgz
+      echo '      - plugin: "@gatewright/plugin-run-as-nonroot"' >> gatewright.yaml
+      sed 's|first/team-label|labels/team-label|' gatewright.yaml > both.yaml
+      npm ci`,
+    );
+    expectOnlyTarballs("moved");
+    const review = "npx gatewright review samples/without-team.yaml -c both.yaml || true";
+    expect(await sh("moved", review)).to.include("the label is required");
+  });
+
+  it("install from the files that .dockerignore allows", async () => {
+    const allowed = read("moved/.dockerignore").match(/(?<=^!)[^/\n]+/gm) ?? [];
+    await sh("moved", `mkdir ../image && cp -r ${allowed.join(" ")} ../image`);
+    await sh("image", "npm ci --omit=dev");
+    const main = join(root, "image/node_modules/gatewright/dist/main.js");
+    const args = `manifests -c ../moved/gatewright.yaml --image a/b:1`;
+    expect(await sh("image", `'${process.execPath}' '${main}' ${args}`)).to.include("image: a/b:1");
+  });
+
+  it("get new packages and updates from npm run vendor", async () => {
+    fs.mkdirSync(join(root, "existing"));
+    fs.writeFileSync(join(root, "existing/package.json"), '{ "type": "module" }');
+    await runScript("vendor", "existing", "@gatewright/core");
+    // An older clone has packed other files with the same version.
+    const lock = read("existing/package-lock.json").replace(
+      /(gatewright-core\.tgz",\s+"integrity": "sha512-)..../,
+      "$1AAAA",
+    );
+    expect(lock).to.include("sha512-AAAA");
+    fs.writeFileSync(join(root, "existing/package-lock.json"), lock);
+    fs.writeFileSync(join(root, "existing/node_modules/@gatewright/core/dist/index.js"), "");
+    await runScript("vendor", "existing", "@gatewright/kubernetes");
+    expectOnlyTarballs("existing");
+    fs.writeFileSync(
+      join(root, "existing/main.ts"),
+      `import { serve } from "@gatewright/core";
+      import { connectCluster } from "@gatewright/kubernetes";
+      const types: string[] = [typeof serve, typeof connectCluster];
+      console.log(...types);`,
+    );
+    expect(await sh("existing", "npx node main.ts")).to.equal("function function\n");
+  });
+});
