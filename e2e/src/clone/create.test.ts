@@ -6,8 +6,7 @@ import { promisify } from "node:util";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 
-describe("projects with the packages of a clone", function () {
-  this.timeout(600_000);
+describe("projects with the packages of a clone", () => {
   let root: string;
 
   before(() => {

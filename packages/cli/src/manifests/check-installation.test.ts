@@ -117,7 +117,7 @@ ${WEBHOOKS}`);
     const env = (...names: string[]) =>
       `env: [${names.map((name) => `{ name: ${name}, value: "1" }`).join(", ")}]`;
     const { code, err } = await run(
-      `${TLS}deployment: { ${VOLUMES}, ${env("NODE_OPTIONS", "A", "B", "A")} }${WEBHOOKS}`,
+      `${TLS}deployment: { image: a/b:1, ${VOLUMES}, ${env("NODE_OPTIONS", "A", "B", "A")} }${WEBHOOKS}`,
     );
     expect([code, getPointers(err)]).to.deep.equal([
       2,
@@ -134,7 +134,9 @@ ${WEBHOOKS}`);
     - { name: D, valueFrom: { secretKeyRef: { name: other, key: d, optional: true } } }
     - { name: E, valueFrom: { secretKeyRef: { name: files, key: e } } }
     - { name: F, valueFrom: { fieldRef: { fieldPath: metadata.name } } }`;
-    const { out } = await run(`${TLS}deployment:\n  ${VOLUMES}\n  ${env}\n${WEBHOOKS}`);
+    const { out } = await run(
+      `${TLS}deployment:\n  image: a/b:1\n  ${VOLUMES}\n  ${env}\n${WEBHOOKS}`,
+    );
     expect(out).to.include(
       "when these objects exist in the namespace gatewright-system: Secret files, Secret token, ConfigMap settings.\n",
     );

@@ -93,7 +93,10 @@ describe("manifests of a server", () => {
     const config = `tls: { secret: {} }\ncluster: {}\n${settings}\nwebhooks:\n  pods.example.com:\n    plugins:\n      - plugin: ./${name}.ts\n        config: ${JSON.stringify({ urls, ...files })}\n`;
     await folder.write("gatewright.yaml", config);
     const terminal = createTestTerminal({ cwd: folder.path() });
-    expect(await runGatewright(["manifests", "--image", "a/b:1"], terminal), terminal.err()).to.equal(0);
+    expect(
+      await runGatewright(["manifests", "--image", "a/b:1"], terminal),
+      terminal.err(),
+    ).to.equal(0);
     const policy = objectsIn(terminal.out()).find(({ kind }) => kind === "NetworkPolicy");
     const { egress } = (policy?.["spec"] ?? {}) as { egress: object[] };
     // The first rules are for DNS and the API server.
