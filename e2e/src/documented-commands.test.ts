@@ -198,8 +198,10 @@ describe("the commands in Markdown files", () => {
   it("name only existing scripts of the repository", () => {
     for (const { page, command } of found.filter(isRepositoryScript)) {
       const own = join(dirname(page), "package.json");
-      const scripts =
-        (fs.existsSync(own) && readJson(own).scripts) || readJson("package.json").scripts;
+      const scripts = {
+        ...readJson("package.json").scripts,
+        ...(fs.existsSync(own) && readJson(own).scripts),
+      };
       for (const [, script = ""] of command.matchAll(/npm run (\S+)/g)) {
         expect(scripts, page).to.have.property(script);
       }
