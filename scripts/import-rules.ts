@@ -92,7 +92,8 @@ export function importRules(): IForbiddenRuleType[] {
       from: {
         path: "^((?:packages|examples)/[^/]+|e2e|bench|scripts|test-infra)/",
         // The playground is not published. It bundles source files that the other packages do not export.
-        pathNot: "^packages/playground/",
+        // scripts/create.ts is the command of create-gatewright for a clone.
+        pathNot: ["^packages/playground/", "^scripts/create\\.ts$"],
       },
       to: {
         path: "^(?:packages|examples)/",
