@@ -230,7 +230,9 @@ describe("the commands in Markdown files", () => {
       // With a new tag, `kubectl diff` always finds a change.
       env["IMAGE"] = `registry.example.com/a:${Date.now()}`;
       const isNew = command.startsWith("create-gatewright");
-      const folder = isNew ? fs.mkdtempSync(join(root, "new-")) : project;
+      // A new project can be a sibling of the working directory.
+      const folder = isNew ? join(fs.mkdtempSync(join(root, "new-")), "clone") : project;
+      fs.mkdirSync(folder, { recursive: true });
       // Some commands refuse to replace the output of an earlier command.
       const target = join(fs.mkdtempSync(join(root, "output-")), "$&");
       const local = withFreePort.replace(/(?<=--output-dir |inspect -o )[\w.]+/, target);
