@@ -5,7 +5,9 @@ import { join } from "node:path";
 import { type BuildOptions, build, type Plugin } from "esbuild";
 import { readLicenses } from "../inspector/read-licenses.ts";
 import { readCatalog, readRecipes } from "./read-examples.ts";
-import { getModule } from "./src/catalog.ts";
+import { getExample, getModule } from "./src/catalog.ts";
+import type { Review } from "./src/messages.ts";
+import { initialState } from "./src/state.ts";
 
 const root = import.meta.dirname;
 
@@ -36,12 +38,24 @@ const withoutNode: Plugin = {
   },
 };
 
-/** Writes the page into a folder, and deletes the folder's old files. */
-export async function buildPlayground(target: string): Promise<void> {
+/**
+ * Writes the page into a folder, and deletes the folder's old files.
+ *
+ * @returns the review of the page, as a function for Node
+ */
+export async function buildPlayground(target: string): Promise<Review> {
   const catalog = await readCatalog();
   const inputs = new Set<string>();
   const toModule = (value: unknown) => `export default ${JSON.stringify(value)}`;
   const generators: Record<string, () => string | Promise<string>> = {
+    "initial-answer": async () => toModule(await review(initialState)),
+    answers: async () => {
+      const answers: Record<string, unknown> = {};
+      for (const entry of catalog) {
+        answers[entry.name] = await review({ ...initialState, ...getExample(entry, 0) });
+      }
+      return toModule(answers);
+    },
     catalog: () =>
       toModule(
         catalog.map(({ name, state, examples }) => ({
@@ -85,6 +99,10 @@ export async function buildPlayground(target: string): Promise<void> {
   const bundleScript = (name: string, options: BuildOptions = {}) =>
     bundle({ entryPoints: [`src/sandbox/${name}.ts`], format: "iife", write: false, ...options });
 
+  const source = await bundleScript("review-in-node", { format: "esm" });
+  const url = `data:text/javascript,${encodeURIComponent(`${source}//# sourceURL=review-in-node.js`)}`;
+  const { default: review } = (await import(url)) as { default: Review };
+
   rmSync(target, { recursive: true, force: true });
   const entryPoints = ["src/page/main.tsx", "src/page/main.css"];
   await bundle({ entryPoints, outdir: target, splitting: true, format: "esm" });
@@ -97,6 +115,7 @@ export async function buildPlayground(target: string): Promise<void> {
     .replace(/SCRIPT|WORKER/g, (name) => (name === "SCRIPT" ? script : worker));
   writeFileSync(join(target, "sandbox.html"), sandbox);
   writeFileSync(join(target, "LICENSES.txt"), readLicenses([...inputs]));
+  return review;
 }
 
 if (import.meta.main) await buildPlayground(join(root, "dist/page"));

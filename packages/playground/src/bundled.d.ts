@@ -6,6 +6,17 @@ declare module "bundled:catalog" {
   export default catalog;
 }
 
+declare module "bundled:initial-answer" {
+  const answer: import("./messages.ts").Answer;
+  export default answer;
+}
+
+/** The answer for the first example of each ready policy, by name. */
+declare module "bundled:answers" {
+  const answers: Record<string, import("./messages.ts").Answer>;
+  export default answers;
+}
+
 declare module "bundled:examples" {
   const examples: Record<"policies" | "recipes", readonly import("./catalog.ts").Entry[]>;
   export default examples;

@@ -16,6 +16,12 @@ export interface Example extends Pick<State, "manifest" | "command"> {
   readonly label: string;
 }
 
+/** Returns the parts of the state that an example sets. */
+export function getExample({ state, examples }: Entry, index: number): Partial<State> {
+  const { label: _, ...own } = examples[index] ?? {};
+  return { ...state, ...own };
+}
+
 const NONROOT = "run-as-nonroot";
 
 /** Returns the path of a ready policy's page on the site. */

@@ -48,6 +48,8 @@ export interface ObjectResult {
   readonly result: "allowed" | "changed" | "denied" | "error";
   /** Why no policy receives the object. */
   readonly unchecked?: string | undefined;
+  /** Whether a policy is for the object, but the webhook excludes the request. */
+  readonly isExcluded?: boolean;
   /** The lines that kubectl prints. */
   readonly output: readonly string[];
   readonly findings: readonly Finding[];
@@ -55,6 +57,8 @@ export interface ObjectResult {
   readonly lines: readonly YamlLine[];
   readonly diffs: readonly { title: string; hunks: readonly Hunk[] | undefined }[];
 }
+
+export type Review = (state: State) => Promise<Answer>;
 
 export interface Answer {
   readonly mistakes: readonly Mistake[];

@@ -117,7 +117,7 @@ describe("page of the playground", () => {
     await paste(PLUGIN);
     await waitForResult(page, "spec.replicas: höchstens 5");
 
-    await tabTo(tab("Write a policy"), "Shift+Tab");
+    await tabTo(tab("Write a plugin"), "Shift+Tab");
     await keyboard.press("End");
     await tabTo(button("Copy Link"));
     await keyboard.press("Enter");
@@ -162,6 +162,19 @@ describe("page of the playground", () => {
     expect(bytes).to.be.within(50_000, 150 * 1024);
   });
 
+  for (const hash of ["", "#policy=no-external-ips"]) {
+    it(`shows the worker's result before the worker has started, for "${hash}"`, async () => {
+      const { promise: mayStart, resolve: start } = Promise.withResolvers<void>();
+      await page.route(/sandbox\.html/, (route) => mayStart.then(() => route.continue()));
+      await page.goto(playground.url + hash, { waitUntil: "commit" });
+      const first = await getResult(page).textContent();
+      expect(first).to.contain("denied the request");
+      start();
+      await waitForResult(page);
+      expect(await getResult(page).textContent()).to.equal(first);
+    });
+  }
+
   it("shows the result of a keystroke in the manifest and in the plugin", async () => {
     await page.goto(playground.toLink({ runsCode: true }));
     await waitForResult(page, "the label is required");
@@ -174,7 +187,7 @@ describe("page of the playground", () => {
     }`);
     for (const [name, label, text] of [
       ["Manifest", "Manifest", "name: web"],
-      ["Write a policy", "Plugin", "the label is required"],
+      ["Write a plugin", "Plugin", "the label is required"],
     ] as const) {
       await tab(name).click();
       await editor(label).getByText(text).first().click();
@@ -199,7 +212,7 @@ describe("page of the playground", () => {
     await page.goto(playground.toLink({ manifest: "a: 1\n---\nb: [\n  c: }" }));
     await waitForResult(page, /not YAML.*Line 4 of the manifest/);
     await page.goto(playground.toLink({ manifest: DEPLOYMENT, policies: {} }));
-    await tab("Write a policy").click();
+    await tab("Write a plugin").click();
     for (const [wrong, right, expected] of [
       ["= = 5", "= 5", /Unexpected token.*Line 2 of the plugin/],
       ["= five", "= 5", /five is not defined.*Line 2 of the plugin/],
@@ -272,6 +285,21 @@ describe("page of the playground", () => {
     await page.locator(".cm-line.denial", { hasText: "containers:" }).waitFor();
   });
 
+  it("has a green headline for an allowed Deployment beside a Service without a policy, but not beside an excluded Deployment", async () => {
+    const allowed = DEPLOYMENT.replace("image: shop", "image: shop:1.2");
+    const service =
+      "apiVersion: v1\nkind: Service\nmetadata: { name: shop }\nspec: { ports: [{ port: 80 }] }";
+    const excluded = DEPLOYMENT.replace("{ name: shop }", "{ name: dns, namespace: kube-system }");
+    for (const [other, text, icon] of [
+      [service, "No selected policy is for CREATE of services", "Allowed"],
+      [excluded, "excludes the namespace kube-system", "Not checked"],
+    ] as const) {
+      await page.goto(playground.toLink({ manifest: `${allowed}---\n${other}` }));
+      await waitForResult(page, new RegExp(`1 allowed, 1 not checked.*${text}`));
+      expect(await page.locator("h2 .icon").getAttribute("aria-label")).to.equal(icon);
+    }
+  });
+
   it("shows the log lines of a plugin, and why fetch fails", async () => {
     await page.goto(playground.toLink({ runsCode: true }));
     await editor("Plugin").fill(
@@ -293,7 +321,7 @@ describe("page of the playground", () => {
     await waitForResult(page, /Not checked: Deployment web.*excludes the namespace kube-system/);
     await tab("Cluster").click();
     await editor("Namespace").fill("shop");
-    await tab("Write a policy").click();
+    await tab("Write a plugin").click();
     await editor("Plugin").fill(
       initialState.code.replace(
         "handle({ object }, { deny }) {",

@@ -46,12 +46,13 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
   const [example, setExample] = useState(opened.example ?? "");
   const [tab, setTab] = useState<Tab>(state.runsCode ? "code" : "manifest");
   const [target, setTarget] = useState<{ source: string; line: number }>();
-  const [answer, setAnswer] = useState<Answer>();
+  const [answer, setAnswer] = useState(opened.answer);
   const [reviewed, setReviewed] = useState<State>();
   const [codeKey, setCodeKey] = useState(0);
   const [plugin, setPlugin] = useState<Answer["plugin"]>();
   const [entries, setEntries] = useState({ policies: catalog, recipes: [] as readonly Entry[] });
-  const hasAnswer = answer !== undefined;
+  // The large files wait for the worker, so that they do not delay its start.
+  const hasWorker = reviewed !== undefined;
   const runsCode = state.runsCode && !isForeign;
 
   useLayoutEffect(() => {
@@ -63,8 +64,8 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
     });
   }, [state, runsCode]);
   useEffect(() => {
-    if (hasAnswer) void loadExamples().then(setEntries);
-  }, [hasAnswer]);
+    if (hasWorker) void loadExamples().then(setEntries);
+  }, [hasWorker]);
   useLayoutEffect(() => {
     if (isEmbedded || state === opened.state) return undefined;
     const { hash } = location;
@@ -105,7 +106,7 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
   const editor = (source: keyof typeof marks, label: string) => (
     <TextEditor
       key={source === "code" ? codeKey : source}
-      {...{ label, text: state[source], marks: marks[source], mayLoad: hasAnswer }}
+      {...{ label, text: state[source], marks: marks[source], mayLoad: hasWorker }}
       language={source === "code" ? "typescript" : "yaml"}
       target={target?.source === source ? target : undefined}
       onChange={(text) => change({ [source]: text, ...(source === "code" && { runsCode: true }) })}
@@ -212,7 +213,7 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
           <header>
             <h2>
               {answer && <SummaryIcon answer={answer} />}
-              <span role="status">{answer ? summarize(answer) : "Loading…"}</span>
+              <span role="status">{answer ? summarize(answer) : "Reviewing…"}</span>
             </h2>
             <small>
               {active.length === 0 ? "No policy is selected." : `Policies: ${active.join(", ")}`}

@@ -1,11 +1,10 @@
 import type { ComponentChildren } from "preact";
-import type { Entry } from "../catalog.ts";
+import { type Entry, getExample } from "../catalog.ts";
 import type { State } from "../state.ts";
-import { getExample } from "./open-link.ts";
 
 export const TABS = {
   manifest: "Manifest",
-  code: "Write a policy",
+  code: "Write a plugin",
   config: "Ready policies",
   existing: "Cluster",
   take: "Take it with you",

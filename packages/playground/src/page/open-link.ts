@@ -1,5 +1,7 @@
 import catalog from "bundled:catalog";
-import type { Entry } from "../catalog.ts";
+import initialAnswer from "bundled:initial-answer";
+import { getExample } from "../catalog.ts";
+import type { Answer } from "../messages.ts";
 import { initialState, parseState, type State, toFragment } from "../state.ts";
 
 /** The content of a link. */
@@ -10,17 +12,19 @@ export interface Opened {
   /** The key of an example, such as `no-latest-tag/0`. */
   readonly example?: string;
   readonly problem?: string;
+  /** The answer from the build, which the page shows until the worker has started. */
+  readonly answer?: Answer | undefined;
 }
 
 export const loadExamples = async () => (await import("bundled:examples")).default;
 
-const loadRecipes = async () => (await loadExamples()).recipes;
-
-/** Returns the parts of the state that an example sets. */
-export function getExample({ state, examples }: Entry, index: number): Partial<State> {
-  const { label: _, ...own } = examples[index] ?? {};
-  return { ...state, ...own };
+/** Returns undefined if the file cannot be loaded, because the worker gives the same answer later. */
+async function loadAnswer(policy: string): Promise<Answer | undefined> {
+  const answers = await import("bundled:answers").catch(() => undefined);
+  return answers?.default[policy];
 }
+
+const loadRecipes = async () => (await loadExamples()).recipes;
 
 /** Returns a link to the full page with this state. */
 export const getLink = (state: State) =>
@@ -37,7 +41,7 @@ export function saveDraft(state: State, isForeign: boolean): void {
 /** Reads a fragment: `#policy=NAME`, `#recipe=NAME` or `#state=…`. */
 export async function openLink(hash: string): Promise<Opened> {
   const [, key, value = ""] = /^#(policy|recipe|state)=(.*)/.exec(hash) ?? [];
-  const initial = { state: initialState, isForeign: false };
+  const initial = { state: initialState, isForeign: false, answer: initialAnswer };
   if (key === undefined) return initial;
   try {
     if (key === "state") {
@@ -61,7 +65,8 @@ export async function openLink(hash: string): Promise<Opened> {
       };
     }
     const state = { ...initialState, ...getExample(entry, 0) };
-    return { state, isForeign: false, example: `${value}/0` };
+    const answer = key === "policy" ? await loadAnswer(value) : undefined;
+    return { state, isForeign: false, example: `${value}/0`, answer };
   } catch {
     return {
       ...initial,

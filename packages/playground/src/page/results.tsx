@@ -41,7 +41,10 @@ export function summarize({ mistakes: [mistake], objects }: Answer): string {
   return groups.map(([name, all]) => `${all?.length} ${name.toLowerCase()}`).join(", ") + warnings;
 }
 
-/** The symbol for the worst result. It is green only if all objects are checked, and have no warnings. */
+/**
+ * The symbol for the worst result. An object without a policy does not count beside an allowed object.
+ * An excluded object counts, because the user can expect that its policy applies.
+ */
 export function SummaryIcon({
   answer: { mistakes, objects },
 }: {
@@ -58,7 +61,7 @@ export function SummaryIcon({
     );
   }
   if (has("changed")) return <ResultIcon result="changed" />;
-  if (objects.length === 0 || objects.some(({ unchecked }) => unchecked)) {
+  if (objects.every(({ unchecked }) => unchecked) || objects.some(({ isExcluded }) => isExcluded)) {
     return (
       <span class="icon unchecked" role="img" aria-label="Not checked">
         –

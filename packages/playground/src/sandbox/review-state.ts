@@ -109,7 +109,7 @@ export async function reviewState(state: State): Promise<Answer> {
     } else if (reviewed?.calls.length === 0 && !reviewed.pods?.calls.length) {
       results[index] = {
         ...result,
-        unchecked: explainUnchecked(subject.request, reviewed.pods?.request, hooks),
+        ...explainUnchecked(subject.request, reviewed.pods?.request, hooks),
       };
     }
   }
@@ -132,7 +132,7 @@ function explainUnchecked(
   request: AdmissionRequest,
   ofPods: AdmissionRequest | undefined,
   hooks: readonly AdmissionHook[],
-): string {
+): Pick<ObjectResult, "unchecked" | "isExcluded"> {
   const hasRule = ({ operation, resource: { group, resource } }: AdmissionRequest) =>
     hooks
       .flatMap(({ rules }) => rules)
@@ -144,11 +144,14 @@ function explainUnchecked(
       );
   const { operation, resource, namespace } = request;
   if (!hasRule(request) && !(ofPods && hasRule(ofPods))) {
-    return `No selected policy is for ${operation} of ${resource.resource}.`;
+    return { unchecked: `No selected policy is for ${operation} of ${resource.resource}.` };
   }
-  return ["kube-system", "kube-node-lease", INSTALLATION.namespace].includes(namespace ?? "")
+  const unchecked = ["kube-system", "kube-node-lease", INSTALLATION.namespace].includes(
+    namespace ?? "",
+  )
     ? `By default, the webhook excludes the namespace ${namespace}.`
     : "The webhook excludes this request, by a selector, a match condition or a default exclusion.";
+  return { unchecked, isExcluded: true };
 }
 
 function configure(module: string, factory: (config?: object) => Plugin, texts: ConfigTexts) {
