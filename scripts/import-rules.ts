@@ -11,7 +11,7 @@ const testOnly = [
   testFile,
   "^packages/[^/]+/test/",
   "^packages/playground/[^/]+\\.ts$",
-  "^(?:e2e|bench|scripts|test-infra)/",
+  "^(?:e2e|bench|scripts|site|test-infra)/",
 ];
 
 const escape = (text: string) => text.replaceAll(/[.*+?^${}()|[\]\\/]/g, "\\$&");

@@ -1,17 +1,22 @@
 /** Builds the site into `site/dist`: `npm run site`. The packages must be built. */
-import { execFileSync } from "node:child_process";
 import { cpSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { build } from "vitepress";
+import { buildPlayground } from "../packages/playground/build.ts";
 import { readDocuments } from "./src/documents.ts";
 import { createAlertPages, createErrorPages } from "./src/errors-and-alerts.ts";
-import { ROOT } from "./src/page.ts";
+import { addExample } from "./src/first-page.ts";
 import { createApiPages, createCommandsPage, createConfigurationPage } from "./src/reference.ts";
 
 const site = import.meta.dirname;
 rmSync(join(site, ".cache"), { recursive: true, force: true });
 
-const documents = readDocuments();
+const playground = join(site, ".cache/playground");
+const review = await buildPlayground(playground);
+
+const documents = await Promise.all(
+  readDocuments().map(async (page) => (page.route === "index" ? addExample(page, review) : page)),
+);
 const pages = [
   ...documents,
   ...createErrorPages(documents),
@@ -29,7 +34,4 @@ for (const { route, markdown } of pages) {
 writeFileSync(join(site, ".cache/pages.json"), JSON.stringify(pages));
 await build(site);
 
-execFileSync(process.execPath, ["packages/playground/build.ts"], { cwd: ROOT, stdio: "inherit" });
-cpSync(join(ROOT, "packages/playground/dist/page"), join(site, "dist/playground"), {
-  recursive: true,
-});
+cpSync(playground, join(site, "dist/playground"), { recursive: true });

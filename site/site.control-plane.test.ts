@@ -93,14 +93,67 @@ describe("the site", () => {
     expect(foreign).to.deep.equal([]);
   });
 
-  it("shows a denied example and three ways on, on the first page", async () => {
+  it("shows the headline, a button, a plugin and its result on the first screen, without JavaScript", async () => {
+    await page.route(/\.js$/, (route) => route.fulfill({ contentType: "text/javascript" }));
     await page.goto(url);
-    await page.frameLocator(".playground").getByText("denied the request").first().waitFor();
-    expect(await page.locator(".vp-doc li a").count()).to.equal(3);
-    await page.getByRole("link", { name: "Install ready policies" }).click();
-    await page.getByRole("heading", { name: "Install ready policies" }).waitFor();
-    await page.getByRole("link", { name: "Playground", exact: true }).first().click();
-    await page.getByText("denied the request").first().waitFor();
+    expect(await page.title()).to.include("TypeScript framework for Kubernetes admission webhooks");
+    for (const part of [
+      page.getByRole("heading", { name: "Admission webhooks in TypeScript" }),
+      page.getByRole("link", { name: "Get started" }),
+      page.locator(".language-ts", { hasText: '["CREATE", "UPDATE"]' }),
+      page.locator(".language-console", {
+        hasText: /creating.*required.*web created.*patching.*required/s,
+      }),
+    ]) {
+      const { y, height } = (await part.boundingBox())!;
+      expect(y + height, String(part)).to.be.below(800);
+    }
+  });
+
+  it("leads from the first page to the README, and to the same plugin and result in the playground", async () => {
+    await page.goto(url);
+    const shown = await page.locator(".language-console code").textContent();
+    await page.getByRole("link", { name: "Open in the playground" }).click();
+    await page.getByText("definePlugin").first().waitFor();
+    expect(shown).to.include(await page.locator(".terminal .error").textContent());
+    await page.goto(url);
+    await page.getByRole("link", { name: "Get started" }).click();
+    await page.waitForURL(`${url}start.html`);
+    const groups = page.locator(".VPSidebar h2");
+    await groups.first().waitFor();
+    expect(await groups.allTextContents()).to.include.ordered.members([
+      "Start",
+      "Library",
+      "Recipes",
+      "Examples",
+      "Reference plugins",
+      "Ready policies",
+    ]);
+  });
+
+  it("wraps commands and their output on a phone, but not pictures", async () => {
+    await page.setViewportSize({ width: 390, height: 800 });
+    const getOverflows = async (route: string, selector: string) => {
+      await page.goto(url + route);
+      return page.evaluate<number[]>(
+        `[...document.querySelectorAll("${selector}")].map((block) => block.scrollWidth - block.clientWidth)`,
+      );
+    };
+    for (const [route, selector] of [
+      ["", "html, pre"],
+      ["start.html", ".language-console pre, .language-sh pre"],
+      ["docs/calling-a-service.html", ".language-text pre"],
+    ] as const) {
+      expect(Math.max(...(await getOverflows(route, selector))), route).to.equal(0);
+    }
+    const [picture] = await getOverflows("docs/architecture.html", ".language-text pre");
+    expect(picture).to.be.above(0);
+  });
+
+  it("begins the page of the policies with their list", async () => {
+    await page.goto(`${url}policies/`);
+    const box = await page.locator(".vp-doc table").first().boundingBox();
+    expect(box?.y).to.be.below(500);
   });
 
   it("embeds the playground of each ready policy in the policy's page", async () => {

@@ -9,7 +9,7 @@ const pages: Page[] = JSON.parse(read("site/.cache/pages.json"));
 
 export default defineConfig({
   title: "Gatewright",
-  description: "Admission webhooks for Kubernetes, in TypeScript",
+  description: "A TypeScript framework for Kubernetes admission webhooks",
   base: BASE,
   srcDir: ".cache/pages",
   outDir: "dist",
@@ -34,9 +34,10 @@ export default defineConfig({
   themeConfig: {
     logo: { src: "/icon.svg", alt: "" },
     nav: [
-      { text: "Documentation", link: "/start" },
+      { text: "Start", link: "/start" },
+      { text: "Library", link: "/packages/core/" },
+      { text: "Plugins", link: "/start#reference-plugins" },
       { text: "Policies", link: "/policies/" },
-      { text: "Recipes", link: "/recipes/" },
       { text: "Playground", link: "/playground/", target: "_self" },
       ...(REPOSITORY === undefined ? [] : [{ text: "GitHub", link: REPOSITORY }]),
     ],

@@ -13,6 +13,12 @@ function renderPlayground(language: string, fragment: string): string {
     : `<p><a class="open-playground" target="_self" href="${BASE}playground/${hash}">Open in the playground</a></p>`;
 }
 
+/** Returns whether a block has commands or their output. A picture, with arrows or lines, must keep its shape. */
+function shouldWrap(language: string, content: string): boolean {
+  if (language === "text") return !/[←-⇿─-◿]|-->|\+--/.test(content);
+  return language === "console" || language === "sh";
+}
+
 export function adaptMarkdown(md: MarkdownRenderer, pages: Page[]): void {
   // Pages of errors and alerts share their source with a document, which comes first.
   const findPage = (file: string) =>
@@ -55,9 +61,9 @@ export function adaptMarkdown(md: MarkdownRenderer, pages: Page[]): void {
   const renderFence = rules.fence!;
   rules.fence = (tokens, index, ...rest) => {
     const { info, content } = tokens[index]!;
-    return info.startsWith("playground")
-      ? renderPlayground(info, content.trim())
-      : renderFence(tokens, index, ...rest);
+    if (info.startsWith("playground")) return renderPlayground(info, content.trim());
+    const html = renderFence(tokens, index, ...rest);
+    return shouldWrap(info, content) ? html.replace('class="', 'class="wrap ') : html;
   };
 
   // Vue would evaluate the text in double braces.

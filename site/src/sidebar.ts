@@ -4,12 +4,14 @@ import { type Page, read } from "./page.ts";
 
 /** The groups in their order, with patterns of routes. A page belongs to the last group that matches. */
 const GROUPS: [string, RegExp][] = [
-  ["Guides", /^docs\//],
   ["Start", /^(start|docs\/is-this-for-you)$/],
-  ["Ready policies", /^(policies\/|packages\/plugin-)/],
+  ["Library", /^packages\/(core|kubernetes|kubernetes-types|testing)\//],
   ["Recipes", /^recipes\//],
-  ["Packages", /^packages\/(?!plugin-)/],
   ["Examples", /^examples\//],
+  ["Reference plugins", /^packages\/plugin-/],
+  ["Ready policies", /^policies\//],
+  ["Guides", /^docs\/(?!is-this-for-you$)/],
+  ["Tools", /^packages\/(?!plugin-|(core|kubernetes|kubernetes-types|testing)\/)/],
   ["Reference", /^reference\//],
   ["Error codes", /^errors\//],
   ["Alerts", /^alerts\//],
@@ -19,6 +21,7 @@ const GROUPS: [string, RegExp][] = [
 /** The names of the pages that begin a group, by route. */
 const FIRST_PAGES: Record<string, string> = {
   start: "Get started",
+  "packages/core/index": "Plugins and servers",
   "policies/index": "All policies",
   "recipes/index": "All recipes",
 };
@@ -42,9 +45,9 @@ export function createSidebar(pages: Page[]): DefaultTheme.SidebarItem[] {
     ),
     ({ route }) => GROUPS.findLast(([, pattern]) => pattern.test(route))?.[0],
   );
-  return [...new Set(["Start", ...GROUPS.map(([text]) => text)])].map((text) => ({
+  return GROUPS.map(([text]) => ({
     text,
-    collapsed: text !== "Start",
+    collapsed: text !== "Start" && text !== "Library",
     items: (groups.get(text) ?? []).map((page) => ({
       text: getName(page),
       link: `/${page.route.replace(/index$/, "")}`,
