@@ -1,11 +1,12 @@
 import { existsSync } from "node:fs";
 import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { networkInterfaces, userInfo } from "node:os";
-import { join, resolve } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { createInterface } from "node:readline/promises";
 import type { ClusterConnection, WebhookEndpoint } from "@gatewright/core";
 import { type ClusterOptions, openCluster } from "../cluster.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
+import { shellQuote } from "../terminal/output.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { getInstallAdvice } from "../distribution.ts";
 
@@ -22,6 +23,8 @@ export interface DevCluster {
   readonly name: string;
   /** Whether the cluster is only for this command. */
   readonly isOwn: boolean;
+  /** The command with which a shell uses this cluster. Undefined for the user's own cluster. */
+  readonly exportCommand?: string;
   /** One line for the terminal. */
   readonly description: string;
   /** Returns the webhooks as they are registered in this cluster. */
@@ -90,6 +93,7 @@ export async function startOwnCluster(
     options: { kubeconfig },
     ...{ name: NAME, host: "127.0.0.1", isOwn: true },
     description: `Kubernetes ${plane.version.replace(/^v/, "")} runs on this machine.`,
+    exportCommand: `export KUBECONFIG=${shellQuote(kubeconfig)} PATH=${shellQuote(dirname(binaries.kubectl))}:"$PATH"`,
     limit: (endpoints) => endpoints,
     async createSamples() {
       for (const file of sample) {

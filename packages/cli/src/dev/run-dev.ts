@@ -17,7 +17,6 @@ import {
 } from "@gatewright/kubernetes/registration";
 import { endOnSignals } from "../end-on-signals.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
-import { shellQuote } from "../terminal/output.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { checkTypes } from "./check-types.ts";
 import { explainMatch } from "./explain-match.ts";
@@ -210,9 +209,7 @@ async function start(
   await runner.load();
   if (registered.length > 0) await expectCalls(cluster, forwarder);
   await cluster.createSamples?.();
-  const kubectl = cluster.isOwn
-    ? `  In another terminal:  export KUBECONFIG=${shellQuote(cluster.options.kubeconfig ?? "")}`
-    : "";
+  const kubectl = cluster.exportCommand ? `\nIn another terminal:  ${cluster.exportCommand}` : "";
   return `${cluster.description}${kubectl}\nInspector: ${inspector.url}\n`;
 }
 
