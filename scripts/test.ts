@@ -34,7 +34,12 @@ const groups = {
       .map(runScript);
   },
   unit: () => runFolders(files.filter(isUnit)),
-  readme: () => runFolders(files.filter(isReadme), skipReason !== undefined),
+  // In one process, these files would take longer than all other tests together.
+  readme: () =>
+    files
+      .filter(isReadme)
+      .toSorted()
+      .map((file) => runFiles(file, [file], skipReason !== undefined)),
   others: () => runFolders(files.filter(isOther), skipReason !== undefined),
 };
 
@@ -53,17 +58,21 @@ const runScript = (name: string): Job => ({ name, command: "npm", args: ["run", 
 
 const INSTALLS = "e2e/src/packages";
 
+function runFiles(name: string, files: readonly string[], isSkipped: boolean): Job {
+  const args = ["node_modules/mocha/bin/mocha.js", "--reporter", "scripts/mocha-reporter.ts"];
+  if (isSkipped) args.push("--dry-run");
+  return { name, command: process.execPath, args: [...args, ...files] };
+}
+
 /** Runs the files of each folder in one process, because they can share a control plane. */
 function runFolders(files: readonly string[], isSkipped = false): Job[] {
   const folderOf = (file: string) => dirname(file).split(sep).slice(0, 3).join("/");
-  const mocha = ["node_modules/mocha/bin/mocha.js", "--reporter", "scripts/mocha-reporter.ts"];
-  if (isSkipped) mocha.push("--dry-run");
   return (
     Object.entries(Object.groupBy(files, folderOf))
       // The tests that install packages take longest, and then the largest folders.
       .toSorted(([, a = []], [, b = []]) => b.length - a.length)
       .toSorted(([a], [b]) => Number(b === INSTALLS) - Number(a === INSTALLS))
-      .map(([name, all = []]) => ({ name, command: process.execPath, args: [...mocha, ...all] }))
+      .map(([name, all = []]) => runFiles(name, all, isSkipped))
   );
 }
 

@@ -193,6 +193,8 @@ describe("the commands of README.md", () => {
   });
 
   it("gatewright manifests installs the server, and gatewright status shows its state", async () => {
+    // The project's plugin would deny the server's own Deployment, whose namespace only an installation excludes.
+    await sh("kubectl delete validatingwebhookconfiguration gatewright-dev");
     const { code, output } = await sh(
       `${commandWith("gatewright manifests")} | kubectl apply --server-side -f -`,
     );

@@ -47,7 +47,7 @@ describe("the example server", () => {
       MAMBA_EXE: "",
     });
     expect(greeting).to.match(
-      /^Only run-as-nonroot runs\. .+\n.*micromamba.*\n\nGatewright listens/m,
+      /^Only run-as-nonroot runs\. .+\n.*into PATH.*\n\nGatewright listens/m,
     );
     expect(greeting).to.include('"runAsUser":1234').and.not.include("tenancy");
   });

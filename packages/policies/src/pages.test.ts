@@ -161,6 +161,7 @@ describe("documentation of the policies", () => {
     });
     const readme = readFileSync(join(root, "README.md"), "utf8");
     const [start] = readme.split("\n### ");
-    expectFile("README.md", `${start}\n${lists.join("\n\n")}\n`);
+    const end = readme.slice(readme.indexOf("\n## Use a policy"));
+    expectFile("README.md", `${start}\n${lists.join("\n\n")}\n${end}`);
   });
 });
