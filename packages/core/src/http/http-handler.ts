@@ -1,5 +1,5 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
-import { createRequire } from "node:module";
+import { Router } from "@koa/router";
 import Koa, { type Context, type Middleware } from "koa";
 import {
   countRefusal,
@@ -7,9 +7,6 @@ import {
   type ReviewHandler,
   type ReviewRouteOptions,
 } from "./review-route.ts";
-
-// As an ES module, the router imports node:http with undici, which takes longer than the rest of a cold start.
-const { Router } = createRequire(import.meta.url)("@koa/router") as typeof import("@koa/router");
 
 export interface HttpHandlerOptions extends ReviewRouteOptions {
   /** Returns the function that reviews the requests of a webhook's path; undefined for other paths. */

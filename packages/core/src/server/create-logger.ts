@@ -1,5 +1,5 @@
-import { createRequire } from "node:module";
 import { styleText } from "node:util";
+import pino from "pino";
 import { type Logger, type LogLevel, silentLogger } from "../logger.ts";
 
 /**
@@ -8,8 +8,6 @@ import { type Logger, type LogLevel, silentLogger } from "../logger.ts";
  */
 export function createLogger(level: LogLevel = "info"): Logger {
   if (level === "silent") return silentLogger;
-  // Loading pino takes 30 ms, which a server without a log does not need.
-  const { pino } = createRequire(import.meta.url)("pino") as typeof import("pino");
   const serializers = {
     err: (error: unknown) =>
       // Plugins also log other values under this name.

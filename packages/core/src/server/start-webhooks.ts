@@ -1,6 +1,7 @@
 import type { AddressInfo } from "node:net";
 import { recordDenials } from "../http/denial-events.ts";
 import { createHandlerObserver, withMetricsAndLog } from "../http/metrics-and-log.ts";
+import { listenForScrapes } from "../http/metrics-listener.ts";
 import { createMetrics, type Metrics } from "../http/metrics.ts";
 import { answerReachabilityCheck, REACHABILITY_PATH } from "../http/reachability.ts";
 import type { ReviewHandler } from "../http/review-route.ts";
@@ -97,8 +98,6 @@ export async function openMetrics(
   address: ServerOptions["metrics"],
 ): Promise<{ port: number | undefined; close(): Promise<void> }> {
   if (address === undefined) return { port: undefined, close: async () => {} };
-  // The import of node:http takes 60 ms, because its exports load undici.
-  const { listenForScrapes } = await import("../http/metrics-listener.ts");
   const onError = (err: unknown) => log.error({ err }, "cannot create the response for /metrics");
   const scrapes = await listenForScrapes(metrics.registry, address, onError);
   const { port } = scrapes.address() as AddressInfo;
