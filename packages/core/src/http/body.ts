@@ -1,5 +1,5 @@
-import type { IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
+import type { Context } from "koa";
 import { BadRequestError } from "../errors.ts";
 
 /**
@@ -55,13 +55,14 @@ export class Buffers {
  * @throws BadRequestError
  * - 413: the body is larger than `maxBytes`
  * - 415: the content type is not `application/json`, or the body is compressed
- * - 500: a middleware has already read the body
+ * - 500: a middleware has already read the body, and has not kept its bytes
  */
 export function readBody(
-  request: IncomingMessage,
+  ctx: Context,
   maxBytes: number,
   buffers: Buffers,
 ): Promise<Buffer | undefined> {
+  const request = ctx.req;
   const { headers, socket } = request;
   if (!/^application\/json\s*(?:;|$)/i.test(headers["content-type"] ?? "")) {
     throw new BadRequestError(415, "the content type must be application/json");
@@ -69,11 +70,12 @@ export function readBody(
   if ((headers["content-encoding"] ?? "identity") !== "identity") {
     throw new BadRequestError(415, "the body is compressed: send it without compression");
   }
-  if (request.readableDidRead) {
-    const message = "a middleware has already read the body: add the webhooks before body parsers";
-    throw new BadRequestError(500, message);
-  }
   const tooLarge = () => new BadRequestError(413, `the body is larger than ${maxBytes} bytes`);
+  if (request.readableDidRead || request.readableEnded) {
+    const body = getRawBody(ctx);
+    if (body.length > maxBytes) throw tooLarge();
+    return Promise.resolve(body);
+  }
   if (Number(headers["content-length"] ?? 0) > maxBytes) throw tooLarge();
   return new Promise((resolve, reject) => {
     const chunks: Buffer[] = [];
@@ -88,4 +90,16 @@ export function readBody(
     request.on("end", () => resolve(Buffer.concat(chunks.splice(0))));
     request.on("close", () => resolve(undefined));
   });
+}
+
+/** Returns the body that the application has already read. A parsed body is of no use: its large integers are rounded. */
+function getRawBody({ req, request }: Context): Buffer {
+  // Google's Functions Framework and NestJS set `rawBody`, `express.raw()` sets `body`, and Koa's parsers use `request`.
+  const { rawBody, body } = req as { rawBody?: unknown; body?: unknown };
+  for (const kept of [rawBody, (request as { rawBody?: unknown }).rawBody, body]) {
+    if (Buffer.isBuffer(kept)) return kept;
+    if (typeof kept === "string") return Buffer.from(kept);
+  }
+  const message = "a middleware has already read the body: add the webhooks before body parsers";
+  throw new BadRequestError(500, message);
 }

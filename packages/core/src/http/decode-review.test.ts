@@ -53,6 +53,16 @@ describe("decodeReview(body): DecodedReview", () => {
     });
   }
 
+  for (const field of ["object", "oldObject", "options"]) {
+    it(`rejects a review whose ${field} is not an object`, () => {
+      for (const value of ["x", "", 0, false, []]) {
+        expect(() => decode(reviewWith({ [field]: value })))
+          .to.throw(BadRequestError, `${field} must be an object or null`)
+          .with.property("status", 400);
+      }
+    });
+  }
+
   it("has no content of the body in its error messages", () => {
     const secret = "c2VjcmV0";
     for (const body of [`{"${secret}`, `{"data":"${secret}"}`, `[1,]${secret}`, `\n${secret}`]) {

@@ -69,8 +69,11 @@ export function decodeReview(body: Buffer): DecodedReview {
   expectName("uid", request.uid);
   expectName("namespace", request.namespace);
   expectName("username", request.userInfo.username);
-  // Go omits an empty object or writes null. Plugins get null in both cases.
-  for (const field of ["object", "oldObject", "options"] as const) request[field] ??= null;
+  for (const field of ["object", "oldObject", "options"] as const) {
+    // Go omits an empty object or writes null. Plugins get null in both cases.
+    const value = (request[field] ??= null);
+    if (value !== null && !isRecord(value)) throw bad(`${field} must be an object or null`);
+  }
   const memory = 3 * body.length + CONTAINER_BYTES * containers;
   const decoded: DecodedReview = { apiVersion, request, digits, memory };
   const maxValues = request.operation === "UPDATE" ? MAX_UPDATE_VALUES : MAX_VALUES;

@@ -18,8 +18,12 @@ export function encodeReview(
   apiVersion: AdmissionReviewVersion,
   response: AdmissionResponse,
 ): string {
-  // `apiVersion` is one of two constants: only the response needs escaping.
-  return `{"apiVersion":"${apiVersion}","kind":"AdmissionReview","response":${JSON.stringify(response)}}`;
+  return JSON.stringify(toAdmissionReview(apiVersion, response));
+}
+
+/** Wraps the answer to an admission request in an AdmissionReview. */
+export function toAdmissionReview(apiVersion: AdmissionReviewVersion, response: AdmissionResponse) {
+  return { apiVersion, kind: "AdmissionReview", response };
 }
 
 /**

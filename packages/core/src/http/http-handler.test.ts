@@ -5,6 +5,7 @@ import type { Middleware } from "koa";
 import { describe, it } from "mocha";
 import { plugin, podRequest, createReview } from "../../test/reviews.ts";
 import { type Answer, type Call, post, readAll, servers, WEBHOOK } from "../../test/servers.ts";
+import type { AdmissionResponse } from "../k8s/admission-review.ts";
 import { parseTimeout } from "./review-route.ts";
 
 const PATH = `/validate/${WEBHOOK}`;
@@ -168,6 +169,56 @@ describe("createHttpHandler(options): HttpHandler", () => {
       ]);
     });
 
+    it("lets the middleware read and change the answer to a review after next()", async () => {
+      const change: Middleware = async (ctx, next) => {
+        await next();
+        const { response } = ctx.body as { response: AdmissionResponse };
+        ctx.set("X-Seen", `${ctx.status} ${ctx["params"].webhook} ${response.allowed}`);
+        response.warnings = ["geändert"];
+      };
+      const { call } = await start([allow], { middleware: [change] });
+      const answer = await call(PATH, review);
+      expect(answer.headers["x-seen"]).to.equal(`200 ${WEBHOOK} true`);
+      expect(JSON.parse(answer.body).response.warnings).to.deep.equal(["geändert"]);
+    });
+
+    it("lets the middleware read and change an error after next()", async () => {
+      const change: Middleware = async (ctx, next) => {
+        await next();
+        ctx.body = { status: ctx.status, text: ctx.body };
+        ctx.status = 503;
+      };
+      const broken = plugin("broken", { validate: () => Promise.reject(new Error("broken")) });
+      const { call } = await start([broken], { middleware: [change] });
+      const failed = await call(PATH, review);
+      expect(failed.status).to.equal(503);
+      expect(failed.body).to.match(/^\{"status":500,"text":"plugin .*GW_PLUGIN_ERROR/);
+      const refused = await call(PATH, { ...review, body: "{" });
+      expect(refused).to.include({
+        status: 503,
+        body: '{"status":400,"text":"the body is not JSON"}',
+      });
+    });
+
+    for (const moment of ["before", "after"]) {
+      it(`shows the status 499 if the client leaves ${moment} next(), without a whole body`, async () => {
+        const entered = Promise.withResolvers<void>();
+        const seen = Promise.withResolvers<number>();
+        const log: Middleware = async (ctx, next) => {
+          entered.resolve();
+          if (moment === "before") await once(ctx.res, "close");
+          await next();
+          seen.resolve(ctx.status);
+        };
+        const server = await start([allow], { middleware: [log] });
+        const connection = await server.connect();
+        connection.write(post(PATH, createReview()).slice(0, -100));
+        await entered.promise;
+        connection.reset();
+        expect(await seen.promise).to.equal(499);
+      });
+    }
+
     it("logs an error of the middleware, and answers 500 or the error's status", async () => {
       const throws: Middleware = async (ctx, next) => {
         if (ctx.query["at"] === "before") throw new Error("before");
@@ -180,7 +231,7 @@ describe("createHttpHandler(options): HttpHandler", () => {
         status: 500,
         body: "Internal Server Error",
       });
-      expect((await call(`${PATH}?at=after`, review)).status).to.equal(200);
+      expect((await call(`${PATH}?at=after`, review)).status).to.equal(500);
       expect(await call(`${PATH}?at=access`, review)).to.include({
         status: 401,
         body: "who are you?",

@@ -31,7 +31,10 @@ export interface HttpHandler {
    * for other paths.
    */
   readonly nodeHandler: NodeHandler;
-  /** Answers reviews and calls `next` for other paths. */
+  /**
+   * Answers reviews and calls `next` for other paths. Earlier middleware can read and change `ctx.status`, the headers
+   * and `ctx.body` after `await next()`.
+   */
   readonly koaMiddleware: Middleware;
 }
 
@@ -39,10 +42,16 @@ export interface HttpHandler {
 export function createHttpHandler(options: HttpHandlerOptions): HttpHandler {
   const { findHandler, notReady, isDraining, log, middleware = [] } = options;
   const answerReview = createReviewRoute(options);
-  const koaMiddleware: Middleware = (ctx, next) => {
-    const handler = findHandler(ctx.path);
-    return handler === undefined ? next() : answerReview(ctx, handler);
-  };
+  // The paths change while the server runs, so one route has them all.
+  const reviews = new Router()
+    .all("{/*prefix}/:webhook", (ctx, next) => {
+      const handler = findHandler(ctx.path);
+      return handler === undefined ? next() : answerReview(ctx, handler);
+    })
+    .routes() as Middleware;
+  // The router writes `ctx.params` and `ctx.matched`, which must not reach the routes of another application.
+  const koaMiddleware: Middleware = (ctx, next) =>
+    findHandler(ctx.path) === undefined ? next() : reviews(ctx, next);
   const probes = new Router()
     .get("/healthz", (ctx) => {
       ctx.body = "ok";
@@ -58,11 +67,15 @@ export function createHttpHandler(options: HttpHandlerOptions): HttpHandler {
     if (error.expose !== true && error !== req.socket.errored)
       log.error({ err: error }, "internal error");
   });
-  app.use(({ res }, next) => {
-    if (isDraining()) res.shouldKeepAlive = false;
-    return next();
+  app.use(async ({ res }, next) => {
+    try {
+      await next();
+    } finally {
+      // The shutdown can begin while a middleware waits.
+      if (isDraining()) res.shouldKeepAlive = false;
+    }
   });
-  for (const one of middleware) app.use(one);
+  for (const handler of middleware) app.use(handler);
   app.use(koaMiddleware);
   app.use(async (ctx, next) => {
     await next();

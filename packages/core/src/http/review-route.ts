@@ -9,7 +9,7 @@ import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { limitErrors, type Logger } from "../logger.ts";
 import { Buffers, DEFAULT_MAX_REQUEST_BYTES, readBody } from "./body.ts";
 import { decodeReview } from "./decode-review.ts";
-import { encodeReview, formatPluginErrors, toAdmissionResponse } from "./encode-review.ts";
+import { formatPluginErrors, toAdmissionResponse, toAdmissionReview } from "./encode-review.ts";
 import { createGates } from "./gate.ts";
 import type { Metrics } from "./metrics.ts";
 import { REACHABILITY_PATH } from "./reachability.ts";
@@ -30,8 +30,12 @@ export interface ReviewRouteOptions {
 
 interface Answer {
   readonly status: number;
-  readonly body: string;
+  /** An AdmissionReview, or the text of an error. */
+  readonly body: ReturnType<typeof toAdmissionReview> | string;
 }
+
+/** Status that middleware sees if the client has closed its connection before the review. nginx logs the same. */
+const CLIENT_CLOSED = 499;
 
 /** Creates the function that answers the reviews of all webhooks. */
 export function createReviewRoute(options: ReviewRouteOptions) {
@@ -54,7 +58,7 @@ export function createReviewRoute(options: ReviewRouteOptions) {
       throw new BadRequestError(405, message);
     }
     authorize(req, path);
-    let body = await readBody(req, maxRequestBytes, buffers);
+    let body = await readBody(ctx, maxRequestBytes, buffers);
     if (body === undefined) return undefined;
     // If the client closes its connection while the review waits at the gate, the body is released at once.
     res.once("close", () => (body = undefined));
@@ -64,9 +68,10 @@ export function createReviewRoute(options: ReviewRouteOptions) {
       addMemory(memory);
       const timeoutMs = deadline - performance.now();
       const outcome = await handler(request, { timeoutMs, digits, tooComplex });
-      return outcome.kind === "error"
-        ? { status: 500, body: formatPluginErrors(request, outcome) }
-        : { status: 200, body: encodeReview(apiVersion, toAdmissionResponse(request, outcome)) };
+      if (outcome.kind === "error")
+        return { status: 500, body: formatPluginErrors(request, outcome) };
+      const response = toAdmissionResponse(request, outcome);
+      return { status: 200, body: toAdmissionReview(apiVersion, response) };
     });
   }
 
@@ -74,11 +79,13 @@ export function createReviewRoute(options: ReviewRouteOptions) {
   return async (ctx: Context, handler: ReviewHandler): Promise<void> => {
     const { req, res, path } = ctx;
     const { socket } = req;
-    // `ctx.body` would take a tenth of a small review's CPU time.
-    ctx.respond = false;
     // An API server sends the next request after the last answer. Others could send any number of requests, and
     // `buffers` counts one request for each connection.
-    if (latest.get(socket)?.writableEnded === false) return void socket.destroy();
+    if (latest.get(socket)?.writableEnded === false) socket.destroy();
+    if (socket.destroyed) {
+      ctx.status = CLIENT_CLOSED;
+      return;
+    }
     latest.set(socket, res);
     res.once("close", () => buffers.release(socket));
     let answer: Answer | undefined;
@@ -92,18 +99,22 @@ export function createReviewRoute(options: ReviewRouteOptions) {
       answer = { status, body: message };
     }
     // Koa answers first if a middleware does not await `next()`.
-    if (answer === undefined || res.headersSent || socket.destroyed) return;
+    if (res.headersSent) return;
+    if (answer === undefined) {
+      ctx.status = CLIENT_CLOSED;
+      return;
+    }
     const { status, body } = answer;
-    buffers.take(socket, body.length);
+    const isText = typeof body === "string";
+    // The memory of a closed connection would never be released.
+    if (!socket.destroyed) buffers.take(socket, (isText ? body : JSON.stringify(body)).length);
     // An open connection would also work without the Service, so each check of the registration needs a new one. The
     // rest of a refused body can have any length.
     const isLast = isDraining() || path === REACHABILITY_PATH || !req.complete;
     if (isLast) res.shouldKeepAlive = false;
-    const type = status === 200 ? "application/json" : "text/plain; charset=utf-8";
-    const length = Buffer.byteLength(body);
-    res.writeHead(status, { "Content-Type": type, "Content-Length": length });
-    // Equal lengths mean that the text is ASCII, which Node writes faster as Latin-1.
-    res.end(body, length === body.length ? "latin1" : "utf8");
+    ctx.status = status;
+    ctx.set("Content-Type", isText ? "text/plain; charset=utf-8" : "application/json");
+    ctx.body = body;
   };
 }
 

@@ -2,6 +2,7 @@ import { once } from "node:events";
 import { createServer, type RequestListener, type Server } from "node:http";
 
 import type { AddressInfo } from "node:net";
+import { text } from "node:stream/consumers";
 import express from "express";
 import fastify from "fastify";
 import Koa from "koa";
@@ -162,6 +163,47 @@ describe("createWebhooks(options): Promise<Webhooks>", () => {
     expect(await (await fetch(`${url}/readyz`)).text()).to.equal("ok");
     expect((await fetch(`${url}/nowhere`)).status).to.equal(404);
   });
+
+  it("lets the middleware of a Koa application change the answer, and leaves other contexts alone", async () => {
+    const app = new Koa();
+    app.use(async (ctx, next) => {
+      await next();
+      ctx.body = { status: ctx.status, seen: ctx.body, params: ctx["params"] };
+      ctx.status = 202;
+    });
+    const answer = app.use((await open()).koaMiddleware).callback();
+    const { url } = await listen((request, response) => void answer(request, response));
+    const { status, body } = await send(url + PATH);
+    expect(status).to.equal(202);
+    expect(JSON.parse(body)).to.nested.include({ status: 200, "seen.response.allowed": false });
+    expect((await send(`${url}/validate/email`)).body).to.equal('{"status":404}');
+  });
+
+  const readers: Record<string, Host> = {
+    "req.rawBody": ({ nodeHandler }) => {
+      const parser = express.json({
+        verify: (req, _res, rawBody) => Object.assign(req, { rawBody }),
+      });
+      return express().use(parser, nodeHandler);
+    },
+    "req.body": ({ nodeHandler }) => express().use(express.raw({ type: "*/*" }), nodeHandler),
+    "ctx.request.rawBody": ({ koaMiddleware }) => {
+      const app = new Koa().use(async (ctx, next) => {
+        Object.assign(ctx.request, { rawBody: await text(ctx.req) });
+        await next();
+      });
+      const answer = app.use(koaMiddleware).callback();
+      return (request, response) => void answer(request, response);
+    },
+  };
+  for (const [name, host] of Object.entries(readers)) {
+    it(`takes the body from ${name} if the application has read it`, async () => {
+      const { url } = await listen(await host(await open([deny], { maxRequestBytes: 1_999 })));
+      expect((await send(url + PATH)).body).to.include('"allowed":false');
+      expect((await send(url + PATH, createReview().padEnd(2_000))).status).to.equal(413);
+      expect((await send(url + PATH, "")).status).to.equal(400);
+    });
+  }
 
   it("answers 500 with an explanation if a body parser runs first", async () => {
     const { nodeHandler } = await open();

@@ -96,7 +96,12 @@ export interface ServerOptions {
    * @default false
    */
   events?: boolean;
+  /**
+   * Wraps the review of each request by all plugins of a webhook, for example for tracing. An error of this function is
+   * answered with HTTP 500.
+   */
   aroundReview?: AroundReview;
+  /** Wraps each call of a plugin's `handle`, for example for a span of each plugin. */
   aroundHandler?: AroundHandler;
   /**
    * Called when the plugins have started, for example to open another listener. The server calls the returned function
@@ -105,7 +110,8 @@ export interface ServerOptions {
   onStart?: (started: StartedPlugins) => Promise<() => Promise<void>>;
   /**
    * Koa middleware that runs before every request, including reviews: a request log, or a route such as `GET /version`.
-   * It must not read the body of a review.
+   * After `await next()`, it can read and change `ctx.status`, the headers and `ctx.body`. The body is the AdmissionReview
+   * as an object, or the text of an error. Middleware that reads the request's body must keep it in `ctx.request.rawBody`.
    * @example
    * middleware: [async (ctx, next) => (ctx.path === "/version" ? void (ctx.body = "1.2.3") : next())]
    */

@@ -125,26 +125,19 @@ describe("serve(options): Promise<Server | undefined>", () => {
     expect(await one.ended).to.equal(0);
   });
 
-  it("protects built-ins from a plugin that writes to a path from a request", async () => {
-    const attempts = `
-      for (const [target, ...path] of [
-        [{}, "__proto__", "polluted"], [[], "constructor", "prototype", "push", "call"], [{}, "toString", "call"],
-      ]) {
-        try {
-          const key = path.pop();
-          path.reduce((value, name) => value[name], target)[key] = "changed";
-        } catch {}
-      }
-      console.log("built-ins:", {}.polluted, [].push.call([], 1), {}.toString.call([]));`;
-    const one = await child(
+  it("leaves the built-ins of JavaScript as they are", async () => {
+    const server = await child(
       "shutdown: { gracePeriodSeconds: 0 }",
-      "ready() { attempt(); return true; },",
-      `const attempt = () => {${attempts}};`,
+      `ready() {
+        const isFrozen = [Object, Array, Array.prototype.push].some(Object.isFrozen);
+        console.log("built-ins:", {}.__proto__ === Object.prototype, isFrozen);
+        return true;
+      },`,
     );
-    await isStarted(one);
-    await callReadyz(one);
-    await until("the plugin has tried", () => one.out().includes("built-ins:"));
-    expect(one.out()).to.include("built-ins: undefined 1 [object Array]\n");
+    await isStarted(server);
+    await callReadyz(server);
+    await until("the plugin has looked", () => server.out().includes("built-ins:"));
+    expect(server.out()).to.include("built-ins: true false\n");
   });
 
   it("exits with 0 on SIGTERM before the server has started", async () => {

@@ -60,7 +60,6 @@ export async function serve(options: ServerOptions): Promise<Server | undefined>
       close();
     });
   }
-  protectBuiltIns();
   // This line comes last, because a process that waits for it can send a signal immediately.
   const order = Object.fromEntries(endpoints.map(({ path, plugins }) => [path, plugins]));
   log.info({ url, plugins: order }, "listening");
@@ -84,20 +83,6 @@ export function logUncaughtErrors(log: Logger): void {
     const fields = { plugin, cause: formatCause(error) };
     logError?.(fields, "nobody caught this error; check the code for promises without await");
   });
-}
-
-/**
- * Protects what all code uses from plugins with code such as `list[a][b] = c`, where `a` and `b` come from a request:
- * `__proto__`, and functions such as `Object` and `toString`.
- */
-function protectBuiltIns(): void {
-  // The same as `node --disable-proto=delete`.
-  Reflect.deleteProperty(Object.prototype, "__proto__");
-  for (const { prototype } of [Object, Function, Array, String, Number, Boolean]) {
-    for (const { value } of Object.values(Object.getOwnPropertyDescriptors(prototype))) {
-      if (typeof value === "function") Object.freeze(value);
-    }
-  }
 }
 
 /** Ends the process after a signal during the start. No Lease is held yet, and no request was accepted. */
