@@ -1,8 +1,9 @@
 /**
  * Checks that the reports in `interfaces/` contain the public types of each package: `pnpm check:interfaces`. After an
  * intended change, run `pnpm update:interfaces` and commit the reports, so that reviewers see the change.
+ * Also checks that each entry exports the types that its signatures name.
  */
-import { mkdirSync } from "node:fs";
+import { mkdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { Extractor, ExtractorConfig, ExtractorLogLevel } from "@microsoft/api-extractor";
 
@@ -14,7 +15,52 @@ const ENTRIES = {
   "testing-control-plane": "testing/dist/control-plane/index.d.ts",
   doctor: "doctor/dist/index.d.ts",
   gatewright: "cli/dist/index.d.ts",
+  inspector: "inspector/dist/index.d.ts",
+  "create-gatewright": "create-gatewright/dist/index.d.ts",
 };
+
+/** Declarations that only compute other types. Users do not write their names. */
+const HELPERS: Record<string, string[]> = {
+  core: [
+    "Advice",
+    "brand",
+    "Change",
+    "ChangeableRequests",
+    "DeepPartial",
+    "errorCodes",
+    "Flat",
+    "ObjectOf_2",
+    "ObjectOf_3",
+    "OfType",
+    "OperationsOf",
+    "OrNone",
+    "OtherKey",
+    "OtherKeys",
+    "Present",
+    "Primitive",
+    "Primitive_2",
+    "RequestFacts",
+    "Requests",
+    "ServedOn",
+    "SERVER_OPTIONS",
+    "Side",
+    "StateOf",
+    "TypeName",
+    "TypeOf",
+    "TypeOfEach",
+    "WithDefault",
+  ],
+};
+
+/** Returns the types of our packages that a report names, but that its entry does not export. */
+function findMissingExports(report: string): string[] {
+  const getNames = (pattern: RegExp) => [...report.matchAll(pattern)].map(([, name = ""]) => name);
+  const reexported = getNames(/^export \{ (\w+)/gm);
+  return [
+    ...getNames(/^(?:abstract class|class|const|enum|function|interface|type) (\w+)/gm),
+    ...getNames(/^import (?:type )?\{ (\w+)(?: as \w+)? \} from '@gatewright\//gm),
+  ].filter((name) => !reexported.includes(name));
+}
 
 const isUpdate = process.argv.includes("--update");
 const reportFolder = resolve("interfaces");
@@ -62,6 +108,12 @@ for (const [name, entry] of Object.entries(ENTRIES)) {
   });
   if (apiReportChanged && !isUpdate) changed++;
   console.log(`${apiReportChanged ? "changed" : "same   "}  interfaces/${name}.api.md`);
+  const report = readFileSync(`.cache/interfaces/${name}.api.md`, "utf8");
+  for (const type of findMissingExports(report)) {
+    if (HELPERS[name]?.includes(type)) continue;
+    console.error(`packages/${entry}: a public signature names ${type}; export it from this entry`);
+    process.exitCode = 1;
+  }
 }
 if (changed > 0) {
   console.error(

@@ -2,3 +2,4 @@ export { loadConfigFile, type LoadConfigOptions } from "./config-file/load-confi
 export { exitCodes, type ExitCode } from "./terminal/errors.ts";
 export { processTerminal, type Terminal, type TextSink } from "./terminal/terminal.ts";
 export { runGatewright } from "./run-gatewright.ts";
+export type { ServerOptions } from "@gatewright/core";

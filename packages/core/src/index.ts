@@ -1,12 +1,54 @@
-export type { Outcome } from "./admission/outcome.ts";
-export type { Cluster, ResourceKey } from "./cluster/cluster.ts";
+export type { Denial } from "./admission/handler-context.ts";
+export type { Outcome, PluginChange, PluginDenial, PluginWarning } from "./admission/outcome.ts";
+export type { UnenforcedResult } from "./admission/unenforced.ts";
+export type {
+  Cluster,
+  DeletionOptions,
+  NamespaceOption,
+  ObjectOf,
+  ObjectSelection,
+  ObjectToWrite,
+  ResourceKey,
+  WriteVerb,
+} from "./cluster/cluster.ts";
 export type { ResourceAttributes } from "./cluster/access-review.ts";
-export type { ClusterConnection } from "./cluster/connection.ts";
-export { ClusterError, ConfigurationError, type ErrorCode, GatewrightError } from "./errors.ts";
-export type { AroundHandler } from "./admission/run-handler.ts";
-export type { AroundReview } from "./http/metrics-and-log.ts";
-export type { AdmissionRequest, Operation, UserInfo } from "./k8s/admission-review.ts";
+export type {
+  CallOptions,
+  ClusterConnection,
+  ObjectList,
+  ObjectListOptions,
+  Transform,
+  WatchEvent,
+  WatchOptions,
+  WriteOptions,
+} from "./cluster/connection.ts";
 export {
+  ClusterError,
+  type ClusterErrorDetails,
+  ConfigurationError,
+  type ConfigurationIssue,
+  type ErrorCode,
+  GatewrightError,
+} from "./errors.ts";
+export type { AroundHandler, PluginError } from "./admission/run-handler.ts";
+export type { HttpHandler, NodeHandler } from "./http/http-handler.ts";
+export type { AroundReview } from "./http/metrics-and-log.ts";
+export type {
+  AdmissionObject,
+  AdmissionRequest,
+  AdmissionResponse,
+  AdmissionReview,
+  AdmissionReviewVersion,
+  AdmissionStatus,
+  GroupVersionKind,
+  GroupVersionResource,
+  Operation,
+  StatusCause,
+  UserInfo,
+} from "./k8s/admission-review.ts";
+export {
+  type LabelRequirement,
+  type Labels,
   type LabelSelector,
   matchesLabelSelector,
   parseLabelSelector,
@@ -14,35 +56,95 @@ export {
 export type { DeepReadonly, KubernetesObject } from "./k8s/object.ts";
 export { checkQuantities, parseQuantity } from "./k8s/quantity.ts";
 export type { PolicyRule } from "./k8s/resource.ts";
+export type { Rule, SideEffects } from "./k8s/rule.ts";
 export { SYSTEM_CONTROLLERS } from "./k8s/system-controllers.ts";
-export type { Logger } from "./logger.ts";
+export type { Logger, LogLevel, LogMethod } from "./logger.ts";
 export type {
+  MetricDeclaration,
   PluginCounter,
   PluginGauge,
   PluginHistogram,
   PluginMetrics,
 } from "./metrics/types.ts";
-export type { ConfigInput, ConfigOf, ConfigSchema } from "./plugin/config-types.ts";
+export type { PatchOperation } from "./patch/json-patch.ts";
+export type { ClusterSource } from "./pipeline/open-cluster.ts";
+export type { ConfigInput, ConfigOf, ConfigSchema, PropertySchema } from "./plugin/config-types.ts";
 export {
+  type AnyHook,
+  type AnyPluginDefinition,
+  type AnyReads,
   definePlugin,
   type DenialDetails,
+  type Hook,
+  type Keep,
   type KeptOf,
+  type MustReceive,
+  type MutateHook,
   type Plugin,
+  type PluginDefinition,
   type PluginFactory,
+  type Reads,
+  type ReadSelection,
   type ReviewContext,
   type SetupContext,
+  type ValidateHook,
+  type Writes,
 } from "./plugin/define-plugin.ts";
 export type {
+  AnyReconcileHook,
+  MapFunc,
+  ObjectKey,
   ReconcileContext,
+  ReconcileHook,
   ReconcileRequest,
   ReconcileResult,
 } from "./plugin/reconcile-types.ts";
-export type { MutateRequest, ReviewedResources, ValidateRequest } from "./plugin/request-types.ts";
+export type {
+  ConnectRequest,
+  CreateRequest,
+  DeleteRequest,
+  KnownKeys,
+  MutateRequest,
+  ReviewedResources,
+  UnknownResourceRequest,
+  UpdateRequest,
+  ValidateRequest,
+} from "./plugin/request-types.ts";
+export type { LeaderElectionOptions } from "./reconcile/leader-election.ts";
 export { createServer, type Server } from "./server/create-server.ts";
 export { createWebhooks, type Webhooks, type WebhooksOptions } from "./server/create-webhooks.ts";
-export type { ServerOptions } from "./server/options.ts";
+export type { ServerOptions, StartedPlugins } from "./server/options.ts";
+export type {
+  Registration,
+  RegistrationContext,
+  RegistrationProvider,
+} from "./server/registration.ts";
 export { serve } from "./server/serve.ts";
-export type { WebhookEndpoint } from "./webhook/endpoint.ts";
+export type { CertificateFiles } from "./tls/certificate-files.ts";
+export type {
+  CertificateContext,
+  CertificateProvider,
+  CertificateSource,
+} from "./tls/certificate-source.ts";
+export type { Certificate, CertificatePem } from "./tls/certificate.ts";
+export type { ClientCertificateOptions } from "./tls/client-auth.ts";
+export type { DevelopmentTlsOptions, TlsOptions } from "./tls/open-certificate.ts";
+export type { Phase, WebhookEndpoint } from "./webhook/endpoint.ts";
 export { matchesGlob } from "./webhook/exceptions.ts";
-export type { PluginEntry, WebhookOptions } from "./webhook/options.ts";
-export type { Kinds } from "@gatewright/kubernetes-types";
+export type {
+  DefaultExclusion,
+  Enforcement,
+  MatchCondition,
+  PluginEntry,
+  PluginException,
+  PodTemplates,
+  RegistrationOptions,
+  WebhookOptions,
+} from "./webhook/options.ts";
+export type { Kinds, ServedOperations } from "@gatewright/kubernetes-types";
+export type {
+  CreateOptions,
+  DeleteOptions,
+  ObjectMeta,
+  UpdateOptions,
+} from "@gatewright/kubernetes-types/meta/v1";

@@ -1,3 +1,4 @@
+/** Writes a log line, with optional fields before the message. */
 export interface LogMethod {
   (fields: object, message: string): void;
   (message: string): void;

@@ -20,3 +20,15 @@ export {
   webhookConfigurations,
   type WebhookConfigurationsOptions,
 } from "./registration/webhook-configurations.ts";
+export type {
+  CertificateProvider,
+  ClusterConnection,
+  KubernetesObject,
+  LabelSelector,
+  Logger,
+  MatchCondition,
+  PolicyRule,
+  RegistrationProvider,
+  Rule,
+  WebhookEndpoint,
+} from "@gatewright/core";

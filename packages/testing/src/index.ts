@@ -34,3 +34,22 @@ export type {
 } from "./plugin-tester/cases.ts";
 export { PluginTester } from "./plugin-tester/plugin-tester.ts";
 export type { Describe, It } from "./plugin-tester/test-framework.ts";
+export type {
+  AdmissionObject,
+  AdmissionRequest,
+  AdmissionStatus,
+  ClusterConnection,
+  ClusterSource,
+  ConfigInput,
+  ConfigSchema,
+  ErrorCode,
+  KubernetesObject,
+  Plugin,
+  PluginEntry,
+  PluginError,
+  PluginFactory,
+  ResourceAttributes,
+  UserInfo,
+  WebhookOptions,
+} from "@gatewright/core";
+export type { Pipeline } from "@gatewright/core/internal";

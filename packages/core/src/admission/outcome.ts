@@ -29,12 +29,14 @@ export interface Outcome {
   readonly unenforced: readonly UnenforcedResult[];
 }
 
+/** The changes of one mutator. */
 export interface PluginChange {
   readonly plugin: string;
   /** JSON Patch for the object that the plugin received. */
   readonly patch: readonly PatchOperation[];
 }
 
+/** One call of `warn`, with the name of the plugin. */
 export interface PluginWarning {
   readonly plugin: string;
   readonly message: string;

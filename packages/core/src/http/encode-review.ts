@@ -1,6 +1,7 @@
 import type {
   AdmissionRequest,
   AdmissionResponse,
+  AdmissionReview,
   AdmissionReviewVersion,
   AdmissionStatus,
   StatusCause,
@@ -22,7 +23,10 @@ export function encodeReview(
 }
 
 /** Wraps the answer to an admission request in an AdmissionReview. */
-export function toAdmissionReview(apiVersion: AdmissionReviewVersion, response: AdmissionResponse) {
+export function toAdmissionReview(
+  apiVersion: AdmissionReviewVersion,
+  response: AdmissionResponse,
+): AdmissionReview {
   return { apiVersion, kind: "AdmissionReview", response };
 }
 

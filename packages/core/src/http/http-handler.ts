@@ -44,7 +44,7 @@ export function createHttpHandler(options: HttpHandlerOptions): HttpHandler {
   const answerReview = createReviewRoute(options);
   // The paths change while the server runs, so one route has them all.
   const reviews = new Router()
-    .all("{/*prefix}/:webhook", (ctx, next) => {
+    .all("{/*prefix}/{:webhook}", (ctx, next) => {
       const handler = findHandler(ctx.path);
       return handler === undefined ? next() : answerReview(ctx, handler);
     })

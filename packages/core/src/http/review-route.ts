@@ -5,7 +5,7 @@ import type { Context } from "koa";
 import type { Outcome } from "../admission/outcome.ts";
 import type { ReviewOptions } from "../admission/reviewer.ts";
 import { BadRequestError } from "../errors.ts";
-import type { AdmissionRequest } from "../k8s/admission-review.ts";
+import type { AdmissionRequest, AdmissionReview } from "../k8s/admission-review.ts";
 import { limitErrors, type Logger } from "../logger.ts";
 import { Buffers, DEFAULT_MAX_REQUEST_BYTES, readBody } from "./body.ts";
 import { decodeReview } from "./decode-review.ts";
@@ -31,7 +31,7 @@ export interface ReviewRouteOptions {
 interface Answer {
   readonly status: number;
   /** An AdmissionReview, or the text of an error. */
-  readonly body: ReturnType<typeof toAdmissionReview> | string;
+  readonly body: AdmissionReview | string;
 }
 
 /** Status that middleware sees if the client has closed its connection before the review. nginx logs the same. */

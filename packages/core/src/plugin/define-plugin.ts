@@ -326,8 +326,10 @@ export interface PluginDefinition<
  */
 type StateOf<State> = 0 extends 1 & State ? State : unknown extends State ? undefined : State;
 
+/** The `reads` of any plugin. */
 export type AnyReads = Reads<Record<string, unknown>>;
 
+/** A plugin's definition, without the types of its configuration, state and requests. */
 export interface AnyPluginDefinition {
   name: string;
   description?: string;

@@ -93,6 +93,7 @@ export interface ReconcileHook<Key extends ResourceKey, Config, State, Kept> {
   ): void | ReconcileResult | Promise<void | ReconcileResult>;
 }
 
+/** The `reconcile` part of any plugin. */
 export interface AnyReconcileHook {
   resource: string;
   watches?: Readonly<Record<string, MapFunc>>;

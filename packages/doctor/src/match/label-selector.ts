@@ -7,6 +7,7 @@ import { getPath, asObject, getLabels, asArray, asString, asStrings } from "../m
  */
 export type Selector = readonly Required<LabelRequirement>[];
 
+/** The labels of an object, by key. */
 export type Labels = Readonly<Record<string, string>>;
 
 /** Parses a Kubernetes LabelSelector with `matchLabels` and `matchExpressions`. Invalid requirements are left out. */

@@ -13,6 +13,7 @@ export interface HookRule extends AnyRule {
   readonly pointer: string;
 }
 
+/** A CEL expression that a request must match to reach the hook. */
 export interface MatchCondition {
   readonly name: string;
   readonly expression: string;
@@ -33,6 +34,7 @@ const LOOPBACK = /^(?:localhost|.*\.localhost|127(?:\.\d+){3}|\[?::1\]?|0\.0\.0\
 
 export const isLoopback = (hostname: string): boolean => LOOPBACK.test(hostname);
 
+/** The kind of the object that declares an admission hook. */
 export type HookKind =
   | "MutatingWebhookConfiguration"
   | "ValidatingWebhookConfiguration"

@@ -7,6 +7,7 @@ import { getPath, asObject, getLabels, asArray, asNumber, asString, asStrings } 
 /** Label that the API server sets on every namespace, with the namespace's name as its value (KEP-2161). */
 export const NAME_LABEL = "kubernetes.io/metadata.name";
 
+/** An object of the cluster, identified by its name. */
 export interface NamedObject {
   readonly kind: string;
   readonly namespace: string;

@@ -24,6 +24,7 @@ export { type CondaInstallation, installFromConda } from "./install-from-conda.t
 export type { ApiRequest, ApiResponse, KubectlOptions, KubectlResult } from "./kubectl.ts";
 export { type CachedPrograms, cachePrograms } from "./program-cache.ts";
 export {
+  type Plane,
   registerServer,
   registerWebhooks,
   type ServerRegistration,
@@ -36,3 +37,4 @@ export type {
   WebhookEntry,
   WebhookRegistration,
 } from "./webhook-configuration.ts";
+export type { Server, WebhookEndpoint } from "@gatewright/core";

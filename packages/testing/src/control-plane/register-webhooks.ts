@@ -15,7 +15,8 @@ import {
   webhookConfiguration,
 } from "./webhook-configuration.ts";
 
-type Plane = Pick<ControlPlane, "request">;
+/** The part of a control plane that sends requests to its API server. */
+export type Plane = Pick<ControlPlane, "request">;
 
 const phases: readonly Phase[] = ["mutate", "validate"];
 
