@@ -21,6 +21,7 @@ const ENTRIES = {
 
 /** Declarations that only compute other types. Users do not write their names. */
 const HELPERS: Record<string, string[]> = {
+  "create-gatewright": ["templates"],
   core: [
     "Advice",
     "brand",

@@ -1,3 +1,4 @@
+export type { AdmissionRequest, ServerOptions } from "@gatewright/core";
 export type {
   InspectorEvent,
   InspectorState,
