@@ -1,14 +1,16 @@
-/** Bundles the page of the inspector into `dist/page`: `node packages/inspector/build.ts`. */
-import { copyFileSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+/**
+ * Bundles the page of the inspector into `dist/page`: `node packages/inspector/build.ts`.
+ * The files become one module, so that the bundle of a server contains them.
+ */
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { basename, join } from "node:path";
 import { build } from "esbuild";
 import { readLicenses } from "./read-licenses.ts";
 
 const source = join(import.meta.dirname, "page");
 const target = join(import.meta.dirname, "dist/page");
 
-rmSync(target, { recursive: true, force: true });
-const { metafile } = await build({
+const { metafile, outputFiles } = await build({
   absWorkingDir: import.meta.dirname,
   entryPoints: ["page/main.tsx", "page/main.css"],
   outdir: target,
@@ -18,9 +20,21 @@ const { metafile } = await build({
   format: "esm",
   target: "es2023",
   metafile: true,
+  write: false,
   logLevel: "warning",
 });
-for (const file of ["index.html", "icon.svg"]) copyFileSync(join(source, file), join(target, file));
-
 const inputs = Object.keys(metafile.inputs).map((file) => join(import.meta.dirname, file));
-writeFileSync(join(target, "LICENSES.txt"), readLicenses(inputs));
+const licenses = readLicenses(inputs);
+const files = [
+  ...outputFiles.map(({ path, text }) => [basename(path), text]),
+  ...["index.html", "icon.svg"].map((name) => [name, readFileSync(join(source, name), "utf8")]),
+  ["LICENSES.txt", licenses],
+];
+
+rmSync(target, { recursive: true, force: true });
+mkdirSync(target, { recursive: true });
+writeFileSync(join(target, "LICENSES.txt"), licenses);
+writeFileSync(
+  join(target, "files.js"),
+  `export const pageFiles = new Map(${JSON.stringify(files)});\n`,
+);

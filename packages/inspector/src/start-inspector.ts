@@ -1,6 +1,5 @@
 import { randomUUID, timingSafeEqual } from "node:crypto";
 import { once } from "node:events";
-import { readdir, readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { extname } from "node:path";
@@ -64,8 +63,6 @@ const ALIVE_MS = 15_000;
 /** Maximum size of a request, in bytes. Recorded reviews are smaller. */
 const MAX_BODY = 4 * 2 ** 20;
 
-const PAGE = new URL("page/", import.meta.url);
-
 const HEADERS = {
   "Content-Security-Policy":
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self'; " +
@@ -82,8 +79,7 @@ export async function startInspector(options: InspectorOptions): Promise<Inspect
   const { store, port = 8400, token, getState } = options;
   const startedAt = new Date().toISOString();
   const pages = new Set<PassThrough>();
-  const contents = new Map<string, Buffer>();
-  for (const name of await readdir(PAGE)) contents.set(name, await readFile(new URL(name, PAGE)));
+  const { pageFiles } = await import("#page");
 
   const send = (page: PassThrough, event: InspectorEvent): void => {
     if (page.destroyed) return;
@@ -130,7 +126,7 @@ export async function startInspector(options: InspectorOptions): Promise<Inspect
   const files = new Router();
   files.get("/{:file}", (ctx, next) => {
     const name = ctx.params["file"] ?? "index.html";
-    const file = contents.get(name);
+    const file = pageFiles.get(name);
     if (file === undefined) return next();
     ctx.type = extname(name);
     ctx.body = file;

@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { InterceptingCall } from "@grpc/grpc-js";
 import { noop } from "cockatiel";
-import { Etcd3, GRPCUnavailableError, type IKeyValue, type IOptions } from "etcd3";
+import type { Etcd3, IKeyValue, IOptions } from "etcd3";
 import type { ClusterConfig } from "./config.ts";
 
 /** A member that has answered a linearizable read, so the cluster has a quorum. The ids are uint64, as decimal strings. */
@@ -33,6 +33,23 @@ export interface UnhealthyMember {
 export type Member = AnsweringMember | UnhealthyMember;
 
 /**
+ * Imports etcd3, which reads its `.proto` files from its own folder and so cannot run inside a bundle.
+ *
+ * @throws Error that names the bundler's setting
+ */
+export async function importEtcd3(): Promise<typeof import("etcd3")> {
+  try {
+    return await import("etcd3");
+  } catch (cause) {
+    throw new Error(
+      "cannot load the package etcd3, which cannot be bundled; mark it as external " +
+        "(esbuild: --external:etcd3), and install it beside the bundle",
+      { cause },
+    );
+  }
+}
+
+/**
  * Asks all members of an etcd cluster at the same time, and passes their answers to `use`. Each call opens new
  * connections and reads the files again, because addresses and certificates can change.
  *
@@ -43,6 +60,7 @@ export async function withMembers<T>(
   deadline: number,
   use: (members: readonly Member[]) => Promise<T>,
 ): Promise<T> {
+  const { Etcd3 } = await importEtcd3();
   const callMs = Math.min(2_000, (deadline - Date.now()) / 5);
   const clients: Etcd3[] = [];
 
@@ -134,6 +152,7 @@ async function ask(
   } catch (error) {
     const reason = describeError(error);
     if (id !== undefined) return { pod, id, problem: `has no quorum (${reason})` };
+    const { GRPCUnavailableError } = await importEtcd3();
     const isStopped = error instanceof GRPCUnavailableError && !/etcdserver/.test(error.message);
     return { pod, isStopped, problem: `does not answer (${reason})` };
   }

@@ -1,6 +1,6 @@
 import { definePlugin } from "@gatewright/core";
 import { type ClusterConfig, CONFIG } from "./config.ts";
-import { withMembers } from "./etcd.ts";
+import { importEtcd3, withMembers } from "./etcd.ts";
 import { reviewDeletion, toPod } from "./review-deletion.ts";
 
 /** Controllers that remove the Pods of deleted namespaces and nodes. */
@@ -26,7 +26,11 @@ export default definePlugin({
     },
   }),
   connects: ({ clusters }) => clusters.flatMap(({ members }) => Object.values(members)),
-  setup: () => ({ reviews: 0 }),
+  async setup() {
+    // A bundle without etcd3 must fail at its start, and not at the first deletion.
+    await importEtcd3();
+    return { reviews: 0 };
+  },
   validate: {
     // An eviction deletes the Pod without a DELETE request.
     on: { "v1/pods": ["DELETE"], "v1/pods/eviction": ["CREATE"] },

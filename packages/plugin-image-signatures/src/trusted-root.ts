@@ -1,10 +1,10 @@
 import { mkdtemp, readFile, rm } from "node:fs/promises";
-import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Logger } from "@gatewright/core";
 import { TrustedRoot } from "@sigstore/protobuf-specs";
+import seeds from "@sigstore/tuf/seeds.json" with { type: "json" };
 import { type TrustMaterial, toTrustMaterial } from "@sigstore/verify";
 import { type Config, needsPublicRoot } from "./config.ts";
 
@@ -16,7 +16,6 @@ const START_MS = 3_000;
 
 /** Returns the public trusted root that `@sigstore/tuf` had at its release. */
 export function readPackagedRoot(): TrustMaterial {
-  const seeds = createRequire(import.meta.url)("@sigstore/tuf/seeds.json");
   return parseRoot(Buffer.from(seeds[TUF_MIRROR].targets["trusted_root.json"], "base64"));
 }
 
