@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import type { IncomingMessage } from "node:http";
 import { request } from "node:https";
-import { basename, join } from "node:path";
+import { basename, join, resolve } from "node:path";
 import { json } from "node:stream/consumers";
 import type { AdmissionRequest } from "@gatewright/core";
 import { type EtcdCluster, startEtcd } from "@gatewright/test-infra";
@@ -14,7 +14,7 @@ import { type ControlPlane, freePorts } from "@gatewright/testing/control-plane"
 import { expect } from "chai";
 import { after, afterEach, before, describe, it } from "mocha";
 import { findSnippets } from "../../../scripts/snippets.ts";
-import { createFolder, type PackedProject } from "./packed-project.ts";
+import { createFolder, type PackedProject, registry } from "./packed-project.ts";
 
 const PAGE = "docs/build-tools.md";
 const snippets = findSnippets(PAGE, readFileSync(PAGE, "utf8"));
@@ -28,18 +28,8 @@ function findCommand(part: string): string {
   return found.join();
 }
 
-/** The packages that the page expects in the user's project. */
-const PACKAGES = [
-  "@gatewright/core",
-  "@gatewright/inspector",
-  "@gatewright/kubernetes",
-  "@gatewright/plugin-etcd-leader-guard",
-  "@gatewright/plugin-image-signatures",
-  "@gatewright/plugin-namespace-quota",
-  "@gatewright/plugin-namespace-tenancy",
-  "@gatewright/plugin-run-as-nonroot",
-  "@gatewright/policies",
-  "@gatewright/testing",
+/** The packages that a NestJS project already has. */
+const NEST_PACKAGES = [
   "@nestjs/common@11",
   "@nestjs/core@11",
   "@nestjs/platform-express@11",
@@ -91,7 +81,7 @@ function createFullServer(etcd: EtcdCluster): string {
     }, 0));`;
 }
 
-describe(`${PAGE}, with packages from a registry`, () => {
+describe(`${PAGE}, with the packed packages`, () => {
   let plane: ControlPlane;
   let project: PackedProject;
   let etcd: EtcdCluster;
@@ -120,9 +110,9 @@ describe(`${PAGE}, with packages from a registry`, () => {
     const started = spawn(process.execPath, [file], { cwd, env });
     child = started;
     let output = "";
-    await new Promise<void>((resolve, reject) => {
+    await new Promise<void>((onReady, reject) => {
       for (const stream of [started.stdout, started.stderr]) {
-        stream.on("data", (text) => ready.test((output += text)) && resolve());
+        stream.on("data", (text) => ready.test((output += text)) && onReady());
       }
       started.once("close", () => reject(new Error(output)));
     });
@@ -158,7 +148,11 @@ describe(`${PAGE}, with packages from a registry`, () => {
     const tools = commands.flatMap(
       (command) => /^npm install --save-dev (.*)/.exec(command)?.[1]?.split(" ") ?? [],
     );
-    await project.expectRun("npm", "install", ...PACKAGES, ...tools);
+    // npm's cache is by URL, so it has nothing for the test's registry with its random port.
+    project.env["npm_config_registry"] = process.env["npm_config_registry"];
+    project.env["npm_config_prefer_offline"] = "true";
+    const tarballs = registry.tarballs.map((tarball) => resolve(tarball));
+    await project.expectRun("npm", "install", ...tarballs, ...NEST_PACKAGES, ...tools);
 
     plane = await useControlPlane(import.meta.filename);
     etcd = await startEtcd({ members: 3 });
@@ -172,7 +166,14 @@ describe(`${PAGE}, with packages from a registry`, () => {
     const status = { phase: "Running", conditions: [{ type: "Ready", status: "True" }] };
     for (const { name } of etcd.members) {
       await kubectl(["create", "-f-"], createPod(name, { serviceAccountName: "etcd" }));
-      await kubectl(["patch", "pod", name, "--subresource=status", "-p", JSON.stringify({ status })]);
+      await kubectl([
+        "patch",
+        "pod",
+        name,
+        "--subresource=status",
+        "-p",
+        JSON.stringify({ status }),
+      ]);
     }
   });
   afterEach(async () => {
@@ -236,9 +237,14 @@ describe(`${PAGE}, with packages from a registry`, () => {
   it("reviews requests in a NestJS application with CommonJS", async () => {
     const folder = writeRecipe("nest", "commonjs", ["app.ts", "tsconfig.json"]);
     await runShell(findCommand("npx tsc"), "nest");
-    expect(readFileSync(join(folder, "dist/app.js"), "utf8")).to.include('require("@gatewright/core")');
+    expect(readFileSync(join(folder, "dist/app.js"), "utf8")).to.include(
+      'require("@gatewright/core")',
+    );
     // A server without the option `tls` writes a certificate for this machine.
-    const script = `require("@gatewright/core").createServer({ port: 0, webhooks: {} }).then(() => process.exit())`;
+    const script = `
+      const plugins = [require("./dist/no-host-network.js").default()];
+      const options = { port: 0, webhooks: { "pods.example.com": { plugins } } };
+      require("@gatewright/core").createServer(options).then(() => process.exit());`;
     await runShell(`node -e '${script}' && cp .gatewright/tls.* .`, "nest");
     await expectHostNetworkDenied(await start(folder, "dist/app.js", /successfully started/));
   });
@@ -246,7 +252,7 @@ describe(`${PAGE}, with packages from a registry`, () => {
   it("runs PluginTester in vitest", async () => {
     writeRecipe("vitest", "module", ["no-host-network.test.ts"]);
     const output = await runShell(`NO_COLOR=1 ${findCommand("npx vitest")}`, "vitest");
-    expect(output).to.match(/Tests +2 passed/);
+    expect(output).to.match(/Tests +3 passed/);
   });
 
   for (const version of [30, 29]) {
@@ -255,7 +261,7 @@ describe(`${PAGE}, with packages from a registry`, () => {
       expect(await runShell("npx jest --version")).to.match(new RegExp(`^${version}\\.`));
       for (const type of ["module", "commonjs"] as const) {
         writeRecipe("jest", type, ["no-host-network.test.ts", "jest.config.json"]);
-        expect(await runShell(findCommand("npx jest"), "jest")).to.match(/Tests: +2 passed/);
+        expect(await runShell(findCommand("npx jest"), "jest")).to.match(/Tests: +3 passed/);
       }
     });
   }
