@@ -215,7 +215,7 @@ describe(`${PAGE}, with the packed packages`, () => {
         expect(deletion?.status?.message).to.match(/First transfer the leadership to etcd-\d/);
         const pod = creates(createPod("web"));
         const signed = await review("mutate/signatures.example.com", pod);
-        expect(signed?.status?.message).to.include("ECONNREFUSED");
+        expect(signed?.status?.message).to.match(/cannot check.*127\.0\.0\.1:1/);
         expect(await review("mutate/nonroot.example.com", pod)).to.have.property("patch");
         expect(await review("validate/tags.example.com", pod)).to.include({ allowed: false });
 
