@@ -41,6 +41,8 @@ function packageRules(): IForbiddenRuleType[] {
       path: "^(?:packages|examples|e2e|bench|scripts|test-infra)/",
       pathNot: [
         `^packages/${escape(name)}/src/`,
+        // The build of the inspector writes its page as a module.
+        `^packages/${escape(name)}/dist/page/`,
         ...allowed.map((other) => `^packages/${escape(other)}/`),
       ],
     },
