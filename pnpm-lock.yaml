@@ -250,6 +250,9 @@ importers:
       import-meta-resolve:
         specifier: ^4.2.0
         version: 4.2.0
+      koa:
+        specifier: ^3.3.0
+        version: 3.3.0
       yaml:
         specifier: ^2.9.1
         version: 2.9.1
@@ -275,6 +278,9 @@ importers:
       '@microsoft/jest-sarif':
         specifier: 1.0.0-beta.0
         version: 1.0.0-beta.0
+      '@types/koa':
+        specifier: 3.0.3
+        version: 3.0.3
       '@types/ws':
         specifier: 8.18.1
         version: 8.18.1

@@ -2,7 +2,8 @@ import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import type { ClusterConnection } from "@gatewright/core";
 import type { Command } from "commander";
-import { readServerNames } from "./config-file/server-names.ts";
+import { DEFAULT_CONFIG, findConfig } from "./config-file/find-config.ts";
+import { readServerNames, type ServerNames } from "./config-file/server-names.ts";
 import { type Print, withProgress } from "./terminal/progress.ts";
 import type { Terminal } from "./terminal/terminal.ts";
 
@@ -29,7 +30,10 @@ export interface ServerSelection extends ClusterOptions {
 
 export function addServerOptions(command: Command): Command {
   command
-    .option("-c, --config <file>", `the configuration file; by default ${CONFIG}, if it exists`)
+    .option(
+      "-c, --config <file>",
+      `the configuration file; by default ${DEFAULT_CONFIG}, if it exists`,
+    )
     .option(
       "-n, --namespace <namespace>",
       `namespace of the server; by default that of the file, or ${DEFAULT_NAMESPACE}`,
@@ -41,21 +45,21 @@ export function addServerOptions(command: Command): Command {
   return addClusterOptions(command);
 }
 
-const CONFIG = "gatewright.yaml";
-
 /** Adds the names in the configuration file to the options. Given options take precedence. */
 export async function selectServer<T extends ServerSelection>(
   terminal: Pick<Terminal, "cwd">,
   options: T,
 ): Promise<T & { name: string; namespace: string; inspectorPort: number }> {
-  // In an outage, the user can be in any folder.
-  const isMissing = options.config === undefined && !existsSync(resolve(terminal.cwd, CONFIG));
-  const { deployment, inspector } = isMissing
-    ? {}
-    : await readServerNames(terminal, options.config ?? CONFIG).catch((error: unknown) => {
-        if (options.config === undefined && options.name && options.namespace) return {};
-        throw error;
-      });
+  const read = async (): Promise<ServerNames> => {
+    const config = options.config ?? findConfig(terminal.cwd);
+    // In an outage, the user can be in any folder.
+    const isMissing = options.config === undefined && !existsSync(resolve(terminal.cwd, config));
+    return isMissing ? {} : readServerNames(terminal, config);
+  };
+  const { deployment, inspector } = await read().catch((error: unknown): ServerNames => {
+    if (options.config === undefined && options.name && options.namespace) return {};
+    throw error;
+  });
   return {
     name: deployment?.name ?? "gatewright",
     namespace: deployment?.namespace ?? DEFAULT_NAMESPACE,

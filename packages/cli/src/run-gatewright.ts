@@ -1,4 +1,5 @@
 import { certsCommand } from "./certs/command.ts";
+import { findConfig } from "./config-file/find-config.ts";
 import { devCommand } from "./dev/command.ts";
 import { doctorCommand } from "./doctor/command.ts";
 import { inspectCommand } from "./inspect/command.ts";
@@ -44,6 +45,12 @@ export async function runGatewright(
     const program = createProgram(plain, commands);
     program.hook("preAction", async (_program, command) => {
       if (command.getOptionValue("config") === undefined) return;
+      // In an outage, `unregister --name` must work in any folder.
+      const isNamed =
+        command.name() === "unregister" && command.getOptionValue("name") !== undefined;
+      if (command.getOptionValueSource("config") === "default" && !isNamed) {
+        command.setOptionValueWithSource("config", findConfig(terminal.cwd), "default");
+      }
       const { nameSlowPlugins } = await import("./config-file/name-slow-plugins.ts");
       stopNaming = nameSlowPlugins();
     });

@@ -1,7 +1,7 @@
-import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { type ClusterConnection, ClusterError, type KubernetesObject } from "@gatewright/core";
 import { getPlural } from "@gatewright/core/internal";
+import { findConfig } from "../config-file/find-config.ts";
 import { inspectConfigFile } from "../config-file/load-config-file.ts";
 import { readServerNames } from "../config-file/server-names.ts";
 import { objectLabels } from "../manifests/manifest.ts";
@@ -47,14 +47,16 @@ export async function listInstalled(connection: ClusterConnection, name: string)
 export async function readStatusWithPolicies(
   terminal: Pick<Terminal, "cwd">,
   connection: ClusterConnection,
-  { name, config = "gatewright.yaml" }: { readonly name: string; readonly config?: string },
+  { name, config: given }: { readonly name: string; readonly config?: string },
   readServer: () => Promise<StatusRow[]>,
 ): Promise<StatusRow[]> {
-  const path = resolve(terminal.cwd, config);
+  const read = async () => {
+    const config = given ?? findConfig(terminal.cwd);
+    return { config, found: await readServerNames(terminal, config) };
+  };
   // The status of the server must not depend on a valid file, or on its plugins.
-  const found = existsSync(path)
-    ? await readServerNames(terminal, config).catch(() => {})
-    : undefined;
+  const { config, found } = await read().catch(() => ({ config: "", found: undefined }));
+  const path = resolve(terminal.cwd, config);
   // With --name, the file in this folder can belong to another installation.
   const file = (found?.deployment?.name ?? "gatewright") === name ? found : undefined;
   const places = Object.values(file?.webhooks ?? {})

@@ -108,7 +108,7 @@ function describeImportError(specifier: string, error: unknown): ImportProblem {
 }
 
 /** Imports a module. Adds the place of a syntax error to its stack, as Node does only at the end of a program. */
-async function importUrl(url: string): Promise<unknown> {
+export async function importUrl(url: string): Promise<unknown> {
   try {
     return await import(url);
   } catch (error) {

@@ -1,6 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { ConfigurationError, type ServerOptions } from "@gatewright/core";
+import { isModule } from "./find-config.ts";
 import type { InspectedConfigFile, InspectOptions } from "./parse-config.ts";
 
 /** Options of `loadConfigFile`: a function that imports the plugins' packages. */
@@ -14,7 +15,7 @@ export interface LoadConfigOptions {
 }
 
 /**
- * Reads a YAML configuration file, imports its plugins, and returns the options for `createServer`. Plugins and
+ * Reads a configuration file (YAML, or a module with `defineConfig`), imports its plugins, and returns the options for `createServer`. Plugins and
  * relative paths are resolved from the file's folder. `gatewright.schema.json` describes each key. Plugins with
  * `runs: api-server` run only for `reports`.
  *
@@ -28,19 +29,8 @@ export async function loadConfigFile(
   options: LoadConfigOptions = {},
 ): Promise<ServerOptions> {
   const inspected = await inspectConfigFile(path, { env: process.env, ...options });
-  const { file, registration } = inspected;
-  let loaded = requireServer(inspected);
-  if (file.reports !== undefined) {
-    const { withReports } = await import("../reports/with-reports.ts");
-    loaded = withReports(loaded, {
-      ...file.reports,
-      registration,
-      webhooks: inspected.options.webhooks,
-    });
-  }
-  if (file.inspector === undefined) return loaded;
-  const { withInspector } = await import("@gatewright/inspector");
-  return withInspector(loaded, file.inspector.port);
+  const { withFeatures } = await import("./with-features.ts");
+  return withFeatures(requireServer(inspected), inspected.file, inspected.options.webhooks);
 }
 
 /**
@@ -69,10 +59,10 @@ export async function inspectConfigFile(
   options: InspectOptions = {},
 ): Promise<InspectedConfigFile> {
   const named = path instanceof URL ? fileURLToPath(path) : path;
-  const text = await readConfigFile(named);
   // Commands that read no configuration file start faster without these modules.
-  const { parseConfig } = await import("./parse-config.ts");
-  return parseConfig(text, named, options);
+  const { inspectModule, parseConfig } = await import("./parse-config.ts");
+  if (isModule(named)) return inspectModule(named, options);
+  return parseConfig(await readConfigFile(named), named, options);
 }
 
 /**

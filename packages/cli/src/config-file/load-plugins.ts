@@ -1,6 +1,7 @@
 import { parse } from "node:path";
 import {
   ConfigurationError,
+  type Plugin,
   type PluginEntry,
   type ServerOptions,
   type WebhookOptions,
@@ -14,7 +15,7 @@ import {
   silentLogger,
   toJsonPointer,
 } from "@gatewright/core/internal";
-import { importPlugin, type PluginSource } from "./import-plugin.ts";
+import type { ImportProblem } from "./import-plugin.ts";
 
 /** A plugin in a configuration file. */
 export interface FileEntry {
@@ -35,6 +36,13 @@ export interface FileWebhooks {
   readonly issues: readonly ConfigurationIssue[];
 }
 
+/** Returns the plugin of the entry at `pointer`, from the entry's keys `plugin` and `config`. */
+export type LoadPlugin = (
+  specifier: string,
+  config: unknown,
+  pointer: string,
+) => Promise<Plugin | ImportProblem>;
+
 /**
  * Imports the plugins of a configuration file, and replaces their names by the plugins. Checks the webhooks, the plugins
  * and their configurations, as `createServer` does.
@@ -43,7 +51,7 @@ export interface FileWebhooks {
  */
 export async function loadFileWebhooks(
   file: unknown,
-  source: PluginSource,
+  load: LoadPlugin,
   skip: readonly string[] = [],
 ): Promise<FileWebhooks> {
   const { webhooks: listed, cluster } = isRecord(file) ? file : {};
@@ -65,7 +73,7 @@ export async function loadFileWebhooks(
     if (typeof specifier !== "string" || specifier === "") return undefined;
     // The package of a skipped plugin can be missing on this machine.
     if (isSkipped(specifier, parse(specifier).name)) return undefined;
-    const plugin = await importPlugin(specifier, config, source);
+    const plugin = await load(specifier, config, pointer);
     if ("code" in plugin) {
       issues.push({ ...plugin, pointer: `${pointer}/plugin` });
       return undefined;

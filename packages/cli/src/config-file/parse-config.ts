@@ -1,9 +1,13 @@
-import { resolve } from "node:path";
-import { ConfigurationError, type ServerOptions } from "@gatewright/core";
-import { type ConfigurationIssue, createIssue, validateSchema } from "@gatewright/core/internal";
-import type { PluginSource } from "./import-plugin.ts";
-import { type FileEntry, joinEntries, loadFileWebhooks } from "./load-plugins.ts";
+import { dirname, resolve } from "node:path";
+import { ConfigurationError, type Plugin, type ServerOptions } from "@gatewright/core";
+import { type ConfigurationIssue, toJsonPointer, validateSchema } from "@gatewright/core/internal";
+import { findContradictions, withDefaults } from "./check-config.ts";
+import type { CodeOptions } from "./define-config.ts";
+import { importConfig } from "./import-config.ts";
+import { importPlugin, type PluginSource } from "./import-plugin.ts";
+import { type FileEntry, joinEntries, type LoadPlugin, loadFileWebhooks } from "./load-plugins.ts";
 import { type Environment, parseYaml } from "./parse-yaml.ts";
+import { findPolicy } from "./policies.ts";
 import { type ConfigFile, configFileSchema } from "./schema.ts";
 import {
   certificateSettings,
@@ -14,11 +18,11 @@ import {
 
 /** The result of `inspectConfigFile`: the content of a configuration file, and the options for `createServer`. */
 export interface InspectedConfigFile {
-  /** The text of the file. */
-  readonly text: string;
+  /** The text of a YAML file. Undefined for a module, which is part of the server's image. */
+  readonly text: string | undefined;
   /** The absolute path of the file. */
   readonly path: string;
-  /** The checked content, without defaults. */
+  /** The checked content, with only the defaults of `withDefaults`. For a module, plugins have no `config` here. */
   readonly file: ConfigFile;
   /** The options of `createServer` with all plugins, for commands that review objects themselves. */
   readonly options: ServerOptions;
@@ -50,7 +54,7 @@ export interface InspectOptions {
 export async function parseConfig(
   text: string,
   named: string,
-  { importPlugin, env, skip = [] }: InspectOptions = {},
+  { importPlugin: importPackage, env, skip = [] }: InspectOptions = {},
 ): Promise<InspectedConfigFile> {
   const parsed = await parseYaml(text, env);
   if (parsed.value === undefined) throw new ConfigurationError(parsed.issues, named);
@@ -59,53 +63,80 @@ export async function parseConfig(
       "is empty; the minimum is: webhooks: { pods.example.com: { plugins: [{ plugin: … }] } }";
     throw new ConfigurationError([{ code: "GW_CONFIG_INVALID", pointer: "", message }], named);
   }
+  const source = { file: resolve(named), importPlugin: importPackage };
+  const load: LoadPlugin = (specifier, config) => importPlugin(specifier, config, source);
+  const value = withDefaults(parsed.value);
+  return inspect(named, { text, value, load, code: {}, locate: parsed.locate }, skip);
+}
+
+/**
+ * Imports a configuration module, and checks everything.
+ *
+ * @throws ConfigurationError with all mistakes
+ */
+export async function inspectModule(
+  named: string,
+  { skip = [] }: InspectOptions = {},
+): Promise<InspectedConfigFile> {
+  const { file, plugins, code } = await importConfig(named);
+  const webhooks: Record<string, object> = {};
+  for (const [name, webhook] of Object.entries(file.webhooks)) {
+    const entries = webhook.plugins.map(async (entry, index) => {
+      const plugin = plugins.get(toJsonPointer("webhooks", name, "plugins", index)) as Plugin;
+      return { ...entry, plugin: (await findPolicy(plugin)) ?? entry.plugin };
+    });
+    webhooks[name] = { ...webhook, plugins: await Promise.all(entries) };
+  }
+  const load: LoadPlugin = async (_name, _config, pointer) => plugins.get(pointer) as Plugin;
+  const value = { ...file, webhooks };
+  return inspect(named, { text: undefined, value, load, code, locate: (issue) => issue }, skip);
+}
+
+/** A configuration from YAML or from a module, before the checks. */
+interface Source extends Pick<InspectedConfigFile, "text" | "locate"> {
+  readonly value: unknown;
+  readonly load: LoadPlugin;
+  readonly code: CodeOptions;
+}
+
+async function inspect(
+  named: string,
+  { text, value, load, code, locate }: Source,
+  skip: readonly string[],
+): Promise<InspectedConfigFile> {
   const path = resolve(named);
-  const source = { file: path, importPlugin };
-  const { entries, issues } = await loadFileWebhooks(parsed.value, source, skip);
-  const found = validateSchema(configFileSchema, parsed.value, "");
+  const { entries, issues } = await loadFileWebhooks(value, load, skip);
+  const found = validateSchema(configFileSchema, value, "").map(explainCodeOption);
   const reported = new Set(found.map(({ pointer }) => pointer));
   found.push(...issues.filter(({ pointer }) => !reported.has(pointer)));
-  if (found.length === 0) found.push(...findContradictions(parsed.value as ConfigFile));
+  const file = value as ConfigFile;
+  if (found.length === 0) found.push(...findContradictions(file));
   if (found.length === 0 && entries.some(({ inApiServer }) => inApiServer)) {
     const { findApiServerIssues } = await import("../api-server/find-issues.ts");
     found.push(...(await findApiServerIssues(entries)));
   }
-  if (found.length > 0) {
-    throw new ConfigurationError(found.map(parsed.locate).toSorted(byPlace), named);
-  }
-  const file = parsed.value as ConfigFile;
+  if (found.length > 0) throw new ConfigurationError(found.map(locate).toSorted(byPlace), named);
+  const toOptions = (selected: readonly FileEntry[]) => ({
+    ...toServerOptions(file, joinEntries(selected), dirname(path)),
+    ...code,
+  });
   const served = entries.filter(({ inApiServer }) => !inApiServer);
   return {
     text,
     path,
     file,
-    options: toServerOptions(file, joinEntries(entries), path),
-    server: served.length === 0 ? undefined : toServerOptions(file, joinEntries(served), path),
+    options: toOptions(entries),
+    server: served.length === 0 ? undefined : toOptions(served),
     entries,
     registration: registrationSettings(file),
     secretName: certificateSettings(file)?.secret.name,
-    locate: parsed.locate,
+    locate,
   };
 }
 
-/** Finds settings that do not fit together. */
-function* findContradictions({
-  cluster,
-  registration,
-  reports,
-  tls,
-}: ConfigFile): Generator<ConfigurationIssue> {
-  if (cluster === undefined) {
-    const message = "needs a cluster: add cluster: {} to the file";
-    if (tls?.secret !== undefined) yield createIssue("/tls/secret", message);
-    if (registration !== undefined) yield createIssue("/registration", message);
-    if (reports !== undefined) yield createIssue("/reports", message);
-  } else if (cluster.inCluster === true && (cluster.kubeconfig ?? cluster.context) !== undefined) {
-    yield createIssue("/cluster/inCluster", "cannot be true if kubeconfig or context is set");
-  }
-  if (registration?.url !== undefined && registration.service !== undefined) {
-    yield createIssue("/registration/service", "cannot be set together with url");
-  }
+function explainCodeOption(issue: ConfigurationIssue): ConfigurationIssue {
+  if (!/^\/(?:middleware|aroundReview|aroundHandler|onStart)$/.test(issue.pointer)) return issue;
+  return { ...issue, message: "is code, which YAML cannot contain: use gatewright.config.ts" };
 }
 
 function byPlace(a: ConfigurationIssue, b: ConfigurationIssue): number {

@@ -1,6 +1,7 @@
 import { resolve } from "node:path";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import { readInputFile, type Terminal } from "../terminal/terminal.ts";
+import { isModule } from "./find-config.ts";
 import { replaceVariables } from "./parse-yaml.ts";
 
 /** Fields of a configuration file with which commands find a server and its objects. */
@@ -13,18 +14,25 @@ export interface ServerNames {
     url?: string;
   } | null;
   tls?: { secret?: { name?: string } | null } | null;
-  webhooks?: Record<string, { plugins?: ({ runs?: string } | null)[] } | null> | null;
+  webhooks?: Record<string, { plugins?: readonly ({ runs?: string } | null)[] } | null> | null;
 }
 
 /**
- * Reads the names of a server's objects from a configuration file, even if other settings in this file are invalid.
+ * Reads the names of a server's objects from a configuration file, even if other settings in a YAML file are invalid.
  *
- * @throws CommandError if the file cannot be read or is not YAML
+ * @throws CommandError if the file cannot be read, parsed or imported
  */
 export async function readServerNames(
   { cwd }: Pick<Terminal, "cwd">,
   config: string,
 ): Promise<ServerNames> {
+  if (isModule(config)) {
+    const { importConfig } = await import("./import-config.ts");
+    const { file } = await importConfig(resolve(cwd, config)).catch((error: Error) => {
+      throw new CommandError(error.message, exitCodes.wrongUsage);
+    });
+    return file;
+  }
   const yaml = await import("yaml");
   const text = await readInputFile(resolve(cwd, config), config);
   try {

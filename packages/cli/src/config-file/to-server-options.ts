@@ -1,4 +1,4 @@
-import { dirname, resolve } from "node:path";
+import { resolve } from "node:path";
 import type { ClusterConnection, ServerOptions } from "@gatewright/core";
 import type {
   CertificateFiles,
@@ -13,17 +13,16 @@ import type { ConfigFile } from "./schema.ts";
  * Converts the content of a configuration file to the options for `createServer`, with absolute paths.
  *
  * @param webhooks - the file's webhooks with the imported plugins
- * @param path - the absolute path of the file
+ * @param folder - the folder in which relative paths start
  */
 export function toServerOptions(
   file: ConfigFile,
   webhooks: ServerOptions["webhooks"],
-  path: string,
+  folder: string,
 ): ServerOptions {
   const { webhooks: _webhooks, tls, cluster, registration, ...others } = file;
   const { apiVersion: _apiVersion, kind: _kind, deployment: _deployment, ...served } = others;
   const { inspector: _inspector, reports: _reports, ...rest } = served;
-  const folder = dirname(path);
   return {
     ...rest,
     ...(tls === undefined ? {} : { tls: toCertificateOptions({ ...file, tls }, folder) }),

@@ -21,6 +21,7 @@ import {
 import { createLogger, logUncaughtErrors, onPluginCode } from "@gatewright/core/internal";
 import { type RecordedReview, recordReviews } from "@gatewright/inspector";
 import { connectCluster } from "@gatewright/kubernetes";
+import Koa from "koa";
 import { inspectConfigFile } from "../config-file/load-config-file.ts";
 import type { DevCluster } from "./open-cluster.ts";
 import { rememberPlugin, startWatchdog } from "./watchdog.ts";
@@ -92,7 +93,7 @@ async function load(message: LoadMessage): Promise<void> {
     importPlugin: (name) => import(name),
     ...{ env: process.env, skip },
   });
-  const { leaderElection, maxRequestBytes } = options;
+  const { leaderElection, maxRequestBytes, aroundReview, aroundHandler, middleware = [] } = options;
   const log = withoutReviews(createLogger("warn"));
   logUncaughtErrors(log);
   const webhooks = await createWebhooks(
@@ -105,17 +106,22 @@ async function load(message: LoadMessage): Promise<void> {
         ...(reconciles && options.events === true && { events: true }),
         ...(leaderElection !== undefined && { leaderElection }),
         ...(maxRequestBytes !== undefined && { maxRequestBytes }),
+        ...(aroundReview !== undefined && { aroundReview }),
+        ...(aroundHandler !== undefined && { aroundHandler }),
       },
       (review) => send({ type: "review", review }),
       (review) => send({ type: "started", review }),
     ),
   );
   onPluginCode(rememberPlugin);
+  const app = new Koa();
+  for (const handler of [...middleware, webhooks.koaMiddleware]) app.use(handler);
+  const answer = app.callback();
   const server = createServer((request, response) => {
     const { url = "" } = request;
     if (!url.startsWith(`${secretPath}/`)) return void response.writeHead(404).end();
     request.url = url.slice(secretPath.length);
-    webhooks.nodeHandler(request, response);
+    void answer(request, response);
   });
   const review = async ({ path, request }: Extract<ToWorker, { type: "review" }>) => {
     try {

@@ -42,8 +42,10 @@ export interface Installation
         readonly egress: readonly object[];
       }
     | undefined;
-  /** The unchanged text of the configuration file. */
-  readonly configText: string;
+  /** The unchanged text of a YAML file. Undefined for a module: the image contains it, and there is no ConfigMap. */
+  readonly configText: string | undefined;
+  /** The namespace that the configuration names. Undefined if the server can run in any namespace. */
+  readonly fixedNamespace?: string | undefined;
   /** Texts of the plugin files in the configuration file's folder, by file name. */
   readonly pluginFiles?: Readonly<Record<string, string>>;
   /**

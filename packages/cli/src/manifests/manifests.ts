@@ -15,14 +15,14 @@ import { serviceMonitorObject, serviceObject } from "./objects/service.ts";
  * configurations are created later, by the server or by `gatewright register`.
  */
 export function manifests(installation: Installation): ManifestObject[] {
-  const { issuerRef, networkPolicy, serviceMonitor, prometheusRule, grafanaDashboard } =
+  const { configText, issuerRef, networkPolicy, serviceMonitor, prometheusRule, grafanaDashboard } =
     installation;
   return [
     namespaceObject(installation),
     resourceQuotaObject(installation),
     serviceAccountObject(installation),
     ...rbacObjects(installation),
-    configMapObject(installation),
+    configText === undefined ? undefined : configMapObject(installation, configText),
     issuerRef && certificateObject(installation, issuerRef),
     serviceObject(installation),
     podDisruptionBudgetObject(installation),

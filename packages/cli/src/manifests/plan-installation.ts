@@ -12,7 +12,6 @@ import { asObject } from "@gatewright/doctor/model";
 import { createAdmissionPolicies } from "../api-server/admission-policies.ts";
 import { inspectConfigFile } from "../config-file/load-config-file.ts";
 import type { InspectedConfigFile } from "../config-file/parse-config.ts";
-import type { ConfigFile } from "../config-file/schema.ts";
 import { DEFAULT_NAMESPACE } from "../cluster.ts";
 import { PUBLISHED_IMAGE } from "../distribution.ts";
 import { shellQuote } from "../terminal/output.ts";
@@ -65,7 +64,7 @@ export async function planInstallation(
       .map(inspected.locate)
       .map(
         ({ line, column, pointer, message }) =>
-          `${config}:${line}:${column}: ${pointer}: warning: ${message}`,
+          `${line === undefined ? config : `${config}:${line}:${column}`}: ${pointer}: warning: ${message}`,
       );
   const file = shellQuote(basename(config));
   const heading = [
@@ -84,7 +83,7 @@ export async function planInstallation(
     }
     return { installation: undefined, policies, heading, warnings: format(ofPolicies) };
   }
-  const named = image ?? inspected.file.deployment?.image ?? getPublishedImage(inspected.file);
+  const named = image ?? inspected.file.deployment?.image ?? getPublishedImage(inspected);
   const { errors, warnings } = checkInstallation(inspected.file, named);
   if (errors.length > 0 || named === undefined) {
     throw new ConfigurationError(errors.map(inspected.locate), config);
@@ -108,8 +107,8 @@ export async function planInstallation(
  * Returns the published image of this version. Returns undefined if there is none, or if a plugin needs another image.
  * The published one contains only Gatewright's own packages.
  */
-function getPublishedImage({ webhooks }: ConfigFile): string | undefined {
-  if (PUBLISHED_IMAGE === undefined) return undefined;
+function getPublishedImage({ text, file: { webhooks } }: InspectedConfigFile): string | undefined {
+  if (PUBLISHED_IMAGE === undefined || text === undefined) return undefined;
   const plugins = Object.values(webhooks).flatMap((webhook) => webhook.plugins);
   const isIncluded = (plugin: string) => plugin.startsWith("@gatewright/") || isBeside(plugin);
   const image = `${PUBLISHED_IMAGE}:${version()}`;
@@ -118,7 +117,7 @@ function getPublishedImage({ webhooks }: ConfigFile): string | undefined {
 
 function getHeading(
   file: string,
-  { registers, name, namespace, networkPolicy, env, volumes }: Installation,
+  { registers, name, namespace, networkPolicy, env, volumes, configText }: Installation,
 ): string {
   const registration = registers
     ? "These manifests have no webhook configurations: the server registers its webhooks when all replicas are ready."
@@ -142,7 +141,11 @@ function getHeading(
     needed.length === 0
       ? ""
       : `\nThe Pods start when these objects exist in the namespace ${namespace}: ${[...new Set(needed)].join(", ")}.`;
-  return `${registration}${missing}${callers}`;
+  const image =
+    configText === undefined
+      ? `\nThe image contains ${file}. After each change of that file, build an image with a new tag.`
+      : "";
+  return `${registration}${image}${missing}${callers}`;
 }
 
 /** Defaults for fields of `deployment` in the configuration file. */
@@ -200,8 +203,9 @@ export async function createInstallation(
     grafanaDashboard: labelled(deployment.grafanaDashboard, DASHBOARD_LABELS),
     networkPolicy: enabled ? { apiServer, ingress, egress } : undefined,
     configText: text,
+    fixedNamespace: file.deployment?.namespace,
     pluginFiles,
-    configMapName: getConfigMapName(deployment.name, text, pluginFiles),
+    configMapName: getConfigMapName(deployment.name, text ?? "", pluginFiles),
     port,
     metricsPort: file.metrics?.port,
     servicePort: registration.service?.port ?? 443,

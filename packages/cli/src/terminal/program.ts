@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { Command, InvalidArgumentError, Option } from "commander";
+import { DEFAULT_CONFIG } from "../config-file/find-config.ts";
 import type { Terminal } from "./terminal.ts";
 
 /** The subcommands, by their heading in `gatewright --help`. */
@@ -101,7 +102,10 @@ export function version(): string {
 }
 
 export function configOption(): Option {
-  return new Option("-c, --config <file>", "the configuration file").default("gatewright.yaml");
+  return new Option("-c, --config <file>", "the configuration file").default(
+    "gatewright.yaml",
+    DEFAULT_CONFIG,
+  );
 }
 
 /** Adds the value of an option that may be repeated to the earlier values. */

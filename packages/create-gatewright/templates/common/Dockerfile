@@ -7,8 +7,9 @@ FROM gcr.io/distroless/nodejs24-debian13:nonroot
 WORKDIR /app
 COPY --from=build --chown=0:0 /build ./
 ENV NODE_ENV=production
+# The root file system is read-only, and some libraries write temporary files.
+ENV TMPDIR=/dev/shm
 USER 65532:65532
-EXPOSE 8443
-ENTRYPOINT ["/nodejs/bin/node", "/app/node_modules/gatewright/dist/main.js"]
-# `gatewright manifests` mounts the configuration file there.
-CMD ["serve", "--config", "/etc/gatewright/config/gatewright.yaml"]
+EXPOSE 8443 9090
+ENTRYPOINT ["/nodejs/bin/node"]
+CMD ["main.ts"]

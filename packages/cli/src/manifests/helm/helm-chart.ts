@@ -3,7 +3,7 @@ import { comment, type Files, nameFiles } from "../files.ts";
 import type { Installation } from "../installation.ts";
 import { manifests } from "../manifests.ts";
 import { configMapPrefix } from "../objects/config-map.ts";
-import { helpersTemplate } from "./helpers-template.ts";
+import { helpersTemplate, moduleHelpersTemplate } from "./helpers-template.ts";
 import { notesTemplate } from "./notes-template.ts";
 import { objectsTemplate, PLACEHOLDERS } from "./objects-template.ts";
 
@@ -23,11 +23,13 @@ export function helmChart(
   version: string,
   policies: readonly string[] = [],
 ): Files {
-  const { namespace } = installation;
+  const { namespace, configText } = installation;
+  const hasConfig = configText !== undefined;
   const objects = manifests({
     ...installation,
     ...PLACEHOLDERS,
-    configText: "",
+    // A module is in the image, so the chart cannot change its webhooks.
+    ...(hasConfig ? { configText: "" } : { webhookNames: installation.webhookNames }),
     namespacedRules: installation.namespacedRules.map((rules) =>
       rules.namespace === namespace ? { ...rules, namespace: PLACEHOLDERS.namespace } : rules,
     ),
@@ -36,10 +38,18 @@ export function helmChart(
   return new Map([
     ["Chart.yaml", comment(heading) + yamlText(chart(installation, version))],
     ["values.yaml", valuesText(installation)],
-    ["values.schema.json", `${JSON.stringify(valuesSchema([...named.keys()]), null, 2)}\n`],
-    [CONFIG_FILE, installation.configText],
+    [
+      "values.schema.json",
+      `${JSON.stringify(valuesSchema([...named.keys()], hasConfig), null, 2)}\n`,
+    ],
+    ...(hasConfig ? [[CONFIG_FILE, configText] as const] : []),
     ...[...named].map(([file, object]) => [`objects/${file}`, yamlText(object)] as const),
-    ["templates/_helpers.tpl", helpersTemplate(CONFIG_FILE, policies)],
+    [
+      "templates/_helpers.tpl",
+      hasConfig
+        ? helpersTemplate(CONFIG_FILE, policies)
+        : moduleHelpersTemplate(installation.fixedNamespace),
+    ],
     ["templates/objects.yaml", objectsTemplate(configMapPrefix(installation.name))],
     ["templates/NOTES.txt", notesTemplate(installation)],
   ]);
@@ -58,18 +68,20 @@ function chart({ name }: Installation, version: string) {
   };
 }
 
-function valuesText({ image, replicas, resources }: Installation): string {
+const CONFIG_VALUE = `# The text of a configuration file, instead of gatewright.yaml in this chart. You can change the key webhooks here, and add
+# policies that do not read the cluster. For other changes, create the chart again.
+config: ""
+
+`;
+
+function valuesText({ image, replicas, resources, configText }: Installation): string {
   return `# The server's image, which contains the plugins.
 ${yamlText({ image })}
 # With only one, every restart is an outage. Use null with an autoscaler.
 ${yamlText({ replicas })}
 # Node's heap is 60 % of the memory limit.
 ${yamlText({ resources })}
-# The text of a configuration file, instead of gatewright.yaml in this chart. You can change the key webhooks here, and add
-# policies that do not read the cluster. For other changes, create the chart again.
-config: ""
-
-# Adds the release's Namespace to the objects. Use this only with helm template, because helm install needs an existing
+${configText === undefined ? "" : CONFIG_VALUE}# Adds the release's Namespace to the objects. Use this only with helm template, because helm install needs an existing
 # Namespace.
 createNamespace: false
 
@@ -80,7 +92,7 @@ patches: {}
 }
 
 /** Returns the content of `values.schema.json`, with which Helm checks the chart's values. */
-function valuesSchema(files: readonly string[]): object {
+function valuesSchema(files: readonly string[], hasConfig: boolean): object {
   const object = { type: "object" };
   const patches = files.map((file) => [file.replace(".yaml", ""), object]);
   return {
@@ -92,7 +104,7 @@ function valuesSchema(files: readonly string[]): object {
       image: { type: "string", minLength: 1 },
       replicas: { type: ["integer", "null"], minimum: 1 },
       resources: object,
-      config: { type: "string" },
+      ...(hasConfig && { config: { type: "string" } }),
       createNamespace: { type: "boolean" },
       patches: { ...object, additionalProperties: false, properties: Object.fromEntries(patches) },
       // Helm passes the value `global` to a chart that is a dependency of another chart.

@@ -43,7 +43,27 @@ export function helpersTemplate(file: string, policies: readonly string[]): stri
 {{- $names | uniq | sortAlpha | toJson -}}
 {{- end -}}
 
-{{- /* Node's heap gets 60 % of the container's memory limit. Without a limit, this is empty. */ -}}
+${HEAP}`;
+}
+
+/**
+ * Returns the file `templates/_helpers.tpl` of a chart whose image contains the configuration.
+ *
+ * @param namespace - the namespace that the configuration names
+ */
+export function moduleHelpersTemplate(namespace: string | undefined): string {
+  return `{{- define "gatewright.config" -}}
+{{- $namespace := "${namespace ?? ""}" | default .Release.Namespace -}}
+{{- if ne $namespace .Release.Namespace -}}
+{{- fail (printf "the configuration in the image has deployment.namespace: %v, but the release is in %s: install with --namespace %v" $namespace .Release.Namespace $namespace) -}}
+{{- end -}}
+webhooks: {}
+{{- end -}}
+
+${HEAP}`;
+}
+
+const HEAP = `{{- /* Node's heap gets 60 % of the container's memory limit. Without a limit, this is empty. */ -}}
 {{- define "gatewright.heapMebibytes" -}}
 {{- $memory := dig "limits" "memory" "" .Values.resources -}}
 {{- if not (kindIs "string" $memory) -}}
@@ -56,6 +76,5 @@ export function helpersTemplate(file: string, policies: readonly string[]): stri
 {{- end -}}
 {{- end -}}
 `;
-}
 
 const ANEW = "create the chart again with gatewright manifests -o helm";

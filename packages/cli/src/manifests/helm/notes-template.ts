@@ -1,7 +1,8 @@
 import type { Installation } from "../installation.ts";
 
 /** Returns the file `templates/NOTES.txt` of the Helm chart, which Helm prints after an installation. */
-export function notesTemplate({ name, registers, issuerRef }: Installation): string {
+export function notesTemplate({ name, registers, issuerRef, configText }: Installation): string {
+  const file = configText === undefined ? "gatewright.config.ts" : "gatewright.yaml";
   const parts = [
     `To wait for the server:
 
@@ -12,8 +13,8 @@ export function notesTemplate({ name, registers, issuerRef }: Installation): str
     kubectl get mutatingwebhookconfigurations,validatingwebhookconfigurations --selector app.kubernetes.io/managed-by=gatewright`
       : `Then register the webhooks, and unregister them before \`helm uninstall\`:
 
-    gatewright register --config gatewright.yaml
-    gatewright unregister --config gatewright.yaml`,
+    gatewright register --config ${file}
+    gatewright unregister --config ${file}`,
     ...(issuerRef === undefined
       ? []
       : ["The cluster needs cert-manager and the issuer of the configuration."]),

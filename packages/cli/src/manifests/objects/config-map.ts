@@ -12,14 +12,14 @@ const notPruned = {
 };
 
 /** Returns the ConfigMap that contains the configuration file and the plugin files in the same folder. */
-export function configMapObject(installation: Installation) {
+export function configMapObject(installation: Installation, configText: string) {
   const metadata = namespaced(installation, installation.configMapName);
   return {
     apiVersion: "v1",
     kind: "ConfigMap",
     metadata: { ...metadata, annotations: notPruned },
     immutable: true,
-    data: { [paths.configFile]: installation.configText, ...installation.pluginFiles },
+    data: { [paths.configFile]: configText, ...installation.pluginFiles },
   } as const satisfies ObjectToWrite<"v1/configmaps">;
 }
 

@@ -88,7 +88,10 @@ function createContainer(installation: Installation) {
     name: "gatewright",
     image,
     imagePullPolicy,
-    args: ["serve", "--config", `${paths.config}/${paths.configFile}`],
+    // With a module, the image's own command starts the server.
+    ...(installation.configText !== undefined && {
+      args: ["serve", "--config", `${paths.config}/${paths.configFile}`],
+    }),
     ...(env.length > 0 && { env }),
     ports: [
       { name: "https", containerPort: port, protocol: "TCP" as const },
@@ -124,13 +127,17 @@ function probe(path: string, times: Record<string, number>) {
   return { httpGet: { path, port: "https", scheme: "HTTPS" as const }, ...times };
 }
 
-function getVolumes({ name, configMapName, issuerRef, volumes }: Installation) {
+function getVolumes({ name, configText, configMapName, issuerRef, volumes }: Installation) {
   return [
-    {
-      name: "config",
-      mountPath: paths.config as string,
-      source: { configMap: { name: configMapName } },
-    },
+    ...(configText === undefined
+      ? []
+      : [
+          {
+            name: "config",
+            mountPath: paths.config as string,
+            source: { configMap: { name: configMapName } },
+          },
+        ]),
     ...(issuerRef === undefined
       ? []
       : [

@@ -30,38 +30,44 @@ const RETRY_MS = 120_000;
 const WORK_MS = 2;
 const PAUSE_MS = 8;
 
-/** Returns the options of a server whose leader reviews existing objects regularly, and writes reports about them. */
-export function withReports(options: ServerOptions, reports: ReportOptions): ServerOptions {
-  const onStart: ServerOptions["onStart"] = async (started) => {
-    const { log } = started;
-    const connection = await started.connection();
-    const { endpoints } = await describeServer({ webhooks: reports.webhooks });
-    const stop = await options.onStart?.(started);
-    const { deployment, namespace } = registrationSettings(reports.registration, connection);
-    const lease = runWithLease({
-      ...{ connection, log, name: getReportsName(deployment), task: "writing reports" },
-      ...{ namespace, ...options.leaderElection },
-      lead() {
-        const ending = new AbortController();
-        const running = runRounds(connection, { ...reports, endpoints, log }, ending.signal);
-        return {
-          end() {
-            ending.abort();
-            return running;
-          },
-        };
-      },
-    });
-    return async () => {
-      await lease.close();
-      await deleteUnusedRole(connection, deployment).then(
-        (isDeleted) => isDeleted && log.info("the option reports was removed; deleted the reports"),
-        (err: unknown) => log.debug({ err }, "cannot check whether the option reports was removed"),
-      );
-      await stop?.();
-    };
+/**
+ * Lets the server's leader review existing objects regularly, and write reports about them. Also calls the `onStart` of
+ * the options.
+ *
+ * @returns a function that ends both
+ */
+export async function startReports(
+  started: StartedPlugins,
+  options: ServerOptions,
+  reports: ReportOptions,
+): Promise<() => Promise<void>> {
+  const { log } = started;
+  const connection = await started.connection();
+  const { endpoints } = await describeServer({ webhooks: reports.webhooks });
+  const stop = await options.onStart?.(started);
+  const { deployment, namespace } = registrationSettings(reports.registration, connection);
+  const lease = runWithLease({
+    ...{ connection, log, name: getReportsName(deployment), task: "writing reports" },
+    ...{ namespace, ...options.leaderElection },
+    lead() {
+      const ending = new AbortController();
+      const running = runRounds(connection, { ...reports, endpoints, log }, ending.signal);
+      return {
+        end() {
+          ending.abort();
+          return running;
+        },
+      };
+    },
+  });
+  return async () => {
+    await lease.close();
+    await deleteUnusedRole(connection, deployment).then(
+      (isDeleted) => isDeleted && log.info("the option reports was removed; deleted the reports"),
+      (err: unknown) => log.debug({ err }, "cannot check whether the option reports was removed"),
+    );
+    await stop?.();
   };
-  return { ...options, onStart };
 }
 
 async function runRounds(

@@ -1,0 +1,15 @@
+FROM node:24-trixie-slim AS build
+WORKDIR /build
+COPY . .
+RUN npm ci --omit=dev
+
+FROM gcr.io/distroless/nodejs24-debian13:nonroot
+WORKDIR /app
+COPY --from=build --chown=0:0 /build ./
+ENV NODE_ENV=production
+# The root file system is read-only, and some libraries write temporary files.
+ENV TMPDIR=/dev/shm
+USER 65532:65532
+EXPOSE 8443 9090
+ENTRYPOINT ["/nodejs/bin/node"]
+CMD ["main.ts"]

@@ -1,0 +1,20 @@
+import { defineConfig } from "gatewright";
+import injectSidecar from "./src/inject-sidecar.ts";
+import { requestLog } from "./src/request-log.ts";
+import requiredLabels from "./src/required-labels.ts";
+
+const container = {
+  name: "log-shipper",
+  image: "fluent/fluent-bit:4.0",
+  volumeMounts: [{ name: "logs", mountPath: "/logs" }],
+};
+const volume = { name: "logs", emptyDir: {} };
+
+export default defineConfig({
+  webhooks: {
+    "policy.example.com": { plugins: [requiredLabels(), injectSidecar({ container, volume })] },
+  },
+  middleware: [requestLog],
+  metrics: { port: 9090 },
+  deployment: { name: "custom-webhook", namespace: "custom-webhook" },
+});

@@ -1,0 +1,4 @@
+import { serve } from "@gatewright/core";
+import config from "./gatewright.config.ts";
+
+await serve(config);
