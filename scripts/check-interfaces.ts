@@ -17,6 +17,8 @@ const ENTRIES = {
   gatewright: "cli/dist/index.d.ts",
   inspector: "inspector/dist/index.d.ts",
   "create-gatewright": "create-gatewright/dist/index.d.ts",
+  "gatewright-cli": "cli/dist/cli.d.ts",
+  "gatewright-config-file": "cli/dist/config-file.d.ts",
 };
 
 /** Declarations that only compute other types. Users do not write their names. */

@@ -15,7 +15,7 @@ import {
   registerServer,
 } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
-import { loadConfigFile } from "gatewright";
+import { loadConfigFile } from "gatewright/config-file";
 import { after, before, describe, it } from "mocha";
 import { findCommands } from "../../scripts/snippets.ts";
 import { gatewright } from "./plugins/gatewright-command.ts";
@@ -113,12 +113,17 @@ describe("the commands in Markdown files", () => {
     return { code, output };
   }
 
-  /** Creates the project of `npm create gatewright`, and adds the files that the pages name. */
+  /** Creates the project of `npm create gatewright` with YAML, the files that the pages name, and the example. */
   async function createProject(): Promise<void> {
     await run("create-gatewright my-policies", root);
     const { code, output } = await run(`
       ln -s ${resolve("e2e/node_modules")} ${resolve("examples")} .
       sed 's/"team-label"/"image-scanner"/' plugins/team-label.ts > plugins/image-scanner.ts
+      cp -r examples/custom-webhook ../custom-webhook
+      ln -s ${resolve("e2e/node_modules")} ../custom-webhook
+      rm gatewright.config.ts
+      printf '%s\\n' 'cluster: {}' 'metrics: { port: 9090 }' 'tls: { secret: {} }' 'registration: {}' 'webhooks:' \\
+        '  policies.example.com:' '    plugins:' '      - plugin: my-policies/team-label' > gatewright.yaml
       cp gatewright.yaml old.yaml
       printf '%s\\n' '      - plugin: my-policies/image-scanner' 'inspector: {}' \\
         'shutdown: { gracePeriodSeconds: 0 }' 'deployment: { image: registry.example.com/a:0 }' >> gatewright.yaml
@@ -208,9 +213,10 @@ describe("the commands in Markdown files", () => {
     }
   });
 
+  const isExample = (page: string) => page.startsWith("examples/custom-webhook/");
   const commands = Map.groupBy(
     found.filter((one) => !isName(one) && !isRepositoryScript(one)),
-    ({ command }) => toLocal(command),
+    ({ page, command }) => (isExample(page) ? "cd ../custom-webhook; " : "") + toLocal(command),
   );
   // Other commands need the installation.
   const getStage = (command: string) =>

@@ -56,8 +56,7 @@ describe("projects with the packages of a clone", () => {
       "moved",
       `mv ../labels/labels-0.0.1.tgz vendor
       npm install ./vendor/labels-0.0.1.tgz ./vendor/gatewright-plugin-run-as-nonroot.tgz
-      echo '      - plugin: "@gatewright/plugin-run-as-nonroot"' >> gatewright.yaml
-      sed 's|first/team-label|labels/team-label|' gatewright.yaml > both.yaml
+      echo 'webhooks: { a.example.com: { plugins: [{ plugin: labels/team-label }, { plugin: "@gatewright/plugin-run-as-nonroot" }] } }' > both.yaml
       npm ci`,
     );
     expectOnlyTarballs("moved");
@@ -66,11 +65,12 @@ describe("projects with the packages of a clone", () => {
   });
 
   it("install from the files that .dockerignore allows", async () => {
-    const allowed = read("moved/.dockerignore").match(/(?<=^!)[^/\n]+/gm) ?? [];
+    const listed = read("moved/.dockerignore").match(/(?<=^!)[^/\n]+/gm) ?? [];
+    const allowed = listed.filter((name) => fs.existsSync(join(root, "moved", name)));
     await sh("moved", `mkdir ../image && cp -r ${allowed.join(" ")} ../image`);
     await sh("image", "npm ci --omit=dev");
     const main = join(root, "image/node_modules/gatewright/dist/main.js");
-    const args = `manifests -c ../moved/gatewright.yaml --image a/b:1`;
+    const args = "manifests --image a/b:1";
     expect(await sh("image", `'${process.execPath}' '${main}' ${args}`)).to.include("image: a/b:1");
   });
 

@@ -1,8 +1,11 @@
-import { copyFileSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import { createFolder, type PackedProject, registry } from "./packed-project.ts";
+
+const toYaml = (plugin: string) =>
+  `deployment: {}\nwebhooks: { a.example.com: { plugins: [{ plugin: ${plugin} }] } }`;
 
 describe("npm create gatewright", () => {
   let project: PackedProject;
@@ -65,11 +68,11 @@ describe("npm create gatewright", () => {
     );
   });
 
-  it("creates a configuration file that also works in the image", async () => {
+  it("creates a project whose plugins a YAML file in a ConfigMap can name", async () => {
     // In a cluster, the configuration file is not in the folder of the plugins, which is the working directory.
     const config = resolve(project.folder, "../config/gatewright.yaml");
     mkdirSync(dirname(config));
-    copyFileSync(join(project.folder, "gatewright.yaml"), config);
+    writeFileSync(config, toYaml("project/team-label"));
     await expectManifests(config);
   });
 
@@ -83,7 +86,7 @@ describe("npm create gatewright", () => {
       const folder = await create(name, ...options);
       symlinkSync(join(project.folder, "node_modules"), join(folder, "node_modules"));
       await expectTestsToPass(folder);
-      await expectManifests(join(folder, "gatewright.yaml"));
+      await expectManifests(join(folder, "gatewright.config.ts"));
     });
   }
 
@@ -107,11 +110,11 @@ describe("npm create gatewright", () => {
     expect(await registry.publish(folder)).to.match(passed);
 
     await project.expectRun("npm", "install", "gatewright-plugin-labels");
-    const config = join(project.folder, "gatewright.yaml");
+    const config = join(project.folder, "gatewright.config.ts");
     const text = readFileSync(config, "utf8");
     writeFileSync(
       config,
-      text.replace(/plugin: .*/, "plugin: gatewright-plugin-labels/team-label"),
+      text.replace("./plugins/team-label.ts", "gatewright-plugin-labels/team-label"),
     );
     const object = { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "settings" } };
     writeFileSync(join(project.folder, "settings.json"), JSON.stringify(object));

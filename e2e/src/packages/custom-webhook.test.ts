@@ -33,7 +33,7 @@ describe("examples/custom-webhook, installed from a registry", () => {
     };
     const ours = Object.keys(lock.packages).filter((path) => path.includes("@gatewright/"));
     expect(ours).to.have.members(
-      ["core", "kubernetes", "kubernetes-types", "testing"].map(
+      ["core", "doctor", "inspector", "kubernetes", "kubernetes-types", "policies", "testing"].map(
         (name) => `node_modules/@gatewright/${name}`,
       ),
     );
@@ -58,6 +58,11 @@ describe("examples/custom-webhook, installed from a registry", () => {
 
   it("compiles with its own TypeScript", async () => {
     await project.expectRun("npm", "run", "check");
+  });
+
+  it("has manifests with its own names, and without a ConfigMap", async () => {
+    const output = await project.expectRun("npx", "gatewright", "manifests", "--image", "a/b:1");
+    expect(output).to.include("serviceAccountName: custom-webhook").and.not.include("ConfigMap");
   });
 
   it("passes its tests", async () => {

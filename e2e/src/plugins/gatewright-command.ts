@@ -1,5 +1,5 @@
 import { fileURLToPath } from "node:url";
-import { runGatewright } from "gatewright";
+import { runGatewright } from "gatewright/cli";
 import { createTestTerminal } from "../../../packages/cli/test/test-terminal.ts";
 
 /** Configuration that these suites install. */

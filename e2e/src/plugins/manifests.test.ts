@@ -8,7 +8,7 @@ import { certificatePolicyRules, registrationPolicyRules } from "@gatewright/kub
 import { rolloutRolePolicyRules } from "@gatewright/kubernetes/registration";
 import { type ControlPlane, findControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
-import { loadConfigFile } from "gatewright";
+import { loadConfigFile } from "gatewright/config-file";
 import { after, before, describe, it } from "mocha";
 import { parseAllDocuments } from "yaml";
 import { sharedCluster } from "../shared-control-plane.ts";
@@ -104,7 +104,7 @@ async function deleteUnusedConfigMaps({ kubeconfig, dir }: ControlPlane): Promis
 async function declareRules(): Promise<{ cluster: PolicyRule[]; own: PolicyRule[] }> {
   const options = await loadConfigFile(configFile, { importPlugin: (from) => import(from) });
   const { policyRules } = await describeServer(options);
-  const registration = registrationPolicyRules({ name, deployment: name });
+  const registration = registrationPolicyRules({ deployment: { name } });
   const rolloutRoles = rolloutRolePolicyRules(name);
   const isLease = ({ apiGroups: [group] }: PolicyRule) => group === "coordination.k8s.io";
   const ofPlugins = policyRules.filter((rule) => !isLease(rule));

@@ -2,7 +2,6 @@
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import {
-  appendFileSync,
   globSync,
   mkdirSync,
   mkdtempSync,
@@ -134,13 +133,16 @@ describe("the commands of README.md", () => {
   });
 
   it("npm run dev uses a saved file, such as one with a ready policy", async () => {
-    const [, entry = ""] = /```yaml\n(.*?)```/s.exec(readme) ?? [];
-    appendFileSync(join(project, "gatewright.yaml"), entry);
+    const [, config = ""] = /```ts\n(\/\/ gatewright\.config\.ts\n.*?)```/s.exec(readme) ?? [];
+    const file = join(project, "gatewright.config.ts");
+    const generated = readFileSync(file, "utf8");
+    writeFileSync(file, config);
     const isInForce = async () =>
       (await sh("kubectl run a --image=nginx --dry-run=server")).output.includes(
         "nginx has no version",
       );
     await until(isInForce, "the denial of the ready policy");
+    writeFileSync(file, generated);
   });
 
   it("main.ts starts a server that denies a new Deployment without the label, and the label's removal", async () => {

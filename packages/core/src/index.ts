@@ -119,6 +119,8 @@ export type {
   RegistrationContext,
   RegistrationProvider,
 } from "./server/registration.ts";
+export type { Connection } from "./plugin/resolve-definition.ts";
+export { describeServer, type ServerDescription } from "./server/describe-server.ts";
 export { serve } from "./server/serve.ts";
 export type { CertificateFiles } from "./tls/certificate-files.ts";
 export type {

@@ -51,7 +51,7 @@ export function createProject(folder: string, { template, resource }: ProjectOpt
       if (!entry.isFile()) continue;
       const source = join(entry.parentPath, entry.name);
       // The names in the package begin with `_`. Otherwise, npm would not publish .gitignore, and would read
-      // package.json.
+      // package.json. The import in gatewright.config.ts works only in the new project.
       const file = relative(from, source).replace(/^_/, "");
       let text = readFileSync(source, "utf8");
       if (file.endsWith(".test.ts")) text = adaptTest(text, resource);

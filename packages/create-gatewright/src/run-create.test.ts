@@ -54,13 +54,22 @@ describe("runCreate(args, process)", () => {
     expect(out).to.include("npm install\n  npm test\n");
     expect(readdirSync(folder)).to.have.members([
       ...[".dockerignore", ".github", ".gitignore", ".oxlintrc.json", "Dockerfile", "README.md"],
-      ...["gatewright.yaml", "package.json", "plugins", "samples", "tsconfig.json"],
+      ...["gatewright.config.ts", "package.json", "plugins", "samples", "tsconfig.json"],
     ]);
     expect(JSON.parse(read("package.json"))).to.include({ name: "team-policies" });
-    expect(read("gatewright.yaml")).to.include("plugin: team-policies/team-label");
+    expect(read("gatewright.config.ts")).to.include("plugins: [teamLabel()]");
     expect(read("plugins/team-label.ts")).to.match(
       /validate: \{\n +on: \{ "apps\/v1\/deployments": /,
     );
+  });
+
+  it("writes the Dockerfile and the .dockerignore of examples/custom-webhook", async () => {
+    await run([folder]);
+    for (const file of ["Dockerfile", ".dockerignore"]) {
+      const example = new URL(`../../../examples/custom-webhook/${file}`, import.meta.url);
+      expect(read(file)).to.equal(readFileSync(example, "utf8"));
+    }
+    expect(read("Dockerfile")).to.include("ENV TMPDIR=/dev/shm\n");
   });
 
   it("prints commands that a shell accepts, for any name of the folder", async () => {

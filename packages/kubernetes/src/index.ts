@@ -4,10 +4,8 @@ export { connectCluster } from "./client/connect-cluster.ts";
 export type { LoadedKubeconfig } from "./client/kubeconfig.ts";
 export type { ConnectClusterOptions } from "./client/open-connection.ts";
 export {
-  type CertificateAccess,
   certificateClusterPolicyRules,
   certificatePolicyRules,
-  type RegistrationAccess,
   registrationPolicyRules,
 } from "./rbac.ts";
 export { registerWebhooks } from "./registration/register-webhooks.ts";

@@ -1,9 +1,10 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { registrationPolicyRules } from "./rbac.ts";
+import { certificatePolicyRules, registrationPolicyRules } from "./rbac.ts";
+import { registrationSettings } from "./registration/registration-settings.ts";
 
 describe("registrationPolicyRules(access)", () => {
-  const access = { name: "mine", deployment: "d" };
+  const access = { name: "mine", deployment: { name: "d" } };
 
   it("allows changes only of objects with the installation's names", () => {
     const { cluster, namespace } = registrationPolicyRules(access);
@@ -31,5 +32,19 @@ describe("registrationPolicyRules(access)", () => {
       "deployments d",
       "leases mine-registration",
     ]);
+  });
+});
+
+describe("the default names", () => {
+  it("follow the Deployment and the Service, in the settings and in the RBAC rules", () => {
+    const hook = { name: "hook", namespace: "shop" };
+    expect(registrationSettings({ deployment: hook }, { namespace: "other" })).to.deep.include({
+      name: "hook",
+      clientConfig: { service: { ...hook, port: 443 } },
+    });
+    const { cluster, namespace } = registrationPolicyRules({ deployment: hook });
+    const rules = [...cluster, ...namespace, ...certificatePolicyRules({ service: hook })];
+    const names = new Set(rules.flatMap(({ resourceNames = [] }) => resourceNames));
+    expect([...names]).to.have.members(["hook", "hook-registration", "hook-tls"]);
   });
 });

@@ -1,14 +1,9 @@
 import type { PolicyRule } from "@gatewright/core";
+import { getCertificateNames, getRegistrationNames } from "./names.ts";
+import type { SelfManagedCertificateOptions } from "./certificates/open-certificate.ts";
+import type { RegisterWebhooksOptions } from "./registration/registration-settings.ts";
 
 export const RBAC = "rbac.authorization.k8s.io";
-
-/** Options of `registrationPolicyRules`: the names of the webhook configurations and of the Deployment. */
-export interface RegistrationAccess {
-  /** Name of both webhook configurations. @default "gatewright" */
-  readonly name?: string | undefined;
-  /** The Deployment whose rollout the server waits for. Its ClusterRole has the same name. @default "gatewright" */
-  readonly deployment?: string | undefined;
-}
 
 /** Returns the name of the Lease for leader election. Only the replica that holds this Lease registers the webhooks. */
 export function getLeaseName(name: string): string {
@@ -19,11 +14,14 @@ export function getLeaseName(name: string): string {
 /**
  * Returns the RBAC rules that a server needs to register its webhooks: `cluster` for a ClusterRole, and `namespace` for
  * a Role in the server's namespace.
+ *
+ * @param options - the options of `registerWebhooks`
  */
-export function registrationPolicyRules({
-  name = "gatewright",
-  deployment = "gatewright",
-}: RegistrationAccess = {}): { cluster: PolicyRule[]; namespace: PolicyRule[] } {
+export function registrationPolicyRules(options: RegisterWebhooksOptions = {}): {
+  cluster: PolicyRule[];
+  namespace: PolicyRule[];
+} {
+  const { name, deployment } = getRegistrationNames(options);
   const group = ["admissionregistration.k8s.io"] as const;
   const kinds = ["mutatingwebhookconfigurations", "validatingwebhookconfigurations"];
   return {
@@ -113,16 +111,13 @@ export function rolloutRolePolicyRules(name: string): {
   };
 }
 
-/** Options of `certificatePolicyRules`: the Secret in which a server stores its certificate. */
-export interface CertificateAccess {
-  /** @default "gatewright-tls" */
-  readonly name?: string | undefined;
-}
-
-/** Returns RBAC rules for a Role. With these rules, a server can store its certificate in a Secret. */
-export function certificatePolicyRules({
-  name = "gatewright-tls",
-}: CertificateAccess = {}): PolicyRule[] {
+/**
+ * Returns RBAC rules for a Role. With these rules, a server can store its certificate in a Secret.
+ *
+ * @param options - the options of `selfManagedCertificate`
+ */
+export function certificatePolicyRules(options: SelfManagedCertificateOptions = {}): PolicyRule[] {
+  const { secret: name } = getCertificateNames(options);
   const secrets = { apiGroups: [""], resources: ["secrets"] } as const;
   return [
     // RBAC cannot restrict `create` to a name.

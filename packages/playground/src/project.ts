@@ -48,6 +48,8 @@ export function describeProject(state: State, { configFile = "", plugin }: Answe
     `npm create gatewright@latest my-policies -- --template ${template} &&`,
     "cd my-policies && {",
     */
+    // The page writes YAML, and a project has only one configuration.
+    ...(plugin ? ["rm gatewright.config.ts"] : []),
     ...written.map(({ path, text }) => `cat > ${path} <<'${end}'\n${text}${end}`),
     `} && ${["npm install", ...new Set(packages.map(toSpec))].join(" ")} &&`,
     `npx gatewright review samples/playground.yaml ${options.join(" ")}\n`,

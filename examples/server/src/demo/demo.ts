@@ -133,7 +133,7 @@ Remove them before you stop:  kubectl delete -f ${formatPath(file)}`);
 }
 
 async function loadFile(path: string): Promise<ServerOptions> {
-  const { loadConfigFile } = await import("gatewright");
+  const { loadConfigFile } = await import("gatewright/config-file");
   return loadConfigFile(path, { importPlugin: (name) => import(name) });
 }
 

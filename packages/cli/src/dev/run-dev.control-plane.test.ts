@@ -311,6 +311,32 @@ describe("gatewright dev", () => {
     });
   });
 
+  it("runs the middleware of a module, and loads it again after a change of an import", async () => {
+    const { "gatewright.yaml": _yaml, ...plugin } = files;
+    const folder = await createFolder({
+      ...plugin,
+      "label.ts": 'export const label = "first";',
+      "gatewright.config.ts": `
+import { defineConfig } from ${JSON.stringify(new URL("../../dist/index.js", import.meta.url))};
+import { label } from "./label.ts";
+import noHostNetwork from "./no-host-network.ts";
+export default defineConfig({
+  webhooks: { "pods.example.com": { plugins: [noHostNetwork()] } },
+  middleware: [(ctx, next) => (console.log(label, ctx.path), next())],
+  deployment: {},
+});`,
+    });
+    const { child, cluster, prints } = await start(folder);
+    expect(await createPod(cluster)).to.match(/denied the request: version 0$/);
+    await prints("first /validate/pods.example.com");
+    await writeFile(join(folder, "label.ts"), 'export const label = "second";');
+    await prints("label.ts saved: 1 plugin runs");
+    await createPod(cluster);
+    await prints("second /validate/pods.example.com");
+    await cluster.close();
+    await end(child);
+  });
+
   it("leaves out the plugins of --skip", async () => {
     const config = `${files["gatewright.yaml"].slice(0, -1)}, { plugin: "@acme/not-installed" }]`;
     const folder = await createFolder({ ...files, "gatewright.yaml": config });

@@ -22,7 +22,7 @@ export async function getAccess(
   const { cluster, leases } = apart(description.policyRules);
   const own: PolicyRule[] = [];
   if (secretName !== undefined) {
-    own.push(...certificatePolicyRules({ name: secretName }));
+    own.push(...certificatePolicyRules({ secret: { name: secretName } }));
     // The rules for the registration include these cluster rules.
     if (file.registration === undefined) cluster.push(...certificateClusterPolicyRules());
   }
@@ -38,7 +38,7 @@ export async function getAccess(
   leases.push(...(reports?.leases ?? []));
   const rolloutRoles = rolloutRolePolicyRules(name);
   if (file.registration !== undefined) {
-    const needed = registrationPolicyRules({ name: registration.name, deployment: name });
+    const needed = registrationPolicyRules({ name: registration.name, deployment: { name } });
     cluster.push(...needed.cluster, ...rolloutRoles.cluster);
     own.push(...needed.namespace);
   }

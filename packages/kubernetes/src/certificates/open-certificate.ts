@@ -11,6 +11,7 @@ import {
   startCache,
   verifyCertificate,
 } from "@gatewright/core/internal";
+import { getCertificateNames } from "../names.ts";
 import { registeredBundles } from "./ca-bundles.ts";
 import {
   countUsableParts,
@@ -55,9 +56,10 @@ const CHECK_MS = 10_000;
 export function createProvider(options: SelfManagedCertificateOptions): CertificateProvider {
   return async ({ connection: connect, log, onReload, onError }) => {
     const connection = await connect();
-    const { name: service = "gatewright", namespace: ofService } = options.service ?? {};
+    const { service, secret: secretName } = getCertificateNames(options);
+    const ofService = options.service?.namespace;
     const namespace = options.secret?.namespace ?? ofService ?? connection.namespace;
-    const secret = { name: options.secret?.name ?? `${service}-tls`, namespace };
+    const secret = { name: secretName, namespace };
     const serviceHosts = getServiceHosts(service, ofService ?? namespace);
     const hosts = canonicalHosts([...serviceHosts, ...(options.hosts ?? [])]);
     const listeners = new Set<(certificate: Certificate) => void>();

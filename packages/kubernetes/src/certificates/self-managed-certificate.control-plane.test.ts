@@ -38,7 +38,7 @@ describe("selfManagedCertificate(options), on a real API server", () => {
       await admin.apply(`${RBAC}/v1/${kind.toLowerCase()}s`, object, { fieldManager: "test" });
     };
     const rules: Record<string, readonly PolicyRule[]> = {
-      Role: certificatePolicyRules({ name: "hook-tls" }),
+      Role: certificatePolicyRules({ service: { name: "hook" } }),
       ClusterRole: certificateClusterPolicyRules(),
     };
     for (const [kind, of] of Object.entries(rules)) {

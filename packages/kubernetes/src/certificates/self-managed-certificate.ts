@@ -11,7 +11,7 @@ import type { SelfManagedCertificateOptions } from "./open-certificate.ts";
  * createServer({
  *   webhooks: { "pods.example.com": { plugins: [noHostNetwork()] } },
  *   tls: selfManagedCertificate({ service: { name: "hook" } }),
- *   registration: registerWebhooks({ service: { name: "hook" } }),
+ *   registration: registerWebhooks({ deployment: { name: "hook" } }),
  *   cluster: () => connectCluster(),
  * });
  */

@@ -1,11 +1,12 @@
 import type { ClusterConnection } from "@gatewright/core";
+import { getRegistrationNames } from "../names.ts";
 import type { WebhookClient } from "./webhook-configurations.ts";
 
 /** Options of `registerWebhooks`, such as the Service that the API server calls, and the server's Deployment. */
 export interface RegisterWebhooksOptions {
   /**
    * Name of both webhook configurations. API servers call mutating webhooks in the order of these names.
-   * @default "gatewright"
+   * @default the name of `deployment`, or "gatewright"
    */
   name?: string;
   /**
@@ -52,8 +53,6 @@ export interface RegistrationSettings {
   readonly settleMs: number;
 }
 
-const GATEWRIGHT = "gatewright";
-
 /**
  * Adds the defaults to the options of `registerWebhooks`. Some defaults come from the connection to the cluster, such
  * as the namespace.
@@ -62,9 +61,9 @@ export function registrationSettings(
   options: RegisterWebhooksOptions,
   connection: Pick<ClusterConnection, "namespace">,
 ): RegistrationSettings {
-  const { name = GATEWRIGHT, service, url, certManagerCertificate } = options;
+  const { name, deployment } = getRegistrationNames(options);
+  const { service, url, certManagerCertificate } = options;
   const namespace = options.deployment?.namespace ?? service?.namespace ?? connection.namespace;
-  const deployment = options.deployment?.name ?? GATEWRIGHT;
   return {
     name,
     clientConfig:

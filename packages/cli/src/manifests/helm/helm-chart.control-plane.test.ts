@@ -22,6 +22,7 @@ describe("Helm chart, rendered by helm", () => {
   for (const [what, installation] of Object.entries({
     "with defaults": plainInstallation,
     "with all settings": fullInstallation,
+    "with a module": { ...plainInstallation, configText: undefined },
     "without optional parts": bareInstallation,
   })) {
     it(`renders the objects of gatewright manifests, for an installation ${what}`, async () => {
@@ -34,6 +35,11 @@ describe("Helm chart, rendered by helm", () => {
       expect(byId(all)).to.deep.equal(byId(manifests(installation)));
     });
   }
+
+  it("refuses another namespace than the one in a module", async () => {
+    const installation = { ...plainInstallation, configText: undefined, fixedNamespace: "shop" };
+    expect(await refusal(installation, {})).to.include("install with --namespace shop");
+  });
 
   it("has no warning of helm lint", async () => {
     const output = await helm("lint", "--strict", write(fullInstallation));

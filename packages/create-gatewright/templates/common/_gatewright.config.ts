@@ -1,0 +1,12 @@
+import { defineConfig } from "gatewright";
+import teamLabel from "./plugins/team-label.ts";
+
+export default defineConfig({
+  webhooks: {
+    "policies.example.com": { plugins: [teamLabel()] },
+  },
+  // For gatewright status and Prometheus.
+  metrics: { port: 9090 },
+  // The name, the namespace and the image of the installation. The server creates its certificate, and registers its webhooks.
+  deployment: {},
+});
