@@ -8,7 +8,7 @@ const descriptions: Readonly<Record<string, string>> = {
   "metrics.port": "The port to listen on. 0 selects a free port.",
   "metrics.host": "The address to listen on. Default: all addresses.",
   log: "Log level. debug also logs allowed requests; info logs only denials, changes and errors. The log is JSON on standard output; in a terminal, it is text.",
-  tls: "The source of the server's certificate: one of files, secret, certManager and development. Paths are relative to this file's folder. Default: a development certificate in .gatewright of the working directory.",
+  tls: "The source of the server's certificate: one of files, secret, certManager and development. Paths are relative to this file's folder. Default: with deployment, secret; otherwise a development certificate in .gatewright of the working directory.",
   "tls.files": "PEM files. The server reloads them when they change. Default: none.",
   "tls.files.cert": "The certificate and its issuers, certificate first.",
   "tls.files.key": "The private key, without a passphrase.",
@@ -34,7 +34,7 @@ const descriptions: Readonly<Record<string, string>> = {
   "clientCertificates.names":
     "A client certificate must have one of these common names or subject alternative names. Default: any certificate of the CAs.",
   cluster:
-    "The connection to the cluster, for plugins that read or write it. An empty map uses KUBECONFIG, then the pod's service account, then ~/.kube/config. Default: no connection; the server does not start if a plugin needs one.",
+    "The connection to the cluster, for plugins that read or write it. An empty map uses KUBECONFIG, then the pod's service account, then ~/.kube/config. Default: with deployment and without tls, inCluster; otherwise no connection, and the server does not start if a plugin needs one.",
   "cluster.kubeconfig":
     "Path of a kubeconfig, relative to this file's folder. Default: KUBECONFIG, then the pod's service account, then ~/.kube/config.",
   "cluster.context": "A context of the kubeconfig. Default: the current context.",
@@ -54,7 +54,7 @@ const descriptions: Readonly<Record<string, string>> = {
     "The leader reviews existing objects at regular intervals, and writes the problems as reports of OpenReports, or as PolicyReports. Needs `cluster`. The map can be empty. Default: off.",
   "reports.intervalSeconds": "Pause between two rounds, in seconds.",
   registration:
-    "The server creates its webhook configurations when all replicas are ready, reverts changes by others, and deletes them on uninstall. The map can be empty. Default: none; use gatewright register.",
+    "The server creates its webhook configurations when all replicas are ready, reverts changes by others, and deletes them on uninstall. The map can be empty. Default: on with deployment and without tls; otherwise none: use gatewright register.",
   "registration.name":
     "Name of both webhook configurations. The API server calls mutating webhooks in the order of these names. Default: the deployment's name.",
   "registration.service": "The Service that the API server calls. Default: see its keys.",
@@ -66,7 +66,7 @@ const descriptions: Readonly<Record<string, string>> = {
   "registration.url":
     "A URL that the API server calls instead of a Service: https://host:port, without a path. Default: the Service.",
   deployment:
-    "Settings for gatewright manifests. The server uses only name and namespace. Default: see its keys.",
+    "Settings for gatewright manifests. The server uses only name and namespace. Without tls, this key also turns on tls.secret, cluster and registration. Default: see its keys.",
   "deployment.name": "Name of the Deployment, the Service and the other objects.",
   "deployment.namespace":
     "Namespace of the objects. Default: gatewright-system in manifests; the pod's namespace in a server.",

@@ -1,3 +1,4 @@
+import { execFileSync } from "node:child_process";
 import { createServer, definePlugin } from "@gatewright/core";
 import noLatestTag from "@gatewright/policies/no-latest-tag";
 import { expect } from "chai";
@@ -59,6 +60,15 @@ describe("defineConfig(config)", () => {
     const moved = { plugins: [{ plugin: noLatestTag(), runs: "api-server" as const }] };
     const config = defineConfig({ webhooks: { ...webhooks, "moved.example.com": moved } });
     expect(config.webhooks).to.deep.equal(webhooks);
+  });
+
+  it("is imported without commander, yaml and the Kubernetes client", () => {
+    const script = `
+      require("node:module").registerHooks({ load: (url, context, next) => (console.log(url), next(url, context)) });
+      import("${import.meta.resolve("../../dist/index.js")}");`;
+    const loaded = execFileSync(process.execPath, ["--eval", script], { encoding: "utf8" });
+    expect(loaded).to.include("define-config.js");
+    expect(loaded).not.to.match(/node_modules\/(?:commander|yaml|@kubernetes)\//);
   });
 
   const withPlugins = (...plugins: unknown[]) => ({ webhooks: { "a.example.com": { plugins } } });

@@ -95,7 +95,7 @@ describe("Helm chart, rendered by helm", () => {
   });
 
   it("does not change the text of the configuration, from the chart or from the values", async () => {
-    const { configText } = plainInstallation;
+    const { configText = "" } = plainInstallation;
     const text = `# {{ .Values.image }} "quoted" \\ ü 😀 <&>\n\n${configText.trimEnd()}\n# trailing space: \n\n# no newline at the end`;
     const own = withConfiguration(plainInstallation, text);
     const expected = byId(manifests(own));
@@ -105,7 +105,7 @@ describe("Helm chart, rendered by helm", () => {
   });
 
   it("rejects a configuration that needs other objects", async () => {
-    const { configText } = plainInstallation;
+    const { configText = "" } = plainInstallation;
     const port = await refusal(plainInstallation, { config: `${configText}port: 9443\n` });
     expect(port).to.include("port in config differs from the configuration of this chart");
     const plugins = configText.replace("run-as-nonroot", "namespace-quota");
