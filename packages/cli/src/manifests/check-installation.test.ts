@@ -97,6 +97,7 @@ ${WEBHOOKS}`);
     ]);
     const second = await run(`\
 metrics: { port: 8443 }
+tls: { development: {} }
 cluster: { context: kind }
 registration: { service: { port: 8443 } }
 deployment: { image: a/b:1 }
