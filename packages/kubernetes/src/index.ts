@@ -3,6 +3,7 @@ export type { SelfManagedCertificateOptions } from "./certificates/open-certific
 export { connectCluster } from "./client/connect-cluster.ts";
 export type { LoadedKubeconfig } from "./client/kubeconfig.ts";
 export type { ConnectClusterOptions } from "./client/open-connection.ts";
+export type { CertificateAccess, RegistrationAccess } from "./names.ts";
 export {
   certificateClusterPolicyRules,
   certificatePolicyRules,

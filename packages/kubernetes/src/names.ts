@@ -2,21 +2,33 @@
 
 const DEFAULT_NAME = "gatewright";
 
-interface Named {
+/** The options of `registerWebhooks` that decide about its RBAC rules. */
+export interface RegistrationAccess {
+  /** Name of both webhook configurations. @default the name of `deployment` */
   readonly name?: string | undefined;
+  /** The server's Deployment. Its ClusterRole has the same name. @default the Deployment `gatewright` */
+  readonly deployment?: { readonly name: string; readonly namespace?: string };
+}
+
+/** The options of `selfManagedCertificate` that decide about its RBAC rules. */
+export interface CertificateAccess {
+  /** @default the Service `gatewright` */
+  readonly service?: {
+    readonly name?: string | undefined;
+    readonly namespace?: string | undefined;
+  };
+  /** @default `<service>-tls` */
+  readonly secret?: { readonly name?: string | undefined; readonly namespace?: string | undefined };
 }
 
 /** Returns the names of the webhook configurations and of the Deployment. */
-export function getRegistrationNames(options: Named & { readonly deployment?: Named }) {
+export function getRegistrationNames(options: RegistrationAccess) {
   const deployment = options.deployment?.name ?? DEFAULT_NAME;
   return { name: options.name ?? deployment, deployment };
 }
 
 /** Returns the names of the certificate's Service and Secret. */
-export function getCertificateNames(options: {
-  readonly service?: Named;
-  readonly secret?: Named;
-}) {
+export function getCertificateNames(options: CertificateAccess) {
   const service = options.service?.name ?? DEFAULT_NAME;
   return { service, secret: options.secret?.name ?? `${service}-tls` };
 }

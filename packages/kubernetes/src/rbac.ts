@@ -1,7 +1,10 @@
 import type { PolicyRule } from "@gatewright/core";
-import { getCertificateNames, getRegistrationNames } from "./names.ts";
-import type { SelfManagedCertificateOptions } from "./certificates/open-certificate.ts";
-import type { RegisterWebhooksOptions } from "./registration/registration-settings.ts";
+import {
+  type CertificateAccess,
+  getCertificateNames,
+  getRegistrationNames,
+  type RegistrationAccess,
+} from "./names.ts";
 
 export const RBAC = "rbac.authorization.k8s.io";
 
@@ -17,7 +20,7 @@ export function getLeaseName(name: string): string {
  *
  * @param options - the options of `registerWebhooks`
  */
-export function registrationPolicyRules(options: RegisterWebhooksOptions = {}): {
+export function registrationPolicyRules(options: RegistrationAccess = {}): {
   cluster: PolicyRule[];
   namespace: PolicyRule[];
 } {
@@ -116,7 +119,7 @@ export function rolloutRolePolicyRules(name: string): {
  *
  * @param options - the options of `selfManagedCertificate`
  */
-export function certificatePolicyRules(options: SelfManagedCertificateOptions = {}): PolicyRule[] {
+export function certificatePolicyRules(options: CertificateAccess = {}): PolicyRule[] {
   const { secret: name } = getCertificateNames(options);
   const secrets = { apiGroups: [""], resources: ["secrets"] } as const;
   return [

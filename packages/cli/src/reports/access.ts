@@ -1,4 +1,4 @@
-import type { PolicyRule } from "@gatewright/core";
+import type { PolicyRule, ServerOptions } from "@gatewright/core";
 import {
   builtinResources,
   describeServer,
@@ -11,8 +11,7 @@ import {
   type ServerDescription,
 } from "@gatewright/core/internal";
 import { getReportsName, REPORT_APIS } from "@gatewright/kubernetes/registration";
-import { joinEntries } from "../config-file/load-plugins.ts";
-import type { InspectedConfigFile } from "../config-file/parse-config.ts";
+import { type FileEntry, joinEntries } from "../config-file/load-plugins.ts";
 import { creationRules } from "../scan/select-webhooks.ts";
 
 type Endpoints = Pick<ServerDescription, "endpoints">;
@@ -65,7 +64,7 @@ export function createResourceCheck(description: Endpoints): (resource: string) 
  */
 export async function getReportAccess(
   name: string,
-  { options, entries }: Pick<InspectedConfigFile, "options" | "entries">,
+  { options, entries }: { options: ServerOptions; entries: readonly FileEntry[] },
 ): Promise<Record<"own" | "cluster" | "leases", PolicyRule[]>> {
   const description = await describeServer(options);
   // The server's ClusterRole has no rules for the plugins with `runs: api-server`.
