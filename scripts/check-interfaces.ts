@@ -24,6 +24,7 @@ const ENTRIES = {
 /** Declarations that only compute other types. Users do not write their names. */
 const HELPERS: Record<string, string[]> = {
   "create-gatewright": ["templates"],
+  gatewright: ["configFileSchema"],
   core: [
     "Advice",
     "brand",

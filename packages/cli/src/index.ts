@@ -6,4 +6,10 @@ export {
   defineConfig,
 } from "./config-file/define-config.ts";
 export type { ConfigFile } from "./config-file/schema.ts";
-export type { ServerOptions } from "@gatewright/core";
+export type {
+  ConfigInput,
+  Plugin,
+  PluginEntry,
+  ServerOptions,
+  WebhookOptions,
+} from "@gatewright/core";
