@@ -4,9 +4,13 @@
 source "$(dirname "$0")/common.sh"
 for node in 1 2; do
   stop kubelet-$node KILL
-  tasks=$(containers $node tasks ls 2>/dev/null | awk 'NR > 1 { print $2 }')
-  # Containers do not end with containerd, and neither do their shims.
-  pkill -KILL -f "containerd-shim-runc-v2 .*$sockets/node-$node.sock" || true
+  tasks=$(containers $node tasks ls 2>/dev/null | awk 'NR > 1 && $3 != "STOPPED" { print $2 }') || true
+  # Containers do not end with containerd, and neither do their shims. A shim is the parent of its containers.
+  shims=$(for pid in $tasks; do ps -o ppid= -p "$pid" || true; done)
+  for pid in $shims; do
+    # A container that has lost its shim has another parent.
+    [ "$(ps -o comm= -p "$pid")" != containerd-shim ] || kill -KILL "$pid" 2>/dev/null || true
+  done
   for pid in $tasks; do kill -KILL "$pid" 2>/dev/null || true; done
   stop containerd-$node KILL
   stop kube-proxy-$node KILL

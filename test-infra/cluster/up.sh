@@ -34,6 +34,8 @@ done
 # ---- control plane
 ip link show gatewright0 >/dev/null 2>&1 || ip link add gatewright0 type bridge
 ip addr replace "$nodes.1/24" dev gatewright0 && ip link set gatewright0 up
+# While kube-proxy or a node is down, packets for Pods and Services would take the default route and leave this machine.
+for cidr in "$pods" "$services"; do ip route replace "$cidr" dev gatewright0; done
 for cidr in "$pods" "$nodes.0/24"; do # Docker drops forwarded packets of other networks.
   for flag in -s -d; do
     iptables -C FORWARD $flag "$cidr" -j ACCEPT 2>/dev/null || iptables -I FORWARD $flag "$cidr" -j ACCEPT
