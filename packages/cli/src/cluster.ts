@@ -96,3 +96,6 @@ export function withCluster<T>(
     }
   });
 }
+
+/** The default of `port` in @gatewright/core. */
+export const DEFAULT_PORT = 8443;

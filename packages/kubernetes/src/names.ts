@@ -8,6 +8,8 @@ export interface RegistrationAccess {
   readonly name?: string | undefined;
   /** The server's Deployment. Its ClusterRole has the same name. @default the Deployment `gatewright` */
   readonly deployment?: { readonly name: string; readonly namespace?: string };
+  /** The Service that the API server calls. @default the Service `name` */
+  readonly service?: { readonly name: string; readonly namespace?: string };
 }
 
 /** The options of `selfManagedCertificate` that decide about its RBAC rules. */
@@ -21,10 +23,11 @@ export interface CertificateAccess {
   readonly secret?: { readonly name?: string | undefined; readonly namespace?: string | undefined };
 }
 
-/** Returns the names of the webhook configurations and of the Deployment. */
+/** Returns the names of the webhook configurations, the Deployment and the Service. */
 export function getRegistrationNames(options: RegistrationAccess) {
   const deployment = options.deployment?.name ?? DEFAULT_NAME;
-  return { name: options.name ?? deployment, deployment };
+  const name = options.name ?? deployment;
+  return { name, deployment, service: options.service?.name ?? name };
 }
 
 /** Returns the names of the certificate's Service and Secret. */

@@ -29,6 +29,9 @@ describe("registrationPolicyRules(access)", () => {
       "mutatingwebhookconfigurations mine",
       "validatingwebhookconfigurations mine",
       "clusterroles d",
+      "clusterrolebindings d",
+      "services mine",
+      "serviceaccounts d",
       "deployments d",
       "leases mine-registration",
     ]);

@@ -7,6 +7,7 @@ import {
 } from "./names.ts";
 
 export const RBAC = "rbac.authorization.k8s.io";
+const READ = ["get", "list", "watch"];
 
 /** Returns the name of the Lease for leader election. Only the replica that holds this Lease registers the webhooks. */
 export function getLeaseName(name: string): string {
@@ -24,7 +25,7 @@ export function registrationPolicyRules(options: RegistrationAccess = {}): {
   cluster: PolicyRule[];
   namespace: PolicyRule[];
 } {
-  const { name, deployment } = getRegistrationNames(options);
+  const { name, deployment, service } = getRegistrationNames(options);
   const group = ["admissionregistration.k8s.io"] as const;
   const kinds = ["mutatingwebhookconfigurations", "validatingwebhookconfigurations"];
   return {
@@ -38,12 +39,15 @@ export function registrationPolicyRules(options: RegistrationAccess = {}): {
           resourceNames: [name],
         },
       ]),
-      {
+      ...["clusterroles", "clusterrolebindings"].map((resource): PolicyRule => ({
         apiGroups: [RBAC],
-        resources: ["clusterroles"],
+        resources: [resource],
         verbs: ["get", "patch"],
         resourceNames: [deployment],
-      },
+      })),
+      // Not in the Role, which an uninstall can delete before these objects.
+      { apiGroups: [""], resources: ["services"], verbs: READ, resourceNames: [service] },
+      { apiGroups: [""], resources: ["serviceaccounts"], verbs: READ, resourceNames: [deployment] },
     ],
     namespace: [
       // In a Role, this rule allows only the Role's own namespace. kustomize can change the namespace of a Role, but

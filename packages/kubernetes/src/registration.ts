@@ -9,7 +9,8 @@ export {
 } from "./registration/deployment.ts";
 export { listEnforced } from "./registration/enforced-since.ts";
 export { forbiddenExclusions } from "./registration/exclusions.ts";
-export { findOwner } from "./registration/find-owner.ts";
+export { findOwner, findRegistrationOwner } from "./registration/find-owner.ts";
+export { getServiceError, getTemplate } from "./registration/service.ts";
 export {
   type RegistrationSettings,
   registrationSettings,

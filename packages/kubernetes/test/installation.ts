@@ -27,6 +27,15 @@ const rolledOut = {
   observedGeneration: 0,
 };
 
+const labels = { app: "gatewright" };
+
+/** Returns the Service of the servers, with changes of its `spec`. */
+export function service(changes: object = {}) {
+  const metadata = { name: "gatewright", namespace: NAMESPACE };
+  const spec = { selector: labels, ports: [{ port: 443, targetPort: 8443 }], ...changes };
+  return { apiVersion: "v1", kind: "Service", metadata, spec };
+}
+
 /** Creates a test cluster in memory in which Gatewright is installed with two ready replicas. */
 export function installation(status: object = {}): ClusterConnection {
   const metadata = { name: "gatewright", namespace: NAMESPACE };
@@ -42,6 +51,8 @@ export function installation(status: object = {}): ClusterConnection {
     objects: [
       { apiVersion: "v1", kind: "Namespace", metadata: { name: NAMESPACE } },
       deployment,
+      service(),
+      { apiVersion: "v1", kind: "ServiceAccount", metadata },
       { apiVersion: "rbac.authorization.k8s.io/v1", kind, metadata: { name: "gatewright" } },
     ],
   });
@@ -104,7 +115,7 @@ export function useServers(): {
       const pod = `gatewright-${randomUUID()}`;
       const owner = { apiVersion: "apps/v1", kind: "ReplicaSet", name: "gatewright-1", uid: "1" };
       const ownerReferences = [{ ...owner, controller: true }];
-      const metadata = { name: pod, namespace: NAMESPACE, ownerReferences };
+      const metadata = { name: pod, namespace: NAMESPACE, labels, ownerReferences };
       if (options.url === undefined) {
         await connection.create("v1/pods", { apiVersion: "v1", kind: "Pod", metadata }, AS_TEST);
       }

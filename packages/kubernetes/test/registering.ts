@@ -67,6 +67,7 @@ export interface RegisteringOptions extends RegisterWebhooksOptions {
   checkMs?: number;
   repairMs?: number;
   trustMs?: number;
+  repeatMs?: number;
 }
 
 /** Starts the registration of webhooks for a test, with short times between the checks. */
@@ -92,6 +93,7 @@ export async function startRegistering(given: RegisteringOptions): Promise<Regis
     {
       connection: async () => connection,
       endpoints,
+      port: 8443,
       certificate: source,
       log,
       registry,

@@ -12,7 +12,7 @@ import { asObject } from "@gatewright/doctor/model";
 import { createAdmissionPolicies } from "../api-server/admission-policies.ts";
 import { inspectConfigFile } from "../config-file/load-config-file.ts";
 import type { InspectedConfigFile } from "../config-file/parse-config.ts";
-import { DEFAULT_NAMESPACE } from "../cluster.ts";
+import { DEFAULT_NAMESPACE, DEFAULT_PORT } from "../cluster.ts";
 import { PUBLISHED_IMAGE } from "../distribution.ts";
 import { shellQuote } from "../terminal/output.ts";
 import { version } from "../terminal/program.ts";
@@ -165,7 +165,6 @@ const DEPLOYMENT = {
 } as const;
 
 // The defaults of @gatewright/core.
-const DEFAULT_PORT = 8443;
 const DEFAULT_GRACE_SECONDS = 10;
 const DEFAULT_DRAIN_SECONDS = 30;
 

@@ -38,7 +38,7 @@ export async function getAccess(
   leases.push(...(reports?.leases ?? []));
   const rolloutRoles = rolloutRolePolicyRules(name);
   if (file.registration !== undefined) {
-    const needed = registrationPolicyRules({ name: registration.name, deployment: { name } });
+    const needed = registrationPolicyRules({ ...registration, deployment: { name } });
     cluster.push(...needed.cluster, ...rolloutRoles.cluster);
     own.push(...needed.namespace);
   }

@@ -26,16 +26,24 @@ webhooks:
 function cluster(): ClusterConnection {
   const metadata = { name: "gatewright", namespace: NAMESPACE };
   const status = { replicas: 2, updatedReplicas: 2, availableReplicas: 2 };
+  const labels = { app: "gatewright" };
+  const containers = [{ name: "server", ports: [{ name: "https", containerPort: 8443 }] }];
   const deployment = {
     apiVersion: "apps/v1",
     kind: "Deployment",
     metadata,
-    spec: { replicas: 2 },
+    spec: { replicas: 2, template: { metadata: { labels }, spec: { containers } } },
     status,
   };
   const objects = [
     { apiVersion: "v1", kind: "Namespace", metadata: { name: NAMESPACE } },
     deployment,
+    ...["gatewright", "other"].map((name) => ({
+      apiVersion: "v1",
+      kind: "Service",
+      metadata: { name, namespace: NAMESPACE },
+      spec: { selector: labels, ports: [{ port: 443, targetPort: "https" }] },
+    })),
   ];
   return createFakeCluster({ objects });
 }
@@ -77,6 +85,19 @@ describe("registration of the webhooks", () => {
     expect(await refusal(register(connection, other, options))).to.match(
       /^1: Secret gatewright-system\/gatewright-tls: the certificate is valid for .*, but not for other\.gatewright-system\.svc: add this name$/,
     );
+  });
+
+  it("is refused if the Service does not lead to the server, also without waiting", async () => {
+    const connection = cluster();
+    const now = { ...options, timeoutSeconds: undefined };
+    const missing = await plan(FILE.replace("Seconds: 0", "Seconds: 0, service: { name: hook }"));
+    expect(await refusal(register(connection, missing, now))).to.include(
+      "1: the webhooks were not registered: Service gatewright-system/hook does not exist",
+    );
+    expect(await refusal(register(connection, await plan(`port: 9443${FILE}`), now))).to.include(
+      "sends calls to port 8443, but the server listens on port 9443",
+    );
+    expect(await found(connection)).to.equal(undefined);
   });
 
   it("has no caBundle if cert-manager writes the CA later", async () => {

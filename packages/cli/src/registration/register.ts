@@ -13,8 +13,10 @@ import {
   createRolloutCheck,
   DEPLOYMENTS,
   findOtherOwner,
-  findOwner,
+  findRegistrationOwner,
   forbiddenExclusions,
+  getServiceError,
+  getTemplate,
   listEnforced,
   reachabilityEndpoint,
   readConfigurations,
@@ -29,7 +31,7 @@ import { readCaFile } from "./read-ca-file.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Print } from "../terminal/progress.ts";
 import type { Terminal } from "../terminal/terminal.ts";
-import { DEFAULT_NAMESPACE } from "../cluster.ts";
+import { DEFAULT_NAMESPACE, DEFAULT_PORT } from "../cluster.ts";
 
 /**
  * Options of the function `register`. Without `timeoutSeconds`, the function does not wait for the rollout of the
@@ -46,7 +48,8 @@ export interface RegisterOptions {
  * Writes the webhook configurations of a server to the cluster, after the rollout of the server.
  *
  * @returns the registered configurations
- * @throws CommandError if the rollout fails, the namespace or the CA is missing, or another installation uses the name
+ * @throws CommandError if the rollout fails, the namespace or the CA is missing, the Service does not lead to the
+ *   server, or another installation uses the name
  */
 export async function register(
   connection: ClusterConnection,
@@ -57,6 +60,14 @@ export async function register(
   if (timeoutSeconds !== undefined) {
     await awaitRollout(connection, plan.settings, timeoutSeconds, say, everyMs);
   }
+  const { settings, port } = plan;
+  const scope = { namespace: settings.namespace };
+  const deployment = await connection.get(DEPLOYMENTS, settings.deployment, scope);
+  const pod = getTemplate(deployment);
+  const serviceError = await getServiceError(connection, settings, { pod, port });
+  if (serviceError !== undefined) {
+    throw new CommandError(`the webhooks were not registered: ${serviceError}`, exitCodes.refused);
+  }
   const caBundle = await readCaBundle(connection, plan);
   const live = await readConfigurations(connection, name);
   const other = findOtherOwner(live, installation);
@@ -64,8 +75,8 @@ export async function register(
     const message = `a webhook configuration "${name}" already exists and belongs to ${other}: choose another registration.name`;
     throw new CommandError(message, exitCodes.refused);
   }
-  const owner = await findOwner(connection, plan.settings).catch((error: Error) => {
-    const message = `${error.message}: check deployment.namespace in the file`;
+  const owner = await findRegistrationOwner(connection, settings, deployment).catch((error: Error) => {
+    const message = `${error.message}\ncheck deployment.name and deployment.namespace in the file`;
     throw new CommandError(message, exitCodes.refused);
   });
   const options = { ...plan.settings, caBundle, ownerReferences: [owner] };
@@ -89,6 +100,8 @@ export type CaSource =
 export interface RegistrationPlan {
   readonly settings: RegistrationSettings;
   readonly endpoints: readonly WebhookEndpoint[];
+  /** The port on which the server listens. */
+  readonly port: number;
   readonly ca: CaSource;
 }
 
@@ -118,11 +131,12 @@ export async function planRegistration(
   if (forbidden.length > 0) {
     throw new ConfigurationError(forbidden.map(inspected.locate), config);
   }
+  const { port = DEFAULT_PORT } = inspected.file;
   if (caFile === undefined) {
-    return { settings, endpoints, ca: await getCaSource(inspected, settings) };
+    return { settings, endpoints, port, ca: await getCaSource(inspected, settings) };
   }
   const pem = await readCaFile(resolve(cwd, caFile), `--ca-file ${caFile}`);
-  return { settings, endpoints, ca: { kind: "pem", pem } };
+  return { settings, endpoints, port, ca: { kind: "pem", pem } };
 }
 
 async function getCaSource(

@@ -27,15 +27,17 @@ describe("connectToPods(terminal, options, timeoutMs)", () => {
     // Like an API server, which returns the previous log until the next container starts.
     server.on("request", ({ url = "" }, response) => {
       response.setHeader("Content-Type", "text/plain");
+      if (!url.includes("container=hook")) response.statusCode = 400;
       response.end(/previous=true/.test(url) || isWaiting ? "old" : "new");
     });
     const client = connectToPods({ cwd: folder.path() }, { kubeconfig: "kubeconfig" });
     const lastState = { terminated: { exitCode: 137, containerID: "containerd://1" } };
     const readLog = (state: V1ContainerState) => {
-      const status = { name: "gatewright", image: "x", imageID: "", ready: true, restartCount: 1 };
+      const status = { name: "hook", image: "x", imageID: "", ready: true, restartCount: 1 };
       const containerStatuses = [{ ...status, state, lastState }];
       return client.readLog({
         metadata: { name: "a", namespace: "b" },
+        spec: { containers: [{ name: "hook" }] },
         status: { containerStatuses },
       });
     };

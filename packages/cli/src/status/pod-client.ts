@@ -10,6 +10,7 @@ import {
   CoreV1Api,
   KubeConfig,
   PortForward,
+  type V1Container,
   type V1ContainerStatus,
   type V1Pod,
 } from "@kubernetes/client-node";
@@ -29,12 +30,37 @@ export interface PodClient {
   connect(pod: V1Pod, port: number): Promise<Duplex>;
 }
 
-/** Name of the server's container. Others can be added to the Pod, such as a proxy. */
-export const CONTAINER = "gatewright";
+/** Returns the server's container, which can have any name. Others can be added to the Pod, such as a proxy. */
+export function findServerContainer({ metadata, spec }: V1Pod): V1Container | undefined {
+  const containers = spec?.containers ?? [];
+  const preferred = metadata?.annotations?.["kubectl.kubernetes.io/default-container"];
+  return (
+    containers.find(({ name }) => name === "gatewright") ??
+    containers.find(({ name }) => name === preferred) ??
+    containers.find((container) => getProbedPort(container) !== undefined) ??
+    containers[0]
+  );
+}
+
+/** Returns the name or the number of the port at which the kubelet asks a server whether it is ready. */
+function getProbedPort({ readinessProbe }: V1Container): number | string | undefined {
+  const { path, scheme, port } = readinessProbe?.httpGet ?? {};
+  return path === "/readyz" && scheme === "HTTPS" ? port : undefined;
+}
+
+/** Returns the number of a port of the server. A Deployment that was written by hand can have other names for ports. */
+function findPort(pod: V1Pod, name: "https" | "metrics"): number | undefined {
+  const container = findServerContainer(pod);
+  if (container === undefined) return undefined;
+  const port = (name === "https" ? getProbedPort(container) : undefined) ?? name;
+  if (typeof port === "number") return port;
+  return container.ports?.find((declared) => declared.name === port)?.containerPort;
+}
 
 /** Returns the state of the server's container. */
-export function getContainer({ status }: V1Pod): Partial<V1ContainerStatus> {
-  return status?.containerStatuses?.find(({ name }) => name === CONTAINER) ?? {};
+export function getContainer(pod: V1Pod): Partial<V1ContainerStatus> {
+  const container = findServerContainer(pod);
+  return pod.status?.containerStatuses?.find(({ name }) => name === container?.name) ?? {};
 }
 
 /** Returns whether the server in a Pod has started to listen. */
@@ -92,8 +118,7 @@ export function connectToPods(
     port: "https" | "metrics",
     work: (connection: Duplex) => Promise<string>,
   ): Promise<string> => {
-    const ports = pod.spec?.containers.flatMap((one) => one.ports ?? []);
-    const number = ports?.find((one) => one.name === port)?.containerPort;
+    const number = findPort(pod, port);
     if (number === undefined) {
       const advice = port === "metrics" ? ": set metrics: { port: 9090 } in the configuration" : "";
       throw new Error(`the Pod has no port ${port}${advice}`);
@@ -115,7 +140,8 @@ export function connectToPods(
     list: async (namespace, labelSelector) =>
       (await explain(api.listNamespacedPod({ namespace, labelSelector }))).items,
     async readLog(pod) {
-      const options = { container: CONTAINER, sinceSeconds: 3_600, tailLines: LOG_LINES };
+      const container = findServerContainer(pod)?.name ?? "";
+      const options = { container, sinceSeconds: 3_600, tailLines: LOG_LINES };
       const { state, lastState } = getContainer(pod);
       // While a container waits for its start, its current log is the previous one.
       const hasPrevious = lastState?.terminated?.containerID && !state?.waiting;

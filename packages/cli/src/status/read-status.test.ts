@@ -21,13 +21,20 @@ describe("readStatus(connection, podClient, { name, namespace })", () => {
     deletionTimestamp?: Date,
   ): Promise<string[]> {
     const { ready = false, restartCount = 0, state = running(180) } = status;
-    const container = { name: "gatewright", image: "x", imageID: "", ready, restartCount, state };
+    const container = { name: "hook", image: "x", imageID: "", ready, restartCount, state };
     // The kubelet sorts the containers of a Pod by name.
     const sidecar = { ...container, name: "envoy", state: running(180), started: true };
     const pod: V1Pod = {
       metadata: { name: "a", ...(deletionTimestamp && { deletionTimestamp }) },
       spec: {
-        containers: [{ name: "gatewright", resources: { limits: { memory: "64Mi" } } }],
+        containers: [
+          { name: "envoy" },
+          {
+            name: "hook",
+            resources: { limits: { memory: "64Mi" } },
+            readinessProbe: { httpGet: { path: "/readyz", port: 8443, scheme: "HTTPS" } },
+          },
+        ],
       },
       status: {
         phase: "Running",
@@ -113,6 +120,20 @@ describe("readStatus(connection, podClient, { name, namespace })", () => {
       ]);
     });
   }
+
+  it("shows an error of the registration until the server recovers or restarts", async () => {
+    const line = (minutes: number, fields: object) =>
+      JSON.stringify({ time: minutesAgo(minutes), part: "registration", ...fields });
+    const error = line(9, { reason: "no Service", msg: "cannot register the webhooks; retrying" });
+    const recovered = line(8, { msg: "the registration has recovered" });
+    const read = async (log: string, state = running(180)) =>
+      (await getLines("registration", { state }, { readLog: async () => log })).join();
+    expect(await read(error)).to.equal(
+      "registration: error: cannot register the webhooks; retrying: no Service",
+    );
+    expect(await read(`${error}\n${recovered}`)).to.not.include("no Service");
+    expect(await read(error, running(5))).to.not.include("no Service");
+  });
 
   it("says that a Pod is starting until its first probes", async () => {
     const starting = ["pod a: warning: starting"];

@@ -13,7 +13,7 @@ import {
 } from "@gatewright/kubernetes/registration";
 import type { V1Deployment, V1Pod } from "@kubernetes/client-node";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
-import { CONTAINER, getContainer, isStarted, type PodClient } from "./pod-client.ts";
+import { findServerContainer, getContainer, isStarted, type PodClient } from "./pod-client.ts";
 
 /** A line of `gatewright status`. */
 export interface StatusRow {
@@ -52,6 +52,12 @@ export async function readStatus(
     .list(namespace, labelSelector)
     .then((all) => all.filter(({ metadata }) => !metadata?.deletionTimestamp));
   const running = pods.then((all) => all.filter(({ status }) => status?.phase === "Running"));
+  const logs = new Map<V1Pod, Promise<string>>();
+  const readLog = (pod: V1Pod): Promise<string> => {
+    const log = logs.get(pod) ?? podClient.readLog(pod);
+    logs.set(pod, log);
+    return log;
+  };
   const parts = await Promise.all([
     attempt("pods", async () => {
       const found = await Promise.all((await pods).map((pod) => getPodProblem(pod, podClient)));
@@ -59,9 +65,11 @@ export async function readStatus(
     }),
     attempt("registration", async () => {
       const row = await getRegistration(connection, deployment, `${namespace}/${name}`);
-      if (row !== undefined) return [row];
-      const { texts } = await readAll("log", await running, podClient.readLog);
-      return [{ subject: "registration", status: "error", details: getLoggedReason(texts) }];
+      // The other rows say why Pods or logs cannot be read.
+      const states = (await running.catch(() => [])).map(async (pod) =>
+        getLoggedState(pod, await readLog(pod).catch(() => "")),
+      );
+      return getRegistrationRows(row, (await Promise.all(states)).flat());
     }),
     attempt("caBundle", async () => {
       const found = await listConfigurations(connection, `${namespace}/${name}`);
@@ -73,7 +81,7 @@ export async function readStatus(
       return [...(texts.length > 0 ? getHealth(texts.flatMap(parseMetrics)) : []), ...unknown];
     }),
     attempt("last hour", async () => {
-      const { texts, unknown } = await readAll("log", await running, podClient.readLog);
+      const { texts, unknown } = await readAll("log", await running, readLog);
       const rows = texts.length > 0 ? countOutcomes(texts) : [];
       const limit = getLogLimit(await running);
       return [...rows.map((row) => ({ ...row, details: `${row.details}${limit}` })), ...unknown];
@@ -165,8 +173,7 @@ function getLastEnd(pod: V1Pod): string {
   const ended = getContainer(pod).lastState?.terminated;
   if (ended === undefined) return "";
   const { reason, exitCode, message = "" } = ended;
-  const spec = pod.spec?.containers.find(({ name }) => name === CONTAINER);
-  const limit = spec?.resources?.limits?.["memory"] ?? "its node";
+  const limit = findServerContainer(pod)?.resources?.limits?.["memory"] ?? "its node";
   const why =
     reason === "OOMKilled"
       ? `the container reached the memory limit of ${limit}; raise deployment.resources`
@@ -252,16 +259,48 @@ async function checkCaBundles(
   return [{ subject: "caBundle", status: "ok", details }];
 }
 
-/** Returns why the webhooks are not registered, from the newest log line of the registration. */
-function getLoggedReason(logs: readonly string[]): string {
-  const lines = logs.join("\n").matchAll(/^.*"part":"registration".*"reason":.*\}$/gm);
-  const entries = [...lines].map(
-    ([line]) => JSON.parse(line) as Readonly<Record<"time" | "msg" | "reason", string>>,
+/** A log line with the state of the registration. */
+interface LoggedState {
+  readonly time: string;
+  readonly msg: string;
+  readonly reason?: string;
+  readonly advice?: string;
+}
+
+/** Returns the newest state of the registration that a Pod's running container has logged, if there is one. */
+function getLoggedState(pod: V1Pod, log: string): LoggedState[] {
+  const lines = log.match(
+    /^\{.*"part":"registration".*"msg":"(?:cannot register|waiting to register|registered the|the registration has recovered).*\}$/gm,
   );
-  const newest = entries.toSorted((a, b) => b.time.localeCompare(a.time))[0];
-  return newest === undefined
-    ? "the webhooks are not registered yet: the server registers them when all replicas are ready"
-    : `${newest.msg}: ${newest.reason}`;
+  const startedAt = Number(getContainer(pod).state?.running?.startedAt ?? 0);
+  return (lines ?? [])
+    .slice(-1)
+    .map((line) => JSON.parse(line) as LoggedState)
+    .filter(({ time }) => Date.parse(time) >= startedAt);
+}
+
+/**
+ * Adds the logged errors to the state of the webhook configurations. Registered webhooks can be those of an older
+ * version.
+ *
+ * @param row - undefined if no webhooks are registered
+ */
+function getRegistrationRows(
+  row: StatusRow | undefined,
+  states: readonly LoggedState[],
+): StatusRow[] {
+  const describe = ({ msg, reason, advice }: LoggedState) =>
+    [msg, reason, advice].filter(Boolean).join(": ");
+  const toRow = (details: string): StatusRow => ({ subject: "registration", status: "error", details });
+  const errors = states.filter(({ msg }) => msg.startsWith("cannot register")).map(describe);
+  const rows = [...(row === undefined ? [] : [row]), ...[...new Set(errors)].map(toRow)];
+  if (rows.length > 0) return rows;
+  const [waiting] = states
+    .filter(({ reason }) => reason !== undefined)
+    .toSorted((a, b) => b.time.localeCompare(a.time));
+  const unknown =
+    "the webhooks are not registered yet: the server registers them when all replicas are ready";
+  return [toRow(waiting === undefined ? unknown : describe(waiting))];
 }
 
 function parseMetrics(text: string): Sample[] {

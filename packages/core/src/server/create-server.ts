@@ -157,6 +157,7 @@ export async function createServer(options: ServerOptions): Promise<Server> {
     registration = await options.registration?.({
       connection: cluster.connection,
       endpoints,
+      port: taken,
       certificate: source,
       log,
       registry: metrics.registry,

@@ -17,6 +17,8 @@ export interface RegistrationContext {
   connection(): Promise<ClusterConnection>;
   /** All phases of all webhooks, in the configured order. */
   readonly endpoints: readonly WebhookEndpoint[];
+  /** The port on which the server listens for reviews. */
+  readonly port: number;
   readonly certificate: CertificateSource;
   readonly log: Logger;
   /** Gets the metrics of the registration. */

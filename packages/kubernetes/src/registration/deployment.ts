@@ -168,8 +168,10 @@ export async function setUnregistered(
 
 const SERVICE_ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount";
 
+export const POD_DELETED = "this server's pod is being deleted";
+
 /**
- * Returns why the API server cannot call this server through the Service, such as `this server's pod is being deleted`.
+ * Returns why the API server cannot call this server through the Service, such as `POD_DELETED`.
  * Such a server must not register its webhooks.
  */
 export async function getReplicaError(
@@ -180,7 +182,7 @@ export async function getReplicaError(
   if (isDeploymentOptional || clientConfig.service === undefined) return undefined;
   const found = await connection.get("v1/pods", pod, { namespace });
   // The Deployment no longer counts this pod, which can have an older version and a preStop hook.
-  if (found?.metadata?.deletionTimestamp !== undefined) return "this server's pod is being deleted";
+  if (found?.metadata?.deletionTimestamp !== undefined) return POD_DELETED;
   const isReplica = found?.metadata?.ownerReferences?.some(({ controller }) => controller === true);
   // With `hostNetwork`, the server may not know the name of its pod.
   if (isReplica === true || (found === undefined && existsSync(SERVICE_ACCOUNT))) return undefined;

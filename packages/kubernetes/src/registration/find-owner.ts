@@ -1,48 +1,98 @@
-import type { ClusterConnection } from "@gatewright/core";
+import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
 import { RBAC } from "../rbac.ts";
 import type { RegistrationSettings } from "./registration-settings.ts";
+import { RULES_ANNOTATION } from "./rollout-roles.ts";
+import { getTemplate } from "./service.ts";
 import type { OwnerReference } from "./webhook-configurations.ts";
 
 const CLUSTER_ROLES = `${RBAC}/v1/clusterroles`;
+const BINDINGS = `${RBAC}/v1/clusterrolebindings`;
+
+type Connection = Pick<ClusterConnection, "get" | "apply">;
+type Names = Pick<RegistrationSettings, "deployment" | "namespace">;
 
 /**
- * Returns the owner of the webhook configurations: the installation's ClusterRole, or the Namespace if there is no
- * ClusterRole. Kubernetes deletes the configurations after their owner, even if no replica runs. Also makes the
- * Namespace the owner of the ClusterRole.
+ * Returns the owner for an installation's cluster-scoped objects: its ClusterRole, or the Namespace if there is no
+ * ClusterRole. Kubernetes deletes the objects after their owner, even if no replica runs. Also makes the Namespace the
+ * owner of the ClusterRole.
  *
  * @throws Error if the ClusterRole or the Namespace is being deleted, or if the ClusterRole belongs to an installation
  *   in another Namespace
  */
-export async function findOwner(
-  connection: Pick<ClusterConnection, "get" | "apply">,
-  { deployment: name, namespace }: Pick<RegistrationSettings, "deployment" | "namespace">,
+export async function findOwner(connection: Connection, names: Names): Promise<OwnerReference> {
+  const namespace = await getNamespace(connection, names);
+  const role = await connection.get(CLUSTER_ROLES, names.deployment);
+  if (role === undefined) return namespace;
+  checkOwners(role, names);
+  return setOwner(connection, CLUSTER_ROLES, role, namespace);
+}
+
+/**
+ * Returns the owner of the webhook configurations, like `findOwner`, but with the ClusterRoleBinding between the
+ * Namespace and the ClusterRole. A server without its binding cannot unregister, so Kubernetes must do it. One owner
+ * for each object is necessary, because Kubernetes deletes an object only after all of its owners.
+ *
+ * @param deployment - the server's Deployment
+ * @throws Error like `findOwner`, and if an uninstall has already deleted the ClusterRole or its binding
+ */
+export async function findRegistrationOwner(
+  connection: Connection,
+  names: Names,
+  deployment: KubernetesObject | undefined,
 ): Promise<OwnerReference> {
-  const home = await connection.get("v1/namespaces", namespace);
-  if (home === undefined || home.metadata?.deletionTimestamp !== undefined) {
+  const name = names.deployment;
+  const namespace = await getNamespace(connection, names);
+  const role = await connection.get(CLUSTER_ROLES, name);
+  const binding = await connection.get(BINDINGS, name);
+  // The roles for old replicas can still give the server its rights.
+  const hasRolloutRoles = getTemplate(deployment)?.metadata?.annotations?.[RULES_ANNOTATION];
+  if (hasRolloutRoles !== undefined && (role === undefined || binding === undefined)) {
+    const kind = role === undefined ? "ClusterRole" : "ClusterRoleBinding";
+    throw new Error(`${kind} ${name} does not exist: apply the manifests again`);
+  }
+  if (role === undefined) return namespace;
+  checkOwners(role, names);
+  if (binding === undefined) return setOwner(connection, CLUSTER_ROLES, role, namespace);
+  checkOwners(binding, names);
+  const owner = await setOwner(connection, BINDINGS, binding, namespace);
+  return setOwner(connection, CLUSTER_ROLES, role, owner);
+}
+
+async function getNamespace(connection: Connection, { namespace }: Names): Promise<OwnerReference> {
+  const found = await connection.get("v1/namespaces", namespace);
+  if (found === undefined || found.metadata?.deletionTimestamp !== undefined) {
     throw new Error(`Namespace ${namespace} does not exist or is being deleted`);
   }
-  const { uid: homeUid = "" } = home.metadata ?? {};
-  const owner: OwnerReference = {
-    ...{ apiVersion: "v1", kind: "Namespace" },
-    ...{ name: namespace, uid: homeUid },
-  };
-  const found = await connection.get(CLUSTER_ROLES, name);
-  if (found === undefined) return owner;
-  const { uid = "", deletionTimestamp, ownerReferences = [] } = found.metadata ?? {};
-  if (deletionTimestamp !== undefined) throw new Error(`ClusterRole ${name} is being deleted`);
-  const other = ownerReferences.find((one) => one.kind === "Namespace" && one.name !== namespace);
+  return { apiVersion: "v1", kind: "Namespace", name: namespace, uid: found.metadata?.uid ?? "" };
+}
+
+/** Throws if an object is being deleted, or belongs to another Namespace. */
+function checkOwners({ kind, metadata }: KubernetesObject, { namespace }: Names): void {
+  const { name, deletionTimestamp, ownerReferences = [] } = metadata ?? {};
+  if (deletionTimestamp !== undefined) throw new Error(`${kind} ${name} is being deleted`);
+  const other = ownerReferences.find(
+    (owner) => owner.kind === "Namespace" && owner.name !== namespace,
+  );
   if (other !== undefined) {
     throw new Error(
-      `ClusterRole ${name} belongs to another Gatewright installation, in Namespace ${other.name}. Choose another deployment.name, or delete the other installation and apply the manifests again`,
+      `${kind} ${name} belongs to another Gatewright installation, in Namespace ${other.name}. Choose another deployment.name, or delete the other installation and apply the manifests again`,
     );
   }
-  const role = { apiVersion: `${RBAC}/v1`, kind: "ClusterRole" };
-  if (!ownerReferences.some((one) => one.uid === homeUid)) {
+}
+
+/** Sets the owner of an object, and returns a reference to the object. */
+async function setOwner(
+  connection: Connection,
+  resource: string,
+  { apiVersion, kind, metadata }: KubernetesObject,
+  owner: OwnerReference,
+): Promise<OwnerReference> {
+  const { name = "", uid = "", ownerReferences = [] } = metadata ?? {};
+  if (!ownerReferences.some((existing) => existing.uid === owner.uid)) {
     // RBAC allows this write for any rules in the ClusterRole, because only owner references change
-    // (`IsOnlyMutatingGCFields` in pkg/registry/rbac). With the uid, a deleted ClusterRole is not created again.
-    const metadata = { name, uid, ownerReferences: [owner] };
-    const as = { fieldManager: "gatewright-registration" };
-    await connection.apply(CLUSTER_ROLES, { ...role, metadata }, as);
+    // (`IsOnlyMutatingGCFields` in pkg/registry/rbac). With the uid, a deleted object is not created again.
+    const object = { apiVersion, kind, metadata: { name, uid, ownerReferences: [owner] } };
+    await connection.apply(resource, object, { fieldManager: "gatewright-registration" });
   }
-  return { ...role, name, uid };
+  return { apiVersion, kind, name, uid };
 }

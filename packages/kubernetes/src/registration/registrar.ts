@@ -1,11 +1,12 @@
-import type { ClusterConnection } from "@gatewright/core";
+import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
 import { type RegistrationContext, systemClock } from "@gatewright/core/internal";
 import { Counter } from "prom-client";
 import { getCaBundle, getTrustError, OVERLAP_MS } from "./ca-bundle.ts";
 import { createRolloutCheck, getDeployment, isUnregistered } from "./deployment.ts";
-import { findOwner } from "./find-owner.ts";
+import { findRegistrationOwner } from "./find-owner.ts";
 import type { RegistrationSettings } from "./registration-settings.ts";
 import { createRoleUpdate } from "./rollout-roles.ts";
+import { getServiceError, getTemplate, type Pod } from "./service.ts";
 import { type WebhookConfiguration, webhookConfigurations } from "./webhook-configurations.ts";
 import {
   findOtherOwner,
@@ -28,6 +29,8 @@ export const TIMES = {
   overlapMs: OVERLAP_MS,
   /** Time after which all API servers use a changed `caBundle`. */
   trustMs: 10_000,
+  /** Time after which a lasting error is logged again, because `gatewright status` reads only recent lines. */
+  repeatMs: 300_000,
 };
 
 /** The settings of a registration, and the parts of the server that its steps need. */
@@ -53,6 +56,8 @@ export class Registrar {
   readonly #drifts: Counter;
   /** The last written configurations, as JSON. */
   #written: string | undefined;
+  /** The objects that the webhooks need, and whose deletion this server has seen. */
+  readonly #deleted = new Set<string>();
 
   constructor(task: RegistrationTask) {
     const { connection, settings, log, registry, leaseNamespace } = task;
@@ -68,7 +73,11 @@ export class Registrar {
     });
   }
 
-  /** Registers the webhooks, or reverts changes by other clients. Returns the reason if this must wait. */
+  /**
+   * Registers the webhooks, or reverts changes by other clients. Returns the reason if this must wait.
+   *
+   * @throws Error if the webhooks cannot be registered until somebody changes the installation
+   */
   async register(isLeader: () => boolean): Promise<string | undefined> {
     const { connection, settings, certificate, unready } = this.#task;
     const deployment = await getDeployment(connection, settings);
@@ -77,16 +86,22 @@ export class Registrar {
       return "gatewright unregister was run; run gatewright register to register the webhooks again";
     }
     const rollout = this.#checkRollout(deployment);
-    if (rollout.state === "leaving") return rollout.reason;
-    const untrusted = getTrustError(certificate, settings);
-    if (untrusted !== undefined) return untrusted;
+    if (rollout.state === "leaving") {
+      if (deployment !== undefined) return rollout.reason;
+      throw new Error(`${rollout.reason}: set deployment.name to the Deployment of this server`);
+    }
+    // The Service comes first: if its name is wrong, the certificate must not get this name.
+    const error = (await this.#getServiceError(deployment)) ?? getTrustError(certificate, settings);
+    if (error !== undefined) throw new Error(error);
+    const [deleted] = this.#deleted;
+    if (deleted !== undefined) throw new Error(`${deleted} was deleted: apply the manifests again`);
     const live = await readConfigurations(connection, settings.name);
     const other = findOtherOwner(live, settings.installation);
     if (other !== undefined) {
-      return `the webhook configurations "${settings.name}" belong to ${other}: choose another registration.name`;
+      throw new Error(`the webhook configurations "${settings.name}" belong to ${other}: choose another registration.name`);
     }
     this.isRolledOut = rollout.state === "complete";
-    const desired = await this.#createConfigurations(live);
+    const desired = await this.#createConfigurations(live, deployment);
     if (hasOtherContent(desired, live)) {
       if (rollout.state === "waiting") return rollout.reason;
       const reasons = await unready();
@@ -121,7 +136,32 @@ export class Registrar {
     }
   }
 
-  async #createConfigurations(live: LiveConfigurations): Promise<WebhookConfiguration[]> {
+  /**
+   * Unregisters the webhooks when an object that they need is deleted. Each replica does this at once, because an
+   * uninstall can take away the Lease and the server's rights at any moment.
+   *
+   * @param label - kind and name of the object
+   */
+  async onObjectChanged(label: string, object: KubernetesObject | undefined): Promise<void> {
+    if (object !== undefined && object.metadata?.deletionTimestamp === undefined) {
+      this.#deleted.delete(label);
+      return;
+    }
+    this.#deleted.add(label);
+    await this.#unregister(`${label} was deleted`);
+  }
+
+  async #getServiceError(deployment: KubernetesObject | undefined): Promise<string | undefined> {
+    const { connection, settings, pod: name, port } = this.#task;
+    const { clientConfig, namespace, isDeploymentOptional } = settings;
+    if (clientConfig.service === undefined) return undefined;
+    const own = (await connection.get("v1/pods", name, { namespace })) as Pod | undefined;
+    // With `hostNetwork`, a replica may not know the name of its pod.
+    const pod = own ?? (isDeploymentOptional ? undefined : getTemplate(deployment));
+    return getServiceError(connection, settings, { pod, port });
+  }
+
+  async #createConfigurations(live: LiveConfigurations, deployment: KubernetesObject | undefined): Promise<WebhookConfiguration[]> {
     const { connection, settings, endpoints, certificate, times } = this.#task;
     const { isRolledOut } = this;
     const own = certificate.caBundle?.();
@@ -130,7 +170,7 @@ export class Registrar {
       getCaBundle(own, live, settings.clientConfig, { isRolledOut, overlapMs: times.overlapMs });
     return webhookConfigurations(endpoints, {
       ...settings,
-      ownerReferences: [await findOwner(connection, settings)],
+      ownerReferences: [await findRegistrationOwner(connection, settings, deployment)],
       caBundle,
       // With both, cert-manager and this server would overwrite each other's `caBundle`.
       certManager: caBundle === undefined ? settings.certManager : undefined,
@@ -142,6 +182,9 @@ export class Registrar {
     const { isRolledOut } = this;
     const before = this.#written;
     const isChanged = await writeConfigurations(connection, desired, live, enforced, isRolledOut);
+    // The object can have been deleted during the write.
+    const [deleted] = this.#deleted;
+    if (deleted !== undefined) return this.#unregister(`${deleted} was deleted`);
     this.#written = JSON.stringify([desired, isRolledOut]);
     const configuration = settings.name;
     if (isChanged && this.#written === before) {

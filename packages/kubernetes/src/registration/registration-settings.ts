@@ -61,7 +61,7 @@ export function registrationSettings(
   options: RegisterWebhooksOptions,
   connection: Pick<ClusterConnection, "namespace">,
 ): RegistrationSettings {
-  const { name, deployment } = getRegistrationNames(options);
+  const { name, deployment, service: serviceName } = getRegistrationNames(options);
   const { service, url, certManagerCertificate } = options;
   const namespace = options.deployment?.namespace ?? service?.namespace ?? connection.namespace;
   return {
@@ -70,7 +70,7 @@ export function registrationSettings(
       url === undefined
         ? {
             service: {
-              name: service?.name ?? name,
+              name: serviceName,
               namespace: service?.namespace ?? namespace,
               port: service?.port ?? 443,
             },

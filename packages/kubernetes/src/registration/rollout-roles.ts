@@ -36,7 +36,11 @@ export function createRoleUpdate(
     const role: Role | undefined = await connection.get(resource, name, scope);
     // The roles are applied before the Deployment, so these rules can belong to a rollout that has not started yet.
     if (role?.metadata?.annotations?.[RULES_ANNOTATION] !== hash) return role === undefined;
-    const { ownerReferences = [] } = role.metadata;
+    // The binding owns the ClusterRole. With the same owner, Kubernetes would delete the copy before `kubectl delete`,
+    // which then fails.
+    const binding =
+      kind === "ClusterRole" ? await connection.get(`${apiVersion}/clusterrolebindings`, name) : undefined;
+    const { ownerReferences = [] } = binding?.metadata ?? role.metadata;
     const metadata = { name: getRolloutRoleName(name), ...scope, ownerReferences };
     const copy: Role = { apiVersion, kind, metadata, rules: role.rules ?? [] };
     await connection.apply(resource, copy, { fieldManager: "gatewright-registration" });

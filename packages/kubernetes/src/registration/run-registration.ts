@@ -16,6 +16,7 @@ import {
   getDeployment,
   getReplicaError,
   isRollingOut,
+  POD_DELETED,
   podName,
   waitForOtherReplica,
 } from "./deployment.ts";
@@ -24,6 +25,7 @@ import { checkExclusions } from "./exclusions.ts";
 import { reachabilityEndpoint, watchReachability } from "./reachability.ts";
 import { Registrar, type RegistrationTask, TIMES } from "./registrar.ts";
 import { type RegisterWebhooksOptions, registrationSettings } from "./registration-settings.ts";
+import { SERVICES } from "./service.ts";
 import { CONFIGURATIONS, isOurs, type LiveConfiguration } from "./webhook-configurations.ts";
 
 /** Maximum time in milliseconds in which a starting server reads the registered webhooks. */
@@ -63,6 +65,8 @@ class ReplicaRegistration implements Registration {
   readonly #lease: HeldLease;
   /** The registered webhook configurations. */
   readonly #caches: readonly Cache[];
+  /** The Service and the ServiceAccount, whose deletion unregisters the webhooks. */
+  readonly #needed: Cache[] = [];
   readonly #removed = new Set<string>();
   readonly #forgetCertificate: () => void;
   /** Aborted when something has changed, so that the next update starts. */
@@ -72,6 +76,8 @@ class ReplicaRegistration implements Registration {
   #isStarted = false;
   /** Whether this replica is the leader, and the registered webhooks are up to date. */
   #isCurrent = false;
+  /** The error of the last update, and when it was logged. */
+  #error: { readonly message: string; readonly loggedAt: number } | undefined;
   #closed: Promise<void> | undefined;
 
   constructor(parts: Omit<RegistrationTask, "signal">) {
@@ -89,6 +95,12 @@ class ReplicaRegistration implements Registration {
         wake();
       });
     }
+    const { service } = settings.clientConfig;
+    if (service !== undefined) this.#watchNeeded("Service", SERVICES, service);
+    if (!settings.isDeploymentOptional) {
+      const account = { name: settings.deployment, namespace };
+      this.#watchNeeded("ServiceAccount", "v1/serviceaccounts", account);
+    }
     this.#forgetCertificate = certificate.onChange(wake);
     this.#lease = runWithLease({
       ...{ connection, name: getLeaseName(name), namespace, log, task: "registering webhooks" },
@@ -105,6 +117,21 @@ class ReplicaRegistration implements Registration {
     this.#addMetrics();
     void this.#run();
     void watchReachability(this.#task, () => this.#isCurrent);
+  }
+
+  #watchNeeded(kind: string, resource: string, { name, namespace }: { name: string; namespace: string }): void {
+    const { connection, log } = this.#task;
+    const object = `${kind} ${namespace}/${name}`;
+    const cache = startCache({ connection, resource, selection: { name, namespace }, log });
+    this.#needed.push(cache);
+    cache.subscribe((_, after) => {
+      this.#registrar.onObjectChanged(object, after).catch((err: unknown) => {
+        const message =
+          "cannot unregister the webhooks after the deletion of an object. If requests fail, run gatewright unregister";
+        log.warn({ err, object }, message);
+      });
+      this.#changed.abort();
+    });
   }
 
   async #run(): Promise<void> {
@@ -125,12 +152,16 @@ class ReplicaRegistration implements Registration {
   async #update(): Promise<string | undefined> {
     const { connection, settings, certificate, enforced, pod } = this.#task;
     const isLeader = (): boolean => this.#lease.isHeld();
-    if (this.#isTrusted() && !this.#isTooEarly() && !isLeader()) return undefined;
+    const isIdle = this.#isTrusted() && !this.#isTooEarly() && !isLeader();
+    // A server that has released the Lease because of an error continues to report the error.
+    if (isIdle && this.#error === undefined) return undefined;
     const replicaError = await getReplicaError(connection, settings, pod);
     if (replicaError !== undefined) {
       // Not awaited, because closing the Lease waits for the end of this function.
       void this.#lease.close();
-      return `${replicaError}, so the API server cannot call it`;
+      const reason = `${replicaError}, so the API server cannot call it`;
+      if (replicaError === POD_DELETED) return reason;
+      throw new Error(`${reason}: check deployment.name, or set registration.url`);
     }
     // A new replica does not wait for the leader, which can have another CA.
     if (!this.#isTrusted()) await addOwnCa(connection, settings, certificate);
@@ -142,9 +173,11 @@ class ReplicaRegistration implements Registration {
 
   /** Like `#update`, but logs errors and new reasons. */
   async #tryToUpdate(lastReason: string | undefined): Promise<string | undefined> {
-    const { log, signal, settings } = this.#task;
+    const { log, signal, settings, times } = this.#task;
     try {
       const reason = await this.#update();
+      if (this.#error !== undefined) log.info("the registration has recovered");
+      this.#error = undefined;
       if (reason !== undefined && reason !== lastReason)
         log.info({ reason }, "waiting to register the webhooks");
       return reason;
@@ -153,9 +186,12 @@ class ReplicaRegistration implements Registration {
       const { status, message } = err as { status?: number; message: string };
       // This happens after `kubectl apply` of a second installation with the same name.
       const advice = `add the ServiceAccount of namespace ${settings.namespace} to ClusterRoleBinding ${settings.deployment}, or rename the installation if another namespace has one with the same name`;
+      const now = performance.now();
+      const isLogged = this.#error?.message === message && now - this.#error.loggedAt < times.repeatMs;
       // 409 means that another client has written at the same time.
-      const isExpected = signal.aborted || status === 409 || message === lastReason;
-      const fields = status === 403 ? { err, advice } : { err };
+      const isExpected = signal.aborted || status === 409 || isLogged;
+      if (!isExpected) this.#error = { message, loggedAt: now };
+      const fields = status === 403 ? { reason: message, advice } : { reason: message };
       log[isExpected ? "debug" : "error"](fields, "cannot register the webhooks; retrying");
       return message;
     }
@@ -253,7 +289,8 @@ class ReplicaRegistration implements Registration {
     this.#closing.abort();
     this.#changed.abort();
     this.#forgetCertificate();
-    await Promise.all([this.#lease.close(), ...this.#caches.map((cache) => cache.close())]);
+    const caches = [...this.#caches, ...this.#needed];
+    await Promise.all([this.#lease.close(), ...caches.map((cache) => cache.close())]);
     await this.#registrar.leave(wasLeader).catch((err: unknown) => {
       const message =
         "cannot tell whether the server is being uninstalled; keeping the webhook configurations";

@@ -1,0 +1,77 @@
+import { waitUntil } from "@gatewright/testing/control-plane";
+import { expect } from "chai";
+import { describe, it } from "mocha";
+import {
+  AS_TEST,
+  installation,
+  NAMESPACE,
+  service,
+  there,
+  untilCurrent,
+  useServers,
+} from "../../test/installation.ts";
+import { issueFor, registered, untilRegistered } from "../../test/registering.ts";
+
+const ERROR = "error: cannot register the webhooks";
+const scope = { namespace: NAMESPACE };
+
+describe("startRegistration(options, context): the Service", () => {
+  const servers = useServers();
+
+  for (const [what, spec, message] of [
+    ["selects other Pods", { selector: { app: "shop" } }, "selects Pods with app=shop"],
+    ["has another port", { ports: [{ port: 8443 }] }, "has no port 443"],
+    ["has another target port", { ports: [{ port: 443 }] }, "sends calls to port 443"],
+    [
+      "has a target port that the Pod does not declare",
+      { ports: [{ port: 443, targetPort: "web" }] },
+      "sends calls to port web",
+    ],
+  ] as const) {
+    it(`logs an error and registers nothing while the Service ${what}`, async () => {
+      const connection = installation();
+      await connection.update("v1/services", service(spec), AS_TEST);
+      const server = await servers.start(connection);
+      await server.says(ERROR);
+      expect(server.lines.find((line) => line.startsWith(ERROR))).to.include(message);
+      expect(there(await registered(connection))).to.equal(false);
+      await connection.update("v1/services", service(), AS_TEST);
+      await untilRegistered(connection, "the webhooks", there);
+      await server.says("info: the registration has recovered");
+    });
+  }
+
+  it("repeats that the Service is missing, and does not advise to add its name to the certificate", async () => {
+    const connection = installation();
+    await connection.delete("v1/services", "gatewright", scope);
+    const certificate = await issueFor(`hook.${NAMESPACE}.svc`);
+    const server = await servers.start(connection, { certificate, repeatMs: 0 });
+    const getErrors = () => server.lines.filter((line) => line.startsWith(ERROR));
+    await waitUntil(() => getErrors().length > 1, { what: "two errors" });
+    expect(getErrors()[1]).to.include("Service gatewright-system/gatewright does not exist");
+    expect(server.lines.join()).to.not.include("add this name");
+    expect(there(await registered(connection))).to.equal(false);
+  });
+
+  it("registers the webhooks if the Service has no selector", async () => {
+    const connection = installation();
+    await connection.update("v1/services", service({ selector: {} }), AS_TEST);
+    await servers.start(connection);
+    await untilRegistered(connection, "the webhooks", there);
+  });
+
+  for (const resource of ["v1/services", "v1/serviceaccounts"]) {
+    it(`unregisters the webhooks while the server's object in ${resource} is deleted`, async () => {
+      const connection = installation();
+      const server = await servers.start(connection);
+      await untilCurrent(server);
+      const object = { ...(await connection.get(resource, "gatewright", scope)) };
+      await connection.delete(resource, "gatewright", scope);
+      await server.says(ERROR);
+      await untilRegistered(connection, "no webhooks", (live) => !there(live));
+      const again = { ...object, metadata: { name: "gatewright", ...scope } };
+      await connection.create(resource, again as ReturnType<typeof service>, AS_TEST);
+      await untilRegistered(connection, "the webhooks", there);
+    });
+  }
+});
