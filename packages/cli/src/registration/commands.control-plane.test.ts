@@ -68,6 +68,13 @@ describe("gatewright register and unregister, with a real API server", () => {
     const { generation } = (await plane.request(`${path}/gatewright`)).body.metadata;
     const body = { status: { ...counts, observedGeneration: generation } };
     await plane.request(`${path}/gatewright/status`, { method: "PATCH", body });
+    expect((await run("register", ...cluster())).err).to.include(
+      "Service gatewright-system/gatewright does not exist",
+    );
+    const service = { selector: labels, ports: [{ port: 443, targetPort: 8443 }] };
+    await plane.request("/api/v1/namespaces/gatewright-system/services", {
+      body: { metadata: { name: "gatewright" }, spec: service },
+    });
     const { code, out, err } = await run("register", ...cluster());
     // There are no servers behind this Deployment.
     expect(err).to.include("the webhooks are registered, but the API server cannot call them: ");

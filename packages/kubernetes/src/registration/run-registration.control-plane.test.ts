@@ -99,12 +99,22 @@ describe("startRegistration(options, context), on a real API server, while no we
     await begin();
     // Helm uses this order.
     for (const kind of ["clusterrolebinding", "clusterrole"])
-      await kubectl("delete", kind, "gatewright");
+      await kubectl("delete", kind, "gatewright", "--ignore-not-found");
     await kubectl("delete", "deployment", "gatewright", "-n", NAMESPACE);
     await untilGone();
     await server.registration.close();
     await untilGone();
   });
+
+  for (const kind of ["clusterrolebinding", "clusterrole"]) {
+    it(`unregisters the webhooks when only the ${kind} is deleted while the server is down`, async () => {
+      await begin();
+      await server.registration.close();
+      await isThere();
+      await kubectl("delete", kind, "gatewright");
+      await untilGone();
+    });
+  }
 
   for (const alive of [true, false]) {
     it(`unregisters the webhooks when the server's namespace is deleted while the server ${alive ? "runs" : "is down"}`, async () => {
