@@ -79,6 +79,8 @@ const descriptions: Readonly<Record<string, string>> = {
   "deployment.resources":
     "The container's requests and limits, as in a Pod. Default: measured values; see docs/deploying.md in Gatewright's repository.",
   "deployment.priorityClassName": "The PriorityClass of the server's pods. It must exist.",
+  "deployment.hostNetwork":
+    "Runs the server in the network of its node, for API servers that cannot reach Pods, as in EKS with Calico or Cilium. The ports must be free on the nodes.",
   "deployment.nodeSelector":
     "Labels of the nodes for the server's pods, as in a Pod. Default: all nodes.",
   "deployment.tolerations": "Tolerations of the server's pods, as in a Pod. Default: none.",

@@ -29,6 +29,7 @@ export const plainInstallation: Installation = {
   replicas: 2,
   resources: { requests: { cpu: "100m", memory: "256Mi" }, limits: { memory: "768Mi" } },
   priorityClassName: "system-cluster-critical",
+  hostNetwork: false,
   nodeSelector: {},
   tolerations: [],
   podLabels: {},

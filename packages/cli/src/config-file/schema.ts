@@ -36,6 +36,7 @@ const deployment = {
     },
     resources: { type: "object" },
     priorityClassName: { ...text, default: "system-cluster-critical" },
+    hostNetwork: { type: "boolean", default: false },
     nodeSelector: labels,
     tolerations: objects,
     podLabels: labels,

@@ -29,6 +29,7 @@ export function checkInstallation(
   checkCertificate(file, error);
   checkPlugins(file, error, warn);
   checkDeployment(file, image, error, warn);
+  if (file.deployment?.hostNetwork === true) checkHostNetwork(file, error, warn);
   const { requests = {}, limits = {} } = file.deployment?.resources ?? {};
   errors.push(...findQuantityMistakes({ requests, limits }, "/deployment/resources"));
   return { errors, warnings };
@@ -82,6 +83,33 @@ function checkAddresses(
     );
   }
 }
+
+/** Checks the settings that have another effect in the network of a node. */
+function checkHostNetwork({ port, metrics, inspector, deployment }: ConfigFile, error: Add, warn: Add): void {
+  const { enabled, ...rules } = deployment?.networkPolicy ?? {};
+  if (enabled === true || (enabled === undefined && Object.keys(rules).length > 0)) {
+    error(
+      "/deployment/networkPolicy",
+      "has no effect with hostNetwork: remove it, and restrict the ports with the nodes' firewall",
+    );
+  }
+  for (const [pointer, number] of [
+    ["/port", port],
+    ["/metrics/port", metrics?.port],
+  ] as const) {
+    if (number === undefined || number === 0) continue;
+    if (number < 1024) {
+      error(pointer, "must be above 1023 with hostNetwork, because the server does not run as root");
+    } else if (NODE_PORTS.includes(number)) {
+      error(pointer, "is a port of the kubelet or kube-proxy: with hostNetwork, choose a free port");
+    }
+  }
+  if (inspector !== undefined) {
+    warn("/inspector", "with hostNetwork, all processes of the node can read the recorded reviews");
+  }
+}
+
+const NODE_PORTS = [10_248, 10_249, 10_250, 10_256];
 
 /** Checks whether the server's certificate and other configured files exist in the server's pods. */
 function checkCertificate(

@@ -81,6 +81,50 @@ describe("manifests of a server", () => {
   });
 
   const folder = useConfigurations();
+
+  /** Runs `gatewright manifests` for a server with `hostNetwork`. */
+  async function withHostNetwork(settings: string, deployment = "") {
+    const config = await folder.write(
+      "host-network.yaml",
+      `${settings}
+cluster: {}
+tls: { secret: {} }
+deployment: { image: registry.example.com/hook:1, hostNetwork: true, ${deployment} }
+webhooks: { pods.example.com: { plugins: [{ plugin: "@gatewright/plugin-run-as-nonroot" }] } }`,
+    );
+    const terminal = createTestTerminal();
+    const code = await runGatewright(["manifests", "-c", config], terminal);
+    return { code, out: terminal.out(), err: terminal.err() };
+  }
+
+  it("have host ports, a privileged Namespace and no NetworkPolicy with hostNetwork", async () => {
+    const objects = objectsIn((await withHostNetwork("metrics: { port: 9191 }")).out);
+    const find = (kind: string) => objects.find((object) => object.kind === kind);
+    expect(find("NetworkPolicy")).to.equal(undefined);
+    expect(find("Namespace")?.metadata.labels).to.include({
+      "pod-security.kubernetes.io/enforce": "privileged",
+    });
+    expect(find("Deployment")).to.nested.include({
+      "spec.strategy.rollingUpdate.maxUnavailable": "50%",
+      "spec.template.spec.hostNetwork": true,
+      "spec.template.spec.dnsPolicy": "ClusterFirstWithHostNet",
+      "spec.template.spec.containers[0].ports[0].hostPort": 8443,
+      "spec.template.spec.containers[0].ports[1].hostPort": 9191,
+    });
+  });
+
+  for (const [settings, deployment, message] of [
+    ["", "networkPolicy: { apiServer: [10.0.0.1/32] }", "has no effect with hostNetwork"],
+    ["port: 443", "", "must be above 1023 with hostNetwork"],
+    ["port: 10250", "", "is a port of the kubelet"],
+  ] as const) {
+    it(`are refused with hostNetwork and ${settings}${deployment}`, async () => {
+      const { code, err } = await withHostNetwork(settings, deployment);
+      expect(code).to.equal(2);
+      expect(err).to.include(message);
+    });
+  }
+
   /** Returns the egress rules and the warnings for a plugin with these parts and this configuration. */
   async function connect(parts: string, urls: readonly string[], settings = "", files = {}) {
     const plugin = `import { definePlugin } from "@gatewright/core";

@@ -117,7 +117,7 @@ function getPublishedImage({ text, file: { webhooks } }: InspectedConfigFile): s
 
 function getHeading(
   file: string,
-  { registers, name, namespace, networkPolicy, env, volumes, configText }: Installation,
+  { registers, name, namespace, networkPolicy, hostNetwork, env, volumes, configText }: Installation,
 ): string {
   const registration = registers
     ? "These manifests have no webhook configurations: the server registers its webhooks when all replicas are ready."
@@ -126,6 +126,9 @@ function getHeading(
     networkPolicy === undefined || networkPolicy.apiServer !== undefined
       ? ""
       : "\nAny address can call the webhooks. To restrict this, set deployment.networkPolicy.apiServer.";
+  const exposed = hostNetwork
+    ? "\nThe server's ports are open on its nodes, and no NetworkPolicy applies. Restrict them with the nodes' firewall."
+    : "";
   const needed = [
     ...volumes.map(({ secret, configMap }) =>
       secret === undefined ? `ConfigMap ${configMap}` : `Secret ${secret}`,
@@ -145,7 +148,7 @@ function getHeading(
     configText === undefined
       ? `\nThe image contains ${file}. After each change of that file, build an image with a new tag.`
       : "";
-  return `${registration}${image}${missing}${callers}`;
+  return `${registration}${image}${missing}${callers}${exposed}`;
 }
 
 /** Defaults for fields of `deployment` in the configuration file. */
@@ -156,6 +159,7 @@ const DEPLOYMENT = {
   imagePullSecrets: [],
   replicas: 2,
   priorityClassName: "system-cluster-critical",
+  hostNetwork: false,
   nodeSelector: {},
   tolerations: [],
   podLabels: {},
@@ -200,7 +204,8 @@ export async function createInstallation(
     serviceMonitor: labelled(deployment.serviceMonitor),
     prometheusRule: labelled(deployment.prometheusRule),
     grafanaDashboard: labelled(deployment.grafanaDashboard, DASHBOARD_LABELS),
-    networkPolicy: enabled ? { apiServer, ingress, egress } : undefined,
+    // NetworkPolicies do not apply to Pods in the network of their node.
+    networkPolicy: enabled && !deployment.hostNetwork ? { apiServer, ingress, egress } : undefined,
     configText: text,
     fixedNamespace: file.deployment?.namespace,
     pluginFiles,

@@ -1,8 +1,10 @@
 import type { Installation } from "../installation.ts";
+import { getPodSecurityLevel } from "../objects/namespace.ts";
 
 /** Returns the file `templates/NOTES.txt` of the Helm chart, which Helm prints after an installation. */
-export function notesTemplate({ name, registers, issuerRef, configText }: Installation): string {
+export function notesTemplate({ name, registers, hostNetwork, issuerRef, configText }: Installation): string {
   const file = configText === undefined ? "gatewright.config.ts" : "gatewright.yaml";
+  const level = getPodSecurityLevel({ hostNetwork });
   const parts = [
     `To wait for the server:
 
@@ -18,9 +20,9 @@ export function notesTemplate({ name, registers, issuerRef, configText }: Instal
     ...(issuerRef === undefined
       ? []
       : ["The cluster needs cert-manager and the issuer of the configuration."]),
-    `Set the Pod Security level of the namespace to restricted:
+    `Set the Pod Security level of the namespace to ${level}:
 
-    kubectl label namespace {{ .Release.Namespace }} pod-security.kubernetes.io/enforce=restricted`,
+    kubectl label namespace {{ .Release.Namespace }} pod-security.kubernetes.io/enforce=${level}`,
   ];
   return `${parts.join("\n\n")}\n`;
 }

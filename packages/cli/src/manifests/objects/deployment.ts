@@ -8,9 +8,15 @@ import { rulesAnnotation } from "./rbac.ts";
 // Time to close plugins and release Leases after the last review, before the kubelet kills the container.
 const CLOSING_SECONDS = 10;
 
-/** Returns the server's Deployment. A rollout stops an old replica only when its replacement is ready. */
+/**
+ * Returns the server's Deployment. A rollout stops an old replica only when its replacement is ready, except with
+ * `hostNetwork`.
+ */
 export function deploymentObject(installation: Installation) {
-  const { replicas } = installation;
+  const { replicas, hostNetwork } = installation;
+  // A node has room for only one replica with host ports, so a new replica can need the node of an old one.
+  // Kubernetes rounds the percentage down: the last replica never stops first.
+  const maxUnavailable = hostNetwork ? "50%" : 0;
   const annotations = { ...installation.podAnnotations, ...rulesAnnotation(installation) };
   return {
     apiVersion: "apps/v1",
@@ -18,7 +24,7 @@ export function deploymentObject(installation: Installation) {
     metadata: namespaced(installation),
     spec: {
       ...(replicas !== null && { replicas }),
-      strategy: { type: "RollingUpdate", rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } },
+      strategy: { type: "RollingUpdate", rollingUpdate: { maxSurge: 1, maxUnavailable } },
       selector: { matchLabels: selectorLabels(installation) },
       template: {
         metadata: {
@@ -38,6 +44,11 @@ function podSpec(installation: Installation) {
     automountServiceAccountToken: installation.usesCluster,
     // Nothing reads the environment variables for the namespace's Services.
     enableServiceLinks: false,
+    ...(installation.hostNetwork && {
+      hostNetwork: true,
+      // Otherwise, plugins could not resolve the names of Services.
+      dnsPolicy: "ClusterFirstWithHostNet" as const,
+    }),
     priorityClassName: installation.priorityClassName,
     // No preStop hook: after SIGTERM, the server continues to serve for its grace period, until no API server sends new
     // calls. A hook that sleeps would only delay the shutdown.
@@ -94,10 +105,8 @@ function createContainer(installation: Installation) {
     }),
     ...(env.length > 0 && { env }),
     ports: [
-      { name: "https", containerPort: port, protocol: "TCP" as const },
-      ...(metricsPort === undefined
-        ? []
-        : [{ name: "metrics", containerPort: metricsPort, protocol: "TCP" as const }]),
+      createPort(installation, "https", port),
+      ...(metricsPort === undefined ? [] : [createPort(installation, "metrics", metricsPort)]),
     ],
     // Plugins fill their caches before the server listens. This takes up to two minutes in a large cluster.
     startupProbe: probe("/healthz", { periodSeconds: 2, timeoutSeconds: 2, failureThreshold: 60 }),
@@ -121,6 +130,11 @@ function createContainer(installation: Installation) {
       ...{ name, mountPath, readOnly: true },
     })),
   };
+}
+
+function createPort({ hostNetwork }: Installation, name: string, port: number) {
+  // With `hostPort`, the scheduler never puts two replicas on one node, so they need no anti-affinity.
+  return { name, containerPort: port, ...(hostNetwork && { hostPort: port }), protocol: "TCP" as const };
 }
 
 function probe(path: string, times: Record<string, number>) {

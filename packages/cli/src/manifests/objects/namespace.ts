@@ -2,11 +2,16 @@ import type { ObjectToWrite } from "@gatewright/core/internal";
 import type { Installation } from "../installation.ts";
 import { clusterScoped, namespaced } from "../manifest.ts";
 
+/** Returns the strictest Pod Security level that allows the server's Pods. */
+export function getPodSecurityLevel({ hostNetwork }: Pick<Installation, "hostNetwork">): string {
+  return hostNetwork ? "privileged" : "restricted";
+}
+
 export function namespaceObject(installation: Installation) {
   const { name, labels } = clusterScoped(installation, installation.namespace);
   const levels = ["enforce", "audit", "warn"].map((mode) => [
     `pod-security.kubernetes.io/${mode}`,
-    "restricted",
+    getPodSecurityLevel(installation),
   ]);
   return {
     apiVersion: "v1",
