@@ -4,7 +4,7 @@
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
@@ -16,7 +16,7 @@ import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import { parse, stringify } from "yaml";
 import { buildImage, openCluster, sh } from "./cluster.ts";
-import { createPods, type Writes } from "./writes.ts";
+import { CLIENTS, createPods, type Writes } from "./writes.ts";
 
 const image = process.env["GATEWRIGHT_IMAGE"] ?? "registry.example.com/gatewright:test";
 const nextImage = "registry.example.com/gatewright:test-next";
@@ -546,9 +546,93 @@ describe("Gatewright in a cluster", function () {
     ["failed"],
   );
 
+  step("the server runs and rolls out in the network of its nodes", async () => {
+    const useHostNetwork: Change = (config) => {
+      config.deployment.hostNetwork = true;
+    };
+    await install(useHostNetwork);
+    await install((config) => {
+      useHostNetwork(config);
+      config.log = "debug";
+    });
+    const addresses = await run(
+      `kubectl get pods --namespace ${namespace} --output jsonpath='{range .items[*]}{.status.podIP} {.status.hostIP}{"\\n"}{end}'`,
+    );
+    for (const line of addresses.split("\n")) expect(line).to.match(/^(\S+) \1$/);
+    expect(await run("gatewright status")).to.match(/^registration +ok/m);
+    await install();
+  });
+
+  step("examples/custom-webhook is installed, upgraded and removed as its README says", async function () {
+    const { loadImage } = commands;
+    if (loadImage === undefined) return this.skip();
+    const example = resolve("examples/custom-webhook");
+    const [, section = ""] = readFileSync(join(example, "README.md"), "utf8").split("## Run it in a cluster");
+    // The nodes get the image without a registry.
+    const [installation, upgrade, removal] = [...section.matchAll(/```sh\n(.*?)```/gs)].map(
+      ([, block = ""]) => block.replace("docker push $IMAGE", `(${loadImage} $IMAGE)`),
+    );
+    const project = join(folder, "custom-webhook");
+    await sh(`
+      mkdir ${project}
+      git -C ${example} ls-files | tar -C ${example} -cf - -T - | tar -C ${project} -xf -
+      npm run vendor -- ${project}`);
+    const getSidecar = () =>
+      run(`kubectl run web --namespace writes --image busybox:1.37 --annotations sidecar.example.com/inject=true \
+        --dry-run=server --output jsonpath='{.spec.containers[1].image}'`);
+
+    await sh(`${installation}`, project);
+    expect(await getSidecar()).to.equal("fluent/fluent-bit:4.0");
+    const logs = "kubectl logs --namespace custom-webhook --selector app.kubernetes.io/instance=custom-webhook";
+    expect(await run(logs), "the middleware's lines").to.include("/mutate/policy.example.com");
+
+    await sh(`sed -i s/fluent-bit:4.0/fluent-bit:4.1/ gatewright.config.ts\n${upgrade}`, project);
+    await waitUntil(async () => (await getSidecar()) === "fluent/fluent-bit:4.1", {
+      what: "the sidecar of the new version",
+    });
+
+    const [setImage] = `${upgrade}`.split("\n");
+    await sh(`${setImage}\n${removal}`, project);
+    expect(await findObjects("custom-webhook")).to.equal("");
+  });
+
+  for (const [first, maxFailed] of [
+    ["clusterrolebindings,rolebindings", 0],
+    ["clusterroles,roles", 0],
+    ["serviceaccounts", 0],
+    ["deployments", 0],
+    // Each client can lose the write that it sends before the server has seen the deletion.
+    ["rolebindings,services", CLIENTS],
+    ["services", CLIENTS],
+  ] as const) {
+    step(
+      `the webhooks are unregistered if an uninstallation begins with the ${first}`,
+      async () => {
+        const ours = `--namespace ${namespace} --selector app.kubernetes.io/instance=gatewright`;
+        const stop = new AbortController();
+        const creating = createPods(cluster, "writes", stop.signal);
+        const list = "kubectl get mutatingwebhookconfigurations,validatingwebhookconfigurations --output name";
+        try {
+          await run(`kubectl delete ${first} ${ours}`);
+          await waitUntil(async () => !(await run(list)).includes("gatewright"), { what: "no webhooks" });
+          await run(`kubectl delete services ${ours}`);
+          // A server that registers again would do it in this time.
+          await delay(3_000);
+          expect(await run(list)).not.to.include("gatewright");
+        } finally {
+          stop.abort();
+        }
+        expect((await creating).failed).to.be.at.most(maxFailed);
+        // The tokens of the old Pods belong to the deleted ServiceAccount.
+        if (first === "serviceaccounts") await run(`kubectl delete deployments ${ours}`);
+        await install();
+      },
+      maxFailed === 0 ? ["unreviewed"] : ["failed", "unreviewed"],
+    );
+  }
+
   step("nothing is left after an uninstallation", async () => {
     await run(`
-        gatewright unregister
         gatewright manifests | kubectl delete -f -
         kubectl delete resourcequotas,limitranges --all-namespaces \
           --selector 'app.kubernetes.io/managed-by=gatewright,!app.kubernetes.io/instance'`);
@@ -579,10 +663,10 @@ describe("Gatewright in a cluster", function () {
     ["unreviewed"],
   );
 
-  /** Returns the names of all objects in the cluster that belong to Gatewright. */
-  const findObjects = () =>
+  /** Returns the names of all objects in the cluster that belong to an installation. */
+  const findObjects = (name = "gatewright") =>
     run(`
       resources=$(kubectl api-resources --verbs list --output name | paste -sd ,)
       kubectl get $resources --all-namespaces --ignore-not-found --output name |
-        grep -v ^event | grep gatewright || true`);
+        grep -v ^event | grep ${name} || true`);
 });

@@ -12,7 +12,8 @@ export interface Writes {
   messages: Map<string, number>;
 }
 
-const CLIENTS = 3;
+/** Number of clients that create Pods at the same time. */
+export const CLIENTS = 3;
 
 /**
  * Creates Pods as dry runs until `signal` aborts. The webhook sets `runAsUser: 1234` in each reviewed Pod.
