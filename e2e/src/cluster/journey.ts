@@ -563,38 +563,44 @@ describe("Gatewright in a cluster", function () {
     await install();
   });
 
-  step("examples/custom-webhook is installed, upgraded and removed as its README says", async function () {
-    const { loadImage } = commands;
-    if (loadImage === undefined) return this.skip();
-    const example = resolve("examples/custom-webhook");
-    const [, section = ""] = readFileSync(join(example, "README.md"), "utf8").split("## Run it in a cluster");
-    // The nodes get the image without a registry.
-    const [installation, upgrade, removal] = [...section.matchAll(/```sh\n(.*?)```/gs)].map(
-      ([, block = ""]) => block.replace("docker push $IMAGE", `(${loadImage} $IMAGE)`),
-    );
-    const project = join(folder, "custom-webhook");
-    await sh(`
+  step(
+    "examples/custom-webhook is installed, upgraded and removed as its README says",
+    async function () {
+      const { loadImage } = commands;
+      if (loadImage === undefined) return this.skip();
+      const example = resolve("examples/custom-webhook");
+      const [, section = ""] = readFileSync(join(example, "README.md"), "utf8").split(
+        "## Run it in a cluster",
+      );
+      // The nodes get the image without a registry.
+      const [installation, upgrade, removal] = [...section.matchAll(/```sh\n(.*?)```/gs)].map(
+        ([, block = ""]) => block.replace("docker push $IMAGE", `(${loadImage} $IMAGE)`),
+      );
+      const project = join(folder, "custom-webhook");
+      await sh(`
       mkdir ${project}
       git -C ${example} ls-files | tar -C ${example} -cf - -T - | tar -C ${project} -xf -
       npm run vendor -- ${project}`);
-    const getSidecar = () =>
-      run(`kubectl run web --namespace writes --image busybox:1.37 --annotations sidecar.example.com/inject=true \
+      const getSidecar = () =>
+        run(`kubectl run web --namespace writes --image busybox:1.37 --annotations sidecar.example.com/inject=true \
         --dry-run=server --output jsonpath='{.spec.containers[1].image}'`);
 
-    await sh(`${installation}`, project);
-    expect(await getSidecar()).to.equal("fluent/fluent-bit:4.0");
-    const logs = "kubectl logs --namespace custom-webhook --selector app.kubernetes.io/instance=custom-webhook";
-    expect(await run(logs), "the middleware's lines").to.include("/mutate/policy.example.com");
+      await sh(`${installation}`, project);
+      expect(await getSidecar()).to.equal("fluent/fluent-bit:4.0");
+      const logs =
+        "kubectl logs --namespace custom-webhook --selector app.kubernetes.io/instance=custom-webhook";
+      expect(await run(logs), "the middleware's lines").to.include("/mutate/policy.example.com");
 
-    await sh(`sed -i s/fluent-bit:4.0/fluent-bit:4.1/ gatewright.config.ts\n${upgrade}`, project);
-    await waitUntil(async () => (await getSidecar()) === "fluent/fluent-bit:4.1", {
-      what: "the sidecar of the new version",
-    });
+      await sh(`sed -i s/fluent-bit:4.0/fluent-bit:4.1/ gatewright.config.ts\n${upgrade}`, project);
+      await waitUntil(async () => (await getSidecar()) === "fluent/fluent-bit:4.1", {
+        what: "the sidecar of the new version",
+      });
 
-    const [setImage] = `${upgrade}`.split("\n");
-    await sh(`${setImage}\n${removal}`, project);
-    expect(await findObjects("custom-webhook")).to.equal("");
-  });
+      const [setImage] = `${upgrade}`.split("\n");
+      await sh(`${setImage}\n${removal}`, project);
+      expect(await findObjects("custom-webhook")).to.equal("");
+    },
+  );
 
   for (const [first, maxFailed] of [
     ["clusterrolebindings,rolebindings", 0],
@@ -611,10 +617,13 @@ describe("Gatewright in a cluster", function () {
         const ours = `--namespace ${namespace} --selector app.kubernetes.io/instance=gatewright`;
         const stop = new AbortController();
         const creating = createPods(cluster, "writes", stop.signal);
-        const list = "kubectl get mutatingwebhookconfigurations,validatingwebhookconfigurations --output name";
+        const list =
+          "kubectl get mutatingwebhookconfigurations,validatingwebhookconfigurations --output name";
         try {
           await run(`kubectl delete ${first} ${ours}`);
-          await waitUntil(async () => !(await run(list)).includes("gatewright"), { what: "no webhooks" });
+          await waitUntil(async () => !(await run(list)).includes("gatewright"), {
+            what: "no webhooks",
+          });
           await run(`kubectl delete services ${ours}`);
           // A server that registers again would do it in this time.
           await delay(3_000);

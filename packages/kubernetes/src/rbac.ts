@@ -39,12 +39,14 @@ export function registrationPolicyRules(options: RegistrationAccess = {}): {
           resourceNames: [name],
         },
       ]),
-      ...["clusterroles", "clusterrolebindings"].map((resource): PolicyRule => ({
-        apiGroups: [RBAC],
-        resources: [resource],
-        verbs: ["get", "patch"],
-        resourceNames: [deployment],
-      })),
+      ...["clusterroles", "clusterrolebindings"].map(
+        (resource): PolicyRule => ({
+          apiGroups: [RBAC],
+          resources: [resource],
+          verbs: ["get", "patch"],
+          resourceNames: [deployment],
+        }),
+      ),
       // Not in the Role, which an uninstall can delete before these objects.
       { apiGroups: [""], resources: ["services"], verbs: READ, resourceNames: [service] },
       { apiGroups: [""], resources: ["serviceaccounts"], verbs: READ, resourceNames: [deployment] },

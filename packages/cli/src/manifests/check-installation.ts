@@ -85,7 +85,11 @@ function checkAddresses(
 }
 
 /** Checks the settings that have another effect in the network of a node. */
-function checkHostNetwork({ port, metrics, inspector, deployment }: ConfigFile, error: Add, warn: Add): void {
+function checkHostNetwork(
+  { port, metrics, inspector, deployment }: ConfigFile,
+  error: Add,
+  warn: Add,
+): void {
   const { enabled, ...rules } = deployment?.networkPolicy ?? {};
   if (enabled === true || (enabled === undefined && Object.keys(rules).length > 0)) {
     error(
@@ -99,9 +103,15 @@ function checkHostNetwork({ port, metrics, inspector, deployment }: ConfigFile, 
   ] as const) {
     if (number === undefined || number === 0) continue;
     if (number < 1024) {
-      error(pointer, "must be above 1023 with hostNetwork, because the server does not run as root");
+      error(
+        pointer,
+        "must be above 1023 with hostNetwork, because the server does not run as root",
+      );
     } else if (NODE_PORTS.includes(number)) {
-      error(pointer, "is a port of the kubelet or kube-proxy: with hostNetwork, choose a free port");
+      error(
+        pointer,
+        "is a port of the kubelet or kube-proxy: with hostNetwork, choose a free port",
+      );
     }
   }
   if (inspector !== undefined) {

@@ -117,7 +117,16 @@ function getPublishedImage({ text, file: { webhooks } }: InspectedConfigFile): s
 
 function getHeading(
   file: string,
-  { registers, name, namespace, networkPolicy, hostNetwork, env, volumes, configText }: Installation,
+  {
+    registers,
+    name,
+    namespace,
+    networkPolicy,
+    hostNetwork,
+    env,
+    volumes,
+    configText,
+  }: Installation,
 ): string {
   const registration = registers
     ? "These manifests have no webhook configurations: the server registers its webhooks when all replicas are ready."

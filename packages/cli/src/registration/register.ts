@@ -75,10 +75,12 @@ export async function register(
     const message = `a webhook configuration "${name}" already exists and belongs to ${other}: choose another registration.name`;
     throw new CommandError(message, exitCodes.refused);
   }
-  const owner = await findRegistrationOwner(connection, settings, deployment).catch((error: Error) => {
-    const message = `${error.message}\ncheck deployment.name and deployment.namespace in the file`;
-    throw new CommandError(message, exitCodes.refused);
-  });
+  const owner = await findRegistrationOwner(connection, settings, deployment).catch(
+    (error: Error) => {
+      const message = `${error.message}\ncheck deployment.name and deployment.namespace in the file`;
+      throw new CommandError(message, exitCodes.refused);
+    },
+  );
   const options = { ...plan.settings, caBundle, ownerReferences: [owner] };
   const desired = webhookConfigurations(plan.endpoints, options);
   say(`registering ${name}`);

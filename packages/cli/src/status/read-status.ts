@@ -291,7 +291,11 @@ function getRegistrationRows(
 ): StatusRow[] {
   const describe = ({ msg, reason, advice }: LoggedState) =>
     [msg, reason, advice].filter(Boolean).join(": ");
-  const toRow = (details: string): StatusRow => ({ subject: "registration", status: "error", details });
+  const toRow = (details: string): StatusRow => ({
+    subject: "registration",
+    status: "error",
+    details,
+  });
   const errors = states.filter(({ msg }) => msg.startsWith("cannot register")).map(describe);
   const rows = [...(row === undefined ? [] : [row]), ...[...new Set(errors)].map(toRow)];
   if (rows.length > 0) return rows;

@@ -98,7 +98,9 @@ export class Registrar {
     const live = await readConfigurations(connection, settings.name);
     const other = findOtherOwner(live, settings.installation);
     if (other !== undefined) {
-      throw new Error(`the webhook configurations "${settings.name}" belong to ${other}: choose another registration.name`);
+      throw new Error(
+        `the webhook configurations "${settings.name}" belong to ${other}: choose another registration.name`,
+      );
     }
     this.isRolledOut = rollout.state === "complete";
     const desired = await this.#createConfigurations(live, deployment);
@@ -161,7 +163,10 @@ export class Registrar {
     return getServiceError(connection, settings, { pod, port });
   }
 
-  async #createConfigurations(live: LiveConfigurations, deployment: KubernetesObject | undefined): Promise<WebhookConfiguration[]> {
+  async #createConfigurations(
+    live: LiveConfigurations,
+    deployment: KubernetesObject | undefined,
+  ): Promise<WebhookConfiguration[]> {
     const { connection, settings, endpoints, certificate, times } = this.#task;
     const { isRolledOut } = this;
     const own = certificate.caBundle?.();

@@ -38,7 +38,11 @@ describe("startRegistration(options, context): the roles for old replicas", () =
       const role: Role = { apiVersion: RBAC, kind, metadata, rules };
       await connection.apply(resource, role, AS_TEST);
     }
-    const binding = { apiVersion: RBAC, kind: "ClusterRoleBinding", metadata: { name: "gatewright" } };
+    const binding = {
+      apiVersion: RBAC,
+      kind: "ClusterRoleBinding",
+      metadata: { name: "gatewright" },
+    };
     await connection.apply(`${RBAC}/clusterrolebindings`, binding, AS_TEST);
   };
   const applyPods = (connection: ClusterConnection, hash: string) =>

@@ -39,7 +39,9 @@ export function createRoleUpdate(
     // The binding owns the ClusterRole. With the same owner, Kubernetes would delete the copy before `kubectl delete`,
     // which then fails.
     const binding =
-      kind === "ClusterRole" ? await connection.get(`${apiVersion}/clusterrolebindings`, name) : undefined;
+      kind === "ClusterRole"
+        ? await connection.get(`${apiVersion}/clusterrolebindings`, name)
+        : undefined;
     const { ownerReferences = [] } = binding?.metadata ?? role.metadata;
     const metadata = { name: getRolloutRoleName(name), ...scope, ownerReferences };
     const copy: Role = { apiVersion, kind, metadata, rules: role.rules ?? [] };

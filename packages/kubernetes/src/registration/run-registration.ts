@@ -119,7 +119,11 @@ class ReplicaRegistration implements Registration {
     void watchReachability(this.#task, () => this.#isCurrent);
   }
 
-  #watchNeeded(kind: string, resource: string, { name, namespace }: { name: string; namespace: string }): void {
+  #watchNeeded(
+    kind: string,
+    resource: string,
+    { name, namespace }: { name: string; namespace: string },
+  ): void {
     const { connection, log } = this.#task;
     const object = `${kind} ${namespace}/${name}`;
     const cache = startCache({ connection, resource, selection: { name, namespace }, log });
@@ -187,7 +191,8 @@ class ReplicaRegistration implements Registration {
       // This happens after `kubectl apply` of a second installation with the same name.
       const advice = `add the ServiceAccount of namespace ${settings.namespace} to ClusterRoleBinding ${settings.deployment}, or rename the installation if another namespace has one with the same name`;
       const now = performance.now();
-      const isLogged = this.#error?.message === message && now - this.#error.loggedAt < times.repeatMs;
+      const isLogged =
+        this.#error?.message === message && now - this.#error.loggedAt < times.repeatMs;
       // 409 means that another client has written at the same time.
       const isExpected = signal.aborted || status === 409 || isLogged;
       if (!isExpected) this.#error = { message, loggedAt: now };

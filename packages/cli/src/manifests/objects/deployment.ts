@@ -134,7 +134,12 @@ function createContainer(installation: Installation) {
 
 function createPort({ hostNetwork }: Installation, name: string, port: number) {
   // With `hostPort`, the scheduler never puts two replicas on one node, so they need no anti-affinity.
-  return { name, containerPort: port, ...(hostNetwork && { hostPort: port }), protocol: "TCP" as const };
+  return {
+    name,
+    containerPort: port,
+    ...(hostNetwork && { hostPort: port }),
+    protocol: "TCP" as const,
+  };
 }
 
 function probe(path: string, times: Record<string, number>) {
