@@ -151,6 +151,8 @@ for node in 1 2; do
   enter=$([ $node = 1 ] || echo nsenter --net=/run/netns/node-2)
   start kubelet-$node $enter kubelet --config="$cache/nodes/$node/kubelet.yaml" --kubeconfig=node-$node.kubeconfig \
     --root-dir="$state/node-$node/kubelet" --hostname-override=node-$node --node-ip="$nodes.$node"
+  # Each kubelet replaces the same socket for device plugins. If both do it at the same time, one of them ends.
+  wait_for sh -c "$enter ss -xlp | grep 'device-plugins/kubelet.sock.*pid=$(cat "$run/kubelet-$node.pid"),'"
   start kube-proxy-$node $enter kube-proxy --config="$cache/nodes/$node/kube-proxy.yaml"
 done
 wait_for kubectl get node node-1 node-2

@@ -68,6 +68,18 @@ describe("npm start", () => {
     await until(isDeleted, "the deletion of the second follower");
   });
 
+  it("prints a command that moves the leadership", async () => {
+    const url = find(/curl (\S+transfer-leadership)/);
+    const body = find(/transfer-leadership -d '(.*)'/);
+    const next = find(/makes (etcd-\d) the leader/);
+    await until(async () => {
+      await fetch(url, { method: "POST", body });
+      return (await sh(`kubectl delete pod ${next} -n etcd --dry-run=server`)).includes(
+        "is the leader",
+      );
+    }, "the new leader");
+  });
+
   it("prints the URL of a page that has each review", async () => {
     const { body } = await fetch(`${find(/Each review: +(\S+)/)}/api/events`);
     let events = "";

@@ -28,11 +28,20 @@ const STATEFUL_SET = {
   },
 };
 
+export interface EtcdMember {
+  /** The name of its Pod. */
+  readonly name: string;
+  readonly clientUrl: string;
+  /** A uint64 in decimal digits. */
+  readonly id: string;
+  readonly isLeader: boolean;
+}
+
 export interface EtcdPods {
   /** The client URLs, by the names of the Pods. */
   readonly members: Record<string, string>;
-  /** Returns the name of the leader's Pod. */
-  findLeader(): Promise<string>;
+  /** Asks all members for their state. */
+  listMembers(): Promise<EtcdMember[]>;
 }
 
 /**
@@ -81,17 +90,20 @@ export async function startEtcdPods(plane: ControlPlane, program: string): Promi
 
   return {
     members: Object.fromEntries(members.map(({ name, clientUrl }) => [name, clientUrl])),
-    async findLeader() {
-      for (const { name, clientUrl } of members) {
-        const answer = await fetch(`${clientUrl}/v3/maintenance/status`, {
-          method: "POST",
-          body: "{}",
-        });
-        const status = (await answer.json()) as { leader?: string; header: { member_id: string } };
-        if (status.leader === status.header.member_id) return name;
-      }
-      throw new Error(`etcd has no leader. See its logs in ${join(plane.dir, "logs")}`);
-    },
+    listMembers: () =>
+      Promise.all(
+        members.map(async ({ name, clientUrl }) => {
+          const answer = await fetch(`${clientUrl}/v3/maintenance/status`, {
+            method: "POST",
+            body: "{}",
+          });
+          const { leader, header } = (await answer.json()) as {
+            leader?: string;
+            header: { member_id: string };
+          };
+          return { name, clientUrl, id: header.member_id, isLeader: leader === header.member_id };
+        }),
+      ),
   };
 }
 

@@ -64,10 +64,16 @@ export async function takeTour(plane: ControlPlane, etcd: EtcdPods): Promise<voi
   await show("create configmap second --namespace=team-a --as=alice");
 
   begin("etcd-leader-guard");
-  const leader = await etcd.findLeader();
-  await show(`delete pod ${leader} --namespace=etcd`);
-  const follower = Object.keys(etcd.members).find((name) => name !== leader);
-  await show(`delete pod ${follower} --namespace=etcd`, "a follower; its StatefulSet replaces it");
+  const members = await etcd.listMembers();
+  const leader = members.find(({ isLeader }) => isLeader);
+  const [follower, next] = members.filter(({ isLeader }) => !isLeader);
+  await show(`delete pod ${leader?.name} --namespace=etcd`);
+  await show(
+    `delete pod ${follower?.name} --namespace=etcd`,
+    "a follower; its StatefulSet replaces it",
+  );
+  const transfer = `curl ${leader?.clientUrl}/v3/maintenance/transfer-leadership -d '{"targetID":"${next?.id}"}'`;
+  console.log(`\nWithout etcdctl, this command makes ${next?.name} the leader:\n  ${transfer}`);
 }
 
 /** Returns whether the quota of a new namespace exists, and has counted the ConfigMap that each namespace gets. */
