@@ -287,6 +287,16 @@ export interface PluginDefinition<
    */
   checkConfig?(config: ConfigOf<Schema>): void;
   /**
+   * Finds conflicts with the other plugins of all webhooks, such as a mutator that hides an object from this plugin.
+   * It runs after `checkConfig` of all plugins, and gets their validated configurations.
+   *
+   * @throws Error with the same lines as `checkConfig`
+   */
+  checkConflicts?(
+    config: ConfigOf<Schema>,
+    others: readonly { readonly name: string; readonly config: unknown }[],
+  ): void;
+  /**
    * Runs once before the server listens. The result becomes `context.state`. If `setup` throws, the server does not
    * start.
    */
@@ -339,6 +349,10 @@ export interface AnyPluginDefinition {
   policyRules?: readonly PolicyRule[] | ((config: unknown) => readonly PolicyRule[]);
   connects?: readonly string[] | ((config: unknown) => readonly string[]);
   checkConfig?(config: unknown): void;
+  checkConflicts?(
+    config: unknown,
+    others: readonly { readonly name: string; readonly config: unknown }[],
+  ): void;
   setup?(context: SetupContext): unknown;
   ready?(state: unknown): boolean | Promise<boolean>;
   close?(state: unknown): void | Promise<void>;

@@ -67,7 +67,7 @@ describe("findPluginMistakes(plugin)", () => {
     "a misspelled key": [
       { validat: hook, validate: hook },
       'validat: unknown key "validat" (did you mean "validate"?); known keys: name, description, config, reads, writes, ' +
-        "policyRules, connects, checkConfig, setup, ready, close, mutate, validate, reconcile",
+        "policyRules, connects, checkConfig, checkConflicts, setup, ready, close, mutate, validate, reconcile",
     ],
     "values that must be functions": [
       { setup: true, close: {}, validate: hook },

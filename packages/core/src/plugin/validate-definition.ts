@@ -52,7 +52,11 @@ const definitionSchema = {
     },
     // `resolve-definition.ts` checks these parts, because they can depend on the configuration.
     ...{ reads: {}, writes: {}, policyRules: {}, connects: {} },
-    ...{ checkConfig: callback, setup: callback, ready: callback, close: callback },
+    checkConfig: callback,
+    checkConflicts: callback,
+    setup: callback,
+    ready: callback,
+    close: callback,
     mutate: hooks,
     validate: hooks,
     reconcile,

@@ -48,6 +48,7 @@ export async function loadWebhooks(
   const loaded: LoadedWebhook[] = [];
   // The webhook of each plugin that reconciles. In two webhooks, it would reconcile the same objects twice.
   const reconciling = new Map<string, string>();
+  const pointers = new Map<LoadedPlugin, string>();
   for (const [name, options] of Object.entries(isRecord(webhooks) ? webhooks : {})) {
     const at = toJsonPointer("webhooks", name);
     if (!isRecord(options) || !Array.isArray(options.plugins)) continue;
@@ -80,6 +81,7 @@ export async function loadWebhooks(
       }
       if (result.reconcile !== undefined) reconciling.set(result.name, name);
       plugins.push(result);
+      pointers.set(result, pointer);
     }
     const { failurePolicy, timeoutSeconds = 10, ...registration } = others;
     const webhook = { name, failurePolicy, timeoutSeconds, registration, plugins };
@@ -91,8 +93,20 @@ export async function loadWebhooks(
       loaded.push(part);
     }
   }
+  issues.push(...findConflicts(pointers));
   if (issues.length > 0) throw new ConfigurationError(issues);
   return loaded;
+}
+
+/** Calls `checkConflicts` of all plugins. The map has the JSON pointer of each plugin. */
+function findConflicts(pointers: ReadonlyMap<LoadedPlugin, string>): ConfigurationIssue[] {
+  return [...pointers].flatMap(([plugin, pointer]) => {
+    const others = [...pointers.keys()]
+      .filter((other) => other !== plugin)
+      .map(({ name, config }) => ({ name, config }));
+    const check = () => plugin.definition.checkConflicts?.(plugin.config, others);
+    return runCheck("checkConflicts", check, `${pointer}/config`);
+  });
 }
 
 const entrySchema = { ...closed, properties: { plugin: {}, ...pluginSettings } };
@@ -214,7 +228,7 @@ function loadConfig({ name, config, definition }: Plugin, at: string): Validated
     const result = validateConfig(definition.config, config, pointer);
     if (!("value" in result)) return result;
     const value = toFrozenData(result.value);
-    const issues = validateValue(definition, value, pointer);
+    const issues = runCheck("checkConfig", () => definition.checkConfig?.(value), pointer);
     return issues.length > 0 ? { issues } : { value };
   } catch (error) {
     const message = `plugin "${name}": config is not a valid JSON Schema: ${(error as Error).message}`;
@@ -222,18 +236,12 @@ function loadConfig({ name, config, definition }: Plugin, at: string): Validated
   }
 }
 
-function validateValue(
-  { checkConfig }: Plugin["definition"],
-  value: unknown,
-  pointer: string,
-): ConfigurationIssue[] {
+function runCheck(name: string, check: () => unknown, pointer: string): ConfigurationIssue[] {
   try {
-    const returned: unknown = checkConfig?.(value);
+    const returned = check();
     if (!(returned instanceof Promise)) return [];
     returned.catch(() => {});
-    return [
-      createIssue(pointer, "cannot be checked, because checkConfig() of the plugin is async"),
-    ];
+    return [createIssue(pointer, `cannot be checked, because ${name}() of the plugin is async`)];
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error);
     return message.split("\n").map((line) => {
