@@ -12,6 +12,13 @@ images:
   - registry.example.com:5000/shopping:1
   - registry.example.com.evil.test/web:1
   - quay.io/hub/web:1
+  - docker.io/nginx/ingress:1
+  - docker.io/library/nginx/web:1
+  - Registry-1.Docker.io.:0443/nginx:1
+  - registry.hub.docker.com/bitnami/redis
+  - REGISTRY.example.com:05000/shop/web:1
+  - registry.example.com:443/web:1
+  - ba2a85c9cd9a
 pods:
   - initContainers:
       [{ name: init, image: "quay.io/init", resources: { requests: { memory: 1Gi } } }]

@@ -2,8 +2,10 @@ include: image.cel.yaml
 variables:
   - name: denied
     expression: >-
-      variables.repositories.filter(repository,
-        !variables.config.registries.exists(registry, repository.startsWith(registry + '/')))
+      variables.repositories.transformList(i, repository,
+        !variables.config.registries.exists(registry,
+          repository.startsWith(registry + '/') || variables.shortNames[i] == registry + '/'),
+        repository)
 validations:
   - expression: variables.denied.size() == 0
     messageExpression: >-

@@ -7,8 +7,21 @@ const field = "spec.containers[0].image";
 
 PluginTester.run(plugin, {
   config: { registries: ["registry.example.com", "docker.io/library"] },
-  allows: [creates(allowed)],
+  allows: [
+    creates(allowed),
+    {
+      name: "an official image that the setting names without library",
+      config: { registries: ["docker.io/nginx"] },
+      request: creates(pod({ image: "nginx:1.29" })),
+    },
+  ],
   denies: [
+    {
+      name: "the start of the id of an image on the node",
+      request: creates(pod({ image: "ba2a85c9cd9a" })),
+      field,
+      message: /^ba2a85c9cd9a is not allowed/,
+    },
     {
       name: "a registry whose name begins with the name of an allowed registry",
       request: creates(pod({ image: "registry.example.com.evil.com/web" })),
@@ -46,9 +59,20 @@ PluginTester.run(plugin, {
     {
       name: "a path without its registry",
       config: { registries: ["bitnami"] },
-      message: "must be a registry, or a path in it, such as docker.io/library",
+      message: /^must be a registry, or a path in it, such as docker.io\/library/,
       pointer: "/registries/0",
     },
-    { config: { registries: ["*.example.com"] }, message: /must be a registry/ },
+    ...[
+      "*.example.com",
+      "nginx:1.29",
+      "redis:8",
+      "quay.io:443",
+      "registry-1.docker.io/a",
+      "a.io/..",
+    ].map((registry) => ({
+      name: registry,
+      config: { registries: [registry] },
+      message: /must be a registry/,
+    })),
   ],
 });

@@ -3,7 +3,8 @@ variables:
   - name: missing
     expression: >-
       variables.config.secrets.map(registry, string(registry)).sort()
-      .filter(registry, variables.repositories.exists(one, one.startsWith(registry + '/')))
+      .filter(registry, (registry + '/') in variables.shortNames ||
+        variables.repositories.exists(repository, repository.startsWith(registry + '/')))
       .map(registry, string(variables.config.secrets[registry])).distinct()
       .filter(name, !object.spec.?imagePullSecrets.orValue([]).exists(one, one.?name == optional.of(name)))
 patch: >-

@@ -13,13 +13,24 @@ variables:
       variables.objects[0].spec.?volumes.orValue([]).filter(v, variables.isNew)
         .map(v, string(v.?image.?reference.orValue(''))))
       .filter(image, !(image in ['', 'auto']))
-  # `nginx` is the same as `docker.io/library/nginx`. But `sha256:…` is the id of an image on the node.
+  # `nginx` is the same as `docker.io/library/nginx`, and `Quay.io.:443` as `quay.io`. But `sha256:…` and hexadecimal
+  # names are ids of images on the node.
   - name: fullNames
     expression: >-
       variables.newImages
-      .map(image, image.matches('^sha256:|^(localhost|[^/@]*[.:A-Z][^/@]*)/') ? image : 'docker.io/' + image)
-      .map(image, image.startsWith('index.docker.io/') ? image.substring(6) : image)
+      .map(image, image.matches('^sha256:|^[a-f0-9]+$|^(localhost|[^/@]*[.:A-Z][^/@]*)/') ? image : 'docker.io/' + image)
+      .map(image, !image.matches(r'^[\w-]+([.][\w-]+)+[.]?(:0*[1-9]\d*)?/') ? image :
+        image.find('^[^:/]*[^:/.]').lowerAscii() +
+        (image.matches('^[^:/]*(:0*443)?/') ? '' : ':' + image.find('^[^/]*').find('[1-9][0-9]*$')) +
+        image.substring(image.indexOf('/')))
+      .map(image, image.matches('^((index|registry-1|registry)[.]docker[.]io|registry[.]hub[.]docker[.]com)/')
+        ? 'docker.io' + image.substring(image.indexOf('/')) : image)
       .map(image, image.matches('^docker[.]io/[^/@]*(@|$)') ? 'docker.io/library/' + image.substring(10) : image)
   - name: repositories
     expression: >-
-      variables.fullNames.map(image, (image.startsWith('sha256:') ? image : image.find('^[^/]*/[^:@]*')) + '/')
+      variables.fullNames.map(image, (image.matches('^sha256:|^[a-f0-9]+$') ? image : image.find('^[^/]*/[^:@]*')) + '/')
+  # A setting can also name the image `docker.io/library/nginx` as `docker.io/nginx`.
+  - name: shortNames
+    expression: >-
+      variables.repositories.map(repository,
+        repository.matches('^docker[.]io/library/[^/]*/$') ? 'docker.io/' + repository.substring(18) : repository)

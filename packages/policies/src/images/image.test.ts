@@ -4,10 +4,12 @@ import { parseImage } from "./image.ts";
 
 describe("parseImage(image)", () => {
   const digest = `sha256:${"0".repeat(64)}`;
-  // The results of ParseDockerRef in github.com/distribution/reference.
   const repositories: Record<string, string> = {
     nginx: "docker.io/library/nginx",
     "index.docker.io/bitnami/redis": "docker.io/bitnami/redis",
+    "Registry-1.Docker.io.:0443/nginx": "docker.io/library/nginx",
+    "QUAY.io:443/web": "quay.io/web",
+    "quay.io.:05000/web": "quay.io:5000/web",
     "localhost/web": "localhost/web",
     "registry:5000/team/web": "registry:5000/team/web",
     // The name of a registry can have capital letters, but a path cannot.

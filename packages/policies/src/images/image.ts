@@ -57,28 +57,57 @@ export interface ImageReference {
 
 /** Parses an image reference, and adds `docker.io` and `library` where the container runtime does. */
 export function parseImage(image: string): ImageReference {
-  // The id of an image on the node, which can be from any registry.
+  // The id of an image on the node, or the start of an id. Such an image can be from any registry.
   if (image.startsWith("sha256:")) return { repository: image, tag: undefined, digest: image };
+  if (/^[a-f\d]+$/.test(image)) return { repository: image, tag: undefined, digest: undefined };
   // Like splitDockerDomain in github.com/distribution/reference/normalize.go.
   const [name = "", digest] = image.split("@");
   const path = name.split("/");
   const hasRegistry = path.length > 1 && /^localhost$|[.:A-Z]/.test(path[0] ?? "");
-  const registry = hasRegistry
-    ? path.shift()?.replace(/^index\.docker\.io$/, "docker.io")
-    : "docker.io";
+  const registry = hasRegistry ? normalizeHost(path.shift() ?? "") : "docker.io";
   if (registry === "docker.io" && path.length === 1) path.unshift("library");
   const [repository, tag] = path.join("/").split(":");
   return { repository: `${registry}/${repository}`, tag, digest };
 }
 
+/** Returns one spelling for all names of a registry, such as `quay.io` for `Quay.io.:443`. */
+function normalizeHost(host: string): string {
+  const [, name, port = "443"] = /^([\w-]+(?:\.[\w-]+)+)\.?(?::0*([1-9]\d*))?$/.exec(host) ?? [];
+  if (name === undefined) return host;
+  return `${name.toLowerCase()}${port === "443" ? "" : `:${port}`}`.replace(
+    /^((index|registry-1|registry)\.docker\.io|registry\.hub\.docker\.com)$/,
+    "docker.io",
+  );
+}
+
+// `parseImage` never returns these spellings, so a setting with one of them would never match.
+const OTHER_SPELLING =
+  "((index|registry-1|registry)[.]docker[.]io|registry[.]hub[.]docker[.]com|[^/]*[.][^/]*:(443|0\\d*))(/|$)";
+// A name without a dot needs a port such as 5000, so that the image `redis:8` does not pass for a registry.
+const HOST = "(([a-z\\d-]+([.][a-z\\d-]+)+|localhost)(:\\d{1,5})?|[a-z\\d-]+:(80|443|\\d{4,5}))";
+
 /** The JSON Schema of a registry in a policy's configuration. */
 export const REGISTRY = {
   type: "string",
-  pattern: "^(?!index[.]docker[.]io)[a-z\\d-]+([.:][a-z\\d-]+)+(/[a-z\\d._-]+)*$",
-  errorMessage: "must be a registry, or a path in it, such as docker.io/library",
+  pattern: `^(?!${OTHER_SPELLING})${HOST}(/[a-z\\d]([a-z\\d._-]*[a-z\\d])?)*$`,
+  errorMessage:
+    "must be a registry, or a path in it, such as docker.io/library. Write docker.io for Docker Hub, and no tag or port 443",
 } as const;
 
-/** Returns whether a repository is in a registry, or in a path of a registry, such as `docker.io/library`. */
-export function isInRegistry({ repository }: ImageReference, registry: string): boolean {
-  return `${repository}/`.startsWith(`${registry}/`);
+/**
+ * Returns whether a repository is in a registry, or in a path of a registry, such as `docker.io/library`. The path
+ * `docker.io/nginx` is an organization, and also the image `docker.io/library/nginx`.
+ */
+export function isInRegistry(reference: ImageReference, registry: string): boolean {
+  return isBelow(reference, registry) || getShortName(reference) === registry;
+}
+
+/** Returns whether the full name of a repository begins with a path. */
+export function isBelow({ repository }: ImageReference, path: string): boolean {
+  return `${repository}/`.startsWith(`${path}/`);
+}
+
+/** Returns `docker.io/nginx` for `docker.io/library/nginx`, and the full name for other repositories. */
+export function getShortName({ repository }: ImageReference): string {
+  return repository.replace(/^docker\.io\/library\/(?=[^/]*$)/, "docker.io/");
 }

@@ -4,13 +4,20 @@ variables:
   # For each new image: the registries that contain it, unless it is in a mirror already.
   - name: registries
     expression: >-
-      variables.repositories.map(repository, variables.config.mirrors.map(one, string(one)).filter(registry,
-        repository.startsWith(registry + '/') &&
-        !variables.config.mirrors.exists(one, repository.startsWith(variables.config.mirrors[one] + '/'))))
+      variables.repositories.transformList(i, repository, variables.config.mirrors.map(key, string(key)).filter(registry,
+        (repository.startsWith(registry + '/') || variables.shortNames[i] == registry + '/') &&
+        !variables.config.mirrors.exists(key, repository.startsWith(variables.config.mirrors[key] + '/'))))
+  # The keys that name the whole repository: the full name first, and then the short name.
+  - name: exact
+    expression: >-
+      variables.registries.transformList(i, found, [variables.repositories[i], variables.shortNames[i]]
+        .map(name, name.substring(0, name.size() - 1)).filter(name, name in found))
   - name: mirrored
     expression: >-
-      variables.registries.transformList(i, found, found.size() == 0 ? '' :
-        variables.config.mirrors[found.max()] + variables.fullNames[i].substring(found.max().size()))
+      variables.registries.transformList(i, found, found.size() == 0 ? '' : variables.exact[i].size() > 0
+        ? variables.config.mirrors[variables.exact[i][0]] +
+          variables.fullNames[i].substring(variables.repositories[i].size() - 1)
+        : variables.config.mirrors[found.max()] + variables.fullNames[i].substring(found.max().size()))
   - name: fields
     expression: >-
       ['initContainers', 'containers', 'ephemeralContainers'].map(key,

@@ -1,6 +1,7 @@
 config:
   mirrors: { docker.io: mirror.example.com/docker }
 otherConfigs:
+  - { mirrors: { docker.io/nginx: mirror.example.com/web, docker.io/library: quay.io/hub } }
   - {
       mirrors:
         {
@@ -11,8 +12,8 @@ otherConfigs:
     }
 note: >
   [allowed-registries](allowed-registries.md) reviews the changed image. If you use both policies, also allow the
-  mirror. If users must use the mirror, allow only the mirror: this policy does not change other names of a registry, such
-  as `quay.io:443`.
+  mirror. If users must use the mirror, allow only the mirror: this policy cannot know all names of a registry, such
+  as its IP address.
 allowed:
   - apiVersion: v1
     kind: Pod

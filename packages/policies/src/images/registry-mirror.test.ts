@@ -22,6 +22,17 @@ PluginTester.run(plugin, {
   ],
   patches: [
     {
+      name: "another spelling of a registry",
+      request: creates(pod({ image: "Registry-1.docker.io:443/library/nginx:1.29" })),
+      object: mirrored,
+    },
+    {
+      name: "an official image that the setting names without library",
+      config: { mirrors: { "docker.io/busybox": "a.io/box", "docker.io/library": "a.io/all" } },
+      request: creates(pod({ image: "busybox:1" })),
+      object: pod({ image: "a.io/box:1" }),
+    },
+    {
       name: "an image with a digest, in the longest path that matches",
       request: creates(pod({ image: "bitnami/redis@sha256:0" })),
       object: pod({ image: "mirror.example.com/bitnami/redis@sha256:0" }),
@@ -41,6 +52,7 @@ PluginTester.run(plugin, {
     },
   ],
   rejectsConfig: [
+    { config: { mirrors: { "a.io": "b.io", "b.io/c": "d.io" } }, message: /never applies/ },
     { config: { mirrors: { nginx: "a.io" } }, pointer: "/mirrors/nginx", message: /a registry/ },
   ],
 });

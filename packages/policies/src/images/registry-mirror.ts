@@ -1,5 +1,5 @@
 import { definePlugin } from "@gatewright/core";
-import { isInRegistry, listNewImages, parseImage, REGISTRY } from "./image.ts";
+import { getShortName, isBelow, listNewImages, parseImage, REGISTRY } from "./image.ts";
 
 export default definePlugin({
   name: "registry-mirror",
@@ -19,17 +19,29 @@ export default definePlugin({
       },
     },
   },
+  checkConfig({ mirrors }) {
+    const mistakes = Object.keys(mirrors).flatMap((registry) => {
+      const mirror = Object.values(mirrors).find((path) => `${registry}/`.startsWith(`${path}/`));
+      return mirror
+        ? `/mirrors: ${registry} never applies, because it is in the mirror ${mirror}`
+        : [];
+    });
+    if (mistakes.length > 0) throw new Error(mistakes.join("\n"));
+  },
   mutate: {
     on: { "v1/pods": ["CREATE", "UPDATE"], "v1/pods/ephemeralcontainers": ["UPDATE"] },
     handle(request, { config: { mirrors } }) {
       for (const { image, setImage } of listNewImages(request)) {
         const reference = parseImage(image);
-        const isIn = (registry: string) => isInRegistry(reference, registry);
-        if (Object.values(mirrors).some(isIn)) continue;
-        const registry = Object.keys(mirrors).filter(isIn).toSorted().at(-1);
-        if (registry === undefined) continue;
         const { repository, tag, digest } = reference;
-        const path = repository.slice(registry.length);
+        const isIn = (registry: string) => isBelow(reference, registry);
+        if (Object.values(mirrors).some(isIn)) continue;
+        const exact = [repository, getShortName(reference)].find((name) =>
+          Object.hasOwn(mirrors, name),
+        );
+        const registry = exact ?? Object.keys(mirrors).filter(isIn).toSorted().at(-1);
+        if (registry === undefined) continue;
+        const path = exact ? "" : repository.slice(registry.length);
         const version = (tag ? `:${tag}` : "") + (digest ? `@${digest}` : "");
         setImage(`${mirrors[registry]}${path}${version}`);
       }
