@@ -172,6 +172,15 @@ webhooks: { pods.example.com: { plugins: [{ plugin: "@gatewright/plugin-run-as-n
     });
   });
 
+  it("allow the port of a proxy in the server's environment", async () => {
+    const env =
+      'deployment: { env: [{ name: HTTPS_PROXY, value: "http://a:b@proxy.example.com:3128" }] }';
+    const { egress } = await connect(CONNECTS, ["https://www.example.com"], env);
+    expect(egress).to.deep.equal([
+      { ports: [443, 3128].map((port) => ({ port, protocol: "TCP" })) },
+    ]);
+  });
+
   it("come with a warning if a plugin has a URL that the server cannot reach", async () => {
     const [local, remote] = ["http://localhost:3000/x", "https://scanner.security.svc"];
     expect((await connect(CONNECTS, [local])).warnings).to.match(

@@ -20,7 +20,7 @@ import type { Terminal } from "../terminal/terminal.ts";
 import { DASHBOARD_LABELS, type Installation, type Labelled } from "./installation.ts";
 import type { ManifestObject } from "./manifest.ts";
 import { getConfigMapName } from "./objects/config-map.ts";
-import { egressRules } from "./objects/network-policy.ts";
+import { egressRules, listProxies } from "./objects/network-policy.ts";
 import { getAccess } from "./rbac.ts";
 import { MEASURED_RESOURCES } from "./resources.ts";
 import {
@@ -201,7 +201,8 @@ export async function createInstallation(
     ingress = [],
     egress: more = [],
   } = deployment.networkPolicy ?? {};
-  const egress = [...egressRules(description.connections), ...more];
+  const connections = [...description.connections, ...listProxies(deployment.env)];
+  const egress = [...egressRules(connections), ...more];
   const { gracePeriodSeconds = DEFAULT_GRACE_SECONDS, drainSeconds = DEFAULT_DRAIN_SECONDS } =
     shutdown;
   const { issuerRef } = file.tls?.certManager ?? {};

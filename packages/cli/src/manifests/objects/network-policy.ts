@@ -45,6 +45,17 @@ export function networkPolicyObject(
   } satisfies ObjectToWrite<"networking.k8s.io/v1/networkpolicies">;
 }
 
+/** Returns the hosts and ports of the proxies that the environment variables of the server name. */
+export function listProxies(env: readonly object[]): ServerDescription["connections"] {
+  return env.flatMap(({ name, value }: { name?: unknown; value?: unknown }) => {
+    if (!/^https?_proxy$/i.test(String(name)) || typeof value !== "string") return [];
+    const url = URL.parse(value.includes("://") ? value : `http://${value}`);
+    if (url === null) return [];
+    const port = Number(url.port || (url.protocol === "https:" ? 443 : 80));
+    return { host: url.hostname.replace(/^\[|\]$/g, ""), port };
+  });
+}
+
 /** Returns the egress rules for the services that plugins call. */
 export function egressRules(connections: ServerDescription["connections"]): object[] {
   const peers = new Map<string, object>();
