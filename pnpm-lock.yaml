@@ -550,6 +550,9 @@ importers:
       lru-cache:
         specifier: ^11.2.0
         version: 11.5.3
+      undici:
+        specifier: ^8.12.4
+        version: 8.12.4
     devDependencies:
       '@gatewright/core':
         specifier: workspace:^
@@ -557,6 +560,9 @@ importers:
       '@gatewright/kubernetes':
         specifier: workspace:^
         version: link:../kubernetes
+      '@gatewright/policies':
+        specifier: workspace:^
+        version: link:../policies
       '@gatewright/test-infra':
         specifier: workspace:*
         version: link:../../test-infra

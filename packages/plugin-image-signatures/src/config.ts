@@ -1,9 +1,11 @@
-import { createPublicKey } from "node:crypto";
+import { isDeepStrictEqual } from "node:util";
 import type { ConfigOf } from "@gatewright/core";
-import { type Image, isBelow, normalizeHost } from "./images.ts";
+import { expandPrefix, getName, type Image, isBelow, normalizeHost } from "./images.ts";
+import { findSignerMistake, type Signer } from "./signers.ts";
 
-const HOST = "[a-z\\d-]+([.:][a-z\\d-]+)+";
-const PREFIX = `${HOST}(/[a-z\\d._-]+)*`;
+// A name without a dot needs a port such as 5000, so that the image `redis:8` does not pass for a registry.
+const HOST = "(([a-z\\d-]+(\\.[a-z\\d-]+)+|localhost)(:\\d{1,5})?|[a-z\\d-]+:(80|443|\\d{4,5}))";
+const PREFIX = `${HOST}(/[a-z\\d]([a-z\\d._-]*[a-z\\d])?)*`;
 const PREFIX_MESSAGE = "must be a registry, or a path in it, such as docker.io/library";
 
 /** The JSON Schema of the plugin's configuration. */
@@ -79,56 +81,90 @@ export const schema = {
 
 /** The plugin's configuration with its defaults. */
 export type Config = ConfigOf<typeof schema>;
-/** A public key, or the issuer and identity of a keyless signer. */
-export type Signer = Config["rules"][number]["signedBy"][number];
 
-/** Throws for signers and registries that can never match, and for identities that match strangers. */
-export function checkConfig({ rules }: Config): void {
+/** Throws for settings that can never match, and for identities that match strangers. */
+export function checkConfig(config: Config): void {
+  const { rules, allowUnsigned, plainHttp, trustedRoot } = config;
   const mistakes: string[] = [];
+  const checkSpelling = (pointer: string, prefix: string) => {
+    const host = normalizeHost(getHost(prefix));
+    if (host !== getHost(prefix)) mistakes.push(`${pointer}: write ${host}`);
+  };
   const seen = new Set<string>();
   for (const [index, { images, signedBy }] of rules.entries()) {
     for (const [at, prefix] of images.entries()) {
       const pointer = `/rules/${index}/images/${at}`;
-      const host = getHost(prefix);
-      if (normalizeHost(host) !== host) mistakes.push(`${pointer}: write ${normalizeHost(host)}`);
-      if (seen.has(prefix)) mistakes.push(`${pointer}: is listed twice`);
-      seen.add(prefix);
+      checkSpelling(pointer, prefix);
+      if (expandPrefix(prefix).some((name) => seen.has(name)) || images.indexOf(prefix) < at) {
+        mistakes.push(`${pointer}: is listed twice`);
+      }
     }
+    for (const name of images.flatMap(expandPrefix)) seen.add(name);
     for (const [at, signer] of signedBy.entries()) {
       const mistake = findSignerMistake(signer);
       if (mistake !== undefined) mistakes.push(`/rules/${index}/signedBy/${at}: ${mistake}`);
     }
   }
+  for (const [index, prefix] of allowUnsigned.entries()) {
+    checkSpelling(`/allowUnsigned/${index}`, prefix);
+    if (findSignersOfName(config, prefix) === undefined) continue;
+    mistakes.push(`/allowUnsigned/${index}: never applies, because a rule covers ${prefix}`);
+  }
+  const registries = listRegistries(config);
+  for (const [index, host] of plainHttp.entries()) {
+    if (registries.includes(host)) continue;
+    mistakes.push(`/plainHttp/${index}: must be a registry of the rules: ${registries.join(", ")}`);
+  }
+  if (trustedRoot !== undefined && !hasKeylessSigner(config)) {
+    mistakes.push("/trustedRoot: never applies, because no signer has an issuer");
+  }
   if (mistakes.length > 0) throw new Error(mistakes.join("\n"));
 }
 
-function findSignerMistake(signer: Signer): string | undefined {
-  const { publicKey, issuer, identity, sourceRepository } = signer;
-  if (publicKey === undefined && issuer && identity) {
-    // Anybody can register an organization that matches https://github.com/example*.
-    const narrow = /^[^*]*$|^\w+:\/\/[^*/]+\/[^*/]+\/|^[^@/]+@[^*]+$/;
-    const wide = [identity, sourceRepository ?? ""].find((pattern) => !narrow.test(pattern));
-    return (
-      wide && `${wide} matches strangers. Use * as in https://github.com/example/* or *@example.com`
-    );
+/**
+ * Throws if a mirror gives the images of a rule a name with other signers, or with none. Validators see only that name.
+ *
+ * @param mirrors - the option of the policy `registry-mirror`
+ */
+export function checkMirrors(config: Config, mirrors: Readonly<Record<string, string>>): void {
+  const sources = Object.entries(mirrors)
+    .flatMap(([source, mirror]) => expandPrefix(source).map((prefix) => ({ prefix, mirror })))
+    .sort((a, b) => b.prefix.length - a.prefix.length);
+  const prefixes = [...config.rules.flatMap(({ images }) => images), ...Object.keys(mirrors)];
+  const mistakes = new Set<string>();
+  for (const name of prefixes.flatMap(expandPrefix)) {
+    const signers = findSignersOfName(config, name);
+    const source = sources.find(({ prefix }) => isBelow(name, prefix));
+    if (signers === undefined || source === undefined) continue;
+    if (Object.values(mirrors).some((mirror) => isBelow(name, mirror))) continue;
+    const renamed =
+      source.mirror.replace(/^[^/]+/, normalizeHost) + name.slice(source.prefix.length);
+    if (isDeepStrictEqual(findSignersOfName(config, renamed), signers)) continue;
+    const index = config.rules.findIndex(({ signedBy }) => signedBy === signers);
+    mistakes.add(`/rules/${index}/images: add ${renamed}, because registry-mirror renames ${name}`);
   }
-  if (publicKey === undefined || (issuer ?? identity ?? sourceRepository) !== undefined) {
-    return "needs either publicKey, or issuer and identity";
-  }
-  try {
-    createPublicKey(publicKey);
-    return undefined;
-  } catch {
-    return "publicKey is not a key in PEM format";
-  }
+  if (mistakes.size > 0) throw new Error([...mistakes].join("\n"));
 }
 
 /** Returns the signers of the rule with the longest path that contains the image. */
-export function findSigners({ rules }: Config, image: Image): readonly Signer[] | undefined {
+export function findSigners(config: Config, image: Image): readonly Signer[] | undefined {
+  return findSignersOfName(config, getName(image));
+}
+
+function findSignersOfName({ rules }: Config, name: string): readonly Signer[] | undefined {
   return rules
-    .flatMap(({ images, signedBy }) => images.map((prefix) => ({ prefix, signedBy })))
-    .filter(({ prefix }) => isBelow(image, prefix))
+    .flatMap(({ images, signedBy }) =>
+      images.flatMap(expandPrefix).map((prefix) => ({ prefix, signedBy })),
+    )
+    .filter(({ prefix }) => isBelow(name, prefix))
     .sort((a, b) => b.prefix.length - a.prefix.length)[0]?.signedBy;
+}
+
+/** Returns whether `allowUnsigned` contains an image. */
+export function allowsUnsigned({ allowUnsigned }: Config, image: Image): boolean {
+  return allowUnsigned
+    .flatMap(expandPrefix)
+    .some((prefix) => prefix === "*" || isBelow(getName(image), prefix));
 }
 
 /** Returns the hosts of all registries in the rules. */
@@ -143,9 +179,12 @@ export function getRegistryUrl({ plainHttp }: Config, host: string): string {
 }
 
 /** Returns whether the plugin needs the trusted root of Sigstore's public instance. */
-export function needsPublicRoot({ rules, trustedRoot }: Config): boolean {
-  const isKeyless = rules.some(({ signedBy }) => signedBy.some(({ issuer }) => issuer));
-  return isKeyless && trustedRoot === undefined;
+export function needsPublicRoot(config: Config): boolean {
+  return hasKeylessSigner(config) && config.trustedRoot === undefined;
+}
+
+function hasKeylessSigner({ rules }: Config): boolean {
+  return rules.some(({ signedBy }) => signedBy.some(({ issuer }) => issuer));
 }
 
 function getHost(prefix: string): string {

@@ -1,12 +1,24 @@
 import { X509Certificate } from "node:crypto";
 import { DIGEST } from "./images.ts";
-import { copyText, BUNDLE, MAX_SIGNATURE_BYTES, type Signature } from "./rebuild-signature.ts";
-import { parseJson, type RegistryError, type Repository, TooLargeError } from "./registry.ts";
+import {
+  BUNDLE,
+  BUNDLE_V01,
+  copyText,
+  MAX_SIGNATURE_BYTES,
+  type Signature,
+} from "./rebuild-signature.ts";
+import {
+  parseJson,
+  RefusedError,
+  type RegistryError,
+  type Repository,
+  TooLargeError,
+} from "./registry.ts";
 import { SIGNATURE_PREDICATE } from "./verify-signature.ts";
 
 const PREDICATE = "dev.sigstore.bundle.predicateType";
-/** Limit for the signatures of one image in each format. Each signature costs a request. */
-const MAX_SIGNATURES = 50;
+/** Limit for the signatures of one image in each format. A bundle costs two requests. */
+const MAX_SIGNATURES = 1_000;
 const MAX_FIELD_LENGTH = 16 * 1024;
 
 /** The needed fields of an entry in an index or a manifest. Parsed JSON can be 20 times as large as its text. */
@@ -24,32 +36,46 @@ export async function* findSignatures(
   digest: string,
 ): AsyncGenerator<() => Signature> {
   const tag = digest.replace(":", "-");
-  // A registry without the referrers API has the same list under a tag. Some of them answer with 400 or 405.
-  const referrers = await repository.get(`referrers/${digest}`).catch((error: RegistryError) => {
-    if (![400, 405, 406].includes(error.status ?? 0)) throw error;
-  });
-  const candidates = listDescriptors(
-    referrers ?? (await repository.get(`manifests/${tag}`)),
-    "manifests",
-  );
-  // A bad candidate must not hide a valid signature behind it.
-  let failure: unknown;
+  // No failed request may hide a valid signature in another place, so errors count only at the end.
+  let failure: RegistryError | undefined;
+  let refusal: RefusedError | undefined;
+  const list = (path: string, key: "manifests" | "layers") =>
+    repository.get(path).then(
+      (text) => text && listDescriptors(text, key),
+      (error: RegistryError) => {
+        if (error instanceof RefusedError) refusal ??= error;
+        // Some registries without the referrers API answer with these codes.
+        else if (![400, 405, 406, 501].includes(error.status ?? 0)) failure ??= error;
+        return undefined;
+      },
+    );
   const read = (path: string) =>
-    repository.get(path, MAX_SIGNATURE_BYTES).catch((error: unknown) => {
+    repository.get(path, MAX_SIGNATURE_BYTES).catch((error: RegistryError) => {
       if (!(error instanceof TooLargeError)) failure ??= error;
       return undefined;
     });
-  for (const referrer of candidates) {
+  // A registry without the referrers API has the same list under a tag.
+  const referrers =
+    (await list(`referrers/${digest}`, "manifests")) ??
+    (await list(`manifests/${tag}`, "manifests"));
+  for (const referrer of referrers ?? []) {
     const [layer] = listDescriptors(await read(`manifests/${referrer.digest}`), "layers");
     if (!layer?.mediaType.startsWith(BUNDLE)) continue;
     const text = await read(`blobs/${layer.digest}`);
     if (text !== undefined) yield () => ({ bundle: JSON.parse(text.toString()) });
   }
-  for (const layer of listDescriptors(await repository.get(`manifests/${tag}.sig`), "layers")) {
-    const payload = await read(`blobs/${layer.digest}`);
+  // The signatures of one image usually have the same payload.
+  let last: { digest: string; payload: Buffer | undefined } | undefined;
+  for (const layer of (await list(`manifests/${tag}.sig`, "layers")) ?? []) {
+    if (last?.payload === undefined || last.digest !== layer.digest) {
+      last = { digest: layer.digest, payload: await read(`blobs/${layer.digest}`) };
+    }
+    const { payload } = last;
     if (payload !== undefined) yield () => convertOldSignature(layer, payload);
   }
   if (failure !== undefined) throw failure;
+  // If the image itself is readable, the refusal only means that a list does not exist.
+  if (refusal !== undefined && !(await repository.canRead(digest))) throw refusal;
 }
 
 /** Returns the entries of an index or a manifest that can be signatures, the newest first. */
@@ -76,6 +102,7 @@ function convertOldSignature(layer: Descriptor, payload: Buffer): Signature {
   return {
     payload: payload.toString("base64"),
     bundle: {
+      mediaType: BUNDLE_V01,
       messageSignature: { signature: layer.signature },
       verificationMaterial: convertKeylessMaterial(layer),
     },

@@ -84,9 +84,28 @@ describe("verifySignature", () => {
     expect(() => verifySignature({ bundle: forged }, digest, signer, root)).to.throw("too large");
   });
 
+  it("rejects an unknown version, a second signature, and the digest of another message", () => {
+    const verifyBundle = (changed: object) => () =>
+      verifySignature({ bundle: changed, payload: btoa("{}") }, digest, signer, root);
+    expect(verifyBundle({ ...bundle, mediaType: mediaType.replace("0.3", "9.9") })).to.throw(
+      "unknown version",
+    );
+    expect(
+      verifyBundle({
+        mediaType,
+        dsseEnvelope: { ...dsseEnvelope, signatures: [{ sig }, { sig }] },
+      }),
+    ).to.throw("too long");
+    const messageDigest = { algorithm: "SHA2_256", digest: "AAAA" };
+    expect(
+      verifyBundle({ mediaType, messageSignature: { messageDigest, signature: sig } }),
+    ).to.throw("another message");
+  });
+
   it("returns no field that the signature does not cover", () => {
     const padded = {
-      ...{ mediaType: `${mediaType}padding`, padding: 1 },
+      mediaType,
+      padding: 1,
       dsseEnvelope: {
         ...dsseEnvelope,
         payload: `${btoa(statement)}  `,
@@ -167,9 +186,19 @@ describe("ImageChecker", () => {
     expect(decodeSignature(signature).bundle).to.deep.include({ dsseEnvelope });
   });
 
+  it("runs at most 32 lookups, and gives up a waiting one at its deadline", async () => {
+    const { seen, check } = await start();
+    for (let index = 0; index < 40; index++) {
+      check("slow:1", { namespace: `busy-${index}` }).catch(String);
+    }
+    while (seen.slowRequests < 32) await setImmediate();
+    expect(await check(`web@${digest}`, { deadline: 0 }).catch(String)).to.include("too many");
+    expect(seen.slowRequests).to.equal(32);
+  });
+
   for (const [namespaces, limit] of [
     [1, 8],
-    [12, 54],
+    [3, 24],
   ] as const) {
     it(`runs at most ${limit} lookups of ${namespaces} busy namespaces, and serves another namespace`, async () => {
       const { seen, check } = await start();

@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
 import type { TrustMaterial } from "@sigstore/verify";
-import { type Config, getRegistryUrl, type Signer } from "./config.ts";
+import { type Config, getRegistryUrl } from "./config.ts";
 import { findSignatures } from "./find-signatures.ts";
-import { type Image, isBelow, type Pod } from "./images.ts";
+import { expandPrefix, getName, type Image, isBelow, type Pod } from "./images.ts";
 import {
   decodeSignature,
   encodeSignature,
@@ -13,14 +13,16 @@ import {
 } from "./known-images.ts";
 import type { Login } from "./pull-secrets.ts";
 import type { Signature } from "./rebuild-signature.ts";
-import { RegistryError, Repository } from "./registry.ts";
+import { createDispatcher, RegistryError, Repository } from "./registry.ts";
 import { LookupQueue, waitForTurn } from "./scheduling.ts";
+import type { Signer } from "./signers.ts";
 import { verifySignature } from "./verify-signature.ts";
 
 /** A lookup can take longer than a review, so that the next attempt finds its result. */
 const LOOKUP_MS = 30_000;
 /** How long a review waits to learn whether a known tag has moved. */
 const KNOWN_TAG_MS = 2_000;
+/** Each login can cost two requests to the registry. */
 const MAX_LOGINS = 10;
 
 /** The registry answered, and has no signature of a trusted signer. */
@@ -61,6 +63,7 @@ export class ImageChecker {
   readonly #closed: AbortSignal;
   readonly #lookups = new Map<string, Promise<string>>();
   readonly #queue = new LookupQueue();
+  readonly #dispatcher = createDispatcher();
 
   constructor(
     config: Config,
@@ -72,6 +75,7 @@ export class ImageChecker {
     this.#known = known;
     this.#getRoot = getRoot;
     this.#closed = closed;
+    closed.addEventListener("abort", () => void this.#dispatcher.destroy());
   }
 
   /**
@@ -169,7 +173,7 @@ export class ImageChecker {
       throw new RegistryError("the Pod's pull secrets are unreadable", { cause });
     });
     const logins = all
-      .filter(({ prefix }) => isBelow(image, prefix))
+      .filter(({ prefix }) => expandPrefix(prefix).some((path) => isBelow(getName(image), path)))
       .map(({ auth }) => auth)
       .slice(0, MAX_LOGINS);
     const key = hash([namespace, question, logins]);
@@ -180,8 +184,10 @@ export class ImageChecker {
       const limit = setTimeout(() => timeout.abort(), LOOKUP_MS);
       const signal = AbortSignal.any([this.#closed, timeout.signal]);
       const url = getRegistryUrl(this.#config, image.host);
+      const connection = { signal, dispatcher: this.#dispatcher };
+      const repository = new Repository(url, image.path, logins, connection);
       result = this.#queue
-        .run(namespace, () => ask(new Repository(url, image.path, logins, signal)))
+        .run(namespace, deadline, () => ask(repository))
         .catch((cause: unknown) => {
           if (cause instanceof RegistryError || cause instanceof UnsignedError) throw cause;
           throw new RegistryError(`${image.host} sent a malformed answer`, { cause });

@@ -17,12 +17,15 @@ export const DIGEST = /^sha256:[a-f\d]{64}$/;
 
 /** Returns one spelling for all names of a registry. */
 export function normalizeHost(host: string): string {
-  return host
+  const spelled = host
     .toLowerCase()
-    .replace(/:0*(443|80)$/, "")
     .replace(/:0+/, ":")
-    .replace(/\.(?=:|$)/, "")
-    .replace(/^(index|registry-1)\.docker\.io$/, "docker.io");
+    .replace(/\.(?=:|$)/, "");
+  // Without its port, `registry:443` would be a user of Docker Hub.
+  if (!/\.|^localhost:/.test(spelled)) return spelled;
+  return spelled
+    .replace(/:(443|80)$/, "")
+    .replace(/^(index|registry-1|registry)\.docker\.io$|^registry\.hub\.docker\.com$/, "docker.io");
 }
 
 /** Parses an image reference as the container runtime does. Returns undefined if the reference is invalid. */
@@ -42,9 +45,20 @@ export function parseImage(reference: string): Image | undefined {
   return path === undefined ? undefined : { host, path, tag, digest };
 }
 
-/** Returns whether an image is in a registry, or in a path of a registry, such as `docker.io/library`. */
-export function isBelow({ host, path }: Image, prefix: string): boolean {
-  return `${host}/${path}/`.startsWith(`${prefix}/`);
+/** Returns the full name of an image's repository, such as `docker.io/library/nginx`. */
+export function getName({ host, path }: Image): string {
+  return `${host}/${path}`;
+}
+
+/** Returns whether a full name is in a registry, or in a path of a registry, such as `docker.io/library`. */
+export function isBelow(name: string, prefix: string): boolean {
+  return `${name}/`.startsWith(`${prefix}/`);
+}
+
+/** Returns all meanings of a prefix: `docker.io/nginx` is an organization, and the image `docker.io/library/nginx`. */
+export function expandPrefix(prefix: string): string[] {
+  const [, name] = /^docker\.io\/(?!library$)([^/]+)$/.exec(prefix) ?? [];
+  return name === undefined ? [prefix] : [prefix, `docker.io/library/${name}`];
 }
 
 /** A field of a Pod that names an image. */

@@ -1,4 +1,5 @@
-import { writeFile } from "node:fs/promises";
+import { generateKeyPairSync, sign } from "node:crypto";
+import { readFile, writeFile } from "node:fs/promises";
 import type { ServerResponse } from "node:http";
 import { join } from "node:path";
 import {
@@ -12,13 +13,16 @@ import { connectCluster } from "@gatewright/kubernetes";
 import { useControlPlane } from "@gatewright/test-infra/shared-control-plane";
 import { admit, creates } from "@gatewright/testing";
 import { type ControlPlane, registerServer, waitUntil } from "@gatewright/testing/control-plane";
+import type { SerializedBundle } from "@sigstore/bundle";
 import { expect } from "chai";
 import { after, afterEach, before, describe, it } from "mocha";
+import { startProxy } from "../test/proxy.ts";
 import { listen, startRegistry, type TestRegistry } from "../test/registry.ts";
 import { startSigstore } from "../test/sigstore.ts";
 import imageSignatures from "./index.ts";
 import { getAnnotationName } from "./known-images.ts";
 
+type Material = SerializedBundle["verificationMaterial"];
 type Options = Parameters<typeof imageSignatures>[0];
 
 describe("image-signatures with cosign and a registry", () => {
@@ -147,6 +151,8 @@ describe("image-signatures with cosign and a registry", () => {
         try {
           const claims = { iss: issuer, sub, repository: "example/shop" };
           await own.sign("shop/web:keyless", claims, isBundle);
+          await registry.push("shop/web:pull");
+          await own.sign("shop/web:pull", { ...claims, ref: "refs/pull/7/merge" }, isBundle);
           await own.sign(`shop/web:${reused}`, { ...claims, repository: "example2/a" }, isBundle);
         } finally {
           await Promise.all([own.stop(), other.stop()]);
@@ -164,6 +170,7 @@ describe("image-signatures with cosign and a registry", () => {
           `signed by ${sub}`,
         );
         expect(await reviewWith({ issuer: "https://example.com" })).to.include(`of ${issuer}`);
+        expect(await reviewWith({}, own, "pull")).to.include("for the pull request refs/pull/7");
         // A stranger's repository has called a reusable workflow of the organization.
         const caller = "https://github.com/example2/a";
         expect(await reviewWith({}, own, reused)).to.include(`for the repository ${caller}`);
@@ -181,6 +188,111 @@ describe("image-signatures with cosign and a registry", () => {
         expect((await admit([plugin], creates(object as never))).status).to.equal(undefined);
       });
     }
+
+    for (const [name, { privateKey }] of [
+      ["p384", generateKeyPairSync("ec", { namedCurve: "P-384" })],
+      ["p521", generateKeyPairSync("ec", { namedCurve: "P-521" })],
+      ["rsa", generateKeyPairSync("rsa", { modulusLength: 2048 })],
+    ] as const) {
+      it(`accepts both formats with a key of the type ${name}`, async () => {
+        const pem = privateKey.export({ type: "pkcs8", format: "pem" });
+        await writeFile(join(registry.folder, `${name}.pem`), pem);
+        await registry.run(
+          "cosign",
+          "import-key-pair",
+          `--key=${name}.pem`,
+          `--output-key-prefix=${name}`,
+        );
+        const publicKey = await readFile(join(registry.folder, `${name}.pub`), "utf8");
+        for (const isBundle of [true, false]) {
+          const digest = await registry.push(`shop/web:${name}`);
+          await registry.sign(`shop/web:${name}`, { key: name, isBundle });
+          expect(await review(name, createPlugin({ publicKey }))).to.equal(
+            `${web}:${name}@${digest}`,
+          );
+        }
+      });
+    }
+
+    it("accepts an RSA signature with SHA-512, as cosign does", async () => {
+      const keys = generateKeyPairSync("rsa", { modulusLength: 2048 });
+      const publicKey = String(keys.publicKey.export({ type: "spki", format: "pem" }));
+      const digest = await registry.push("shop/web:sha512");
+      const image = `${registry.direct}/shop/web@${digest}`;
+      const payload = await registry.run("cosign", "generate", image);
+      const signature = sign("sha512", Buffer.from(payload), keys.privateKey).toString("base64");
+      for (const [name, text] of Object.entries({ payload, signature, publicKey })) {
+        await writeFile(join(registry.folder, name), text);
+      }
+      await registry.run(
+        "cosign",
+        "attach",
+        "signature",
+        "--payload=payload",
+        "--signature=signature",
+        image,
+      );
+      const flags = [
+        "--key=publicKey",
+        "--signature-digest-algorithm=sha512",
+        "--insecure-ignore-tlog",
+        "--new-bundle-format=false",
+      ];
+      await registry.run("cosign", "verify", ...flags, image);
+      expect(await review("sha512", createPlugin({ publicKey }))).to.equal(
+        `${web}:sha512@${digest}`,
+      );
+    });
+
+    it("finds a signature behind 120 newer ones of 8 KB", async () => {
+      const tag = `${digests.old.replace(":", "-")}.sig`;
+      const { layers } = JSON.parse(await crane("manifest", `web:${tag}`));
+      const annotations = {
+        "dev.cosignproject.cosign/signature": "AAAA",
+        chain: "a".repeat(8_000),
+      };
+      layers.push(...Array.from({ length: 120 }, () => ({ ...layers[0], annotations })));
+      registry.intercept = ({ url }, response) =>
+        url?.endsWith(tag) && response.end(JSON.stringify({ layers }));
+      expect(await review("old")).to.equal(`${web}:old@${digests.old}`);
+    });
+
+    it("refuses a keyless bundle with a broken proof or timestamp beside a valid promise", async () => {
+      const sigstore = await startSigstore(registry, "proofs");
+      const digest = await registry.push("shop/web:proofs");
+      const signer = { issuer: "https://issuer.example.com", identity: "https://example.com/ci" };
+      await sigstore
+        .sign("shop/web:proofs", { iss: signer.issuer, sub: signer.identity }, true)
+        .finally(sigstore.stop);
+      const { manifests } = JSON.parse(await crane("manifest", `web:${digest.replace(":", "-")}`));
+      const { layers } = JSON.parse(await crane("manifest", `web@${manifests[0].digest}`));
+      const text = await crane("blob", `web@${layers[0].digest}`);
+      const reviewWith = (
+        change: (material: Material, entry: Material["tlogEntries"][number]) => unknown,
+      ) => {
+        const bundle = JSON.parse(text);
+        change(bundle.verificationMaterial, bundle.verificationMaterial.tlogEntries[0]);
+        registry.intercept = ({ url }, response) =>
+          url?.endsWith(layers[0].digest) && response.end(JSON.stringify(bundle));
+        return review("proofs", createPlugin(signer, { trustedRoot: sigstore.trustedRoot }));
+      };
+      expect(await reviewWith(() => {})).to.equal(`${web}:proofs@${digest}`);
+      const timestampVerificationData = { rfc3161Timestamps: [{ signedTimestamp: "MAA=" }] };
+      const changes: Parameters<typeof reviewWith>[0][] = [
+        (_, entry) => Object.assign(entry, { inclusionProof: undefined }),
+        (_, entry) => Object.assign(entry.inclusionProof ?? {}, { hashes: [btoa("a".repeat(32))] }),
+        (_, entry) => Object.assign(entry.inclusionProof ?? {}, { checkpoint: { envelope: "a" } }),
+        (material, entry) => material.tlogEntries.push({ ...entry, canonicalizedBody: "AAAA" }),
+        (material) => Object.assign(material, { timestampVerificationData }),
+      ];
+      for (const change of changes) {
+        expect(await reviewWith(change), String(change)).to.include("no signature of a trusted");
+      }
+      const root = JSON.parse(await readFile(sigstore.trustedRoot, "utf8"));
+      root.tlogs[0].publicKey.validFor = {};
+      await writeFile(sigstore.trustedRoot, JSON.stringify(root));
+      expect(await reviewWith(() => {}).catch(String)).to.include("needs validFor.start");
+    });
 
     it("denies a Pod with too many images", async () => {
       const containers = Array.from({ length: 65 }, (_, index) => ({
@@ -204,7 +316,50 @@ describe("image-signatures with cosign and a registry", () => {
     });
   });
 
+  it("reaches a registry through the proxy of the environment", async () => {
+    const proxy = await startProxy(registry.direct);
+    const { env } = process;
+    process.env = {
+      ...env,
+      HTTP_PROXY: proxy.host,
+      HTTPS_PROXY: proxy.host,
+      NO_PROXY: "",
+      no_proxy: "",
+    };
+    try {
+      const rules = [
+        { images: ["registry.invalid"], signedBy: [{ publicKey: registry.publicKey }] },
+      ];
+      const pod = toPod("registry.invalid/shop/web:bundle");
+      const plain = await admit(
+        [imageSignatures({ rules, plainHttp: ["registry.invalid"] })],
+        creates(pod),
+      );
+      expect(plain.status).to.equal(undefined);
+      // The registry has no TLS, so only the tunnel succeeds.
+      await admit([imageSignatures({ rules })], creates(pod));
+      expect(proxy.tunnels).to.include("registry.invalid:443");
+    } finally {
+      process.env = env;
+      await proxy.close();
+    }
+  });
+
   describe("a bad registry", () => {
+    for (const status of [401, 403, 500]) {
+      it(`does not hide a signature if it answers ${status} for other lists`, async () => {
+        registry.intercept = ({ url = "" }, response) =>
+          /referrers|sha256-\w+$/.test(url) && response.writeHead(status).end();
+        expect(await review("old")).to.equal(`${web}:old@${digests.old}`);
+        expect(await review(`unsigned@${digests.unsigned}`)).to.match(
+          status === 500 ? /status 500$/ : /has no signature$/,
+        );
+        registry.intercept = ({ url = "" }, response) =>
+          url.includes("referrers") && response.writeHead(status).end();
+        expect(await review("bundle")).to.equal(`${web}:bundle@${digests.bundle}`);
+      });
+    }
+
     it("is named in the denial if it is gone", async () => {
       stopRegistry();
       expect(await review("bundle")).to.include(`${registry.host} did not answer (`);
@@ -229,7 +384,7 @@ describe("image-signatures with cosign and a registry", () => {
         const write = () => response.write(Buffer.alloc(100_000));
         return method === "GET" && [response.on("drain", write), write()];
       };
-      expect(await review("bundle")).to.include("sent an answer above 256 KiB");
+      expect(await review("bundle")).to.include("sent an answer above 4096 KiB");
     });
   });
 
@@ -397,6 +552,17 @@ describe("image-signatures with cosign and a registry", () => {
         expect(await create("other", toPod(image, { imagePullSecrets }))).to.include(
           "refused access",
         );
+      });
+
+      it("keeps the login after a 403 for a missing tag", async () => {
+        const digest = await registry.push("shop/web:forbidden");
+        await registry.sign("shop/web:forbidden", { isBundle: false });
+        registry.intercept = ({ url = "", headers }, response) =>
+          headers.authorization !== basic
+            ? refuse(response, "Basic")
+            : /referrers|sha256-\w+$/.test(url) && response.writeHead(403).end();
+        const image = `${web}@${digest}`;
+        expect(await create("shop", toPod(image, { imagePullSecrets }))).to.equal(image);
       });
 
       it("uses the pull secrets of the service account for a Deployment", async () => {

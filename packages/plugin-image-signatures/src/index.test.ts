@@ -1,19 +1,25 @@
 import { generateKeyPairSync } from "node:crypto";
+import registryMirror from "@gatewright/policies/registry-mirror";
 import { admit, creates } from "@gatewright/testing";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { type Config, checkConfig, findSigners } from "./config.ts";
 import { parseImage } from "./images.ts";
 import imageSignatures from "./index.ts";
-import { KnownImages } from "./known-images.ts";
-import { findLogins, keepLogins, keepSecretNames } from "./pull-secrets.ts";
+import { keepLogins } from "./pull-secrets.ts";
+import { matchesIdentity } from "./signers.ts";
 import { readPackagedRoot } from "./trusted-root.ts";
-import { matchesIdentity } from "./verify-signature.ts";
 
 const keys = generateKeyPairSync("ec", { namedCurve: "P-256" });
 const signedBy = [{ publicKey: String(keys.publicKey.export({ type: "spki", format: "pem" })) }];
 const toConfig = (...rules: Config["rules"]): Config => ({
   ...{ rules, allowUnsigned: [], plainHttp: [], pullSecrets: false },
+});
+const toPod = (image: string) => ({
+  apiVersion: "v1",
+  kind: "Pod",
+  metadata: { name: "a" },
+  spec: { containers: [{ name: "a", image }] },
 });
 
 describe("image-signatures without a registry", () => {
@@ -39,6 +45,83 @@ describe("image-signatures without a registry", () => {
     expect([...inside, ...outside].filter(hasRule)).to.deep.equal(inside);
   });
 
+  it("applies docker.io/nginx to the official image and to the organization", () => {
+    const other = [{ issuer: "a", identity: "b" }];
+    const config = toConfig(
+      { images: ["docker.io/library", "docker.io"], signedBy: other },
+      { images: ["docker.io/nginx"], signedBy },
+    );
+    for (const name of [
+      "docker.io/nginx:1.29",
+      "nginx",
+      "registry.hub.docker.com/library/nginx",
+      "nginx/ingress",
+    ]) {
+      expect(findSigners(config, parseImage(name)!), name).to.equal(signedBy);
+    }
+    expect(findSigners(config, parseImage("nginx2")!)).to.equal(other);
+  });
+
+  it("finds the rule of a registry without a dot", () => {
+    for (const host of ["localhost", "registry:443", "registry:5000"]) {
+      const config = toConfig({ images: [host], signedBy });
+      checkConfig(config);
+      expect(findSigners(config, parseImage(`${host}/web`)!), host).to.equal(signedBy);
+    }
+  });
+
+  it("rejects settings that can never match", async () => {
+    const toRules = (...images: string[]) => images.map((image) => ({ images: [image], signedBy }));
+    for (const [settings, message] of [
+      [{ rules: toRules("nginx:1.29") }, "must be a registry"],
+      [{ rules: toRules("redis:8") }, "must be a registry"],
+      [{ rules: toRules("a.test/..") }, "must be a registry"],
+      [{ rules: toRules("docker.io/nginx", "docker.io/library/nginx") }, "listed twice"],
+      [{ allowUnsigned: ["index.docker.io"] }, "write docker.io"],
+      [{ allowUnsigned: ["quay.io:443/a"] }, "write quay.io"],
+      [{ allowUnsigned: ["a.test/tools"] }, "a rule covers a.test/tools"],
+      [{ plainHttp: ["a.test:5000"] }, "must be a registry of the rules"],
+      [{ trustedRoot: "root.json" }, "no signer has an issuer"],
+    ] as const) {
+      const plugin = imageSignatures({ rules: toRules("a.test"), ...settings } as never);
+      expect(await admit([plugin], creates(toPod("nginx"))).catch(String)).to.include(message);
+    }
+  });
+
+  it("rejects a mirror that takes images out of their rule, in any webhook", async () => {
+    const start = (images: string[], mirrors: Record<string, string>) => {
+      const signatures = imageSignatures({ rules: [{ images, signedBy }], allowUnsigned: ["*"] });
+      const webhooks = {
+        "a.example.com": { plugins: [signatures] },
+        "b.example.com": { plugins: [registryMirror({ mirrors })] },
+      };
+      return admit(webhooks, creates(toPod("other.test/a"))).then(() => "started", String);
+    };
+    expect(await start(["a.test/shop"], { "a.test": "m.test/a" })).to.include("add m.test/a/shop,");
+    expect(await start(["a.test"], { "a.test/shop": "m.test" })).to.include("add m.test,");
+    expect(await start(["docker.io/nginx", "m.test/nginx"], { "docker.io": "m.test" })).to.include(
+      "add m.test/library/nginx,",
+    );
+    expect(await start(["a.test/shop", "m.test/a/shop"], { "a.test": "m.test/a" })).to.equal(
+      "started",
+    );
+    expect(await start(["a.test"], { "b.test": "m.test" })).to.equal("started");
+  });
+
+  it("allows Istio's image auto in a Deployment, but not in a Pod that would run it", async () => {
+    const plugins = [imageSignatures({ rules: [{ images: ["a.test"], signedBy }] })];
+    const webhooks = { "a.example.com": { podTemplates: "deny", plugins } } as const;
+    const toDeployment = (image: string) => ({
+      apiVersion: "apps/v1",
+      kind: "Deployment",
+      metadata: { name: "a" },
+      spec: { template: { spec: toPod(image).spec } },
+    });
+    expect((await admit(webhooks, creates(toDeployment("auto")))).status).to.equal(undefined);
+    expect((await admit(webhooks, creates(toDeployment("auto:1")))).status?.code).to.equal(403);
+    expect((await admit(webhooks, creates(toPod("auto")))).status?.code).to.equal(403);
+  });
+
   it("uses the rule with the longest path", () => {
     const team = [{ issuer: "a", identity: "b" }];
     const config = toConfig(
@@ -54,13 +137,7 @@ describe("image-signatures without a registry", () => {
         rules: [{ images: ["example.com"], signedBy }],
         allowUnsigned,
       });
-      const pod = {
-        apiVersion: "v1",
-        kind: "Pod",
-        metadata: { name: "a" },
-        spec: { containers: [{ name: "a", image }] },
-      };
-      return (await admit([plugin], creates(pod))).status?.message ?? "allowed";
+      return (await admit([plugin], creates(toPod(image)))).status?.message ?? "allowed";
     };
     expect(await review("nginx", ["docker.io/library"])).to.equal("allowed");
     expect(await review("nginx", ["*"])).to.equal("allowed");
@@ -78,6 +155,31 @@ describe("image-signatures without a registry", () => {
     }
   });
 
+  const issuer = "https://token.actions.githubusercontent.com";
+  const workflow = "https://github.com/example/shop/.github/workflows/ci.yml";
+
+  it("accepts identities with a fixed owner", () => {
+    const identities = [
+      `${workflow}@refs/heads/main`,
+      `${workflow}@refs/tags/v1.*`,
+      "https://github.com/example/*",
+      "https://github.com/example/*@refs/heads/main",
+    ];
+    const signers = identities.map((identity) => ({ issuer, identity }));
+    signers.push({ issuer: "https://accounts.google.com", identity: "*@example.com" });
+    checkConfig(toConfig({ images: ["a.test"], signedBy: signers }));
+  });
+
+  it("matches a pull request only if the pattern names pull requests", () => {
+    const matches = (pattern: string) => matchesIdentity(pattern, `${workflow}@refs/pull/7/merge`);
+    const patterns = [
+      "https://github.com/example/*",
+      `${workflow}@refs/*`,
+      `${workflow}@refs/pull/*`,
+    ];
+    expect(patterns.map(matches)).to.deep.equal([false, false, true]);
+  });
+
   it("rejects signers that are incomplete, or match strangers", () => {
     for (const [signer, message] of [
       [{ issuer: "a" }, "needs either"],
@@ -88,9 +190,25 @@ describe("image-signatures without a registry", () => {
         { issuer: "a", identity: "b", sourceRepository: "https://github.com/example*" },
         "strangers",
       ],
-      ...["*", "https://github.com/example*", "https://github.com/*/a", "*@*example.com"].map(
-        (identity) => [{ issuer: "a", identity }, "strangers"] as const,
-      ),
+      [{ publicKey: String(keys.privateKey.export({ type: "pkcs8", format: "pem" })) }, "private"],
+      [{ publicKey: String(signedBy[0]?.publicKey).repeat(2) }, "several keys"],
+      [{ issuer: "https://*.example.com", identity: "a@example.com" }, "exact URL"],
+      [{ issuer, identity: "https://github.com/example/.*" }, "regular expression"],
+      [{ issuer, identity: `${workflow}@refs/heads/main\n` }, "no spaces"],
+      [{ issuer, identity: "https://github.com/example/shop" }, "must be a workflow"],
+      [{ issuer, identity: `${workflow}@main` }, "must be a workflow"],
+      [{ issuer, identity: `${workflow}@*`, sourceRepository: "example/shop" }, "must be a URL"],
+      ...[
+        "*",
+        "https://github.com/example*",
+        "https://github.com/*/a",
+        "*@*example.com",
+        "*@refs/heads/main",
+        "*@refs/tags/v1.0",
+        "*/ci.yml@main",
+        "https:*@example.com",
+        "*@gmail.com",
+      ].map((identity) => [{ issuer: "a", identity }, "strangers"] as const),
     ] as const) {
       expect(() => checkConfig(toConfig({ images: ["example.com"], signedBy: [signer] }))).to.throw(
         message,
@@ -100,7 +218,6 @@ describe("image-signatures without a registry", () => {
 
   it("does not match a branch whose name imitates the end of an identity", () => {
     const pattern = "https://github.com/example/*@refs/heads/main";
-    const workflow = "https://github.com/example/shop/.github/workflows/ci.yml";
     expect(matchesIdentity(pattern, `${workflow}@refs/heads/main`)).to.equal(true);
     expect(matchesIdentity(pattern, `${workflow}@refs/heads/x@refs/heads/main`)).to.equal(false);
   });
@@ -119,46 +236,14 @@ describe("image-signatures without a registry", () => {
     ]);
   });
 
-  it("keeps few logins of a Secret, and skips malformed ones", () => {
+  it("skips Secrets above 48 KiB, and malformed logins", () => {
     const keep = (auths: object) => {
       const data = { ".dockercfg": btoa(JSON.stringify(auths)) };
       return keepLogins({ type: "kubernetes.io/dockercfg", data } as never, ["a.test"]);
     };
-    const many = Array.from({ length: 1_000 }, (_, index) => [`*.*/${index}`, { auth: "a" }]);
-    expect(keep(Object.fromEntries(many))).to.have.length(20);
+    expect(keep({ "a.test": { auth: "a".repeat(40_000) } })).to.have.length(1);
+    expect(keep({ "a.test": { auth: "a".repeat(50_000) } })).to.deep.equal([]);
     expect(keep({ "a.test": { username: { toString: 1 } } })).to.deep.equal([]);
-  });
-
-  it("keeps no more of a Secret than its size, and at most 16 KiB", () => {
-    const countKept = (password: string, count: number) => {
-      const login = { username: "a", password };
-      const entries = Array.from({ length: count }, (_, index) => [`a.test/${index}`, login]);
-      const data = { ".dockercfg": btoa(JSON.stringify(Object.fromEntries(entries))) };
-      return keepLogins({ type: "kubernetes.io/dockercfg", data } as never, ["a.test"])?.length;
-    };
-    expect(countKept("a".repeat(3_000), 10)).to.equal(4);
-    // Each invalid byte becomes three bytes in UTF-8.
-    expect(countKept("\xff".repeat(1_000), 1)).to.equal(0);
-  });
-
-  it("neither keeps nor looks up pull secrets and service accounts with impossible names", async () => {
-    const name = "a".repeat(254);
-    const imagePullSecrets = [{ name }, { name: "login" }];
-    expect(keepSecretNames({ imagePullSecrets })).to.deep.equal(["login"]);
-    const asked: unknown[] = [];
-    const cluster = { get: async (_: string, one: string) => void asked.push(one) } as never;
-    for (const spec of [{ imagePullSecrets }, { serviceAccountName: name }]) {
-      await findLogins(cluster, "shop", { spec } as never);
-    }
-    expect(asked).to.deep.equal(["login"]);
-  });
-
-  it("evicts only a namespace's own images when it has too many", () => {
-    const known = new KnownImages();
-    const entry = { value: "x".repeat(16_000) };
-    known.set("shop", "image", entry);
-    for (let index = 0; index < 5_000; index++) known.set("flood", String(index), entry);
-    expect([known.get("shop", "image"), known.get("flood", "0")]).to.deep.equal([entry, undefined]);
   });
 
   it("has Sigstore's public trusted root without the network", () => {

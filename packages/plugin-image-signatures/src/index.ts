@@ -6,24 +6,18 @@ import {
   type ReviewContext,
 } from "@gatewright/core";
 import {
+  allowsUnsigned,
   type Config,
   checkConfig,
+  checkMirrors,
   findSigners,
   getRegistryUrl,
   listRegistries,
   needsPublicRoot,
-  type Signer,
   schema,
 } from "./config.ts";
 import { ImageChecker, type SignedImage, type Subject, UnsignedError } from "./image-checker.ts";
-import {
-  type Image,
-  type ImageField,
-  isBelow,
-  listNewImages,
-  type Pod,
-  parseImage,
-} from "./images.ts";
+import { type Image, type ImageField, listNewImages, type Pod, parseImage } from "./images.ts";
 import { getAnnotationName, KnownImages } from "./known-images.ts";
 import {
   findLogins,
@@ -33,6 +27,7 @@ import {
   type PullSecrets,
 } from "./pull-secrets.ts";
 import { RegistryError } from "./registry.ts";
+import type { Signer } from "./signers.ts";
 import { openTrustedRoot, TUF_MIRROR } from "./trusted-root.ts";
 
 /** The time that a review needs for its answer after it stops waiting for a registry. */
@@ -40,6 +35,8 @@ const ANSWER_MS = 500;
 /** Each image can cost some milliseconds of CPU time, and a Pod can have thousands of containers. */
 const MAX_IMAGES = 64;
 const TOO_MANY = new UnsignedError(`exceeds the limit of ${MAX_IMAGES} checked images in a Pod`);
+/** Istio replaces this image when a Pod is created. */
+const PLACEHOLDER = "auto";
 
 const on = { "v1/pods": ["CREATE", "UPDATE"], "v1/pods/ephemeralcontainers": ["UPDATE"] } as const;
 
@@ -63,6 +60,11 @@ export default definePlugin({
   description: "Pods run only images with a trusted cosign signature",
   config: schema,
   checkConfig,
+  checkConflicts(config, others) {
+    for (const other of others.filter(({ name }) => name === "registry-mirror")) {
+      checkMirrors(config, (other.config as { mirrors: Record<string, string> }).mirrors);
+    }
+  },
   reads: (config) => ({
     // The server's cache would hold a signature once for each Pod, and lose it before a StatefulSet replaces the Pod.
     "v1/pods": (pod: Pod) => getKnownImages(config).learn(pod),
@@ -82,7 +84,8 @@ export default definePlugin({
   mutate: {
     on,
     async handle(request, context) {
-      for (const { field, reference, set, image, result } of await checkImages(request, context)) {
+      const images = await checkImages(request, context, { skipsPlaceholder: true });
+      for (const { field, reference, set, image, result } of images) {
         // The validator denies unsigned images, because a later mutator can still replace them.
         if (result instanceof RegistryError) denyUnchecked(context, { field, reference }, result);
         if (result === undefined || result instanceof Error) continue;
@@ -101,11 +104,14 @@ export default definePlugin({
     on,
     async handle(request, context) {
       const { config, deny } = context;
-      for (const { field, reference, image, result } of await checkImages(request, context)) {
+      // The review of a Pod template is a dry run. A Pod that still has the placeholder would run an image of that name.
+      const skipsPlaceholder = request.dryRun === true;
+      const images = await checkImages(request, context, { skipsPlaceholder });
+      for (const { field, reference, image, result } of images) {
         if (image === undefined) {
           deny("must be the name of an image, with an optional tag and sha256 digest", { field });
         } else if (result === undefined) {
-          if (config.allowUnsigned.some((one) => one === "*" || isBelow(image, one))) continue;
+          if (allowsUnsigned(config, image)) continue;
           deny(`${image.host}/${image.path} is neither in rules nor in allowUnsigned`, { field });
         } else if (result instanceof RegistryError) {
           denyUnchecked(context, { field, reference }, result);
@@ -138,6 +144,7 @@ interface CheckedImage extends ImageField {
 async function checkImages(
   request: { namespace?: string | undefined; object: Pod; oldObject: Pod | null },
   { config, state, cluster, deadline }: Context,
+  { skipsPlaceholder }: { skipsPlaceholder: boolean },
 ): Promise<CheckedImage[]> {
   const { namespace = "", object: pod, oldObject } = request;
   let logins: Promise<Login[]> | undefined = config.pullSecrets ? undefined : Promise.resolve([]);
@@ -145,7 +152,12 @@ async function checkImages(
   const check = async (image: Image, signers: readonly Signer[]) => {
     try {
       return await state.checker.check({
-        ...{ namespace, pod, image, signers, verifications, deadline: deadline - ANSWER_MS },
+        namespace,
+        pod,
+        image,
+        signers,
+        verifications,
+        deadline: deadline - ANSWER_MS,
         findLogins: () => (logins ??= findLogins(cluster as Cluster<PullSecrets>, namespace, pod)),
       });
     } catch (error) {
@@ -154,7 +166,10 @@ async function checkImages(
     }
   };
   const checks: Promise<unknown>[] = [];
-  const images = listNewImages(pod, oldObject).map((field) => {
+  const fields = listNewImages(pod, oldObject).filter(
+    ({ reference }) => !skipsPlaceholder || reference !== PLACEHOLDER,
+  );
+  const images = fields.map((field) => {
     const image = parseImage(field.reference);
     const checked: CheckedImage = { ...field, image, result: undefined };
     const signers = image && findSigners(config, image);

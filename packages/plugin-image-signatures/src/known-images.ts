@@ -8,8 +8,6 @@ import { type Image, listImages, type Pod, parseImage } from "./images.ts";
 import { MAX_SIGNATURE_BYTES, type Signature } from "./rebuild-signature.ts";
 
 const MAX_ANNOTATION_LENGTH = 16 * 1024;
-/** The limit of each namespace keeps one tenant from evicting the images of all others. */
-const MAX_NAMESPACE_BYTES = 2 * 1024 * 1024;
 const MAX_BYTES = 32 * 1024 * 1024;
 const ENTRY_BYTES = 200;
 
@@ -24,24 +22,17 @@ interface Entry {
 
 /** Tags and signatures by namespace, so that no tenant gets a result of another tenant's pull secret. */
 export class KnownImages {
-  readonly #namespaces = new LRUCache<string, { entries: LRUCache<string, Entry> }>({
+  readonly #entries = new LRUCache<string, Entry>({
     maxSize: MAX_BYTES,
-    sizeCalculation: ({ entries }) => entries.calculatedSize + 10 * ENTRY_BYTES,
+    sizeCalculation: ({ value }, key) => key.length + value.length + ENTRY_BYTES,
   });
 
   get(namespace: string, key: string): Entry | undefined {
-    return this.#namespaces.get(namespace)?.entries.get(key);
+    return this.#entries.get(`${namespace}/${key}`);
   }
 
   set(namespace: string, key: string, entry: Entry): void {
-    const entries =
-      this.#namespaces.get(namespace)?.entries ??
-      new LRUCache<string, Entry>({
-        maxSize: MAX_NAMESPACE_BYTES,
-        sizeCalculation: ({ value }, name) => name.length + value.length + ENTRY_BYTES,
-      });
-    // Only a new object makes the outer cache calculate the size again.
-    this.#namespaces.set(namespace, { entries: entries.set(key, entry) });
+    this.#entries.set(`${namespace}/${key}`, entry);
   }
 
   /** Records the tags and signatures of a stored Pod. They stay known after its deletion, for its replacement. */

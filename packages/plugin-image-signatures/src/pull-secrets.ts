@@ -2,15 +2,8 @@ import { type Cluster, type DeepReadonly, type Kinds, matchesGlob } from "@gatew
 import { normalizeHost, type Pod } from "./images.ts";
 import { parseJson } from "./registry.ts";
 
-const MAX_SECRETS = 10;
+/** The server caches the logins of all pull secrets, and a Secret can have 1 MiB. */
 const MAX_SECRET_LENGTH = 64 * 1024;
-/** Limits for each Secret: the entries that the plugin reads, and the logins that it keeps. */
-const MAX_ENTRIES = 100;
-const MAX_LOGINS = 20;
-const MAX_KEY_LENGTH = 256;
-const MAX_AUTHS_LENGTH = 16 * 1024;
-/** No Secret or service account has a longer name, but Kubernetes accepts references of any length. */
-const MAX_NAME_LENGTH = 253;
 
 type Auths = Record<string, { auth?: unknown; username?: unknown; password?: unknown } | null>;
 
@@ -38,12 +31,9 @@ export function keepLogins(
   const text = Buffer.from(encoded, "base64");
   const auths = isOld ? parseJson<Auths>(text) : parseJson<{ auths?: Auths }>(text)?.auths;
   if (typeof auths !== "object" || auths === null) return [];
-  const keys = Object.keys(auths).slice(0, MAX_ENTRIES);
-  // Invalid UTF-8 grows when it is decoded, and a tenant must not get more memory than its Secrets have bytes.
-  let room = Math.min(encoded.length, MAX_AUTHS_LENGTH);
-  const logins = keys.flatMap((key) => {
-    const auth = readAuth(auths[key]);
-    if (!auth || auth.length > room || key.length > MAX_KEY_LENGTH) return [];
+  return Object.entries(auths).flatMap(([key, entry]) => {
+    const auth = readAuth(entry);
+    if (!auth) return [];
     // Like the keyring in kubernetes/pkg/credentialprovider: `https://index.docker.io/v1/` is a registry.
     const [host = "", ...path] = key.replace(/^https?:\/\//, "").split("/");
     const below = path.filter((part, index) => part && !(index === 0 && /^v[12]$/.test(part)));
@@ -51,10 +41,8 @@ export function keepLogins(
     const matching = registries
       .filter((registry) => registry.split(".").length === labels.length)
       .filter((registry) => matchesGlob(labels.join("."), registry));
-    if (matching.length > 0) room -= auth.length;
     return matching.map((registry) => ({ prefix: [registry, ...below].join("/"), auth }));
   });
-  return logins.slice(0, MAX_LOGINS);
 }
 
 function readAuth(entry: Auths[string] | undefined): string | undefined {
@@ -68,10 +56,7 @@ function readAuth(entry: Auths[string] | undefined): string | undefined {
 export function keepSecretNames({
   imagePullSecrets,
 }: Pick<DeepReadonly<Kinds["v1/serviceaccounts"]>, "imagePullSecrets">): string[] {
-  return (imagePullSecrets ?? [])
-    .slice(0, MAX_SECRETS)
-    .map(({ name }) => name ?? "")
-    .filter((name) => name.length <= MAX_NAME_LENGTH);
+  return [...new Set(imagePullSecrets?.flatMap(({ name }) => name || []))];
 }
 
 /** Returns the logins that the kubelet has for the images of a Pod. */
@@ -82,10 +67,9 @@ export async function findLogins(
 ): Promise<Login[]> {
   // The API server copies the service account's pull secrets into Pods, but not into Pod templates.
   const account = spec.serviceAccountName || "default";
-  const names =
-    spec.imagePullSecrets?.length || account.length > MAX_NAME_LENGTH
-      ? keepSecretNames(spec)
-      : await cluster.get("v1/serviceaccounts", account, { namespace });
+  const names = spec.imagePullSecrets?.length
+    ? keepSecretNames(spec)
+    : await cluster.get("v1/serviceaccounts", account, { namespace });
   const secrets = await Promise.all(
     (names ?? []).map((name) => cluster.get("v1/secrets", name, { namespace })),
   );

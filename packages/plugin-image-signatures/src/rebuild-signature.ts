@@ -1,12 +1,28 @@
 /**
  * Anybody can write a signature into a Pod or a repository, and Sigstore's parsers need seconds for some short inputs.
- * So they get only the fields that prove something, each with a checked type and size.
+ * So they get a copy in which each field has a checked type and size.
  */
-import { createHash } from "node:crypto";
+import { createHash, X509Certificate } from "node:crypto";
 import type { SerializedBundle } from "@sigstore/bundle";
 
 /** The start of the media types of all versions of Sigstore's bundles. */
 export const BUNDLE = "application/vnd.dev.sigstore.bundle";
+/** The only version whose log entries need no inclusion proof. */
+export const BUNDLE_V01 = `${BUNDLE}+json;version=0.1`;
+const BUNDLE_V03 = `${BUNDLE}.v0.3+json`;
+const MEDIA_TYPES = [
+  BUNDLE_V01,
+  `${BUNDLE}+json;version=0.2`,
+  `${BUNDLE}+json;version=0.3`,
+  BUNDLE_V03,
+];
+const HASHES = new Map([
+  ["SHA2_256", "sha256"],
+  ["SHA2_384", "sha384"],
+  ["SHA2_512", "sha512"],
+]);
+/** Limit for the certificates, the log entries and the timestamps of a bundle. cosign writes one of each. */
+const MAX_PROOFS = 4;
 /** Limit for the JSON of a signature. Larger bundles are attestations, such as lists of packages. */
 export const MAX_SIGNATURE_BYTES = 32 * 1024;
 /** The parser visits about 300 elements in a certificate of GitHub Actions, and over 1,000 with rare names. */
@@ -22,38 +38,82 @@ export interface Signature {
   readonly payload?: string;
 }
 
+type Material = SerializedBundle["verificationMaterial"];
+
 /** Copies the fields that a verification checks. Throws if one of them is malformed or too large. */
 export function rebuildSignature(signature: Signature, isKeyless: boolean): Signature {
-  const { dsseEnvelope, messageSignature, verificationMaterial } =
+  const { mediaType, dsseEnvelope, messageSignature, verificationMaterial } =
     signature.bundle as SerializedBundle;
+  if (!MEDIA_TYPES.includes(mediaType)) throw new Error("an unknown version of a bundle");
   // A key needs no log. Certificates are removed, because the verifier would not check their time.
   const material = isKeyless
-    ? rebuildKeylessMaterial(verificationMaterial)
-    : { mediaType: `${BUNDLE}.v0.3+json`, verificationMaterial: { publicKey: { hint: "key" } } };
+    ? { mediaType, verificationMaterial: rebuildKeylessMaterial(verificationMaterial) }
+    : { mediaType: BUNDLE_V03, verificationMaterial: { publicKey: { hint: "key" } } };
   if (dsseEnvelope) {
     const envelope = {
       payloadType: copyText(dsseEnvelope.payloadType, 100),
       payload: copyBytes(dsseEnvelope.payload, 8_192),
-      signatures: [{ sig: copyBytes(dsseEnvelope.signatures[0]?.sig, 1_024) }],
+      signatures: copyList(dsseEnvelope.signatures, 1, ({ sig }) => ({
+        sig: copyBytes(sig, 1_024),
+      })),
     };
     return { bundle: { ...material, dsseEnvelope: envelope } };
   }
   const payload = copyBytes(signature.payload, 8_192);
-  const digest = createHash("sha256").update(payload, "base64").digest("base64");
+  const hash = (name: string) => createHash(name).update(payload, "base64").digest("base64");
+  const claimed = messageSignature?.messageDigest;
+  if (claimed && claimed.digest !== hash(HASHES.get(claimed.algorithm) ?? "sha256")) {
+    throw new Error("the digest of another message");
+  }
   const message = {
-    messageDigest: { algorithm: "SHA2_256", digest },
+    messageDigest: { algorithm: "SHA2_256", digest: hash("sha256") },
     signature: copyBytes(messageSignature?.signature, 1_024),
   };
   return { payload, bundle: { ...material, messageSignature: message } };
 }
 
-/** Keeps one certificate, one log entry, and one proof of the time. */
-function rebuildKeylessMaterial(material: SerializedBundle["verificationMaterial"]): object {
-  const leaf = material.certificate ?? material.x509CertificateChain?.certificates[0];
-  const certificate = { rawBytes: copyDer(leaf?.rawBytes, 4_096) };
-  const [entry] = material.tlogEntries;
-  if (entry === undefined) throw new Error("no entry of a transparency log");
-  const common = {
+/** Removes the proofs that a verified signature does not need again, because each Pod stores the signature. */
+export function shrinkSignature(signature: Signature): Signature {
+  const bundle = signature.bundle as SerializedBundle;
+  const { certificate, x509CertificateChain, tlogEntries } = bundle.verificationMaterial;
+  // Rekor 2 promises nothing, so its bundles need the inclusion proof and a timestamp.
+  const entry = tlogEntries.find(({ inclusionPromise }) => inclusionPromise);
+  if (entry === undefined) return signature;
+  const verificationMaterial = {
+    certificate: certificate ?? x509CertificateChain?.certificates[0],
+    tlogEntries: [{ ...entry, inclusionProof: undefined }],
+  };
+  return { ...signature, bundle: { ...bundle, mediaType: BUNDLE_V01, verificationMaterial } };
+}
+
+/** Copies all log entries and timestamps, so that the verifier refuses a bundle in which one of them is broken. */
+function rebuildKeylessMaterial(material: Material): object {
+  const certificates = rebuildCertificates(material);
+  const tlogEntries = copyList(material.tlogEntries, MAX_PROOFS, rebuildLogEntry);
+  if (tlogEntries.length === 0) throw new Error("no entry of a transparency log");
+  const rfc3161Timestamps = copyList(
+    material.timestampVerificationData?.rfc3161Timestamps,
+    MAX_PROOFS,
+    ({ signedTimestamp }) => ({ signedTimestamp: copyDer(signedTimestamp, 8_192) }),
+  );
+  return { ...certificates, tlogEntries, timestampVerificationData: { rfc3161Timestamps } };
+}
+
+function rebuildCertificates({ certificate, x509CertificateChain }: Material): object {
+  if (certificate) return { certificate: { rawBytes: copyDer(certificate.rawBytes, 4_096) } };
+  const certificates = copyList(x509CertificateChain?.certificates, MAX_PROOFS, ({ rawBytes }) => ({
+    rawBytes: copyDer(rawBytes, 4_096),
+  }));
+  for (const { rawBytes } of certificates.slice(1)) {
+    const parsed = new X509Certificate(Buffer.from(rawBytes, "base64"));
+    if (parsed.subject === parsed.issuer) throw new Error("a root certificate in the bundle");
+  }
+  return { x509CertificateChain: { certificates: certificates.slice(0, 1) } };
+}
+
+function rebuildLogEntry(entry: Material["tlogEntries"][number]): object {
+  const { inclusionPromise: promise, inclusionProof: proof } = entry;
+  return {
     logIndex: copyNumber(entry.logIndex),
     logId: { keyId: copyBytes(entry.logId.keyId, 64) },
     kindVersion: {
@@ -61,33 +121,27 @@ function rebuildKeylessMaterial(material: SerializedBundle["verificationMaterial
       version: copyText(entry.kindVersion?.version, 20),
     },
     canonicalizedBody: copyBytes(entry.canonicalizedBody, 12_288),
-  };
-  if (entry.inclusionPromise) {
-    const signedEntryTimestamp = copyBytes(entry.inclusionPromise.signedEntryTimestamp, 1_024);
-    const integratedTime = copyNumber(entry.integratedTime);
-    const tlogEntries = [{ ...common, integratedTime, inclusionPromise: { signedEntryTimestamp } }];
-    return {
-      mediaType: `${BUNDLE}+json;version=0.1`,
-      verificationMaterial: { certificate, tlogEntries },
-    };
-  }
-  // Rekor 2 signs no time, so its bundles have a timestamp of another service.
-  const proof = entry.inclusionProof;
-  const inclusionProof = {
-    logIndex: copyNumber(proof?.logIndex),
-    hashes: Array.from((proof?.hashes ?? []).slice(0, 64), (hash) => copyBytes(hash, 32)),
-    checkpoint: { envelope: copyText(proof?.checkpoint.envelope, 4_096) },
-  };
-  const [timestamp] = material.timestampVerificationData?.rfc3161Timestamps ?? [];
-  const rfc3161Timestamps = [{ signedTimestamp: copyDer(timestamp?.signedTimestamp, 8_192) }];
-  return {
-    mediaType: `${BUNDLE}.v0.3+json`,
-    verificationMaterial: {
-      certificate,
-      tlogEntries: [{ ...common, inclusionProof }],
-      timestampVerificationData: { rfc3161Timestamps },
+    integratedTime: copyNumber(entry.integratedTime),
+    inclusionPromise: promise && {
+      signedEntryTimestamp: copyBytes(promise.signedEntryTimestamp, 1_024),
+    },
+    inclusionProof: proof && {
+      logIndex: copyNumber(proof.logIndex),
+      treeSize: copyNumber(proof.treeSize),
+      rootHash: copyBytes(proof.rootHash ?? "", 32),
+      hashes: copyList(proof.hashes, 64, (hash) => copyBytes(hash, 32)),
+      checkpoint: { envelope: copyText(proof.checkpoint.envelope, 4_096) },
     },
   };
+}
+
+function copyList<Item, Copy>(
+  list: readonly Item[] | undefined,
+  maxLength: number,
+  copy: (item: Item) => Copy,
+): Copy[] {
+  if ((list?.length ?? 0) > maxLength) throw new TypeError("a list is too long");
+  return (list ?? []).map(copy);
 }
 
 /** Throws for other types, because `Buffer.from({ length: 1e9 })` would fill a gigabyte. */

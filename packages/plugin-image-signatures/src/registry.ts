@@ -1,8 +1,11 @@
 import { createHash } from "node:crypto";
+import { type Dispatcher, EnvHttpProxyAgent, fetch, type RequestInit, type Response } from "undici";
 import { DIGEST } from "./images.ts";
 
-/** Limit for each answer. A list with 30 keyless signatures in cosign's older format fits. */
-const MAX_ANSWER_BYTES = 256 * 1024;
+/** The size of a manifest that the OCI distribution specification asks clients to support. */
+const MAX_ANSWER_BYTES = 4 * 1024 * 1024;
+/** A request without an answer must leave time for the other places of signatures. */
+const SILENCE_MS = 8_000;
 
 const MANIFEST_TYPES = [
   "application/vnd.oci.image.index.v1+json",
@@ -20,21 +23,44 @@ export class RegistryError extends Error {
 /** The answer has more bytes than the client reads. */
 export class TooLargeError extends RegistryError {}
 
+/** The registry refused all logins. Some registries also do this for a tag that does not exist. */
+export class RefusedError extends RegistryError {}
+
+/** Creates the connections to registries. They follow `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY`. */
+export function createDispatcher(): Dispatcher {
+  const readProxy = (name: string) => {
+    const value = process.env[name] || process.env[name.toLowerCase()] || "";
+    return value === "" || value.includes("://") ? value : `http://${value}`;
+  };
+  return new EnvHttpProxyAgent({
+    httpProxy: readProxy("HTTP_PROXY"),
+    httpsProxy: readProxy("HTTPS_PROXY"),
+    headersTimeout: SILENCE_MS,
+    bodyTimeout: SILENCE_MS,
+  });
+}
+
+interface Connection {
+  readonly signal: AbortSignal;
+  readonly dispatcher: Dispatcher;
+}
+
 /** A client for one repository of a registry, by the OCI distribution specification. */
 export class Repository {
   readonly #base: URL;
   readonly #path: string;
   readonly #logins: (string | undefined)[];
-  readonly #signal: AbortSignal;
+  readonly #connection: Connection;
   #challenge = "";
-  #authorization: string | undefined;
+  /** The headers of the logins so far. The first one had the last success. */
+  #authorizations: (string | undefined)[] = [undefined];
 
   /** @param logins - values of `user:password` in base64, which the client tries in this order */
-  constructor(url: string, path: string, logins: readonly string[], signal: AbortSignal) {
+  constructor(url: string, path: string, logins: readonly string[], connection: Connection) {
     this.#base = new URL(`${url}/v2/${path}/`);
     this.#path = path;
     this.#logins = [...logins, undefined];
-    this.#signal = signal;
+    this.#connection = connection;
   }
 
   /** Returns the digest of a tag. For an image with several platforms, this is the digest of the index. */
@@ -48,6 +74,12 @@ export class Repository {
     return `sha256:${createHash("sha256").update(manifest).digest("hex")}`;
   }
 
+  /** Returns whether the client may read the manifest of a digest. */
+  async canRead(digest: string): Promise<boolean> {
+    const response = await this.#request("HEAD", `manifests/${digest}`).catch(() => undefined);
+    return response !== undefined;
+  }
+
   /** Returns the content at a path such as `blobs/sha256:…`, or undefined if there is none. */
   async get(path: string, maxBytes = MAX_ANSWER_BYTES): Promise<Buffer | undefined> {
     const response = await this.#request("GET", path);
@@ -56,14 +88,17 @@ export class Repository {
 
   async #request(method: string, path: string): Promise<Response | undefined> {
     const url = new URL(path, this.#base);
-    for (;;) {
-      const authorization = this.#authorization;
+    for (let attempt = 0; ; attempt++) {
+      const authorization = this.#authorizations[attempt];
       // After a redirect to another origin, fetch does not send the header `authorization`.
       const response = await send(url, {
         method,
         headers: { accept: MANIFEST_TYPES, ...(authorization && { authorization }) },
-        signal: this.#signal,
+        ...this.#connection,
       });
+      if (response.ok || response.status === 404) {
+        this.#authorizations.unshift(...this.#authorizations.splice(attempt, 1));
+      }
       if (response.ok) return response;
       await discard(response);
       const { status, headers } = response;
@@ -75,13 +110,15 @@ export class Repository {
           status,
         });
       }
+      this.#challenge = headers.get("www-authenticate") ?? this.#challenge;
+      if (attempt + 1 < this.#authorizations.length) continue;
       if (this.#logins.length === 0) {
-        throw new RegistryError(
+        throw new RefusedError(
           `${host} refused access. Check the Pod's pull secrets, and the plugin's option pullSecrets`,
         );
       }
-      this.#challenge = headers.get("www-authenticate") ?? this.#challenge;
-      this.#authorization = await this.#logIn(this.#logins.shift());
+      this.#authorizations.push(await this.#logIn(this.#logins[0]));
+      this.#logins.shift();
     }
   }
 
@@ -97,7 +134,7 @@ export class Repository {
     realm.searchParams.set("service", read("service") ?? "");
     realm.searchParams.set("scope", `repository:${this.#path}:pull`);
     const headers = basic ? { authorization: basic } : {};
-    const response = await send(realm, { headers, redirect: "manual", signal: this.#signal });
+    const response = await send(realm, { headers, redirect: "manual", ...this.#connection });
     if (!response.ok) {
       await discard(response);
       if ([401, 403].includes(response.status)) return undefined;

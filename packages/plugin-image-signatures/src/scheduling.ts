@@ -1,59 +1,51 @@
-/** Shares the server's memory and CPU time between namespaces. */
 import { setImmediate } from "node:timers/promises";
 import { RegistryError } from "./registry.ts";
 
-const MAX_LOOKUPS = 2_048;
-const MAX_LOOKUPS_PER_NAMESPACE = 64;
-/** A running lookup holds up to 1 MB. A namespace without a running lookup can use a reserve of the same size. */
-const MAX_RUNNING = 48;
+/** A running lookup holds up to 4 MiB. */
+const MAX_RUNNING = 32;
 const MAX_RUNNING_PER_NAMESPACE = 8;
 
-/** The lookups of a namespace. */
-interface Share {
-  running: number;
-  /** A function for each waiting lookup, which starts the lookup. */
-  readonly waiting: (() => void)[];
+interface Lookup {
+  readonly namespace: string;
+  readonly start: () => void;
 }
 
-/** Limits the lookups that run or wait. */
+/** Limits the lookups that run at the same time. */
 export class LookupQueue {
-  readonly #shares = new Map<string, Share>();
-  #size = 0;
-  #running = 0;
+  readonly #running = new Set<Lookup>();
+  readonly #waiting = new Set<Lookup>();
 
-  /** Runs a lookup when the limits allow it. Rejects with a RegistryError if too many lookups wait. */
-  async run<Result>(namespace: string, lookUp: () => Promise<Result>): Promise<Result> {
-    const share = this.#shares.get(namespace) ?? { running: 0, waiting: [] };
-    const own = share.running + share.waiting.length;
-    if (this.#size >= MAX_LOOKUPS || own >= MAX_LOOKUPS_PER_NAMESPACE) {
-      throw new RegistryError("too many other images wait for a registry");
-    }
-    this.#size++;
-    this.#shares.set(namespace, share);
-    await new Promise<void>((start) => {
-      share.waiting.push(start);
-      this.#startWaiting(share);
+  /** Runs a lookup when the limits allow it. Rejects with a RegistryError if it cannot start before the deadline. */
+  run<Result>(namespace: string, deadline: number, lookUp: () => Promise<Result>): Promise<Result> {
+    return new Promise((resolve, reject) => {
+      const timer = setTimeout(
+        () => {
+          this.#waiting.delete(lookup);
+          reject(new RegistryError("too many other images wait for a registry"));
+        },
+        Math.max(0, deadline - Date.now()),
+      );
+      const finish = () => {
+        this.#running.delete(lookup);
+        for (const next of this.#waiting) this.#startIfAllowed(next);
+      };
+      const start = () => {
+        clearTimeout(timer);
+        lookUp().finally(finish).then(resolve, reject);
+      };
+      const lookup = { namespace, start };
+      this.#waiting.add(lookup);
+      this.#startIfAllowed(lookup);
     });
-    try {
-      return await lookUp();
-    } finally {
-      this.#size--;
-      this.#running--;
-      share.running--;
-      // The namespace moves to the end, so that the others come first.
-      this.#shares.delete(namespace);
-      if (share.running + share.waiting.length > 0) this.#shares.set(namespace, share);
-      for (const one of this.#shares.values()) this.#startWaiting(one);
-    }
   }
 
-  #startWaiting(share: Share): void {
-    while (share.waiting.length > 0 && share.running < MAX_RUNNING_PER_NAMESPACE) {
-      if (this.#running >= (share.running === 0 ? 2 : 1) * MAX_RUNNING) return;
-      this.#running++;
-      share.running++;
-      share.waiting.shift()?.();
-    }
+  #startIfAllowed(lookup: Lookup): void {
+    if (this.#running.size >= MAX_RUNNING) return;
+    const own = [...this.#running].filter(({ namespace }) => namespace === lookup.namespace);
+    if (own.length >= MAX_RUNNING_PER_NAMESPACE) return;
+    this.#waiting.delete(lookup);
+    this.#running.add(lookup);
+    lookup.start();
   }
 }
 

@@ -30,6 +30,9 @@ export async function openTrustedRoot(
 ): Promise<() => TrustMaterial> {
   if (!needsPublicRoot(config)) {
     const root = parseRoot(config.trustedRoot ? await readFile(config.trustedRoot) : "{}");
+    if (config.trustedRoot && root.certificateAuthorities.length === 0) {
+      throw new Error(`${config.trustedRoot} is no trusted root: it has no certificateAuthorities`);
+    }
     return () => root;
   }
   let root = readPackagedRoot();
@@ -50,12 +53,22 @@ async function downloadRoot(): Promise<TrustMaterial> {
   const { getTrustedRoot } = await import("@sigstore/tuf");
   const cachePath = await mkdtemp(join(tmpdir(), "gatewright-tuf-"));
   try {
-    return toTrustMaterial(await getTrustedRoot({ cachePath, mirrorURL: TUF_MIRROR }));
+    return toCheckedMaterial(await getTrustedRoot({ cachePath, mirrorURL: TUF_MIRROR }));
   } finally {
     await rm(cachePath, { recursive: true, force: true });
   }
 }
 
 function parseRoot(text: Buffer | string): TrustMaterial {
-  return toTrustMaterial(TrustedRoot.fromJSON(JSON.parse(text.toString())));
+  return toCheckedMaterial(TrustedRoot.fromJSON(JSON.parse(text.toString())));
+}
+
+/** Throws for a period of validity without a start, which the library would treat as valid since 1970. */
+function toCheckedMaterial(root: TrustedRoot): TrustMaterial {
+  const keys = [...root.tlogs, ...root.ctlogs].map(({ publicKey }) => publicKey);
+  const all = [...keys, ...root.certificateAuthorities, ...root.timestampAuthorities];
+  if (all.some((trusted) => trusted?.validFor?.start === undefined)) {
+    throw new Error("each key and authority of a trusted root needs validFor.start");
+  }
+  return toTrustMaterial(root);
 }

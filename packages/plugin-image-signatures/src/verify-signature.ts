@@ -1,15 +1,21 @@
-import { createPublicKey } from "node:crypto";
+import { createPublicKey, type KeyObject, verify } from "node:crypto";
 import { matchesGlob } from "@gatewright/core";
 import { bundleFromJSON } from "@sigstore/bundle";
 import { type TrustMaterial, toSignedEntity, Verifier } from "@sigstore/verify";
-import type { Signer } from "./config.ts";
-import { rebuildSignature, type Signature } from "./rebuild-signature.ts";
+import { rebuildSignature, type Signature, shrinkSignature } from "./rebuild-signature.ts";
+import { matchesIdentity, PULL_REQUEST, type Signer } from "./signers.ts";
 
 /** The type of the statement that `cosign sign` signs. `cosign attest` signs statements of other types. */
 export const SIGNATURE_PREDICATE = "https://sigstore.dev/cosign/sign/v1";
 
 /** The extension of a certificate with the repository whose CI job ran. Source: fulcio/docs/oid-info.md */
 const SOURCE_REPOSITORY_URI = "1.3.6.1.4.1.57264.1.12";
+const SOURCE_REPOSITORY_REF = "1.3.6.1.4.1.57264.1.14";
+
+/** A signature does not name its hash. cosign chooses it by the key, or by the settings of a KMS. */
+const HASHES = ["sha256", "sha384", "sha512", "sha224"];
+
+type Content = ReturnType<typeof bundleFromJSON>["content"];
 
 /**
  * Verifies without the network that a signer signed a digest.
@@ -30,6 +36,12 @@ export function verifySignature(
     throw new Error("an attestation, or a signature of another image");
   }
   const entity = toSignedEntity(bundle, payload);
+  const verifyWithDefaultHash = entity.signature.verifySignature.bind(entity.signature);
+  entity.signature.verifySignature = (key: KeyObject) => {
+    if (!["ec", "rsa"].includes(key.asymmetricKeyType ?? "")) return verifyWithDefaultHash(key);
+    const signed = getSignedBytes(bundle.content, payload);
+    return HASHES.some((hash) => verify(hash, signed, key, entity.signature.signature));
+  };
   if (publicKey !== undefined) {
     const key = { publicKey: createPublicKey(publicKey), validFor: () => true };
     const thresholds = { tlogThreshold: 0, ctlogThreshold: 0, timestampThreshold: 0 };
@@ -45,8 +57,16 @@ export function verifySignature(
   if (extensions?.issuer !== issuer || !matchesIdentity(identity, subjectAlternativeName)) {
     throw new Error(`signed by ${subjectAlternativeName} of ${extensions?.issuer}`);
   }
-  const der = oids?.find(({ oid }) => oid?.id.join(".") === SOURCE_REPOSITORY_URI)?.value;
-  const source = der === undefined ? "" : readDerString(der);
+  const readExtension = (id: string) => {
+    const der = oids?.find(({ oid }) => oid?.id.join(".") === id)?.value;
+    return der === undefined ? "" : readDerString(der);
+  };
+  // A pull request can call a reusable workflow of the main branch.
+  const ref = readExtension(SOURCE_REPOSITORY_REF);
+  if (PULL_REQUEST.test(ref) && !PULL_REQUEST.test(identity)) {
+    throw new Error(`signed for the pull request ${ref}`);
+  }
+  const source = readExtension(SOURCE_REPOSITORY_URI);
   const isTrusted =
     sourceRepository === undefined
       ? !hasOtherOwner(source, subjectAlternativeName)
@@ -54,7 +74,15 @@ export function verifySignature(
   if (!isTrusted) {
     throw new Error(`signed for the repository ${source || "(none)"}; see sourceRepository`);
   }
-  return needed;
+  return shrinkSignature(needed);
+}
+
+/** Returns the bytes that a signature covers. Source: secure-systems-lab/dsse/protocol.md */
+function getSignedBytes(content: Content, message: Buffer): Buffer {
+  if (content.$case === "messageSignature") return message;
+  const { payloadType, payload } = content.dsseEnvelope;
+  const header = `DSSEv1 ${payloadType.length} ${payloadType} ${payload.length} `;
+  return Buffer.concat([Buffer.from(header), payload]);
 }
 
 /** Returns the text of a DER string, which follows its tag and its length. */
@@ -73,10 +101,7 @@ function hasOtherOwner(repository: string, identity: string): boolean {
 }
 
 /** Returns the digests in the text that the signature covers. */
-function listSignedDigests(
-  content: ReturnType<typeof bundleFromJSON>["content"],
-  payload: Buffer,
-): unknown[] {
+function listSignedDigests(content: Content, payload: Buffer): unknown[] {
   if (content.$case === "messageSignature") {
     const { critical } = JSON.parse(payload.toString());
     const isSignature = critical.type === "cosign container image signature";
@@ -86,11 +111,4 @@ function listSignedDigests(
   const { predicateType, subject } = JSON.parse(content.dsseEnvelope.payload.toString());
   if (predicateType !== SIGNATURE_PREDICATE) return [];
   return subject.map(({ digest }: { digest: { sha256: string } }) => `sha256:${digest.sha256}`);
-}
-
-/** Compares both sides of the first `@` separately, because a branch can have the name `x@refs/heads/main`. */
-export function matchesIdentity(pattern: string, identity: string): boolean {
-  if (!pattern.includes("@")) return matchesGlob(pattern, identity);
-  const parts = identity.split(/@(.*)/s, 2);
-  return pattern.split(/@(.*)/s, 2).every((part, index) => matchesGlob(part, parts[index] ?? ""));
 }

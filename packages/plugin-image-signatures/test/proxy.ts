@@ -1,0 +1,27 @@
+import { once } from "node:events";
+import { createServer, request } from "node:http";
+import { type AddressInfo, connect } from "node:net";
+import { pipeline } from "node:stream";
+
+/** Starts a forward proxy that sends all requests and tunnels to `target`, such as `127.0.0.1:5000`. */
+export async function startProxy(target: string) {
+  const { hostname, port } = new URL(`http://${target}`);
+  const tunnels: string[] = [];
+  const server = createServer(({ method, url = "", headers }, response) => {
+    const options = { hostname, port, method, headers, path: new URL(url).pathname, agent: false };
+    request(options, (answer) =>
+      answer.pipe(response.writeHead(answer.statusCode ?? 502, answer.headers)),
+    ).end();
+  });
+  server.on("connect", ({ url = "" }, socket) => {
+    tunnels.push(url);
+    socket.write("HTTP/1.1 200 OK\r\n\r\n");
+    pipeline(socket, connect(Number(port), hostname), socket, () => {});
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  return {
+    host: `127.0.0.1:${(server.address() as AddressInfo).port}`,
+    tunnels,
+    close: () => new Promise((resolve) => server.close(resolve).closeAllConnections()),
+  };
+}
