@@ -1,4 +1,4 @@
-import { definePlugin } from "@gatewright/core";
+import { clone, definePlugin } from "@gatewright/core";
 
 /** A Pod with this annotation set to "true" gets the sidecar. */
 const WANTED = "sidecar.example.com/inject";
@@ -49,9 +49,9 @@ export default definePlugin({
       }
 
       // The configuration is read-only, so the Pod needs a copy.
-      (spec.containers ??= []).push(structuredClone(container));
+      (spec.containers ??= []).push(clone(container));
       if (volume && !spec.volumes?.some(({ name }) => name === volume.name)) {
-        (spec.volumes ??= []).push(structuredClone(volume));
+        (spec.volumes ??= []).push(clone(volume));
       }
       annotations[INJECTED] = container.name;
     },

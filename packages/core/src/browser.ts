@@ -8,10 +8,15 @@ export { formatDenial } from "./admission/handler-context.ts";
 export type { Outcome } from "./admission/outcome.ts";
 export { ClusterError, ConfigurationError, GatewrightError } from "./errors.ts";
 export type { AdmissionRequest } from "./k8s/admission-review.ts";
-export { matchesLabelSelector, parseLabelSelector } from "./k8s/label-selector.ts";
+export {
+  checkLabelSelector,
+  matchesLabelSelector,
+  parseLabelSelector,
+} from "./k8s/label-selector.ts";
 export { toValidatingRequest } from "./k8s/object.ts";
 export { checkQuantities, parseQuantity } from "./k8s/quantity.ts";
 export { SYSTEM_CONTROLLERS } from "./k8s/system-controllers.ts";
+export { clone } from "./patch/clone.ts";
 export { definePlugin, type Plugin } from "./plugin/define-plugin.ts";
 export { matchesGlob } from "./webhook/exceptions.ts";
 export { loadWebhooks } from "./webhook/load-webhooks.ts";

@@ -25,7 +25,8 @@ export const errorCodes = {
   GW_PLUGIN_UNCAUGHT: "A plugin did not catch an error, such as that of a promise without `await`.",
   GW_PLUGIN_TIMEOUT: "A plugin timed out.",
   GW_PATCH_NOT_JSON: "A mutator set a value that JSON does not support.",
-  GW_READ_ONLY: "A mutator used its object after its end.",
+  GW_READ_ONLY:
+    "A mutator used its object after its end, or added a value that it had changed in another review.",
   GW_CONTEXT_ENDED:
     "A plugin called `deny`, `warn`, `audit` or a method of `cluster` after the end of its review.",
   GW_INVALID_ARGUMENT:

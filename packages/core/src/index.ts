@@ -47,6 +47,7 @@ export type {
   UserInfo,
 } from "./k8s/admission-review.ts";
 export {
+  checkLabelSelector,
   type LabelRequirement,
   type Labels,
   type LabelSelector,
@@ -66,6 +67,7 @@ export type {
   PluginHistogram,
   PluginMetrics,
 } from "./metrics/types.ts";
+export { clone, type DeepWritable } from "./patch/clone.ts";
 export type { PatchOperation } from "./patch/json-patch.ts";
 export type { ClusterSource } from "./pipeline/open-cluster.ts";
 export type { ConfigInput, ConfigOf, ConfigSchema, PropertySchema } from "./plugin/config-types.ts";
@@ -121,6 +123,7 @@ export type {
 } from "./server/registration.ts";
 export type { Connection } from "./plugin/resolve-definition.ts";
 export { describeServer, type ServerDescription } from "./server/describe-server.ts";
+export type { UntestedPlugin } from "./server/self-test-requests.ts";
 export { serve } from "./server/serve.ts";
 export type { CertificateFiles } from "./tls/certificate-files.ts";
 export type {

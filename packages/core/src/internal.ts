@@ -75,6 +75,7 @@ export {
   matchesResource,
   matchesRule,
   type RequestAttributes,
+  toSelectedVersion,
 } from "./k8s/rule.ts";
 export { silentLogger } from "./logger.ts";
 export { createLogger } from "./server/create-logger.ts";

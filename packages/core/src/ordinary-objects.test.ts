@@ -43,7 +43,7 @@ describe("the object of a handler", () => {
   it("cannot be cloned by structuredClone in a mutator, and the error says what to use", async () => {
     const handle: Handler = ({ object }) => void structuredClone(object);
     const [pluginError] = (await review("mutate", handle)).errors;
-    expect(String(pluginError?.cause)).to.match(/use JSON\.parse\(JSON\.stringify\(object\)\)$/);
+    expect(String(pluginError?.cause)).to.match(/use clone\(value\)/);
   });
 });
 
@@ -118,7 +118,9 @@ describe("mistakes of a handler with its request", () => {
       const [pluginError] = (await review(phase, handle)).errors;
       const { stack = "" } = (pluginError?.cause ?? {}) as Error;
       expect(stack).to.match(
-        /^TypeError: Cannot .*; only mutate can change the object of a request/,
+        phase === "mutate"
+          ? /^TypeError: Cannot .*; config, .* are read-only: change a copy, clone/
+          : /^TypeError: Cannot .*; only mutate can change the object of a request/,
       );
       expect(stack).to.include("ordinary-objects.test.ts");
     });

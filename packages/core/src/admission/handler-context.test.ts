@@ -5,6 +5,7 @@ import { createRecordingLogger } from "../../test/log-recorder.ts";
 import { createContext } from "./handler-context.ts";
 import { GatewrightError } from "../errors.ts";
 import type { LoadedHook, LoadedPlugin } from "../webhook/loaded-plugin.ts";
+import { formatDenial } from "./handler-context.ts";
 
 const hook = { sideEffects: "None" } as LoadedHook;
 
@@ -151,4 +152,20 @@ describe("the end of a review", () => {
     inTime.end();
     expect(inTime.context.signal.aborted).to.equal(false);
   });
+});
+
+describe("formatDenial(denial)", () => {
+  for (const [field, message, isAdded] of [
+    ["spec", "you must specify a team", true],
+    ["spec", "specify a team", true],
+    ["data", "must not have data of users", true],
+    ["spec.host", "spec.hostNetwork needs a host", true],
+    ["spec.replicas", "status.spec.replicas differs", true],
+    ["spec", "spec must have a team", false],
+    ["spec.containers[0].image", "add a tag to spec.containers[0].image.", false],
+  ] as const) {
+    it(`${isAdded ? "adds" : "does not repeat"} ${field} in "${message}"`, () => {
+      expect(formatDenial({ message, field })).to.equal(isAdded ? `${field}: ${message}` : message);
+    });
+  }
 });

@@ -12,10 +12,20 @@ export interface Denial extends DenialDetails {
 
 /**
  * Returns the text of a denial for the user: first the denied field, then the message. The field is left out if the
- * message already contains it.
+ * message already names it.
  */
 export function formatDenial({ message, field }: Pick<Denial, "message" | "field">): string {
-  return field === undefined || message.includes(field) ? message : `${field}: ${message}`;
+  return field === undefined || namesField(message, field) ? message : `${field}: ${message}`;
+}
+
+/** Returns whether a message has the whole path of a field. A single word, such as `spec`, counts only at the start. */
+function namesField(message: string, field: string): boolean {
+  const isWord = /^\w+$/.test(field);
+  const parts = message.split(field);
+  return parts.slice(1, isWord ? 2 : undefined).some((after, index) => {
+    const before = parts[index] ?? "";
+    return (isWord ? before === "" : !/[\w.-]$/.test(before)) && !/^[\w-]/.test(after);
+  });
 }
 
 // Valid key of an audit annotation: the name part of a metav1 qualified name. kube-apiserver adds the prefix

@@ -1,9 +1,17 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { applyPatch } from "../../test/json-patch.ts";
-import { type Handler, loaded, observed, plugin, podRequest } from "../../test/reviews.ts";
+import {
+  type Handler,
+  loaded,
+  observed,
+  plugin,
+  podRequest,
+  reviewWith,
+} from "../../test/reviews.ts";
 import { gate } from "../../test/servers.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
+import { definePlugin } from "../plugin/define-plugin.ts";
 import { isApplied, mutate } from "./mutate.ts";
 import type { PluginResult } from "./run-handler.ts";
 import type { PatchOperation } from "../patch/json-patch.ts";
@@ -63,6 +71,20 @@ describe("mutate(plugins, request, deadline, observer, digits)", () => {
       { op: "replace", path, value: "a" },
       { op: "replace", path, value: "b" },
     ]);
+  });
+
+  it("applies only the hooks with alwaysApply of a plugin that is not enforced", async () => {
+    const hooks = [
+      { on: { "v1/pods": ["CREATE"] }, alwaysApply: true, handle: label("owner") },
+      { on: { "v1/pods": ["CREATE", "UPDATE"] }, handle: label("other") },
+    ];
+    const plugins = [definePlugin({ name: "mixed", mutate: hooks } as never)()];
+    const { patch, warnings } = await reviewWith("mutate", { enforcement: "warn", plugins });
+    expect(patch).to.deep.equal([{ op: "add", path: "/metadata/labels/owner", value: "1" }]);
+    expect(warnings.join())
+      .to.include("would change")
+      .and.include("other")
+      .and.not.include("owner");
   });
 
   it("returns no patch without a change or without an object", async () => {

@@ -1,7 +1,9 @@
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { toFrozenData } from "../k8s/object.ts";
+import { matches } from "../k8s/rule.ts";
 import { openDraft } from "../patch/draft.ts";
 import { createPatch, type IntegerDigits } from "../patch/json-patch.ts";
+import { joinHooks, listHooks } from "../webhook/join-hooks.ts";
 import type { LoadedPlugin } from "../webhook/loaded-plugin.ts";
 import {
   type HandlerObserver,
@@ -16,12 +18,13 @@ import {
  * they can deny the request.
  */
 export async function mutate(
-  plugins: readonly LoadedPlugin[],
+  matched: readonly LoadedPlugin[],
   received: AdmissionRequest,
   deadline: number,
   observer: HandlerObserver,
   digits: IntegerDigits,
 ): Promise<readonly PluginResult[]> {
+  const plugins = matched.flatMap((plugin) => separateApplied(plugin, received));
   let request = freezeFields(received);
   const results = new Map<LoadedPlugin, PluginResult>();
   for (const plugin of plugins.filter(isApplied)) {
@@ -45,6 +48,15 @@ export async function mutate(
 /** Returns a request with frozen fields for all mutators. Only `object` is not frozen, because each gets its own copy. */
 export function freezeFields(request: AdmissionRequest): AdmissionRequest {
   return { ...toFrozenData({ ...request, object: null }), object: request.object };
+}
+
+/** Returns a plugin that is not enforced as two plugins, if only some of its hooks for a request have `alwaysApply`. */
+export function separateApplied(plugin: LoadedPlugin, request: AdmissionRequest): LoadedPlugin[] {
+  if (isApplied(plugin) || plugin.exception !== undefined) return [plugin];
+  const hooks = listHooks(plugin.mutate).filter(({ rules }) => matches(rules, request));
+  if (!hooks.some(({ alwaysApply }) => alwaysApply)) return [plugin];
+  const groups = Map.groupBy(hooks, ({ alwaysApply }) => alwaysApply);
+  return [...groups.values()].map((same) => ({ ...plugin, mutate: joinHooks(same) }));
 }
 
 /** Returns whether the changes of a plugin take effect. */
@@ -73,9 +85,25 @@ export async function runMutator(
     return { result, object: before };
   }
   try {
-    const object = draft.finish();
+    const object = draft.finish((path, value) => {
+      warnOfSharedValue(plugin, path);
+      observer.sharedValueAdded?.(path, value);
+    });
     return { result: { ...result, changes: createPatch(before, object, digits) }, object };
   } catch (cause) {
     return { result: { ...result, error: toPluginError(plugin, cause) }, object: before };
   }
+}
+
+/** The definitions of the plugins for which `warnOfSharedValue` has logged its line. */
+const warned = new WeakSet<object>();
+
+/** The draft cannot see a change that a plugin makes in a constant before it first adds the constant. */
+function warnOfSharedValue({ definition, log }: LoadedPlugin, path: string): void {
+  if (warned.has(definition)) return;
+  warned.add(definition);
+  log.warn(
+    { path },
+    "the mutator adds the same value in several reviews, so data that it wrote into the value reaches other objects; add a copy: clone(value), of @gatewright/core",
+  );
 }

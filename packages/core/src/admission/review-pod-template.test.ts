@@ -1,5 +1,6 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
+import { createRecordedCluster } from "../../test/recorded-cluster.ts";
 import { createWorkloadRequest, type Handler, plugin, podRequest } from "../../test/reviews.ts";
 import type { AdmissionObject, AdmissionRequest } from "../k8s/admission-review.ts";
 import { workloadRules } from "../k8s/pod-template.ts";
@@ -211,6 +212,55 @@ describe("podTemplates of a webhook", () => {
     expect(await kindOf({}, { objectSelector })).to.equal("allow");
     expect(await kindOf({}, {})).to.equal("deny");
     expect(await kindOf({ checked: "yes" }, {})).to.equal("error");
+  });
+
+  const inMesh = { matchLabels: { mesh: "on" } };
+  const proxy = plugin("proxy", {
+    mutate: ({ object }) => void object.spec.containers.push({ name: "proxy" }),
+  });
+  const expectContainers = (count: number) =>
+    plugin("count", {
+      validate({ object }, { deny }) {
+        if (object.spec.containers.length !== count) deny("wrong containers");
+      },
+    });
+
+  it("deny only what is denied with and without a mutator that possibly does not get the Pods", async () => {
+    const matchConditions = [{ name: "a", expression: "has(object.spec.nodeName)" }];
+    for (const selection of [{ namespaceSelector: inMesh }, { matchConditions }]) {
+      const mesh = { "mesh.example.com": { ...selection, plugins: [proxy] } };
+      const getKind = async (count: number, own = {}) =>
+        (await review([expectContainers(count)], deployment, own, mesh)).kind;
+      expect([await getKind(1), await getKind(2), await getKind(3)].join()).to.equal(
+        "allow,allow,deny",
+      );
+      expect(await getKind(1, selection)).to.equal("deny");
+    }
+  });
+
+  it("compare the namespaceSelector of a mutator with the Namespace in the cluster", async () => {
+    const cluster = createRecordedCluster();
+    const webhooks: Record<string, WebhookOptions> = {
+      "mesh.example.com": { namespaceSelector: inMesh, plugins: [proxy] },
+      [NAME]: { podTemplates: "deny", plugins: [expectContainers(1)] },
+    };
+    const pipeline = await createPipeline({ webhooks, cluster });
+    expect(pipeline.policyRules).to.deep.include({
+      apiGroups: [""],
+      resources: ["namespaces"],
+      verbs: ["get"],
+    });
+    for (const [mesh, kind] of [
+      ["on", "deny"],
+      ["off", "allow"],
+    ] as const) {
+      const metadata = { name: "default", labels: { mesh } };
+      cluster.objects["default"] = { apiVersion: "v1", kind: "Namespace", metadata };
+      expect(await pipeline.reviewers.get(`/validate/${NAME}`)?.review(deployment)).to.include({
+        kind,
+      });
+    }
+    await pipeline.close();
   });
 
   it("add the workloads to the rules of a webhook that validates the creation of Pods", async () => {

@@ -1,10 +1,10 @@
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { matchesLabelSelector } from "../k8s/label-selector.ts";
 import { addPodDefaults, findNewPodTemplate } from "../k8s/pod-template.ts";
-import { matches } from "../k8s/rule.ts";
 import { applyExceptions } from "../webhook/exceptions.ts";
-import type { LoadedWebhook } from "../webhook/loaded-plugin.ts";
-import { freezeFields, runMutator } from "./mutate.ts";
+import type { LoadedPlugin, LoadedWebhook } from "../webhook/loaded-plugin.ts";
+import { getsPods, mutatesNewPods, needsLabels } from "../webhook/template-mutators.ts";
+import { freezeFields, isApplied, runMutator, separateApplied } from "./mutate.ts";
 import type { HandlerObserver, PluginResult } from "./run-handler.ts";
 import { validate } from "./validate.ts";
 
@@ -25,34 +25,96 @@ export function createPodTemplateReviewer(
 ): PodTemplateReviewer | undefined {
   const reviewing = webhook.plugins.filter(({ podTemplates }) => podTemplates !== "off");
   if (reviewing.length === 0) return undefined;
+  const mutating = webhooks.filter(({ plugins }) => plugins.some(mutatesNewPods));
+  const readsLabels = mutating.some((other) => needsLabels(other, webhook));
   return async (workload, deadline) => {
     const template = findNewPodTemplate(workload);
     if (template === undefined || !selects(webhook, template.request)) return [];
     const { path, request } = template;
-    const now = Date.now();
-    const validators = applyExceptions(reviewing, request, now);
-    const mutators = webhooks
-      .filter((one) => selects(one, request))
-      .flatMap(({ plugins }) => plugins)
-      .filter(({ mutate }) => mutate !== undefined && matches(mutate.rules, request));
-    let mutated = freezeFields(request);
-    for (const mutator of applyExceptions(mutators, request, now)) {
-      if (mutator.enforcement !== "enforce") continue;
+    const { namespace = "" } = request;
+    const validators = applyExceptions(reviewing, request, Date.now());
+    const labels = readsLabels ? await readLabels(reviewing, namespace) : undefined;
+    const answers = mutating.map((other) => getsPods(other, webhook, namespace, labels));
+    const uncertain = mutating.filter((_, index) => answers[index] === "maybe");
+    // The Pods are reviewed again. So if the server cannot know their mutators, the mildest result counts.
+    let mildest: PluginResult[] | undefined;
+    for (const skipped of listSubsets(uncertain)) {
+      const called = mutating.filter(
+        (other, index) => answers[index] !== "no" && !skipped.includes(other),
+      );
+      const ofPod = await reviewPod(called, validators, request, deadline, observer);
+      const results = ofPod.map((result) => toTemplateResult(result, path));
+      if (mildest === undefined || getSeverity(results) < getSeverity(mildest)) mildest = results;
+      if (getSeverity(mildest) === 0) break;
+    }
+    return mildest ?? [];
+  };
+}
+
+/** Runs the mutators of the webhooks for a Pod, and then the validators. */
+async function reviewPod(
+  webhooks: readonly LoadedWebhook[],
+  validators: readonly LoadedPlugin[],
+  request: AdmissionRequest,
+  deadline: number,
+  observer: HandlerObserver,
+): Promise<readonly PluginResult[]> {
+  let mutated = freezeFields(request);
+  for (const webhook of webhooks) {
+    if (!selects(webhook, mutated)) continue;
+    const mutators = applyExceptions(webhook.plugins.filter(mutatesNewPods), request, Date.now())
+      .flatMap((plugin) => separateApplied(plugin, request))
+      .filter(isApplied);
+    for (const mutator of mutators) {
       const { result, object } = await runMutator(mutator, mutated, deadline, observer);
       // After a denial or an error of a mutator, the validators do not run, because they would get an incomplete Pod.
-      if (result.denials.length > 0 || result.error !== undefined) {
+      const hasFailed = result.denials.length > 0 || result.error !== undefined;
+      if (hasFailed && mutator.enforcement === "enforce") {
         const own = validators.filter(({ definition }) => definition === mutator.definition);
         const concerned = result.denials.length > 0 ? own : validators;
-        return concerned.map((plugin) =>
-          toTemplateResult({ ...result, plugin, changes: [] }, path),
-        );
+        return concerned.map((plugin) => ({ ...result, plugin, changes: [] }));
       }
       // The API server also adds its defaults after each mutating webhook.
       mutated = { ...mutated, object: object && addPodDefaults(object) };
     }
-    const results = await validate(validators, mutated, deadline, observer);
-    return results.map((result) => toTemplateResult(result, path));
-  };
+  }
+  return validate(validators, mutated, deadline, observer);
+}
+
+/** Returns the labels of a namespace; undefined if the server has no cluster, or cannot read the Namespace. */
+async function readLabels(
+  [plugin]: readonly LoadedPlugin[],
+  namespace: string,
+): Promise<Readonly<Record<string, string>> | undefined> {
+  try {
+    const connection = await plugin?.connect?.();
+    const found = await connection?.get("v1/namespaces", namespace, { timeoutMs: 2_000 });
+    return found && (found.metadata?.labels ?? {});
+  } catch (error) {
+    plugin?.log.warn(
+      { namespace, cause: String(error) },
+      "cannot read a Namespace, so a Pod template is reviewed with and without the mutators that select namespaces",
+    );
+    return undefined;
+  }
+}
+
+/** Returns the subsets of a short list, the largest first. For a long list, returns only the largest ones and the empty one. */
+function listSubsets<T>(items: readonly T[]): (readonly T[])[] {
+  if (items.length > 3) {
+    return [items, [], ...items.map((item) => items.filter((other) => other !== item))];
+  }
+  return items.reduce<T[][]>(
+    (subsets, item) => [...subsets.map((subset) => [...subset, item]), ...subsets],
+    [[]],
+  );
+}
+
+/** Returns 2 if the workload is refused, 1 if it has denials or errors that are not enforced, and otherwise 0. */
+function getSeverity(results: readonly PluginResult[]): number {
+  const failed = results.filter(({ denials, error }) => denials.length > 0 || error !== undefined);
+  if (failed.some(({ plugin }) => plugin.enforcement === "enforce")) return 2;
+  return failed.length > 0 ? 1 : 0;
 }
 
 /** Returns whether the `objectSelector` of a webhook matches the labels of a Pod. */

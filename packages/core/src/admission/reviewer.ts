@@ -3,9 +3,10 @@ import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { getAttributes, matchesRule } from "../k8s/rule.ts";
 import { isMirrorPod } from "../k8s/workload.ts";
 import type { IntegerDigits } from "../patch/json-patch.ts";
-import { listEndpoints, type WebhookEndpoint } from "../webhook/endpoint.ts";
+import { toEndpoint, type WebhookEndpoint } from "../webhook/endpoint.ts";
 import { applyExceptions, findCronJob } from "../webhook/exceptions.ts";
 import type { LoadedPlugin, LoadedWebhook } from "../webhook/loaded-plugin.ts";
+import { separateHooks } from "../webhook/separate-versions.ts";
 import { mutate } from "./mutate.ts";
 import { ALLOWED, combineResults, type Outcome } from "./outcome.ts";
 import { createPodTemplateReviewer, type PodTemplateReviewer } from "./review-pod-template.ts";
@@ -47,7 +48,8 @@ export interface Reviewer {
 }
 
 /**
- * Creates the reviewer for each phase of each webhook. The key is the `path` of the phase's endpoint.
+ * Creates the reviewer for each phase of each webhook. The key is the `path` of the phase's endpoint. Call it
+ * after the `setup` of the plugins.
  *
  * @param connection - for exceptions that need the CronJob of a Job
  */
@@ -57,14 +59,14 @@ export function createReviewers(
   connection?: ClusterConnection,
 ): ReadonlyMap<string, Reviewer> {
   const reviewers = webhooks.flatMap((webhook) =>
-    listEndpoints(webhook).map((endpoint) => {
-      const active = webhook.plugins.filter((plugin) => plugin[endpoint.phase] !== undefined);
-      const reviewTemplate =
-        endpoint.phase === "validate"
-          ? createPodTemplateReviewer(webhook, webhooks, observer)
-          : undefined;
-      return createReviewer(endpoint, active, observer, reviewTemplate, connection);
-    }),
+    (["mutate", "validate"] as const).flatMap((phase) =>
+      separateHooks(webhook, phase).map((part) => {
+        const reviewTemplate =
+          phase === "validate" ? createPodTemplateReviewer(part, webhooks, observer) : undefined;
+        const endpoint = toEndpoint(part, phase);
+        return createReviewer(endpoint, part.plugins, observer, reviewTemplate, connection);
+      }),
+    ),
   );
   return new Map(reviewers.map((reviewer) => [reviewer.endpoint.path, reviewer]));
 }

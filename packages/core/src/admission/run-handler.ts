@@ -40,6 +40,8 @@ export interface HandlerObserver {
   runCode?<T>(plugin: LoadedPlugin, code: () => T, uid: string | undefined): T;
   /** Called when a plugin's handler ends or times out, with its duration. */
   handlerEnded?(plugin: LoadedPlugin, milliseconds: number, request: AdmissionRequest): void;
+  /** Called when a mutator adds a value that it has added in another review, too. `path` is a JSON Pointer. */
+  sharedValueAdded?(path: string, value: object): void;
   /** Called when a plugin calls `deny`, `warn` or another method after the end of its review. */
   callAfterEnd?(
     plugin: LoadedPlugin,
@@ -106,7 +108,7 @@ export async function runHandler(
     if (isPromise) returned = await waitFor(returned, plugin, timeoutMs);
     expectNoResult(returned, request, phase);
   } catch (cause) {
-    error = toPluginError(plugin, cause);
+    error = toPluginError(plugin, cause, "GW_PLUGIN_ERROR", phase);
     if (error.code === "GW_PLUGIN_TIMEOUT") reason = cause as Error;
   }
   // The listeners of the signal are the plugin's code.
@@ -189,18 +191,25 @@ export function toPluginError(
   { name }: LoadedPlugin,
   cause: unknown,
   otherwise: ErrorCode = "GW_PLUGIN_ERROR",
+  phase?: Phase,
 ): PluginError {
   const isOurs = cause instanceof GatewrightError && REVIEW_CODES.has(cause.code);
   if (isOurs) return { plugin: name, code: cause.code, cause };
-  return { plugin: name, code: otherwise, cause: explain(cause) };
+  return { plugin: name, code: otherwise, cause: explain(cause, phase) };
 }
 
 /** Matches V8's errors for changes of a frozen object. */
 const FROZEN =
   /^Cannot (?:assign to read only property|(?:add|define) property .* is not extensible|delete property)/;
 
+const READ_ONLY =
+  "only mutate can change the object of a request, and everything else is read-only";
+const READ_ONLY_IN_MUTATE =
+  "config, the rest of the request, results of cluster, and values that a mutator has added in another review are read-only";
+const CLONE = "clone(value) of @gatewright/core";
+
 /** Adds advice to errors whose reason is that the objects of a review are frozen, or have no inherited methods. */
-function explain(cause: unknown): unknown {
+function explain(cause: unknown, phase: Phase | undefined): unknown {
   if (!(cause instanceof Error)) return cause;
   const { message, stack = "" } = cause;
   const [, object] = /^(.+)\.hasOwnProperty is not a function$/.exec(message) ?? [];
@@ -208,9 +217,9 @@ function explain(cause: unknown): unknown {
     object !== undefined
       ? `use Object.hasOwn(${object}, key)`
       : FROZEN.test(message)
-        ? "only mutate can change the object of a request, and everything else is read-only"
+        ? `${phase === "mutate" ? READ_ONLY_IN_MUTATE : READ_ONLY}: change a copy, ${CLONE}`
         : cause.name === "DataCloneError"
-          ? "to copy the object of a mutator, use JSON.parse(JSON.stringify(object))"
+          ? `to copy the object of a mutator, use ${CLONE}`
           : undefined;
   if (advice === undefined) return cause;
   const explained = new TypeError(`${message}; ${advice}`);

@@ -23,9 +23,66 @@ export function matchesLabelSelector(
   labels: Labels,
 ): boolean {
   if (selector === undefined) return false;
-  const { matchLabels = {}, matchExpressions = [] } = selector;
+  return matchesLabels(listRequirements(selector), labels);
+}
+
+export function listRequirements({
+  matchLabels = {},
+  matchExpressions = [],
+}: Parameters<typeof matchesLabelSelector>[0] = {}): LabelRequirement[] {
   const equal = Object.entries(matchLabels).map(([key, value]) => equals(key, value));
-  return matchesLabels([...equal, ...matchExpressions], labels);
+  return [...equal, ...matchExpressions];
+}
+
+/** The label in which the API server repeats the name of each Namespace. */
+export const NAME_LABEL = "kubernetes.io/metadata.name";
+
+export const NAMESPACE_NAME = /^[a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?$/;
+
+/** Returns a copy of `labels` with the changes that the requirements need, as far as labels can meet them. */
+export function chooseLabels(
+  requirements: readonly LabelRequirement[],
+  labels: Readonly<Record<string, string>> = {},
+): Record<string, string> {
+  const chosen = new Map(Object.entries(labels));
+  for (const [key, own] of Map.groupBy(requirements, (requirement) => requirement.key)) {
+    const listed = own.flatMap(({ values = [] }) => values);
+    // The last candidate is for `Exists` and `NotIn`.
+    const value = [chosen.get(key), ...listed, "gatewright-self-test"].find((candidate) =>
+      matchesLabels(own, candidate === undefined ? {} : { [key]: candidate }),
+    );
+    if (value === undefined) chosen.delete(key);
+    else chosen.set(key, value);
+  }
+  return Object.fromEntries(chosen);
+}
+
+/** Returns why a selector, or a part of it, can never match. */
+export function findSelectorMistake(requirements: readonly LabelRequirement[]): string | undefined {
+  for (const { key, values = [] } of requirements) {
+    if (!LABEL_KEY.test(key)) return `"${key}" is not a valid key of a label`;
+    const wrong = values.find((value) =>
+      key === NAME_LABEL ? !NAMESPACE_NAME.test(value) : value.length > 63 || !VALUE.test(value),
+    );
+    if (wrong !== undefined) {
+      return `the label ${key} is never "${wrong}": write a valid value, without wildcards`;
+    }
+  }
+  const labels = chooseLabels(requirements);
+  const unmet = requirements.find((requirement) => !matchesLabels([requirement], labels));
+  return (
+    unmet && `can never match, because the requirements for ${unmet.key} contradict each other`
+  );
+}
+
+/**
+ * Checks a label selector as in `kubectl --selector`, for a plugin's `checkConfig`.
+ *
+ * @throws TypeError if the selector is not valid, or can never match, such as `plan=small,plan=large`.
+ */
+export function checkLabelSelector(selector: string): void {
+  const mistake = findSelectorMistake(parseRequirements(selector));
+  if (mistake !== undefined) throw new TypeError(`label selector "${selector}": ${mistake}`);
 }
 
 /**
@@ -55,6 +112,7 @@ const KEY = `(?:${NAME}/)?${NAME}`;
 const REQUIREMENT = new RegExp(
   `^(?:(!)\\s*(${KEY})|(${KEY})(?:\\s*(==?|!=)\\s*(${NAME})?|\\s+(in|notin)\\s*\\(([^()]*)\\))?)$`,
 );
+const LABEL_KEY = new RegExp(`^(?:[a-z0-9](?:[-a-z0-9.]*[a-z0-9])?/)?(?=.{1,63}$)${NAME}$`);
 const VALUE = new RegExp(`^(?:${NAME})?$`);
 
 /**

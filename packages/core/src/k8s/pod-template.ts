@@ -1,9 +1,18 @@
 import type { AdmissionObject, AdmissionRequest } from "./admission-review.ts";
 import { isRecord, isEqualData } from "./object.ts";
 import { parseQuantity, toQuantity } from "./quantity.ts";
-import { matches, type Rule } from "./rule.ts";
+import { matches, type RequestAttributes, type Rule } from "./rule.ts";
 
 const operations = ["CREATE", "UPDATE"] as const;
+
+export const POD_CREATION: RequestAttributes = {
+  operation: "CREATE",
+  group: "",
+  version: "v1",
+  resource: "pods",
+  subresource: "",
+  isNamespaced: true,
+};
 
 /**
  * Webhook rules that match the creation and update of all workloads with a Pod template, such as Deployments.

@@ -47,7 +47,7 @@ describe("Draft.finish(): object", () => {
     expect(one?.env).to.equal(other?.env);
   });
 
-  it("returns plain data that later changes do not affect", () => {
+  it("returns copies of the added values, and freezes these values", () => {
     const template = { image: "sidecar", env: [{ name: "A" }] };
     const frozen = Object.freeze({ deep: Object.freeze([template]) });
     const { groups = {} } = /(?<app>.*)/.exec("web") as RegExpExecArray;
@@ -58,8 +58,8 @@ describe("Draft.finish(): object", () => {
       draft.metadata.labels = groups;
       draft.metadata["old"] = oldObject.labels;
     });
-    template.image = "changed";
-    template.env.length = 0;
+    expect(template.env).to.be.frozen;
+    expect(spec.containers[2]).not.to.equal(template);
     expect(spec.containers[2]).to.deep.equal({ image: "sidecar", env: [{ name: "A" }] });
     expect(spec["frozen"]).to.deep.equal({ deep: [{ image: "sidecar", env: [{ name: "A" }] }] });
     expect(metadata).to.deep.equal({ labels: { app: "web" }, old: { old: "1" } });

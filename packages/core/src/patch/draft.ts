@@ -1,5 +1,6 @@
 import { GatewrightError } from "../errors.ts";
 import { copyWithoutPrototype } from "../k8s/object.ts";
+import { AddedValues, isPlain } from "./added-values.ts";
 
 /**
  * Copy of an object, in which a plugin makes its changes. `finish` returns the changed object. The original never
@@ -11,10 +12,12 @@ export interface Draft<T extends object = object> {
    * Ends the changes. Returns the changed object as plain JSON, which shares unchanged parts with the original. If
    * nothing was changed, returns the original itself.
    *
-   * @throws GatewrightError `GW_PATCH_NOT_JSON` if the copy contains a value that JSON does not have.
+   * @param onShared - called with each added value that another draft had, too, and its JSON Pointer
+   * @throws GatewrightError `GW_PATCH_NOT_JSON` if the copy contains a value that JSON does not have; `GW_READ_ONLY` if
+   *   it contains a value that was changed in another draft.
    */
-  finish(): T;
-  /** Ends the changes and drops them. */
+  finish(onShared?: (path: string, value: object) => void): T;
+  /** Ends the changes and drops them. Like `finish`, it freezes the values that were added. */
   close(): void;
 }
 
@@ -22,6 +25,11 @@ type Members = Record<PropertyKey, unknown>;
 
 /** Key under which a Proxy of a draft has its `Part`. Plugins do not see this key. */
 const PART = Symbol("part");
+
+interface DraftState {
+  hasEnded: boolean;
+  readonly added: AddedValues;
+}
 
 /** Copy of one object or array of the original, and the handler of the Proxy that the plugin gets for this copy. */
 class Part implements ProxyHandler<Members> {
@@ -32,32 +40,36 @@ class Part implements ProxyHandler<Members> {
   isChanged = false;
   /** The copy from which the plugin has read this one. */
   readonly #parent: Part | undefined;
-  readonly #draft: { hasEnded: boolean };
+  readonly draft: DraftState;
 
-  constructor(original: object, parent: Part | undefined, draft: { hasEnded: boolean }) {
+  constructor(original: object, parent: Part | undefined, draft: DraftState) {
     this.original = original as Members;
     this.members = (
       Array.isArray(original) ? original.slice() : copyWithoutPrototype(original)
     ) as Members;
     this.proxy = new Proxy(this.members, this);
     this.#parent = parent;
-    this.#draft = draft;
+    this.draft = draft;
   }
 
   get(members: Members, key: PropertyKey): unknown {
-    this.#expectActive();
     if (key === PART) return this;
+    this.#expectActive();
     const value = members[key];
     if (!isObject(value)) return value;
     // Otherwise, `list[a][b] = c` with the key `__proto__` from a request would change every list.
     if (!Object.hasOwn(members, key)) return undefined;
     // Other objects are already copies, or come from the plugin.
-    if (value !== this.original[key]) return value;
-    return (members[key] = new Part(value, this, this.#draft).proxy);
+    if (value !== this.original[key]) {
+      this.draft.added.notice(value);
+      return value;
+    }
+    return (members[key] = new Part(value, this, this.draft).proxy);
   }
 
   set(members: Members, key: PropertyKey, value: unknown): boolean {
     this.#change();
+    this.draft.added.notice(value);
     // In a list, this key would change the prototype.
     if (key === "__proto__") return Reflect.defineProperty(members, key, { ...DATA, value });
     members[key] = value;
@@ -76,6 +88,7 @@ class Part implements ProxyHandler<Members> {
 
   defineProperty(members: Members, key: PropertyKey, descriptor: PropertyDescriptor): boolean {
     this.#change();
+    this.draft.added.notice(descriptor.value);
     return Reflect.defineProperty(members, key, descriptor);
   }
 
@@ -98,7 +111,7 @@ class Part implements ProxyHandler<Members> {
   }
 
   #expectActive(): void {
-    if (!this.#draft.hasEnded) return;
+    if (!this.draft.hasEnded) return;
     throw new GatewrightError(
       "GW_READ_ONLY",
       "the mutator's object was used after the mutator's end or timeout: use await for all promises, and copy values that you need later",
@@ -111,22 +124,27 @@ class Part implements ProxyHandler<Members> {
  * because copying everything would be slow.
  */
 export function openDraft<T extends object>(original: T): Draft<T> {
-  const state = { hasEnded: false };
+  const state = { hasEnded: false, added: new AddedValues(isDraft) };
   const { proxy } = new Part(original, undefined, state);
   const close = (): void => {
     state.hasEnded = true;
+    state.added.freeze();
   };
   return {
     object: proxy as T,
-    finish() {
+    finish(onShared) {
       try {
-        return toJson(proxy, original, { path: [], values: 0 }) as T;
+        return toJson(proxy, original, { path: [], values: 0, draft: state, onShared }) as T;
       } finally {
         close();
       }
     },
     close,
   };
+}
+
+function isDraft(value: object): boolean {
+  return (value as Members)[PART] !== undefined;
 }
 
 const DATA = { configurable: true, enumerable: true, writable: true };
@@ -141,6 +159,8 @@ const MAX_OBJECTS = 2 ** 18;
 interface Progress {
   readonly path: (string | number)[];
   values: number;
+  readonly draft: DraftState;
+  readonly onShared: ((path: string, value: object) => void) | undefined;
 }
 
 /** Converts `value` to plain JSON. If `value` equals the original `before`, returns `before` itself. */
@@ -151,6 +171,15 @@ function toJson(value: unknown, before: unknown, progress: Progress): unknown {
     return value;
   }
   const part = value[PART] as Part | undefined;
+  const use = part === undefined ? progress.draft.added.findEarlierUse(value) : undefined;
+  if (use === "changed" || (part !== undefined && part.draft !== progress.draft)) {
+    throw new GatewrightError(
+      "GW_READ_ONLY",
+      `${toPointer(path)} has data of another review, because the mutator changed a value that its reviews share: add a copy, clone(value) of @gatewright/core. A spread such as { ...value } copies only the first level`,
+    );
+  }
+  if (use === "unchanged" && Object.keys(value).length > 0)
+    progress.onShared?.(toPointer(path), value);
   if (part?.isChanged === false) return part.original;
   // A few lines of code can create millions of values, for example from shared objects.
   if (++progress.values > MAX_OBJECTS) {
@@ -209,18 +238,19 @@ function expectJson(value: unknown, path: readonly (string | number)[]): void {
 }
 
 function expectPlain(value: object, path: readonly (string | number)[]): void {
-  const prototype: unknown = Object.getPrototypeOf(value);
-  // The prototype of a plain object has no prototype. This is also true for objects of another realm, as in Jest.
-  if (prototype === null || Object.getPrototypeOf(prototype) === null) return;
+  if (isPlain(value)) return;
   throw invalidValueError(path, `an instance of ${value.constructor?.name ?? "a class"}`);
 }
 
 function invalidValueError(path: readonly (string | number)[], what: string): GatewrightError {
-  const pointer = path.map((key) => `/${String(key).replaceAll("~", "~0").replaceAll("/", "~1")}`);
   return new GatewrightError(
     "GW_PATCH_NOT_JSON",
-    `${pointer.join("")} was set to ${what}, which JSON does not support`,
+    `${toPointer(path)} was set to ${what}, which JSON does not support`,
   );
+}
+
+function toPointer(path: readonly (string | number)[]): string {
+  return path.map((key) => `/${String(key).replaceAll("~", "~0").replaceAll("/", "~1")}`).join("");
 }
 
 function isObject(value: unknown): value is Members {

@@ -10,6 +10,7 @@ import { type Handler, plugin, podRequest } from "../../test/reviews.ts";
 import { namespace } from "../../test/scripted-cluster.ts";
 import { ConfigurationError, GatewrightError } from "../errors.ts";
 import type { DeepReadonly, KubernetesObject } from "../k8s/object.ts";
+import { startWebhooks } from "../server/start-webhooks.ts";
 import type { ClusterSource } from "./open-cluster.ts";
 import { createPipeline } from "./pipeline.ts";
 import type { Plugin } from "../plugin/define-plugin.ts";
@@ -203,6 +204,21 @@ describe("context.can", () => {
       "create authorization.k8s.io/v1/subjectaccessreviews",
       "close",
     ]);
+  });
+
+  it("connects again in a server after a failure", async () => {
+    const handle: Handler = async (_request, { can }) => void (await can(action as never));
+    let attempts = 0;
+    const started = await startWebhooks({
+      webhooks: { "pods.example.com": { plugins: [plugin("one", { validate: handle })] } },
+      log: "silent",
+      cluster: async () =>
+        attempts++ === 0 ? Promise.reject(new Error("down")) : createRecordedCluster(),
+    });
+    const review = () => started.review("/validate/pods.example.com", podRequest());
+    const kinds = [(await review()).kind, (await review()).kind, (await review()).kind];
+    await started.close();
+    expect([...kinds, attempts]).to.deep.equal(["error", "allow", "allow", 2]);
   });
 
   it("fails the review if the server has no cluster", async () => {

@@ -76,21 +76,16 @@ export async function openCluster(
   const plugins = webhooks.flatMap((webhook) => webhook.plugins);
   if (missing.length > 0 && given === undefined) throw new ConfigurationError(missing);
   if (given === undefined) return NO_CLUSTER;
-  let opening: Promise<ClusterConnection> | undefined;
-  const open = () =>
-    (opening ??= connect(given).then(
-      (opened) => countCalls(opened, registry),
-      (error: unknown) => {
-        opening = undefined;
-        throw error;
-      },
-    ));
-  const disconnect = async (): Promise<void> => {
-    if (typeof given === "function") await (await opening?.catch(() => undefined))?.close();
+  const shared = shareConnection(given);
+  let counted: ClusterConnection | undefined;
+  const open = async () => {
+    const opened = await shared.connection();
+    return (counted ??= countCalls(opened, registry));
   };
   for (const plugin of plugins) plugin.connect = open;
   // Plugins do not declare `can`, so its first call connects.
-  if (missing.length === 0 && !plugins.some(readsJobs)) return { ...NO_CLUSTER, close: disconnect };
+  if (missing.length === 0 && !plugins.some(readsJobs))
+    return { ...NO_CLUSTER, close: shared.close };
   const connection = await open();
   const reads = plugins.flatMap(({ access }) => [...access.reads.values()]);
   const caches = startCaches({ connection, reads, log, clock, registry });
@@ -106,7 +101,7 @@ export async function openCluster(
         .map(({ resource }) => resource),
     async close() {
       await caches.close();
-      await disconnect();
+      await shared.close();
     },
   };
 }
@@ -128,8 +123,8 @@ async function connect(given: ClusterSource): Promise<ClusterConnection> {
  */
 export interface LazyConnection {
   /**
-   * Returns the connection, which is created on the first call.
-   * @throws GatewrightError `GW_CLUSTER_CONFIG` without a cluster.
+   * Returns the connection, which is created on the first call. After a failure, the next call tries again.
+   * @throws GatewrightError `GW_CLUSTER_CONFIG` without a cluster, or if the connection fails.
    */
   connection(): Promise<ClusterConnection>;
   /** Closes the connection, unless the `cluster` option was already a connection. */
@@ -146,10 +141,13 @@ export function shareConnection(given: ClusterSource | undefined): LazyConnectio
           "file, or in code createServer({ cluster: () => connectCluster() }), of @gatewright/kubernetes";
         throw new GatewrightError("GW_CLUSTER_CONFIG", message);
       }
-      if (typeof given !== "function") return given;
-      return (connecting ??= Promise.resolve(given()));
+      return (connecting ??= connect(given).catch((error: unknown) => {
+        connecting = undefined;
+        throw error;
+      }));
     },
     async close() {
+      if (typeof given !== "function") return;
       // The callers of `connection` have already received this error.
       const connection = await connecting?.catch(() => undefined);
       await connection?.close();

@@ -80,7 +80,7 @@ describe("createPipeline(options): Promise<Pipeline>", () => {
     const listed = definePlugin({
       name: "listed",
       validate: [
-        { on: { "v1/pods": ["*"], "v1/*": ["*"] }, handle: (_, { deny }) => deny("first") },
+        { on: { "v1/pods": ["*"], "v1/pods/*": ["*"] }, handle: (_, { deny }) => deny("first") },
         { on: { "v1/pods": ["UPDATE"] }, handle: (_, { deny }) => deny("for updates") },
         // @ts-expect-error: a handler returns nothing
         { on: { "*/*/*": ["*"] }, handle: () => false },

@@ -14,6 +14,7 @@ import { createReviewers, type Reviewer } from "../admission/reviewer.ts";
 import type { HandlerObserver } from "../admission/run-handler.ts";
 import { loadWebhooks } from "../webhook/load-webhooks.ts";
 import type { WebhookOptions } from "../webhook/options.ts";
+import { readsNamespaces } from "../webhook/template-mutators.ts";
 
 /**
  * The started plugins of all webhooks, without an HTTP server. A review passes only through one of the `reviewers`.
@@ -114,7 +115,7 @@ export async function createPipeline(options: PipelineOptions): Promise<Pipeline
   return {
     reviewers: createReviewers(webhooks, observer, cluster.behind?.connection),
     registry,
-    policyRules: policyRules(plugins, options.cluster !== undefined),
+    policyRules: policyRules(plugins, options.cluster !== undefined, readsNamespaces(webhooks)),
     unready: createReadiness(plugins, cluster.staleReads),
     reconcile: reconciling.reconcile,
     stopReconciling: reconciling.close,

@@ -28,7 +28,7 @@ export interface UpdateRequest<T, Received = DeepReadonly<T>> extends RequestFac
   readonly operation: "UPDATE";
   /**
    * The object as it would be stored. In a `mutate` handler, this is a changeable copy: change this copy in place.
-   * `structuredClone` cannot clone this copy; use `JSON.parse(JSON.stringify(object))`.
+   * Add templates as `clone(template)`, because added values are frozen after the review.
    */
   readonly object: Received;
   /** The object as it is stored now. */

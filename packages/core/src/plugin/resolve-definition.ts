@@ -1,7 +1,7 @@
 import type { ClusterAccess, DeclaredRead } from "../cluster/cluster.ts";
 import { formatReadExample } from "../cluster/scoped-cluster.ts";
-import { builtinResources } from "../k8s/builtin-resources.ts";
-import { parseLabelSelector } from "../k8s/label-selector.ts";
+import { builtinGroups, builtinResources } from "../k8s/builtin-resources.ts";
+import { checkLabelSelector, NAMESPACE_NAME } from "../k8s/label-selector.ts";
 import { deepFreeze } from "../k8s/object.ts";
 import {
   correctResourceKey,
@@ -15,6 +15,7 @@ import {
   parseResourceKey,
   parseResourcePattern,
   type PolicyRule,
+  type ResourceParts,
 } from "../k8s/resource.ts";
 import { type Rule, toRules } from "../k8s/rule.ts";
 import type {
@@ -44,16 +45,39 @@ const onSchema = {
 
 const names = {
   type: "array",
-  items: { type: "string", pattern: "^[^/%]+$", errorMessage: "must be a name" },
+  items: {
+    type: "string",
+    pattern: "^[^/%*]+$",
+    errorMessage: "must be a name, without wildcards",
+  },
 };
 
-const stringsSchema = { type: "array", items: { type: "string" } };
+const namespacesSchema = {
+  type: "array",
+  items: {
+    type: "string",
+    pattern: NAMESPACE_NAME.source,
+    errorMessage: "must be the name of a namespace, without wildcards",
+  },
+};
+
+const usernamesSchema = {
+  type: "array",
+  items: {
+    type: "string",
+    // Excludes the groups of Kubernetes, and service accounts without a namespace or a name.
+    pattern:
+      "^(?!group:|system:(?:serviceaccounts(?::|$)|(?:masters|nodes|authenticated|unauthenticated)$|serviceaccount:(?![^:]+:[^:]+$)))[^*]+$",
+    errorMessage:
+      "must be the full name of a user, without wildcards, and no group: system:serviceaccount:shop:deployer",
+  },
+};
 
 const mustReceiveSchema = {
   ...closed,
   properties: {
     resources: { type: "array", items: { enum: ["namespaces", "leases"] } },
-    namespaces: stringsSchema,
+    namespaces: namespacesSchema,
   },
 };
 
@@ -65,7 +89,12 @@ const readsSchema = {
     else: {
       ...closed,
       required: ["keep"],
-      properties: { keep: callback, namespaces: names, names, labelSelector: { type: "string" } },
+      properties: {
+        keep: callback,
+        namespaces: namespacesSchema,
+        names,
+        labelSelector: { type: "string" },
+      },
       errorMessage:
         "must be a function that returns what the plugin keeps of an object, or { keep, namespaces, names, labelSelector }",
     },
@@ -173,6 +202,15 @@ export function resolveHook(
     } else if (!operations.some(isServed)) {
       const advice = served.length > 0 ? `; write ${JSON.stringify(served)}` : "";
       mistakes.push(`${at}: the API server calls no webhook for this${advice}`);
+    } else if (
+      operations.includes("CONNECT") &&
+      !isServed("CONNECT") &&
+      builtinGroups.has(parts?.group ?? "*") &&
+      parts?.resource !== "*"
+    ) {
+      mistakes.push(`${at}: only subresources such as "v1/pods/exec" have the operation CONNECT`);
+    } else if (parts !== undefined && isOutOfScope(parts, hook.scope)) {
+      mistakes.push(`${at}: no such resource has the scope "${hook.scope}": remove scope`);
     }
   }
   const { exemptUsernames = [], mustReceive = {} } = hook;
@@ -180,7 +218,7 @@ export function resolveHook(
     `${path}.exemptUsernames`,
     exemptUsernames,
     config,
-    stringsSchema,
+    usernamesSchema,
     mistakes,
   );
   const { resources = [], namespaces = [] } =
@@ -200,6 +238,15 @@ export function resolveHook(
     mustReceive: { resources, namespaces },
     exemptUsernames: exempt ?? [],
   };
+}
+
+/** Returns whether a key selects only resources of Kubernetes itself, and none of them has the scope. */
+function isOutOfScope({ group, resource }: ResourceParts, scope: Rule["scope"] = "*"): boolean {
+  const found = builtinResources.filter(
+    (builtin) => builtin.group === group && [builtin.resource, "*"].includes(resource),
+  );
+  if (scope === "*" || found.length === 0) return false;
+  return found.every(({ namespaced }) => namespaced !== (scope === "Namespaced"));
 }
 
 /** Finds a mistake in the name of a resource, such as `v1/pod`. */
@@ -271,7 +318,7 @@ function* findReadMistakes(
     yield `${name} have no namespaces`;
   }
   try {
-    parseLabelSelector(read.labelSelector ?? "");
+    checkLabelSelector(read.labelSelector ?? "");
   } catch (error) {
     yield (error as Error).message;
   }

@@ -5,6 +5,8 @@ import type { Connection } from "../plugin/resolve-definition.ts";
 import type { ServerOptions } from "./options.ts";
 import { loadWebhooks } from "../webhook/load-webhooks.ts";
 import { listEndpoints, type WebhookEndpoint } from "../webhook/endpoint.ts";
+import { readsNamespaces } from "../webhook/template-mutators.ts";
+import { listUntested, type UntestedPlugin } from "./self-test-requests.ts";
 
 /**
  * Result of `describeServer`: the webhook endpoints and RBAC rules of a server, and the resources and services that
@@ -22,6 +24,8 @@ export interface ServerDescription {
   readonly reads: readonly string[];
   /** Services that the plugins call, apart from the API server. */
   readonly connections: readonly Connection[];
+  /** Enforced plugins whose errors do not stop a rollout, because the self-test of a new replica cannot find them. */
+  readonly untested: readonly UntestedPlugin[];
 }
 
 /**
@@ -38,8 +42,9 @@ export async function describeServer({
   const plugins = loaded.flatMap((webhook) => webhook.plugins);
   return {
     endpoints: loaded.flatMap(listEndpoints),
-    policyRules: policyRules(plugins, cluster !== undefined),
+    policyRules: policyRules(plugins, cluster !== undefined, readsNamespaces(loaded)),
     reads: [...new Set(plugins.flatMap(({ access }) => [...access.reads.keys()]))],
     connections: plugins.flatMap(({ connections }) => connections),
+    untested: loaded.flatMap(listUntested),
   };
 }

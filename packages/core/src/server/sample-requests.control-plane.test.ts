@@ -13,10 +13,11 @@ describe("sampleRequests", () => {
 
   for (const { operation, kind, resource, namespace, object } of sampleRequests) {
     if (operation !== "CREATE") continue;
-    it(`have a valid ${kind.kind} with the defaults of kube-apiserver`, async () => {
+    it(`have a valid ${kind.kind} ${kind.version} with the defaults of kube-apiserver`, async () => {
       const { group, version } = resource;
       const api = group === "" ? `/api/${version}` : `/apis/${group}/${version}`;
-      const place = kind.kind === "Namespace" ? "" : `/namespaces/${namespace}`;
+      const place =
+        kind.kind === "Namespace" || namespace === undefined ? "" : `/namespaces/${namespace}`;
       const path = `${api}${place}/${resource.resource}?dryRun=All`;
       const { status, text } = await plane.request(path, { method: "POST", body: object });
       expect(status, text).to.equal(201);

@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import type { AdmissionObject, AdmissionRequest, Operation } from "../k8s/admission-review.ts";
+import { builtinResources } from "../k8s/builtin-resources.ts";
 import { addPodDefaults } from "../k8s/pod-template.ts";
 import { parseResourcePattern } from "../k8s/resource.ts";
 
@@ -23,6 +24,26 @@ const podSpec = {
   ],
   ...{ restartPolicy: "Always", dnsPolicy: "ClusterFirst", schedulerName: "default-scheduler" },
   ...{ terminationGracePeriodSeconds: 30, securityContext: {} },
+};
+
+const selector = { matchLabels: labels };
+const template = { metadata: { labels }, spec: podSpec };
+
+const jobSpec = {
+  template: { metadata: { labels }, spec: { ...podSpec, restartPolicy: "Never" } },
+};
+
+const scaling = {
+  scaleTargetRef: { apiVersion: "apps/v1", kind: "Deployment", name: "app" },
+  minReplicas: 1,
+  maxReplicas: 3,
+};
+
+const RBAC = "rbac.authorization.k8s.io";
+const rules = [{ apiGroups: [""], resources: ["configmaps"], verbs: ["get"] }];
+const binding = {
+  roleRef: { apiGroup: RBAC, kind: "ClusterRole", name: "view" },
+  subjects: [{ apiGroup: RBAC, kind: "User", name: "gatewright:self-test" }],
 };
 
 /** Valid objects of the kinds that plugins review most. */
@@ -66,6 +87,111 @@ const objects: Readonly<Record<string, AdmissionObject>> = {
     },
     status: { loadBalancer: {} },
   },
+  "v1/secrets": { kind: "Secret", type: "Opaque", data: { key: "dmFsdWU=" } },
+  "v1/serviceaccounts": { kind: "ServiceAccount" },
+  "v1/persistentvolumeclaims": {
+    kind: "PersistentVolumeClaim",
+    spec: {
+      accessModes: ["ReadWriteOnce"],
+      resources: { requests: { storage: "1Gi" } },
+      storageClassName: "standard",
+      volumeMode: "Filesystem",
+    },
+    status: { phase: "Pending" },
+  },
+  "v1/resourcequotas": { kind: "ResourceQuota", spec: { hard: { pods: "10" } }, status: {} },
+  "v1/limitranges": {
+    kind: "LimitRange",
+    spec: { limits: [{ type: "Pod", max: { cpu: "2" } }] },
+  },
+  "apps/v1/replicasets": {
+    kind: "ReplicaSet",
+    spec: { replicas: 2, selector, template },
+    status: { replicas: 0 },
+  },
+  "apps/v1/statefulsets": {
+    kind: "StatefulSet",
+    spec: {
+      replicas: 2,
+      selector,
+      template,
+      serviceName: "app",
+      podManagementPolicy: "OrderedReady",
+      updateStrategy: { type: "RollingUpdate", rollingUpdate: { partition: 0 } },
+      revisionHistoryLimit: 10,
+      persistentVolumeClaimRetentionPolicy: { whenDeleted: "Retain", whenScaled: "Retain" },
+    },
+    status: { replicas: 0, availableReplicas: 0 },
+  },
+  "apps/v1/daemonsets": {
+    kind: "DaemonSet",
+    spec: {
+      selector,
+      template,
+      updateStrategy: { type: "RollingUpdate", rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } },
+      revisionHistoryLimit: 10,
+    },
+    status: {},
+  },
+  "batch/v1/jobs": {
+    kind: "Job",
+    spec: {
+      ...jobSpec,
+      selector,
+      manualSelector: true,
+      parallelism: 1,
+      completions: 1,
+      completionMode: "NonIndexed",
+      backoffLimit: 6,
+      suspend: false,
+      podReplacementPolicy: "TerminatingOrFailed",
+    },
+    status: {},
+  },
+  "batch/v1/cronjobs": {
+    kind: "CronJob",
+    spec: {
+      schedule: "0 3 * * *",
+      concurrencyPolicy: "Allow",
+      suspend: false,
+      successfulJobsHistoryLimit: 3,
+      failedJobsHistoryLimit: 1,
+      jobTemplate: { metadata: {}, spec: jobSpec },
+    },
+    status: {},
+  },
+  "autoscaling/v1/horizontalpodautoscalers": {
+    kind: "HorizontalPodAutoscaler",
+    spec: { ...scaling, targetCPUUtilizationPercentage: 80 },
+    status: {},
+  },
+  "autoscaling/v2/horizontalpodautoscalers": {
+    kind: "HorizontalPodAutoscaler",
+    spec: {
+      ...scaling,
+      metrics: [
+        {
+          type: "Resource",
+          resource: { name: "cpu", target: { type: "Utilization", averageUtilization: 80 } },
+        },
+      ],
+    },
+    status: {},
+  },
+  "policy/v1/poddisruptionbudgets": {
+    kind: "PodDisruptionBudget",
+    spec: { selector, maxUnavailable: 1 },
+    status: {},
+  },
+  "networking.k8s.io/v1/networkpolicies": {
+    kind: "NetworkPolicy",
+    spec: { podSelector: selector, policyTypes: ["Ingress"] },
+  },
+  "coordination.k8s.io/v1/leases": { kind: "Lease", spec: { holderIdentity: "app" } },
+  [`${RBAC}/v1/roles`]: { kind: "Role", rules },
+  [`${RBAC}/v1/clusterroles`]: { kind: "ClusterRole", rules },
+  [`${RBAC}/v1/rolebindings`]: { kind: "RoleBinding", ...binding },
+  [`${RBAC}/v1/clusterrolebindings`]: { kind: "ClusterRoleBinding", ...binding },
 };
 
 /** Dry runs that create, update and delete a valid object of each kind, as the API server sends them. */
@@ -73,19 +199,25 @@ export const sampleRequests: readonly AdmissionRequest[] = Object.entries(object
   ([key, { kind = "", ...fields }]) => {
     const { group = "", version = "", resource = "" } = parseResourcePattern(key) ?? {};
     const isNamespace = kind === "Namespace";
+    const isNamespaced = builtinResources.some(
+      (builtin) => builtin.resource === resource && builtin.namespaced,
+    );
     const name = labels.app;
     const object: AdmissionObject = {
       ...{ apiVersion: group === "" ? version : `${group}/${version}`, kind },
       metadata: {
         ...{ name, uid: randomUUID(), labels, creationTimestamp: new Date().toISOString() },
-        ...(!isNamespace && { namespace: "default" }),
+        ...(isNamespaced && { namespace: "default" }),
       },
       ...fields,
     };
     return (["CREATE", "UPDATE", "DELETE"] as const).map((operation: Operation) => ({
       uid: randomUUID(),
       ...{ kind: { group, version, kind }, resource: { group, version, resource } },
-      ...{ name, namespace: isNamespace ? name : "default", operation, dryRun: true },
+      name,
+      ...((isNamespace || isNamespaced) && { namespace: isNamespace ? name : "default" }),
+      operation,
+      dryRun: true,
       userInfo: { username: "gatewright:self-test", groups: ["system:authenticated"] },
       object: operation === "DELETE" ? null : object,
       oldObject: operation === "CREATE" ? null : object,

@@ -3,6 +3,8 @@ import { describe, it } from "mocha";
 import { plugin } from "../../test/reviews.ts";
 import { getPlain, servers, until } from "../../test/servers.ts";
 import { createAuthority } from "../../test/test-authority.ts";
+import { definePlugin } from "../plugin/define-plugin.ts";
+import { describeServer } from "./describe-server.ts";
 import type { Registration } from "./registration.ts";
 
 /** Returns a registration whose Deployment is replacing another version of the server, or not. */
@@ -113,7 +115,50 @@ describe("the self-test of a new server", () => {
     });
   });
 
-  it("leaves out objects that the selectors of a webhook exclude", async () => {
+  const when = (expression: string) => ({ matchConditions: [{ name: "mine", expression }] });
+  const throwing = (key: string, options: object) => {
+    const handle = () => expect.fail("broken");
+    const broken = definePlugin({
+      name: "broken",
+      validate: { on: { [key]: ["CREATE"] }, handle },
+    } as never);
+    return { "pods.example.com": { plugins: [broken()], ...options } };
+  };
+  for (const [key, options] of [
+    ["batch/v1/jobs", {}],
+    ["rbac.authorization.k8s.io/v1/clusterroles", {}],
+    ["v1/pods", when("request.userInfo.username != 'ci'")],
+    ["v1/pods", when("!has(object.metadata.labels) || !('skip' in object.metadata.labels)")],
+    ["v1/pods", { objectSelector: { matchLabels: { team: "a" } } }],
+    ["v1/pods", { namespaceSelector: { matchLabels: { "kubernetes.io/metadata.name": "shop" } } }],
+  ] as const) {
+    it(`fails in a rollout if a plugin throws for ${key} with ${JSON.stringify(options)}`, async () => {
+      const webhooks = throwing(key, options);
+      const { call } = await start(webhooks, { registration: registration(true) });
+      expect((await call("/readyz")).body).to.include("plugin broken failed");
+      expect((await describeServer({ webhooks })).untested).to.deep.equal([]);
+    });
+  }
+
+  for (const [key, options, reason] of [
+    ["example.com/v1/widgets", {}, "it has no sample for example.com/v1/widgets"],
+    [
+      "v1/pods",
+      when("has(object.spec.volumes)"),
+      "its samples possibly do not match the match condition mine",
+    ],
+  ] as const) {
+    it(`passes, and describeServer names the plugin, if ${reason}`, async () => {
+      const webhooks = throwing(key, options);
+      const { call } = await start(webhooks, { registration: registration(true) });
+      expect(await call("/readyz")).to.include({ status: 200 });
+      expect((await describeServer({ webhooks })).untested).to.deep.equal([
+        { plugin: "broken", reason },
+      ]);
+    });
+  }
+
+  it("ignores errors if the namespaceSelector needs a label that the samples lack", async () => {
     const broken = plugin("broken", {
       validate: () => {
         throw new Error("the namespace has no team");

@@ -9,12 +9,9 @@ import { setTimeout as delay } from "node:timers/promises";
 import { formatCause } from "../pipeline/format-cause.ts";
 import type { Reviewer } from "../admission/reviewer.ts";
 import type { ReviewHandler } from "../http/review-route.ts";
-import { matchesLabelSelector } from "../k8s/label-selector.ts";
 import { matches } from "../k8s/rule.ts";
 import type { Logger } from "../logger.ts";
-import type { AdmissionRequest } from "../k8s/admission-review.ts";
-import type { WebhookEndpoint } from "../webhook/endpoint.ts";
-import { sampleRequests } from "./sample-requests.ts";
+import { findUnmetSetting, listSamples } from "./self-test-requests.ts";
 
 /** Number of reviews in a self-test. */
 const REVIEWS = 300;
@@ -79,8 +76,11 @@ export function createSelfTest(reviewers: ReadonlyMap<string, Reviewer>, log: Lo
   const handlers = new Map<string, ReviewHandler>();
   const calls: { path: string; body: string }[] = [];
   for (const [path, { endpoint, review }] of reviewers) {
+    // The reviews of such a webhook still show whether the server blocks, or has too little memory.
+    const ignoresErrors = findUnmetSetting(endpoint) !== undefined;
     handlers.set(prefix + path, async (request, options) => {
       const outcome = await selfTestLines.run(lines, () => review(request, options));
+      if (ignoresErrors) return outcome;
       for (const { plugin, code, cause } of outcome.errors) {
         // The self-test is a dry run, in which plugins cannot write.
         if (code === "GW_DRY_RUN_WRITE") continue;
@@ -95,8 +95,8 @@ export function createSelfTest(reviewers: ReadonlyMap<string, Reviewer>, log: Lo
       }
       return outcome;
     });
-    for (const request of sampleRequests) {
-      if (!isSent(endpoint, request)) continue;
+    for (const request of listSamples(endpoint)) {
+      if (!matches(endpoint.rules, request)) continue;
       const review = { apiVersion: "admission.k8s.io/v1", kind: "AdmissionReview", request };
       const timeout = `timeout=${endpoint.timeoutSeconds}s`;
       calls.push({ path: `${prefix}${path}?${timeout}`, body: JSON.stringify(review) });
@@ -142,22 +142,6 @@ export function createSelfTest(reviewers: ReadonlyMap<string, Reviewer>, log: Lo
       return latest;
     },
   };
-}
-
-/** Returns whether the API server would send a request to a webhook, as far as its selectors show. */
-function isSent(
-  { rules, namespaceSelector, objectSelector, matchConditions = [] }: WebhookEndpoint,
-  request: AdmissionRequest,
-): boolean {
-  const { labels } = (request.object ?? request.oldObject)?.metadata ?? {};
-  const isNamespace = request.resource.resource === "namespaces";
-  const namespaceLabels = isNamespace ? labels : { "kubernetes.io/metadata.name": "default" };
-  return (
-    matches(rules, request) &&
-    matchConditions.length === 0 &&
-    matchesLabelSelector(namespaceSelector ?? {}, namespaceLabels) &&
-    matchesLabelSelector(objectSelector ?? {}, labels)
-  );
 }
 
 /** Returns whether the process already needs most of its container's memory, so that reviews would soon end it. */

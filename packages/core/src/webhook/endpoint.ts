@@ -2,7 +2,9 @@ import type { MustReceive } from "../plugin/define-plugin.ts";
 import type { RegistrationOptions } from "./options.ts";
 import type { Rule } from "../k8s/rule.ts";
 import { workloadRules } from "../k8s/pod-template.ts";
+import { joinMustReceive } from "./join-hooks.ts";
 import type { LoadedHook, LoadedWebhook } from "./loaded-plugin.ts";
+import { separateHooks } from "./separate-versions.ts";
 
 /**
  * Phase in which the API server calls a webhook for a request: first `mutate`, to change the object, and then
@@ -37,54 +39,47 @@ export interface WebhookEndpoint extends Readonly<RegistrationOptions> {
 }
 
 /**
- * Returns the endpoints of a webhook: one for `mutate` and one for `validate`. An endpoint is left out if no plugin of
- * the webhook uses its phase.
+ * Returns the endpoints of a webhook: usually one for `mutate` and one for `validate`. An endpoint is left out if no
+ * plugin uses its phase. Hooks that select different versions of a resource have different endpoints.
  */
 export function listEndpoints(webhook: LoadedWebhook): WebhookEndpoint[] {
-  const { name, failurePolicy, timeoutSeconds, registration, plugins } = webhook;
-  return (["mutate", "validate"] as const).flatMap((phase): WebhookEndpoint[] => {
-    const active = plugins.filter((plugin) => plugin[phase] !== undefined);
-    if (active.length === 0) return [];
-    const hooks = active.flatMap((plugin) => plugin[phase] ?? []);
-    const notEnforced = active
-      .filter(({ enforcement }) => enforcement !== "enforce")
-      .map((plugin) => plugin.name);
-    const isEnforced = notEnforced.length < active.length;
-    const mustReceive = joinMustReceive(hooks);
-    const { reinvocationPolicy, ...both } = registration;
-    const reviewsTemplates =
-      phase === "validate" && active.some(({ podTemplates }) => podTemplates !== "off");
-    const templateRules = reviewsTemplates ? workloadRules : [];
-    const exempt = findExempt([
-      ...hooks.flatMap(({ exemptions }) => exemptions),
-      { rules: templateRules, usernames: [] },
-    ]);
-    return [
-      {
-        name,
-        phase,
-        path: `/${phase}/${name}`,
-        rules: [...hooks.flatMap((hook) => hook.rules), ...templateRules],
-        ...(mustReceive.resources.length + mustReceive.namespaces.length > 0 && { mustReceive }),
-        ...(exempt.usernames.length > 0 && { exempt }),
-        sideEffects: hooks.every((hook) => hook.sideEffects === "None") ? "None" : "NoneOnDryRun",
-        // A webhook that enforces nothing must not refuse requests while the server is down.
-        failurePolicy: failurePolicy ?? (isEnforced ? "Fail" : "Ignore"),
-        ...(notEnforced.length > 0 && { notEnforced }),
-        timeoutSeconds,
-        plugins: active.map((plugin) => plugin.name),
-        ...both,
-        ...(phase === "mutate" && reinvocationPolicy !== undefined && { reinvocationPolicy }),
-      },
-    ];
-  });
+  return (["mutate", "validate"] as const).flatMap((phase) =>
+    separateHooks(webhook, phase).map((part) => toEndpoint(part, phase)),
+  );
 }
 
-/** Returns the requests that at least one of the hooks must receive. */
-export function joinMustReceive(hooks: readonly LoadedHook[]): Required<MustReceive> {
+/** Returns the endpoint for a result of `separateHooks`. */
+export function toEndpoint(webhook: LoadedWebhook, phase: Phase): WebhookEndpoint {
+  const { name, failurePolicy, timeoutSeconds, registration, plugins } = webhook;
+  const hooks = plugins.flatMap((plugin) => plugin[phase] ?? []);
+  const notEnforced = plugins
+    .filter(({ enforcement }) => enforcement !== "enforce")
+    .map((plugin) => plugin.name);
+  const isEnforced = notEnforced.length < plugins.length;
+  const mustReceive = joinMustReceive(hooks);
+  const { reinvocationPolicy, ...both } = registration;
+  const reviewsTemplates =
+    phase === "validate" && plugins.some(({ podTemplates }) => podTemplates !== "off");
+  const templateRules = reviewsTemplates ? workloadRules : [];
+  const exempt = findExempt([
+    ...hooks.flatMap(({ exemptions }) => exemptions),
+    { rules: templateRules, usernames: [] },
+  ]);
   return {
-    resources: [...new Set(hooks.flatMap(({ mustReceive }) => mustReceive.resources))],
-    namespaces: [...new Set(hooks.flatMap(({ mustReceive }) => mustReceive.namespaces))],
+    name,
+    phase,
+    path: `/${phase}/${name}`,
+    rules: [...hooks.flatMap((hook) => hook.rules), ...templateRules],
+    ...(mustReceive.resources.length + mustReceive.namespaces.length > 0 && { mustReceive }),
+    ...(exempt.usernames.length > 0 && { exempt }),
+    sideEffects: hooks.every((hook) => hook.sideEffects === "None") ? "None" : "NoneOnDryRun",
+    // A webhook that enforces nothing must not refuse requests while the server is down.
+    failurePolicy: failurePolicy ?? (isEnforced ? "Fail" : "Ignore"),
+    ...(notEnforced.length > 0 && { notEnforced }),
+    timeoutSeconds,
+    plugins: plugins.map((plugin) => plugin.name),
+    ...both,
+    ...(phase === "mutate" && reinvocationPolicy !== undefined && { reinvocationPolicy }),
   };
 }
 

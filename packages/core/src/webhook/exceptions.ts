@@ -12,7 +12,7 @@ const NOTICE_MS = 14 * DAY_MS;
 const JOBS = "batch/v1/jobs";
 
 /** Returns the end of a day such as `2027-01-31` in UTC, in milliseconds since the epoch. */
-function getEnd(day: string): number {
+export function getEnd(day: string): number {
   return Date.parse(day) + DAY_MS;
 }
 

@@ -7,7 +7,8 @@ import {
 } from "../errors.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { isRecord, toFrozenData } from "../k8s/object.ts";
-import { matches, matchesRule, type RequestAttributes } from "../k8s/rule.ts";
+import { POD_CREATION } from "../k8s/pod-template.ts";
+import { matchesRule } from "../k8s/rule.ts";
 import { type Logger, silentLogger } from "../logger.ts";
 import type { Plugin } from "../plugin/define-plugin.ts";
 import {
@@ -22,9 +23,11 @@ import { watchPluginCode } from "../plugin/watch-code.ts";
 import { type Validated, validateConfig } from "../plugin/validate-config.ts";
 import { findPluginMistakes } from "../plugin/validate-definition.ts";
 import { closed, validateSchema } from "../plugin/validate-schema.ts";
-import { joinMustReceive } from "./endpoint.ts";
+import { listEndpoints } from "./endpoint.ts";
 import { loadExceptions } from "./exceptions.ts";
+import { joinHooks } from "./join-hooks.ts";
 import type { LoadedHook, LoadedPlugin, LoadedWebhook } from "./loaded-plugin.ts";
+import { findEntryIssues, findWebhookIssues } from "./never-matching.ts";
 import { separateVersions } from "./separate-versions.ts";
 import {
   type PluginEntry,
@@ -49,11 +52,15 @@ export async function loadWebhooks(
   // The webhook of each plugin that reconciles. In two webhooks, it would reconcile the same objects twice.
   const reconciling = new Map<string, string>();
   const pointers = new Map<LoadedPlugin, string>();
+  const addedNames = new Set<string>();
   for (const [name, options] of Object.entries(isRecord(webhooks) ? webhooks : {})) {
     const at = toJsonPointer("webhooks", name);
     if (!isRecord(options) || !Array.isArray(options.plugins)) continue;
     const isValid = !issues.some(({ pointer }) => pointer.startsWith(`${at}/`));
-    if (isValid) issues.push(...validateConditions(options, at));
+    if (isValid) {
+      const wrong = [...validateConditions(options, at)];
+      issues.push(...(wrong.length > 0 ? wrong : findWebhookIssues(options, at)));
+    }
     const { plugins: listed, enforcement, podTemplates, exceptions = [], ...others } = options;
     const plugins: LoadedPlugin[] = [];
     for (const [index, one] of listed.entries()) {
@@ -67,6 +74,7 @@ export async function loadWebhooks(
         issues.push(...result);
         continue;
       }
+      if (isValid) issues.push(...findEntryIssues(entry, result, options, pointer));
       const other = reconciling.get(result.name);
       if (plugins.some((plugin) => plugin.name === result.name)) {
         issues.push(
@@ -84,11 +92,15 @@ export async function loadWebhooks(
       pointers.set(result, pointer);
     }
     const { failurePolicy, timeoutSeconds = 10, ...registration } = others;
+    if (!isValid) continue;
     const webhook = { name, failurePolicy, timeoutSeconds, registration, plugins };
     for (const part of separateVersions(webhook, log)) {
-      if (part.name !== name && part.name in webhooks) {
-        const message = `rename the webhook ${part.name}: plugin "${part.plugins[0]?.name}" needs a webhook with this name, because it selects other versions than the plugins before it`;
-        issues.push(createIssue(at, message));
+      for (const [added, plugin] of listAddedNames(part, name)) {
+        if (Object.hasOwn(webhooks, added) || addedNames.has(added)) {
+          const message = `rename the webhook ${added}: plugin "${plugin}" needs a webhook with this name, because it selects other versions than the plugins before it`;
+          issues.push(createIssue(at, message));
+        }
+        addedNames.add(added);
       }
       loaded.push(part);
     }
@@ -107,6 +119,15 @@ function findConflicts(pointers: ReadonlyMap<LoadedPlugin, string>): Configurati
     const check = () => plugin.definition.checkConflicts?.(plugin.config, others);
     return runCheck("checkConflicts", check, `${pointer}/config`);
   });
+}
+
+/** Returns the names of the webhooks that are registered in addition to `configured`, each with its first plugin. */
+function listAddedNames(
+  webhook: LoadedWebhook,
+  configured: string,
+): Map<string, string | undefined> {
+  const added = listEndpoints(webhook).filter(({ name }) => name !== configured);
+  return new Map(added.map(({ name, plugins }) => [name, plugins[0]]));
 }
 
 const entrySchema = { ...closed, properties: { plugin: {}, ...pluginSettings } };
@@ -148,7 +169,7 @@ function loadPlugin(
           : hook.handle(request, context);
       return { ...resolved, exemptions: [{ rules: resolved.rules, usernames }], handle };
     });
-    return hooks.length === 0 ? undefined : joinHooks(hooks);
+    return joinHooks(hooks);
   };
   const mutate = load("mutate");
   const validate = load("validate");
@@ -164,9 +185,6 @@ function loadPlugin(
     );
   }
   const validatesPods = validate?.rules.some((rule) => matchesRule(rule, POD_CREATION));
-  if (!validatesPods && (entry.podTemplates ?? "off") !== "off") {
-    pluginLog.warn("podTemplates has no effect: the plugin does not validate the creation of Pods");
-  }
   return {
     name,
     webhook: webhook.name,
@@ -189,34 +207,6 @@ function loadPlugin(
     run: (code) => watchPluginCode(name, code),
   };
 }
-
-/** Joins the hooks of one phase to one, which runs those that match a request, one after another. */
-function joinHooks(hooks: readonly LoadedHook[]): LoadedHook {
-  const [first] = hooks;
-  if (first !== undefined && hooks.length === 1) return first;
-  return {
-    rules: hooks.flatMap(({ rules }) => rules),
-    sideEffects: hooks.every(({ sideEffects }) => sideEffects === "None") ? "None" : "NoneOnDryRun",
-    alwaysApply: hooks.every(({ alwaysApply }) => alwaysApply),
-    mustReceive: joinMustReceive(hooks),
-    exemptions: hooks.flatMap(({ exemptions }) => exemptions),
-    async handle(request, context) {
-      let returned: unknown;
-      for (const hook of hooks) {
-        if (!matches(hook.rules, request as AdmissionRequest)) continue;
-        const value: unknown = await hook.handle(request, context);
-        returned ??= value;
-      }
-      // A returned value is a mistake, such as `return false` instead of `deny()`, and must become an error.
-      return returned;
-    },
-  };
-}
-
-const POD_CREATION: RequestAttributes = {
-  ...{ operation: "CREATE", group: "", version: "v1", resource: "pods", subresource: "" },
-  isNamespaced: true,
-};
 
 function loadConfig({ name, config, definition }: Plugin, at: string): Validated {
   const pointer = `${at}/config`;

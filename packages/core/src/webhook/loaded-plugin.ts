@@ -10,6 +10,8 @@ import type { Enforcement, PodTemplates, RegistrationOptions, WebhookOptions } f
 
 /** The `mutate` or `validate` part of a plugin, with the rules that result from the plugin's configuration. */
 export interface LoadedHook {
+  /** The declared hooks, if this one joins several. */
+  readonly hooks?: readonly LoadedHook[];
   readonly rules: readonly Rule[];
   readonly sideEffects: "None" | "NoneOnDryRun";
   /** Whether the changes of `mutate` apply with each `enforcement`. */

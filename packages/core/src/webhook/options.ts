@@ -142,8 +142,8 @@ export interface RegistrationOptions {
   /** Requests that the webhook receives although registrations exclude them by default. @default none */
   disableDefaultExclusions?: readonly DefaultExclusion[];
   /**
-   * Accepts exclusions that a plugin forbids by `mustReceive`. The plugin does not protect
-   * the excluded objects.
+   * Accepts exclusions that a plugin forbids by `mustReceive`, and an `objectSelector` for requests without labels, such
+   * as `pods/exec`. The plugin does not protect the excluded objects.
    * @default false
    */
   allowExclusions?: boolean;

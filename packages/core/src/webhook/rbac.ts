@@ -14,11 +14,13 @@ const READ = ["get", "list", "watch"];
  * declare, SubjectAccessReviews for `context.can`, the Jobs for exceptions, and the Leases of plugins with a `reconcile` hook.
  *
  * @param hasCluster - whether the server is connected to a cluster
+ * @param readsNamespaces - whether the review of Pod templates needs the labels of namespaces
  */
 export function policyRules(
   plugins: readonly (Pick<LoadedPlugin, "name" | "access" | "policyRules" | "reconcile"> &
     Partial<Pick<LoadedPlugin, "exceptions">>)[],
   hasCluster = true,
+  readsNamespaces = false,
 ): PolicyRule[] {
   const rules = new Map<string, PolicyRule & { verbs: string[] }>();
   const allow = (key: string, verbs: Iterable<string>, resourceNames: string[] = []): void => {
@@ -53,6 +55,7 @@ export function policyRules(
   }
   if (hasCluster) allow(ACCESS_REVIEWS, ["create"]);
   if (hasCluster && plugins.some(readsJobs)) allow("batch/v1/jobs", ["get"]);
+  if (hasCluster && readsNamespaces) allow("v1/namespaces", ["get"]);
   const leases = plugins.flatMap(({ name, reconcile }) =>
     reconcile === undefined ? [] : [`gatewright-${name}`],
   );

@@ -1,27 +1,29 @@
+// The API server converts a request to the version of a rule only if no rule of the webhook selects the request's own
+// version (`ShouldCallHook` in apiserver/pkg/admission/plugin/webhook/generic/webhook.go). So hooks that select different
+// versions of a resource need different webhooks.
 import { builtinResources } from "../k8s/builtin-resources.ts";
-import type { Rule } from "../k8s/rule.ts";
+import { POD_CREATION } from "../k8s/pod-template.ts";
+import { includesValue, matchesRule, type Rule } from "../k8s/rule.ts";
 import type { Logger } from "../logger.ts";
-import type { LoadedPlugin, LoadedWebhook } from "./loaded-plugin.ts";
+import { joinHooks, listHooks } from "./join-hooks.ts";
+import type { LoadedHook, LoadedPlugin, LoadedWebhook } from "./loaded-plugin.ts";
 
 /**
  * Moves a plugin to a webhook of its own if it selects other versions of a resource than the plugins before it. For
  * example, the webhook `all.example.com` has the plugins `labels` for all resources and `widgets` for
  * `example.com/v1/widgets`. The result is `all.example.com` with `labels`, and `widgets.all.example.com` with `widgets`.
- *
- * In one webhook, `widgets` would miss the requests for `example.com/v1beta1/widgets`. The API server converts a request
- * to the version of a rule only if no rule of the webhook selects the request's own version (`ShouldCallHook` in
- * `apiserver/pkg/admission/plugin/webhook/generic/webhook.go`).
  */
 export function separateVersions(webhook: LoadedWebhook, log: Logger): LoadedWebhook[] {
   // With `Exact`, the API server converts no requests.
   if (webhook.registration.matchPolicy === "Exact") return [webhook];
-  const groups: LoadedPlugin[][] = [];
-  for (const plugin of webhook.plugins) {
-    const group = groups.find((others) => !others.some((one) => differInVersions(one, plugin)));
-    if (group === undefined) groups.push([plugin]);
-    else group.push(plugin);
-  }
-  const [first = [], ...others] = groups;
+  const mutateSame = (a: LoadedPlugin, b: LoadedPlugin) => selectSameRequests(a.mutate, b.mutate);
+  const conflict = (earlier: LoadedPlugin, later: LoadedPlugin) =>
+    (["mutate", "validate"] as const).some((phase) =>
+      differInVersions(splitHook(earlier, phase)[0], splitHook(later, phase)[0]),
+    ) ||
+    // The further webhooks of the earlier plugin follow this webhook, and must run before the later plugin.
+    (splitHook(earlier, "mutate").length > 1 && mutateSame(earlier, later));
+  const [first = [], ...others] = group(webhook.plugins, conflict, mutateSame);
   return [
     { ...webhook, plugins: first },
     ...others.map((plugins) => {
@@ -34,26 +36,95 @@ export function separateVersions(webhook: LoadedWebhook, log: Logger): LoadedWeb
   ];
 }
 
-function differInVersions(a: LoadedPlugin, b: LoadedPlugin): boolean {
-  return (["mutate", "validate"] as const).some((phase) =>
-    a[phase]?.rules.some((rule) =>
-      b[phase]?.rules.some(
+/**
+ * Returns the webhooks to register for one phase of a webhook. If the hooks of the plugin `rules` select different
+ * versions, the later hooks get the webhooks `rules-2.<name>`, `rules-3.<name>` and so on.
+ *
+ * The result has copies of such a plugin, which share the `state` that it has at the time of the call.
+ */
+export function separateHooks(
+  webhook: LoadedWebhook,
+  phase: "mutate" | "validate",
+): LoadedWebhook[] {
+  const active = webhook.plugins.filter((plugin) => plugin[phase] !== undefined);
+  if (active.length === 0) return [];
+  if (webhook.registration.matchPolicy === "Exact") return [{ ...webhook, plugins: active }];
+  const further: LoadedWebhook[] = [];
+  const plugins = active.map((plugin) => {
+    const [first, ...others] = splitHook(plugin, phase);
+    if (others.length === 0) return plugin;
+    const toPart = (hook: LoadedHook | undefined, name: string): LoadedPlugin => {
+      const getsPods = hook?.rules.some((rule) => matchesRule(rule, POD_CREATION));
+      const podTemplates = getsPods ? plugin.podTemplates : "off";
+      return { ...plugin, [phase]: hook, webhook: name, podTemplates };
+    };
+    for (const [index, hook] of others.entries()) {
+      const name = `${plugin.name}-${index + 2}.${webhook.name}`;
+      further.push({ ...webhook, name, plugins: [toPart(hook, name)] });
+    }
+    return toPart(first, webhook.name);
+  });
+  return [{ ...webhook, plugins }, ...further];
+}
+
+/** Returns one joined hook for each webhook that the hooks of a plugin need. */
+function splitHook(plugin: LoadedPlugin, phase: "mutate" | "validate"): LoadedHook[] {
+  const mustFollow = phase === "mutate" ? selectSameRequests : () => false;
+  return group(listHooks(plugin[phase]), differInVersions, mustFollow).flatMap(
+    (hooks) => joinHooks(hooks) ?? [],
+  );
+}
+
+/** Puts each item into the first group without a conflict, but not into a group before an item that it must follow. */
+function group<T>(
+  items: readonly T[],
+  conflict: (earlier: T, later: T) => boolean,
+  mustFollow: (earlier: T, later: T) => boolean,
+): T[][] {
+  const groups: T[][] = [];
+  for (const item of items) {
+    const first = groups.findLastIndex((others) => others.some((other) => mustFollow(other, item)));
+    const found = groups.find(
+      (others, index) => index >= first && !others.some((other) => conflict(other, item)),
+    );
+    if (found === undefined) groups.push([item]);
+    else found.push(item);
+  }
+  return groups;
+}
+
+function selectSameRequests(a: LoadedHook | undefined, b: LoadedHook | undefined): boolean {
+  return listOverlaps(a, b).length > 0;
+}
+
+function differInVersions(a: LoadedHook | undefined, b: LoadedHook | undefined): boolean {
+  return listOverlaps(a, b).some(
+    ([rule, other]) =>
+      (String(rule.apiVersions) !== String(other.apiVersions) &&
+        [rule, other].every(canHaveOtherVersions)) ||
+      (String(rule.apiGroups) !== String(other.apiGroups) && [rule, other].every(selectsEvents)),
+  );
+}
+
+/** Returns the pairs of rules that select the same requests, if the API server converts them. */
+function listOverlaps(a: LoadedHook | undefined, b: LoadedHook | undefined): [Rule, Rule][] {
+  return (a?.rules ?? []).flatMap((rule) =>
+    (b?.rules ?? [])
+      .filter(
         (other) =>
-          String(rule.apiVersions) !== String(other.apiVersions) &&
-          overlap(rule.apiGroups, other.apiGroups) &&
+          (overlap(rule.apiGroups, other.apiGroups) || [rule, other].every(selectsEvents)) &&
           overlap(rule.operations, other.operations) &&
-          overlap(rule.resources, other.resources) &&
-          [rule, other].every(canHaveOtherVersions),
-      ),
-    ),
+          overlap(rule.resources, other.resources),
+      )
+      .map((other): [Rule, Rule] => [rule, other]),
   );
 }
 
 /** Returns whether two lists of a rule select a common value. A value such as `pods/*` has two parts. */
 function overlap(a: readonly string[], b: readonly string[]): boolean {
-  return a.some((one) =>
+  return a.some((value) =>
     b.some((other) => {
-      const [first = "", second = ""] = one.split("/");
+      const [first = "", second = ""] = value.split("/");
       const [otherFirst = "", otherSecond = ""] = other.split("/");
       return selectSame(first, otherFirst) && selectSame(second, otherSecond);
     }),
@@ -64,12 +135,18 @@ function selectSame(a: string, b: string): boolean {
   return a === b || a === "*" || b === "*";
 }
 
+/** Returns whether a rule selects Events. The API server converts them between two API groups. */
+function selectsEvents({ apiGroups, resources }: Rule): boolean {
+  return (
+    ["", "events.k8s.io"].some((name) => includesValue(apiGroups, name)) &&
+    overlap(resources, ["events"])
+  );
+}
+
 /** Returns false for resources such as Pods, which Kubernetes serves in one version. */
 function canHaveOtherVersions({ apiGroups, resources }: Rule): boolean {
   const served = builtinResources.filter(
-    ({ group, resource }) =>
-      apiGroups.includes(group) &&
-      resources.some((one) => selectSame(one.split("/")[0] ?? "", resource)),
+    (builtin) => apiGroups.includes(builtin.group) && overlap(resources, [`${builtin.resource}/*`]),
   );
   return served.length === 0 || served.some(({ versions }) => versions.length > 1);
 }

@@ -1,0 +1,40 @@
+import type { AdmissionRequest } from "../k8s/admission-review.ts";
+import { matches } from "../k8s/rule.ts";
+import type { MustReceive } from "../plugin/define-plugin.ts";
+import type { LoadedHook } from "./loaded-plugin.ts";
+
+/** Joins the hooks of one phase to one, which runs those that match a request, one after another. */
+export function joinHooks(hooks: readonly LoadedHook[]): LoadedHook | undefined {
+  if (hooks.length <= 1) return hooks[0];
+  return {
+    hooks,
+    rules: hooks.flatMap(({ rules }) => rules),
+    sideEffects: hooks.every(({ sideEffects }) => sideEffects === "None") ? "None" : "NoneOnDryRun",
+    alwaysApply: hooks.every(({ alwaysApply }) => alwaysApply),
+    mustReceive: joinMustReceive(hooks),
+    exemptions: hooks.flatMap(({ exemptions }) => exemptions),
+    async handle(request, context) {
+      let returned: unknown;
+      for (const hook of hooks) {
+        if (!matches(hook.rules, request as AdmissionRequest)) continue;
+        const value: unknown = await hook.handle(request, context);
+        returned ??= value;
+      }
+      // A returned value is a mistake, such as `return false` instead of `deny()`, and must become an error.
+      return returned;
+    },
+  };
+}
+
+/** Returns the hooks as the plugin declares them. The reverse of `joinHooks`. */
+export function listHooks(joined: LoadedHook | undefined): readonly LoadedHook[] {
+  return joined === undefined ? [] : (joined.hooks ?? [joined]);
+}
+
+/** Returns the requests that at least one of the hooks must receive. */
+export function joinMustReceive(hooks: readonly LoadedHook[]): Required<MustReceive> {
+  return {
+    resources: [...new Set(hooks.flatMap(({ mustReceive }) => mustReceive.resources))],
+    namespaces: [...new Set(hooks.flatMap(({ mustReceive }) => mustReceive.namespaces))],
+  };
+}

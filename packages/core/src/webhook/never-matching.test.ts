@@ -1,0 +1,81 @@
+import { expect } from "chai";
+import { describe, it } from "mocha";
+import type { ConfigurationError } from "../errors.ts";
+import { definePlugin } from "../plugin/define-plugin.ts";
+import { loadWebhooks } from "./load-webhooks.ts";
+
+type Settings = Partial<Record<"webhook" | "entry" | "hook" | "read", object>>;
+
+async function findIssues({ webhook, entry, hook, read }: Settings): Promise<string> {
+  const plugin = definePlugin({
+    name: "rules",
+    validate: { on: { "v1/pods": ["CREATE"] }, handle() {}, ...hook },
+    reads: { "v1/secrets": { keep: () => true, ...read } },
+  } as never)();
+  return loadWebhooks({ "a.example.com": { ...webhook, plugins: [{ plugin, ...entry }] } }).then(
+    () => "",
+    ({ issues }: ConfigurationError) => issues.map(({ message }) => message).join("\n"),
+  );
+}
+
+const NAME = "kubernetes.io/metadata.name";
+const labels = (matchLabels: object) => ({ webhook: { namespaceSelector: { matchLabels } } });
+const when = (expression: string) => ({
+  webhook: { matchConditions: [{ name: "a", expression }] },
+});
+const except = (fields: object) => ({
+  entry: { exceptions: [{ namespace: "shop", reason: "old", until: "2999-01-01", ...fields }] },
+});
+const nodes = { hook: { on: { "v1/nodes": ["UPDATE"] } } };
+const byLabel = { webhook: { objectSelector: { matchLabels: { a: "b" } } } };
+const absent = {
+  matchLabels: { a: "b" },
+  matchExpressions: [{ key: "a", operator: "DoesNotExist" }],
+};
+
+describe("settings that can never match", () => {
+  const refused: [Settings, string][] = [
+    [labels({ team: "a-*" }), 'never "a-*"'],
+    [labels({ [NAME]: "Shop" }), 'never "Shop"'],
+    [labels({ "a b": "c" }), "not a valid key"],
+    [{ webhook: { objectSelector: absent } }, "contradict"],
+    [{ ...byLabel, hook: { on: { "v1/pods/exec": ["CONNECT"] } } }, "have no labels"],
+    [{ ...byLabel, hook: { on: { "apps/v1/deployments/scale": ["UPDATE"] } } }, "have no labels"],
+    [when("false"), "never true"],
+    [when("request.operation == 'create'"), "never 'create'"],
+    [when('request.resource.resource in ["pods", "Service"]'), 'never "Service"'],
+    [when("request.namespace == 'team-*'"), "never 'team-*'"],
+    [except({ namespace: "legacy-" }), "no namespace"],
+    [except({ name: "web-[0-9]" }), "only * is a wildcard"],
+    [except({ until: "2999-02-30" }), "date"],
+    [{ ...except({}), ...labels({ [NAME]: "other" }) }, "excludes this namespace"],
+    [{ ...except({}), ...nodes }, "no objects in namespaces"],
+    [{ entry: { podTemplates: "deny" }, ...nodes }, "has no effect"],
+    [{ hook: { scope: "Cluster" } }, "has the scope"],
+    [{ hook: { on: { "v1/pods": ["CREATE", "CONNECT"] } } }, "only subresources"],
+    [{ hook: { exemptUsernames: ["system:serviceaccount:shop:*"] } }, "full name of a user"],
+    [{ hook: { exemptUsernames: ["system:masters"] } }, "full name of a user"],
+    [{ hook: { mustReceive: { namespaces: ["team-*"] } } }, "without wildcards"],
+    [{ read: { namespaces: ["team-*"] } }, "without wildcards"],
+    [{ read: { names: ["tls-*"] } }, "without wildcards"],
+    [{ read: { labelSelector: "a=b,a=c" } }, "contradict"],
+  ];
+  for (const [settings, message] of refused) {
+    it(`refuses ${JSON.stringify(settings)}`, async () => {
+      expect(await findIssues(settings)).to.include(message);
+    });
+  }
+
+  for (const settings of [
+    { ...except({ namespace: "legacy-", until: "2020-01-01" }), ...nodes },
+    except({ namespace: "*-old", name: "system:*" }),
+    labels({ "example.com/Team": "" }),
+    when("request.operation in ['CREATE', 'UPDATE'] && request.kind.kind != 'Pod'"),
+    { hook: { exemptUsernames: ["system:serviceaccount:shop:deployer", "system:node:a"] } },
+    { read: { labelSelector: "a,a!=b,c in (d, e),c notin (d)" } },
+  ]) {
+    it(`accepts ${JSON.stringify(settings)}`, async () => {
+      expect(await findIssues(settings)).to.equal("");
+    });
+  }
+});

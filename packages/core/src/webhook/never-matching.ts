@@ -1,0 +1,131 @@
+// Settings that have the right form, but can never match a request.
+import { type ConfigurationIssue, createIssue } from "../errors.ts";
+import { builtinResources } from "../k8s/builtin-resources.ts";
+import {
+  findSelectorMistake,
+  listRequirements,
+  matchesLabels,
+  NAME_LABEL,
+  NAMESPACE_NAME,
+} from "../k8s/label-selector.ts";
+import type { Rule } from "../k8s/rule.ts";
+import { getEnd } from "./exceptions.ts";
+import type { LoadedPlugin } from "./loaded-plugin.ts";
+import type { PluginEntry, PluginException, WebhookOptions } from "./options.ts";
+
+/** Finds selectors, conditions and exceptions of a webhook that can never match. */
+export function* findWebhookIssues(
+  options: WebhookOptions,
+  at: string,
+): Generator<ConfigurationIssue> {
+  for (const key of ["namespaceSelector", "objectSelector"] as const) {
+    const mistake = findSelectorMistake(listRequirements(options[key]));
+    if (mistake !== undefined) yield createIssue(`${at}/${key}`, mistake);
+  }
+  for (const [index, { expression }] of (options.matchConditions ?? []).entries()) {
+    for (const mistake of findConditionMistakes(expression)) {
+      yield createIssue(`${at}/matchConditions/${index}/expression`, mistake);
+    }
+  }
+  yield* findExceptionIssues(options.exceptions, options, at);
+}
+
+/** Finds settings that can never match for one plugin of a webhook. */
+export function* findEntryIssues(
+  entry: PluginEntry,
+  plugin: LoadedPlugin,
+  options: WebhookOptions,
+  at: string,
+): Generator<ConfigurationIssue> {
+  const { name, mutate, validate } = plugin;
+  const rules = [...(mutate?.rules ?? []), ...(validate?.rules ?? [])];
+  if ((entry.podTemplates ?? "off") !== plugin.podTemplates && entry.podTemplates !== undefined) {
+    const message = `has no effect, because plugin "${name}" does not validate the creation of Pods: remove it`;
+    yield createIssue(`${at}/podTemplates`, message);
+  }
+  yield* findExceptionIssues(entry.exceptions, options, at);
+  if (entry.exceptions?.some(isCurrent) && rules.every(isClusterScoped)) {
+    const message = `can never apply, because plugin "${name}" reviews no objects in namespaces: remove them`;
+    yield createIssue(`${at}/exceptions`, message);
+  }
+  const requirements = listRequirements(options.objectSelector);
+  if (requirements.length === 0 || options.allowExclusions === true) return;
+  // The options of a CONNECT have no metadata, and match only an empty selector (predicates/object/matcher.go).
+  const unmatched = matchesLabels(requirements, {})
+    ? /\/(?:attach|exec|portforward|proxy)$/
+    : /\/(?:attach|exec|portforward|proxy|scale)$/;
+  const resource = rules.flatMap(({ resources }) => resources).find((key) => unmatched.test(key));
+  if (resource !== undefined) {
+    const message = `plugin "${name}" reviews ${resource}, whose requests have no labels and never match the webhook's objectSelector: list the plugin in a webhook without objectSelector, or set allowExclusions: true`;
+    yield createIssue(at, message);
+  }
+}
+
+/** An exception that has ended must not stop a server. */
+function isCurrent({ until }: PluginException): boolean {
+  return getEnd(until) > Date.now();
+}
+
+function* findExceptionIssues(
+  exceptions: readonly PluginException[] = [],
+  { namespaceSelector }: WebhookOptions,
+  at: string,
+): Generator<ConfigurationIssue> {
+  const byName = listRequirements(namespaceSelector).filter(({ key }) => key === NAME_LABEL);
+  for (const [index, exception] of exceptions.entries()) {
+    if (!isCurrent(exception)) continue;
+    const { namespace, name = "" } = exception;
+    const where = `${at}/exceptions/${index}`;
+    if (!NAMESPACE_NAME.test(namespace.replaceAll("*", "x"))) {
+      yield createIssue(`${where}/namespace`, "no namespace can have such a name");
+    } else if (!namespace.includes("*") && !matchesLabels(byName, { [NAME_LABEL]: namespace })) {
+      const message =
+        "the webhook's namespaceSelector excludes this namespace: remove the exception";
+      yield createIssue(`${where}/namespace`, message);
+    }
+    if (/[?[\]{}()|^$,\\%]/.test(name)) {
+      const message = "must be one name, in which only * is a wildcard: batch-*";
+      yield createIssue(`${where}/name`, message);
+    }
+  }
+}
+
+function isClusterScoped({ apiGroups, resources, scope }: Rule): boolean {
+  return (
+    scope === "Cluster" ||
+    resources.every((key) =>
+      builtinResources.some(
+        ({ group, resource, namespaced }) =>
+          !namespaced && apiGroups.includes(group) && key.split("/")[0] === resource,
+      ),
+    )
+  );
+}
+
+/** Fields of a request in CEL, with the values that they can have. */
+const FIELD_VALUES: Readonly<Record<string, readonly [values: RegExp, example: string]>> = {
+  operation: [/^(?:CREATE|UPDATE|DELETE|CONNECT)$/, "CREATE"],
+  namespace: [/^[a-z0-9-]*$/, "team-a"],
+  subResource: [/^[^A-Z/*]*$/, "status"],
+  "resource.resource": [/^[^A-Z/*]+$/, "pods"],
+  "resource.group": [/^(?!core$)[^A-Z/*]*$/, "apps"],
+  "kind.group": [/^(?!core$)[^A-Z/*]*$/, "apps"],
+  "kind.kind": [/^[^/*]*[A-Z][^/*]*$/, "Pod"],
+  "userInfo.username": [/^[^*]*$/, "alice"],
+};
+
+const COMPARISON =
+  /(?<![\w."'])request\.([\w.]+)\s*(?:[=!]=\s*("[^"]*"|'[^']*')(?!\s*[+.])|in\s*\[((?:\s*(?:"[^"]*"|'[^']*')\s*,?)*)\s*\])/g;
+
+/** Finds comparisons with values that no request has. The server does not evaluate CEL, so it finds no other mistakes. */
+function* findConditionMistakes(expression: string): Generator<string> {
+  if (expression.trim() === "false") yield "is never true, so the webhook gets no requests";
+  for (const [, field = "", single, list] of expression.matchAll(COMPARISON)) {
+    if (!Object.hasOwn(FIELD_VALUES, field)) continue;
+    const [values, example] = FIELD_VALUES[field] ?? [];
+    for (const [literal] of (single ?? list ?? "").matchAll(/"[^"]*"|'[^']*'/g)) {
+      if (values?.test(literal.slice(1, -1))) continue;
+      yield `request.${field} is never ${literal}: write a value such as "${example}"`;
+    }
+  }
+}

@@ -1,0 +1,63 @@
+import {
+  type LabelRequirement,
+  listRequirements,
+  matchesLabels,
+  NAME_LABEL,
+} from "../k8s/label-selector.ts";
+import { isEqualData } from "../k8s/object.ts";
+import { POD_CREATION } from "../k8s/pod-template.ts";
+import { matchesRule } from "../k8s/rule.ts";
+import type { LoadedPlugin, LoadedWebhook } from "./loaded-plugin.ts";
+
+export function mutatesNewPods({ mutate }: LoadedPlugin): boolean {
+  return mutate?.rules.some((rule) => matchesRule(rule, POD_CREATION)) ?? false;
+}
+
+/** Returns whether the review of Pod templates needs the labels of namespaces, to know which mutators get the Pods. */
+export function readsNamespaces(webhooks: readonly LoadedWebhook[]): boolean {
+  const mutating = webhooks.filter(({ plugins }) => plugins.some(mutatesNewPods));
+  return webhooks
+    .filter(({ plugins }) => plugins.some(({ podTemplates }) => podTemplates !== "off"))
+    .some((validating) => mutating.some((other) => needsLabels(other, validating)));
+}
+
+export function needsLabels(mutating: LoadedWebhook, validating: LoadedWebhook): boolean {
+  return listOpenRequirements(mutating, validating).some(({ key }) => key !== NAME_LABEL);
+}
+
+/**
+ * Returns whether the API server will call a mutating webhook for the Pods of a workload that `validating` has received.
+ * The `objectSelector` is not considered, because earlier mutators can change the labels of a Pod.
+ *
+ * @param labels - of the namespace; undefined if they are not known
+ */
+export function getsPods(
+  mutating: LoadedWebhook,
+  validating: LoadedWebhook,
+  namespace: string,
+  labels: Readonly<Record<string, string>> | undefined,
+): "yes" | "no" | "maybe" {
+  const open = listOpenRequirements(mutating, validating);
+  const known = labels === undefined ? open.filter(({ key }) => key === NAME_LABEL) : open;
+  if (!matchesLabels(known, { ...labels, [NAME_LABEL]: namespace })) return "no";
+  const { matchConditions = [], disableDefaultExclusions: included = [] } = mutating.registration;
+  const { matchConditions: met = [], disableDefaultExclusions = [] } = validating.registration;
+  const excluded = disableDefaultExclusions.filter((name) => !included.includes(name));
+  if (excluded.includes("kube-system") && namespace === "kube-system") return "no";
+  const isCertain =
+    known.length === open.length &&
+    !excluded.includes("own-namespace") &&
+    matchConditions.every((condition) => met.some((other) => isEqualData(condition, other)));
+  return isCertain ? "yes" : "maybe";
+}
+
+/** Returns the requirements for a namespace that the API server has not already checked for `validating`. */
+function listOpenRequirements(
+  mutating: LoadedWebhook,
+  validating: LoadedWebhook,
+): LabelRequirement[] {
+  const met = listRequirements(validating.registration.namespaceSelector);
+  return listRequirements(mutating.registration.namespaceSelector).filter(
+    (requirement) => !met.some((other) => isEqualData(requirement, other)),
+  );
+}
