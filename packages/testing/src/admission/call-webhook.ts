@@ -8,6 +8,7 @@ import {
   type PluginError,
   type Reviewer,
   toAdmissionResponse,
+  toSelectedVersion,
 } from "@gatewright/core/internal";
 import type { JsonPatchOperation } from "./json.ts";
 
@@ -34,8 +35,10 @@ export async function callWebhook(
   { endpoint, review }: Reviewer,
   about: AdmissionRequest,
 ): Promise<WebhookCall> {
+  const selected =
+    endpoint.matchPolicy === "Exact" ? about : toSelectedVersion(endpoint.rules, about);
   // The API server creates a new uid for each call: `uuid.NewUUID()` in apiserver/pkg/admission/plugin/webhook/request.
-  const sent = { ...about, uid: randomUUID() };
+  const sent = { ...selected, uid: randomUUID() };
   const envelope = { apiVersion: "admission.k8s.io/v1", kind: "AdmissionReview", request: sent };
   const { apiVersion, request, ...decoded } = decodeReview(Buffer.from(JSON.stringify(envelope)));
   const timeoutMs = endpoint.timeoutSeconds * 1_000;

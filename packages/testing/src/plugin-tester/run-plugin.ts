@@ -13,6 +13,7 @@ import { findProblem, type Problem } from "./assertions.ts";
 import type { ListedCase } from "./cases.ts";
 import { checkUpdates } from "./controller-updates.ts";
 import { listActive, type SetupResources, trackSetup, waitForLateWork } from "./open-handles.ts";
+import { checkSharedValue } from "./shared-values.ts";
 import { collectErrors } from "./uncaught-errors.ts";
 
 export type AnyFactory = (config?: unknown) => Plugin;
@@ -46,6 +47,7 @@ export async function runPlugin(
   // A handler can make the same mistake for each container, and runs several times.
   const uncaught = new Set<string>();
   let reviews = 0;
+  let shared: Problem | undefined;
   let onUncaught = (error: unknown): void => void uncaught.add(describeUncaught(error));
   const observer: NonNullable<PipelineOptions["observer"]> = {
     aroundHandler: ({ context }, next) =>
@@ -57,6 +59,9 @@ export async function runPlugin(
           return found === undefined ? read() : Promise.resolve(toFrozenData(found.result));
         }),
       ),
+    sharedValueAdded(path, value) {
+      shared ??= checkSharedValue(request, path, value);
+    },
     handlerEnded: () => void reviews++,
     callAfterEnd: (_plugin, method, _request, hasTimedOut) =>
       void uncaught.add(
@@ -103,6 +108,7 @@ export async function runPlugin(
   } finally {
     await pipeline.close();
   }
+  if (shared !== undefined) others.push(shared);
   const open = (await resources.listOpen()).join(", ");
   if (open !== "") {
     const message = `still open after close(): ${open}; close everything that setup() opened`;
