@@ -42,6 +42,19 @@ describe("forbiddenExclusions(endpoints, ownNamespace)", () => {
     expect(messages({ mustReceive: { resources: ["namespaces"] } })).to.deep.equal([]);
   });
 
+  it("returns namespaces and resources that a webhook names, but never receives", () => {
+    const namespaceSelector = { matchLabels: { "kubernetes.io/metadata.name": "kube-system" } };
+    expect(messages({ namespaceSelector })).to.match(/no requests from namespace kube-system/);
+    expect(messages({ namespaceSelector, disableDefaultExclusions: ["kube-system"] })).to.be.empty;
+    expect(messages({ namespaceSelector, mustReceive: { namespaces: ["etcd"] } })).to.match(
+      /namespace etcd, but namespaceSelector/,
+    );
+    expect(messages({ rules: [rule("", "nodes")] })).to.match(
+      /disableDefaultExclusions: \[nodes\]/,
+    );
+    expect(messages({ rules: [rule("", "nodes"), pods] })).to.be.empty;
+  });
+
   it("returns protected namespaces that are excluded by default", () => {
     const protects = { mustReceive: { namespaces: ["kube-system", "shop"] } };
     expect(messages(protects)).to.deep.equal([

@@ -2,6 +2,7 @@ import {
   ConfigurationError,
   type LabelSelector,
   type Logger,
+  matchesLabelSelector,
   type WebhookEndpoint,
 } from "@gatewright/core";
 import type {
@@ -108,6 +109,7 @@ const mayUnregister = (name: string) =>
 const IS_OWN_ACCOUNT =
   'request.userInfo.username.startsWith("system:serviceaccount:" + request.namespace + ":")';
 
+const NAME_LABEL = "kubernetes.io/metadata.name";
 const SYSTEM = ["kube-system", "kube-node-lease"];
 const NAMESPACES: ReachedResource = { group: "", resource: "namespaces", scope: "Cluster" };
 
@@ -127,7 +129,7 @@ export function excludingSelector(
   if (values.length === 0 || rules.some((rule) => matchesResource(rule, NAMESPACES)))
     return given ?? {};
   // The API server sets this label on each Namespace (pkg/apis/core/v1/defaults.go).
-  const others = { key: "kubernetes.io/metadata.name", operator: "NotIn", values } as const;
+  const others = { key: NAME_LABEL, operator: "NotIn", values } as const;
   return { ...given, matchExpressions: [...(given?.matchExpressions ?? []), others] };
 }
 
@@ -331,6 +333,7 @@ export function forbiddenExclusions(
     for (const conflict of [
       ...findNamespaceConflicts(endpoint, ownNamespace),
       ...findRequestConflicts(endpoint),
+      ...findEmptySelections(endpoint, ownNamespace),
     ]) {
       const message = `${plugins.join(", ")} ${conflict}, or set allowExclusions: true to accept that users can bypass the plugin there`;
       found.set(name + conflict, {
@@ -355,6 +358,48 @@ function findNamespaceConflicts(endpoint: WebhookEndpoint, ownNamespace: string)
     if (excluded === undefined || include.includes(excluded)) return [];
     return `must protect objects in namespace ${namespace}, but the registration excludes this namespace by default: set disableDefaultExclusions: [${excluded}]`;
   });
+}
+
+/** Finds namespaces and resources that a webhook selects by name, but never receives. */
+function findEmptySelections(endpoint: WebhookEndpoint, ownNamespace: string): string[] {
+  const {
+    rules,
+    namespaceSelector,
+    mustReceive,
+    disableDefaultExclusions: include = [],
+  } = endpoint;
+  const { matchLabels = {}, matchExpressions = [] } = namespaceSelector ?? {};
+  const byName = matchExpressions.filter(({ key }) => key === NAME_LABEL);
+  const onlyName = matchLabels[NAME_LABEL];
+  if (onlyName !== undefined) byName.push({ key: NAME_LABEL, operator: "In", values: [onlyName] });
+  const isSelected = (name: string) =>
+    matchesLabelSelector({ matchExpressions: byName }, { [NAME_LABEL]: name });
+  const conflicts = (mustReceive?.namespaces ?? [])
+    .filter((name) => !isSelected(name))
+    .map(
+      (name) =>
+        `must protect objects in namespace ${name}, but namespaceSelector excludes this namespace: change the selector`,
+    );
+  const named = byName.flatMap(({ operator, values = [] }) => (operator === "In" ? values : []));
+  for (const name of new Set(named.filter(isSelected))) {
+    const exclusion =
+      name === ownNamespace ? "own-namespace" : SYSTEM.includes(name) && "kube-system";
+    if (!exclusion || include.includes(exclusion)) continue;
+    conflicts.push(
+      `would get no requests from namespace ${name}, which namespaceSelector names, but the registration excludes by default: set disableDefaultExclusions: [${exclusion}]`,
+    );
+  }
+  const getsNothing = rules.every((rule) =>
+    rule.resources.every(
+      (name) => excludedByName([{ ...rule, resources: [name] }], include).length > 0,
+    ),
+  );
+  if (rules.length > 0 && getsNothing && !mustReceive?.resources?.includes("leases")) {
+    conflicts.push(
+      `would get no requests, because the registration excludes these resources by default: set disableDefaultExclusions: [${excludedByName(rules, include).join(", ")}]`,
+    );
+  }
+  return conflicts;
 }
 
 function findRequestConflicts(endpoint: WebhookEndpoint): string[] {

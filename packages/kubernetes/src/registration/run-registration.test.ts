@@ -169,7 +169,12 @@ describe("startRegistration(options, context)", () => {
   });
 
   it("logs a warning if rules name excluded resources", async () => {
-    const nodes = { apiGroups: [""], apiVersions: ["v1"], resources: ["nodes"], operations: ["*"] };
+    const nodes = {
+      apiGroups: [""],
+      apiVersions: ["v1"],
+      resources: ["nodes", "pods"],
+      operations: ["*"],
+    };
     const server = await servers.start(installation(), {
       endpoints: [endpoint("a.example.com", "validate", { rules: [nodes as never] })],
     });
