@@ -32,6 +32,21 @@ describe("gatewright manifests", () => {
     expect(err.trimEnd().split("\n")).to.have.members(files).and.include("base/kustomization.yaml");
   });
 
+  it("names the plugins that the self-test of a rollout does not reach", async () => {
+    const plugin = "@gatewright/plugin-run-as-nonroot";
+    const webhook = { namespaceSelector: { matchLabels: { team: "a" } }, plugins: [{ plugin }] };
+    const config = {
+      tls: { secret: {} },
+      cluster: {},
+      registration: {},
+      webhooks: { "pods.example.com": webhook },
+    };
+    await writeFile(join(cwd, "gatewright.yaml"), JSON.stringify(config));
+    const { code, err } = await run("--image", "example.com/a:1");
+    expect(err).to.match(/warning: a rollout continues .*"run-as-nonroot".*namespaceSelector/);
+    expect(code).to.equal(0);
+  });
+
   it("rejects an invalid --image, and kustomize without --output-dir", async () => {
     for (const image of ["bad image", "Upper:1", "a:b:c", "https://a/b", ""]) {
       const { code, err } = await run("-c", LEAST, "--image", image);

@@ -99,8 +99,23 @@ export async function planInstallation(
     installation,
     policies,
     heading: `${heading}\n${getHeading(basename(config), installation)}`,
-    warnings: format([...warnings, ...checkPluginConfigs(inspected), ...ofPolicies]),
+    warnings: format([
+      ...warnings,
+      ...(installation.registers ? warnOfUntested(description) : []),
+      ...checkPluginConfigs(inspected),
+      ...ofPolicies,
+    ]),
   };
+}
+
+/** Names the plugins whose errors do not stop a rollout. */
+function warnOfUntested({ untested }: ServerDescription): ConfigurationIssue[] {
+  return untested.map(({ plugin, reason }) =>
+    createIssue(
+      "/registration",
+      `a rollout continues if a new version of plugin "${plugin}" fails, because the self-test of a new replica cannot find this: ${reason}. Try the plugin with gatewright review before a rollout`,
+    ),
+  );
 }
 
 /**

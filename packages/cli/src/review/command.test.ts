@@ -233,7 +233,7 @@ spec: { selector: { matchLabels: { a: b } }, template: ${template} }
   it("calls a webhook only for the requests that the API server sends", async () => {
     const selecting = (selector: string) =>
       `{ ${selector}, plugins: [{ plugin: "@gatewright/plugin-run-as-nonroot" }] }`;
-    const labelled = selecting("namespaceSelector: { matchLabels: { checked: yes! } }");
+    const labelled = selecting("namespaceSelector: { matchLabels: { checked: always } }");
     const inShop = pod("api", ROOT, ", namespace: shop");
     const [unknown] = await reviewJson(labelled, ["-"], inShop);
     expect(unknown?.result).to.equal("unknown");
@@ -242,7 +242,7 @@ spec: { selector: { matchLabels: { a: b } }, template: ${template} }
     );
     const results = async (webhooks: string, text: string, ...args: string[]) =>
       (await reviewJson(webhooks, ["-", ...args], text)).map(({ result }) => result);
-    const checked = ", labels: { checked: yes! }";
+    const checked = ", labels: { checked: always }";
     const withNamespace = `${inShop}---${namespace("shop")}`;
     expect(await results(labelled, `${inShop}---${namespace("shop", checked)}`)).to.deep.equal([
       "denied",

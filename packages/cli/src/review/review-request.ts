@@ -9,11 +9,10 @@ import type {
 import {
   type AdmissionObject,
   callMutatingWebhooks,
-  includesValue,
-  matchesResource,
   parseResourceKey,
   type PatchOperation,
   type Reviewer,
+  toSelectedVersion,
   toValidatingRequest,
 } from "@gatewright/core/internal";
 import { matchesRequest } from "@gatewright/doctor";
@@ -149,25 +148,10 @@ function convertVersion(
   request: AdmissionRequest,
   objects: ClusterObjects,
 ): { request: AdmissionRequest; uncertainty?: string } {
-  const { group, version, resource } = request.resource;
-  const own = rules.filter(
-    ({ apiGroups, operations, resources }) =>
-      includesValue(apiGroups, group) &&
-      includesValue(operations, request.operation) &&
-      matchesResource(resources, resource, request.subResource ?? ""),
-  );
-  const selected = own.flatMap(({ apiVersions }) => apiVersions);
-  const [next] = selected;
-  if (next === undefined || includesValue(selected, version)) return { request };
-  const apiVersion = [group, next].filter(Boolean).join("/");
-  const convert = (object: AdmissionObject | null) => object && { ...object, apiVersion };
-  const converted = {
-    ...request,
-    resource: { ...request.resource, version: next },
-    kind: { ...request.kind, version: next },
-    object: convert(request.object),
-    oldObject: convert(request.oldObject),
-  };
+  const converted = toSelectedVersion(rules, request);
+  if (converted === request) return { request };
+  const { group, version, resource } = converted.resource;
+  const apiVersion = [group, version].filter(Boolean).join("/");
   const definition = objects.get("CustomResourceDefinition", "", `${resource}.${group}`)?.object;
   const hasConverter = getPath(definition, "spec", "conversion", "strategy") === "Webhook";
   if (definition !== undefined && !hasConverter) return { request: converted };

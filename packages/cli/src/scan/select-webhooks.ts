@@ -56,8 +56,9 @@ export function getEnforcement(
   registered: string,
   plugin: string,
 ): Enforcement {
-  for (const name of [registered, registered.replace(/^[^.]+\./, "")]) {
-    const webhook = webhooks[name];
+  // A plugin whose hooks select different versions also has names such as `my-plugin-2.my-plugin.a.example.com`.
+  for (const added of [0, 1, 2]) {
+    const webhook = webhooks[registered.split(".").slice(added).join(".")];
     const entry = webhook?.plugins.map(getEntry).find((one) => one.plugin.name === plugin);
     if (entry !== undefined) return entry.enforcement ?? webhook?.enforcement ?? "enforce";
   }
