@@ -69,3 +69,34 @@ export const CONFIG = {
 } as const satisfies ConfigSchema;
 
 export type ClusterConfig = ConfigOf<typeof CONFIG>["clusters"][number];
+
+/** Returns whether a Pod belongs to an etcd cluster. Pods that a StatefulSet added later belong to it, too. */
+export function hasMember({ members }: ClusterConfig, pod: string): boolean {
+  const getSet = (name: string) => name.replace(/-\d+$/, "-");
+  return Object.keys(members).some((name) => getSet(name) === getSet(pod));
+}
+
+/** @throws Error if a namespace, a member or a group can never match */
+export function checkConfig({ clusters, breakGlass }: ConfigOf<typeof CONFIG>): void {
+  for (const [index, { namespace, members }] of clusters.entries()) {
+    if (!/^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/.test(namespace)) {
+      throw new Error(
+        `/clusters/${index}/namespace: must be the name of a namespace, without wildcards`,
+      );
+    }
+    for (const pod of Object.keys(members)) {
+      const at = `/clusters/${index}/members`;
+      if (!/^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/.test(pod)) {
+        throw new Error(`${at}: "${pod}" must be the name of a Pod, without wildcards`);
+      }
+      const earlier = clusters
+        .slice(0, index)
+        .find((other) => other.namespace === namespace && hasMember(other, pod));
+      if (earlier !== undefined) {
+        throw new Error(`${at}: the Pod ${pod} already belongs to the cluster "${earlier.name}"`);
+      }
+    }
+  }
+  const index = breakGlass.findIndex((group) => group.startsWith("system:serviceaccount:"));
+  if (index !== -1) throw new Error(`/breakGlass/${index}: must be a group, but is a user`);
+}

@@ -108,6 +108,16 @@ PluginTester.run("etcd-leader-guard without an answer of etcd", guard, {
     },
   ],
   rejectsConfig: [
+    { config: { clusters: [{ ...cluster, namespace: "etcd-*" }] }, message: /without wildcards/ },
+    {
+      config: { clusters: [{ ...cluster, members: { "etcd-*": "http://a:1" } }] },
+      message: /name of a Pod/,
+    },
+    { config: { clusters: [cluster, cluster] }, message: /already belongs/ },
+    {
+      config: { clusters: [cluster], breakGlass: ["system:serviceaccount:a:b"] },
+      message: /is a user/,
+    },
     {
       name: "a URL without a port",
       config: { clusters: [{ ...cluster, members: { "etcd-0": "http://etcd-0.etcd" } }] },

@@ -1,5 +1,5 @@
 import { definePlugin } from "@gatewright/core";
-import { type ClusterConfig, CONFIG } from "./config.ts";
+import { checkConfig, CONFIG, hasMember } from "./config.ts";
 import { importEtcd3, withMembers } from "./etcd.ts";
 import { reviewDeletion, toPod } from "./review-deletion.ts";
 
@@ -19,6 +19,7 @@ const MAX_REVIEWS = 10;
 export default definePlugin({
   name: "etcd-leader-guard",
   config: CONFIG,
+  checkConfig,
   reads: ({ clusters }) => ({
     "v1/pods": {
       namespaces: [...new Set(clusters.map(({ namespace }) => namespace))],
@@ -40,7 +41,9 @@ export default definePlugin({
       const { operation, namespace = "", userInfo, object, oldObject } = request;
       // An item of a deletecollection has its name only in the object.
       const name = request.name || (oldObject?.metadata.name ?? "");
-      const guarded = config.clusters.find((one) => one.namespace === namespace && has(one, name));
+      const guarded = config.clusters.find(
+        (one) => one.namespace === namespace && hasMember(one, name),
+      );
       if (guarded === undefined || CONTROLLERS.includes(userInfo.username ?? "")) return;
       // The kubelet's last DELETE must be allowed, or the Pod stays Terminating.
       if (oldObject?.metadata.deletionTimestamp) return;
@@ -88,9 +91,3 @@ export default definePlugin({
     },
   },
 });
-
-/** Returns whether a Pod belongs to an etcd cluster. Pods that a StatefulSet added later belong to it, too. */
-function has({ members }: ClusterConfig, pod: string): boolean {
-  const getSet = (name: string) => name.replace(/-\d+$/, "-");
-  return Object.keys(members).some((name) => getSet(name) === getSet(pod));
-}

@@ -1,4 +1,5 @@
 import {
+  checkLabelSelector,
   checkQuantities,
   type ConfigOf,
   type ConfigSchema,
@@ -108,13 +109,21 @@ export const CONFIG = {
 export type Config = ConfigOf<typeof CONFIG>;
 
 /**
- * Checks the label selectors and quantities. The API server checks the rest of the LimitRanges.
+ * Checks the quantities, and that each setting can match. The API server checks the rest of the LimitRanges.
  *
  * @throws Error with the first mistake
  */
-export function checkConfig({ rules }: Config): void {
+export function checkConfig(config: Config): void {
+  const { rules, excludedNamespaces, administrators } = config;
+  checkNames(excludedNamespaces, "/excludedNamespaces");
+  for (const [index, name] of administrators.entries()) {
+    if (/^(system:(masters|authenticated|nodes)|kubeadm:cluster-admins)$/.test(name)) {
+      throw new Error(`/administrators/${index}: is a group: write group:${name}`);
+    }
+  }
   for (const [index, { match, quota, limitRange }] of rules.entries()) {
-    parseLabelSelector(match.labelSelector ?? "");
+    checkLabelSelector(match.labelSelector ?? "");
+    checkReachable(config, index);
     for (const [limit, value] of Object.entries(quota)) {
       const pointer = `/rules/${index}/quota/${limit.replaceAll("/", "~1")}`;
       // The plugin's own LimitRange would count, too.
@@ -126,9 +135,49 @@ export function checkConfig({ rules }: Config): void {
       checkQuantities({ [limit]: value }, `/rules/${index}/quota`);
     }
     for (const [at, limits] of (limitRange?.limits ?? []).entries()) {
+      if (!/^(Container|Pod|PersistentVolumeClaim)$|\//.test(limits.type)) {
+        throw new Error(
+          `/rules/${index}/limitRange/limits/${at}/type: must be Container, Pod or PersistentVolumeClaim`,
+        );
+      }
       for (const list of ["max", "min", "default", "defaultRequest"] as const) {
         checkQuantities(limits[list] ?? {}, `/rules/${index}/limitRange/limits/${at}/${list}`);
       }
+    }
+  }
+}
+
+function checkNames(patterns: readonly string[], pointer: string): void {
+  const index = patterns.findIndex((name) => /^-|-$|^.{64}/.test(name));
+  if (index !== -1) throw new Error(`${pointer}/${index}: no namespace can have such a name`);
+}
+
+/** Throws an error if exclusions or earlier rules take all namespaces of a rule, or of one of its names. */
+function checkReachable({ rules, excludedNamespaces }: Config, index: number): void {
+  const { names, labelSelector } = rules[index]?.match ?? {};
+  checkNames(names ?? [], `/rules/${index}/match/names`);
+  const split = (selector = "") =>
+    selector
+      .replaceAll(" ", "")
+      .split(/,(?![^(]*\))/)
+      .filter(Boolean);
+  const required = split(labelSelector);
+  for (const name of names ?? ["*"]) {
+    // A pattern that matches the text of another pattern also matches all of its names.
+    const covers = (pattern: string) => matchesGlob(pattern, name);
+    const at = `/rules/${index}/match: never applies to ${names === undefined ? "a namespace" : name}`;
+    if ([...SYSTEM_NAMESPACES, ...excludedNamespaces].some(covers)) {
+      throw new Error(`${at}, because system namespaces and excludedNamespaces get no quota`);
+    }
+    const earlier = rules
+      .slice(0, index)
+      .findIndex(
+        ({ match }) =>
+          (match.names ?? ["*"]).some(covers) &&
+          split(match.labelSelector).every((requirement) => required.includes(requirement)),
+      );
+    if (earlier !== -1) {
+      throw new Error(`${at}, because /rules/${earlier} matches first: move this rule before it`);
     }
   }
 }

@@ -115,6 +115,20 @@ PluginTester.run("namespace-quota", plugin, {
     },
   ],
   rejectsConfig: [
+    { config: { rules: [{}, { match: { labelSelector: "plan=big" } }] }, message: /matches first/ },
+    {
+      config: { rules: [{ match: { names: ["a*"] } }, { match: { names: ["ab-*"] } }] },
+      message: /matches first/,
+    },
+    { config: { rules: [{ match: { names: ["kube-system"] } }] }, message: /get no quota/ },
+    { config: { rules: [{ match: { names: ["team-"] } }] }, message: /no namespace/ },
+    { config: { rules: [{ match: { labelSelector: "a=b,a=c" } }] }, message: /contradict/ },
+    { config: { rules: [{ quota: { "count/deployment.apps": 1 } }] }, message: /cannot count/ },
+    {
+      config: { rules: [{ limitRange: { limits: [{ type: "container" }] } }] },
+      message: /must be Container/,
+    },
+    { config: { rules: [{}], administrators: ["system:masters"] }, message: /is a group/ },
     { config: {}, message: /"rules" is missing/, pointer: "" },
     {
       config: { rules: [{ quota: { pod: 1 } }] },

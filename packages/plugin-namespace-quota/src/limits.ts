@@ -13,7 +13,11 @@ const COUNTED: readonly (readonly [limit: RegExp, resource: string])[] = [
   [/^(configmaps|pods|replicationcontrollers|resourcequotas|secrets|services)$/, "$1"],
   [/^count\/(configmaps|endpoints|limitranges|persistentvolumeclaims|pods|podtemplates)$/, "$1"],
   [/^count\/(replicationcontrollers|resourcequotas|secrets|serviceaccounts|services)$/, "$1"],
-  [/^count\/([a-z0-9-]+\.[a-z0-9.-]+)$/, "$1"],
+  [/^count\/((controllerrevisions|daemonsets|deployments|replicasets|statefulsets)\.apps)$/, "$1"],
+  [/^count\/((cronjobs|jobs)\.batch|horizontalpodautoscalers\.autoscaling)$/, "$1"],
+  [/^count\/(poddisruptionbudgets\.policy|[a-z0-9-]+s\.[a-z0-9.-]+\.k8s\.io)$/, "$1"],
+  // The group of a custom resource has a dot, and no version.
+  [/^count\/([a-z0-9-]+\.(?!v\d\w*\.)(?!.*\.k8s\.io$)[a-z0-9-]+\.[a-z0-9.-]+)$/, "$1"],
   [/^services\.(nodeports|loadbalancers)$/, "services"],
   [/^((requests|limits)\.)?(cpu|memory|ephemeral-storage)$/, "pods"],
   [/^(requests\.)?hugepages-\w+$|^requests\.[a-z0-9.-]+\/\S+$/, "pods"],
