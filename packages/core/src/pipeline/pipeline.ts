@@ -1,4 +1,5 @@
 import { GatewrightError } from "../errors.ts";
+import type { LabelSelector } from "../k8s/label-selector.ts";
 import type { LeaderElectionOptions } from "../reconcile/leader-election.ts";
 import type { LoadedPlugin, LoadedWebhook } from "../webhook/loaded-plugin.ts";
 import { type Logger, silentLogger } from "../logger.ts";
@@ -49,6 +50,8 @@ export interface Pipeline {
 /** Options of `createPipeline`, such as the webhooks with their plugins and the connection to the cluster. */
 export interface PipelineOptions {
   webhooks: Readonly<Record<string, WebhookOptions>>;
+  /** As in the options of `createServer`. */
+  otherNamespaceSelectors?: Readonly<Record<string, LabelSelector>> | undefined;
   /**
    * Connection to the cluster, or a function that creates a connection. Plugins with `reads`, `writes` or `reconcile`
    * need it. The function is called only if a plugin needs the cluster, and the created connection is closed after the
@@ -99,7 +102,7 @@ export async function createPipeline(options: PipelineOptions): Promise<Pipeline
   }
   const cluster = await openCluster(webhooks, options.cluster, log, registry);
   try {
-    await setUp(webhooks, registry);
+    await setUp(webhooks, registry, options);
   } catch (error) {
     await cluster.close();
     throw error;
@@ -151,13 +154,18 @@ function expectSupportedNode(): void {
   throw new GatewrightError("GW_NODE_TOO_OLD", message);
 }
 
-async function setUp(webhooks: readonly LoadedWebhook[], registry: Registry): Promise<void> {
+async function setUp(
+  webhooks: readonly LoadedWebhook[],
+  registry: Registry,
+  { otherNamespaceSelectors }: PipelineOptions,
+): Promise<void> {
   const plugins = webhooks.flatMap((webhook) => webhook.plugins);
-  const namespaceSelectors = Object.fromEntries(
+  const ownSelectors = Object.fromEntries(
     webhooks.flatMap(({ name, registration: { namespaceSelector } }) =>
       namespaceSelector === undefined ? [] : [[name, namespaceSelector]],
     ),
   );
+  const namespaceSelectors = { ...otherNamespaceSelectors, ...ownSelectors };
   for (const [index, plugin] of plugins.entries()) {
     const { name, config, log, definition, webhook } = plugin;
     const slow = setTimeout(() => log.warn("setup() has not ended after 10 s"), 10_000);

@@ -85,7 +85,7 @@ export interface SetupContext<Config = unknown> {
   readonly metrics: PluginMetrics;
   /** The name of the webhook that lists the plugin, such as `pods.example.com`. */
   readonly webhook: string;
-  /** The `namespaceSelector` of each webhook of the server that has one, by the webhook's name. */
+  /** The `namespaceSelector` of each webhook of the server that has one, by the webhook's name. Includes `otherNamespaceSelectors`. */
   readonly namespaceSelectors: Readonly<Record<string, LabelSelector>>;
 }
 

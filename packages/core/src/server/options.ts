@@ -1,3 +1,5 @@
+import type { Registry } from "prom-client";
+import type { LabelSelector } from "../k8s/label-selector.ts";
 import type { ClientCertificateOptions } from "../tls/client-auth.ts";
 import type { TlsOptions } from "../tls/open-certificate.ts";
 import type { Middleware } from "koa";
@@ -18,6 +20,8 @@ import type { WebhookOptions } from "../webhook/options.ts";
 export interface StartedPlugins {
   readonly endpoints: readonly WebhookEndpoint[];
   readonly log: Logger;
+  /** The registry of the metrics that the server shows at `/metrics`. */
+  readonly registry: Registry;
   /** Returns the server's connection to the cluster. Rejects if the server has no `cluster`. */
   connection(): Promise<ClusterConnection>;
   /** Reviews a request without HTTP, as a call of the API server to this URL path would. */
@@ -28,6 +32,12 @@ export interface StartedPlugins {
 export interface ServerOptions {
   /** Webhooks by name: `{ "pods.example.com": { plugins: [noHostNetwork()] } }`. */
   webhooks: Readonly<Record<string, WebhookOptions>>;
+  /**
+   * The `namespaceSelector` of webhooks and admission policies outside of this server, by their names. Plugins get them
+   * in `namespaceSelectors`, so that namespace-tenancy also protects their labels.
+   * @default none. A configuration file sets those of its policies with `runs: api-server`
+   */
+  otherNamespaceSelectors?: Readonly<Record<string, LabelSelector>>;
   /**
    * Port to listen on. 0 selects a free port.
    * @default 8443

@@ -42,6 +42,7 @@ export async function startWebhooks(
   const cluster = shareConnection(options.cluster);
   const pipeline = await createPipeline({
     webhooks,
+    otherNamespaceSelectors: options.otherNamespaceSelectors,
     leaderElection,
     started,
     log: limitSelfTestLog(log),
@@ -59,6 +60,7 @@ export async function startWebhooks(
   }
   const running: StartedPlugins = {
     log,
+    registry: metrics.registry,
     connection: cluster.connection,
     endpoints: [...pipeline.reviewers.values()].map(({ endpoint }) => endpoint),
     async review(path, request) {

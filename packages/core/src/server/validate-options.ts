@@ -2,6 +2,7 @@ import { ConfigurationError, createIssue } from "../errors.ts";
 import { isRecord } from "../k8s/object.ts";
 import { callback, closed, name, text, validateSchema } from "../plugin/validate-schema.ts";
 import { parseChain } from "../tls/certificate.ts";
+import { labelSelector } from "../webhook/options.ts";
 import type { ServerOptions } from "./options.ts";
 
 const port = {
@@ -91,6 +92,7 @@ const optionsSchema = {
     registration: { ...callback, errorMessage: "must be the result of registerWebhooks()" },
     aroundHandler: callback,
     onStart: callback,
+    otherNamespaceSelectors: { type: "object", additionalProperties: labelSelector },
     middleware: { type: "array", items: callback },
   } satisfies Record<keyof ServerOptions, object>,
 };

@@ -187,7 +187,7 @@ export const pluginSettings = {
   },
 } as const;
 
-const labelSelector = {
+export const labelSelector = {
   ...closed,
   properties: {
     matchLabels: { type: "object", additionalProperties: { type: "string" } },
