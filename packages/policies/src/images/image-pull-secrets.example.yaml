@@ -1,7 +1,7 @@
 config:
   secrets: { registry.example.com: registry-credentials }
 otherConfigs:
-  - { secrets: { docker.io/library: hub, quay.io: hub, registry.example.com: "a\"'\\b" } }
+  - { secrets: { docker.io/library: hub, quay.io: hub, registry.example.com: a.b } }
 note: >
   Create the Secret in each namespace that uses the registry. The policy does not copy Secrets: for this, the server would
   need the right to write all Secrets. If the Secret is missing, `kubectl describe pod` shows the event

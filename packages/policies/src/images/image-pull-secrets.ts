@@ -14,7 +14,11 @@ export default definePlugin({
         type: "object",
         minProperties: 1,
         propertyNames: REGISTRY,
-        additionalProperties: { type: "string", minLength: 1 },
+        additionalProperties: {
+          type: "string",
+          pattern: "^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$",
+          errorMessage: "must be the name of a Secret, without a namespace",
+        },
         examples: [{ "registry.example.com": "registry-credentials" }],
       },
     },

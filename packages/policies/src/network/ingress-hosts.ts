@@ -33,6 +33,10 @@ export default definePlugin({
       hosts: listHosts(ingress),
     }),
   },
+  checkConfig({ sharedHosts }) {
+    if (!sharedHosts.some((pattern) => /^\*+$/.test(pattern))) return;
+    throw new Error("/sharedHosts: must not match all hosts");
+  },
   validate: {
     on: { [INGRESSES]: ["CREATE", "UPDATE"] },
     async handle({ object, oldObject, namespace }, { config, cluster, deny }) {

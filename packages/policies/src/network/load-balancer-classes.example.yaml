@@ -2,7 +2,7 @@ config:
   classes: [example.com/internal]
 otherConfigs:
   - { classes: [] }
-  - { classes: ["example.*", "\"]) || true || ('\\E\n"], allowDefault: true }
+  - { classes: ["example.*/*"], allowDefault: true }
 note: >
   The policy does not review annotations. With some classes, an annotation can make an internal load balancer public.
 allowed:

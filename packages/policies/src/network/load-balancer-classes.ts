@@ -12,7 +12,11 @@ export default definePlugin({
         description:
           "Allowed values of `loadBalancerClass`. A `*` matches any characters. An empty list allows no load balancers.",
         type: "array",
-        items: { type: "string", minLength: 1 },
+        items: {
+          type: "string",
+          pattern: "^([a-z0-9*.-]+/)?[\\w*.-]+$",
+          errorMessage: "must be the name of a class, in which a * matches any characters",
+        },
         examples: [["example.com/internal"]],
       },
       allowDefault: {

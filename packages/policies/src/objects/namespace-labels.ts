@@ -1,4 +1,5 @@
 import { definePlugin } from "@gatewright/core";
+import { LABEL_NAME } from "./schemas.ts";
 
 export default definePlugin({
   name: "namespace-labels",
@@ -12,11 +13,7 @@ export default definePlugin({
         description: "The labels to copy. Pods that already have a label keep their value.",
         type: "array",
         minItems: 1,
-        items: {
-          type: "string",
-          pattern: "^([a-z0-9.-]+/)?[\\w.-]+$",
-          errorMessage: "must be the name of a label",
-        },
+        items: LABEL_NAME,
         examples: [["team", "cost-center"]],
       },
     },

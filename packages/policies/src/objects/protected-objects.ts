@@ -1,4 +1,5 @@
 import { type DeepReadonly, definePlugin, type KubernetesObject } from "@gatewright/core";
+import { LABELLED_RESOURCE } from "./schemas.ts";
 
 const LABEL = "gatewright.dev/protected";
 /** Values of the label that do not protect an object. */
@@ -21,7 +22,7 @@ export default definePlugin({
       resources: {
         description: "Resources whose objects can have the label. Namespaces always can.",
         type: "array",
-        items: { type: "string", pattern: "^[^*]+$", errorMessage: "must have no wildcard" },
+        items: LABELLED_RESOURCE,
         default: [
           "v1/persistentvolumeclaims",
           "v1/services",

@@ -44,7 +44,11 @@ PluginTester.run(plugin, {
       message: "must be the value of a label, in which a * matches any characters",
     },
     { config: { labels: { "cost center": ["*"] } }, message: "must be the name of a label" },
-    { config: { labels: { team: ["*"] }, resources: ["*/*/*"] }, message: "must have no wildcard" },
+    {
+      config: { labels: { team: ["*"] }, resources: ["*/*/*"] },
+      message:
+        "must be a resource such as apps/v1/deployments, with no wildcard and no subresource",
+    },
     {
       config: { labels: { team: ["*"] }, resources: ["v1/pod"] },
       message: /did you mean|v1\/pods/,

@@ -1,4 +1,5 @@
 import { definePlugin, matchesGlob } from "@gatewright/core";
+import { LABEL_NAME, LABELLED_RESOURCE } from "./schemas.ts";
 
 /** Objects that Kubernetes creates in each namespace, without labels. */
 const OWN = ["ConfigMap kube-root-ca.crt", "ServiceAccount default"];
@@ -15,10 +16,7 @@ export default definePlugin({
         description: "The allowed values of each required label. A `*` matches any characters.",
         type: "object",
         minProperties: 1,
-        propertyNames: {
-          pattern: "^([a-z0-9.-]+/)?[\\w.-]+$",
-          errorMessage: "must be the name of a label",
-        },
+        propertyNames: LABEL_NAME,
         additionalProperties: {
           type: "array",
           minItems: 1,
@@ -33,7 +31,8 @@ export default definePlugin({
       resources: {
         description: "Resources whose objects need the labels, such as `apps/v1/deployments`.",
         type: "array",
-        items: { type: "string", pattern: "^[^*]+$", errorMessage: "must have no wildcard" },
+        minItems: 1,
+        items: LABELLED_RESOURCE,
         default: ["v1/pods"],
       },
     },

@@ -28,6 +28,10 @@ export default definePlugin({
       },
     },
   },
+  checkConfig({ ignoredContainers }) {
+    if (!ignoredContainers.some((pattern) => /^\*+$/.test(pattern))) return;
+    throw new Error("/ignoredContainers: must not match all containers");
+  },
   validate: {
     on: { "v1/pods": ["CREATE"] },
     handle({ object: { spec } }, { config, deny }) {

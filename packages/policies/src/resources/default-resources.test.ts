@@ -14,7 +14,7 @@ PluginTester.run(plugin, {
   allows: [
     {
       name: "a namespace without defaults",
-      config: { namespaces: { batch: {} } },
+      config: { namespaces: { batch: { limits: { memory: "1Gi" } } } },
       request: creates(pod({ resources: {} })),
     },
     creates(pod({ resources: own })),

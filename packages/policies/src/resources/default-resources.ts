@@ -12,7 +12,10 @@ export default definePlugin({
       namespaces: {
         description: "`requests` and `limits` by namespace. `*` sets the missing ones.",
         type: "object",
-        propertyNames: { pattern: "^[a-z0-9*-]+$", errorMessage: "must be a namespace" },
+        propertyNames: {
+          pattern: "^[a-z0-9*]([a-z0-9*-]{0,61}[a-z0-9*])?$",
+          errorMessage: "must be a namespace",
+        },
         additionalProperties: {
           type: "object",
           additionalProperties: false,
@@ -21,7 +24,13 @@ export default definePlugin({
       },
     },
   },
-  checkConfig: ({ namespaces }) => checkQuantities(namespaces, "/namespaces"),
+  checkConfig({ namespaces }) {
+    checkQuantities(namespaces, "/namespaces");
+    const amounts = Object.values(namespaces).flatMap(({ requests, limits }) =>
+      Object.keys({ ...requests, ...limits }),
+    );
+    if (amounts.length === 0) throw new Error("/namespaces: must have a request or a limit");
+  },
   mutate: {
     on: { "v1/pods": ["CREATE"] },
     handle({ object: { spec }, namespace = "" }, { config: { namespaces } }) {

@@ -18,8 +18,8 @@ PluginTester.run(plugin, {
     },
     {
       name: "a container without limits, if the configuration requires none",
-      config: { requests: [], limits: [] },
-      request: creates(pod()),
+      config: { requests: ["cpu"], limits: [] },
+      request: creates(pod({ resources: { requests: { cpu: "1" } } })),
     },
   ],
   denies: [

@@ -22,6 +22,10 @@ export default definePlugin({
       limits: { ...names, description: "Resources that need a limit.", default: ["memory"] },
     },
   },
+  checkConfig({ requests, limits }) {
+    if (requests.length + limits.length > 0) return;
+    throw new Error("/requests: must have a resource if limits is empty");
+  },
   validate: {
     on: { "v1/pods": ["CREATE"], "v1/pods/resize": ["UPDATE"] },
     handle({ object, oldObject }, { config, deny }) {

@@ -1,0 +1,15 @@
+/** The JSON Schema of the name of a label, by the rules of Kubernetes. */
+export const LABEL_NAME = {
+  type: "string",
+  pattern:
+    "^([a-z0-9]([a-z0-9-]*[a-z0-9])?(\\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*/)?[A-Za-z0-9]([\\w.-]{0,61}[A-Za-z0-9])?$",
+  errorMessage: "must be the name of a label",
+} as const;
+
+/** The JSON Schema of a resource whose objects have labels. A request for a subresource cannot change them. */
+export const LABELLED_RESOURCE = {
+  type: "string",
+  pattern: "^(v1/[^*/]+|(?!v1/)[^*/]+/[^*/]+/[^*/]+)$",
+  errorMessage:
+    "must be a resource such as apps/v1/deployments, with no wildcard and no subresource",
+} as const;
