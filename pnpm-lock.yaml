@@ -253,6 +253,9 @@ importers:
       koa:
         specifier: ^3.3.0
         version: 3.3.0
+      prom-client:
+        specifier: ^15.1.3
+        version: 15.1.3
       yaml:
         specifier: ^2.9.1
         version: 2.9.1

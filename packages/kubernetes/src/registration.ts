@@ -8,7 +8,7 @@ export {
   setUnregistered,
 } from "./registration/deployment.ts";
 export { listEnforced } from "./registration/enforced-since.ts";
-export { forbiddenExclusions } from "./registration/exclusions.ts";
+export { excludedByName, forbiddenExclusions } from "./registration/exclusions.ts";
 export { findOwner, findRegistrationOwner } from "./registration/find-owner.ts";
 export { getServiceError, getTemplate } from "./registration/service.ts";
 export {

@@ -6,19 +6,26 @@ import {
   isCustomGroup,
   isExempt,
   isStored,
-  matchesResource,
   parseResourceKey,
   type ServerDescription,
 } from "@gatewright/core/internal";
-import { getReportsName, REPORT_APIS } from "@gatewright/kubernetes/registration";
+import { excludedByName, getReportsName, REPORT_APIS } from "@gatewright/kubernetes/registration";
 import { type FileEntry, joinEntries } from "../config-file/load-plugins.ts";
-import { creationRules } from "../scan/select-webhooks.ts";
+import { WORKLOADS } from "../scan/future-pods.ts";
+import { creationRules, selectsResource, selectWebhooks } from "../scan/select-webhooks.ts";
 
 type Endpoints = Pick<ServerDescription, "endpoints">;
 
 // The right to list Secrets would expose all of them. Events and Leases change all the time.
 const NEVER_LISTED = ["secrets", "events", "leases"];
-const WORKLOADS = ["deployments", "statefulsets", "daemonsets", "cronjobs"];
+
+/** Describes the webhooks with only the plugins that a scan runs. */
+export async function describeScanned(webhooks: ServerOptions["webhooks"]): Promise<Endpoints> {
+  const { selected } = await selectWebhooks(webhooks);
+  return Object.keys(selected).length === 0
+    ? { endpoints: [] }
+    : describeServer({ webhooks: selected });
+}
 
 /**
  * Returns the resources that the server reviews for its reports. A plugin's rule for all groups selects
@@ -26,17 +33,22 @@ const WORKLOADS = ["deployments", "statefulsets", "daemonsets", "cronjobs"];
  */
 function getListed(description: Endpoints): { group: string; resource: string }[] {
   const rules = creationRules(description);
-  const isReviewed = (group: string, resource: string) =>
-    rules.some(
-      (rule) =>
-        includesValue(rule.apiGroups, group) && matchesResource(rule.resources, resource, ""),
+  const isReviewed = (served: Parameters<typeof selectsResource>[1]) =>
+    description.endpoints.some((endpoint) =>
+      creationRules({ endpoints: [endpoint] }).some((rule) => {
+        const named = { ...rule, apiGroups: [served.group], resources: [served.resource] };
+        const excluded = excludedByName([named], endpoint.disableDefaultExclusions ?? []);
+        return selectsResource(rule, served) && excluded.length === 0;
+      }),
+    );
+  const reviewsPods = isReviewed({ group: "", resource: "pods", namespaced: true });
+  const isWorkload = ({ group, resource }: { group: string; resource: string }) =>
+    WORKLOADS.map(parseResourceKey).some(
+      (key) => key?.group === group && key.resource === resource,
     );
   const builtin = builtinResources
     .filter((one) => isStored(one) && !isExempt(one) && !NEVER_LISTED.includes(one.resource))
-    .filter(
-      ({ group, resource }) =>
-        isReviewed(group, resource) || (WORKLOADS.includes(resource) && isReviewed("", "pods")),
-    );
+    .filter((served) => isReviewed(served) || (reviewsPods && isWorkload(served)));
   const custom = rules.flatMap(({ apiGroups, resources }) =>
     apiGroups
       .filter((group) => isCustomGroup(group) && !REPORT_APIS.some((api) => api.group === group))
@@ -66,7 +78,7 @@ export async function getReportAccess(
   name: string,
   { options, entries }: { options: ServerOptions; entries: readonly FileEntry[] },
 ): Promise<Record<"own" | "cluster" | "leases", PolicyRule[]>> {
-  const description = await describeServer(options);
+  const description = await describeScanned(options.webhooks);
   // The server's ClusterRole has no rules for the plugins with `runs: api-server`.
   const webhooks = joinEntries(entries.filter(({ inApiServer }) => inApiServer));
   const reads =

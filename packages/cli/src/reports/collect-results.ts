@@ -83,6 +83,11 @@ export function createResultCollector(webhooks: Readonly<Record<string, WebhookO
         for (const one of outcome.warnedBy ?? []) add(one.plugin, "warn", redact(one.message));
       }
     },
+    /** Adds an error to the cluster's report. Otherwise, the objects of the resource would seem to have no problems. */
+    addUnlisted(resource: string): void {
+      const message = `The reports lack ${resource}, which cannot be listed. To see the cause, run gatewright review --cluster.`;
+      addResult("", { policy: "gatewright", result: "error", message });
+    },
     /** Sorts the results, so that other names of Pods do not change a report. */
     results: (): Map<string, ReportResult[]> =>
       new Map(

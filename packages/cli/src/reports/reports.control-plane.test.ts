@@ -260,6 +260,70 @@ describe("the option reports, with the rights from gatewright manifests", () => 
     );
   });
 
+  it("reports other resources while the conversion webhook of one is down, and says so", async () => {
+    const schema = { openAPIV3Schema: { type: "object" } };
+    const clientConfig = { url: "https://127.0.0.1:1" };
+    await kubectl("apply -f -", {
+      apiVersion: "apiextensions.k8s.io/v1",
+      kind: "CustomResourceDefinition",
+      metadata: { name: "widgets.example.com" },
+      spec: {
+        group: "example.com",
+        scope: "Namespaced",
+        names: { plural: "widgets", kind: "Widget" },
+        versions: ["v1", "v2"].map((name) => ({
+          name,
+          served: true,
+          storage: name === "v1",
+          schema,
+        })),
+        conversion: {
+          strategy: "Webhook",
+          webhook: { conversionReviewVersions: ["v1"], clientConfig },
+        },
+      },
+    });
+    const body = { apiVersion: "example.com/v1", kind: "Widget", metadata: { name: "a" } };
+    const path = "/apis/example.com/v1/namespaces/shop/widgets";
+    await waitUntil(async () => (await plane.request(path, { body })).status === 201, {
+      what: "a Widget",
+    });
+    await kubectl("create service nodeport open --tcp 80 -n shop");
+    await install(`${FILE}  widgets.example.com:
+    plugins:
+      - { plugin: "@gatewright/policies/required-labels", config: { labels: { a: ["*"] }, resources: [example.com/v2/widgets] } }
+      - { plugin: "@gatewright/policies/no-node-ports" }`);
+    await Promise.all(servers.map((server) => server.close()));
+    await startServer();
+    await waitUntil(
+      async () => JSON.stringify(await readReports(OLD)).includes("NodePort is not"),
+      {
+        what: "the result of no-node-ports",
+        timeoutMs: 90_000,
+      },
+    );
+    await untilReports(OLD, 2);
+    expect(JSON.stringify(await readReports(OLD))).to.contain("lack example.com/v2/widgets");
+    const readMetrics = async () => {
+      const url = `http://127.0.0.1:${servers.at(-1)?.metricsPort}/metrics`;
+      return (await fetch(url, { headers: { connection: "close" } })).text();
+    };
+    expect(await readMetrics()).to.contain(
+      'gatewright_reports_unlisted{resource="example.com/v2/widgets"} 1',
+    );
+    const terminal = createTestTerminal({ cwd: folder.path() });
+    const args = ["review", "--cluster", "--kubeconfig", plane.kubeconfig];
+    expect(await runGatewright(args, terminal)).to.equal(3);
+    expect(terminal.out()).to.contain("NodePort is not").and.contain("widgets cannot be listed");
+
+    await kubectl(
+      'patch crd widgets.example.com --type merge -p {"spec":{"conversion":{"strategy":"None","webhook":null}}}',
+    );
+    await waitUntil(async () => !(await readMetrics()).includes("gatewright_reports_unlisted{"), {
+      what: "the end of the metric",
+    });
+  });
+
   it("moves the reports to OpenReports, although its webhook blocks all other clients", async () => {
     // No server listens at this URL.
     const [configuration] = webhookConfigurations(servers[0]?.endpoints ?? [], {

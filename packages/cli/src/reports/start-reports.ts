@@ -7,9 +7,10 @@ import {
   getReportsName,
   registrationSettings,
 } from "@gatewright/kubernetes/registration";
+import { Gauge } from "prom-client";
 import type { FileRegistration } from "../config-file/to-server-options.ts";
 import { scanObjects } from "../scan/scan-cluster.ts";
-import { createResourceCheck } from "./access.ts";
+import { createResourceCheck, describeScanned } from "./access.ts";
 import { createResultCollector } from "./collect-results.ts";
 import { findReportApis, writeReports } from "./write-reports.ts";
 
@@ -44,6 +45,8 @@ export async function startReports(
   const { log } = started;
   const connection = await started.connection();
   const { endpoints } = await describeServer({ webhooks: reports.webhooks });
+  const isSelected = createResourceCheck(await describeScanned(reports.webhooks));
+  const metrics = createMetrics(started);
   const stop = await options.onStart?.(started);
   const { deployment, namespace } = registrationSettings(reports.registration, connection);
   const lease = runWithLease({
@@ -51,7 +54,11 @@ export async function startReports(
     ...{ namespace, ...options.leaderElection },
     lead() {
       const ending = new AbortController();
-      const running = runRounds(connection, { ...reports, endpoints, log }, ending.signal);
+      const running = runRounds(
+        connection,
+        { ...reports, endpoints, log, isSelected, metrics },
+        ending.signal,
+      );
       return {
         end() {
           ending.abort();
@@ -70,6 +77,27 @@ export async function startReports(
   };
 }
 
+function createMetrics({ registry }: StartedPlugins) {
+  return {
+    unlisted: new Gauge({
+      name: "gatewright_reports_unlisted",
+      help: "1 for each resource that the reports lack, because the leader cannot list it",
+      labelNames: ["resource"],
+      registers: [registry],
+    }),
+    failing: new Gauge({
+      name: "gatewright_reports_failing",
+      help: "1 if the reports are old, because the leader's last round failed",
+      registers: [registry],
+    }),
+  };
+}
+
+interface RoundOptions extends ReportOptions, Pick<StartedPlugins, "endpoints" | "log"> {
+  readonly isSelected: (resource: string) => boolean;
+  readonly metrics: ReturnType<typeof createMetrics>;
+}
+
 async function runRounds(
   connection: ClusterConnection,
   {
@@ -77,8 +105,10 @@ async function runRounds(
     log,
     registration,
     webhooks,
+    isSelected,
+    metrics,
     intervalSeconds = 600,
-  }: Pick<StartedPlugins, "endpoints" | "log"> & ReportOptions,
+  }: RoundOptions,
   signal: AbortSignal,
 ): Promise<void> {
   const settings = registrationSettings(registration, connection);
@@ -86,7 +116,7 @@ async function runRounds(
   const scanOptions = {
     ...{ webhooks, signal, say() {} },
     configurations: webhookConfigurations(endpoints, settings),
-    isSelected: createResourceCheck({ endpoints }),
+    isSelected,
   };
   let hadApi = true;
   /** Returns the longest time until the next round. */
@@ -111,6 +141,15 @@ async function runRounds(
       await delay(PAUSE_MS);
       resumed = performance.now();
     });
+    metrics.unlisted.reset();
+    for (const { resource, message } of scan.unlisted) {
+      log.error(
+        { resource, cause: message },
+        "cannot list a resource, so the reports lack its objects",
+      );
+      metrics.unlisted.set({ resource }, 1);
+      collector.addUnlisted(resource);
+    }
     const owner = await findOwner(connection, { deployment: getReportsName(name), namespace });
     const results = collector.results();
     const changed = await writeReports(connection, results, { apis, name, owner, signal, log });
@@ -120,15 +159,20 @@ async function runRounds(
       { objects, changed, seconds, skippedPlugins },
       "reviewed existing objects for the reports",
     );
+    metrics.failing.set(0);
     return Infinity;
   };
   while (!signal.aborted) {
     const longestMs = await runRound().catch((err: unknown) => {
       if (!signal.aborted) log.error({ err }, "cannot update the reports; retrying");
+      metrics.failing.set(1);
       return RETRY_MS;
     });
     await delay(Math.min(longestMs, intervalSeconds * 1000), undefined, { signal }).catch(() => {});
   }
+  // Only the leader knows the state of the reports.
+  metrics.unlisted.reset();
+  metrics.failing.set(0);
 }
 
 /**

@@ -15,6 +15,9 @@ interface Options extends ClusterOptions {
   readonly skip?: readonly string[];
 }
 
+const WITH_PODS =
+  /\/(?:Pod|Deployment|StatefulSet|DaemonSet|ReplicaSet|CronJob|Job|ReplicationController)\//;
+
 /** Runs `gatewright review --cluster`. */
 export async function reviewCluster(
   terminal: Terminal,
@@ -39,7 +42,8 @@ export async function reviewCluster(
   await writeOutputs(terminal, output, (format) =>
     format === "json" ? jsonText(report) : reportText(report),
   );
-  const { violations, errors, warnings } = report;
+  const { violations, errors, warnings, unlisted } = report;
+  if (unlisted.length > 0) throw exitWith(exitCodes.cluster);
   const failures = violations.length + errors.length;
   if (failures > 0 || (options.failOn === "warning" && warnings.length > 0)) {
     throw exitWith(exitCodes.refused);
@@ -63,7 +67,7 @@ function reportText(report: ScanReport & { skippedPlugins?: readonly string[] })
   const all = listObjects(violations);
   const denied = listObjects(violations.filter(({ enforcement }) => enforcement === "enforce"));
   const more = all.size - denied.size;
-  const deniesPods = [...all].some((object) => object.includes("/Pod/"));
+  const deniesPods = [...all].some((object) => WITH_PODS.test(object));
   const advice = deniesPods
     ? "Denied Pods keep running, but cannot be created again, for example after a node drain.\n"
     : "";
@@ -79,6 +83,10 @@ function reportText(report: ScanReport & { skippedPlugins?: readonly string[] })
         `plugin ${plugin} failed for ${objects.length} objects, such as ${objects[0]}: ${oneLine(message)}\n`,
     ),
     ...[...Map.groupBy(warnings, ({ plugin }) => plugin)].map(formatWarnings),
+    ...report.unlisted.map(
+      ({ resource, message }) =>
+        `the result is incomplete, because ${resource} cannot be listed: ${oneLine(message)}\n`,
+    ),
     ...pluginsWithController.map(
       (plugin) =>
         `${plugin} was skipped: its controller (reconcile) does not run in this command\n`,

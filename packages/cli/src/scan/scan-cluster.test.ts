@@ -186,7 +186,7 @@ describe("scanCluster(connection, options)", () => {
     expect(violations.map(({ owner }) => owner)).to.deep.equal(["ConfigMap/c"]);
   });
 
-  it("checks the future Pods of workloads without Pods", async () => {
+  it("checks the future Pods of workloads", async () => {
     const noHostNetwork = definePlugin({
       name: "no-host-network",
       validate: {
@@ -222,10 +222,76 @@ describe("scanCluster(connection, options)", () => {
     expect(checked).to.equal(4);
     expect(violations.map(({ owner, objects }) => [owner, ...objects])).to.deep.equal([
       ["CronJob/nightly", "CronJob/nightly"],
-      ["Deployment/running", "Pod/running-6d4b-x"],
+      ["Deployment/running", "Deployment/running"],
       ["Deployment/stopped", "Deployment/stopped"],
     ]);
     expect((await scan([shop, ...workloads], [needsTeam()])).checked).to.equal(0);
+  });
+
+  describe("with Pods that differ from the template of their workload", () => {
+    const noBadImage = definePlugin({
+      name: "no-bad-image",
+      validate: {
+        on: { "v1/pods": ["CREATE"] },
+        handle({ object }, { deny }) {
+          if (object.spec.containers?.some(({ image }) => image === "bad")) deny("bad image");
+        },
+      },
+    });
+    const toSpec = (...images: string[]) => ({
+      containers: images.map((image, index) => ({ name: `c${index}`, image })),
+    });
+    const workload = (kind: string, image: string, status: object = {}) => {
+      const template = { spec: toSpec(image) };
+      return {
+        apiVersion: kind.endsWith("Job") ? "batch/v1" : "apps/v1",
+        kind,
+        metadata: { name: "web", namespace: "shop", generation: 1 },
+        spec: kind === "CronJob" ? { jobTemplate: { spec: { template } } } : { template },
+        status,
+      };
+    };
+    const podOf = (kind: string, name: string, phase: string, ...images: string[]) => {
+      const apiVersion = kind === "Job" ? "batch/v1" : "apps/v1";
+      const ownerReferences = [{ apiVersion, kind, name, controller: true }];
+      const labels = { "pod-template-hash": "1" };
+      const metadata = { name: "pod", namespace: "shop", labels, ownerReferences };
+      return {
+        apiVersion: "v1",
+        kind: "Pod",
+        metadata,
+        spec: toSpec(...images),
+        status: { phase },
+      };
+    };
+    const listDenied = async (...objects: KubernetesObject[]) =>
+      (await scan([shop, ...objects], [noBadImage()])).violations.map(({ owner }) => owner);
+
+    it("lists a workload with a denied template, although its Pods are allowed", async () => {
+      const finished = podOf("Job", "web-29000000", "Succeeded", "good");
+      expect(await listDenied(workload("CronJob", "bad"), finished)).to.deep.equal(["CronJob/web"]);
+      for (const kind of ["StatefulSet", "DaemonSet", "ReplicaSet", "Job"]) {
+        const running = podOf(kind, "web", "Running", "good");
+        expect(await listDenied(workload(kind, "bad"), running)).to.deep.equal([`${kind}/web`]);
+      }
+    });
+
+    it("lists neither a repaired workload nor a finished Job", async () => {
+      for (const phase of ["Failed", "Running"]) {
+        const old = podOf("ReplicaSet", "web-1", phase, "bad");
+        expect(await listDenied(workload("Deployment", "good"), old)).to.deep.equal([]);
+      }
+      const job = workload("Job", "bad", { conditions: [{ type: "Complete", status: "True" }] });
+      expect(await listDenied(job, podOf("Job", "web", "Succeeded", "bad"))).to.deep.equal([]);
+    });
+
+    it("lists a denied sidecar of another webhook, unless the Pod can be of an old revision", async () => {
+      const pod = podOf("ReplicaSet", "web-1", "Running", "good", "bad");
+      const withUpdated = (updatedReplicas: number) =>
+        workload("Deployment", "good", { observedGeneration: 1, replicas: 2, updatedReplicas });
+      expect(await listDenied(withUpdated(2), pod)).to.deep.equal(["Deployment/web"]);
+      expect(await listDenied(withUpdated(1), pod)).to.deep.equal([]);
+    });
   });
 
   it("ignores the containers that kubectl debug has added to a Pod, because a new Pod has none", async () => {

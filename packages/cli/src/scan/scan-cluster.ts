@@ -23,6 +23,7 @@ import {
   type WebhookCall,
   withoutServerFields,
 } from "../review/review-request.ts";
+import { createsPods, createTemplateIndex, WORKLOADS } from "./future-pods.ts";
 import { listInPages } from "./list-in-pages.ts";
 import { creationRules, getEnforcement, getResources, selectWebhooks } from "./select-webhooks.ts";
 
@@ -65,6 +66,13 @@ export interface ScanError {
   readonly objects: string[];
 }
 
+/** A resource whose objects were not checked, or only some of them. */
+export interface UnlistedResource {
+  /** `example.com/v1/widgets` */
+  readonly resource: string;
+  readonly message: string;
+}
+
 export interface ScanReport {
   /** Number of objects that at least one webhook would receive. */
   readonly checked: number;
@@ -74,6 +82,7 @@ export interface ScanReport {
   readonly warnings: readonly ScanWarning[];
   /** Plugins that did not run, because they have a controller. */
   readonly pluginsWithController: readonly string[];
+  readonly unlisted: readonly UnlistedResource[];
 }
 
 export interface ScanOptions {
@@ -90,7 +99,7 @@ export interface ScanOptions {
   readonly signal?: AbortSignal;
 }
 
-/** Receives the results for one object. For a workload without Pods, they are the results for a new Pod. */
+/** Receives the results for one object. For a workload, they can be the results for a new Pod. */
 type OnReview = (
   object: KubernetesObject,
   calls: readonly WebhookCall[],
@@ -98,11 +107,6 @@ type OnReview = (
 ) => void | Promise<void>;
 
 const PODS = "v1/pods";
-/** Workloads that can exist without Pods, such as a Deployment with 0 replicas. */
-const WORKLOADS = [
-  ...["apps/v1/deployments", "apps/v1/statefulsets", "apps/v1/daemonsets"],
-  "batch/v1/cronjobs",
-];
 
 const READY_TIMEOUT_MS = 30_000;
 
@@ -110,7 +114,7 @@ const READY_TIMEOUT_MS = 30_000;
  * Runs the plugins for existing objects of a cluster, as if each object were created again. Writes nothing to the
  * cluster.
  *
- * @throws ClusterError if the objects cannot be read
+ * @throws ClusterError if the namespaces cannot be read
  * @throws CommandError if the namespace does not exist
  */
 export async function scanCluster(
@@ -118,8 +122,8 @@ export async function scanCluster(
   options: ScanOptions,
 ): Promise<ScanReport> {
   const findings = createFindings(options.webhooks);
-  const { pluginsWithController } = await scanObjects(connection, options, findings.add);
-  return { ...findings.report(), pluginsWithController };
+  const omitted = await scanObjects(connection, options, findings.add);
+  return { ...findings.report(), ...omitted };
 }
 
 /** Scans like `scanCluster`, but passes each result to `onReview`. Only one page of objects is in memory at a time. */
@@ -127,31 +131,36 @@ export async function scanObjects(
   connection: ClusterConnection,
   options: ScanOptions,
   onReview: OnReview,
-): Promise<Pick<ScanReport, "pluginsWithController">> {
+): Promise<Pick<ScanReport, "pluginsWithController" | "unlisted">> {
   const { webhooks, namespace, signal } = options;
   const { selected, pluginsWithController } = await selectWebhooks(webhooks);
   const rules =
     Object.keys(selected).length === 0
       ? []
       : creationRules(await describeServer({ webhooks: selected }));
-  const read = (resource: string, within?: string) => {
+  const list = (resource: string, within?: string) => {
     options.say(`reading ${resource}`);
     return listInPages(connection, resource, { namespace: within, signal });
   };
-  const readWithoutDetails = async (resource: string) => {
-    const found: KubernetesObject[] = [];
-    for await (const object of read(resource)) found.push(withoutDetails(object));
-    return found;
+  const unlisted = new Map<string, UnlistedResource>();
+  // One resource must not stop the others, for example if its conversion webhook is down.
+  const read = async function* (resource: string, within?: string) {
+    try {
+      yield* list(resource, within);
+    } catch (error) {
+      signal?.throwIfAborted();
+      unlisted.set(resource, { resource, message: (error as Error).message });
+    }
   };
   const namespaces =
     namespace === undefined
-      ? await readWithoutDetails("v1/namespaces")
+      ? await collectWithoutDetails(list("v1/namespaces"))
       : [await existingNamespace(connection, namespace)];
   const hasCustom = rules.some((rule) =>
     rule.apiGroups.some((one) => one === "*" || isCustomGroup(one)),
   );
   const definitions = hasCustom
-    ? await readWithoutDetails("apiextensions.k8s.io/v1/customresourcedefinitions")
+    ? await collectWithoutDetails(read("apiextensions.k8s.io/v1/customresourcedefinitions"))
     : [];
   const objects = [...namespaces, ...definitions].map((object) => ({ object }));
   const clusterObjects = indexClusterObjects({ objects, complete: true });
@@ -178,7 +187,15 @@ export async function scanObjects(
       await pipeline.close();
     }
   }
-  return { pluginsWithController };
+  return { pluginsWithController, unlisted: [...unlisted.values()] };
+}
+
+async function collectWithoutDetails(
+  objects: AsyncIterable<KubernetesObject>,
+): Promise<KubernetesObject[]> {
+  const found: KubernetesObject[] = [];
+  for await (const object of objects) found.push(withoutDetails(object));
+  return found;
 }
 
 /** Returns a Namespace or a CustomResourceDefinition without its large fields, which select no webhooks. */
@@ -231,20 +248,21 @@ async function checkObjects(options: ObjectsToCheck): Promise<void> {
       if (object.metadata?.deletionTimestamp === undefined) yield object;
     }
   };
-  const getId = (object: KubernetesObject) =>
-    `${object.metadata?.namespace}/${formatOwner(object)}`;
-  const withPods = new Set<string>();
-  for (const resource of resources) {
-    for await (const object of readAll(resource)) {
-      if (resource === PODS) withPods.add(getId(object));
-      await check(object, resource, object);
-    }
-  }
+  const templates = createTemplateIndex();
   for (const resource of resources.has(PODS) ? WORKLOADS : []) {
     for await (const workload of readAll(resource)) {
-      if (withPods.has(getId(workload))) continue;
-      const pod = createPod(workload as unknown as AdmissionObject);
-      await check(workload, PODS, pod as unknown as KubernetesObject);
+      if (!createsPods(workload)) continue;
+      const pod = createPod(workload as unknown as AdmissionObject) as unknown as KubernetesObject;
+      templates.add(workload, pod);
+      // The results name the workload, and not an operator's object that owns it.
+      const metadata = { ...workload.metadata, ownerReferences: [] };
+      await check({ ...workload, metadata }, PODS, pod);
+    }
+  }
+  for (const resource of resources) {
+    for await (const object of readAll(resource)) {
+      if (resource === PODS && !templates.needsReview(object, findWorkload(object))) continue;
+      await check(object, resource, object);
     }
   }
 }

@@ -106,9 +106,9 @@ describe("gatewright review --cluster, on a real API server", () => {
     const plugin = { plugin: "run-as-nonroot", enforcement: "enforce" };
     const common = { ...plugin, namespace: "shop", message: MESSAGE };
     expect(JSON.parse(out)).to.deep.equal({
-      checked: 4,
+      checked: 3,
       violations: [
-        { ...common, owner: "Deployment/web", objects: ["Pod/web-1-a", "Pod/web-1-b"] },
+        { ...common, owner: "Deployment/web", objects: ["Deployment/web"] },
         { ...common, owner: "Pod/bare", objects: ["Pod/bare"] },
       ],
       podChanges: [
@@ -121,16 +121,17 @@ describe("gatewright review --cluster, on a real API server", () => {
       errors: [],
       warnings: [],
       pluginsWithController: [],
+      unlisted: [],
     });
     const table = await scan();
     expect(table.out).to.equal(`PLUGIN           NAMESPACE   OWNER            OBJECTS   MESSAGE
-run-as-nonroot   shop        Deployment/web   2         ${MESSAGE}
+run-as-nonroot   shop        Deployment/web   1         ${MESSAGE}
 run-as-nonroot   shop        Pod/bare         1         ${MESSAGE}
 
 run-as-nonroot would change new Pods: spec.securityContext.runAsNonRoot: true, spec.securityContext.runAsUser: 1234
   shop/Pod/open
 
-3 of 4 objects would be denied
+2 of 3 objects would be denied
 Denied Pods keep running, but cannot be created again, for example after a node drain.
 `);
     expect((await scan("--namespace", "default")).code).to.equal(0);
@@ -142,7 +143,7 @@ Denied Pods keep running, but cannot be created again, for example after a node 
     const { out, err } = await scan("-c", config, "-o", "json");
     expect(out, err).to.not.equal("");
     const { checked, violations, errors, pluginsWithController } = JSON.parse(out);
-    expect([checked, violations.length, errors]).to.deep.equal([4, 2, []]);
+    expect([checked, violations.length, errors]).to.deep.equal([3, 2, []]);
     expect(pluginsWithController).to.have.members(["namespace-tenancy", "namespace-quota"]);
     expect((await scan("-c", config)).out).to.include(
       "namespace-quota was skipped: its controller",
@@ -185,10 +186,10 @@ Denied Pods keep running, but cannot be created again, for example after a node 
     await folder.write("scanner.yaml", config);
     const { code, out, err } = await scan("-c", "scanner.yaml");
     expect(code).to.equal(0);
-    expect(out).to.equal(`scanner had warnings for 4 objects
-  4, such as shop/Pod/bare: example.com/app:1 was not scanned
+    expect(out).to.equal(`scanner had warnings for 3 objects
+  3, such as shop/Deployment/web: example.com/app:1 was not scanned
 
-0 of 4 objects would be denied; 4 had warnings
+0 of 3 objects would be denied; 3 had warnings
 `);
     expect(err).to.match(/^scanner error: the scanner failed {2}connect ECONNREFUSED \(.*\)\n$/);
     expect((await scan("-c", "scanner.yaml", "--fail-on", "warning")).code).to.equal(1);

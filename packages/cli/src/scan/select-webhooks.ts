@@ -132,6 +132,18 @@ export function creationRules({ endpoints }: Pick<ServerDescription, "endpoints"
   );
 }
 
+/** Returns whether a rule matches the objects of a resource, in some version. */
+export function selectsResource(
+  { apiGroups, resources, scope = "*" }: Rule,
+  { group, resource, namespaced }: { group: string; resource: string; namespaced: boolean },
+): boolean {
+  return (
+    includesValue(apiGroups, group) &&
+    matchesResource(resources, resource, "") &&
+    includesValue([scope], namespaced ? "Namespaced" : "Cluster")
+  );
+}
+
 /** Returns the resources of the cluster that match the rules, such as `apps/v1/deployments`. */
 export function getResources(
   rules: readonly Rule[],
@@ -140,13 +152,10 @@ export function getResources(
 ): Set<string> {
   const found = new Set<string>();
   for (const served of resources) {
-    const { group, resource, versions, namespaced } = served;
+    const { versions, namespaced } = served;
     if (!isStored(served) || (namespace !== undefined && !namespaced)) continue;
     const selected = rules
-      .filter(
-        ({ apiGroups, resources: patterns }) =>
-          includesValue(apiGroups, group) && matchesResource(patterns, resource, ""),
-      )
+      .filter((rule) => selectsResource(rule, served))
       .flatMap(({ apiVersions }) => apiVersions);
     // A plugin for all versions also accepts the version that another plugin selects.
     const version =

@@ -111,7 +111,11 @@ export async function readDeployment(
   return { deployment, labelSelector: labels.join(",") };
 }
 
-async function attempt(subject: string, work: () => Promise<StatusRow[]>): Promise<StatusRow[]> {
+/** Returns the rows of `work`, or a row with the status `unknown` and the error. */
+export async function attempt(
+  subject: string,
+  work: () => Promise<StatusRow[]>,
+): Promise<StatusRow[]> {
   try {
     return await work();
   } catch (error) {
@@ -319,7 +323,7 @@ function parseMetrics(text: string): Sample[] {
   );
 }
 
-/** Returns rows for the certificates, the caches, and the exceptions that end soon. */
+/** Returns rows for the certificates, the caches, the reports, and the exceptions that end soon. */
 function getHealth(samples: readonly Sample[]): StatusRow[] {
   const lowest = (name: string, subject: (labels: Sample["labels"]) => string) => {
     const found = samples.filter(({ metric }) => metric === name);
@@ -337,6 +341,20 @@ function getHealth(samples: readonly Sample[]): StatusRow[] {
     "gatewright_exception_days_left",
     (one) => `${one["plugin"]}: ${one["exception"]}`,
   );
+  const listActive = (name: string) =>
+    samples.filter(({ metric, value }) => metric === name && value > 0);
+  const unlisted = new Set(
+    listActive("gatewright_reports_unlisted").map(({ labels }) => labels["resource"]),
+  );
+  const reportProblems = [
+    ...(listActive("gatewright_reports_failing").length > 0
+      ? ["the reports are old, because the last round failed: see the leader's log"]
+      : []),
+    ...[...unlisted].map(
+      (resource) =>
+        `the reports lack ${resource}, which the server cannot list: see the leader's log`,
+    ),
+  ];
   return [
     {
       subject: "certificates",
@@ -349,6 +367,9 @@ function getHealth(samples: readonly Sample[]): StatusRow[] {
       details:
         stale.length > 0 ? `no changes arrive of ${resources.join(", ")}` : "all are current",
     },
+    ...reportProblems.map(
+      (details): StatusRow => ({ subject: "reports", status: "error", details }),
+    ),
     ...exceptions
       .filter(([, left]) => left < EXCEPTION_DAYS)
       .map(([which, left]): StatusRow => {

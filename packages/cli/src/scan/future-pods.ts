@@ -1,0 +1,87 @@
+import type { KubernetesObject } from "@gatewright/core";
+import type {
+  V1DaemonSetStatus,
+  V1DeploymentStatus,
+  V1ObjectMeta,
+  V1Pod,
+} from "@kubernetes/client-node";
+
+/** The resources with a Pod template. */
+export const WORKLOADS = [
+  "apps/v1/deployments",
+  "apps/v1/statefulsets",
+  "apps/v1/daemonsets",
+  "apps/v1/replicasets",
+  "batch/v1/cronjobs",
+  "batch/v1/jobs",
+  "v1/replicationcontrollers",
+];
+
+type Pod = Pick<V1Pod, "spec" | "status">;
+type Owner = Pick<KubernetesObject, "apiVersion" | "kind">;
+
+interface Workload {
+  readonly kind: string;
+  readonly metadata?: Pick<V1ObjectMeta, "generation" | "ownerReferences">;
+  readonly spec?: { readonly replicas?: number };
+  readonly status?: V1DeploymentStatus & Partial<V1DaemonSetStatus>;
+}
+
+/** Returns false for a finished Job, for an old revision, and for a workload whose owner has the current template. */
+export function createsPods(workload: KubernetesObject): boolean {
+  const { kind, metadata, spec, status } = workload as Workload;
+  const owner = metadata?.ownerReferences?.find(({ controller }) => controller === true);
+  if (kind === "ReplicaSet" && owner !== undefined) {
+    return owner.kind !== "Deployment" && spec?.replicas !== 0;
+  }
+  if (kind !== "Job") return true;
+  const isFinished = status?.conditions?.some(
+    ({ type, status }) => ["Complete", "Failed"].includes(type) && status === "True",
+  );
+  return !isFinished && owner?.kind !== "CronJob";
+}
+
+/** Remembers the workloads whose templates were reviewed, to tell which existing Pods say more about future ones. */
+export function createTemplateIndex() {
+  const templates = new Map<string, { containers: readonly string[]; isRolledOut: boolean }>();
+  const getId = ({ metadata }: KubernetesObject, { apiVersion, kind }: Owner, name = "") =>
+    `${metadata?.namespace} ${apiVersion} ${kind} ${name}`;
+  return {
+    /** @param pod - the Pod that the workload would create */
+    add(workload: KubernetesObject, pod: KubernetesObject): void {
+      templates.set(getId(workload, workload, workload.metadata?.name), {
+        containers: listContainerNames(pod),
+        isRolledOut: isRolledOut(workload),
+      });
+    },
+    needsReview(pod: KubernetesObject, owner: Owner & { readonly name: string }): boolean {
+      const { phase } = (pod as Pod).status ?? {};
+      if (phase === "Succeeded" || phase === "Failed") return false;
+      const template = templates.get(getId(pod, owner, owner.name));
+      if (template === undefined) return true;
+      // Another webhook has added a container to this Pod, and will add it to future Pods too.
+      const hasSidecar = listContainerNames(pod).some(
+        (name) => !template.containers.includes(name),
+      );
+      return template.isRolledOut && hasSidecar;
+    },
+  };
+}
+
+/** Returns whether all Pods of a workload are known to have its current template. */
+function isRolledOut(workload: KubernetesObject): boolean {
+  const { kind, metadata, status = {} } = workload as Workload;
+  // The template of a Job is immutable.
+  if (kind === "Job") return true;
+  const updated = status.updatedReplicas ?? status.updatedNumberScheduled;
+  return (
+    updated !== undefined &&
+    updated === (status.replicas ?? status.currentNumberScheduled) &&
+    status.observedGeneration === metadata?.generation
+  );
+}
+
+function listContainerNames(pod: KubernetesObject): string[] {
+  const { initContainers = [], containers = [] } = (pod as Pod).spec ?? {};
+  return [...initContainers, ...containers].map(({ name }) => name);
+}
