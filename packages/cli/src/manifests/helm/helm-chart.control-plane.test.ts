@@ -1,3 +1,4 @@
+import { writeFile } from "node:fs/promises";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { useChartRenderer } from "../../../test/chart-renderer.ts";
@@ -39,6 +40,13 @@ describe("Helm chart, rendered by helm", () => {
   it("refuses another namespace than the one in a module", async () => {
     const installation = { ...plainInstallation, configText: undefined, fixedNamespace: "shop" };
     expect(await refusal(installation, {})).to.include("install with --namespace shop");
+  });
+
+  it("ignores the objects that an older configuration has left in the folder", async () => {
+    const chart = write(plainInstallation);
+    const old = "{ apiVersion: v1, kind: ServiceAccount, metadata: { name: left-over } }";
+    await writeFile(`${chart}/objects/serviceaccount-2.yaml`, old);
+    expect(await helm("template", chart)).not.to.contain("left-over");
   });
 
   it("has no warning of helm lint", async () => {

@@ -35,6 +35,7 @@ export function helmChart(
     ),
   });
   const named = nameFiles(objects);
+  const paths = [...named.keys()].map((file) => `objects/${file}`).toSorted();
   return new Map([
     ["Chart.yaml", comment(heading) + yamlText(chart(installation, version))],
     ["values.yaml", valuesText(installation)],
@@ -50,7 +51,7 @@ export function helmChart(
         ? helpersTemplate(CONFIG_FILE, policies)
         : moduleHelpersTemplate(installation.fixedNamespace),
     ],
-    ["templates/objects.yaml", objectsTemplate(configMapPrefix(installation.name))],
+    ["templates/objects.yaml", objectsTemplate(configMapPrefix(installation.name), paths)],
     ["templates/NOTES.txt", notesTemplate(installation)],
   ]);
 }

@@ -10,13 +10,14 @@ export const PLACEHOLDERS = {
  * values.
  *
  * @param configMapPrefix - name of the ConfigMap without the hash
+ * @param paths - the files of the objects. The folder can also have files from an older configuration
  */
-export function objectsTemplate(configMapPrefix: string): string {
+export function objectsTemplate(configMapPrefix: string, paths: readonly string[]): string {
   const { namespace, configMapName, webhookNames } = PLACEHOLDERS;
   return `{{- $config := include "gatewright.config" . -}}
 {{- $configMapName := printf "${configMapPrefix}-%s" (sha256sum $config | trunc 10) -}}
 {{- $webhookNames := (fromYaml $config).webhooks | keys | sortAlpha | join "|" -}}
-{{- range $path, $_ := .Files.Glob "objects/*.yaml" }}
+{{- range $path := list ${paths.map((path) => JSON.stringify(path)).join(" ")} }}
 {{- $file := base $path | trimSuffix ".yaml" }}
 {{- $text := $.Files.Get $path | replace "${namespace}" $.Release.Namespace }}
 {{- $text = $text | replace "${configMapName}" $configMapName | replace "${webhookNames}" $webhookNames }}
