@@ -2,12 +2,12 @@ import { createAdmissionPolicies } from "../src/api-server/admission-policies.ts
 import { parseConfig } from "../src/config-file/parse-config.ts";
 
 /**
- * Returns the admission policies that `gatewright manifests` writes on a given day, and the same plugins as webhooks.
+ * Returns the admission policies that `gatewright manifests` writes, and the same plugins as webhooks.
  *
  * @param path - the folder of this path has the plugins
  */
-export async function loadBothWays(file: object, path: string, day: string) {
+export async function loadBothWays(file: object, path: string) {
   const config = await parseConfig(JSON.stringify(file), path);
-  const { objects } = await createAdmissionPolicies(config, Date.parse(day));
+  const { objects } = await createAdmissionPolicies(config);
   return { manifests: objects, webhooks: config.options.webhooks };
 }

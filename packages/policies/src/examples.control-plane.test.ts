@@ -111,20 +111,14 @@ describe("policies with runs: api-server, on a real API server", () => {
     return outcomes.join(" ");
   };
 
-  it("applies enforcement, podTemplates and exceptions as the server does", async () => {
-    const exception = { namespace: "case-*", name: "old", reason: "a test", until: "2999-12-31" };
+  it("applies enforcement, podTemplates and ended exceptions as the server does", async () => {
+    const exception = { namespace: "case-*", name: "old", reason: "a test", until: "2020-01-01" };
     const settings: [object, string][] = [
       [{ enforcement: "warn" }, "warned warned warned warned warned"],
       [{ enforcement: "audit" }, "allowed allowed allowed allowed allowed"],
       [{ podTemplates: "warn" }, "denied warned denied warned denied"],
       [{ podTemplates: "off" }, "denied allowed denied allowed denied"],
-      [{ exceptions: [exception] }, "denied denied allowed allowed allowed"],
-      [{ exceptions: [{ ...exception, namespace: "case" }] }, "denied denied denied denied denied"],
-      // The exception ends after the manifests were created.
-      [
-        { exceptions: [{ ...exception, until: "2020-01-01" }] },
-        "denied denied denied denied denied",
-      ],
+      [{ exceptions: [exception] }, "denied denied denied denied denied"],
     ];
     const all = [];
     for (const [entry, expected] of settings) {
@@ -133,11 +127,9 @@ describe("policies with runs: api-server, on a real API server", () => {
     const { config } = named("registry-mirror").example;
     all.push({
       one: await install(named("registry-mirror"), { config, exceptions: [exception] }),
-      expected: "changed allowed allowed allowed allowed",
+      expected: "changed allowed changed allowed changed",
     });
     await waitForPolicies();
-    // Users cannot extend an exception with this field.
-    const creationTimestamp = "2019-01-01T00:00:00Z";
     const owner = {
       apiVersion: "apps/v1",
       kind: "ReplicaSet",
@@ -146,9 +138,7 @@ describe("policies with runs: api-server, on a real API server", () => {
       controller: true,
     };
     const objects = [
-      ...["web", "old"].flatMap((name) =>
-        withDeployment(podWith("nginx", { name, creationTimestamp })),
-      ),
+      ...["web", "old"].flatMap((name) => withDeployment(podWith("nginx", { name }))),
       podWith("nginx", { labels: { "pod-template-hash": "5d4" }, ownerReferences: [owner] }),
     ];
     for (const { one, expected } of all) expect(await compareAll(one, objects)).to.equal(expected);
@@ -206,6 +196,7 @@ describe("policies with runs: api-server, on a real API server", () => {
     };
     const { namespace } = await install(named("no-latest-tag"), {}, webhook);
     await createNamespace("gatewright-system", { [LABEL]: namespace });
+    await createNamespace("kube-node-lease", { [LABEL]: namespace });
     await waitForPolicies();
     const statuses = [];
     for (const object of [
@@ -213,11 +204,13 @@ describe("policies with runs: api-server, on a real API server", () => {
       ...withDeployment(podWith("nginx", { labels: { app: "other" } })),
       podWith("nginx", { labels: { app: "example" } }),
       podWith("nginx", { name: "skipped" }),
+      // Without a server, its namespace is not excluded.
       podWith("nginx", { namespace: "gatewright-system" }),
+      podWith("nginx", { namespace: "kube-node-lease" }),
     ]) {
       statuses.push((await apply(object, namespace, true)).status);
     }
-    expect(statuses).to.deep.equal([403, 201, 403, 403, 201, 201, 201]);
+    expect(statuses).to.deep.equal([403, 201, 403, 403, 201, 201, 403, 201]);
   });
 
   type Case = Awaited<ReturnType<typeof install>>;
@@ -238,7 +231,7 @@ describe("policies with runs: api-server, on a real API server", () => {
     const namespaceSelector = { matchLabels: { [LABEL]: namespace } };
     const settings = { podTemplates: "deny", namespaceSelector, plugins, ...webhook };
     const file = { cluster: {}, webhooks: { [`${namespace}.example.com`]: settings } };
-    const { manifests, webhooks } = await loadBothWays(file, import.meta.filename, "2019-01-01");
+    const { manifests, webhooks } = await loadBothWays(file, import.meta.filename);
     for (const object of manifests) expectSuccess(await apply(object, namespace));
     return { namespace, objects, webhooks };
   }

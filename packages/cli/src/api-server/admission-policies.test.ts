@@ -1,5 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
+import type { PolicyRule } from "@gatewright/core";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { parse, parseAllDocuments, stringify } from "yaml";
@@ -26,7 +27,7 @@ const POD =
 describe("runs: api-server", () => {
   const createFolder = configFolders();
   async function run(command: string, plugins: object[], others: object = {}) {
-    const file = stringify({ ...others, webhooks: { "a.example.com": { plugins } } });
+    const file = stringify({ webhooks: { "a.example.com": { plugins } }, ...others });
     const cwd = await createFolder({
       "gatewright.yaml": file,
       "own.js": pluginModule("own"),
@@ -100,22 +101,78 @@ describe("runs: api-server", () => {
     expect([code, out.includes("nginx has no version")]).to.deep.equal([1, true]);
   });
 
-  it("leaves out exceptions that have ended, and warns about the others", async () => {
-    const exceptions = [
-      { namespace: "ended", reason: "a", until: "2020-01-01" },
-      { namespace: "lasting", reason: "a", until: "2999-01-01" },
-    ];
-    const { out, err } = await run("manifests", [moved("no-latest-tag", { exceptions })]);
-    expect(out).to.contain("^lasting$").and.not.contain("^ended$");
-    expect(err).to.contain("apply the manifests again after 2999-01-01");
+  it("refuses exceptions until they have ended, because the API server cannot end them", async () => {
+    const until = (day: string) => ({
+      exceptions: Array.from({ length: 150 }, (_, index) => ({
+        namespace: "legacy",
+        name: `web-${index}`,
+        reason: "a",
+        until: day,
+      })),
+    });
+    for (const name of ["no-external-ips", "zone-spread"]) {
+      const { code, err } = await run("manifests", [moved(name, until("2999-01-01"))]);
+      expect([code, err.includes("CEL has no clock")], err).to.deep.equal([2, true]);
+    }
+    const ended = await run("manifests", [moved("no-external-ips", until("2020-01-01"))]);
+    expect([ended.code, ended.out.includes("legacy")]).to.deep.equal([0, false]);
+  });
+
+  it("refuses match conditions with failurePolicy: Ignore", async () => {
+    const matchConditions = [{ name: "a", expression: "object.metadata.labels.a == 'b'" }];
+    const webhook = { failurePolicy: "Ignore", matchConditions, plugins: [moved("no-latest-tag")] };
+    const { err } = await run("manifests", [], { webhooks: { "a.example.com": webhook } });
+    expect(err).to.contain("remove failurePolicy, or remove runs");
+  });
+
+  it("exempts the names of the server only if there is one", async () => {
+    const resources = ["v1/pods", "rbac.authorization.k8s.io/v1/clusterroles"];
+    const labels = moved("required-labels", { config: { labels: { a: ["*"] }, resources } });
+    const getSpec = async (...args: [object[], object?]) =>
+      String(parseAllDocuments((await run("manifests", ...args)).out)[0]?.get("spec"));
+    expect(await getSpec([labels])).not.to.match(/gatewright-system|gatewright-not-itself/);
+    expect(await getSpec([labels, policy("no-node-ports")], SERVER))
+      .to.contain("gatewright-system")
+      .and.contain("gatewright-not-itself");
+  });
+
+  it("reviews files for the namespace gatewright-system only if there is no server", async () => {
+    const command = "review pod.yaml -n gatewright-system";
+    expect((await run(command, [moved("no-latest-tag")])).code).to.equal(1);
+    expect((await run(command, [moved("no-latest-tag"), policy("no-node-ports")])).code).to.equal(
+      0,
+    );
+  });
+
+  it("gives the reports no rights for objects that they do not review", async () => {
+    const getListed = async (...plugins: object[]) => {
+      const { out } = await run("manifests", plugins, { ...SERVER, reports: {} });
+      const role = parseAllDocuments(out)
+        .map((document) => document.toJS())
+        .find(
+          ({ kind, metadata }) => kind === "ClusterRole" && metadata.name === "gatewright-reports",
+        );
+      return (role.rules as PolicyRule[])
+        .filter(({ verbs }) => verbs.join() === "list")
+        .flatMap(({ resources }) => resources);
+    };
+    const tenancy = { plugin: "@gatewright/plugin-namespace-tenancy" };
+    expect(await getListed(tenancy, policy("no-node-ports"))).to.deep.equal(["services"]);
+    expect(await getListed(policy("no-default-namespace")))
+      .to.include("configmaps")
+      .and.not.include("clusterroles");
   });
 
   it("says why the API server cannot run a plugin", async () => {
-    const defaults = { config: { namespaces: {} } };
+    const defaults = { config: { namespaces: { "*": { limits: { memory: "1Gi" } } } } };
     const templates = { podTemplates: "deny" };
     for (const [plugins, reason] of [
       [[{ plugin: "./own.js", runs: "api-server" }], "only @gatewright/policies have"],
       [[moved("pod-security")], "gatewright policies pod-security shows the reason"],
+      [
+        [moved("required-labels", { config: { labels: { a: ["*"] }, resources: ["v1/nodes"] } })],
+        "set disableDefaultExclusions: [nodes]",
+      ],
       [[moved("zone-spread", { enforcement: "warn" })], "cannot warn"],
       [
         [policy("default-resources", defaults), moved("required-resources", templates)],

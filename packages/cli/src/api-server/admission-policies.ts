@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import type { LabelSelector } from "@gatewright/core";
+import { ConfigurationError, type LabelSelector } from "@gatewright/core";
 import {
   type ConfigurationIssue,
   createIssue,
@@ -8,8 +8,13 @@ import {
   loadWebhooks,
   workloadRules,
 } from "@gatewright/core/internal";
-import { registrationSettings, toRegisteredWebhook } from "@gatewright/kubernetes/registration";
+import {
+  forbiddenExclusions,
+  registrationSettings,
+  toRegisteredWebhook,
+} from "@gatewright/kubernetes/registration";
 import { DEFAULT_NAMESPACE } from "../cluster.ts";
+import { hasServer } from "../config-file/check-config.ts";
 import type { FileEntry } from "../config-file/load-plugins.ts";
 import type { InspectedConfigFile } from "../config-file/parse-config.ts";
 import { clusterScoped, type ManifestObject } from "../manifests/manifest.ts";
@@ -22,10 +27,14 @@ import {
 } from "./cel-source.ts";
 
 type LoadedPlugin = Awaited<ReturnType<typeof loadWebhooks>>[number]["plugins"][number];
-type Exception = LoadedPlugin["exceptions"][number];
 
 /** The annotation with a hash of the `spec` of a policy or binding, without the API server's defaults. */
 export const CONTENT = "gatewright.dev/content";
+/** The annotation with the name that `gatewright manifests` has given to a policy or binding. An overlay can rename them. */
+export const ORIGINAL_NAME = "gatewright.dev/name";
+
+/** Match conditions that exempt the server. Without a server, any user could take its names. */
+const FOR_SERVER = ["gatewright-not-itself", "gatewright-not-own-reports"];
 
 const ACTIONS = { enforce: ["Deny"], warn: ["Warn", "Audit"], audit: ["Audit"] } as const;
 const TEMPLATE =
@@ -48,35 +57,16 @@ const NEW_TEMPLATE = {
     `(oldObject == null || [object].map(one, ${TEMPLATE}) != [oldObject].map(one, ${TEMPLATE}))`,
 };
 
-/** Like `getNames` of core: the names of the object and of its workload. */
-const NAMES =
-  "([request.operation == 'CREATE' && has(object.metadata.generateName) ? " +
-  "object.metadata.generateName : object.metadata.?name.orValue('')] + " +
-  "object.metadata.?ownerReferences.orValue([]).filter(one, one.?controller.orValue(false) || one.kind == 'CronJob').map(one, " +
-  "one.kind == 'Job' && one.name.matches('.-[0-9]{8}$') || one.kind == 'ReplicaSet' && " +
-  "['pod-template-hash', 'rollouts-pod-template-hash'].exists(label, " +
-  "one.name.endsWith('-' + object.metadata.?labels[?label].orValue(''))) ? " +
-  "one.name.substring(0, one.name.lastIndexOf('-')) : one.name))";
-
-/**
- * Returns the admission policies and bindings for the plugins with `runs: api-server`, and warnings about them.
- *
- * @param now - exceptions that have ended at this time are left out
- */
+/** Returns the admission policies and bindings for the plugins with `runs: api-server`, and warnings about them. */
 export async function createAdmissionPolicies(
   config: InspectedConfigFile,
-  now = Date.now(),
 ): Promise<{ objects: ManifestObject[]; warnings: ConfigurationIssue[] }> {
   const objects: ManifestObject[] = [];
   const warnings: ConfigurationIssue[] = [];
   for (const entry of config.entries.filter(({ inApiServer }) => inApiServer)) {
     const cel = readCelSource(entry.specifier) as CelSource;
     const [webhook] = await loadWebhooks(entry.alone);
-    const loaded = webhook?.plugins[0] as LoadedPlugin;
-    const plugin = {
-      ...loaded,
-      exceptions: loaded.exceptions.filter(({ endsAt }) => now < endsAt),
-    };
+    const plugin = webhook?.plugins[0] as LoadedPlugin;
     objects.push(...(await toObjects(config, entry, plugin, cel)));
     const warn = (message: string) => warnings.push(createIssue(entry.pointer, message));
     const since = cel.since ?? (cel.patch === undefined ? undefined : "1.36");
@@ -85,36 +75,33 @@ export async function createAdmissionPolicies(
         `needs Kubernetes ${since}. An older cluster does not enforce the policy: there, remove runs`,
       );
     }
-    const rest = cel.patch === undefined ? "for updates " : "";
-    for (const { namespace, until } of plugin.exceptions) {
-      warn(
-        `the exception for ${namespace} does not end ${rest}by itself, because CEL has no clock: create and apply the manifests again after ${until}`,
-      );
-    }
   }
   return { objects, warnings };
 }
 
 /** Returns the policy and the binding of one plugin, and with `podTemplates` a second pair for workloads. */
 async function toObjects(
-  { registration }: InspectedConfigFile,
+  config: InspectedConfigFile,
   { alone }: FileEntry,
   plugin: LoadedPlugin,
   cel: CelSource,
 ): Promise<ManifestObject[]> {
-  const settings = registrationSettings(registration, { namespace: DEFAULT_NAMESPACE });
+  const settings = registrationSettings(config.registration, { namespace: DEFAULT_NAMESPACE });
   const { endpoints } = await describeServer({ webhooks: alone });
   const [endpoint] = endpoints as [(typeof endpoints)[number]];
-  const { enforcement, podTemplates, exceptions, mutate, validate } = plugin;
+  const forbidden = forbiddenExclusions(endpoints, settings.namespace);
+  if (forbidden.length > 0) throw new ConfigurationError(forbidden.map(config.locate), config.path);
+  const { enforcement, podTemplates, mutate, validate } = plugin;
   const kind = `${cel.patch === undefined ? "Validating" : "Mutating"}AdmissionPolicy`;
   const toPair = (isForWorkloads: boolean): ManifestObject[] => {
     const rules = isForWorkloads ? workloadRules : ((validate ?? mutate)?.rules ?? []);
     const name = `${settings.deployment}.${plugin.name}${isForWorkloads ? "-workloads" : ""}.${endpoint.name}`;
     // The selectors, conditions and default exclusions are those of a webhook with only this plugin.
     const webhook = toRegisteredWebhook({ ...endpoint, rules }, settings, settings);
-    const { namespaceSelector, objectSelector, matchPolicy, failurePolicy } = webhook;
+    const { namespaceSelector, objectSelector, matchPolicy, matchConditions = [] } = webhook;
     const policy = {
-      failurePolicy,
+      // A policy has no outage. But any user can make its expressions fail, with an object that exceeds their cost limit.
+      failurePolicy: "Fail",
       matchConstraints: {
         resourceRules: webhook.rules,
         matchPolicy,
@@ -122,9 +109,8 @@ async function toObjects(
         objectSelector,
       },
       matchConditions: [
-        ...(webhook.matchConditions ?? []),
+        ...selectConditions(config, matchConditions),
         ...(isForWorkloads ? [NEW_TEMPLATE, ...selectTemplates(objectSelector)] : [NOT_MIRROR_POD]),
-        ...excludeExceptions(exceptions, cel.patch === undefined, isForWorkloads),
         ...(cel.matchConditions ?? []).map((one) => ({ ...one, name: `gatewright-${one.name}` })),
       ],
       variables: [...listVariables(plugin.config, cel, isForWorkloads), ...(cel.variables ?? [])],
@@ -151,13 +137,25 @@ async function toObjects(
         kind,
         metadata: {
           ...metadata,
-          annotations: { [CONTENT]: hash, "gatewright.dev/policy-of": settings.installation },
+          annotations: {
+            [CONTENT]: hash,
+            [ORIGINAL_NAME]: name,
+            "gatewright.dev/policy-of": settings.installation,
+          },
         },
         spec,
       };
     });
   };
   return [...toPair(false), ...(podTemplates === "off" ? [] : toPair(true))];
+}
+
+/** Returns the match conditions of a webhook that apply to a configuration, which can be without a server. */
+export function selectConditions(
+  { file }: InspectedConfigFile,
+  conditions: readonly NamedExpression[],
+): NamedExpression[] {
+  return conditions.filter(({ name }) => hasServer(file) || !FOR_SERVER.includes(name));
 }
 
 /** Returns the variables that `CelSource` describes. */
@@ -205,33 +203,4 @@ function selectTemplates({
   if (requirements.length === 0) return [];
   const expression = `[object].all(one, ${requirements.join(" && ")})`;
   return [{ name: "gatewright-selected-pods", expression }];
-}
-
-/** @param isValidating - only validating policies see the `creationTimestamp`, which the API server sets itself */
-function excludeExceptions(
-  exceptions: readonly Exception[],
-  isValidating: boolean,
-  isForWorkloads: boolean,
-): NamedExpression[] {
-  if (exceptions.length === 0) return [];
-  const matches = (pattern: string) => `matches(${toLiteral(toRegularExpression(pattern))})`;
-  // The names of the Pods begin with the name of their workload and a dash.
-  const names = isForWorkloads
-    ? "['', '-'].map(end, object.metadata.?name.orValue('') + end)"
-    : NAMES;
-  const conditions = exceptions.map(({ namespace, name, endsAt }) => {
-    const end = `timestamp(${toLiteral(new Date(endsAt - 1).toISOString())})`;
-    return [
-      `request.namespace.${matches(namespace)}`,
-      ...(name === "*" ? [] : [`${names}.exists(name, name.${matches(name)})`]),
-      ...(isValidating
-        ? [
-            `(request.operation != 'CREATE' || timestamp(object.metadata.creationTimestamp) <= ${end})`,
-          ]
-        : []),
-    ].join(" && ");
-  });
-  const isNamespaced = "has(request.namespace) && request.resource.resource != 'namespaces'";
-  const expression = `!(${isNamespaced} && (${conditions.join(" || ")}))`;
-  return [{ name: "gatewright-no-exception", expression }];
 }

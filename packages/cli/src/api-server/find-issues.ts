@@ -1,6 +1,9 @@
 import { type ConfigurationIssue, createIssue, loadWebhooks } from "@gatewright/core/internal";
+import { excludedByName } from "@gatewright/kubernetes/registration";
 import type { FileEntry } from "../config-file/load-plugins.ts";
 import { readCelSource } from "./cel-source.ts";
+
+type LoadedPlugin = Awaited<ReturnType<typeof loadWebhooks>>[number]["plugins"][number];
 
 /** Returns the reasons why plugins with `runs: api-server` cannot run there. */
 export async function findApiServerIssues(
@@ -18,7 +21,7 @@ export async function findApiServerIssues(
       mutate?.rules.some(({ resources }) => resources.some((one) => /^(?:pods$|\*)/.test(one))),
   );
   const issues: ConfigurationIssue[] = [];
-  for (const { pointer, specifier, inApiServer, cel, plugin } of all) {
+  for (const { pointer, specifier, inApiServer, alone, cel, plugin } of all) {
     const add = (message: string) => issues.push(createIssue(pointer, message));
     const { name, enforcement, podTemplates } = plugin;
     if (inApiServer && cel === undefined) {
@@ -33,6 +36,7 @@ export async function findApiServerIssues(
         `a MutatingAdmissionPolicy always changes the object, so it cannot ${enforcement}: set enforcement: enforce, or remove runs`,
       );
     }
+    if (inApiServer) for (const message of findDifferences(plugin, alone)) add(message);
     // The server runs the mutators on a Pod template before it validates the template.
     const mutator = podMutators.find(
       (one) =>
@@ -46,6 +50,26 @@ export async function findApiServerIssues(
     }
   }
   return issues;
+}
+
+/** Finds the settings of a plugin with which an admission policy would give another result than the server. */
+function* findDifferences(
+  { name, enforcement, exceptions, mutate, validate }: LoadedPlugin,
+  alone: FileEntry["alone"],
+): Generator<string> {
+  const [webhook] = Object.values(alone);
+  const { failurePolicy, matchConditions = [], disableDefaultExclusions = [] } = webhook ?? {};
+  const exception = exceptions.find(({ endsAt }) => Date.now() < endsAt);
+  if (exception !== undefined) {
+    yield `the API server cannot end the exception for ${exception.namespace} after ${exception.until}, because CEL has no clock: remove runs until then, or replace the exception by a namespaceSelector or by matchConditions`;
+  }
+  if (failurePolicy === "Ignore" && enforcement === "enforce" && matchConditions.length > 0) {
+    yield "an admission policy denies a request if one of its matchConditions fails, although the webhook has failurePolicy: Ignore: remove failurePolicy, or remove runs";
+  }
+  const excluded = excludedByName((validate ?? mutate)?.rules ?? [], disableDefaultExclusions);
+  if (excluded.length > 0) {
+    yield `${name} would never apply to resources that are excluded by default: set disableDefaultExclusions: [${excluded.join(", ")}]`;
+  }
 }
 
 const isPolicy = (specifier: string) => specifier.startsWith("@gatewright/policies/");

@@ -1,15 +1,14 @@
-import { resolve } from "node:path";
 import { type ClusterConnection, ClusterError, type KubernetesObject } from "@gatewright/core";
 import { getPlural } from "@gatewright/core/internal";
-import { findConfig } from "../config-file/find-config.ts";
-import { inspectConfigFile } from "../config-file/load-config-file.ts";
-import { readServerNames } from "../config-file/server-names.ts";
-import { objectLabels } from "../manifests/manifest.ts";
-import type { StatusRow } from "../status/read-status.ts";
-import type { Terminal } from "../terminal/terminal.ts";
-import { CONTENT, createAdmissionPolicies } from "./admission-policies.ts";
+import { type ManifestObject, toLabelSelector } from "../manifests/manifest.ts";
+import { CONTENT, ORIGINAL_NAME } from "./admission-policies.ts";
 
 type Named = Pick<KubernetesObject, "kind" | "metadata">;
+
+interface Installed extends Named {
+  /** Only for a binding. */
+  readonly policyName: string | undefined;
+}
 
 const KINDS = ["Validating", "Mutating"].flatMap((phase) => [
   `${phase}AdmissionPolicy`,
@@ -24,13 +23,19 @@ export const toDeleteCommand = (objects: readonly Named[]): string =>
   `kubectl delete ${objects.map(getId).join(" ")}`;
 
 /** Lists the admission policies and bindings in the cluster that are from the manifests of an installation. */
-export async function listInstalled(connection: ClusterConnection, name: string): Promise<Named[]> {
-  const labels = Object.entries(objectLabels({ name })).map((pair) => pair.join("="));
+export async function listInstalled(
+  connection: ClusterConnection,
+  name: string,
+): Promise<Installed[]> {
+  const labelSelector = toLabelSelector({ name });
   const lists = KINDS.map(async (kind) => {
     const resource = `admissionregistration.k8s.io/v1/${getPlural(kind)}`;
     try {
-      const { items } = await connection.list(resource, { labelSelector: labels.join(",") });
-      return items.map(({ metadata = {} }) => ({ kind, metadata }));
+      const { items } = await connection.list(resource, { labelSelector });
+      return items.map(({ metadata = {}, spec }) => {
+        const { policyName } = spec as { policyName?: string };
+        return { kind, metadata, policyName };
+      });
     } catch (error) {
       // Kubernetes before 1.36 has no MutatingAdmissionPolicy.
       if (error instanceof ClusterError && error.status === 404) return [];
@@ -41,62 +46,51 @@ export async function listInstalled(connection: ClusterConnection, name: string)
 }
 
 /**
- * Returns the rows of `gatewright status`: those of the server, if the configuration file has one, and the differences
- * between the admission policies of the file and of the cluster.
+ * Returns the differences between the admission policies of a configuration file and those of the cluster. Each one
+ * says what to do.
+ *
+ * @param config - the name of the file
  */
-export async function readStatusWithPolicies(
-  terminal: Pick<Terminal, "cwd">,
-  connection: ClusterConnection,
-  { name, config: given }: { readonly name: string; readonly config?: string },
-  readServer: () => Promise<StatusRow[]>,
-): Promise<StatusRow[]> {
-  const read = async () => {
-    const config = given ?? findConfig(terminal.cwd);
-    return { config, found: await readServerNames(terminal, config) };
-  };
-  // The status of the server must not depend on a valid file, or on its plugins.
-  const { config, found } = await read().catch(() => ({ config: "", found: undefined }));
-  const path = resolve(terminal.cwd, config);
-  // With --name, the file in this folder can belong to another installation.
-  const file = (found?.deployment?.name ?? "gatewright") === name ? found : undefined;
-  const places = Object.values(file?.webhooks ?? {})
-    .flatMap((webhook) => webhook?.plugins ?? [])
-    .map((entry) => entry?.runs);
-  const hasPolicies = places.includes("api-server");
-  const hasServer = !hasPolicies || places.some((one) => one !== "api-server");
-  const ofServer = hasServer ? await readServer() : [];
-  const rows: StatusRow[] = [];
-  const add = (status: StatusRow["status"], details: string) =>
-    rows.push({ subject: "api-server", status, details });
-  try {
-    const installed = await listInstalled(connection, name);
-    const importPlugin = (specifier: string) => import(specifier);
-    const { objects = [] } = hasPolicies
-      ? await createAdmissionPolicies(await inspectConfigFile(path, { importPlugin }))
-      : {};
-    const contents = new Map(
-      installed.map((one) => [getId(one), one.metadata?.annotations?.[CONTENT]]),
+export function comparePolicies(
+  wanted: readonly ManifestObject[],
+  installed: readonly Installed[],
+  config: string,
+): string[] {
+  // A policy and its binding have one name, and one entry here.
+  const problems = new Map<string, string>();
+  const needed = new Set<Installed>();
+  const ids = new Set(installed.map(getId));
+  const hasPolicy = ({ kind, policyName: name }: Installed) =>
+    name === undefined ||
+    ids.has(getId({ kind: kind.replace(/Binding$/, ""), metadata: { name } }));
+  for (const { kind, metadata } of wanted) {
+    const { name, annotations } = metadata;
+    const versions = installed.filter(
+      (object) => object.kind === kind && getOriginalName(object) === name,
     );
-    const differing = objects.filter(
-      (one) => contents.get(getId(one)) !== one.metadata.annotations?.[CONTENT],
+    const current = versions.filter(
+      (object) => object.metadata?.annotations?.[CONTENT] === annotations?.[CONTENT],
     );
-    for (const [name, [one]] of Map.groupBy(differing, ({ metadata }) => metadata.name)) {
-      const needs = one?.kind.startsWith("Mutating") ? " to Kubernetes 1.36 or newer" : "";
-      const problem = one && contents.has(getId(one)) ? "is outdated" : "is missing";
-      add("error", `${name} ${problem}: create the manifests, and apply them${needs}`);
-    }
-    const ids = new Set(objects.map(getId));
-    const removed = file?.webhooks ? installed.filter((one) => !ids.has(getId(one))) : [];
-    if (removed.length > 0) {
-      add(
-        "error",
-        `policies that are not in ${config} are still installed: run ${toDeleteCommand(removed)}`,
-      );
-    }
-    const count = new Set(installed.map(({ metadata }) => metadata?.name)).size;
-    if (rows.length === 0 && count > 0) add("ok", `admission policies: ${count}`);
-  } catch (error) {
-    if (hasPolicies) add("unknown", (error as Error).message);
+    // After a change of `namePrefix`, an outdated version stays beside the current one.
+    for (const object of current.length > 0 ? current : versions) needed.add(object);
+    if (current.some(hasPolicy) || problems.has(name)) continue;
+    const problem =
+      versions.length === 0
+        ? "is missing"
+        : current.length === 0
+          ? "is outdated"
+          : `is not enforced, because its binding refers to the missing policy ${current[0]?.policyName}`;
+    const needs = kind.startsWith("Mutating") ? " to Kubernetes 1.36 or newer" : "";
+    problems.set(name, `${name} ${problem}: create the manifests, and apply them${needs}`);
   }
-  return [...ofServer, ...rows];
+  const removed = installed.filter((object) => !needed.has(object));
+  if (removed.length === 0) return [...problems.values()];
+  return [
+    ...problems.values(),
+    `policies that are not in ${config} are still installed: run ${toDeleteCommand(removed)}`,
+  ];
+}
+
+function getOriginalName({ metadata }: Named): string | undefined {
+  return metadata?.annotations?.[ORIGINAL_NAME] ?? metadata?.name;
 }

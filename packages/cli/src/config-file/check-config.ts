@@ -1,5 +1,6 @@
 import { type ConfigurationIssue, createIssue, isRecord } from "@gatewright/core/internal";
 import type { ConfigFile } from "./schema.ts";
+import type { ServerNames } from "./server-names.ts";
 
 /**
  * Completes a configuration with `deployment` and without `tls`, so that it installs a server that enforces its
@@ -10,6 +11,12 @@ export function withDefaults(value: unknown): unknown {
     return value;
   // With a kubeconfig, a start on a laptop would write to the cluster that happens to be selected.
   return { cluster: { inCluster: true }, registration: {}, ...value, tls: { secret: {} } };
+}
+
+/** Returns false if all plugins of a configuration have `runs: api-server`. */
+export function hasServer({ webhooks }: Pick<ServerNames, "webhooks">): boolean {
+  const entries = Object.values(webhooks ?? {}).flatMap((webhook) => webhook?.plugins ?? []);
+  return entries.length === 0 || entries.some((entry) => entry?.runs !== "api-server");
 }
 
 /** Finds settings that do not fit together. */

@@ -1,7 +1,7 @@
 import { dirname, resolve } from "node:path";
 import { ConfigurationError, type Plugin, type ServerOptions } from "@gatewright/core";
 import { type ConfigurationIssue, toJsonPointer, validateSchema } from "@gatewright/core/internal";
-import { findContradictions, withDefaults } from "./check-config.ts";
+import { findContradictions, hasServer, withDefaults } from "./check-config.ts";
 import type { CodeOptions } from "./define-config.ts";
 import { importConfig } from "./import-config.ts";
 import { importPlugin, type PluginSource } from "./import-plugin.ts";
@@ -105,17 +105,18 @@ async function inspect(
   skip: readonly string[],
 ): Promise<InspectedConfigFile> {
   const path = resolve(named);
-  const { entries, issues } = await loadFileWebhooks(value, load, skip);
+  const { entries: listed, issues } = await loadFileWebhooks(value, load, skip);
   const found = validateSchema(configFileSchema, value, "").map(explainCodeOption);
   const reported = new Set(found.map(({ pointer }) => pointer));
   found.push(...issues.filter(({ pointer }) => !reported.has(pointer)));
   const file = value as ConfigFile;
   if (found.length === 0) found.push(...findContradictions(file));
-  if (found.length === 0 && entries.some(({ inApiServer }) => inApiServer)) {
+  if (found.length === 0 && listed.some(({ inApiServer }) => inApiServer)) {
     const { findApiServerIssues } = await import("../api-server/find-issues.ts");
-    found.push(...(await findApiServerIssues(entries)));
+    found.push(...(await findApiServerIssues(listed)));
   }
   if (found.length > 0) throw new ConfigurationError(found.map(locate).toSorted(byPlace), named);
+  const entries = hasServer(file) ? listed : listed.map(includeOwnNamespace);
   const toOptions = (selected: readonly FileEntry[]) => ({
     ...toServerOptions(file, joinEntries(selected), dirname(path)),
     ...code,
@@ -132,6 +133,15 @@ async function inspect(
     secretName: certificateSettings(file)?.secret.name,
     locate,
   };
+}
+
+/** Without a server, its namespace does not exist. A user could create it to escape the policies. */
+function includeOwnNamespace(entry: FileEntry): FileEntry {
+  const webhooks = Object.entries(entry.alone).map(([name, webhook]) => {
+    const included = new Set(webhook.disableDefaultExclusions).add("own-namespace");
+    return [name, { ...webhook, disableDefaultExclusions: [...included] }] as const;
+  });
+  return { ...entry, alone: Object.fromEntries(webhooks) };
 }
 
 function explainCodeOption(issue: ConfigurationIssue): ConfigurationIssue {

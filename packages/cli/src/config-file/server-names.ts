@@ -6,7 +6,11 @@ import { replaceVariables } from "./parse-yaml.ts";
 
 /** Fields of a configuration file with which commands find a server and its objects. */
 export interface ServerNames {
-  deployment?: { name?: string; namespace?: string } | null;
+  deployment?: {
+    name?: string;
+    namespace?: string;
+    networkPolicy?: { enabled?: boolean } | null;
+  } | null;
   inspector?: { port?: number } | null;
   registration?: {
     name?: string;

@@ -1,5 +1,5 @@
 import { resolve } from "node:path";
-import type { ClusterConnection, ServerOptions } from "@gatewright/core";
+import type { ClusterConnection, LabelSelector, ServerOptions } from "@gatewright/core";
 import type {
   CertificateFiles,
   CertificateProvider,
@@ -23,13 +23,28 @@ export function toServerOptions(
   const { webhooks: _webhooks, tls, cluster, registration, ...others } = file;
   const { apiVersion: _apiVersion, kind: _kind, deployment: _deployment, ...served } = others;
   const { inspector: _inspector, reports: _reports, ...rest } = served;
+  const selectors = getNamespaceSelectors(file);
+  // The API server runs all plugins of the other webhooks.
+  const otherSelectors = Object.entries(selectors).filter(([name]) => !(name in webhooks));
   return {
     ...rest,
+    ...(otherSelectors.length > 0 && {
+      otherNamespaceSelectors: Object.fromEntries(otherSelectors),
+    }),
     ...(tls === undefined ? {} : { tls: toCertificateOptions({ ...file, tls }, folder) }),
     ...(cluster === undefined ? {} : { cluster: toClusterSource(cluster, folder) }),
     ...(registration === undefined ? {} : { registration: toRegistration(file) }),
     webhooks,
   };
+}
+
+/** Returns the `namespaceSelector` of each webhook that has one, by the webhook's name. */
+export function getNamespaceSelectors({ webhooks }: ConfigFile): Record<string, LabelSelector> {
+  return Object.fromEntries(
+    Object.entries(webhooks).flatMap(([name, { namespaceSelector }]) =>
+      namespaceSelector === undefined ? [] : [[name, namespaceSelector]],
+    ),
+  );
 }
 
 /** Folder of the cert-manager certificate in the server's container, as in the output of `gatewright manifests`. */

@@ -1,6 +1,8 @@
 import { yamlText } from "../terminal/yaml-text.ts";
 import type { ManifestObject } from "./manifest.ts";
 
+const NAME_REFERENCES = "name-references.yaml";
+
 /** Contents of files, by path within the output folder. */
 export type Files = ReadonlyMap<string, string>;
 
@@ -37,11 +39,17 @@ export function kustomizeBase(heading: string, objects: readonly ManifestObject[
     const options = { labels, annotations, immutable: true };
     return { name, namespace, files: texts.map(([file]) => file), options };
   });
+  const nameReference = [...new Set(objects.map(({ kind }) => kind))]
+    .filter((kind) => kind.endsWith("AdmissionPolicy"))
+    .map((kind) => ({ kind, fieldSpecs: [{ kind: `${kind}Binding`, path: "spec/policyName" }] }));
+  // Otherwise, an overlay with `namePrefix` renames a policy, and its binding refers to nothing.
+  if (nameReference.length > 0) generated.set(NAME_REFERENCES, yamlText({ nameReference }));
   const kustomization = {
     apiVersion: "kustomize.config.k8s.io/v1beta1",
     kind: "Kustomization",
     resources: [...files.keys()],
     ...(configMapGenerator.length > 0 && { configMapGenerator }),
+    ...(nameReference.length > 0 && { configurations: [NAME_REFERENCES] }),
   };
   return new Map([
     ["kustomization.yaml", comment(heading) + yamlText(kustomization)],

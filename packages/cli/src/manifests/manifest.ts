@@ -25,6 +25,13 @@ export function objectLabels(installation: Pick<Installation, "name">): Record<s
   return { ...selectorLabels(installation), "app.kubernetes.io/managed-by": "gatewright" };
 }
 
+/** Returns the selector for all objects of an installation, as text for kubectl and for lists. */
+export function toLabelSelector(installation: Pick<Installation, "name">): string {
+  return Object.entries(objectLabels(installation))
+    .map((pair) => pair.join("="))
+    .join(",");
+}
+
 /** Returns the `metadata` of an object in the server's namespace. */
 export function namespaced(
   installation: Pick<Installation, "name" | "namespace">,

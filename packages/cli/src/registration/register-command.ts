@@ -1,3 +1,4 @@
+import { resolve } from "node:path";
 import { Command } from "commander";
 import type { WebhookConfiguration } from "@gatewright/kubernetes";
 import { configOption, addExamples, wholeNumber } from "../terminal/program.ts";
@@ -25,7 +26,7 @@ export function registerCommand(terminal: Terminal): Command {
   const command = new Command("register")
     .summary("wait for the rollout, register the webhooks, and check that they answer")
     .description(
-      "Waits until all replicas are ready, creates the webhook configurations, and checks that the API server can call the webhooks. The command also undoes `gatewright unregister`. A server with `registration` in its file registers without this command.",
+      "Waits until all replicas are ready, creates the webhook configurations, and checks that the API server can call the webhooks. It fails if admission policies differ from the file, or if a removed server still runs. The command also undoes `gatewright unregister`. A server with `registration` in its file registers without this command.",
     )
     .addOption(configOption())
     .option(
@@ -59,6 +60,32 @@ export function registerCommand(terminal: Terminal): Command {
 }
 
 async function run(terminal: Terminal, options: Options): Promise<void> {
+  if (options.dryRun === true) return registerWebhooks(terminal, options);
+  const { inspectConfigFile } = await import("../config-file/load-config-file.ts");
+  const { compareWithFile } = await import("../status/compare-with-file.ts");
+  const { config } = options;
+  const { file, server } = await inspectConfigFile(resolve(terminal.cwd, config), {
+    importPlugin: (name) => import(name),
+  });
+  if (server !== undefined) await registerWebhooks(terminal, options);
+  const { name = "gatewright", namespace = options.namespace } = file.deployment ?? {};
+  const rows = await withCluster(terminal, options, (connection) =>
+    compareWithFile(terminal, connection, { name, namespace, config, file }),
+  );
+  const problems = rows
+    .filter(({ status }) => status !== "ok")
+    .map(({ status, details }) => (status === "unknown" ? `cannot compare: ${details}` : details));
+  if (problems.length > 0) {
+    const done = server === undefined ? "" : "the webhooks are registered, but ";
+    const message = [`${done}the cluster may differ from ${config}:`, ...problems].join("\n");
+    throw new CommandError(message, exitCodes.refused);
+  }
+  if (server === undefined) {
+    terminal.stderr.write(`${config} has no webhooks, and its admission policies are installed\n`);
+  }
+}
+
+async function registerWebhooks(terminal: Terminal, options: Options): Promise<void> {
   const { planRegistration, register } = await import("./register.ts");
   const { findReachabilityError, REACHABILITY_ADVICE } = await import(
     "@gatewright/kubernetes/registration"

@@ -1,5 +1,7 @@
 import { Command } from "commander";
 import { addServerOptions, selectServer, type ServerSelection, withCluster } from "../cluster.ts";
+import { findConfig } from "../config-file/find-config.ts";
+import { readServerNames } from "../config-file/server-names.ts";
 import { exitCodes, exitWith } from "../terminal/errors.ts";
 import { createColors, type OutputFormat, outputOption, writeOutput } from "../terminal/output.ts";
 import { addExamples } from "../terminal/program.ts";
@@ -15,7 +17,7 @@ export function statusCommand(terminal: Terminal): Command {
   const command = new Command("status")
     .summary("show whether the server works, and what is wrong")
     .description(
-      "Shows the state of a server in a cluster: replicas, registration, certificates and whether each caBundle verifies them, caches, exceptions that end soon, admission policies, and the denials and errors of the last hour by plugin. It changes nothing, and needs no configuration file.",
+      "Shows the state of a server in a cluster: replicas, registration, certificates and whether each caBundle verifies them, caches, reports, exceptions that end soon, admission policies, objects that were removed from the file, and the denials and errors of the last hour by plugin. It changes nothing, and needs no configuration file.",
     )
     .addOption(outputOption())
     .action((options: StatusOptions) => run(terminal, options));
@@ -27,13 +29,19 @@ export function statusCommand(terminal: Terminal): Command {
 async function run(terminal: Terminal, options: StatusOptions): Promise<void> {
   const { readStatus } = await import("./read-status.ts");
   const { connectToPods } = await import("./pod-client.ts");
-  const { readStatusWithPolicies } = await import("../api-server/installed-policies.ts");
+  const { compareWithFile } = await import("./compare-with-file.ts");
+  const { hasServer } = await import("../config-file/check-config.ts");
   const server = await selectServer(terminal, options);
-  const rows = await withCluster(terminal, options, (connection, say) => {
+  const { config, file } = await readOwnFile(terminal, server);
+  const rows = await withCluster(terminal, options, async (connection, say) => {
     say(`reading the status of ${server.namespace}/${server.name}`);
-    return readStatusWithPolicies(terminal, connection, server, () =>
-      readStatus(connection, connectToPods(terminal, options), server),
-    );
+    const ofServer = hasServer(file ?? {})
+      ? await readStatus(connection, connectToPods(terminal, options), server)
+      : [];
+    return [
+      ...ofServer,
+      ...(await compareWithFile(terminal, connection, { ...server, config, file })),
+    ];
   });
   const paint = createColors(terminal);
   await writeOutput(terminal, options.output, rows, () => ({
@@ -45,4 +53,17 @@ async function run(terminal: Terminal, options: StatusOptions): Promise<void> {
     ]),
   }));
   if (rows.some(({ status }) => status === "error")) throw exitWith(exitCodes.refused);
+}
+
+/** Reads the configuration file of an installation. In an outage, the user can be in a folder without a valid file. */
+async function readOwnFile(terminal: Terminal, server: ServerSelection) {
+  try {
+    const config = server.config ?? findConfig(terminal.cwd);
+    const file = await readServerNames(terminal, config);
+    // With --name, the file in this folder can belong to another installation.
+    const isOwn = (file.deployment?.name ?? "gatewright") === server.name;
+    return { config, file: isOwn ? file : undefined };
+  } catch {
+    return { config: "", file: undefined };
+  }
 }

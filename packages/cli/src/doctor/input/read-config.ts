@@ -2,7 +2,7 @@ import { resolve } from "node:path";
 import { describeServer } from "@gatewright/core/internal";
 import { type WebhookConfiguration, webhookConfigurations } from "@gatewright/kubernetes";
 import { registrationSettings } from "@gatewright/kubernetes/registration";
-import { createAdmissionPolicies } from "../../api-server/admission-policies.ts";
+import { createAdmissionPolicies, selectConditions } from "../../api-server/admission-policies.ts";
 import { listMovable } from "../../api-server/find-issues.ts";
 import type { Terminal } from "../../terminal/terminal.ts";
 import { manifests } from "../../manifests/manifests.ts";
@@ -53,15 +53,19 @@ export async function readConfig(
  * Returns the webhook configurations that a server with this configuration file registers, without the field
  * `caBundle`.
  */
-export async function registeredConfigurations({
-  registration,
-  options,
-}: InspectedConfigFile): Promise<WebhookConfiguration[]> {
+export async function registeredConfigurations(
+  config: InspectedConfigFile,
+): Promise<WebhookConfiguration[]> {
+  const { registration, options } = config;
   // With `--skip`, no plugin can remain.
   if (Object.keys(options.webhooks).length === 0) return [];
   const { endpoints } = await describeServer(options);
   const settings = registrationSettings(registration, { namespace: DEFAULT_NAMESPACE });
-  return webhookConfigurations(endpoints, settings);
+  const configurations = webhookConfigurations(endpoints, settings);
+  for (const webhook of configurations.flatMap(({ webhooks }) => webhooks)) {
+    webhook.matchConditions &&= selectConditions(config, webhook.matchConditions);
+  }
+  return configurations;
 }
 
 async function installedObjects(terminal: Terminal, path: string): Promise<object[]> {
