@@ -352,36 +352,20 @@ export default definePlugin({
     }
   });
 
-  it("counts new objects for the ResourceQuotas of --objects", async () => {
-    await folder.write(
-      "quota.yaml",
-      `
+  it("says that it does not check quotas if the input has a ResourceQuota", async () => {
+    const quota = `
 apiVersion: v1
 kind: ResourceQuota
 metadata: { name: small, namespace: default }
-spec: { hard: { pods: "3", requests.cpu: "1" } }
-status: { used: { pods: "1", requests.cpu: 300m } }`,
-    );
-    const withCpu = (name: string, cpu: string) =>
-      pod(name, NONROOT).replace("image: a", `image: a, resources: { requests: { cpu: ${cpu} } }`);
-    const pods = [
-      withCpu("a", "400m"),
-      withCpu("b", "0.4"),
-      withCpu("c", "300m"),
-      pod("d", NONROOT),
-    ];
-    const found = await reviewJson(
-      runAsNonRoot,
-      ["-", "--objects", "quota.yaml"],
-      [...pods, withCpu("e", "1m")].join("---"),
-    );
-    expect(found.map(({ messages }) => messages[0]?.message)).to.deep.equal([
-      undefined,
-      "exceeded quota: small, requested: requests.cpu=400m, used: requests.cpu=700m, limited: requests.cpu=1",
-      undefined,
-      "failed quota: small: must specify requests.cpu for: a",
-      "exceeded quota: small, requested: pods=1,requests.cpu=1m, used: pods=3,requests.cpu=1, limited: pods=3,requests.cpu=1",
-    ]);
+spec: { hard: { pods: "0" } }
+`;
+    await folder.write("quota.yaml", quota);
+    const note = "ResourceQuotas are not checked";
+    const web = pod("web", NONROOT);
+    const given = await review(runAsNonRoot, ["-", "--objects", "quota.yaml"], web);
+    expect([given.code, given.out.includes(note)], given.out).to.deep.equal([0, true]);
+    expect((await review(runAsNonRoot, ["-"], `${quota}---${web}`)).out).to.contain(note);
+    expect((await review(runAsNonRoot, ["-"], web)).out).not.to.contain(note);
   });
 
   it("denies objects of an API version that Kubernetes does not serve any more", async () => {

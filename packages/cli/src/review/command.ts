@@ -1,5 +1,5 @@
 import { basename, dirname, resolve } from "node:path";
-import type { UserInfo } from "@gatewright/core";
+import type { KubernetesObject, UserInfo } from "@gatewright/core";
 import { Command, Option } from "commander";
 import { writeFiles } from "../manifests/write-files.ts";
 import { addClusterOptions, type ClusterOptions, withCluster } from "../cluster.ts";
@@ -156,10 +156,21 @@ async function run(terminal: Terminal, files: readonly string[], options: Option
       ...{ diff: options.diff, newCluster: options.newCluster },
       log: createPluginLogger(terminal),
     });
-    return { objects: reviewed, ...(skip && { skippedPlugins: skip }), ...rest };
+    const hasQuota = [...given, ...objects, ...(changes?.unchanged ?? [])].some(({ object }) =>
+      isQuota(object as Partial<KubernetesObject>),
+    );
+    const notes = [...(hasQuota ? [QUOTA_NOTE] : []), ...rest.notes];
+    return { objects: reviewed, ...(skip && { skippedPlugins: skip }), ...rest, notes };
   });
   await writeReport(terminal, options.output ?? [], report);
   if (isFailure(report, options.failOn)) throw exitWith(exitCodes.refused);
+}
+
+const QUOTA_NOTE =
+  "ResourceQuotas are not checked: the API server can still refuse an object that exceeds a quota";
+
+function isQuota({ apiVersion, kind }: Partial<KubernetesObject>): boolean {
+  return apiVersion === "v1" && kind === "ResourceQuota";
 }
 
 function isFailure({ objects, errors }: ReviewReport, failOn: Options["failOn"]): boolean {

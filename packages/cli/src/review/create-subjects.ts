@@ -142,7 +142,7 @@ function getPlace({ file = "", placeOf }: SourceObject, pointer: string): Place 
 }
 
 /** Returns the message for an object that the API server refuses without a webhook. */
-export function refuse(message: string, place: Place): ReviewMessage {
+function refuse(message: string, place: Place): ReviewMessage {
   return { kind: "denial", plugin: "kube-apiserver", enforcement: "enforce", message, place };
 }
 

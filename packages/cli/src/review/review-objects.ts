@@ -1,16 +1,16 @@
 import { setImmediate } from "node:timers/promises";
-import { GatewrightError, type KubernetesObject, type Logger } from "@gatewright/core";
+import { GatewrightError, type Logger } from "@gatewright/core";
 import { createPipeline } from "@gatewright/core/internal";
 import { indexClusterObjects, parseHooks } from "@gatewright/doctor/model";
 import type { InspectedConfigFile } from "../config-file/parse-config.ts";
+import { getNamespaceSelectors } from "../config-file/to-server-options.ts";
 import { registeredConfigurations } from "../doctor/input/read-config.ts";
 import { createReceiverCheck, filterPlugins, getEntry } from "../scan/select-webhooks.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Print } from "../terminal/progress.ts";
-import { createSubjects, refuse, type Subject, type SubjectOptions } from "./create-subjects.ts";
+import { createSubjects, type Subject, type SubjectOptions } from "./create-subjects.ts";
 import { createGivenCluster } from "./given-cluster.ts";
 import type { ObjectReview } from "./report.ts";
-import { createQuotaCheck } from "./resource-quota.ts";
 import { createRequestReview, type RequestReview } from "./review-request.ts";
 import { reviewSubject, sortSubjects } from "./review-subject.ts";
 import { toDiff, toMessages, toPodMessages, toPointer } from "./to-messages.ts";
@@ -59,7 +59,15 @@ export async function reviewObjects(options: ReviewOptions): Promise<ObjectRevie
   };
   const hasWebhooks = Object.keys(webhooks).length > 0;
   const { log } = options;
-  const setup = { webhooks, cluster: cluster.connection, reconcile: false, ...(log && { log }) };
+  // Plugins also depend on the selectors of webhooks that receive none of the objects.
+  const otherNamespaceSelectors = getNamespaceSelectors(config.file);
+  const setup = {
+    webhooks,
+    otherNamespaceSelectors,
+    cluster: cluster.connection,
+    reconcile: false,
+    ...(log && { log }),
+  };
   const pipeline = hasWebhooks ? await createPipeline(setup).catch(toCommandError) : undefined;
   const existing = subjects
     .filter(({ resource }) => resource !== undefined)
@@ -72,14 +80,13 @@ export async function reviewObjects(options: ReviewOptions): Promise<ObjectRevie
         complete: newCluster,
       }),
     });
-    const findQuotaError = createQuotaCheck(given.map(({ object }) => object as KubernetesObject));
     const results = new Map<Subject, ObjectReview>();
     const ordered = sortSubjects(subjects);
     for (const [index, subject] of ordered.entries()) {
       if (index % 1000 === 999) say(`reviewed ${index + 1} of ${ordered.length} objects`);
       // Timers do not run between promises, so the progress would not be shown.
       if (index % 100 === 99) await setImmediate();
-      const { request, resource, placeOf, refusal } = subject;
+      const { request, placeOf, refusal } = subject;
       if (refusal !== undefined) {
         const unchanged = { object: request.object, patch: [] };
         results.set(subject, toObjectReview(subject, unchanged, [refusal], options));
@@ -103,13 +110,6 @@ export async function reviewObjects(options: ReviewOptions): Promise<ObjectRevie
             ({ kind, plugin }) => kind === "change" || !known.has(plugin),
           ),
         );
-      }
-      const isDenied = messages.some(
-        (one) => one.kind === "denial" && one.enforcement === "enforce",
-      );
-      if (resource !== undefined && !isDenied) {
-        const error = findQuotaError({ ...request, object: result.object });
-        if (error !== undefined) messages.push(refuse(error, placeOf("")));
       }
       const advised = messages.map((one) =>
         one.message.startsWith("failed: ") && withServices.has(one.plugin)
