@@ -32,6 +32,42 @@ describe("a connection to a real API server", () => {
     return error as ClusterError;
   }
 
+  it("applies keys and strings as given, although the API server parses YAML", async () => {
+    const cluster = await connectCluster({ kubeconfig: shared.plane.kubeconfig });
+    const units = Array.from({ length: 0x10000 }, (_, code) => String.fromCharCode(code));
+    const texts = [
+      units.filter((unit) => unit.isWellFormed()).join(" "),
+      ...["a\u0085b", "\u007f", " \u2028 ", "\ufeff", "\u{1f600}\u{10ffff}", "\\ud800", '":', "<<"],
+      ...["a\ud800", "b\\\udc00", "null", "~", "1e3", "\u0085".repeat(200)],
+      ...[1_021, 1_022, 1_023].map((length) => "k".repeat(length)),
+    ];
+    // A ControllerRevision stores any data.
+    const data = { keys: Object.fromEntries(texts.map((text) => [text, text])), n: [1e21, 1e-7] };
+    const write = async (verb: "create" | "apply") => {
+      const metadata = { name: `characters-${verb}`, namespace: "default" };
+      const object = {
+        apiVersion: "apps/v1",
+        kind: "ControllerRevision",
+        metadata,
+        revision: 1,
+        data,
+      };
+      const options = { fieldManager: "test" };
+      const stored = await cluster[verb]("apps/v1/controllerrevisions", object, options);
+      return stored["data"] as typeof data;
+    };
+    try {
+      const applied = await write("apply");
+      const wellFormed = texts.map((text) => text.toWellFormed());
+      expect(applied.keys).to.deep.equal(
+        Object.fromEntries(wellFormed.map((text) => [text, text])),
+      );
+      expect(applied.n).to.deep.equal((await write("create")).n);
+    } finally {
+      await cluster.close();
+    }
+  });
+
   it("answers calls while 20 watches are open, and ends the watches in close()", async () => {
     const cluster = await connectCluster({ kubeconfig: shared.plane.kubeconfig });
     const { resourceVersion } = await cluster.list(configMaps);

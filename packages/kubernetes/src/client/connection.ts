@@ -1,5 +1,6 @@
 import { type ClusterConnection, ClusterError, type KubernetesObject } from "@gatewright/core";
 import type { CallOptions, DeletionOptions, WriteOptions } from "@gatewright/core/internal";
+import { toApplyPatch } from "./apply-patch.ts";
 import { explainNotFound, isMissingObject } from "./errors.ts";
 import { call, type ApiRequest, type HttpClient, type ConnectionPools } from "./http-client.ts";
 import { withTimeout } from "./timeouts.ts";
@@ -57,9 +58,8 @@ export function createConnection(parts: ConnectionParts): ClusterConnection {
     const request: ApiRequest = {
       method,
       path: `${path}?${query.toString()}`,
-      body: JSON.stringify(object),
+      body: apply ? toApplyPatch(object) : JSON.stringify(object),
       onWarning,
-      // JSON is valid YAML.
       ...(apply && { contentType: "application/apply-patch+yaml" }),
     };
     const { namespace } = object.metadata ?? {};

@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import type { Server } from "@gatewright/core";
+import { toApplyPatch } from "@gatewright/kubernetes/registration";
 import type { Phase } from "@gatewright/core/internal";
 import type { ControlPlane } from "./control-plane.ts";
 import type { ApiResponse } from "./kubectl.ts";
@@ -122,7 +123,10 @@ async function removeConfiguration(
 async function applyObject(plane: Plane, path: string, object: KubernetesObject): Promise<void> {
   const own = `${path}/${object.metadata.name}?fieldManager=gatewright-testing&force=true`;
   const contentType = "application/apply-patch+yaml";
-  succeeded(await plane.request(own, { method: "PATCH", contentType, body: object }), own);
+  succeeded(
+    await plane.request(own, { method: "PATCH", contentType, body: toApplyPatch(object) }),
+    own,
+  );
 }
 
 async function applyExternalName(
