@@ -94,28 +94,79 @@ export type Config = ConfigOf<typeof CONFIG>;
 const LISTS = ["administrators", "provisioners", "controllers"] as const;
 
 /**
- * Finds names in the configuration that no user can have.
+ * Finds names in the configuration that no user, namespace, ClusterRole, label or annotation can have.
  *
  * @throws Error with one line for each mistake. Each line begins with the JSON pointer of the option.
  */
 export function checkConfig(config: Config): void {
-  const problems = LISTS.flatMap((list) =>
-    config[list].flatMap((name, index) => {
-      const problem = findProblem(name, list === "controllers");
-      return problem === undefined ? [] : [`/${list}/${index}: "${name}" is no user: ${problem}`];
-    }),
-  );
+  const problems: string[] = [];
+  const check = (pointer: string, name: string, what: string, problem: string | undefined) => {
+    if (problem !== undefined) problems.push(`/${pointer}: "${name}" is no ${what}: ${problem}`);
+  };
+  for (const list of LISTS) {
+    for (const [index, name] of config[list].entries()) {
+      check(`${list}/${index}`, name, "user", findProblem(name, list === "controllers"));
+    }
+  }
+  for (const [index, name] of config.reservedNames.entries()) {
+    const problem = name.endsWith("-") ? "end a prefix with *" : undefined;
+    check(`reservedNames/${index}`, name, "namespace", problem);
+  }
+  for (const [index, key] of config.protectedKeys.entries()) {
+    check(`protectedKeys/${index}`, key, "label or annotation", findKeyProblem(key));
+  }
+  const { owners, members, grantable } = config.clusterRoles;
+  const roles = [
+    ...Object.entries({ owners, members }),
+    ...grantable.map((name, index) => [`grantable/${index}`, name] as const),
+  ];
+  for (const [pointer, name] of roles) {
+    const problem = /[/%*]|^\.\.?$|^\s|\s$/.test(name) ? "write only its exact name" : undefined;
+    check(`clusterRoles/${pointer}`, name, "ClusterRole", problem);
+  }
   if (problems.length > 0) throw new Error(problems.join("\n"));
 }
 
+const SUBDOMAIN = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
+const NAMESPACE = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
+
+function findKeyProblem(key: string): string | undefined {
+  if (/^[^/]*\b(kubernetes\.io|k8s\.io|gatewright\.dev)$/.test(key)) return "end a prefix with /";
+  const [, prefix, name = ""] = /^(?:([^/]*)\/)?(.*)$/s.exec(key) ?? [];
+  // The prefix of an annotation can have capital letters.
+  const isPrefix =
+    prefix === undefined || (prefix.length <= 253 && SUBDOMAIN.test(prefix.toLowerCase()));
+  const isName = /^([a-z0-9]([-\w.]{0,61}[a-z0-9])?)?$/i.test(name);
+  return isPrefix && isName
+    ? undefined
+    : "write a key without a value, such as example.com/plan, or a prefix such as example.com/";
+}
+
 const ACCOUNT = "system:serviceaccount:";
+const ACCOUNTS = "group:system:serviceaccounts:";
+
+/** Groups of Kubernetes and kubeadm. */
+const GROUP =
+  /^(system:serviceaccounts|(system:(masters|nodes|(un)?authenticated|bootstrappers|monitoring)|kubeadm:cluster-admins)$)/;
 
 function findProblem(name: string, isExact: boolean): string | undefined {
   if (name.includes("*")) return "patterns are not supported";
-  if (name.startsWith("system:serviceaccounts")) return "this is a group: write group:<name>";
-  if (isExact && name.startsWith("group:")) return "list the users of the group";
-  const isAccount = name.startsWith(ACCOUNT);
-  return (isAccount && !/^[^:]+:[^:]+$/.test(name.slice(ACCOUNT.length))) || /^[\w-]+\//.test(name)
-    ? `write a service account as ${ACCOUNT}<namespace>:<name>`
-    : undefined;
+  if (/^(group:)?\s|\s$/.test(name)) return "remove the white space";
+  if (GROUP.test(name)) return "this is a group: write group:<name>";
+  if (name.startsWith("group:")) {
+    if (isExact) return "list the users of the group";
+    if (name.startsWith(`group:${ACCOUNT}`)) {
+      return `write one service account without group:, or all of a namespace as ${ACCOUNTS}<namespace>`;
+    }
+    if (name.startsWith(ACCOUNTS) && !NAMESPACE.test(name.slice(ACCOUNTS.length))) {
+      return `write the service accounts of a namespace as ${ACCOUNTS}<namespace>`;
+    }
+    return name === "group:" ? "write a group as group:<name>" : undefined;
+  }
+  if (/^groups?:/i.test(name)) return "write a group as group:<name>";
+  const [namespace = "", ...rest] = name.slice(ACCOUNT.length).split(":");
+  const isWrong = name.startsWith(ACCOUNT)
+    ? !NAMESPACE.test(namespace) || !SUBDOMAIN.test(rest.join(":"))
+    : /^[\w-]+\/|^(system:)?serviceaccount:[^:]+:/i.test(name);
+  return isWrong ? `write a service account as ${ACCOUNT}<namespace>:<name>` : undefined;
 }
