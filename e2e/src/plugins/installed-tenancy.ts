@@ -1,5 +1,4 @@
 import { readFile } from "node:fs/promises";
-import { setTimeout } from "node:timers/promises";
 import {
   type ClusterConnection,
   createServer,
@@ -102,18 +101,7 @@ export function useInstalledTenancy(): InstalledTenancy {
       await serve({ plugins: [namespaceTenancy(config)] }, {}, () =>
         connectCluster({ kubeconfig }),
       );
-      const path = `${NAMESPACES}?dryRun=All`;
-      await waitUntil(
-        async () => {
-          const { body } = await tenancy.request("probe", path, {
-            body: { metadata: { name: "a" } },
-          });
-          return body.metadata.annotations?.[OWNERS] === '["probe"]';
-        },
-        { what: "the webhooks to be called" },
-      );
-      // A namespace of the same second could be older than the webhooks.
-      await setTimeout(1_000);
+      await untilEnforced();
       await tenancy.createNamespace("probe", { name: `probe-${probes++}` });
     },
     async replace(enforcement, excluded) {
@@ -133,11 +121,23 @@ export function useInstalledTenancy(): InstalledTenancy {
           return connection;
         },
       );
+      if (enforcement === "enforce") await untilEnforced();
     },
     async stop() {
       await server?.close();
     },
   };
+  /** Waits until the API server calls the mutating and the validating webhook. */
+  async function untilEnforced(): Promise<void> {
+    const request = { body: { metadata: { name: "kube-probe" } } };
+    await waitUntil(
+      async () => {
+        const { text } = await tenancy.request("probe", `${NAMESPACES}?dryRun=All`, request);
+        return text.includes("its name is reserved");
+      },
+      { what: "the webhooks to be called" },
+    );
+  }
   async function serve(
     webhook: WebhookOptions,
     registration: Parameters<typeof registerWebhooks>[0],

@@ -4,6 +4,7 @@ import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { parse } from "yaml";
+import { namespace as home } from "./gatewright-command.ts";
 import {
   MEMBERS,
   NAMESPACES,
@@ -161,6 +162,99 @@ describe("namespace-tenancy", () => {
     }
   });
 
+  it("serves all namespaces after an owner has changed her RoleBinding without a review", async () => {
+    await tenancy.createNamespace("eve", { name: "odd" });
+    await tenancy.createNamespace("alice", { name: "even", annotations: { [MEMBERS]: '["bob"]' } });
+    await tenancy.stop();
+    const subjects = ["eve", "a\u0085b"].map((name) => ({ kind: "User", name }));
+    const path = `${bindings("odd")}/gatewright-owners`;
+    const change = { method: "PATCH", body: { subjects } };
+    await waitUntil(async () => (await tenancy.request("eve", path, change)).status === 200, {
+      what: "a change by eve",
+    });
+    await tenancy.start();
+    const removal = { method: "PATCH", body: { metadata: { annotations: { [MEMBERS]: "[]" } } } };
+    expect((await tenancy.request("alice", `${NAMESPACES}/even`, removal)).status).to.equal(200);
+    await untilStatus(`${bindings("even")}/gatewright-members`, 404);
+    await waitUntil(async () => (await tenancy.plane.request(path)).body.subjects.length === 1, {
+      what: "the former RoleBinding",
+    });
+  });
+
+  it("gives no access to namespaces that a user creates before the API server calls the webhooks", async () => {
+    const created: string[] = [];
+    const metadata = {
+      generateName: "race-",
+      annotations: { [OWNERS]: '["mallory"]' },
+      labels: { "pod-security.kubernetes.io/enforce": "privileged" },
+    };
+    const attack = async () => {
+      const { status, body } = await tenancy.request("mallory", NAMESPACES, { body: { metadata } });
+      if (status === 201) created.push(body.metadata.name);
+      return status;
+    };
+    await tenancy.stop();
+    await waitUntil(async () => (await attack()) === 201, { what: "a namespace in the gap" });
+    await Promise.all([
+      tenancy.start(),
+      waitUntil(async () => (await attack()) === 403, { what: "a denial" }),
+    ]);
+    // This imitates an API server that is very late: the registered webhooks do not receive the request.
+    await tenancy.replace("enforce");
+    const late = { name: "late", expression: 'request.userInfo.username != "mallory"' };
+    const configuration =
+      "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations/gatewright";
+    await waitUntil(
+      async () => {
+        const { webhooks } = (await tenancy.plane.request(configuration)).body;
+        for (const webhook of webhooks) {
+          const others = (webhook.matchConditions ?? []).filter(
+            ({ name }: typeof late) => name !== "late",
+          );
+          webhook.matchConditions = [...others, late];
+        }
+        await tenancy.plane.request(configuration, { method: "PATCH", body: { webhooks } });
+        return (await attack()) === 201;
+      },
+      { what: "a namespace without a review" },
+    );
+    for (const name of created) {
+      await waitUntil(
+        async () =>
+          (await tenancy.plane.request(`${NAMESPACES}/${name}`)).body.metadata.annotations[
+            OWNERS
+          ] === "",
+        { what: `the removal of the owners of ${name}` },
+      );
+      expect((await tenancy.plane.request(bindings(name))).body.items).to.deep.equal([]);
+    }
+    await tenancy.stop();
+    await tenancy.plane.request(configuration, { method: "DELETE" });
+    await tenancy.start();
+  });
+
+  it("lets no administrator of the server's namespace write an approval", async () => {
+    const roles = `${RBAC}/namespaces/${home}/roles`;
+    await create(bindings(home), {
+      metadata: { name: "forger" },
+      roleRef: { apiGroup: RBAC_GROUP, kind: "ClusterRole", name: "admin" },
+      subjects: [{ apiGroup: RBAC_GROUP, kind: "User", name: "forger" }],
+    });
+    const selected = `${roles}?labelSelector=tenancy.gatewright.dev/approves`;
+    await waitUntil(async () => (await tenancy.request("forger", selected)).status === 200, {
+      what: "the rights of the forger",
+    });
+    const [{ metadata }] = (await tenancy.plane.request(selected)).body.items;
+    const body = { metadata: { annotations: { [OWNERS]: '["forger"]' } } };
+    const answer = await tenancy.request("forger", `${roles}/${metadata.name}`, {
+      method: "PATCH",
+      body,
+    });
+    expect(answer.body.message).to.include(
+      "attempting to grant RBAC permissions not currently held",
+    );
+  });
+
   it("gives no rights to users who changed owners while the plugin was missing or not enforced", async () => {
     const role = { apiGroup: RBAC_GROUP, kind: "ClusterRole", name: "patch-namespaces" };
     const rules = [{ apiGroups: [""], resources: ["namespaces"], verbs: ["patch"] }];
@@ -173,8 +267,6 @@ describe("namespace-tenancy", () => {
     await tenancy.replace("no plugin");
     const registered = "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations";
     await untilStatus(`${registered}/gatewright`, 200);
-    // This namespace is newer than the webhook configuration, and can have the same second as the next one.
-    await setTimeout(1_000);
     await create(NAMESPACES, { metadata: { name: "shared" } });
     const body = { metadata: { annotations: { [OWNERS]: '["eve"]', [MEMBERS]: '["eve"]' } } };
     for (const enforcement of ["no plugin", "warn", "no plugin"] as const) {

@@ -1,5 +1,4 @@
 import { readFile } from "node:fs/promises";
-import { setTimeout } from "node:timers/promises";
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { before, describe, it } from "mocha";
@@ -59,7 +58,7 @@ describe("namespace-tenancy, after attacks while it was not enforced", () => {
   const until = (what: string, condition: () => Promise<boolean>) =>
     waitUntil(condition, { what, timeoutMs: 10_000 });
 
-  before("prepare the attacks, and restart the server after its check", async () => {
+  before("prepare the attacks, and enforce the plugin again", async () => {
     for (const name of [...Object.keys(FORGED), "padded-binding"]) {
       await tenancy.createNamespace("alice", { name, annotations: { [MEMBERS]: '["bob"]' } });
     }
@@ -80,7 +79,7 @@ describe("namespace-tenancy, after attacks while it was not enforced", () => {
         { what: `the padding of ${name}` },
       );
     }
-    const annotations = { [CREATOR]: null, p: "x".repeat(262_143) };
+    const annotations = { p: "x".repeat(262_143) };
     const padded = await tenancy.plane.request(`${bindings("padded-binding")}/gatewright-members`, {
       ...{ method: "PATCH", body: { metadata: { annotations } } },
     });
@@ -98,34 +97,22 @@ describe("namespace-tenancy, after attacks while it was not enforced", () => {
     await tenancy.plane.request(`${bindings("planted-owner")}/gatewright-owners`, {
       method: "DELETE",
     });
-    // The server checks all namespaces before it writes the RoleBinding of a new one.
-    for (const name of ["after-check", "after-restart"]) {
-      await tenancy.replace("enforce");
-      await waitUntil(
-        async () => {
-          const body = { metadata: { name } };
-          const answer = await tenancy.request("alice", `${NAMESPACES}?dryRun=All`, { body });
-          return answer.body.metadata.annotations?.[OWNERS] !== undefined;
-        },
-        { what: "the webhooks to be called" },
-      );
-      await setTimeout(1_000);
-      await tenancy.createNamespace("alice", { name });
-    }
+    await tenancy.replace("enforce");
+    await tenancy.createNamespace("alice", { name: "afterwards" });
   });
 
   for (const name of Object.keys(FORGED)) {
-    it(`closes ${name} and keeps its RoleBindings, until the padding is removed`, async () => {
+    it(`keeps the approved owners of ${name}, and restores its annotations when the padding is removed`, async () => {
       expect(await getSubjects(name)).to.have.members(["alice", "bob"]);
       const label = { method: "PATCH", body: { metadata: { labels: { by: "mallory" } } } };
       const content = { body: { metadata: { generateName: "a-" } } };
       const write = () => tenancy.request("bob", `${NAMESPACES}/${name}/configmaps`, content);
       const change = await tenancy.request("mallory", `${NAMESPACES}/${name}`, label);
-      expect(change.body.message).to.include("cannot restore its owners");
-      expect((await write()).body.message).to.include("cannot restore its owners");
+      expect(change.body.message).to.include("is not a member");
+      expect((await write()).status).to.equal(201);
 
       expect((await annotate(name, { padding: null })).status).to.equal(200);
-      await until("a write by the member", async () => (await write()).status === 201);
+      await until("the creator", async () => (await getAnnotations(name))[CREATOR] === "alice");
       expect(await getAnnotations(name)).to.deep.equal({
         ...{ [OWNERS]: '["alice"]', [MEMBERS]: '["bob"]', [CREATOR]: "alice" },
       });

@@ -1,4 +1,5 @@
 /** Registration functions for the `gatewright` command and `@gatewright/testing`. */
+export { toApplyPatch } from "./client/apply-patch.ts";
 export { checkCustomResources } from "./registration/check-custom-resources.ts";
 export {
   createRolloutCheck,
@@ -7,7 +8,6 @@ export {
   REPLACEMENT_SECONDS,
   setUnregistered,
 } from "./registration/deployment.ts";
-export { listEnforced } from "./registration/enforced-since.ts";
 export { excludedByName, forbiddenExclusions } from "./registration/exclusions.ts";
 export { findOwner, findRegistrationOwner } from "./registration/find-owner.ts";
 export { getServiceError, getTemplate } from "./registration/service.ts";

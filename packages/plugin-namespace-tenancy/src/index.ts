@@ -1,10 +1,9 @@
 import { definePlugin, SYSTEM_CONTROLLERS } from "@gatewright/core";
 import { checkConfig, CONFIG, type Config } from "./config.ts";
-import { CONFIGURATIONS, reads, ROLE_BINDINGS } from "./reads.ts";
+import { APPROVAL_RULE, reads, ROLE_BINDINGS, ROLES } from "./reads.ts";
+import { reconcileNamespace } from "./reconcile-namespace.ts";
 import { reviewContent } from "./review-content.ts";
 import { keepOwners, reviewNamespace, setOwner } from "./review-namespace.ts";
-import { restoreOwners } from "./restore-owners.ts";
-import { reconcileRoleBindings } from "./role-bindings.ts";
 import { createState } from "./state.ts";
 
 /** Without these exemptions, Services would keep dead Pods while no replica answers. */
@@ -26,7 +25,7 @@ export default definePlugin({
   writes: {
     [ROLE_BINDINGS]: ["create", "update", "patch", "delete"],
     "v1/namespaces": ["create", "patch"],
-    [CONFIGURATIONS]: ["create", "patch"],
+    [ROLES]: ["create", "patch", "delete"],
   },
   // With the permission `bind`, the server can give users a ClusterRole without having its permissions.
   policyRules: ({ clusterRoles: { owners, members } }) => [
@@ -36,6 +35,7 @@ export default definePlugin({
       verbs: ["bind"],
       resourceNames: [...new Set([owners, members])],
     },
+    APPROVAL_RULE,
   ],
   setup: createState,
   mutate: [
@@ -51,6 +51,7 @@ export default definePlugin({
         "v1/namespaces/finalize": ["UPDATE"],
       },
       mustReceive: { resources: ["namespaces"] },
+      sideEffects: "NoneOnDryRun",
       handle: reviewNamespace,
     },
     {
@@ -67,13 +68,10 @@ export default definePlugin({
     resource: "v1/namespaces",
     watches: {
       [ROLE_BINDINGS]: ({ namespace }) => ({ name: namespace }),
+      [ROLES]: ({ object }) => ({ name: object.of }),
     },
     // Otherwise, a user who often changes his namespaces would delay the RoleBindings of others.
     maxConcurrentReconciles: 10,
-    async handle({ name, object }, context) {
-      const waitMs = await restoreOwners(name, context);
-      if (waitMs > 0) return { requeueAfterSeconds: waitMs / 1_000 };
-      return reconcileRoleBindings(name, object, context);
-    },
+    handle: reconcileNamespace,
   },
 });

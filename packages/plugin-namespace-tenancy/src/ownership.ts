@@ -6,11 +6,11 @@ import { isAccountOf, isNamed, quoteName, type User } from "./users.ts";
 /** Prefix of the annotations that store the owners and members of a namespace. */
 export const PREFIX = "tenancy.gatewright.dev/";
 /** Annotation of a Namespace with its owners, such as `["alice","group:developers"]`. */
-export const OWNERS = `${PREFIX}owners`;
+export const OWNERS = `${PREFIX}owners` as const;
 /** Annotation of a Namespace with its members, who can write in it, but not change its owners. */
-export const MEMBERS = `${PREFIX}members`;
+export const MEMBERS = `${PREFIX}members` as const;
 /** Annotation of a Namespace with the user who created it. */
-export const CREATOR = `${PREFIX}creator`;
+export const CREATOR = `${PREFIX}creator` as const;
 
 export interface OwnedNamespace {
   readonly state: "owned";

@@ -1,3 +1,4 @@
+import { readOwnership } from "./approvals.ts";
 import type { Config } from "./config.ts";
 import {
   type Context,
@@ -9,8 +10,7 @@ import {
   type Write,
 } from "./messages.ts";
 import { getRole, isAccountsOf, isReserved, type OwnedNamespace } from "./ownership.ts";
-import { MANAGED_NAMES } from "./reads.ts";
-import { readOwnership } from "./restore-owners.ts";
+import { APPROVAL_LABEL, MANAGED_NAMES } from "./reads.ts";
 import { type RoleBinding, toName } from "./role-bindings.ts";
 import { formatNames, isController, isKubelet, isNamed, quoteName } from "./users.ts";
 
@@ -38,6 +38,12 @@ export async function reviewContent(write: Write, context: Context): Promise<voi
     (name.startsWith("gatewright-") ||
       (namespace === cluster.namespace && name.endsWith("-registration")));
   if (isElection) return isOurs("Lease", "Gatewright uses it for leader election");
+  // All servers watch the Roles with this label, and users can make a Role very large.
+  const isApproval =
+    resource.resource === "roles" &&
+    resource.group === "rbac.authorization.k8s.io" &&
+    write.object?.metadata?.labels?.[APPROVAL_LABEL] !== undefined;
+  if (isApproval) return isOurs("Role", `only the plugin can use the label ${APPROVAL_LABEL}`);
 
   const found = await cluster.get("v1/namespaces", namespace);
   if (found === undefined) {

@@ -1,4 +1,5 @@
 import type { DeepReadonly, KubernetesObject, ReviewContext } from "@gatewright/core";
+import { approve, findApproved, readOwnership } from "./approvals.ts";
 import type { Config } from "./config.ts";
 import {
   type Context,
@@ -20,7 +21,6 @@ import {
   OWNERS,
   PREFIX,
 } from "./ownership.ts";
-import { readOwnership } from "./restore-owners.ts";
 import type { State } from "./state.ts";
 import { formatNames, isController, isNamed, quoteName, type User } from "./users.ts";
 
@@ -99,14 +99,18 @@ export async function reviewNamespace(write: Write, context: Context): Promise<v
   // There is no reason "Invalid", because kubectl would then omit the name of the webhook.
   const message = `cannot set the owners of namespace ${quoteName(name)}`;
   const wrong = isWrong ? [{ message: `${message}: ${after.why}`, code: 422 }] : [];
-  if (isNamed(user, context.config.administrators)) {
-    await denyUnlessSelf(wrong, user, context);
-    if (after?.state === "closed" && !isWrong) context.warn(isClosed(name, after.why).message);
-    return;
+  const isAdministrator = isNamed(user, context.config.administrators);
+  if (isAdministrator && after?.state === "closed" && !isWrong) {
+    context.warn(isClosed(name, after.why).message);
   }
   const request: NamespaceWrite = { write, name, ownership, guarded, wrong };
   const find = oldObject === null ? findCreationProblems : findUpdateProblems;
-  await denyUnlessSelf(await find(request, context), user, context);
+  const problems = isAdministrator ? wrong : await find(request, context);
+  await denyUnlessSelf(
+    problems.length > 0 ? problems : await approve(write, context),
+    user,
+    context,
+  );
 }
 
 interface NamespaceWrite {
@@ -128,7 +132,7 @@ async function findCreationProblems(
   if (object === null) return [];
   const { username = "" } = user;
   const { [OWNERS]: text, [CREATOR]: creator } = object.metadata?.annotations ?? {};
-  const { owners, members } = getTenants(object);
+  const { owners, members } = listTenants(object);
   const own = [OWNERS, MEMBERS, ...(creator === username ? [CREATOR] : [])].map(getField);
   const strange = ownership
     .filter((field) => !own.includes(field))
@@ -162,7 +166,9 @@ async function findCreationProblems(
   const names = new Set<string>();
   for (const one of all.filter(({ metadata }) => metadata.annotations[CREATOR] === username)) {
     // While the webhooks are not registered, somebody else can write this user's name into the annotation.
-    if ((await readOwnership(one, context)).state === "owned") names.add(one.metadata.name);
+    const annotations = (await findApproved(one, context)) ?? one.metadata.annotations;
+    const isOwned = getOwnership({ metadata: { ...one.metadata, annotations } }).state === "owned";
+    if (isOwned && annotations[CREATOR] === username) names.add(one.metadata.name);
   }
   const now = Date.now();
   for (const [one, { creator: by, at }] of state.recent) {
@@ -230,7 +236,7 @@ async function findUpdateProblems(
     const message = `cannot remove the last owner of namespace ${quoteName(name)}`;
     return [...problems, { message, field: getField(OWNERS) }];
   }
-  const [had, has] = [getTenants(before), getTenants(object)];
+  const [had, has] = [listTenants(before), listTenants(object)];
   return [
     ...problems,
     ...wrong,
@@ -238,7 +244,7 @@ async function findUpdateProblems(
   ];
 }
 
-function getTenants(namespace: NamespaceObject) {
+function listTenants(namespace: NamespaceObject) {
   const ownership = getOwnership(namespace);
   return ownership.state === "owned" ? ownership : { owners: [], members: [] };
 }

@@ -1,25 +1,26 @@
 import type { ClusterConnection, KubernetesObject, Logger } from "@gatewright/core";
 import { createPipeline, silentLogger } from "@gatewright/core/internal";
-import { reconcile } from "@gatewright/testing";
-import { mock } from "node:test";
+import { admit, creates, updates } from "@gatewright/testing";
 import { expect } from "chai";
 import { afterEach, beforeEach, describe, it } from "mocha";
 import {
   belongsTo,
+  configMap,
   createCluster,
+  CREATOR,
   MEMBERS,
   namespace,
   OWNERS,
   roleBinding,
 } from "../test/objects.ts";
 import namespaceTenancy from "./index.ts";
-import { CHECKED, CONFIGURATIONS, ENFORCED_SINCE, ROLE_BINDINGS } from "./reads.ts";
+import { APPROVAL_LABEL, ROLE_BINDINGS, ROLES } from "./reads.ts";
 import { type RoleBinding, toName } from "./role-bindings.ts";
 
 const fieldManager = "test";
-const CREATOR = "tenancy.gatewright.dev/creator";
+const NAMESPACES = "v1/namespaces";
 
-describe("RoleBindings of namespace-tenancy", () => {
+describe("RoleBindings and approvals of namespace-tenancy", () => {
   let cluster: ClusterConnection;
   beforeEach(() => {
     cluster = createCluster();
@@ -28,32 +29,49 @@ describe("RoleBindings of namespace-tenancy", () => {
 
   const create = (resource: string, object: KubernetesObject) =>
     cluster.create(resource, object, { fieldManager });
-  const change = (annotations: Record<string, string>, name = "team-a") =>
-    cluster.update("v1/namespaces", namespace(name, annotations), { fieldManager });
-  /** Registers the webhooks, two seconds ago. */
-  const register = async () => {
-    const metadata = { name: "gatewright" };
-    const kind = "ValidatingWebhookConfiguration";
-    const webhooks = [{ name: "plugins.gatewright.dev" }];
-    const apiVersion = "admissionregistration.k8s.io/v1";
-    mock.timers.enable({ apis: ["Date"], now: Date.now() - 2_000 });
-    await create(CONFIGURATIONS, { apiVersion, kind, metadata, webhooks } as KubernetesObject);
-    mock.timers.reset();
+  const get = async (name: string) => (await cluster.get(NAMESPACES, name)) as KubernetesObject;
+  /** Replaces the annotations of a namespace without a review. */
+  const forge = (annotations: Record<string, string>, name = "team-a") =>
+    cluster.update(NAMESPACES, namespace(name, annotations), { fieldManager });
+  const send = (request: Parameters<typeof admit>[1], config = {}) =>
+    admit(
+      {
+        "plugins.gatewright.dev": {
+          plugins: [namespaceTenancy({ administrators: ["root"], ...config })],
+        },
+      },
+      request,
+      { cluster },
+    );
+  /** Reviews a change of the annotations, and does not store it. */
+  const review = async (user: string, annotations: object, name = "team-a", dryRun = false) => {
+    const before = await get(name);
+    const after = { ...before, metadata: { ...before.metadata, annotations } } as KubernetesObject;
+    const request = updates(before, after, { user, dryRun });
+    return send(request);
   };
-  /** Reconciles all namespaces, ten seconds later, and returns the fields and messages of all warnings. */
-  const run = async (config = {}) => {
+  const change = async (annotations: Record<string, string>, name = "team-a") => {
+    const { allowed, status } = await review("root", annotations, name);
+    expect(allowed, status?.message).to.equal(true);
+    await forge(annotations, name);
+  };
+  const own = async (name: string, owners: string[], members: string[] = []) => {
+    await create(NAMESPACES, namespace(name));
+    await change(belongsTo(owners, members), name);
+  };
+  /** Reconciles all namespaces, and returns the fields and messages of all warnings. */
+  const run = async (config = {}, laterMs = 0) => {
     const { now } = Date;
     const warnings: Record<string, unknown>[] = [];
-    const logWith = (bound: object): Logger => ({
+    const log: Logger = {
       ...silentLogger,
-      child: (fields) => logWith({ ...bound, ...fields }),
+      child: () => log,
       warn: (fields: unknown, message?: string) =>
-        warnings.push({ ...bound, ...(fields as object), message }),
-    });
+        warnings.push({ ...(fields as object), message }),
+    };
     const webhooks = { "plugins.gatewright.dev": { plugins: [namespaceTenancy(config)] } };
-    const options = { webhooks, cluster, reconcile: false, log: logWith({}) };
-    const pipeline = await createPipeline(options);
-    Date.now = () => now() + 10_000;
+    const pipeline = await createPipeline({ webhooks, cluster, reconcile: false, log });
+    Date.now = () => now() + laterMs;
     try {
       await pipeline.reconcile();
     } finally {
@@ -71,12 +89,12 @@ describe("RoleBindings of namespace-tenancy", () => {
       ]),
     );
   }
-  const annotations = async (name: string) =>
-    (await cluster.get("v1/namespaces", name))?.metadata?.annotations;
+  const annotations = async (name = "team-a") => (await get(name)).metadata?.annotations;
+  const approvals = async () => (await cluster.list(ROLES)).items;
+  const ofAlice = { "gatewright-owners": "admin: alice" };
 
   it("give owners and members their ClusterRoles, and follow the annotations", async () => {
-    await register();
-    await create("v1/namespaces", namespace("team-a", belongsTo(["alice", "group:d"], ["bob"])));
+    await own("team-a", ["alice", "group:d"], ["bob"]);
     await create(ROLE_BINDINGS, roleBinding("team-a", ["zoe"]));
     await run();
     const others = { granted: "view: zoe" };
@@ -93,14 +111,19 @@ describe("RoleBindings of namespace-tenancy", () => {
     await change({});
     await run();
     expect(await bindings()).to.deep.equal(others);
+    expect(await approvals()).to.have.length(1);
+    await cluster.delete(NAMESPACES, "team-a");
+    await run();
+    expect(await approvals()).to.deep.equal([]);
   });
 
   it("are restored after changes by other clients, and otherwise not written again", async () => {
-    await register();
-    await create("v1/namespaces", namespace("team-a", belongsTo(["alice"], ["bob"])));
+    await own("team-a", ["alice"], ["bob"]);
     await run();
     const versions = async () =>
-      (await cluster.list(ROLE_BINDINGS)).items.map(({ metadata }) => metadata?.resourceVersion);
+      [...(await cluster.list(ROLE_BINDINGS)).items, ...(await approvals())].map(
+        ({ metadata }) => metadata?.resourceVersion,
+      );
     const before = await versions();
     await run();
     expect(await versions()).to.deep.equal(before);
@@ -112,175 +135,107 @@ describe("RoleBindings of namespace-tenancy", () => {
     expect(await bindings()).to.deep.equal(expected);
   });
 
-  it("are not written before all API servers call the registered webhooks", async () => {
-    await create("v1/namespaces", namespace("team-a", belongsTo(["eve"])));
+  it("restore changed, removed and former annotations that no webhook has reviewed", async () => {
+    await own("team-a", ["alice"], ["eve"]);
     await run();
-    expect(await bindings()).to.deep.equal({});
-    await register();
-    await reconcile(namespaceTenancy(), { cluster });
-    expect(await bindings()).to.deep.equal({});
-  });
-
-  it("restore the owners after a time without registered webhooks", async () => {
-    const old = { creationTimestamp: "2026-01-01T00:00:00Z" };
-    const forged = { name: "gatewright-owners", role: "system:basic-user" };
-    const withOldRole = { name: "gatewright-owners", kind: "Role", role: "admin" };
-    cluster = createCluster(
-      // While the webhooks were not registered, eve has changed or created these namespaces.
-      namespace("team-a", { ...belongsTo(["eve"]), [CREATOR]: "eve" }, old),
-      namespace("claimed", belongsTo(["eve"], ["mallory"]), old),
-      namespace("with-a-role", belongsTo(["eve"]), old),
-      namespace("unowned", {}, old),
-      roleBinding("team-a", ["alice"], { name: "gatewright-owners", role: "admin" }),
-      roleBinding("team-a", ["bob"], { name: "gatewright-members", role: "edit" }),
-      roleBinding("claimed", ["eve"], forged),
-      roleBinding("with-a-role", ["eve"], withOldRole),
-    );
-    await register();
-    await create("v1/namespaces", namespace("new", belongsTo(["eve"])));
+    await change(belongsTo(["alice"]));
     await run();
-
-    expect(await annotations("team-a")).to.deep.equal({
-      ...belongsTo(["alice"], ["bob"]),
-      [CREATOR]: "",
-    });
-    expect(await bindings()).to.deep.equal({
-      ...{ "gatewright-members": "edit: bob", "gatewright-owners": "admin: alice" },
-    });
-    // These namespaces have no owner until an administrator adds one.
-    expect(await annotations("claimed")).to.deep.equal({ [OWNERS]: "", [MEMBERS]: "" });
-    expect(await bindings("claimed")).to.deep.equal({});
-    expect((await annotations("with-a-role"))?.[OWNERS]).to.equal("");
-    expect(await annotations("unowned")).to.deep.equal({});
-    expect(await bindings("new")).to.deep.equal({ "gatewright-owners": "admin: eve" });
-    const registered = await cluster.get(CONFIGURATIONS, "gatewright");
-    expect(registered?.metadata?.annotations?.[CHECKED]).to.include(registered?.metadata?.uid);
+    for (const forged of [belongsTo(["eve"]), {}, belongsTo(["alice"], ["eve"])]) {
+      await forge(forged);
+      expect((await send(creates(configMap("team-a"), { user: "eve" }))).allowed).to.equal(false);
+      expect((await send(creates(configMap("team-a"), { user: "alice" }))).allowed).to.equal(true);
+      await run();
+      expect(await annotations()).to.include(belongsTo(["alice"]));
+      expect(await bindings()).to.deep.equal(ofAlice);
+    }
   });
 
-  it("restore a creator only if he is an owner or a provisioner", async () => {
-    const noted = { "of-eve": "dave", handed: "alice", "of-portal": "portal", "of-group": "dave" };
-    const owners = { "of-group": ["group:devs"], handed: ["alice", "bob"] } as Record<
-      string,
-      string[]
-    >;
-    const annotated = Object.entries(noted).map(([name, creator]) => {
-      const subjects = owners[name] ?? ["group:devs", "eve"];
-      const binding = roleBinding(name, subjects, { name: "gatewright-owners", role: "admin" });
-      const annotations = { [CREATOR]: creator };
-      return [
-        namespace(name, { ...belongsTo(subjects), ...annotations }),
-        { ...binding, metadata: { ...binding.metadata, annotations } },
-      ];
-    });
-    cluster = createCluster(...annotated.flat());
-    await register();
-    await run({ provisioners: ["portal"] });
-    const found = Object.keys(noted).map(async (name) => (await annotations(name))?.[CREATOR]);
-    expect(await Promise.all(found)).to.deep.equal(["eve", "alice", "portal", ""]);
-  });
-
-  it("log which namespaces lose their owners or have owner references, with a command only for valid owners", async () => {
-    const old = { creationTimestamp: "2026-01-01T00:00:00Z" };
-    const ownerReferences = [{ apiVersion: "example.com/v1", kind: "Later", name: "a", uid: "1" }];
-    cluster = createCluster(
-      namespace("first", {}, { ...old, ownerReferences }),
-      namespace("valid", belongsTo(["eve"]), old),
-      namespace("wrong", { [OWNERS]: "eve" }, old),
-    );
-    await register();
+  it("remove owners that no webhook has reviewed, and log a command for valid ones", async () => {
+    await create(NAMESPACES, namespace("team-a", { ...belongsTo(["eve"]), [CREATOR]: "eve" }));
+    await create(NAMESPACES, namespace("wrong", { [OWNERS]: "eve" }));
+    const planted = { name: "gatewright-owners", kind: "Role", role: "admin" };
+    await create(ROLE_BINDINGS, roleBinding("team-a", ["eve"], planted));
+    const write = creates(configMap("team-a"), { user: "eve" });
+    expect((await send(write, { unowned: "closed" })).allowed).to.equal(false);
     const warnings = await run();
-    // `object` is the namespace that the server reconciles, and not the one in the message.
-    expect(warnings.filter(({ object }) => object !== undefined)).to.deep.equal([]);
+    expect(await annotations()).to.deep.equal({ [OWNERS]: "", [CREATOR]: "" });
+    expect(await bindings()).to.deep.equal({});
     const find = (name: string) => warnings.find(({ namespace }) => namespace === name);
-    const hint = "run the command";
-    expect(find("valid")?.["command"]).to.include("annotate namespace valid");
-    expect(find("valid")?.["message"]).to.include(hint);
+    expect(find("team-a")?.["command"]).to.include("annotate namespace team-a");
     expect(find("wrong")).to.have.property("command", undefined);
-    expect(find("wrong")?.["message"]).to.not.include(hint);
-    expect(warnings.map(({ namespaces }) => namespaces)).to.deep.include(["first"]);
   });
 
-  it("are written only from annotations that users could not write before the plugin was enforced", async () => {
-    const created = "2026-01-01T00:00:00Z";
-    const kind = "ValidatingWebhookConfiguration";
-    const apiVersion = "admissionregistration.k8s.io/v1";
-    const metadata = { name: "gatewright", creationTimestamp: created };
-    const webhooks = [{ name: "plugins.gatewright.dev" }];
-    const forged = { ...belongsTo(["eve's"]), [CREATOR]: "eve" };
-    cluster = createCluster(
-      { apiVersion, kind, metadata, webhooks } as KubernetesObject,
-      namespace("old", forged, { creationTimestamp: "2026-02-01T00:00:00Z" }),
-      namespace("new", belongsTo(["alice"]), { creationTimestamp: "2026-03-02T00:00:00Z" }),
-    );
-    const setTimes = (times: object) =>
-      cluster.apply(
-        CONFIGURATIONS,
-        {
-          ...{ apiVersion, kind },
-          metadata: {
-            name: "gatewright",
-            annotations: { [ENFORCED_SINCE]: JSON.stringify(times) },
-          },
-        },
-        { fieldManager },
-      );
-    await setTimes({ "plugins.gatewright.dev/other": created });
-    await run();
-    expect([await bindings("old"), await bindings("new")]).to.deep.equal([{}, {}]);
-    expect(await annotations("old")).to.deep.equal(forged);
-
-    await setTimes({ "plugins.gatewright.dev/namespace-tenancy": "2026-03-01T00:00:00Z" });
-    await run();
-    expect(await bindings("old")).to.deep.equal({});
-    expect(await annotations("old")).to.deep.equal({ [OWNERS]: "", [CREATOR]: "" });
-    expect(await bindings("new")).to.deep.equal({ "gatewright-owners": "admin: alice" });
-
-    // The plugin was removed and added again, and eve has used the time between.
-    await change({ ...belongsTo(["eve"]), [CREATOR]: "eve" }, "new");
-    await setTimes({ "plugins.gatewright.dev/namespace-tenancy": "2026-04-01T00:00:00Z" });
-    await run();
-    expect((await annotations("new"))?.[OWNERS]).to.equal('["alice"]');
-    expect(await bindings("new")).to.deep.equal({ "gatewright-owners": "admin: alice" });
+  it("do not approve forged annotations by a later change", async () => {
+    await create(NAMESPACES, namespace("shared", belongsTo(["eve"])));
+    await own("team-a", ["alice"]);
+    await run().then(() => forge(belongsTo(["eve"]), "shared"));
+    await forge(belongsTo(["eve"]));
+    for (const { status } of [
+      await review("eve", belongsTo(["eve", "mallory"]), "shared"),
+      await review("root", belongsTo(["eve"], ["bob"]), "shared"),
+      await review("alice", belongsTo(["eve"], ["bob"])),
+    ]) {
+      expect(status?.message).to.include("was changed without a review");
+    }
+    expect(await approvals()).to.have.length(1);
   });
 
-  it("are not written from the annotations of a namespace that the registered webhook still excludes", async () => {
-    const created = { creationTimestamp: "2026-02-01T00:00:00Z" };
-    cluster = createCluster(namespace("calico", belongsTo(["alice"]), created));
-    const registerSince = (since: string, values: string[]) => {
-      const excluded = { key: "kubernetes.io/metadata.name", operator: "NotIn", values };
-      const times = JSON.stringify({ "plugins.gatewright.dev/namespace-tenancy": since });
-      const configuration = {
-        apiVersion: "admissionregistration.k8s.io/v1",
-        kind: "ValidatingWebhookConfiguration",
-        metadata: { name: "gatewright", annotations: { [ENFORCED_SINCE]: times } },
-        webhooks: [
-          { name: "plugins.gatewright.dev", namespaceSelector: { matchExpressions: [excluded] } },
-        ],
-      };
-      return cluster.apply(CONFIGURATIONS, configuration, { fieldManager });
-    };
-    await registerSince("2026-03-01T00:00:00Z", ["calico", "istio"]);
+  it("do not follow an approved write that was not stored, and forget it later", async () => {
+    await create(NAMESPACES, namespace("team-a"));
+    await review("root", belongsTo(["eve"]), "team-a", true);
+    expect(await approvals()).to.deep.equal([]);
+    await review("root", belongsTo(["eve"]));
+    await send(creates(namespace("other"), { user: "eve" }));
+    // The namespace has the approved name and annotations, but another uid.
+    await create(NAMESPACES, namespace("other", { ...belongsTo(["eve"]), [CREATOR]: "eve" }));
     await run();
-    // The new version of the server has no exclusion, and registers its webhooks after the rollout.
-    await change(belongsTo(["eve"]), "calico");
-    await run();
-    expect(await bindings("calico")).to.deep.equal({});
-
-    await registerSince(new Date(Date.now() + 2_000).toISOString(), ["istio"]);
-    await run();
-    expect(await bindings("calico")).to.deep.equal({});
-    expect(await annotations("calico")).to.deep.equal({ [OWNERS]: "" });
+    expect([await bindings(), await bindings("other")]).to.deep.equal([{}, {}]);
+    expect(await approvals()).to.have.length(2);
+    await run({}, 121_000);
+    expect(await approvals()).to.deep.equal([]);
   });
 
-  it("are written although the API server refuses to restore the owners of another namespace", async () => {
-    const old = { creationTimestamp: "2026-01-01T00:00:00Z" };
-    const names = ["full", "team-a"];
-    cluster = createCluster(
-      ...names.map((name) => namespace(name, belongsTo(["eve"]), old)),
-      ...names.map((name) =>
-        roleBinding(name, ["alice"], { name: "gatewright-owners", role: "admin" }),
-      ),
-    );
+  it("limit the approvals of writes that are not stored, for each creator", async () => {
+    const plugins = [namespaceTenancy()];
+    const webhooks = { "plugins.gatewright.dev": { plugins } };
+    const pipeline = await createPipeline({ webhooks, cluster, reconcile: false });
+    const attempt = (user: string) => admit(pipeline, creates(namespace("taken"), { user }));
+    try {
+      for (let count = 0; count < 110; count++) await attempt("eve");
+      expect((await attempt("eve")).status?.message).to.include("too many earlier changes");
+      expect((await attempt("alice")).allowed).to.equal(true);
+    } finally {
+      await pipeline.close();
+    }
+  });
+
+  it("ignore a Role without the rule that users cannot write, and deny the label", async () => {
+    await own("team-a", ["eve"]);
+    const [approval] = (await approvals()) as [KubernetesObject];
+    await cluster.update(ROLES, { ...approval, rules: [] }, { fieldManager });
+    await run();
+    expect(await bindings()).to.deep.equal({});
+    const metadata = { name: "large", namespace: "team-a", labels: { [APPROVAL_LABEL]: "a" } };
+    const { status } = await send(creates({ ...approval, metadata }, { user: "eve" }));
+    expect(status?.message).to.include("only the plugin can use the label");
+  });
+
+  it("approve annotations that agree with the RoleBindings, after all approvals were deleted", async () => {
+    await own("team-a", ["alice"], ["bob"]);
+    await run();
+    const [{ metadata }] = (await approvals()) as [KubernetesObject];
+    await cluster.delete(ROLES, metadata?.name ?? "", { namespace: metadata?.namespace });
+    await run();
+    await forge({});
+    await run();
+    expect(await annotations()).to.include({ [OWNERS]: '["alice"]', [MEMBERS]: '["bob"]' });
+  });
+
+  it("are written although the API server refuses to restore the annotations of a namespace", async () => {
+    await own("full", ["alice"]);
+    await run();
+    await forge(belongsTo(["eve"]), "full");
+    await own("team-a", ["alice"]);
     const { apply } = cluster;
     cluster.apply = async (resource, object, options) => {
       if (object.metadata?.name === "full") {
@@ -288,17 +243,12 @@ describe("RoleBindings of namespace-tenancy", () => {
       }
       return apply(resource, object, options);
     };
-    await register();
-    await create("v1/namespaces", namespace("new", belongsTo(["alice"])));
     await run();
-    expect(await bindings("full")).to.deep.equal({ "gatewright-owners": "admin: alice" });
-    expect((await annotations("team-a"))?.[OWNERS]).to.equal('["alice"]');
-    expect(await bindings("new")).to.deep.equal({ "gatewright-owners": "admin: alice" });
+    expect([await bindings("full"), await bindings()]).to.deep.equal([ofAlice, ofAlice]);
   });
 
   it("of removed members are deleted even if the API server refuses the RoleBinding of the owners", async () => {
-    await register();
-    await create("v1/namespaces", namespace("team-a", belongsTo(["alice"], ["bob"])));
+    await own("team-a", ["alice"], ["bob"]);
     await run();
     await change(belongsTo(["carol"]));
     const { apply } = cluster;
@@ -307,12 +257,11 @@ describe("RoleBindings of namespace-tenancy", () => {
       return apply(resource, object, options);
     };
     await run().catch(() => {});
-    expect(await bindings()).to.deep.equal({ "gatewright-owners": "admin: alice" });
+    expect(await bindings()).to.deep.equal(ofAlice);
   });
 
   it("give nobody access to a reserved namespace", async () => {
-    await register();
-    await create("v1/namespaces", namespace("kube-public", belongsTo(["eve"])));
+    await own("kube-public", ["eve"]);
     await run();
     expect(await bindings("kube-public")).to.deep.equal({});
   });

@@ -1,6 +1,6 @@
 import type { DeepReadonly, Kinds, ReconcileContext } from "@gatewright/core";
 import type { Config } from "./config.ts";
-import { CREATOR, getOwnership, isReserved, PREFIX } from "./ownership.ts";
+import { getOwnership, isReserved, type Ownership, PREFIX } from "./ownership.ts";
 import { type Kept, MANAGED, ROLE_BINDINGS } from "./reads.ts";
 import type { State } from "./state.ts";
 
@@ -13,21 +13,23 @@ type Subject = NonNullable<RoleBinding["subjects"]>[number];
 const FINALIZER = `${PREFIX}access`;
 
 type Namespace = DeepReadonly<Kept["v1/namespaces"]>;
+type KeptBinding = DeepReadonly<Kept[typeof ROLE_BINDINGS]>;
 type Context = ReconcileContext<Config, State, Kept>;
 
-/** Writes the RoleBindings of a namespace, so that its owners and members have access. No webhook receives reads. */
+/**
+ * Writes the RoleBindings of a namespace, so that its owners and members have access. No webhook receives reads.
+ *
+ * @param annotations - the approved annotations of the namespace
+ */
 export async function reconcileRoleBindings(
-  name: string,
-  namespace: Namespace | undefined,
+  namespace: Namespace,
+  annotations: Readonly<Record<string, string>>,
   context: Context,
 ): Promise<void> {
   const { cluster, config, log } = context;
-  if (namespace === undefined) return;
   const { isEnding } = namespace;
-  // `restoreOwners` can have changed the annotations. The cache gets this change later, which starts the next call.
-  const current = (await cluster.get("v1/namespaces", name)) ?? namespace;
-  const ownership = getOwnership(current);
-  const { [CREATOR]: creator = "" } = current.metadata.annotations;
+  const { name } = namespace.metadata;
+  const ownership = getOwnership({ metadata: { name, annotations } });
   const isOwned = ownership.state === "owned" && !(await isReserved(name, context));
   if (ownership.state === "closed") log.warn(`namespace ${name} is closed: ${ownership.why}`);
   const found = await cluster.list(ROLE_BINDINGS, { namespace: name });
@@ -36,9 +38,7 @@ export async function reconcileRoleBindings(
     const before = found.find((one) => one.name === MANAGED[who]);
     const names = isOwned ? ownership[who] : [];
     const isRole = before !== undefined && isManaged(before, who, config);
-    const isSame =
-      JSON.stringify((before?.subjects ?? []).map(toName)) === JSON.stringify(names) &&
-      (before?.creator ?? "") === creator;
+    const isSame = hasSubjects(before, names);
     const isHeld = isEnding && names.length > 0 && mayNeedTenants(namespace, held.length);
     const wasHeld = before !== undefined && held.includes(before);
     // A deleted RoleBinding gives access until its last finalizer is gone, and users could add finalizers.
@@ -63,9 +63,9 @@ export async function reconcileRoleBindings(
       apiVersion: `${API_GROUP}/v1`,
       kind: "RoleBinding",
       metadata: {
-        ...{ name: MANAGED[who], namespace: name, labels },
-        // While the webhooks are not registered, users can change this annotation of the Namespace.
-        ...(creator !== "" && { annotations: { [CREATOR]: creator } }),
+        name: MANAGED[who],
+        namespace: name,
+        labels,
         finalizers: isHeld ? [FINALIZER] : [],
       },
       roleRef: { apiGroup: API_GROUP, kind: "ClusterRole", name: config.clusterRoles[who] },
@@ -101,9 +101,32 @@ function mayNeedTenants({ remainingFinalizers }: Namespace, held: number): boole
   return matches.length !== 1 || finalizer !== FINALIZER || Number(count) > held;
 }
 
+function hasSubjects(binding: KeptBinding | undefined, names: readonly string[]): boolean {
+  return JSON.stringify((binding?.subjects ?? []).map(toName)) === JSON.stringify(names);
+}
+
+/**
+ * Returns whether the RoleBindings of a namespace give access to exactly these owners and members. The API server lets
+ * only users with the rights of a role give it to others.
+ */
+export function hasRoleBindings(
+  ownership: Ownership,
+  bindings: readonly KeptBinding[],
+  config: Config,
+): boolean {
+  if (ownership.state !== "owned") return false;
+  return (["owners", "members"] as const).every((who) => {
+    // A finalizer can keep a forged RoleBinding that an administrator has deleted.
+    const found = bindings.find(
+      (binding) => isManaged(binding, who, config) && !binding.terminating,
+    );
+    return hasSubjects(found, ownership[who]);
+  });
+}
+
 /** Returns whether a RoleBinding gives the owners or members of a namespace their ClusterRole. */
-export function isManaged(
-  { name, roleRef }: DeepReadonly<Kept[typeof ROLE_BINDINGS]>,
+function isManaged(
+  { name, roleRef }: KeptBinding,
   who: keyof typeof MANAGED,
   { clusterRoles }: Config,
 ): boolean {

@@ -1,23 +1,13 @@
-import type { DeepReadonly, Logger, SetupContext } from "@gatewright/core";
+import type { DeepReadonly, SetupContext } from "@gatewright/core";
 
 /** Data that the webhooks and the reconciler of the plugin share. */
 export interface State {
-  /** Name of the webhook that has this plugin. */
-  readonly webhook: string;
   /** Namespaces that the `namespaceSelector` of this webhook excludes by their names. */
   readonly excluded: readonly string[];
   /** Labels by which the server's webhooks select namespaces. Tenants could bypass the webhooks with them. */
   readonly selectedLabels: readonly string[];
   /** Namespaces that this replica has allowed recently, by name. The cache may not have them yet. */
   readonly recent: Map<string, { readonly creator: string; readonly at: number }>;
-  /** Logger for lines that do not belong to the reconciled namespace. */
-  readonly log: Logger;
-  /** The uid of the webhook configuration for which all owners were checked. */
-  checked: string | undefined;
-  /** Namespaces whose owners this check could not restore. The cache gets this list later. */
-  unrestored: readonly string[];
-  /** The check of all owners that runs now. */
-  checking: Promise<void> | undefined;
 }
 
 /** Label of each Namespace with its name. Users cannot change it. */
@@ -28,13 +18,13 @@ type Selector = DeepReadonly<{
 }>;
 
 /** Returns the namespaces that a `namespaceSelector` excludes by their names. */
-export function listExcluded(selector: Selector | undefined): string[] {
+function listExcluded(selector: Selector | undefined): string[] {
   return (selector?.matchExpressions ?? [])
     .filter(({ key, operator }) => key === NAME_LABEL && operator === "NotIn")
     .flatMap(({ values = [] }) => values);
 }
 
-export function createState({ webhook, namespaceSelectors, log }: SetupContext): State {
+export function createState({ webhook, namespaceSelectors }: SetupContext): State {
   const excluded = listExcluded(namespaceSelectors[webhook]);
   const selectedLabels = Object.values(namespaceSelectors)
     .flatMap(({ matchLabels = {}, matchExpressions = [] }) => [
@@ -42,8 +32,5 @@ export function createState({ webhook, namespaceSelectors, log }: SetupContext):
       ...matchExpressions.map(({ key }) => key),
     ])
     .filter((key) => key !== NAME_LABEL);
-  return {
-    ...{ webhook, excluded, selectedLabels, log },
-    ...{ recent: new Map(), checked: undefined, unrestored: [], checking: undefined },
-  };
+  return { excluded, selectedLabels, recent: new Map() };
 }

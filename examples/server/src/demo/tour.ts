@@ -1,5 +1,4 @@
 /** Runs kubectl commands that meet each reference plugin, and prints their answers. */
-import { setTimeout as delay } from "node:timers/promises";
 import { styleText } from "node:util";
 import { type ControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import type { EtcdPods } from "./etcd-pods.ts";
@@ -46,8 +45,6 @@ export async function takeTour(plane: ControlPlane, etcd: EtcdPods): Promise<voi
   const root = { spec: { securityContext: { runAsNonRoot: true, runAsUser: 0 } } };
   await show(`run root --image=nginx:1.29 --overrides=${JSON.stringify(root)}`);
 
-  // The plugin trusts no owner of the second in which its webhook was registered.
-  await delay(1_000);
   begin("namespace-tenancy");
   await show("create namespace team-a --as=alice");
   await show("create configmap mine --namespace=team-a --as=bob");

@@ -9,7 +9,6 @@ import { type WebhookConfiguration, webhookConfigurations } from "@gatewright/ku
 import {
   checkCustomResources,
   findReachabilityError,
-  listEnforced,
   reachabilityEndpoint,
   readConfigurations,
   removeConfigurations,
@@ -224,7 +223,7 @@ async function register(
     clientConfig: { url },
   });
   const live = await readConfigurations(connection, name);
-  await writeConfigurations(connection, desired, live, listEnforced(endpoints));
+  await writeConfigurations(connection, desired, live);
   return desired;
 }
 

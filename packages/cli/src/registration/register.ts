@@ -17,7 +17,6 @@ import {
   forbiddenExclusions,
   getServiceError,
   getTemplate,
-  listEnforced,
   reachabilityEndpoint,
   readConfigurations,
   type RegistrationSettings,
@@ -86,7 +85,7 @@ export async function register(
   say(`registering ${name}`);
   // After `gatewright unregister`, the server does not register its webhooks before this call.
   await setUnregistered(connection, plan.settings, false);
-  await writeConfigurations(connection, desired, live, listEnforced(plan.endpoints));
+  await writeConfigurations(connection, desired, live);
   return desired;
 }
 

@@ -37,8 +37,6 @@ export const TIMES = {
 export interface RegistrationTask extends Omit<RegistrationContext, "connection"> {
   readonly connection: ClusterConnection;
   readonly settings: RegistrationSettings;
-  /** The enforced plugins, from `listEnforced`. */
-  readonly enforced: readonly string[];
   /** Name of this server's pod. */
   readonly pod: string;
   readonly times: typeof TIMES;
@@ -183,14 +181,13 @@ export class Registrar {
   }
 
   async #write(desired: WebhookConfiguration[], live: LiveConfigurations): Promise<void> {
-    const { connection, settings, enforced, log, times, signal } = this.#task;
-    const { isRolledOut } = this;
+    const { connection, settings, log, times, signal } = this.#task;
     const before = this.#written;
-    const isChanged = await writeConfigurations(connection, desired, live, enforced, isRolledOut);
+    const isChanged = await writeConfigurations(connection, desired, live);
     // The object can have been deleted during the write.
     const [deleted] = this.#deleted;
     if (deleted !== undefined) return this.#unregister(`${deleted} was deleted`);
-    this.#written = JSON.stringify([desired, isRolledOut]);
+    this.#written = JSON.stringify(desired);
     const configuration = settings.name;
     if (isChanged && this.#written === before) {
       this.#drifts.inc();

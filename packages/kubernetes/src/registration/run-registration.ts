@@ -20,7 +20,6 @@ import {
   podName,
   waitForOtherReplica,
 } from "./deployment.ts";
-import { hasEndedPlugins, listEnforced, removeEndedPlugins } from "./enforced-since.ts";
 import { checkExclusions } from "./exclusions.ts";
 import { reachabilityEndpoint, watchReachability } from "./reachability.ts";
 import { Registrar, type RegistrationTask, TIMES } from "./registrar.ts";
@@ -46,8 +45,7 @@ export async function startRegistration(
   const endpoints = [...context.endpoints, reachabilityEndpoint(settings.name)];
   checkExclusions(endpoints, settings.namespace, log);
   void checkCustomResources(endpoints, connection, log);
-  const enforced = listEnforced(endpoints);
-  const parts = { ...context, connection, settings, log, endpoints, enforced, pod };
+  const parts = { ...context, connection, settings, log, endpoints, pod };
   const registration = new ReplicaRegistration({ ...parts, times: { ...TIMES, ...times } });
   // The API server can already call the webhooks of an earlier server that has crashed.
   await Promise.race([registration.synced(), delay(SYNC_MS, undefined, { ref: false })]);
@@ -154,9 +152,9 @@ class ReplicaRegistration implements Registration {
 
   /** Updates the registered webhooks. Returns the reason if this must wait. */
   async #update(): Promise<string | undefined> {
-    const { connection, settings, certificate, enforced, pod } = this.#task;
+    const { connection, settings, certificate, pod } = this.#task;
     const isLeader = (): boolean => this.#lease.isHeld();
-    const isIdle = this.#isTrusted() && !this.#isTooEarly() && !isLeader();
+    const isIdle = this.#isTrusted() && !isLeader();
     // A server that has released the Lease because of an error continues to report the error.
     if (isIdle && this.#error === undefined) return undefined;
     const replicaError = await getReplicaError(connection, settings, pod);
@@ -169,7 +167,6 @@ class ReplicaRegistration implements Registration {
     }
     // A new replica does not wait for the leader, which can have another CA.
     if (!this.#isTrusted()) await addOwnCa(connection, settings, certificate);
-    if (this.#isTooEarly()) await removeEndedPlugins(connection, settings.name, enforced);
     const reason = isLeader() ? await this.#registrar.register(isLeader) : undefined;
     this.#isCurrent = isLeader() && reason === undefined;
     return reason;
@@ -240,14 +237,6 @@ class ReplicaRegistration implements Registration {
     );
   }
 
-  /** Returns whether the plugins of other replicas can trust data that this server has not reviewed. */
-  #isTooEarly(): boolean {
-    const { settings, enforced } = this.#task;
-    const isTooEarly = (live: LiveConfiguration) =>
-      isOurs(live, settings.installation) && hasEndedPlugins(live, enforced);
-    return !this.#isStarted && this.#getRegistered().some(isTooEarly);
-  }
-
   /** Resolves when the registered webhooks were read. */
   async synced(): Promise<void> {
     await Promise.all(this.#caches.map((cache) => cache.synced));
@@ -260,8 +249,6 @@ class ReplicaRegistration implements Registration {
   unready(): string[] {
     if (!this.#caches.every((cache) => cache.isSynced()))
       return ["the webhook configurations were not read yet"];
-    if (this.#isTooEarly())
-      return ["other replicas still trust plugins that this server does not have"];
     this.#isStarted ||= this.#isTrusted();
     return this.#isStarted ? [] : ["the registered webhooks do not trust this server's CA yet"];
   }

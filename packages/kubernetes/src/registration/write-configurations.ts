@@ -5,7 +5,6 @@ import {
   type LabelSelector,
 } from "@gatewright/core";
 import { isEqualData, type Phase } from "@gatewright/core/internal";
-import { ENFORCED_SINCE_ANNOTATION, getEnforcedSince } from "./enforced-since.ts";
 import {
   CONFIGURATIONS,
   CONTENT_ANNOTATION,
@@ -60,8 +59,6 @@ export function hasOtherContent(
  * additions by other clients. Deletes a configuration that no longer has webhooks.
  *
  * @param live - the registered configurations, read immediately before
- * @param enforced - the enforced plugins, from `listEnforced`
- * @param isRolledOut - whether all replicas have these plugins
  * @returns whether anything had to be changed
  * @throws GatewrightError `GW_CLUSTER` if the API server is too old for `matchConditions`
  */
@@ -69,8 +66,6 @@ export async function writeConfigurations(
   connection: Pick<ClusterConnection, "apply" | "delete">,
   desired: readonly WebhookConfiguration[],
   live: LiveConfigurations,
-  enforced: readonly string[],
-  isRolledOut = true,
 ): Promise<boolean> {
   let isChanged = false;
   let isTooOld = false;
@@ -83,16 +78,6 @@ export async function writeConfigurations(
     if (wanted !== undefined) {
       // Another version can have exclusions that the operator has removed from the configuration file.
       const complete = keepExclusions(wanted, isSameVersion(before, wanted) ? before : undefined);
-      if (phase === "validate") {
-        const since = getEnforcedSince(complete, before, enforced, isRolledOut);
-        const annotations = {
-          ...complete.metadata.annotations,
-          [ENFORCED_SINCE_ANNOTATION]: since,
-        };
-        // A new replica can remove times at the same moment.
-        const version = resourceVersion === undefined ? {} : { resourceVersion };
-        complete.metadata = { ...complete.metadata, ...version, annotations };
-      }
       const as = { fieldManager: "gatewright" };
       const applied = await connection.apply(CONFIGURATIONS[phase], complete, as);
       // The API server writes nothing if nothing differs.

@@ -1,0 +1,142 @@
+import type { DeepReadonly, ReconcileContext } from "@gatewright/core";
+import {
+  type Approval,
+  findApproved,
+  getApprovalName,
+  getTenants,
+  isSameTenants,
+  KEYS,
+  listApprovals,
+  NOBODY,
+  type Tenants,
+  writeApproval,
+} from "./approvals.ts";
+import type { Config } from "./config.ts";
+import { getOwnership, type NamespaceObject, OWNERS } from "./ownership.ts";
+import { type Kept, ROLES } from "./reads.ts";
+import { reconcileRoleBindings } from "./role-bindings.ts";
+import type { State } from "./state.ts";
+
+/** Seconds after which the approval of a write that was not stored is deleted. API servers end a request after 60. */
+const PENDING_SECONDS = 120;
+
+type Context = ReconcileContext<Config, State, Kept>;
+type Namespace = DeepReadonly<Kept["v1/namespaces"]>;
+
+/** Makes the RoleBindings and the annotations of one namespace agree with its approved owners and members. */
+export async function reconcileNamespace(
+  { name }: { name: string },
+  context: Context,
+): Promise<{ requeueAfterSeconds: number } | undefined> {
+  const { cluster } = context;
+  const namespace = await cluster.get("v1/namespaces", name);
+  const approvals = (await listApprovals(cluster)).filter((approval) => approval.of === name);
+  if (namespace === undefined) return deleteOutdated(approvals, undefined, context);
+  const approved = (await findApproved(namespace, context)) ?? NOBODY;
+  const results = await Promise.allSettled([
+    isSameTenants(approved, getTenants(namespace))
+      ? confirm(namespace, approvals, context)
+      : restore(namespace, approved, approvals, context),
+    reconcileRoleBindings(namespace, approved, context),
+  ]);
+  const [annotations, bindings] = results;
+  if (annotations.status === "rejected") throw annotations.reason;
+  if (bindings.status === "rejected") throw bindings.reason;
+  return annotations.value;
+}
+
+/** Notes that approved annotations were stored. The server restores only those, because an approved write can fail. */
+async function confirm(namespace: Namespace, approvals: readonly Approval[], context: Context) {
+  const name = getApprovalName(namespace);
+  const current = approvals.find((approval) => approval.name === name);
+  const isNeeded =
+    !isSameTenants(getTenants(namespace), NOBODY) ||
+    approvals.some(({ uid, isStored }) => isStored && uid === namespace.metadata.uid);
+  if (isNeeded && !current?.isStored) {
+    const version = namespace.metadata.resourceVersion;
+    await writeApproval(context.cluster, namespace, { version, isStored: true });
+  }
+  const others = approvals.filter((approval) => approval !== current || !isNeeded);
+  return deleteOutdated(others, namespace, context);
+}
+
+/** Deletes approvals that no write can use any more. Otherwise, a removed member could write old annotations again. */
+async function deleteOutdated(
+  approvals: readonly Approval[],
+  namespace: Namespace | undefined,
+  { cluster }: Context,
+) {
+  let isPending = false;
+  for (const { name, resourceVersion, uid, version, isStored, time } of approvals) {
+    const isOlder = version < Number(namespace?.metadata.resourceVersion ?? Infinity);
+    // The API server reviews a write again if the Namespace has changed since the review.
+    const isReplaced = isOlder && (isStored || uid === namespace?.metadata.uid);
+    const isExpired = !isStored && time < Date.now() - PENDING_SECONDS * 1_000;
+    if (!isReplaced && !isExpired) {
+      isPending = true;
+      continue;
+    }
+    await cluster
+      .delete(ROLES, name, { namespace: cluster.namespace, resourceVersion })
+      .catch(ignoreOutdated);
+  }
+  return isPending ? { requeueAfterSeconds: PENDING_SECONDS } : undefined;
+}
+
+/** Ignores that an object was changed or deleted meanwhile, because this starts the next call. */
+function ignoreOutdated(error: { status?: number }): void {
+  if (error.status !== 404 && error.status !== 409) throw error;
+}
+
+/** Replaces annotations that the webhook has not approved. */
+async function restore(
+  namespace: Namespace,
+  approved: Tenants,
+  approvals: readonly Approval[],
+  context: Context,
+) {
+  const { cluster, log } = context;
+  const { name, uid, resourceVersion, annotations: before } = namespace.metadata;
+  const keys = KEYS.filter((key) => approved[key] !== "" || before[key] !== undefined);
+  const annotations = Object.fromEntries(keys.map((key) => [key, approved[key]]));
+  const pending = approvals.filter(({ isStored }) => !isStored);
+  await deleteOutdated(pending, namespace, context);
+  try {
+    await cluster.apply("v1/namespaces", {
+      apiVersion: "v1",
+      kind: "Namespace",
+      metadata: { name, uid, resourceVersion, annotations },
+    });
+  } catch (err) {
+    if ((err as { status?: number }).status === 409) return undefined;
+    log.error(
+      { err, namespace: name, command: `kubectl edit namespace ${name}` },
+      "cannot restore the annotations of a namespace. Its approved owners and members keep their access. Remove the cause, such as large annotations",
+    );
+    return { requeueAfterSeconds: PENDING_SECONDS };
+  }
+  if (approved[OWNERS] !== "") {
+    log.warn(
+      { namespace: name, owners: approved[OWNERS] },
+      "restored the owners, members and creator of a namespace, because they were changed without a review",
+    );
+  } else if (before[OWNERS]) {
+    const command = getCommand(namespace);
+    const hint = command === undefined ? "" : ". If they are right, run the command";
+    log.warn(
+      { namespace: name, command },
+      `removed the owners of a namespace, because they were written without a review${hint}`,
+    );
+  }
+  return undefined;
+}
+
+/** Returns the command that adds the former owners of a namespace again. */
+function getCommand(namespace: NamespaceObject): string | undefined {
+  const ownership = getOwnership(namespace);
+  if (ownership.state !== "owned") return undefined;
+  const escape = (unit: string) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`;
+  // Users chose these names, which could otherwise end the quotes or look like another name.
+  const owners = JSON.stringify(ownership.owners).replace(/[^\x20-\x7e]|'/g, escape);
+  return `kubectl annotate namespace ${ownership.name} --overwrite '${OWNERS}=${owners}'`;
+}
