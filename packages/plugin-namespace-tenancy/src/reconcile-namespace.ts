@@ -102,18 +102,19 @@ async function restore(
   const pending = approvals.filter(({ isStored }) => !isStored);
   await deleteOutdated(pending, namespace, context);
   try {
-    await cluster.apply("v1/namespaces", {
+    const { metadata } = await cluster.apply("v1/namespaces", {
       apiVersion: "v1",
       kind: "Namespace",
       metadata: { name, uid, resourceVersion, annotations },
     });
+    // With enforcement: warn, writes are only logged.
+    if (metadata.creationTimestamp === undefined) return undefined;
   } catch (err) {
     if ((err as { status?: number }).status === 409) return undefined;
-    log.error(
-      { err, namespace: name, command: `kubectl edit namespace ${name}` },
-      "cannot restore the annotations of a namespace. Its approved owners and members keep their access. Remove the cause, such as large annotations",
+    throw new Error(
+      "cannot restore the annotations of the namespace. Its approved owners and members keep their access. If this error stays, remove its cause, such as large annotations",
+      { cause: err },
     );
-    return { requeueAfterSeconds: PENDING_SECONDS };
   }
   if (approved[OWNERS] !== "") {
     log.warn(

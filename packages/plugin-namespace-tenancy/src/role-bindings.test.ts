@@ -243,7 +243,7 @@ describe("RoleBindings and approvals of namespace-tenancy", () => {
       }
       return apply(resource, object, options);
     };
-    await run();
+    await run().catch(() => {});
     expect([await bindings("full"), await bindings()]).to.deep.equal([ofAlice, ofAlice]);
   });
 
