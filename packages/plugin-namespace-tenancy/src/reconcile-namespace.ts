@@ -33,16 +33,14 @@ export async function reconcileNamespace(
   const approvals = (await listApprovals(cluster)).filter((approval) => approval.of === name);
   if (namespace === undefined) return deleteOutdated(approvals, undefined, context);
   const approved = (await findApproved(namespace, context)) ?? NOBODY;
-  const results = await Promise.allSettled([
-    isSameTenants(approved, getTenants(namespace))
-      ? confirm(namespace, approvals, context)
-      : restore(namespace, approved, approvals, context),
-    reconcileRoleBindings(namespace, approved, context),
-  ]);
-  const [annotations, bindings] = results;
-  if (annotations.status === "rejected") throw annotations.reason;
-  if (bindings.status === "rejected") throw bindings.reason;
-  return annotations.value;
+  // The approval is marked first, so that the server can restore all owners and members who had access.
+  try {
+    return isSameTenants(approved, getTenants(namespace))
+      ? await confirm(namespace, approvals, context)
+      : await restore(namespace, approved, approvals, context);
+  } finally {
+    await reconcileRoleBindings(namespace, approved, context);
+  }
 }
 
 /** Notes that approved annotations were stored. The server restores only those, because an approved write can fail. */

@@ -231,11 +231,11 @@ describe("RoleBindings and approvals of namespace-tenancy", () => {
     expect(await annotations()).to.include({ [OWNERS]: '["alice"]', [MEMBERS]: '["bob"]' });
   });
 
-  it("are written although the API server refuses to restore the annotations of a namespace", async () => {
+  it("are written although the API server refuses to restore the annotations of their namespace", async () => {
     await own("full", ["alice"]);
     await run();
     await forge(belongsTo(["eve"]), "full");
-    await own("team-a", ["alice"]);
+    await cluster.delete(ROLE_BINDINGS, "gatewright-owners", { namespace: "full" });
     const { apply } = cluster;
     cluster.apply = async (resource, object, options) => {
       if (object.metadata?.name === "full") {
@@ -244,7 +244,19 @@ describe("RoleBindings and approvals of namespace-tenancy", () => {
       return apply(resource, object, options);
     };
     await run().catch(() => {});
-    expect([await bindings("full"), await bindings()]).to.deep.equal([ofAlice, ofAlice]);
+    expect(await bindings("full")).to.deep.equal(ofAlice);
+  });
+
+  it("give access only after the approval is marked as stored", async () => {
+    await own("team-a", ["alice"]);
+    const { apply } = cluster;
+    const events: string[] = [];
+    cluster.apply = async (resource, object, options) => {
+      events.push(`start ${object.kind}`);
+      return apply(resource, object, options).finally(() => events.push(`end ${object.kind}`));
+    };
+    await run();
+    expect(events.slice(0, 3)).to.deep.equal(["start Role", "end Role", "start RoleBinding"]);
   });
 
   it("of removed members are deleted even if the API server refuses the RoleBinding of the owners", async () => {

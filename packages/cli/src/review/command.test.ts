@@ -268,7 +268,7 @@ spec: { selector: { matchLabels: { a: b } }, template: ${template} }
     const { code, out } = await review(tenancy, ["-", "--as", "alice"], maps);
     expect(code).to.equal(1);
     expect(out).to.equal(
-      "? -:2:1  Pod team-a/a  namespace-tenancy reads v1/namespaces, rbac.authorization.k8s.io/v1/rolebindings, admissionregistration.k8s.io/v1/validatingwebhookconfigurations, and none are given: --objects FILE or --new-cluster (and 1 more)\n" +
+      "? -:2:1  Pod team-a/a  namespace-tenancy reads v1/namespaces, rbac.authorization.k8s.io/v1/rolebindings, rbac.authorization.k8s.io/v1/roles, and none are given: --objects FILE or --new-cluster (and 1 more)\n" +
         "2 objects: 2 unknown\n",
     );
     const warning = tenancy.replace("{", "{ enforcement: warn,");
