@@ -54,7 +54,7 @@ const READ = [
   "api/v1/limitranges",
   "apis/rbac.authorization.k8s.io/v1/rolebindings",
   "apis/admissionregistration.k8s.io/v1/mutatingwebhookconfigurations",
-  "apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations",
+  "apis/rbac.authorization.k8s.io/v1/roles",
 ];
 
 describe("gatewright review, compared with a real API server", () => {
