@@ -263,7 +263,7 @@ describe("image-signatures with cosign and a registry", () => {
       const signer = { issuer: "https://issuer.example.com", identity: "https://example.com/ci" };
       await sigstore
         .sign("shop/web:proofs", { iss: signer.issuer, sub: signer.identity }, true)
-        .finally(sigstore.stop);
+        .finally(() => void sigstore.stop());
       const { manifests } = JSON.parse(await crane("manifest", `web:${digest.replace(":", "-")}`));
       const { layers } = JSON.parse(await crane("manifest", `web@${manifests[0].digest}`));
       const text = await crane("blob", `web@${layers[0].digest}`);

@@ -83,7 +83,7 @@ describe("image-signatures without a registry", () => {
       [{ plainHttp: ["a.test:5000"] }, "must be a registry of the rules"],
       [{ trustedRoot: "root.json" }, "no signer has an issuer"],
     ] as const) {
-      const plugin = imageSignatures({ rules: toRules("a.test"), ...settings } as never);
+      const plugin = imageSignatures({ rules: toRules("a.test"), ...settings });
       expect(await admit([plugin], creates(toPod("nginx"))).catch(String)).to.include(message);
     }
   });

@@ -1,6 +1,5 @@
 import { type ConfigurationIssue, createIssue, isRecord } from "@gatewright/core/internal";
 import type { ConfigFile } from "./schema.ts";
-import type { ServerNames } from "./server-names.ts";
 
 /**
  * Completes a configuration with `deployment` and without `tls`, so that it installs a server that enforces its
@@ -14,7 +13,11 @@ export function withDefaults(value: unknown): unknown {
 }
 
 /** Returns false if all plugins of a configuration have `runs: api-server`. */
-export function hasServer({ webhooks }: Pick<ServerNames, "webhooks">): boolean {
+export function hasServer({
+  webhooks,
+}: {
+  webhooks?: Record<string, { plugins?: readonly ({ runs?: string } | null)[] } | null> | null;
+}): boolean {
   const entries = Object.values(webhooks ?? {}).flatMap((webhook) => webhook?.plugins ?? []);
   return entries.length === 0 || entries.some((entry) => entry?.runs !== "api-server");
 }

@@ -17,8 +17,13 @@ const ADVICE = "run: UPDATE_SNAPSHOTS=1 mocha packages/cli/src/config-file/schem
 /** Options that a file describes by plain data. */
 type Made = "webhooks" | "tls" | "log" | "cluster" | "registration";
 /** Options that only code can set. */
-type Functions = "aroundReview" | "aroundHandler" | "onStart" | "middleware";
-type Plain = Omit<ServerOptions, Functions | Made>;
+type OnlyInCode =
+  | "aroundReview"
+  | "aroundHandler"
+  | "onStart"
+  | "middleware"
+  | "otherNamespaceSelectors";
+type Plain = Omit<ServerOptions, OnlyInCode | Made>;
 type Selectors = "namespaceSelector" | "objectSelector";
 type Webhook = ConfigFile["webhooks"][string];
 type Entry = Webhook["plugins"][number];
@@ -28,7 +33,7 @@ type OnlyInFile = "apiVersion" | "kind" | "deployment" | "inspector" | "reports"
 
 /** Compiles only if `createServer` and the configuration file take the same options. */
 const inStep: [
-  Same<keyof ConfigFile, Exclude<keyof ServerOptions, Functions> | OnlyInFile>,
+  Same<keyof ConfigFile, Exclude<keyof ServerOptions, OnlyInCode> | OnlyInFile>,
   Fits<Omit<ConfigFile, Made | OnlyInFile>, Plain>,
   Same<keyof NonNullable<ConfigFile["metrics"]>, keyof NonNullable<ServerOptions["metrics"]>>,
   Same<keyof NonNullable<ConfigFile["shutdown"]>, keyof NonNullable<ServerOptions["shutdown"]>>,

@@ -52,6 +52,7 @@ describe("followReplicas(options)", () => {
             const containerStatuses = [container as V1ContainerStatus];
             return {
               metadata: { name, uid: name },
+              spec: { containers: [{ name: "gatewright" }] },
               status: { phase: "Running", containerStatuses },
             };
           }),

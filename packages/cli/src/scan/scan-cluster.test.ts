@@ -253,7 +253,7 @@ describe("scanCluster(connection, options)", () => {
     };
     const podOf = (kind: string, name: string, phase: string, ...images: string[]) => {
       const apiVersion = kind === "Job" ? "batch/v1" : "apps/v1";
-      const ownerReferences = [{ apiVersion, kind, name, controller: true }];
+      const ownerReferences = [{ apiVersion, kind, name, uid: name, controller: true }];
       const labels = { "pod-template-hash": "1" };
       const metadata = { name: "pod", namespace: "shop", labels, ownerReferences };
       return {

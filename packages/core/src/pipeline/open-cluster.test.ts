@@ -207,7 +207,7 @@ describe("context.can", () => {
   });
 
   it("connects again in a server after a failure", async () => {
-    const handle: Handler = async (_request, { can }) => void (await can(action as never));
+    const handle: Handler = async (_request, { can }) => void (await can(action));
     let attempts = 0;
     const started = await startWebhooks({
       webhooks: { "pods.example.com": { plugins: [plugin("one", { validate: handle })] } },

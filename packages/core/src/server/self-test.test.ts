@@ -121,7 +121,7 @@ describe("the self-test of a new server", () => {
     const broken = definePlugin({
       name: "broken",
       validate: { on: { [key]: ["CREATE"] }, handle },
-    } as never);
+    });
     return { "pods.example.com": { plugins: [broken()], ...options } };
   };
   for (const [key, options] of [

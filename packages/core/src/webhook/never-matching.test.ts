@@ -11,7 +11,7 @@ async function findIssues({ webhook, entry, hook, read }: Settings): Promise<str
     name: "rules",
     validate: { on: { "v1/pods": ["CREATE"] }, handle() {}, ...hook },
     reads: { "v1/secrets": { keep: () => true, ...read } },
-  } as never)();
+  })();
   return loadWebhooks({ "a.example.com": { ...webhook, plugins: [{ plugin, ...entry }] } }).then(
     () => "",
     ({ issues }: ConfigurationError) => issues.map(({ message }) => message).join("\n"),
