@@ -10,7 +10,7 @@ import type { AdmissionRequest } from "@gatewright/core";
 import { type EtcdCluster, startEtcd } from "@gatewright/test-infra";
 import { useControlPlane } from "@gatewright/test-infra/shared-control-plane";
 import { creates, deletes } from "@gatewright/testing";
-import { type ControlPlane, freePorts } from "@gatewright/testing/control-plane";
+import { type ControlPlane, freePorts, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, afterEach, before, describe, it } from "mocha";
 import { findSnippets } from "../../../scripts/snippets.ts";
@@ -246,7 +246,9 @@ describe(`${PAGE}, with the packed packages`, () => {
       const options = { port: 0, webhooks: { "pods.example.com": { plugins } } };
       require("@gatewright/core").createServer(options).then(() => process.exit());`;
     await runShell(`node -e '${script}' && cp .gatewright/tls.* .`, "nest");
-    await expectHostNetworkDenied(await start(folder, "dist/app.js", /successfully started/));
+    const server = await start(folder, "dist/app.js", /successfully started/);
+    // NestJS logs this line before it opens the port.
+    await waitUntil(() => expectHostNetworkDenied(server).then(() => true), { what: "the denial" });
   });
 
   it("runs PluginTester in vitest", async () => {

@@ -43,6 +43,24 @@ function withImage(image: string, labels = {}, replicas = 1): AdmissionObject {
 }
 
 describe("podTemplates of a webhook", () => {
+  it("deny or warn of a workload that is too complex to review", async () => {
+    const tooComplex = { reason: "too many values", onlyRemovesFinalizers: false };
+    for (const [podTemplates, kind] of [
+      ["deny", "deny"],
+      ["warn", "allow"],
+    ] as const) {
+      const pipeline = await createPipeline({
+        webhooks: { [NAME]: { podTemplates, plugins: [denies] } },
+      });
+      const outcome = await pipeline.reviewers
+        .get(`/validate/${NAME}`)
+        ?.review(deployment, { tooComplex });
+      await pipeline.close();
+      expect(outcome?.kind).to.equal(kind);
+      expect(JSON.stringify(outcome)).to.include("too complex");
+    }
+  });
+
   it("deny each kind of workload, with the path in the workload", async () => {
     for (const kind of [
       ...(["Deployment", "StatefulSet", "DaemonSet", "ReplicaSet"] as const),

@@ -123,19 +123,22 @@ function selects({ registration }: LoadedWebhook, { object }: AdmissionRequest):
   return matchesLabelSelector(registration.objectSelector ?? {}, object?.metadata?.labels);
 }
 
+/** Returns a plugin with the enforcement that it has for workloads. With `podTemplates: warn`, denials are warnings. */
+export function toTemplatePlugin(plugin: LoadedPlugin): LoadedPlugin {
+  const isLimited = plugin.podTemplates === "warn" && plugin.enforcement === "enforce";
+  return isLimited ? { ...plugin, enforcement: "warn", deniesPods: true } : plugin;
+}
+
 /**
  * Converts a plugin's result for a Pod to a result for the Pod's workload, such as a Deployment. For example, the field
  * `spec.hostNetwork` becomes `spec.template.spec.hostNetwork`.
  */
 function toTemplateResult(result: PluginResult, path: string): PluginResult {
-  const { plugin } = result;
-  // The user gets the denials of such a plugin as warnings.
-  const isLimited = plugin.podTemplates === "warn" && plugin.enforcement === "enforce";
   const locate = (text: string) =>
     /^(?:metadata|spec)(?![\w-])/.test(text) ? `${path}.${text}` : text;
   return {
     ...result,
-    plugin: isLimited ? { ...plugin, enforcement: "warn", deniesPods: true } : plugin,
+    plugin: toTemplatePlugin(result.plugin),
     denials: result.denials
       // A denial with `retryAfterSeconds` is not about the template, and the controller will try again.
       .filter(({ retryAfterSeconds }) => retryAfterSeconds === undefined)

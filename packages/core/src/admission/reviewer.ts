@@ -1,6 +1,7 @@
 import type { ClusterConnection } from "../cluster/connection.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
-import { getAttributes, matchesRule } from "../k8s/rule.ts";
+import { workloadRules } from "../k8s/pod-template.ts";
+import { getAttributes, matches, matchesRule } from "../k8s/rule.ts";
 import { isMirrorPod } from "../k8s/workload.ts";
 import type { IntegerDigits } from "../patch/json-patch.ts";
 import { toEndpoint, type WebhookEndpoint } from "../webhook/endpoint.ts";
@@ -9,7 +10,11 @@ import type { LoadedPlugin, LoadedWebhook } from "../webhook/loaded-plugin.ts";
 import { separateHooks } from "../webhook/separate-versions.ts";
 import { mutate } from "./mutate.ts";
 import { ALLOWED, combineResults, type Outcome } from "./outcome.ts";
-import { createPodTemplateReviewer, type PodTemplateReviewer } from "./review-pod-template.ts";
+import {
+  createPodTemplateReviewer,
+  type PodTemplateReviewer,
+  toTemplatePlugin,
+} from "./review-pod-template.ts";
 import type { HandlerObserver } from "./run-handler.ts";
 import { validate } from "./validate.ts";
 
@@ -99,6 +104,14 @@ function createReviewer(
         matched = matched.map((plugin) =>
           plugin.enforcement === "enforce" ? { ...plugin, enforcement: "audit" } : plugin,
         );
+      }
+      if (
+        tooComplex !== undefined &&
+        reviewTemplate !== undefined &&
+        matches(workloadRules, request)
+      ) {
+        const reviewing = plugins.filter(({ podTemplates }) => podTemplates !== "off");
+        matched = [...matched, ...reviewing.map(toTemplatePlugin)];
       }
       if (hasExceptions) {
         const cronJob = await findCronJob(matched, request, connection);

@@ -51,9 +51,10 @@ export function* findEntryIssues(
   const requirements = listRequirements(options.objectSelector);
   if (requirements.length === 0 || options.allowExclusions === true) return;
   // The options of a CONNECT have no metadata, and match only an empty selector (predicates/object/matcher.go).
+  // A Scale, an Eviction, a Binding and a TokenRequest lack the labels of their object.
   const unmatched = matchesLabels(requirements, {})
     ? /\/(?:attach|exec|portforward|proxy)$/
-    : /\/(?:attach|exec|portforward|proxy|scale)$/;
+    : /\/(?:attach|exec|portforward|proxy|scale|eviction|binding|token)$/;
   const resource = rules.flatMap(({ resources }) => resources).find((key) => unmatched.test(key));
   if (resource !== undefined) {
     const message = `plugin "${name}" reviews ${resource}, whose requests have no labels and never match the webhook's objectSelector: list the plugin in a webhook without objectSelector, or set allowExclusions: true`;
