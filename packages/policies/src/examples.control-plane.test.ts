@@ -187,6 +187,30 @@ describe("policies with runs: api-server, on a real API server", () => {
     expect((await patch(ratio, "resize", resize)).text).to.contain("at most 2 times the request");
   });
 
+  it("reviews labels that change through a subresource", async () => {
+    const config = { labels: { team: ["shop"] }, resources: ["v1/pods", "v1/namespaces"] };
+    const example = { existing: [podWith("nginx")] };
+    const { namespace } = await install({ ...named("required-labels"), example }, { config });
+    await waitForPolicies();
+    const patchStatus = (path: string, labels: object) =>
+      plane.request(`${path}/status?dryRun=All`, {
+        method: "PATCH",
+        contentType: "application/merge-patch+json",
+        body: { metadata: { labels } },
+      });
+    const own = `/api/v1/namespaces/${namespace}`;
+    for (const path of [own, `${own}/pods/web`]) {
+      expectSuccess(await patchStatus(path, {}));
+      expect((await patchStatus(path, { team: "x" })).text).to.contain("the label team is missing");
+    }
+    const metadata = { name: namespace, labels: { [LABEL]: namespace, team: "x" } };
+    const finalized = await plane.request(`${own}/finalize?dryRun=All`, {
+      method: "PUT",
+      body: { apiVersion: "v1", kind: "Namespace", metadata },
+    });
+    expect(finalized.text).to.contain("the label team is missing");
+  });
+
   it("applies selectors, match conditions and the default exclusions", async () => {
     const webhook = {
       objectSelector: {

@@ -103,7 +103,8 @@ async function toObjects(
       // A policy has no outage. But any user can make its expressions fail, with an object that exceeds their cost limit.
       failurePolicy: "Fail",
       matchConstraints: {
-        resourceRules: webhook.rules,
+        resourceRules:
+          cel.reviewsStatus && !isForWorkloads ? webhook.rules?.map(addStatus) : webhook.rules,
         matchPolicy,
         namespaceSelector,
         objectSelector,
@@ -148,6 +149,14 @@ async function toObjects(
     });
   };
   return [...toPair(false), ...(podTemplates === "off" ? [] : toPair(true))];
+}
+
+/** Returns a rule that also matches the `status` of its resources. */
+function addStatus<Rule extends { readonly resources?: readonly string[] }>(rule: Rule): Rule {
+  const resources = rule.resources?.flatMap((name) =>
+    name.includes("/") ? name : [name, `${name}/status`],
+  );
+  return { ...rule, resources };
 }
 
 /** Returns the match conditions of a webhook that apply to a configuration, which can be without a server. */

@@ -24,6 +24,8 @@ export interface CelSource {
   readonly since?: string;
   /** The policies that validate fields which `patch` changes. */
   readonly affects?: readonly string[];
+  /** Also reviews the `status` of each resource. Unlike a webhook, a policy has no outage that could stop kubelets. */
+  readonly reviewsStatus?: boolean;
   readonly matchConditions?: readonly NamedExpression[];
   readonly variables?: readonly NamedExpression[];
   readonly validations?: readonly object[];

@@ -29,10 +29,14 @@ allowed:
     metadata: { name: web }
     spec:
       { containers: [{ name: web, image: "nginx:1.29" }, { name: cache, image: docker.io/redis }] }
-  - apiVersion: v1
-    kind: Pod
+  - apiVersion: apps/v1
+    kind: Deployment
     metadata: { name: istio-gateway }
-    spec: { containers: [{ name: istio-proxy, image: auto }] }
+    spec:
+      selector: { matchLabels: { app: gateway } }
+      template:
+        metadata: { labels: { app: gateway } }
+        spec: { containers: [{ name: istio-proxy, image: auto }] }
 denied:
   - apply:
       apiVersion: v1

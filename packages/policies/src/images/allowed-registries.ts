@@ -1,5 +1,5 @@
 import { definePlugin } from "@gatewright/core";
-import { isInRegistry, listNewImages, parseImage, REGISTRY } from "./image.ts";
+import { isInRegistry, listImagesToValidate, parseImage, REGISTRY } from "./image.ts";
 
 export default definePlugin({
   name: "allowed-registries",
@@ -21,7 +21,7 @@ export default definePlugin({
   validate: {
     on: { "v1/pods": ["CREATE", "UPDATE"], "v1/pods/ephemeralcontainers": ["UPDATE"] },
     handle(request, { config: { registries }, deny }) {
-      for (const { image, field } of listNewImages(request)) {
+      for (const { image, field } of listImagesToValidate(request)) {
         const reference = parseImage(image);
         if (registries.some((registry) => isInRegistry(reference, registry))) continue;
         const { repository } = reference;

@@ -14,10 +14,14 @@ allowed:
       containers:
         - name: web
           image: nginx:1.29@sha256:8adbdcb969e2676478ee2c7ad333956f0c8e0e4c5a7463f4611d7a2e7a7ff5dc
-  - apiVersion: v1
-    kind: Pod
+  - apiVersion: apps/v1
+    kind: Deployment
     metadata: { name: istio-gateway }
-    spec: { containers: [{ name: istio-proxy, image: auto }] }
+    spec:
+      selector: { matchLabels: { app: gateway } }
+      template:
+        metadata: { labels: { app: gateway } }
+        spec: { containers: [{ name: istio-proxy, image: auto }] }
   - apiVersion: v1
     kind: Pod
     metadata: { name: image-on-the-node }
@@ -29,3 +33,9 @@ denied:
       metadata: { name: web }
       spec: { containers: [{ name: web, image: "nginx:1.29" }] }
     message: "spec.containers[0].image: nginx:1.29 has no digest: use nginx:1.29@sha256:…"
+  - apply:
+      apiVersion: v1
+      kind: Pod
+      metadata: { name: without-istio }
+      spec: { containers: [{ name: web, image: auto }] }
+    message: "spec.containers[0].image: auto has no digest: use auto@sha256:…"

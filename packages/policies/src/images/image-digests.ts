@@ -1,5 +1,5 @@
 import { definePlugin } from "@gatewright/core";
-import { listNewImages, parseImage } from "./image.ts";
+import { listImagesToValidate, parseImage } from "./image.ts";
 
 export default definePlugin({
   name: "image-digests",
@@ -7,7 +7,7 @@ export default definePlugin({
   validate: {
     on: { "v1/pods": ["CREATE", "UPDATE"], "v1/pods/ephemeralcontainers": ["UPDATE"] },
     handle(request, { deny }) {
-      for (const { image, field } of listNewImages(request)) {
+      for (const { image, field } of listImagesToValidate(request)) {
         if (parseImage(image).digest !== undefined) continue;
         deny(`${image} has no digest: use ${image}@sha256:…`, { field });
       }

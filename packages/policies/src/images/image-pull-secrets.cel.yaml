@@ -1,10 +1,11 @@
 include: image.cel.yaml
 variables:
+  # Istio can replace the image `auto` later.
   - name: missing
     expression: >-
       variables.config.secrets.map(registry, string(registry)).sort()
-      .filter(registry, (registry + '/') in variables.shortNames ||
-        variables.repositories.exists(repository, repository.startsWith(registry + '/')))
+      .filter(registry, variables.newImages.exists(i, image, image != 'auto' &&
+        (variables.shortNames[i] == registry + '/' || variables.repositories[i].startsWith(registry + '/'))))
       .map(registry, string(variables.config.secrets[registry])).distinct()
       .filter(name, !object.spec.?imagePullSecrets.orValue([]).exists(one, one.?name == optional.of(name)))
 patch: >-

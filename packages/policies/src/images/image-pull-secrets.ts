@@ -1,5 +1,5 @@
 import { definePlugin } from "@gatewright/core";
-import { isInRegistry, listNewImages, parseImage, REGISTRY } from "./image.ts";
+import { isInRegistry, listImagesToMutate, parseImage, REGISTRY } from "./image.ts";
 
 export default definePlugin({
   name: "image-pull-secrets",
@@ -27,7 +27,7 @@ export default definePlugin({
     on: { "v1/pods": ["CREATE"] },
     handle(request, { config: { secrets } }) {
       const { spec } = request.object;
-      const references = listNewImages(request).map(({ image }) => parseImage(image));
+      const references = listImagesToMutate(request).map(({ image }) => parseImage(image));
       for (const [registry, name] of Object.entries(secrets)) {
         const isUsed = references.some((reference) => isInRegistry(reference, registry));
         if (!isUsed || spec.imagePullSecrets?.some((secret) => secret.name === name)) continue;

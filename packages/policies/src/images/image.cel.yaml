@@ -4,7 +4,8 @@ variables:
     expression: >-
       variables.objects.map(pod, pod.spec.?initContainers.orValue([]) +
         pod.spec.containers + pod.spec.?ephemeralContainers.orValue([]))
-  # Pods that are older than the policy can still get labels and lose finalizers. Istio replaces the image `auto`.
+  # Pods that are older than the policy can still get labels and lose finalizers.
+  # Istio replaces the image `auto` of a template when the Pod is created.
   - name: newImages
     expression: >-
       (variables.containers[0].filter(c, variables.isNew ||
@@ -12,7 +13,7 @@ variables:
         .map(c, string(c.?image.orValue(''))) +
       variables.objects[0].spec.?volumes.orValue([]).filter(v, variables.isNew)
         .map(v, string(v.?image.?reference.orValue(''))))
-      .filter(image, !(image in ['', 'auto']))
+      .filter(image, image != '' && (image != 'auto' || request.kind.kind == 'Pod'))
   # `nginx` is the same as `docker.io/library/nginx`, and `Quay.io.:443` as `quay.io`. But `sha256:…` and hexadecimal
   # names are ids of images on the node.
   - name: fullNames

@@ -12,19 +12,36 @@ export interface PodImage {
   readonly setImage: (image: string) => void;
 }
 
+interface PodRequest {
+  readonly object: Pod;
+  readonly oldObject: Pod | null;
+  readonly dryRun?: boolean | undefined;
+}
+
+/** Istio replaces this image when a Pod is created. */
+const PLACEHOLDER = "auto";
+
+/** Lists the new images for a mutator. Istio can run later, so its placeholder must stay. */
+export function listImagesToMutate(request: PodRequest): PodImage[] {
+  return listNewImages(request).filter(({ image }) => image !== PLACEHOLDER);
+}
+
+/** Lists the new images for a validator. A Pod that still has Istio's placeholder would run an image of that name. */
+export function listImagesToValidate(request: PodRequest): PodImage[] {
+  // The review of a Pod template is a dry run.
+  return request.dryRun === true ? listImagesToMutate(request) : listNewImages(request);
+}
+
 /**
  * Lists the images that a request sets in a Pod. A policy ignores the other ones, so that users can still change the
  * labels of a Pod that is older than the policy.
  */
-export function listNewImages(request: {
-  readonly object: Pod;
-  readonly oldObject: Pod | null;
-}): PodImage[] {
+function listNewImages(request: PodRequest): PodImage[] {
   const old = request.oldObject === null ? [] : listImages(request.oldObject);
   const oldImages = new Map(old.map(({ field, image }) => [field, image]));
   return listImages(request.object).filter(
-    // The API server refuses a container without an image. Istio replaces the image `auto` when the Pod is created.
-    ({ field, image }) => !["", "auto"].includes(image) && oldImages.get(field) !== image,
+    // The API server refuses a container without an image.
+    ({ field, image }) => image !== "" && oldImages.get(field) !== image,
   );
 }
 

@@ -3,10 +3,14 @@ allowed:
     kind: Pod
     metadata: { name: web }
     spec: { containers: [{ name: web, image: "nginx:1.29" }] }
-  - apiVersion: v1
-    kind: Pod
+  - apiVersion: apps/v1
+    kind: Deployment
     metadata: { name: istio-gateway }
-    spec: { containers: [{ name: istio-proxy, image: auto }] }
+    spec:
+      selector: { matchLabels: { app: gateway } }
+      template:
+        metadata: { labels: { app: gateway } }
+        spec: { containers: [{ name: istio-proxy, image: auto }] }
 denied:
   - apply:
       apiVersion: v1
@@ -14,3 +18,9 @@ denied:
       metadata: { name: web }
       spec: { containers: [{ name: web, image: nginx }] }
     message: "spec.containers[0].image: nginx has no version: use another tag than latest, or a digest"
+  - apply:
+      apiVersion: v1
+      kind: Pod
+      metadata: { name: without-istio }
+      spec: { containers: [{ name: web, image: auto }] }
+    message: "spec.containers[0].image: auto has no version: use another tag than latest, or a digest"

@@ -1,5 +1,5 @@
 import { definePlugin } from "@gatewright/core";
-import { listNewImages, parseImage } from "./image.ts";
+import { listImagesToValidate, parseImage } from "./image.ts";
 
 export default definePlugin({
   name: "no-latest-tag",
@@ -7,7 +7,7 @@ export default definePlugin({
   validate: {
     on: { "v1/pods": ["CREATE", "UPDATE"], "v1/pods/ephemeralcontainers": ["UPDATE"] },
     handle(request, { deny }) {
-      for (const { image, field } of listNewImages(request)) {
+      for (const { image, field } of listImagesToValidate(request)) {
         const { tag = "latest", digest } = parseImage(image);
         if (tag !== "latest" || digest !== undefined) continue;
         deny(`${image} has no version: use another tag than latest, or a digest`, { field });

@@ -1,5 +1,5 @@
 import { definePlugin } from "@gatewright/core";
-import { getShortName, isBelow, listNewImages, parseImage, REGISTRY } from "./image.ts";
+import { getShortName, isBelow, listImagesToMutate, parseImage, REGISTRY } from "./image.ts";
 
 export default definePlugin({
   name: "registry-mirror",
@@ -31,7 +31,7 @@ export default definePlugin({
   mutate: {
     on: { "v1/pods": ["CREATE", "UPDATE"], "v1/pods/ephemeralcontainers": ["UPDATE"] },
     handle(request, { config: { mirrors } }) {
-      for (const { image, setImage } of listNewImages(request)) {
+      for (const { image, setImage } of listImagesToMutate(request)) {
         const reference = parseImage(image);
         const { repository, tag, digest } = reference;
         const isIn = (registry: string) => isBelow(reference, registry);

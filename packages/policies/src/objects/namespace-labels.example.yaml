@@ -3,7 +3,8 @@ config:
 otherConfigs:
   - { labels: [kubernetes.io/metadata.name, absent] }
 note: >
-  If you change the labels of a namespace, only its new Pods get them.
+  If you change the labels of a namespace, only its new Pods get them. The policy does not keep the labels: users who
+  may change `pods` or `pods/status` can remove them.
 namespaceLabels: { team: shop, cost-center: "4711" }
 changed:
   - apply:

@@ -1,6 +1,6 @@
 note: >
   Protect an object with `kubectl label persistentvolumeclaims/data gatewright.dev/protected=true`. Any user who may change
-  the object can remove the label again, so the policy prevents only mistakes. The values `false`, `no`, `off`, `disabled` and `0` protect
+  the object or its status can remove the label again, so the policy prevents only mistakes. The values `false`, `no`, `off`, `disabled` and `0` protect
   nothing.
 
 

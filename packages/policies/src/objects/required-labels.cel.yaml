@@ -1,3 +1,4 @@
+reviewsStatus: true
 matchConditions:
   # Kubernetes creates these objects in each namespace, without labels.
   - name: not-of-kubernetes

@@ -3,6 +3,11 @@ import { pod } from "../../test/pod.ts";
 import plugin from "./required-labels.ts";
 
 const withLabels = (labels: object) => ({ ...pod(), metadata: { name: "web", labels } });
+const namespace = (labels: Record<string, string>) => ({
+  apiVersion: "v1",
+  kind: "Namespace",
+  metadata: { name: "shop", labels },
+});
 const complete = withLabels({ "example.com/team": "shop", stage: "prod" });
 
 PluginTester.run(plugin, {
@@ -20,6 +25,12 @@ PluginTester.run(plugin, {
     },
   ],
   denies: [
+    ...["status", "finalize"].map((subResource) => ({
+      name: `the removal of a label through namespaces/${subResource}`,
+      config: { labels: { team: ["*"] }, resources: ["v1/namespaces"] },
+      request: updates(namespace({ team: "shop" }), namespace({}), { subResource }),
+      message: "the label team is missing: set any value",
+    })),
     {
       name: "a value that begins with an allowed value",
       request: creates(withLabels({ "example.com/team": "shop", stage: "production" })),

@@ -38,8 +38,16 @@ export default definePlugin({
     },
   },
   validate: {
-    on: ({ resources }) =>
-      Object.fromEntries(resources.map((one) => [one, ["CREATE", "UPDATE"] as const])),
+    on: ({ resources }): Record<string, readonly ("CREATE" | "UPDATE")[]> => ({
+      ...Object.fromEntries(resources.map((one) => [one, ["CREATE", "UPDATE"]])),
+      // The status of other resources can also change labels, but kubelets and controllers must not wait for a webhook.
+      ...(resources.includes("v1/namespaces") && {
+        "v1/namespaces/status": ["UPDATE"],
+        "v1/namespaces/finalize": ["UPDATE"],
+      }),
+    }),
+    // An outage must not stop the deletion of namespaces.
+    exemptUsernames: ["system:serviceaccount:kube-system:namespace-controller"],
     handle({ object, oldObject }, { config, deny }) {
       if (OWN.includes(`${object.kind} ${object.metadata?.name}`)) return;
       for (const [label, allowed] of Object.entries(config.labels)) {

@@ -6,7 +6,7 @@ export const LABEL_NAME = {
   errorMessage: "must be the name of a label",
 } as const;
 
-/** The JSON Schema of a resource whose objects have labels. A request for a subresource cannot change them. */
+/** The JSON Schema of a resource whose objects have labels. An update of its `status` can also change them. */
 export const LABELLED_RESOURCE = {
   type: "string",
   pattern: "^(v1/[^*/]+|(?!v1/)[^*/]+/[^*/]+/[^*/]+)$",

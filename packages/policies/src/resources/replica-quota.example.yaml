@@ -4,6 +4,10 @@ otherConfigs:
   - { maxReplicas: 1 }
   - { maxReplicas: 100 }
 note: >
+  During a rollout, a Deployment has `replicas` plus `maxSurge` Pods. So a new or raised `maxSurge` must be at most
+  `maxReplicas` or `100%`, and a rollout has at most twice `maxReplicas` Pods. Older Deployments can keep higher values.
+
+
   The policy does not limit the Pods of Jobs, or the number of workloads. For this, use a ResourceQuota.
 existing:
   - apiVersion: apps/v1
@@ -11,6 +15,7 @@ existing:
     metadata: { name: old }
     spec:
       replicas: 50
+      strategy: { rollingUpdate: { maxSurge: 30 } }
       selector: { matchLabels: { app: old } }
       template:
         metadata: { labels: { app: old } }
@@ -21,6 +26,7 @@ allowed:
     metadata: { name: old }
     spec:
       replicas: 40
+      strategy: { rollingUpdate: { maxSurge: 30 } }
       selector: { matchLabels: { app: old } }
       template:
         metadata: { labels: { app: old } }
@@ -30,6 +36,7 @@ allowed:
     metadata: { name: web }
     spec:
       replicas: 20
+      strategy: { rollingUpdate: { maxSurge: 100% } }
       selector: { matchLabels: { app: web } }
       template:
         metadata: { labels: { app: web } }
@@ -65,4 +72,28 @@ denied:
           metadata: { labels: { app: web } }
           spec: { containers: [{ name: web, image: "nginx:1.29" }] }
     message: "spec.replicas: must be at most 20"
+  - apply:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: { name: web }
+      spec:
+        replicas: 2
+        strategy: { rollingUpdate: { maxSurge: 50 } }
+        selector: { matchLabels: { app: web } }
+        template:
+          metadata: { labels: { app: web } }
+          spec: { containers: [{ name: web, image: "nginx:1.29" }] }
+    message: "spec.strategy.rollingUpdate.maxSurge: must be at most 20 or 100%"
+  - apply:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: { name: web }
+      spec:
+        replicas: 2
+        strategy: { rollingUpdate: { maxSurge: 500% } }
+        selector: { matchLabels: { app: web } }
+        template:
+          metadata: { labels: { app: web } }
+          spec: { containers: [{ name: web, image: "nginx:1.29" }] }
+    message: "spec.strategy.rollingUpdate.maxSurge: must be at most 20 or 100%"
 cel: The limit `pods` of a ResourceQuota is for all Pods of a namespace together.

@@ -7,6 +7,10 @@ const deployment = (replicas: number) => ({
 const scale = (replicas: number) => ({
   ...{ apiVersion: "autoscaling/v1", kind: "Scale", metadata: { name: "web" }, spec: { replicas } },
 });
+const surging = (maxSurge: number | string) => ({
+  ...deployment(2),
+  spec: { replicas: 2, strategy: { rollingUpdate: { maxSurge } } },
+});
 const toScale = { resource: "deployments", subResource: "scale" };
 const message = "must be at most 20";
 
@@ -14,6 +18,12 @@ PluginTester.run(plugin, {
   config: { maxReplicas: 20 },
   allows: [
     creates(deployment(20)),
+    ...[1, 20, "25%", "100%"].map((surge) => ({
+      name: `a maxSurge of ${surge}`,
+      request: creates(surging(surge)),
+    })),
+    { name: "an older maxSurge", request: updates(surging(50), surging(50)) },
+    { name: "a lowered maxSurge", request: updates(surging("300%"), surging("200%")) },
     {
       name: "an autoscaler that is older than the policy",
       request: updates(scale(20), scale(40), {
@@ -23,6 +33,17 @@ PluginTester.run(plugin, {
     },
   ],
   denies: [
+    ...Object.entries({
+      "a high maxSurge": creates(surging(21)),
+      "a high maxSurge in percent": creates(surging("101%")),
+      "a raised maxSurge": updates(surging(30), surging(31)),
+      "a maxSurge that changes from a percentage to a number": updates(surging("25%"), surging(25)),
+    }).map(([name, request]) => ({
+      name,
+      request,
+      field: "spec.strategy.rollingUpdate.maxSurge",
+      message: "must be at most 20 or 100%",
+    })),
     { request: creates(deployment(21)), field: "spec.replicas", message },
     {
       name: "kubectl scale with too many replicas",

@@ -1,4 +1,9 @@
-import { type DeepReadonly, definePlugin, type KubernetesObject } from "@gatewright/core";
+import {
+  type DeepReadonly,
+  definePlugin,
+  type Kinds,
+  type KubernetesObject,
+} from "@gatewright/core";
 
 /** These controllers follow Deployments and autoscalers, which can be older than the policy. */
 const controllers = [
@@ -6,6 +11,13 @@ const controllers = [
   "system:serviceaccount:kube-system:horizontal-pod-autoscaler",
   "system:kube-controller-manager",
 ];
+
+/** Returns `maxSurge` of a Deployment, and 0 for other objects. */
+function getSurge(object: DeepReadonly<KubernetesObject> | null) {
+  const spec = object?.spec as Kinds["apps/v1/deployments"]["spec"] | undefined;
+  const text = String(spec?.strategy?.rollingUpdate?.maxSurge ?? 0);
+  return { value: Number.parseFloat(text), isPercent: text.endsWith("%") };
+}
 
 export default definePlugin({
   name: "replica-quota",
@@ -38,8 +50,16 @@ export default definePlugin({
       const getReplicas = (one: DeepReadonly<KubernetesObject> | null) =>
         Number((one?.spec as Record<string, unknown> | undefined)?.[key] ?? 0);
       const replicas = getReplicas(object);
-      if (replicas <= maxReplicas || replicas <= getReplicas(oldObject)) return;
-      deny(`must be at most ${maxReplicas}`, { field: `spec.${key}` });
+      if (replicas > maxReplicas && replicas > getReplicas(oldObject)) {
+        deny(`must be at most ${maxReplicas}`, { field: `spec.${key}` });
+      }
+      // The exempt controller adds the surge. Its limit ignores `replicas`, because a Scale has no `maxSurge`.
+      const [surge, old] = [getSurge(object), getSurge(oldObject)];
+      if (surge.value <= (surge.isPercent ? 100 : maxReplicas)) return;
+      if (surge.isPercent === old.isPercent && surge.value <= old.value) return;
+      deny(`must be at most ${maxReplicas} or 100%`, {
+        field: "spec.strategy.rollingUpdate.maxSurge",
+      });
     },
   },
 });
