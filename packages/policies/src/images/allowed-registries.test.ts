@@ -1,4 +1,6 @@
-import { creates, PluginTester, updates } from "@gatewright/testing";
+import { admit, creates, PluginTester, updates } from "@gatewright/testing";
+import { expect } from "chai";
+import { describe, it } from "mocha";
 import { pod } from "../../test/pod.ts";
 import plugin from "./allowed-registries.ts";
 
@@ -75,4 +77,15 @@ PluginTester.run(plugin, {
       message: /must be a registry/,
     })),
   ],
+});
+
+describe("allowed-registries with Istio's image auto", () => {
+  it("denies a Pod that would run it, but allows a dry run, as for a template", async () => {
+    const webhooks = { "a.example.com": { plugins: [plugin({ registries: ["quay.io"] })] } };
+    const request = creates(pod({ image: "auto" }));
+    expect((await admit(webhooks, request)).status?.message).to.contain(
+      "docker.io/library/auto is not allowed",
+    );
+    expect((await admit(webhooks, { ...request, dryRun: true })).allowed).to.equal(true);
+  });
 });
