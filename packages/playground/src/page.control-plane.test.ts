@@ -153,13 +153,13 @@ describe("page of the playground", () => {
     expect(output).not.to.contain("42 ran");
   });
 
-  it("shows the first result with at most 150 KB, without the editor and the compiler", async () => {
-    await page.route(/\/(?:editor|examples|libraries)-/, () => {});
+  it("shows the first result with at most 150 KB, without the worker, the editor and the compiler", async () => {
+    await page.route(/\/(?:editor-|examples-|libraries-|sandbox\.html)/, () => {});
     await page.goto(playground.url);
     await waitForResult(page, "Denied: Deployment web");
     const bytes = playground.requests.reduce((sum, request) => sum + request.bytes, 0);
     console.log(`      the first view has ${bytes} bytes with gzip`);
-    expect(bytes).to.be.within(50_000, 150 * 1024);
+    expect(bytes).to.be.within(10_000, 150 * 1024);
   });
 
   for (const hash of ["", "#policy=no-external-ips"]) {
