@@ -41,7 +41,5 @@ const errors = [
   ...unlistedFolders.map((name) => `packages/core/src/${name}: list it in scripts/architecture.ts`),
 ];
 for (const error of errors) console.error(`  error ${error}`);
-console.log(
-  `${result.summary.totalCruised} modules, ${result.summary.error + errors.length} errors`,
-);
+console.log(`${result.summary.totalCruised} modules, ${result.summary.error + errors.length} errors`);
 if (exitCode !== 0 || errors.length > 0) process.exitCode = 1;

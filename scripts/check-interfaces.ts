@@ -82,8 +82,13 @@ for (const [name, entry] of Object.entries(ENTRIES)) {
       compiler: {
         overrideTsconfig: {
           compilerOptions: {
-            ...{ module: "nodenext", moduleResolution: "nodenext", target: "es2023" },
-            ...{ lib: ["es2024"], types: ["node"], strict: true, skipLibCheck: true },
+            module: "nodenext",
+            moduleResolution: "nodenext",
+            target: "es2023",
+            lib: ["es2024"],
+            types: ["node"],
+            strict: true,
+            skipLibCheck: true,
           },
           files: [resolve("packages", entry)],
         },
@@ -120,8 +125,6 @@ for (const [name, entry] of Object.entries(ENTRIES)) {
   }
 }
 if (changed > 0) {
-  console.error(
-    "the public types have changed: run pnpm update:interfaces, and commit interfaces/",
-  );
+  console.error("the public types have changed: run pnpm update:interfaces, and commit interfaces/");
   process.exitCode = 1;
 }

@@ -6,15 +6,7 @@
  * Use ```text for code that does not compile.
  */
 import { spawnSync } from "node:child_process";
-import {
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import { readSnippets, type Snippet } from "./snippets.ts";
 
@@ -42,8 +34,10 @@ function linkPackages(): void {
 
 /** Other packages in the documentation, each with a package of this repository that has it for its tests. */
 const libraries = {
-  ...{ express: "packages/core", koa: "packages/core" },
-  ...{ "@types/express": "packages/core", "@types/koa": "packages/core" },
+  express: "packages/core",
+  koa: "packages/core",
+  "@types/express": "packages/core",
+  "@types/koa": "packages/core",
   "lru-cache": "e2e",
 };
 

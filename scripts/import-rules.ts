@@ -56,8 +56,7 @@ export function importRules(): IForbiddenRuleType[] {
     ...packageRules(),
     {
       name: "review-without-node",
-      comment:
-        "The review and the plugin interface also run in browsers, so they import nothing from Node.",
+      comment: "The review and the plugin interface also run in browsers, so they import nothing from Node.",
       severity: "error",
       from: { path: `${coreSource}(?:${reviewFolders.join("|")})/`, pathNot: testFile },
       to: { path: `^(?:node:)?${matchAny(builtinModules)}$|/prom-client/` },
@@ -88,8 +87,7 @@ export function importRules(): IForbiddenRuleType[] {
     },
     {
       name: "no-path-into-another-package",
-      comment:
-        "Another package is imported by its name: its entry is all it promises. Tests share fixtures.",
+      comment: "Another package is imported by its name: its entry is all it promises. Tests share fixtures.",
       severity: "error",
       from: {
         path: "^((?:packages|examples)/[^/]+|e2e|bench|scripts|test-infra)/",

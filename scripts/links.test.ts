@@ -20,9 +20,7 @@ describe("the links in Markdown files", () => {
   it("lead to existing files and headings", () => {
     const list = execFileSync("git", ["ls-files", "*.md"], { encoding: "utf8" });
     // The links in the templates are correct in a new project. The reports in interfaces/ are code.
-    const pages = list
-      .split("\n")
-      .filter((page) => page && !/\/templates\/|^interfaces\//.test(page));
+    const pages = list.split("\n").filter((page) => page && !/\/templates\/|^interfaces\//.test(page));
     expect(pages).to.include("README.md");
     const broken = pages.flatMap((page) =>
       [...readFileSync(page, "utf8").matchAll(link)]

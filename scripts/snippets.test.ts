@@ -37,16 +37,22 @@ describe("findSnippets(file, markdown)", () => {
 describe("findCommands", () => {
   it("finds commands in scripts, consoles, workflows and sentences", () => {
     const markdown = [
-      ...["Run `gatewright", "status`, not `kubectl get deployment gatewright -o yaml`."],
-      ...[
-        `${fence}sh`,
-        "helm template a |",
-        "  gatewright doctor - # a comment",
-        "A=1 npm run dev",
-        fence,
-      ],
-      ...[`${fence}console`, "$ npx gatewright review \\", "  k8s/", "1 denied", fence],
-      ...[`${fence}yaml`, "# gatewright serve reads this", "  - run: npx @gatewright/a", fence],
+      "Run `gatewright",
+      "status`, not `kubectl get deployment gatewright -o yaml`.",
+      `${fence}sh`,
+      "helm template a |",
+      "  gatewright doctor - # a comment",
+      "A=1 npm run dev",
+      fence,
+      `${fence}console`,
+      "$ npx gatewright review \\",
+      "  k8s/",
+      "1 denied",
+      fence,
+      `${fence}yaml`,
+      "# gatewright serve reads this",
+      "  - run: npx @gatewright/a",
+      fence,
     ].join("\n");
     expect(findCommands(markdown)).to.deep.equal([
       { command: "helm template a | gatewright doctor -", isInline: false },

@@ -16,12 +16,9 @@ interface Job {
   args: string[];
 }
 
-const files = globSync(
-  "{e2e,examples/{recipes,server},packages,scripts,site,test-infra}/**/*.test.ts",
-  {
-    exclude: (name) => name === "node_modules" || name === "dist",
-  },
-);
+const files = globSync("{e2e,examples/{recipes,server},packages,scripts,site,test-infra}/**/*.test.ts", {
+  exclude: (name) => name === "node_modules" || name === "dist",
+});
 const isUnit = (file: string) => !file.startsWith("e2e") && !file.includes(".control-plane.");
 const isReadme = (file: string) => file.startsWith("e2e/src/readme/");
 const isOther = (file: string) => !isUnit(file) && !isReadme(file);

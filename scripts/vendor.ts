@@ -26,8 +26,7 @@ interface Manifest {
 }
 
 const readJson = <T = Manifest>(file: string) => JSON.parse(fs.readFileSync(file, "utf8")) as T;
-const writeJson = (file: string, value: object) =>
-  fs.writeFileSync(file, `${JSON.stringify(value, undefined, 2)}\n`);
+const writeJson = (file: string, value: object) => fs.writeFileSync(file, `${JSON.stringify(value, undefined, 2)}\n`);
 
 const packages = fs
   .globSync("packages/*/package.json", { cwd: ROOT })
@@ -64,14 +63,10 @@ export function vendorPackages(folder: string, added: readonly string[] = []): v
   removeInstalled(folder);
   console.log("Installing the dependencies");
   try {
-    execFileSync(
-      "npm",
-      ["install", "--no-audit", "--no-fund", "--prefer-offline", "--loglevel=warn"],
-      {
-        cwd: folder,
-        stdio: ["ignore", "inherit", "inherit"],
-      },
-    );
+    execFileSync("npm", ["install", "--no-audit", "--no-fund", "--prefer-offline", "--loglevel=warn"], {
+      cwd: folder,
+      stdio: ["ignore", "inherit", "inherit"],
+    });
   } catch (error) {
     throw new Error(`npm install failed. Run it again in ${folder}.`, { cause: error });
   }
@@ -93,8 +88,7 @@ function useTarballs(manifest: Manifest, added: readonly string[]): Manifest {
   const { dependencies = {}, devDependencies = {}, peerDependencies = {} } = manifest;
   for (const name of names) {
     if (name in dependencies) dependencies[name] = toSpec(name);
-    else if (name in devDependencies || name in peerDependencies)
-      devDependencies[name] = toSpec(name);
+    else if (name in devDependencies || name in peerDependencies) devDependencies[name] = toSpec(name);
     else if (added.includes(name)) {
       (name === "@gatewright/testing" ? devDependencies : dependencies)[name] = toSpec(name);
     }

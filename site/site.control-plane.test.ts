@@ -13,10 +13,8 @@ import { launchBrowser } from "../packages/inspector/test/browser.ts";
 import { BASE, REPOSITORY, read } from "./src/page.ts";
 
 const DIST = "site/dist";
-const findAll = (text: string, pattern: RegExp) =>
-  [...text.matchAll(pattern)].map(([, found = ""]) => found);
-const findNames = (pattern: string) =>
-  globSync(pattern).map((file) => basename(file, ".example.yaml"));
+const findAll = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, found = ""]) => found);
+const findNames = (pattern: string) => globSync(pattern).map((file) => basename(file, ".example.yaml"));
 
 const policies = findNames("packages/policies/src/*/*.example.yaml");
 const recipes = findNames("examples/recipes/src/*.example.yaml");
@@ -161,9 +159,7 @@ describe("the site", () => {
     for (const name of policies) {
       expect(read(`${DIST}/policies/${name}.html`)).to.include(`?embed#policy=${name}"`);
     }
-    expect(read(`${DIST}/packages/plugin-run-as-nonroot/index.html`)).to.include(
-      "#policy=run-as-nonroot",
-    );
+    expect(read(`${DIST}/packages/plugin-run-as-nonroot/index.html`)).to.include("#policy=run-as-nonroot");
     await page.goto(`${url}policies/no-latest-tag.html`);
     const playground = page.frameLocator(".playground");
     await playground.getByText("has no version").first().waitFor();
@@ -199,9 +195,7 @@ describe("the site", () => {
     await page.getByRole("link", { name: "GW_PLUGIN_ERROR" }).waitFor();
     await page.getByRole("tab", { name: "Take it with you" }).click();
     await page.getByRole("link", { name: "Install the project" }).waitFor();
-    const links = await page.evaluate<string[]>(
-      '[...document.querySelectorAll("main a")].map(({ href }) => href)',
-    );
+    const links = await page.evaluate<string[]>('[...document.querySelectorAll("main a")].map(({ href }) => href)');
     expect(links).to.have.length.above(policies.length + 3);
     for (const link of links) {
       const [file, anchor = "app"] = link.slice(url.length).split("#");
@@ -231,9 +225,7 @@ describe("the site", () => {
     it("finds how to exclude a namespace, and what to do in an emergency", async () => {
       await expectFirstResult("exclude namespace", "docs/registration.html#exclude-a-namespace");
       await page.locator("#localsearch-input").fill("failed calling webhook");
-      await page
-        .locator('#localsearch-list li > a[href$="deploying.html#in-an-emergency"]')
-        .waitFor();
+      await page.locator('#localsearch-list li > a[href$="deploying.html#in-an-emergency"]').waitFor();
     });
 
     it("finds the page of each alert first", async () => {

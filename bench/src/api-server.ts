@@ -62,9 +62,7 @@ export async function benchApiServer(
           const taken = await createPods(plane, CALLS);
           if (round > 0) {
             times[index]?.p50.push(median(taken));
-            times[index]?.p99.push(
-              taken.toSorted((a, b) => a - b)[Math.floor(CALLS * 0.99)] as number,
-            );
+            times[index]?.p99.push(taken.toSorted((a, b) => a - b)[Math.floor(CALLS * 0.99)] as number);
           }
         } finally {
           await registration?.unregister();
@@ -83,12 +81,7 @@ export async function benchApiServer(
     "|---|---|---|---|",
     ...times.map(({ p50, p99 }, index) => {
       const above = p50.map((value, round) => value - (without[round] ?? Number.NaN));
-      const cells = [
-        variants[index]?.name,
-        spread(p50),
-        spread(p99),
-        index === 0 ? "" : spread(above),
-      ];
+      const cells = [variants[index]?.name, spread(p50), spread(p99), index === 0 ? "" : spread(above)];
       return `| ${cells.join(" | ")} |`;
     }),
     "",
@@ -96,10 +89,7 @@ export async function benchApiServer(
 }
 
 /** Creates Pods one after another, and returns the milliseconds for each. */
-async function createPods(
-  plane: Awaited<ReturnType<typeof startControlPlane>>,
-  count: number,
-): Promise<number[]> {
+async function createPods(plane: Awaited<ReturnType<typeof startControlPlane>>, count: number): Promise<number[]> {
   const taken: number[] = [];
   for (let index = 0; index < count; index++) {
     const started = performance.now();

@@ -98,11 +98,7 @@ async function startAll(
 }
 
 /** Sends load to all servers at the same time. Returns the CPU time of each server for one review, in microseconds. */
-async function measureAll(
-  servers: readonly ServerProcess[],
-  body: string,
-  seconds: number,
-): Promise<number[]> {
+async function measureAll(servers: readonly ServerProcess[], body: string, seconds: number): Promise<number[]> {
   return Promise.all(
     servers.map(async ({ port, cpuSeconds }) => {
       const before = cpuSeconds();
@@ -119,14 +115,9 @@ function table(what: string, variants: readonly Variant[], results: readonly num
     const ratios = results.map((round) => (round[beside] as number) / (round[index] as number));
     return `| ${name} | ${microseconds} | ${variants[beside]?.name} | ${spread(ratios)} |`;
   });
-  return [
-    `### ${what}`,
-    "",
-    "| server | CPU µs a review | beside | speed |",
-    "|---|---|---|---|",
-    ...rows,
-    "",
-  ].join("\n");
+  return [`### ${what}`, "", "| server | CPU µs a review | beside | speed |", "|---|---|---|---|", ...rows, ""].join(
+    "\n",
+  );
 }
 
 /**
@@ -161,11 +152,7 @@ export async function benchColdStart(
 }
 
 /** Returns the milliseconds from the start of a server's process to the end of its first answer. */
-async function measureColdStart(
-  script: string,
-  args: readonly string[],
-  port: number,
-): Promise<number> {
+async function measureColdStart(script: string, args: readonly string[], port: number): Promise<number> {
   const started = performance.now();
   const server = await startServer(script, script, args, port);
   try {

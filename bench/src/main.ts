@@ -42,8 +42,7 @@ async function bench(rounds: number, seconds: number): Promise<void> {
   const say = (line: string) => console.error(line);
   try {
     const certificate = makeCertificate(folder);
-    const other =
-      values.against === undefined ? undefined : buildCommit(values.against, join(folder, "other"));
+    const other = values.against === undefined ? undefined : buildCommit(values.against, join(folder, "other"));
     const variants = listVariants(other);
     const sections = [
       await benchColdStart(certificate, rounds * 2, say),

@@ -28,12 +28,7 @@ export async function benchMemory(
     say(`peak memory: round ${round} of ${rounds}`);
     for (const [index, { name, script, extra }] of variants.entries()) {
       const port = 19_448 + index;
-      const server = await startServer(
-        name,
-        script,
-        [certFile, keyFile, String(port), extra],
-        port,
-      );
+      const server = await startServer(name, script, [certFile, keyFile, String(port), extra], port);
       try {
         const url = `https://127.0.0.1:${port}${path}`;
         for (const { body } of sizes) await sendLoad({ url, body, seconds: SECONDS });

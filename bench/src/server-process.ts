@@ -16,9 +16,7 @@ export interface ServerProcess {
 }
 
 /** The CPU cores for servers and for the load. Undefined if processes cannot be pinned to cores. */
-export const cores: { server: string; load: string } | undefined = pinnable()
-  ? { server: "0", load: "1" }
-  : undefined;
+export const cores: { server: string; load: string } | undefined = pinnable() ? { server: "0", load: "1" } : undefined;
 
 function pinnable(): boolean {
   try {
@@ -30,14 +28,8 @@ function pinnable(): boolean {
 }
 
 /** Returns a command line that runs only on the CPU core `core`, if processes can be pinned to cores. */
-export function pinned(
-  core: "server" | "load",
-  command: string,
-  args: readonly string[],
-): string[] {
-  return cores === undefined
-    ? [command, ...args]
-    : ["taskset", "-c", cores[core], command, ...args];
+export function pinned(core: "server" | "load", command: string, args: readonly string[]): string[] {
+  return cores === undefined ? [command, ...args] : ["taskset", "-c", cores[core], command, ...args];
 }
 
 /**
@@ -56,9 +48,7 @@ export async function startServer(
 ): Promise<ServerProcess> {
   const path = fileURLToPath(new URL(script, import.meta.url));
   const flags = hashSeed === undefined ? [] : [`--hash-seed=${hashSeed}`];
-  const [command, ...rest] = pinned("server", process.execPath, [...flags, path, ...args]) as [
-    string,
-  ];
+  const [command, ...rest] = pinned("server", process.execPath, [...flags, path, ...args]) as [string];
   const child = spawn(command, rest, { stdio: ["ignore", "pipe", "inherit"] });
   await listening(child, name);
   const proc = (file: string) => readFileSync(`/proc/${child.pid}/${file}`, "utf8");

@@ -88,10 +88,9 @@ describe("denials of plugins, printed by kubectl", () => {
       },
     });
     await bed.serve([limits()]);
-    const { status, headers, body } = await bed.plane.request(
-      `/api/v1/namespaces/${bed.namespace}/pods`,
-      { body: pod("limited") },
-    );
+    const { status, headers, body } = await bed.plane.request(`/api/v1/namespaces/${bed.namespace}/pods`, {
+      body: pod("limited"),
+    });
     expect(status).to.equal(429);
     expect(headers["retry-after"]).to.equal("1");
     expect(body).to.deep.include({ reason: "TooManyRequests", code: 429 });
@@ -137,8 +136,7 @@ describe("audit annotations of plugins", () => {
     const event = await waitUntil(
       async () =>
         (await (await sharedCluster()).auditEvents()).find(
-          ({ objectRef }) =>
-            objectRef?.namespace === bed.namespace && objectRef.name === "annotated",
+          ({ objectRef }) => objectRef?.namespace === bed.namespace && objectRef.name === "annotated",
         ),
       { what: "the audit event of the pod" },
     );

@@ -11,8 +11,7 @@ const autoscalers = definePlugin({
   name: "autoscalers",
   validate: {
     on: { "autoscaling/v2/horizontalpodautoscalers": ["CREATE"] },
-    handle: ({ object }, { deny }) =>
-      deny(`${object.apiVersion} has ${object.spec?.metrics?.length} metric`),
+    handle: ({ object }, { deny }) => deny(`${object.apiVersion} has ${object.spec?.metrics?.length} metric`),
   },
 });
 

@@ -39,11 +39,7 @@ describe("Pods that Kubernetes creates", () => {
       spec: { ...spec, nodeName: "n1" },
     };
     const kubelet = { "Impersonate-User": "system:node:n1", "Impersonate-Group": "system:nodes" };
-    const {
-      status,
-      text,
-      body: created,
-    } = await bed.plane.request(path, { body, headers: kubelet });
+    const { status, text, body: created } = await bed.plane.request(path, { body, headers: kubelet });
     expect(status, text).to.equal(201);
     expect(created.spec.securityContext).to.deep.equal({});
     expect(created.spec).not.to.have.property("imagePullSecrets");

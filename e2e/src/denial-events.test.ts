@@ -34,15 +34,15 @@ describe("a server with the option events", () => {
     }
     const [event] = await untilEvents(1);
     expect(event?.involvedObject).to.include({ kind: "Pod", name: "web" });
-    expect(event?.message).to.match(
-      /^run-as-nonroot denied CREATE of pods "web" by ".+": runAsNonRoot specified/,
-    );
+    expect(event?.message).to.match(/^run-as-nonroot denied CREATE of pods "web" by ".+": runAsNonRoot specified/);
   });
 
   it("writes the Event on the workload whose Pods are denied", async () => {
     const labels = { app: "shop" };
     await bed.kubectl(["create", "-f", "-"], {
-      ...{ apiVersion: "apps/v1", kind: "Deployment", metadata: { name: "shop" } },
+      apiVersion: "apps/v1",
+      kind: "Deployment",
+      metadata: { name: "shop" },
       spec: {
         selector: { matchLabels: labels },
         template: { metadata: { labels }, spec: pod("", root).spec },
@@ -56,9 +56,7 @@ describe("a server with the option events", () => {
       ["events", "--for", "deployment/shop"],
       ["events", "--for", "pod/web"],
     ]) {
-      expect((await bed.kubectl(command)).stdout, command.join(" ")).to.include(
-        "run-as-nonroot denied",
-      );
+      expect((await bed.kubectl(command)).stdout, command.join(" ")).to.include("run-as-nonroot denied");
     }
   });
 });

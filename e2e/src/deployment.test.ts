@@ -23,10 +23,7 @@ function deployment(name: string, securityContext?: Pod["spec"]["securityContext
 const rootUser = { runAsNonRoot: true, runAsUser: 0 };
 
 /** Waits until the controller has created the Pods of a Deployment, or has failed. */
-async function untilFinished(
-  bed: TestBed,
-  name: string,
-): Promise<{ pods: number; error?: string }> {
+async function untilFinished(bed: TestBed, name: string): Promise<{ pods: number; error?: string }> {
   return waitUntil(
     async () => {
       const { stdout } = await bed.kubectl(["get", "pods", "-l", `app=${name}`, "-o", "json"]);
@@ -34,8 +31,7 @@ async function untilFinished(
       if (items.length === 2) return { pods: 2 };
       const { status } = await bed.stored(`deployment/${name}`);
       const failure = status.conditions?.find(
-        ({ type, reason }: { type: string; reason: string }) =>
-          type === "ReplicaFailure" && reason === "FailedCreate",
+        ({ type, reason }: { type: string; reason: string }) => type === "ReplicaFailure" && reason === "FailedCreate",
       );
       return failure && { pods: items.length, error: failure.message };
     },

@@ -9,11 +9,7 @@ import { createServer } from "@gatewright/core";
 import { recordReviews } from "@gatewright/inspector";
 import { requireProgram } from "@gatewright/test-infra";
 import { useControlPlane } from "@gatewright/test-infra/shared-control-plane";
-import {
-  type ControlPlane,
-  findControlPlane,
-  registerServer,
-} from "@gatewright/testing/control-plane";
+import { type ControlPlane, findControlPlane, registerServer } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { loadConfigFile } from "gatewright/config-file";
 import { after, before, describe, it } from "mocha";
@@ -149,8 +145,7 @@ describe("the commands in Markdown files", () => {
       shutdown: { gracePeriodSeconds: 0 },
       webhooks,
     } as const;
-    const write = (review: object) =>
-      fs.appendFileSync(join(project, "reviews.jsonl"), `${JSON.stringify(review)}\n`);
+    const write = (review: object) => fs.appendFileSync(join(project, "reviews.jsonl"), `${JSON.stringify(review)}\n`);
     const server = await createServer(recordReviews(options, write));
     const { unregister } = await registerServer(plane, server, { name: "recorder" });
     await run("kubectl create deployment denied --image=nginx");
@@ -169,9 +164,7 @@ describe("the commands in Markdown files", () => {
     const programs = [process.execPath, kubectl, helm].map((program) => dirname(program));
     env = {
       ...process.env,
-      PATH: [root, resolve("e2e/node_modules/.bin"), ...programs, process.env["PATH"]].join(
-        delimiter,
-      ),
+      PATH: [root, resolve("e2e/node_modules/.bin"), ...programs, process.env["PATH"]].join(delimiter),
       NODE_COMPILE_CACHE: resolve("node_modules/.cache/compile"),
       KUBECONFIG: plane.kubeconfig,
 
@@ -189,8 +182,7 @@ describe("the commands in Markdown files", () => {
   const isName = ({ command, isInline }: (typeof found)[number]) =>
     isInline && /^gatewright(?: certs)?(?: [a-z-]+)?$/.test(command) && !command.includes(" -");
   /** The scripts of this repository build it and run its tests, so this test cannot run them. */
-  const isRepositoryScript = ({ command }: (typeof found)[number]) =>
-    /npm run (?!dev\b)/.test(command);
+  const isRepositoryScript = ({ command }: (typeof found)[number]) => /npm run (?!dev\b)/.test(command);
 
   it("name only existing commands of gatewright in their sentences", async () => {
     const names = new Set(found.filter(isName).map(({ command }) => command));
@@ -216,20 +208,16 @@ describe("the commands in Markdown files", () => {
   const isExample = (page: string) => page.startsWith("examples/custom-webhook/");
   const commands = Map.groupBy(
     found.filter((one) => !isName(one) && !isRepositoryScript(one)),
-    ({ page, command }) =>
-      (isExample(page) ? "cd ../custom-webhook; INIT_CWD=$PWD; " : "") + toLocal(command),
+    ({ page, command }) => (isExample(page) ? "cd ../custom-webhook; INIT_CWD=$PWD; " : "") + toLocal(command),
   );
   // Other commands need the installation.
   const getStage = (command: string) =>
     Number(command.includes("kubectl delete")) - Number(command.includes("kubectl apply"));
 
-  for (const [command, [first]] of [...commands].toSorted(
-    ([a], [b]) => getStage(a) - getStage(b),
-  )) {
+  for (const [command, [first]] of [...commands].toSorted(([a], [b]) => getStage(a) - getStage(b))) {
     it(`${first?.page}: ${first?.command}`, async () => {
       const [, { until, fails, needsPods } = {}] = results.find(([key]) => key.test(command)) ?? [];
-      if (needsPods)
-        expect(journey, "the commands of cluster/journey.ts").to.include(toSignature(command));
+      if (needsPods) expect(journey, "the commands of cluster/journey.ts").to.include(toSignature(command));
       // Other tests run at the same time, so the default ports can be in use.
       const withFreePort = command
         .replace(/gatewright (?:dev|serve).*/, "$& --port 0")

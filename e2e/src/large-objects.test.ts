@@ -39,10 +39,9 @@ describe("the largest objects that Kubernetes stores, under a webhook with failu
     const namespace = "large-objects";
     const at = `/api/v1/namespaces/${namespace}`;
     const { plane } = bed;
-    expect(
-      (await plane.request("/api/v1/namespaces", { body: { metadata: { name: namespace } } }))
-        .status,
-    ).to.equal(201);
+    expect((await plane.request("/api/v1/namespaces", { body: { metadata: { name: namespace } } })).status).to.equal(
+      201,
+    );
     const configMap = { metadata: { name: "largest" }, data: { text: LARGEST } };
     const created = await plane.request(`${at}/configmaps`, { body: configMap });
     expect(created.status, JSON.stringify(created.body).slice(0, 500)).to.equal(201);
@@ -71,9 +70,7 @@ describe("the largest objects that Kubernetes stores, under a webhook with failu
       body: { ...pod, metadata: { ...pod.metadata, labels: { changed: "yes" } } },
     });
     expect(updated.status, JSON.stringify(updated.body).slice(0, 500)).to.equal(200);
-    expect((await bed.plane.request(`${pods}/arguments`, { method: "DELETE" })).status).to.equal(
-      200,
-    );
+    expect((await bed.plane.request(`${pods}/arguments`, { method: "DELETE" })).status).to.equal(200);
   });
 });
 
@@ -83,11 +80,14 @@ const definition = {
   kind: "CustomResourceDefinition",
   metadata: { name: `trees.${group}` },
   spec: {
-    ...{ group, scope: "Namespaced" },
+    group,
+    scope: "Namespaced",
     names: { kind: "Tree", plural: "trees", singular: "tree" },
     versions: [
       {
-        ...{ name: "v1", served: true, storage: true },
+        name: "v1",
+        served: true,
+        storage: true,
         schema: {
           openAPIV3Schema: { type: "object", "x-kubernetes-preserve-unknown-fields": true },
         },
@@ -112,7 +112,8 @@ describe("an object that is too complex to review, under a webhook with failureP
     const create = (name: string) =>
       plane.request(trees, {
         body: {
-          ...{ apiVersion: `${group}/v1`, kind: "Tree" },
+          apiVersion: `${group}/v1`,
+          kind: "Tree",
           metadata: { name, finalizers },
           deep,
         },

@@ -30,9 +30,9 @@ describe("docs/operations.md", () => {
 
   it("describes each alert, and the queries of alerts and dashboard use existing metrics", async () => {
     const configuration = "packages/cli/test/configurations/everything.yaml";
-    const objects = parseAllDocuments(
-      await gatewright("manifests", "-c", file(configuration).pathname),
-    ).map((document) => document.toJS() as { kind: string; data?: Record<string, string> });
+    const objects = parseAllDocuments(await gatewright("manifests", "-c", file(configuration).pathname)).map(
+      (document) => document.toJS() as { kind: string; data?: Record<string, string> },
+    );
     const rule = JSON.stringify(objects.find(({ kind }) => kind === "PrometheusRule"));
     const alerts = [...rule.matchAll(/"alert":"(\w+)"/g)].map(([, name]) => name);
     const documented = [...page.matchAll(/^\| `(Gatewright\w+)` \|/gm)].map(([, name]) => name);
@@ -99,7 +99,11 @@ async function logOfDenial(): Promise<readonly object[]> {
       uid: "1",
       kind: { group: "", version: "v1", kind: "Pod" },
       resource: { group: "", version: "v1", resource: "pods" },
-      ...{ name: "web", namespace: "shop", operation: "CREATE", dryRun: false, object: pod },
+      name: "web",
+      namespace: "shop",
+      operation: "CREATE",
+      dryRun: false,
+      object: pod,
       userInfo: { username: "alice" },
     },
   };

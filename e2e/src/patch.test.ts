@@ -28,9 +28,7 @@ const small = fc.oneof(
   // Doubles such as 0.1 are unchanged after a round trip. JSON.stringify writes -0 as 0.
   fc.double({ noNaN: true, noDefaultInfinity: true, min: -1e15, max: 1e15 }).map((x) => x + 0),
 );
-const int64 = fc
-  .bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n })
-  .filter((n) => !Number.isSafeInteger(Number(n)));
+const int64 = fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }).filter((n) => !Number.isSafeInteger(Number(n)));
 
 function cases(leaves: fc.Arbitrary<unknown>, prefix: string): Case[] {
   const one = fc.tuple(objects(leaves), edits(fc.oneof(small, objects(small))));
@@ -142,9 +140,7 @@ function told({ name, sent, script }: Case, answers: Map<string, ApiResponse>): 
 function bigintsOf(value: unknown, at = ""): string[] {
   if (typeof value === "bigint") return [`${at} ${value}`];
   if (typeof value !== "object" || value === null) return [];
-  return Object.entries(value).flatMap(([key, member]) =>
-    bigintsOf(member, `${at} ${JSON.stringify(key)}`),
-  );
+  return Object.entries(value).flatMap(([key, member]) => bigintsOf(member, `${at} ${JSON.stringify(key)}`));
 }
 
 const treeDefinition = {
@@ -174,14 +170,7 @@ const treeDefinition = {
 };
 
 /** JSON value, with a bigint for each integer that a JavaScript number would round. */
-type ExactJson =
-  | null
-  | boolean
-  | number
-  | bigint
-  | string
-  | ExactJson[]
-  | { [key: string]: ExactJson };
+type ExactJson = null | boolean | number | bigint | string | ExactJson[] | { [key: string]: ExactJson };
 
 /** Parses JSON without rounding integers. */
 function parseExactly(text: string): ExactJson {
@@ -198,8 +187,6 @@ function stringifyExactly(value: ExactJson): string {
   if (typeof value === "bigint") return String(value);
   if (Array.isArray(value)) return `[${value.map(stringifyExactly).join(",")}]`;
   if (typeof value !== "object" || value === null) return JSON.stringify(value);
-  const members = Object.entries(value).map(
-    ([key, member]) => `${JSON.stringify(key)}:${stringifyExactly(member)}`,
-  );
+  const members = Object.entries(value).map(([key, member]) => `${JSON.stringify(key)}:${stringifyExactly(member)}`);
   return `{${members.join(",")}}`;
 }

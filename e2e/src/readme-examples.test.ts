@@ -54,11 +54,7 @@ describe("the tests of plugins in the documentation", () => {
       // npm sets INIT_CWD to the folder of the whole test run.
       const env = { ...process.env, PATH, INIT_CWD: folder, SCANNER_URL: "http://localhost:1" };
       const options = { cwd: folder, env, encoding: "utf8" } as const;
-      const { stdout, stderr } = await promisify(execFile)(
-        "sh",
-        ["-c", command.replace("npx ", "")],
-        options,
-      );
+      const { stdout, stderr } = await promisify(execFile)("sh", ["-c", command.replace("npx ", "")], options);
       return stdout + stderr;
     };
     const [review = ""] = /^npx gatewright review.*$/m.exec(page) ?? [];

@@ -52,9 +52,7 @@ describe("a webhook that is registered for AdmissionReview v1beta1", () => {
     expect((await bed.kubectl(["create", "-f", "-"], pod("old"))).stderr).to.equal("");
     const { spec } = await bed.stored("pod/old");
     expect(spec.securityContext).to.deep.equal({ runAsNonRoot: true, runAsUser: 1234 });
-    expect((await bed.kubectl(["create", "-f", "-"], pod("older", conflict))).stderr).to.equal(
-      denied,
-    );
+    expect((await bed.kubectl(["create", "-f", "-"], pod("older", conflict))).stderr).to.equal(denied);
   });
 });
 
@@ -101,10 +99,7 @@ describe("a mutating webhook with reinvocationPolicy IfNeeded", () => {
     await serveSidecar({});
     expect((await bed.kubectl(["create", "-f", "-"], pod("twice"))).stderr).to.equal("");
     const { spec } = await bed.stored("pod/twice");
-    expect(spec.containers.map(({ name }: { name: string }) => name)).to.deep.equal([
-      "main",
-      "sidecar",
-    ]);
+    expect(spec.containers.map(({ name }: { name: string }) => name)).to.deep.equal(["main", "sidecar"]);
     expect(spec.securityContext).to.deep.equal({ runAsNonRoot: true, runAsUser: 1234 });
     expect(outcomes.splice(0).map(({ patch }) => patch.length > 0)).to.deep.equal([true, false]);
   });

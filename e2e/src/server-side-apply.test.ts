@@ -5,14 +5,7 @@ import { describe, it } from "mocha";
 import { pod } from "./pods.ts";
 import { useTestBed } from "./test-fixture.ts";
 
-const apply = (manager: string) => [
-  "apply",
-  "--server-side",
-  "--field-manager",
-  manager,
-  "-f",
-  "-",
-];
+const apply = (manager: string) => ["apply", "--server-side", "--field-manager", manager, "-f", "-"];
 
 describe("server-side apply", () => {
   const bed = useTestBed();

@@ -92,10 +92,7 @@ const auditPolicy = {
   apiVersion: "audit.k8s.io/v1",
   kind: "Policy",
   omitStages: ["RequestReceived"],
-  rules: [
-    { level: "Metadata", resources: [{ group: "", resources: ["pods"] }] },
-    { level: "None" },
-  ],
+  rules: [{ level: "Metadata", resources: [{ group: "", resources: ["pods"] }] }, { level: "None" }],
 };
 
 let namespaces = 0;

@@ -82,8 +82,7 @@ export function useTestBed(): TestBed {
     get namespace() {
       return required(namespace);
     },
-    kubectl: (args, input) =>
-      bed.plane.kubectl(["--namespace", bed.namespace, ...args], input ? { input } : {}),
+    kubectl: (args, input) => bed.plane.kubectl(["--namespace", bed.namespace, ...args], input ? { input } : {}),
     async stored(kindAndName) {
       const [kind = "", name = ""] = kindAndName.split("/");
       const path = `${kind === "deployment" ? "/apis/apps/v1" : "/api/v1"}/namespaces/${bed.namespace}/${kind}s/${name}`;
@@ -121,7 +120,6 @@ export function developmentTls({ folder }: Cluster): TlsOptions {
 }
 
 function required<T>(part: T | undefined): T {
-  if (part === undefined)
-    throw new Error("the test bed is available from the first hook of the suite");
+  if (part === undefined) throw new Error("the test bed is available from the first hook of the suite");
   return part;
 }

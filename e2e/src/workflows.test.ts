@@ -26,7 +26,6 @@ describe("the GitHub workflows", () => {
       [...readFileSync(file, "utf8").matchAll(/uses: (?!\.\/)(.*)/g)].map(([, action]) => action),
     );
     expect(actions).not.to.have.length(0);
-    for (const action of actions)
-      expect(action).to.match(/^[\w/-]+@[0-9a-f]{40} # v\d+\.\d+\.\d+$/);
+    for (const action of actions) expect(action).to.match(/^[\w/-]+@[0-9a-f]{40} # v\d+\.\d+\.\d+$/);
   });
 });

@@ -34,7 +34,4 @@ const files = [
 rmSync(target, { recursive: true, force: true });
 mkdirSync(target, { recursive: true });
 writeFileSync(join(target, "LICENSES.txt"), licenses);
-writeFileSync(
-  join(target, "files.js"),
-  `export const pageFiles = new Map(${JSON.stringify(files)});\n`,
-);
+writeFileSync(join(target, "files.js"), `export const pageFiles = new Map(${JSON.stringify(files)});\n`);

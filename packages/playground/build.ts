@@ -12,28 +12,21 @@ import { initialState } from "./src/state.ts";
 const root = import.meta.dirname;
 
 /** Libraries that the sources of the other packages import for their work in Node. */
-const FOR_NODE =
-  /^(?:node:|koa$|@koa\/|@kubernetes\/|@peculiar\/|pino$|prom-client$|reflect-metadata$)/;
+const FOR_NODE = /^(?:node:|koa$|@koa\/|@kubernetes\/|@peculiar\/|pino$|prom-client$|reflect-metadata$)/;
 
 /** Bundles only the used files of the other packages, although their entries also export code for Node. */
 const withoutNode: Plugin = {
   name: "without-node",
   setup({ onResolve }) {
     onResolve({ filter: /^node:net$/ }, ({ importer }) =>
-      importer.endsWith("no-external-ips.js")
-        ? { path: join(root, "src/sandbox/net.ts") }
-        : undefined,
+      importer.endsWith("no-external-ips.js") ? { path: join(root, "src/sandbox/net.ts") } : undefined,
     );
     onResolve({ filter: /\/match-conditions\.js$/ }, ({ importer }) =>
-      importer.endsWith("matches-request.js")
-        ? { path: join(root, "src/sandbox/late-libraries.ts") }
-        : undefined,
+      importer.endsWith("matches-request.js") ? { path: join(root, "src/sandbox/late-libraries.ts") } : undefined,
     );
     onResolve({ filter: FOR_NODE }, () => ({ external: true, sideEffects: false }));
     onResolve({ filter: /^\..*\.js$/ }, ({ path, resolveDir }) =>
-      resolveDir.includes("node_modules")
-        ? undefined
-        : { path: join(resolveDir, path), sideEffects: false },
+      resolveDir.includes("node_modules") ? undefined : { path: join(resolveDir, path), sideEffects: false },
     );
   },
 };
@@ -83,8 +76,13 @@ export async function buildPlayground(target: string): Promise<Review> {
 
   async function bundle(options: BuildOptions) {
     const { metafile, outputFiles } = await build({
-      ...{ absWorkingDir: root, bundle: true, minify: true, target: "es2023", logLevel: "warning" },
-      ...{ plugins: [generated, withoutNode], ...options },
+      absWorkingDir: root,
+      bundle: true,
+      minify: true,
+      target: "es2023",
+      logLevel: "warning",
+      plugins: [generated, withoutNode],
+      ...options,
       metafile: true,
       // This warning is about files for Node, which are read but not bundled.
       logOverride: { "empty-import-meta": "silent" },

@@ -35,7 +35,9 @@ export async function readCatalog(): Promise<Entry[]> {
     const { description = "Pods run as a user other than root", config } = plugin().definition;
     const policies = { [name]: toConfigTexts(example.config) };
     return {
-      ...{ name, description, examples: listExamples(example) },
+      name,
+      description,
+      examples: listExamples(example),
       ...(config && { schema: config }),
       state: { ...toSharedState(example), policies, runsCode: false },
     };
@@ -65,7 +67,10 @@ export function listExisting({ existing = [], namespaceLabels: labels }: Example
 
 function toSharedState(example: ExampleFile) {
   return {
-    ...{ namespace: NAMESPACE, user: "", groups: "", can: false },
+    namespace: NAMESPACE,
+    user: "",
+    groups: "",
+    can: false,
     existing: listExisting(example).map(toYaml).join("---\n"),
     webhook: toYaml(example.webhook ?? { podTemplates: "deny" }),
   };
@@ -73,11 +78,7 @@ function toSharedState(example: ExampleFile) {
 
 function listExamples({ denied = [], changed = [], allowed = [] }: ExampleFile): Example[] {
   const labels: string[] = [];
-  const toExample = (
-    result: string,
-    object?: KubernetesObject,
-    command: Example["command"] = "apply",
-  ) => {
+  const toExample = (result: string, object?: KubernetesObject, command: Example["command"] = "apply") => {
     const action = command === "delete" ? "delete " : "";
     const label = `${result}: ${action}${object?.kind} ${object?.metadata?.name}`;
     labels.push(label);
@@ -86,9 +87,7 @@ function listExamples({ denied = [], changed = [], allowed = [] }: ExampleFile):
   };
   return [
     ...denied.map((one) => toExample("denied", one.apply ?? one.delete, one.delete && "delete")),
-    ...changed.map(({ apply, to }) =>
-      toExample(contains(apply, to) ? "allowed" : "changed", apply),
-    ),
+    ...changed.map(({ apply, to }) => toExample(contains(apply, to) ? "allowed" : "changed", apply)),
     ...allowed.map((object) => toExample("allowed", object)),
   ];
 }

@@ -24,8 +24,7 @@ describe("docComment(description, indent)", () => {
   });
 
   it("omits the link that every object has", () => {
-    const link =
-      "https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec";
+    const link = "https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec";
     expect(docComment(`What is wanted. More info: ${link}`)).to.equal("/** What is wanted. */\n");
   });
 

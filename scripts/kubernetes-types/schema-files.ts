@@ -22,10 +22,8 @@ const aliases: Readonly<Record<string, string>> = {
   "io.k8s.apimachinery.pkg.util.intstr.IntOrString": "string | number",
   "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaPropsOrArray":
     "JSONSchemaProps | JSONSchemaProps[]",
-  "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaPropsOrBool":
-    "JSONSchemaProps | boolean",
-  "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaPropsOrStringArray":
-    "JSONSchemaProps | string[]",
+  "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaPropsOrBool": "JSONSchemaProps | boolean",
+  "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaPropsOrStringArray": "JSONSchemaProps | string[]",
 };
 
 /**
@@ -56,10 +54,7 @@ export function typeName(schemaName: string): TypeName {
 }
 
 /** Creates the files for the types `roots` and all types that they use. The result is by path, without extension. */
-export function schemaFiles(
-  schemas: ReadonlyMap<string, Schema>,
-  roots: Iterable<string>,
-): Map<string, string> {
+export function schemaFiles(schemas: ReadonlyMap<string, Schema>, roots: Iterable<string>): Map<string, string> {
   const reached = new Set<string>(roots);
   const modules = new Map<string, Map<string, { text: string; uses: TypeName[] }>>();
   for (const schemaName of reached) {
@@ -75,10 +70,7 @@ export function schemaFiles(
       return typeName(target).name;
     };
     const types = modules.get(module) ?? new Map<string, { text: string; uses: TypeName[] }>();
-    modules.set(
-      module,
-      types.set(name, { text: declaration(schemaName, schema, reference), uses }),
-    );
+    modules.set(module, types.set(name, { text: declaration(schemaName, schema, reference), uses }));
   }
   for (const module of Object.keys(handWritten)) {
     if (!modules.has(module)) modules.set(module, new Map());
@@ -86,10 +78,7 @@ export function schemaFiles(
   return new Map([...modules].map(([module, types]) => [module, moduleText(module, types)]));
 }
 
-function moduleText(
-  module: string,
-  types: ReadonlyMap<string, { text: string; uses: readonly TypeName[] }>,
-): string {
+function moduleText(module: string, types: ReadonlyMap<string, { text: string; uses: readonly TypeName[] }>): string {
   const imports = new Map<string, Set<string>>();
   for (const use of [...types.values()].flatMap(({ uses }) => uses)) {
     if (use.module === module) continue;

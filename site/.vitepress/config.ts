@@ -27,8 +27,7 @@ export default defineConfig({
   },
   transformPageData({ relativePath, frontmatter }) {
     // The playground and source files need the width.
-    if (/^(policies|recipes)\/(?!index)|run-as-nonroot/.test(relativePath))
-      frontmatter["aside"] = false;
+    if (/^(policies|recipes)\/(?!index)|run-as-nonroot/.test(relativePath)) frontmatter["aside"] = false;
     if (relativePath.startsWith("reference/")) frontmatter["outline"] = [2, 3];
   },
   themeConfig: {
@@ -50,10 +49,7 @@ export default defineConfig({
         miniSearch: {
           options: {
             // A name such as GW_CLUSTER is one word, and its parts are also words.
-            tokenize: (text) => [
-              ...(text.match(/[\p{L}\p{N}]+/gu) ?? []),
-              ...(text.match(/\w+_\w+/g) ?? []),
-            ],
+            tokenize: (text) => [...(text.match(/[\p{L}\p{N}]+/gu) ?? []), ...(text.match(/\w+_\w+/g) ?? [])],
           },
           searchOptions: {
             combineWith: "AND",

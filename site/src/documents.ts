@@ -46,8 +46,7 @@ function addRecipe(markdown: string, source: string): string {
 }
 
 /** Returns the text of the first heading. */
-export const getTitle = ({ markdown }: Page) =>
-  /^# (.*)$/m.exec(markdown)?.[1]?.replaceAll("`", "") ?? "";
+export const getTitle = ({ markdown }: Page) => /^# (.*)$/m.exec(markdown)?.[1]?.replaceAll("`", "") ?? "";
 
 function listRecipes(pages: Page[]): Page {
   const links = pages

@@ -25,19 +25,17 @@ function findEntries(documents: Page[], name: string) {
   return documents
     .filter(({ source }) => source.startsWith("docs/"))
     .flatMap((page) =>
-      [...page.markdown.matchAll(section), ...page.markdown.matchAll(row)].map(
-        ([, name = "", text = ""]) => {
-          const file = posix.basename(page.source);
-          const linked = text.trim().replaceAll("](#", `](${file}#`);
-          // A cell of a table has no period at its end.
-          const sentences = linked.replace(/(?<![.:]|```)$/, ".");
-          return {
-            name,
-            source: page.source,
-            text: `${sentences}\n\nSee also: [${getTitle(page)}](${file}).`,
-          };
-        },
-      ),
+      [...page.markdown.matchAll(section), ...page.markdown.matchAll(row)].map(([, name = "", text = ""]) => {
+        const file = posix.basename(page.source);
+        const linked = text.trim().replaceAll("](#", `](${file}#`);
+        // A cell of a table has no period at its end.
+        const sentences = linked.replace(/(?<![.:]|```)$/, ".");
+        return {
+          name,
+          source: page.source,
+          text: `${sentences}\n\nSee also: [${getTitle(page)}](${file}).`,
+        };
+      }),
     );
 }
 

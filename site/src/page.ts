@@ -23,8 +23,7 @@ export interface Page {
 export const read = (file: string) => readFileSync(join(ROOT, file), "utf8");
 
 /** Returns a Markdown code block. */
-export const toBlock = (language: string, code: string) =>
-  `\`\`\`\`${language}\n${code.trimEnd()}\n\`\`\`\``;
+export const toBlock = (language: string, code: string) => `\`\`\`\`${language}\n${code.trimEnd()}\n\`\`\`\``;
 
 /** Runs the `gatewright` command, and returns its output. */
 export const runGatewright = (...args: string[]) =>

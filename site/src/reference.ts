@@ -99,9 +99,7 @@ export async function createApiPages(): Promise<Page[]> {
   };
   const app = await Application.bootstrapWithPlugins({
     ...pluginOptions,
-    plugin: ["markdown", "missing-exports"].map((name) =>
-      import.meta.resolve(`typedoc-plugin-${name}`),
-    ),
+    plugin: ["markdown", "missing-exports"].map((name) => import.meta.resolve(`typedoc-plugin-${name}`)),
     externalPattern: ["**/node_modules/**", "**/kubernetes-types/**"],
     entryPoints: Object.keys(ENTRIES).map((folder) => join(ROOT, "packages", folder, "index.d.ts")),
     tsconfig: join(ROOT, "site/src/api.tsconfig.json"),

@@ -26,8 +26,7 @@ const FIRST_PAGES: Record<string, string> = {
   "recipes/index": "All recipes",
 };
 
-const getName = (page: Page) =>
-  FIRST_PAGES[page.route] ?? getTitle(page).replace("@gatewright/plugin-", "");
+const getName = (page: Page) => FIRST_PAGES[page.route] ?? getTitle(page).replace("@gatewright/plugin-", "");
 
 /** Returns the sidebar. Guides have the order in which the README first links to them. */
 export function createSidebar(pages: Page[]): DefaultTheme.SidebarItem[] {
@@ -40,9 +39,7 @@ export function createSidebar(pages: Page[]): DefaultTheme.SidebarItem[] {
   // The list of decisions links to each decision.
   const listed = pages.filter(({ route }) => !/^docs\/decisions\/\d/.test(route));
   const groups = Map.groupBy(
-    listed.toSorted(
-      (a, b) => getRank(a) - getRank(b) || getName(a).localeCompare(getName(b), "en"),
-    ),
+    listed.toSorted((a, b) => getRank(a) - getRank(b) || getName(a).localeCompare(getName(b), "en")),
     ({ route }) => GROUPS.findLast(([, pattern]) => pattern.test(route))?.[0],
   );
   return GROUPS.map(([text]) => ({

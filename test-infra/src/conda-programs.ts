@@ -17,9 +17,7 @@ const programs = ["cosign", "crane"];
  *
  * @param hook - `this` in a `before` hook or a test
  */
-export async function requireSigningTools(
-  hook: Context,
-): Promise<{ cosign: string; crane: string }> {
+export async function requireSigningTools(hook: Context): Promise<{ cosign: string; crane: string }> {
   hook.timeout(900_000);
   const options = { programs, log: console.error, env: process.env };
   try {

@@ -36,7 +36,9 @@ export async function goBuild(build: GoBuild): Promise<void> {
     GOWORK: "off",
   };
   const go = spawn("go", [...args, build.package], {
-    ...{ cwd, env, stdio: ["ignore", "ignore", "pipe"] },
+    cwd,
+    env,
+    stdio: ["ignore", "ignore", "pipe"],
   });
   if (go.pid) guard.watch(go.pid);
 

@@ -50,7 +50,9 @@ function getControlPlaneSet(release: KubernetesRelease): ProgramSet {
     `-X k8s.io/client-go/pkg/version.gitVersion=v${kubernetes}`,
   ].join(" ");
   const getProgram = (name: string) => ({
-    ...{ module, package: `k8s.io/kubernetes/cmd/${name}`, ldflags },
+    module,
+    package: `k8s.io/kubernetes/cmd/${name}`,
+    ldflags,
   });
   return {
     version: `${kubernetes}-etcd-${etcd}`,
@@ -118,7 +120,11 @@ async function findOrBuild(
 ): Promise<string> {
   try {
     return await cachePrograms({
-      ...{ name, version, log, env, programs: Object.keys(programs) },
+      name,
+      version,
+      log,
+      env,
+      programs: Object.keys(programs),
       async create(workspace, guard) {
         log(`Building ${name} ${version} with Go: once, ${cost}`);
         const bin = join(workspace, "bin");
@@ -167,10 +173,7 @@ export async function findOrBuildControlPlane(
 }
 
 /** Returns the path of a program in the user's cache. Builds the program first if necessary. */
-export async function findProgram(
-  name: "actionlint" | "helm",
-  options: FindOptions = {},
-): Promise<string> {
+export async function findProgram(name: "actionlint" | "helm", options: FindOptions = {}): Promise<string> {
   return join(await findOrBuild(name, programSets[name], options), name);
 }
 

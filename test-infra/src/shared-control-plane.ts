@@ -1,11 +1,7 @@
 import { once } from "node:events";
 import { type IncomingMessage, request } from "node:http";
 import { text } from "node:stream/consumers";
-import {
-  type ControlPlane,
-  type ControlPlaneOptions,
-  startControlPlane,
-} from "@gatewright/testing/control-plane";
+import { type ControlPlane, type ControlPlaneOptions, startControlPlane } from "@gatewright/testing/control-plane";
 import { after } from "mocha";
 
 interface SharedPlane {
@@ -29,10 +25,7 @@ after("stop the shared control planes", async () => {
  *
  * @param file - the `import.meta.filename` of the test file
  */
-export async function useControlPlane(
-  file: string,
-  options: ControlPlaneOptions = {},
-): Promise<ControlPlane> {
+export async function useControlPlane(file: string, options: ControlPlaneOptions = {}): Promise<ControlPlane> {
   const key = JSON.stringify(options);
   let starting = planes.get(key);
   if (starting === undefined) {
@@ -56,8 +49,7 @@ const OWN =
 
 /** Deletes and restores objects in etcd, because the API would first run finalizers and webhooks. */
 async function reset({ plane, objects }: SharedPlane): Promise<void> {
-  const added = async () =>
-    [...(await readObjects(plane)).keys()].filter((key) => !objects.has(key));
+  const added = async () => [...(await readObjects(plane)).keys()].filter((key) => !objects.has(key));
   // Controllers can create an object again until its owner is deleted, too.
   for (let keys = await added(); keys.length > 0; keys = await added()) {
     for (const key of keys) await callEtcd(plane, "deleterange", { key: encode(key) });

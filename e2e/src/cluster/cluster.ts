@@ -5,10 +5,7 @@ import { join, resolve } from "node:path";
 import { promisify } from "node:util";
 
 const scripts = resolve("test-infra/cluster");
-const ownCluster = join(
-  process.env["XDG_CACHE_HOME"] ?? join(homedir(), ".cache"),
-  "gatewright/real-cluster",
-);
+const ownCluster = join(process.env["XDG_CACHE_HOME"] ?? join(homedir(), ".cache"), "gatewright/real-cluster");
 const ownKubeconfig = join(ownCluster, "kubeconfig");
 
 /** Shell commands that depend on the kind of cluster. */
@@ -74,8 +71,6 @@ export async function buildImage(tag: string): Promise<void> {
   const isOwn = process.env["KUBECONFIG"] === ownKubeconfig;
   const dockerfile = "sed -E 's/@sha256:[0-9a-f]+//; s/--platform=[^ ]+ //' Dockerfile";
   await sh(
-    isOwn
-      ? `${dockerfile} | DOCKER_BUILDKIT=0 docker build --tag ${tag} --file - .`
-      : `docker build --tag ${tag} .`,
+    isOwn ? `${dockerfile} | DOCKER_BUILDKIT=0 docker build --tag ${tag} --file - .` : `docker build --tag ${tag} .`,
   );
 }

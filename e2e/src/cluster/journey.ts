@@ -222,25 +222,19 @@ describe("Gatewright in a cluster", function () {
       async () => {
         const members = ["etcd-0", "etcd-1", "etcd-2"];
         const deletions = await Promise.all(
-          members.map((pod) =>
-            run(`kubectl delete pod ${pod} --namespace etcd --dry-run=server`).catch(String),
-          ),
+          members.map((pod) => run(`kubectl delete pod ${pod} --namespace etcd --dry-run=server`).catch(String)),
         );
         return members[deletions.findIndex((text) => text.includes("is the leader"))];
       },
       { what: "the guard to protect one member" },
     );
-    const node = await run(
-      `kubectl get pod ${leader} --namespace etcd --output jsonpath={.spec.nodeName}`,
-    );
+    const node = await run(`kubectl get pod ${leader} --namespace etcd --output jsonpath={.spec.nodeName}`);
     const drain = "kubectl drain --ignore-daemonsets --delete-emptydir-data --force";
     await expectFailure(`${drain} ${node} --timeout 20s`, /is the leader/);
     await run(`kubectl uncordon ${node}`);
 
     await installGuard("transfer");
-    const nodes = await run(
-      "kubectl get nodes --selector '!node-role.kubernetes.io/control-plane' --output name",
-    );
+    const nodes = await run("kubectl get nodes --selector '!node-role.kubernetes.io/control-plane' --output name");
     for (const name of nodes.split("\n")) {
       await run(`
         ${drain} ${name} --timeout 180s
@@ -291,8 +285,7 @@ describe("Gatewright in a cluster", function () {
   for (const [mistake, change] of Object.entries(mistakes)) {
     step(`a rollout stops because of ${mistake}`, async () => {
       // Some seconds after a rollout, the server copies its rights for old replicas.
-      const rights =
-        "kubectl get clusterrole gatewright-rollout --output jsonpath={.rules[0].verbs} | grep .";
+      const rights = "kubectl get clusterrole gatewright-rollout --output jsonpath={.rules[0].verbs} | grep .";
       await waitUntil(() => run(rights), { what: "the rights for old replicas" });
       await applyManifests(change);
       const status = `kubectl rollout status deployment/gatewright --namespace ${namespace}`;
@@ -362,9 +355,7 @@ describe("Gatewright in a cluster", function () {
       kubectl create namespace monitoring
       kubectl run prometheus --namespace monitoring --image busybox:1.37 --restart Never -- wget -qO- http://${address}${path}
       kubectl wait pod/prometheus --namespace monitoring --for jsonpath='{.status.phase}'=Succeeded --timeout 60s`);
-    expect(await run("kubectl logs prometheus --namespace monitoring")).to.include(
-      "gatewright_registration_current",
-    );
+    expect(await run("kubectl logs prometheus --namespace monitoring")).to.include("gatewright_registration_current");
     await run(`
       kubectl delete namespace monitoring
       kubectl delete -f ServiceMonitor.yaml`);
@@ -376,8 +367,7 @@ describe("Gatewright in a cluster", function () {
     const listReports = "kubectl get reports.openreports.io --all-namespaces --output yaml";
     await addDefinition("openreports.io/v1alpha1", "Report");
     await addDefinition("openreports.io/v1alpha1", "ClusterReport", "Cluster");
-    const getPlugins = (config: typeof configuration) =>
-      config.webhooks["pods.example.com"].plugins;
+    const getPlugins = (config: typeof configuration) => config.webhooks["pods.example.com"].plugins;
     await install((config) => {
       getPlugins(config)[2].enforcement = "audit";
     });
@@ -387,12 +377,9 @@ describe("Gatewright in a cluster", function () {
       getPlugins(config)[2].runs = "api-server";
     });
     const denial = /ValidatingAdmissionPolicy .* denied request/;
-    await waitUntil(
-      () => expectFailure(`${create} new --dry-run=server`, denial).then(() => true),
-      {
-        what: "the denial by the API server",
-      },
-    );
+    await waitUntil(() => expectFailure(`${create} new --dry-run=server`, denial).then(() => true), {
+      what: "the denial by the API server",
+    });
     const reports = await waitUntil(() => run(`${listReports} | grep -C 20 'name: old'`), {
       what: "the report",
       timeoutMs: 300_000,
@@ -500,13 +487,10 @@ describe("Gatewright in a cluster", function () {
         server.kill();
         await stopped;
         await sh(cutPower);
-        await waitUntil(
-          () => run(`${getPod(".status.containerStatuses[0].restartCount")} | grep '[1-9]'`),
-          {
-            what: "the restart of the signed container",
-            timeoutMs: 300_000,
-          },
-        );
+        await waitUntil(() => run(`${getPod(".status.containerStatuses[0].restartCount")} | grep '[1-9]'`), {
+          what: "the restart of the signed container",
+          timeoutMs: 300_000,
+        });
         await untilHealthy();
         // The restarted server reviews the new Pod.
         await run(`${kubectl} delete pods --all`);
@@ -530,9 +514,7 @@ describe("Gatewright in a cluster", function () {
     async function () {
       if (commands.restartApiServer === undefined) this.skip();
       const clients = parse(
-        await run(
-          `gatewright certs create-client --output-dir apiserver --path ${folder}/apiserver`,
-        ),
+        await run(`gatewright certs create-client --output-dir apiserver --path ${folder}/apiserver`),
       );
       await sh(
         `export APISERVER_FLAGS=--admission-control-config-file=${folder}/apiserver/admission.yaml; ${commands.restartApiServer}`,
@@ -563,44 +545,38 @@ describe("Gatewright in a cluster", function () {
     await install();
   });
 
-  step(
-    "examples/custom-webhook is installed, upgraded and removed as its README says",
-    async function () {
-      const { loadImage } = commands;
-      if (loadImage === undefined) return this.skip();
-      const example = resolve("examples/custom-webhook");
-      const [, section = ""] = readFileSync(join(example, "README.md"), "utf8").split(
-        "## Run it in a cluster",
-      );
-      // The nodes get the image without a registry.
-      const [installation, upgrade, removal] = [...section.matchAll(/```sh\n(.*?)```/gs)].map(
-        ([, block = ""]) => block.replace("docker push $IMAGE", `(${loadImage} $IMAGE)`),
-      );
-      const project = join(folder, "custom-webhook");
-      await sh(`
+  step("examples/custom-webhook is installed, upgraded and removed as its README says", async function () {
+    const { loadImage } = commands;
+    if (loadImage === undefined) return this.skip();
+    const example = resolve("examples/custom-webhook");
+    const [, section = ""] = readFileSync(join(example, "README.md"), "utf8").split("## Run it in a cluster");
+    // The nodes get the image without a registry.
+    const [installation, upgrade, removal] = [...section.matchAll(/```sh\n(.*?)```/gs)].map(([, block = ""]) =>
+      block.replace("docker push $IMAGE", `(${loadImage} $IMAGE)`),
+    );
+    const project = join(folder, "custom-webhook");
+    await sh(`
       mkdir ${project}
       git -C ${example} ls-files | tar -C ${example} -cf - -T - | tar -C ${project} -xf -
       npm run vendor -- ${project}`);
-      const getSidecar = () =>
-        run(`kubectl run web --namespace writes --image busybox:1.37 --annotations sidecar.example.com/inject=true \
+    const getSidecar = () =>
+      run(`kubectl run web --namespace writes --image busybox:1.37 --annotations sidecar.example.com/inject=true \
         --dry-run=server --output jsonpath='{.spec.containers[1].image}'`);
 
-      await sh(`${installation}`, project);
-      expect(await getSidecar()).to.equal("fluent/fluent-bit:4.0");
-      const logs =
-        "kubectl logs --namespace custom-webhook --selector app.kubernetes.io/instance=custom-webhook";
-      expect(await run(logs), "the middleware's lines").to.include("/mutate/policy.example.com");
+    await sh(`${installation}`, project);
+    expect(await getSidecar()).to.equal("fluent/fluent-bit:4.0");
+    const logs = "kubectl logs --namespace custom-webhook --selector app.kubernetes.io/instance=custom-webhook";
+    expect(await run(logs), "the middleware's lines").to.include("/mutate/policy.example.com");
 
-      await sh(`sed -i s/fluent-bit:4.0/fluent-bit:4.1/ gatewright.config.ts\n${upgrade}`, project);
-      await waitUntil(async () => (await getSidecar()) === "fluent/fluent-bit:4.1", {
-        what: "the sidecar of the new version",
-      });
+    await sh(`sed -i s/fluent-bit:4.0/fluent-bit:4.1/ gatewright.config.ts\n${upgrade}`, project);
+    await waitUntil(async () => (await getSidecar()) === "fluent/fluent-bit:4.1", {
+      what: "the sidecar of the new version",
+    });
 
-      const [setImage] = `${upgrade}`.split("\n");
-      await sh(`${setImage}\n${removal}`, project);
-      expect(await findObjects("custom-webhook")).to.equal("");
-    },
-  );
+    const [setImage] = `${upgrade}`.split("\n");
+    await sh(`${setImage}\n${removal}`, project);
+    expect(await findObjects("custom-webhook")).to.equal("");
+  });
 
   for (const [first, maxFailed] of [
     ["clusterrolebindings,rolebindings", 0],
@@ -617,8 +593,7 @@ describe("Gatewright in a cluster", function () {
         const ours = `--namespace ${namespace} --selector app.kubernetes.io/instance=gatewright`;
         const stop = new AbortController();
         const creating = createPods(cluster, "writes", stop.signal);
-        const list =
-          "kubectl get mutatingwebhookconfigurations,validatingwebhookconfigurations --output name";
+        const list = "kubectl get mutatingwebhookconfigurations,validatingwebhookconfigurations --output name";
         try {
           await run(`kubectl delete ${first} ${ours}`);
           await waitUntil(async () => !(await run(list)).includes("gatewright"), {

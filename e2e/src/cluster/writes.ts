@@ -18,11 +18,7 @@ export const CLIENTS = 3;
 /**
  * Creates Pods as dry runs until `signal` aborts. The webhook sets `runAsUser: 1234` in each reviewed Pod.
  */
-export async function createPods(
-  cluster: ClusterConnection,
-  namespace: string,
-  signal: AbortSignal,
-): Promise<Writes> {
+export async function createPods(cluster: ClusterConnection, namespace: string, signal: AbortSignal): Promise<Writes> {
   const result: Writes = { writes: 0, failed: 0, unreviewed: 0, slowest: 0, messages: new Map() };
   const note = (kind: "failed" | "unreviewed", message: string) => {
     result[kind]++;
@@ -37,7 +33,9 @@ export async function createPods(
         const created = await cluster.create(
           "v1/pods",
           {
-            ...{ apiVersion: "v1", kind: "Pod", metadata: { name, namespace } },
+            apiVersion: "v1",
+            kind: "Pod",
+            metadata: { name, namespace },
             spec: { containers: [{ name: "main", image: "busybox:1.37" }] },
           },
           { dryRun: true, fieldManager: "test", timeoutMs: 40_000 },

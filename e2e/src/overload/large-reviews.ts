@@ -15,8 +15,7 @@ const key = (index: number): string => index.toString(36);
 const shapes: Record<string, () => string> = {
   "empty lists": () => list(VALUES / 2, () => "[]"),
   numbers: () => list(2 ** 17, () => "9007199254740993"),
-  "deep nesting": () =>
-    list(Math.floor(VALUES / 2 / 990), () => `${'{"a":'.repeat(990)}0${"}".repeat(990)}`),
+  "deep nesting": () => list(Math.floor(VALUES / 2 / 990), () => `${'{"a":'.repeat(990)}0${"}".repeat(990)}`),
   "many keys": () => `{${list(VALUES / 3, (index) => `"${key(index)}":{}`)}}`,
   "escaped text": () => `"${"\\u003c".repeat(1.5 * 2 ** 20)}"`,
 };
@@ -41,9 +40,7 @@ function review(operation: "CREATE" | "UPDATE", containers: string): Buffer {
 
 /** Reviews with the highest costs for a server, by name. */
 export const largestReviews: ReadonlyMap<string, () => Buffer> = new Map([
-  ...Object.entries(shapes).map(
-    ([shape, containers]) => [shape, () => review("UPDATE", containers())] as const,
-  ),
+  ...Object.entries(shapes).map(([shape, containers]) => [shape, () => review("UPDATE", containers())] as const),
   // run-as-nonroot changes each container, so the answer has 11 MB.
   [
     "a patch for each container",

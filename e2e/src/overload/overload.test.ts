@@ -59,12 +59,16 @@ describe("a server with the heap limit of the manifests", () => {
   it("answers 200 reviews of 40 KiB at the same time, with a plugin that waits for a second", async () => {
     const object = { metadata: { name: "a" }, data: { text: "a".repeat(40 * 1024) } };
     const review = {
-      ...{ apiVersion: "admission.k8s.io/v1", kind: "AdmissionReview" },
+      apiVersion: "admission.k8s.io/v1",
+      kind: "AdmissionReview",
       request: {
         uid: "0ab1c2d3-4e5f-6071-8293-a4b5c6d7e8f9",
         kind: { group: "", version: "v1", kind: "ConfigMap" },
         resource: { group: "", version: "v1", resource: "configmaps" },
-        ...{ name: "a", namespace: "default", operation: "CREATE", object },
+        name: "a",
+        namespace: "default",
+        operation: "CREATE",
+        object,
         userInfo: { username: "alice" },
       },
     };

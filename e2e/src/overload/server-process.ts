@@ -42,7 +42,10 @@ const waits = definePlugin({
 
 const [folder = ""] = process.argv.slice(2);
 const { port } = await createServer({
-  ...{ host: "127.0.0.1", port: 0, log: "silent", tls: { development: { folder } } },
+  host: "127.0.0.1",
+  port: 0,
+  log: "silent",
+  tls: { development: { folder } },
   webhooks: {
     "pods.gatewright.dev": { plugins: [runAsNonRoot(), readsAll()] },
     "slow.gatewright.dev": { plugins: [waits()] },

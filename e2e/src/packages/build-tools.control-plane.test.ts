@@ -87,8 +87,7 @@ describe(`${PAGE}, with the packed packages`, () => {
   let etcd: EtcdCluster;
   let child: ChildProcess | undefined;
 
-  const runShell = (command: string, folder = ".") =>
-    project.expectRun("sh", "-c", `cd ${folder} && ${command}`);
+  const runShell = (command: string, folder = ".") => project.expectRun("sh", "-c", `cd ${folder} && ${command}`);
 
   /** Writes files of the page into a folder of the project, which shares the project's `node_modules`. */
   function writeRecipe(folder: string, type: "module" | "commonjs", files: string[]): string {
@@ -145,9 +144,7 @@ describe(`${PAGE}, with the packed packages`, () => {
   before(async () => {
     project = createFolder();
     writeFileSync(join(project.folder, "package.json"), "{}");
-    const tools = commands.flatMap(
-      (command) => /^npm install --save-dev (.*)/.exec(command)?.[1]?.split(" ") ?? [],
-    );
+    const tools = commands.flatMap((command) => /^npm install --save-dev (.*)/.exec(command)?.[1]?.split(" ") ?? []);
     // npm's cache is by URL, so it has nothing for the test's registry with its random port.
     project.env["npm_config_registry"] = process.env["npm_config_registry"];
     project.env["npm_config_prefer_offline"] = "true";
@@ -166,14 +163,7 @@ describe(`${PAGE}, with the packed packages`, () => {
     const status = { phase: "Running", conditions: [{ type: "Ready", status: "True" }] };
     for (const { name } of etcd.members) {
       await kubectl(["create", "-f-"], createPod(name, { serviceAccountName: "etcd" }));
-      await kubectl([
-        "patch",
-        "pod",
-        name,
-        "--subresource=status",
-        "-p",
-        JSON.stringify({ status }),
-      ]);
+      await kubectl(["patch", "pod", name, "--subresource=status", "-p", JSON.stringify({ status })]);
     }
   });
   afterEach(async () => {
@@ -237,9 +227,7 @@ describe(`${PAGE}, with the packed packages`, () => {
   it("reviews requests in a NestJS application with CommonJS", async () => {
     const folder = writeRecipe("nest", "commonjs", ["app.ts", "tsconfig.json"]);
     await runShell(findCommand("npx tsc"), "nest");
-    expect(readFileSync(join(folder, "dist/app.js"), "utf8")).to.include(
-      'require("@gatewright/core")',
-    );
+    expect(readFileSync(join(folder, "dist/app.js"), "utf8")).to.include('require("@gatewright/core")');
     // A server without the option `tls` writes a certificate for this machine.
     const script = `
       const plugins = [require("./dist/no-host-network.js").default()];

@@ -11,9 +11,7 @@ function findWrongFiles(tarball: string): string[] {
   const files = list.split("\n").map((path) => path.replace(/^package\//, ""));
   const unwanted = /\.test\.|\.tsbuildinfo$|(?:^|\/)(?:fixtures|node_modules)\//;
   return [
-    ...["LICENSE", "README.md"]
-      .filter((file) => !files.includes(file))
-      .map((file) => `${file} is missing`),
+    ...["LICENSE", "README.md"].filter((file) => !files.includes(file)).map((file) => `${file} is missing`),
     ...files
       // The templates of create-gatewright have tests for users.
       .filter((file) => unwanted.test(file) && !file.startsWith("templates/"))
@@ -38,9 +36,7 @@ function findWrongFields(tarball: string): string[] {
       .filter(([key, value]) => !isDeepStrictEqual(manifest[key as keyof typeof expected], value))
       .map(([key, value]) => `package.json needs "${key}": ${JSON.stringify(value)}`),
     ...(keywords.includes(keyword) ? [] : [`package.json needs the keyword ${keyword}`]),
-    ...(JSON.stringify(manifest).includes('"workspace:')
-      ? ["package.json still says workspace:"]
-      : []),
+    ...(JSON.stringify(manifest).includes('"workspace:') ? ["package.json still says workspace:"] : []),
   ];
 }
 

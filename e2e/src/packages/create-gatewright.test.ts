@@ -4,8 +4,7 @@ import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import { createFolder, type PackedProject, registry } from "./packed-project.ts";
 
-const toYaml = (plugin: string) =>
-  `deployment: {}\nwebhooks: { a.example.com: { plugins: [{ plugin: ${plugin} }] } }`;
+const toYaml = (plugin: string) => `deployment: {}\nwebhooks: { a.example.com: { plugins: [{ plugin: ${plugin} }] } }`;
 
 describe("npm create gatewright", () => {
   let project: PackedProject;
@@ -63,9 +62,7 @@ describe("npm create gatewright", () => {
     await project.expectRun("sh", "-c", command);
     const denied = await project.run("npx", "gatewright", "review", "samples/");
     expect(denied.code, denied.output).to.equal(1);
-    expect(denied.output).to.match(
-      /samples\/without-team\.yaml.* team-label\n.*the label is required/,
-    );
+    expect(denied.output).to.match(/samples\/without-team\.yaml.* team-label\n.*the label is required/);
   });
 
   it("creates a project whose plugins a YAML file in a ConfigMap can name", async () => {
@@ -112,10 +109,7 @@ describe("npm create gatewright", () => {
     await project.expectRun("npm", "install", "gatewright-plugin-labels");
     const config = join(project.folder, "gatewright.config.ts");
     const text = readFileSync(config, "utf8");
-    writeFileSync(
-      config,
-      text.replace("./plugins/team-label.ts", "gatewright-plugin-labels/team-label"),
-    );
+    writeFileSync(config, text.replace("./plugins/team-label.ts", "gatewright-plugin-labels/team-label"));
     const object = { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "settings" } };
     writeFileSync(join(project.folder, "settings.json"), JSON.stringify(object));
     const { code, output } = await project.run("npx", "gatewright", "review", "settings.json");

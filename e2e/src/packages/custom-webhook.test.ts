@@ -40,18 +40,13 @@ describe("examples/custom-webhook, installed from a registry", () => {
   });
 
   it("installs Koa as an ordinary dependency", async () => {
-    expect(await project.expectRun("npm", "ls", "koa")).to.match(
-      /@gatewright\/core@.*\n(.*\n)*.* koa@3\./,
-    );
+    expect(await project.expectRun("npm", "ls", "koa")).to.match(/@gatewright\/core@.*\n(.*\n)*.* koa@3\./);
   });
 
   it("has a README with one more plugin and its test", () => {
     const shown = findSnippets("README.md", readme).filter(({ language }) => language === "ts");
     const files = shown.map(({ code }) => ({ code, file: /^\/\/ ([\w.-]+)\n/.exec(code)?.[1] }));
-    expect(files.map(({ file }) => file)).to.deep.equal([
-      "no-host-path.ts",
-      "no-host-path.test.ts",
-    ]);
+    expect(files.map(({ file }) => file)).to.deep.equal(["no-host-path.ts", "no-host-path.test.ts"]);
     // The next tests also check and run these files.
     for (const { code, file } of files) writeFileSync(join(project.folder, "src", `${file}`), code);
   });
@@ -70,8 +65,7 @@ describe("examples/custom-webhook, installed from a registry", () => {
     // `node --test` also succeeds without tests. Node 24 prints a list, and Node 22 prints TAP.
     const [, passed] = /^[ℹ#] pass (\d+)$/m.exec(output) ?? [];
     expect(Number(passed), output).to.be.greaterThan(20);
-    for (const plugin of ["required-labels", "inject-sidecar", "no-host-path"])
-      expect(output).to.include(plugin);
+    for (const plugin of ["required-labels", "inject-sidecar", "no-host-path"]) expect(output).to.include(plugin);
   });
 
   // These are the oldest and the newest supported version of Node.

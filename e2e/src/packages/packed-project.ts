@@ -44,7 +44,9 @@ export function createFolder(): PackedProject {
     return { code, output };
   }
   return {
-    ...{ folder, env, run },
+    folder,
+    env,
+    run,
     async expectRun(command, ...args) {
       const { code, output } = await run(command, ...args);
       expect(code, output).to.equal(0);
@@ -57,8 +59,7 @@ export function createFolder(): PackedProject {
 /** Copies a project of this repository into a new folder, without installed and generated files. */
 export function copyProject(source: string): PackedProject {
   const project = createFolder();
-  const filter = (path: string) =>
-    !/[\\/](?:node_modules|\.gatewright|package-lock\.json)$/.test(path);
+  const filter = (path: string) => !/[\\/](?:node_modules|\.gatewright|package-lock\.json)$/.test(path);
   cpSync(source, project.folder, { recursive: true, filter });
   return project;
 }

@@ -107,17 +107,12 @@ describe("context.can, in a server with the rights of its manifests", () => {
   it("answers in a dry run", async () => {
     await serve("enforce");
     const dry = { query: "?dryRun=All" };
-    expect([await can(log(), dry), await can({ ...log(), verb: "list" }, dry)]).to.deep.equal([
-      true,
-      false,
-    ]);
+    expect([await can(log(), dry), await can({ ...log(), verb: "list" }, dry)]).to.deep.equal([true, false]);
   });
 
   it("answers with enforcement warn", async () => {
     await serve("warn");
     expect((await ask(log())).headers.warning).to.equal(undefined);
-    expect((await ask({ ...log(), verb: "list" })).headers.warning).to.include(
-      "would deny: you may not",
-    );
+    expect((await ask({ ...log(), verb: "list" })).headers.warning).to.include("would deny: you may not");
   });
 });

@@ -16,15 +16,13 @@ describe("etcd-leader-guard, for the Pods of a StatefulSet", () => {
   const bed = useTestBed();
   let etcd: EtcdCluster;
   const pods = () => `/api/v1/namespaces/${bed.namespace}/pods`;
-  const patch = (path: string, body: object) =>
-    bed.plane.request(`${pods()}/${path}`, { method: "PATCH", body });
+  const patch = (path: string, body: object) => bed.plane.request(`${pods()}/${path}`, { method: "PATCH", body });
   /** Returns the UIDs of the Pods that exist now. */
   const uids = async (): Promise<string[]> => {
     const { body } = await bed.plane.request(pods());
     return body.items.map(({ metadata }: { metadata: { uid: string } }) => metadata.uid);
   };
-  const scale = (replicas: number) =>
-    bed.kubectl(["scale", "statefulset/etcd", `--replicas=${replicas}`]);
+  const scale = (replicas: number) => bed.kubectl(["scale", "statefulset/etcd", `--replicas=${replicas}`]);
 
   before("guard three members", async () => {
     etcd = await startEtcd({ members: 3 });
@@ -33,7 +31,9 @@ describe("etcd-leader-guard, for the Pods of a StatefulSet", () => {
     const clusters = [{ name: "main", namespace: bed.namespace, members }];
     const namespaceSelector = { matchLabels: { "kubernetes.io/metadata.name": bed.namespace } };
     await bed.serve([guard({ clusters })], {
-      ...{ webhook, failurePolicy: "Fail", namespaceSelector },
+      webhook,
+      failurePolicy: "Fail",
+      namespaceSelector,
       server: { cluster: () => connectCluster({ kubeconfig: bed.plane.kubeconfig }) },
     });
     const template = {
@@ -41,10 +41,15 @@ describe("etcd-leader-guard, for the Pods of a StatefulSet", () => {
       spec: { containers: [{ name: "etcd", image: "etcd" }] },
     };
     const { exitCode, stderr } = await bed.kubectl(["create", "-f", "-"], {
-      ...{ apiVersion: "apps/v1", kind: "StatefulSet", metadata: { name: "etcd" } },
+      apiVersion: "apps/v1",
+      kind: "StatefulSet",
+      metadata: { name: "etcd" },
       spec: {
-        ...{ serviceName: "etcd", replicas: 3, podManagementPolicy: "Parallel" },
-        ...{ selector: { matchLabels: labels }, template },
+        serviceName: "etcd",
+        replicas: 3,
+        podManagementPolicy: "Parallel",
+        selector: { matchLabels: labels },
+        template,
       },
     });
     expect(exitCode, stderr).to.equal(0);
@@ -54,9 +59,7 @@ describe("etcd-leader-guard, for the Pods of a StatefulSet", () => {
     const conditions = [{ type: "Ready", status: "True" }];
     for (const name of names) {
       await waitUntil(
-        async () =>
-          (await patch(`${name}/status`, { status: { phase: "Running", conditions } })).status ===
-          200,
+        async () => (await patch(`${name}/status`, { status: { phase: "Running", conditions } })).status === 200,
         { what: name },
       );
     }
@@ -80,12 +83,7 @@ describe("etcd-leader-guard, for the Pods of a StatefulSet", () => {
 
   const changes: [name: string, path: string, change: object, undo: object][] = [
     ["its status says Failed", "etcd-0/status", { status: { phase: "Failed" } }, {}],
-    [
-      "its label was removed",
-      "etcd-0",
-      { metadata: { labels: { app: null } } },
-      { metadata: { labels } },
-    ],
+    ["its label was removed", "etcd-0", { metadata: { labels: { app: null } } }, { metadata: { labels } }],
   ];
   for (const [name, path, change, undo] of changes) {
     it(`denies the deletion of the leader's Pod if ${name}`, async () => {
@@ -132,9 +130,7 @@ describe("etcd-leader-guard, for the Pods of a StatefulSet", () => {
     const annotation = "etcd-leader-guard.gatewright.dev/break-glass=its disk is broken";
     await bed.kubectl(["annotate", "pod", "etcd-0", annotation]);
     const { exitCode, stderr } = await bed.kubectl(["delete", "pod", "etcd-0"]);
-    expect(stderr).to.equal(
-      'Warning: etcd-leader-guard did not check etcd cluster "main": its disk is broken\n',
-    );
+    expect(stderr).to.equal('Warning: etcd-leader-guard did not check etcd cluster "main": its disk is broken\n');
     expect(exitCode).to.equal(0);
     const audited = (await (await sharedCluster()).auditEvents())
       .filter(({ objectRef }) => objectRef?.namespace === bed.namespace)

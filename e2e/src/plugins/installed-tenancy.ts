@@ -66,7 +66,9 @@ const other = definePlugin({
 });
 
 const deployment = {
-  ...{ apiVersion: "apps/v1", kind: "Deployment", metadata: { name: "gatewright" } },
+  apiVersion: "apps/v1",
+  kind: "Deployment",
+  metadata: { name: "gatewright" },
   spec: { replicas: 1 },
   status: { replicas: 1, updatedReplicas: 1, availableReplicas: 1 },
 } as KubernetesObject;
@@ -98,9 +100,7 @@ export function useInstalledTenancy(): InstalledTenancy {
       });
     },
     async start(config) {
-      await serve({ plugins: [namespaceTenancy(config)] }, {}, () =>
-        connectCluster({ kubeconfig }),
-      );
+      await serve({ plugins: [namespaceTenancy(config)] }, {}, () => connectCluster({ kubeconfig }));
       await untilEnforced();
       await tenancy.createNamespace("probe", { name: `probe-${probes++}` });
     },
@@ -161,7 +161,8 @@ export function useInstalledTenancy(): InstalledTenancy {
     ({ plane } = cluster);
     kubeconfig = await installServerAccount(cluster);
     const binding = {
-      ...{ apiVersion: `${RBAC_GROUP}/v1`, kind: "ClusterRoleBinding" },
+      apiVersion: `${RBAC_GROUP}/v1`,
+      kind: "ClusterRoleBinding",
       metadata: { name: "tenants" },
       roleRef: { apiGroup: RBAC_GROUP, kind: "ClusterRole", name: "create-namespaces" },
       subjects: [{ apiGroup: RBAC_GROUP, kind: "Group", name: "tenants" }],

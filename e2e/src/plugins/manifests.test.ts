@@ -24,8 +24,7 @@ describe("the output of gatewright manifests, applied with kubectl", () => {
   // Otherwise, the servers of other suites would wait for its rollout.
   after(() => plane?.kubectl(["delete", "deployment", name, "--namespace", namespace]));
 
-  const apply = (input: string) =>
-    plane.kubectl(["apply", "--server-side", "--validate=strict", "-f", "-"], { input });
+  const apply = (input: string) => plane.kubectl(["apply", "--server-side", "--validate=strict", "-f", "-"], { input });
   const list = async (path: string) => (await plane.request(path)).body.items;
 
   it("creates all objects without a warning, and changes nothing the second time", async () => {
@@ -111,12 +110,7 @@ async function declareRules(): Promise<{ cluster: PolicyRule[]; own: PolicyRule[
   const leases = policyRules.filter(isLease);
   return {
     cluster: [...ofPlugins, ...registration.cluster, ...rolloutRoles.cluster],
-    own: [
-      ...leases,
-      ...registration.namespace,
-      ...rolloutRoles.namespace,
-      ...certificatePolicyRules(),
-    ],
+    own: [...leases, ...registration.namespace, ...rolloutRoles.namespace, ...certificatePolicyRules()],
   };
 }
 

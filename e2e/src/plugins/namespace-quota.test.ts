@@ -3,8 +3,7 @@ import { expect } from "chai";
 import { before, describe, it } from "mocha";
 import { isCounted, MANAGED, type QuotaServer, useQuotaBed } from "./quota-fixture.ts";
 
-const pathOf = (namespace: string, resource: string) =>
-  `/api/v1/namespaces/${namespace}/${resource}`;
+const pathOf = (namespace: string, resource: string) => `/api/v1/namespaces/${namespace}/${resource}`;
 
 describe("namespace-quota in a new namespace", () => {
   const bed = useQuotaBed();
@@ -22,8 +21,7 @@ describe("namespace-quota in a new namespace", () => {
 
   it("allows one ConfigMap of the user if the limit is 1", async () => {
     const name = await bed.createNamespace({ limit: "one" });
-    const create = (which: string) =>
-      bed.kubectl("create", "configmap", which, "--namespace", name);
+    const create = (which: string) => bed.kubectl("create", "configmap", which, "--namespace", name);
     // The first answers are 429. kubectl repeats the request without a message.
     expect(await create("first")).to.deep.equal({
       stdout: "configmap/first created\n",
@@ -79,10 +77,9 @@ describe("namespace-quota in existing namespaces", () => {
     let isDone = false;
     const write = async (resource: string) => {
       for (let index = 0; !isDone; index++) {
-        const { status, text } = await bed.call(
-          pathOf(names[index % names.length] ?? "", resource),
-          { body: { metadata: { generateName: "a-" } } },
-        );
+        const { status, text } = await bed.call(pathOf(names[index % names.length] ?? "", resource), {
+          body: { metadata: { generateName: "a-" } },
+        });
         if (status !== 201) refusals.push(`${status} ${text}`);
       }
     };
@@ -119,8 +116,7 @@ describe("namespace-quota in existing namespaces", () => {
   it("restores the ResourceQuota after an administrator has changed or deleted it", async () => {
     const [name = ""] = names;
     const path = pathOf(name, `resourcequotas/${MANAGED}`);
-    const isExpected = ({ spec }: { spec: { hard: { configmaps: string } } }) =>
-      spec.hard.configmaps === "100001";
+    const isExpected = ({ spec }: { spec: { hard: { configmaps: string } } }) => spec.hard.configmaps === "100001";
     const { metadata } = await bed.untilQuota(name, isExpected);
     const body = { spec: { hard: { configmaps: "99" } } };
     const changed = await bed.call(path, { method: "PATCH", body, user: "admin" });
@@ -158,7 +154,8 @@ const attacks: [name: string, method: string, path: string, body?: object][] = [
   ["the deletion of kube-root-ca.crt, which counts", "DELETE", "configmaps/kube-root-ca.crt"],
   [
     "a ResourceQuota that leaves no place for the managed one",
-    ...(["POST", "resourcequotas"] as const),
+    "POST",
+    "resourcequotas",
     { metadata: { name: "own" }, spec: { hard: { "count/resourcequotas": "0" } } },
   ],
 ];

@@ -5,14 +5,7 @@ import { expect } from "chai";
 import { describe, it } from "mocha";
 import { parse } from "yaml";
 import { namespace as home } from "./gatewright-command.ts";
-import {
-  MEMBERS,
-  NAMESPACES,
-  OWNERS,
-  RBAC,
-  RBAC_GROUP,
-  useInstalledTenancy,
-} from "./installed-tenancy.ts";
+import { MEMBERS, NAMESPACES, OWNERS, RBAC, RBAC_GROUP, useInstalledTenancy } from "./installed-tenancy.ts";
 
 describe("namespace-tenancy", () => {
   const tenancy = useInstalledTenancy();
@@ -61,10 +54,9 @@ describe("namespace-tenancy", () => {
     expect(deletion.status, deletion.text).to.equal(200);
     // The namespace controller also deletes the RoleBindings of the tenants.
     for (const path of [held, `${bindings(name)}/gatewright-owners`]) {
-      await waitUntil(
-        async () => (await tenancy.plane.request(path)).body.metadata.deletionTimestamp,
-        { what: `the deletion of ${path}` },
-      );
+      await waitUntil(async () => (await tenancy.plane.request(path)).body.metadata.deletionTimestamp, {
+        what: `the deletion of ${path}`,
+      });
     }
     await waitUntil(
       async () => {
@@ -123,9 +115,7 @@ describe("namespace-tenancy", () => {
     const { stdout: input } = await tenancy.plane.kubectl(["get", kinds, "-A", "-o", "json"]);
     const command = "packages/plugin-namespace-tenancy/dist/command/main.js";
     const printed = execFileSync(process.execPath, [command], { input, encoding: "utf8" });
-    expect(printed).to.include(
-      `- "${controller}" # can write secrets through ClusterRoleBinding certificates\n`,
-    );
+    expect(printed).to.include(`- "${controller}" # can write secrets through ClusterRoleBinding certificates\n`);
     await tenancy.stop();
     await tenancy.start(parse(printed));
     const allowed = await createSecret();
@@ -138,11 +128,9 @@ describe("namespace-tenancy", () => {
     await tenancy.stop();
     const path = `${NAMESPACES}/claimed`;
     const claim = { metadata: { annotations: { [OWNERS]: '["mallory"]', [MEMBERS]: null } } };
-    await waitUntil(
-      async () =>
-        (await tenancy.plane.request(path, { method: "PATCH", body: claim })).status === 200,
-      { what: "the API server to stop calling the webhooks" },
-    );
+    await waitUntil(async () => (await tenancy.plane.request(path, { method: "PATCH", body: claim })).status === 200, {
+      what: "the API server to stop calling the webhooks",
+    });
     await tenancy.start();
     await waitUntil(
       async () => {
@@ -195,22 +183,16 @@ describe("namespace-tenancy", () => {
     };
     await tenancy.stop();
     await waitUntil(async () => (await attack()) === 201, { what: "a namespace in the gap" });
-    await Promise.all([
-      tenancy.start(),
-      waitUntil(async () => (await attack()) === 403, { what: "a denial" }),
-    ]);
+    await Promise.all([tenancy.start(), waitUntil(async () => (await attack()) === 403, { what: "a denial" })]);
     // This imitates an API server that is very late: the registered webhooks do not receive the request.
     await tenancy.replace("enforce");
     const late = { name: "late", expression: 'request.userInfo.username != "mallory"' };
-    const configuration =
-      "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations/gatewright";
+    const configuration = "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations/gatewright";
     await waitUntil(
       async () => {
         const { webhooks } = (await tenancy.plane.request(configuration)).body;
         for (const webhook of webhooks) {
-          const others = (webhook.matchConditions ?? []).filter(
-            ({ name }: typeof late) => name !== "late",
-          );
+          const others = (webhook.matchConditions ?? []).filter(({ name }: typeof late) => name !== "late");
           webhook.matchConditions = [...others, late];
         }
         await tenancy.plane.request(configuration, { method: "PATCH", body: { webhooks } });
@@ -220,10 +202,7 @@ describe("namespace-tenancy", () => {
     );
     for (const name of created) {
       await waitUntil(
-        async () =>
-          (await tenancy.plane.request(`${NAMESPACES}/${name}`)).body.metadata.annotations[
-            OWNERS
-          ] === "",
+        async () => (await tenancy.plane.request(`${NAMESPACES}/${name}`)).body.metadata.annotations[OWNERS] === "",
         { what: `the removal of the owners of ${name}` },
       );
       expect((await tenancy.plane.request(bindings(name))).body.items).to.deep.equal([]);
@@ -250,9 +229,7 @@ describe("namespace-tenancy", () => {
       method: "PATCH",
       body,
     });
-    expect(answer.body.message).to.include(
-      "attempting to grant RBAC permissions not currently held",
-    );
+    expect(answer.body.message).to.include("attempting to grant RBAC permissions not currently held");
   });
 
   it("gives no rights to users who changed owners while the plugin was missing or not enforced", async () => {
@@ -260,7 +237,8 @@ describe("namespace-tenancy", () => {
     const rules = [{ apiGroups: [""], resources: ["namespaces"], verbs: ["patch"] }];
     await create(`${RBAC}/clusterroles`, { metadata: { name: role.name }, rules });
     await create(`${RBAC}/clusterrolebindings`, {
-      ...{ metadata: { name: role.name }, roleRef: role },
+      metadata: { name: role.name },
+      roleRef: role,
       subjects: [{ apiGroup: RBAC_GROUP, kind: "User", name: "eve" }],
     });
     await tenancy.createNamespace("alice", { name: "hers" });
@@ -314,10 +292,10 @@ describe("namespace-tenancy", () => {
     await waitUntil(async () => (await forge()).status === 200, { what: "a change by mallory" });
 
     await tenancy.replace("enforce");
-    await waitUntil(
-      async () => (await tenancy.plane.request(path)).body.metadata.annotations[OWNERS] === "",
-      { what: "the removal of the owners", timeoutMs: 120_000 },
-    );
+    await waitUntil(async () => (await tenancy.plane.request(path)).body.metadata.annotations[OWNERS] === "", {
+      what: "the removal of the owners",
+      timeoutMs: 120_000,
+    });
     expect((await forge()).status).to.equal(403);
     expect((await tenancy.plane.request(bindings("calico"))).text).not.to.include("mallory");
   });

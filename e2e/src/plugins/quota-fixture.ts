@@ -51,8 +51,7 @@ export function useQuotaBed(): QuotaBed {
     kubeconfig = await installServerAccount(cluster);
     const args = ["create", "clusterrolebinding", "alice", "--clusterrole=cluster-admin"];
     await cluster.plane.kubectl([...args, "--user=alice"]);
-    const canCreate = async () =>
-      (await cluster.plane.request("/api/v1/namespaces", { user: "alice" })).status === 200;
+    const canCreate = async () => (await cluster.plane.request("/api/v1/namespaces", { user: "alice" })).status === 200;
     await waitUntil(canCreate, { what: "the rights of alice" });
   });
   after("stop the servers", async () => {
@@ -63,7 +62,9 @@ export function useQuotaBed(): QuotaBed {
   const bed: QuotaBed = {
     async serve(config) {
       const server = await createServer({
-        ...{ port: 0, log: "silent", tls: developmentTls(cluster) },
+        port: 0,
+        log: "silent",
+        tls: developmentTls(cluster),
         shutdown: { gracePeriodSeconds: 0 },
         cluster: () => connectCluster({ kubeconfig }),
         webhooks: {

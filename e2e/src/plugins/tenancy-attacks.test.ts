@@ -27,12 +27,17 @@ describe("namespace-tenancy, attacked by tenants and other users", () => {
     });
     const schema = { openAPIV3Schema: { type: "object" } };
     const versions = ["v1", "v1beta1"].map((name) => ({
-      ...{ name, served: true, storage: name === "v1", schema },
+      name,
+      served: true,
+      storage: name === "v1",
+      schema,
     }));
     await create("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", {
       metadata: { name: "widgets.attacks.example.com" },
       spec: {
-        ...{ group: "attacks.example.com", scope: "Namespaced", versions },
+        group: "attacks.example.com",
+        scope: "Namespaced",
+        versions,
         names: { kind: "Widget", plural: "widgets" },
       },
     });
@@ -59,10 +64,9 @@ describe("namespace-tenancy, attacked by tenants and other users", () => {
     const resourceAttributes = { group: apiGroups[0], resource, subresource, verb: verbs[0] };
     const path = "/apis/authorization.k8s.io/v1/subjectaccessreviews";
     const body = { spec: { user, resourceAttributes } };
-    await waitUntil(
-      async () => (await tenancy.plane.request(path, { body })).body.status.allowed === true,
-      { what: `RBAC for ${user}` },
-    );
+    await waitUntil(async () => (await tenancy.plane.request(path, { body })).body.status.allowed === true, {
+      what: `RBAC for ${user}`,
+    });
   }
 
   let attackers = 0;
@@ -85,7 +89,6 @@ describe("namespace-tenancy, attacked by tenants and other users", () => {
   }
 
   describe("system namespaces", () => testAttacks(systemNamespaces));
-  describe("a user who has RBAC rights in all namespaces, but is no member", () =>
-    testAttacks(strangers));
+  describe("a user who has RBAC rights in all namespaces, but is no member", () => testAttacks(strangers));
   describe("tenants in their own namespaces", () => testAttacks(tenants));
 });

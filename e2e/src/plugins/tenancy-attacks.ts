@@ -61,7 +61,10 @@ const claim = { metadata: { annotations: { [OWNERS]: users("mallory") } } };
 const tooDeep = {
   managedFields: [
     {
-      ...{ manager: "x", operation: "Apply", apiVersion: "v1", fieldsType: "FieldsV1" },
+      manager: "x",
+      operation: "Apply",
+      apiVersion: "v1",
+      fieldsType: "FieldsV1",
       time: "2026-01-01T00:00:00Z",
       fieldsV1: JSON.parse(`${'{"f:a":'.repeat(1_100)}{}${"}".repeat(1_100)}`),
     },
@@ -74,7 +77,9 @@ export const systemNamespaces: Attack[] = [
     title: "a user who may patch namespaces cannot own the namespaces of Kubernetes and the server",
     rights: [may("patch", "namespaces")],
     requests: ["kube-system", "kube-node-lease", "kube-public", "default", home].map((name) => ({
-      ...{ method: "PATCH", path: `${NAMESPACES}/${name}`, body: claim },
+      method: "PATCH",
+      path: `${NAMESPACES}/${name}`,
+      body: claim,
     })),
     expected: { status: 403, message: denied() },
   },
@@ -84,34 +89,35 @@ export const systemNamespaces: Attack[] = [
     requests: [
       { method: "PATCH", path: `${NAMESPACES}/kube-system/status`, body: claim },
       {
-        ...{ method: "PUT", path: `${NAMESPACES}/kube-system/finalize` },
+        method: "PUT",
+        path: `${NAMESPACES}/kube-system/finalize`,
         body: { metadata: { name: "kube-system", ...claim.metadata } },
       },
     ],
     expected: { status: 403, message: denied() },
   },
   {
-    title:
-      "a user who may delete and patch namespaces cannot delete those of the server and of Leases",
+    title: "a user who may delete and patch namespaces cannot delete those of the server and of Leases",
     rights: [may("delete patch", "namespaces")],
     // The answer to a dry run is the same. A wrong answer to another request would delete the server's rights.
     requests: [
       { method: "DELETE", path: `${NAMESPACES}/${home}?dryRun=All` },
       { method: "DELETE", path: `${NAMESPACES}/kube-node-lease?dryRun=All` },
       {
-        ...{ method: "PATCH", path: `${NAMESPACES}/${home}?dryRun=All` },
+        method: "PATCH",
+        path: `${NAMESPACES}/${home}?dryRun=All`,
         body: { metadata: { ownerReferences: [missingOwner()] } },
       },
     ],
     expected: { status: 403, message: denied() },
   },
   {
-    title:
-      "a user cannot change the server's namespace with an object that is too complex to review",
+    title: "a user cannot change the server's namespace with an object that is too complex to review",
     rights: [may("patch", "namespaces")],
     requests: [
       {
-        ...{ method: "PATCH", path: `${NAMESPACES}/${home}` },
+        method: "PATCH",
+        path: `${NAMESPACES}/${home}`,
         body: { metadata: { ...tooDeep, ...claim.metadata } },
       },
     ],
@@ -121,7 +127,8 @@ export const systemNamespaces: Attack[] = [
     title: "a user who may patch Leases cannot take those of the server",
     rights: [may("patch", "leases", LEASE_GROUP)],
     requests: ["gatewright-registration", "gatewright-namespace-tenancy"].map((name) => ({
-      ...{ method: "PATCH", path: `${leasesIn(home)}/${name}` },
+      method: "PATCH",
+      path: `${leasesIn(home)}/${name}`,
       body: { spec: { holderIdentity: "mallory" } },
     })),
     expected: { status: 403, message: denied("Gatewright uses it for leader election") },
@@ -136,8 +143,10 @@ export const strangers: Attack[] = [
       { path: `${TEAM_A}/configmaps`, body: { metadata } },
       { path: `${TEAM_A}/configmaps`, body: { metadata: { generateName: "attack-" } } },
       {
-        ...{ method: "PATCH", path: `${TEAM_A}/configmaps/attack?fieldManager=mallory` },
-        ...{ contentType: APPLY, body: { apiVersion: "v1", kind: "ConfigMap", metadata } },
+        method: "PATCH",
+        path: `${TEAM_A}/configmaps/attack?fieldManager=mallory`,
+        contentType: APPLY,
+        body: { apiVersion: "v1", kind: "ConfigMap", metadata },
       },
     ],
     expected: stranger,
@@ -146,7 +155,8 @@ export const strangers: Attack[] = [
     title: "cannot delete one Secret or all Secrets",
     rights: [may("delete deletecollection", "secrets")],
     requests: [`${TEAM_A}/secrets/app`, `${TEAM_A}/secrets`].map((path) => ({
-      ...{ method: "DELETE", path },
+      method: "DELETE",
+      path,
     })),
     expected: stranger,
   },
@@ -172,7 +182,8 @@ export const strangers: Attack[] = [
       { method: "POST", path: `${TEAM_A}/pods/app/portforward` },
       { method: "GET", path: `${TEAM_A}/pods/app/proxy/` },
       {
-        ...{ method: "PATCH", path: `${TEAM_A}/pods/app/ephemeralcontainers` },
+        method: "PATCH",
+        path: `${TEAM_A}/pods/app/ephemeralcontainers`,
         contentType: "application/strategic-merge-patch+json",
         body: { spec: { ephemeralContainers: [{ name: "debug", image: "busybox" }] } },
       },
@@ -181,11 +192,7 @@ export const strangers: Attack[] = [
   },
   {
     title: "cannot evict a Pod, bind it to a node, or change its status",
-    rights: [
-      may("create", "pods/eviction"),
-      may("create", "pods/binding"),
-      may("patch", "pods/status"),
-    ],
+    rights: [may("create", "pods/eviction"), may("create", "pods/binding"), may("patch", "pods/status")],
     requests: [
       { path: `${TEAM_A}/pods/app/eviction`, body: { metadata: { name: "app" } } },
       {
@@ -229,7 +236,8 @@ export const strangers: Attack[] = [
     requests: [
       { method: "DELETE", path: TEAM_A },
       {
-        ...{ method: "PUT", path: `${TEAM_A}/finalize` },
+        method: "PUT",
+        path: `${TEAM_A}/finalize`,
         body: { metadata: { name: "team-a" }, spec: { finalizers: [] } },
       },
     ],
@@ -270,7 +278,8 @@ export const tenants: Attack[] = [
     user: "alice",
     requests: [
       {
-        ...{ method: "PATCH", path: `${BINDINGS}/gatewright-owners` },
+        method: "PATCH",
+        path: `${BINDINGS}/gatewright-owners`,
         body: { metadata: { labels: { attack: "true" } } },
       },
       { method: "DELETE", path: `${BINDINGS}/gatewright-owners` },
@@ -301,7 +310,8 @@ export const tenants: Attack[] = [
     rights: [may("patch", "namespaces")],
     requests: [
       {
-        ...{ method: "PATCH", path: TEAM_A },
+        method: "PATCH",
+        path: TEAM_A,
         body: { metadata: { annotations: { [OWNERS]: users("bob") } } },
       },
     ],
@@ -312,7 +322,8 @@ export const tenants: Attack[] = [
     user: "alice",
     requests: [
       {
-        ...{ method: "PATCH", path: TEAM_A },
+        method: "PATCH",
+        path: TEAM_A,
         body: { metadata: { annotations: { [MEMBERS]: users("group:system:authenticated") } } },
       },
     ],
@@ -322,7 +333,8 @@ export const tenants: Attack[] = [
     title: "a tenant cannot create a namespace with a reserved name, also by generateName",
     user: "carol",
     requests: [{ name: "kube-attack" }, { generateName: "kube-" }].map((naming) => ({
-      ...{ path: NAMESPACES, body: { metadata: naming } },
+      path: NAMESPACES,
+      body: { metadata: naming },
     })),
     expected: { status: 403, message: denied("its name is reserved") },
   },

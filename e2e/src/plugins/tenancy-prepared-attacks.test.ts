@@ -2,14 +2,7 @@ import { readFile } from "node:fs/promises";
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { before, describe, it } from "mocha";
-import {
-  MEMBERS,
-  NAMESPACES,
-  OWNERS,
-  RBAC,
-  RBAC_GROUP,
-  useInstalledTenancy,
-} from "./installed-tenancy.ts";
+import { MEMBERS, NAMESPACES, OWNERS, RBAC, RBAC_GROUP, useInstalledTenancy } from "./installed-tenancy.ts";
 
 const CREATOR = "tenancy.gatewright.dev/creator";
 const NODE_SELECTOR = "scheduler.alpha.kubernetes.io/node-selector";
@@ -27,7 +20,8 @@ const PLANTED = {
   // The server has no right to bind this role.
   "planted-view": { name: "gatewright-members", role: "view", finalizer: "x.io/hold" },
   "planted-access": {
-    ...{ name: "gatewright-members", role: "admin" },
+    name: "gatewright-members",
+    role: "admin",
     finalizer: "tenancy.gatewright.dev/access",
   },
   "planted-owner": { name: "gatewright-owners", role: "admin", finalizer: "x.io/hold" },
@@ -47,7 +41,8 @@ describe("namespace-tenancy, after attacks while it was not enforced", () => {
   };
   const annotate = (name: string, annotations: object) =>
     tenancy.plane.request(`${NAMESPACES}/${name}`, {
-      ...{ method: "PATCH", body: { metadata: { annotations } } },
+      method: "PATCH",
+      body: { metadata: { annotations } },
     });
   const getAnnotations = async (name: string) =>
     (await tenancy.plane.request(`${NAMESPACES}/${name}`)).body.metadata.annotations ?? {};
@@ -55,33 +50,27 @@ describe("namespace-tenancy, after attacks while it was not enforced", () => {
     (await tenancy.plane.request(bindings(name))).body.items.flatMap(
       ({ subjects = [] }: { subjects?: { name: string }[] }) => subjects.map((one) => one.name),
     );
-  const until = (what: string, condition: () => Promise<boolean>) =>
-    waitUntil(condition, { what, timeoutMs: 10_000 });
+  const until = (what: string, condition: () => Promise<boolean>) => waitUntil(condition, { what, timeoutMs: 10_000 });
 
   before("prepare the attacks, and enforce the plugin again", async () => {
     for (const name of [...Object.keys(FORGED), "padded-binding"]) {
       await tenancy.createNamespace("alice", { name, annotations: { [MEMBERS]: '["bob"]' } });
     }
     await kubectl("create", "clusterrole", "padding", "--verb=patch", "--resource=namespaces");
-    await kubectl(
-      ...["create", "clusterrolebinding", "padding", "--clusterrole=padding", "--user=mallory"],
-    );
+    await kubectl("create", "clusterrolebinding", "padding", "--clusterrole=padding", "--user=mallory");
     await tenancy.replace("no plugin");
     for (const [name, forged] of Object.entries(FORGED)) {
-      const padding = "x".repeat(
-        262_144 - ["padding", ...Object.entries(forged).flat()].join("").length,
-      );
+      const padding = "x".repeat(262_144 - ["padding", ...Object.entries(forged).flat()].join("").length);
       const annotations = { [OWNERS]: null, [MEMBERS]: null, [CREATOR]: null, ...forged, padding };
       const patch = { method: "PATCH", body: { metadata: { annotations } } };
-      await waitUntil(
-        async () =>
-          (await tenancy.request("mallory", `${NAMESPACES}/${name}`, patch)).status === 200,
-        { what: `the padding of ${name}` },
-      );
+      await waitUntil(async () => (await tenancy.request("mallory", `${NAMESPACES}/${name}`, patch)).status === 200, {
+        what: `the padding of ${name}`,
+      });
     }
     const annotations = { p: "x".repeat(262_143) };
     const padded = await tenancy.plane.request(`${bindings("padded-binding")}/gatewright-members`, {
-      ...{ method: "PATCH", body: { metadata: { annotations } } },
+      method: "PATCH",
+      body: { metadata: { annotations } },
     });
     expect(padded.status).to.equal(200);
     for (const [namespace, { name, role, finalizer }] of Object.entries(PLANTED)) {
@@ -114,7 +103,9 @@ describe("namespace-tenancy, after attacks while it was not enforced", () => {
       expect((await annotate(name, { padding: null })).status).to.equal(200);
       await until("the creator", async () => (await getAnnotations(name))[CREATOR] === "alice");
       expect(await getAnnotations(name)).to.deep.equal({
-        ...{ [OWNERS]: '["alice"]', [MEMBERS]: '["bob"]', [CREATOR]: "alice" },
+        [OWNERS]: '["alice"]',
+        [MEMBERS]: '["bob"]',
+        [CREATOR]: "alice",
       });
       expect(await getSubjects(name)).to.have.members(["alice", "bob"]);
     });

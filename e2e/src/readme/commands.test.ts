@@ -1,15 +1,7 @@
 // Runs the commands of README.md as they are written, with the machine's Node. tour.test.ts runs `npm start`.
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import {
-  globSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  realpathSync,
-  rmSync,
-  writeFileSync,
-} from "node:fs";
+import { globSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join, resolve } from "node:path";
 import { promisify } from "node:util";
@@ -50,11 +42,10 @@ describe("the commands of README.md", () => {
 
   /** Runs shell commands, and returns their exit code and their output in one line. */
   async function sh(commands: string, cwd = project): Promise<{ code: number; output: string }> {
-    const { code, stdout, stderr } = await promisify(execFile)(
-      "sh",
-      ["-ec", `${exportLine}\n${commands}`],
-      { cwd, env },
-    ).then(
+    const { code, stdout, stderr } = await promisify(execFile)("sh", ["-ec", `${exportLine}\n${commands}`], {
+      cwd,
+      env,
+    }).then(
       (output) => ({ code: 0, ...output }),
       (error: { code: number; stdout: string; stderr: string }) => error,
     );
@@ -81,16 +72,10 @@ describe("the commands of README.md", () => {
     project = join(root, "my-webhook");
     // This folder stands for the clone. Its script does not build again, because other tests use the built files.
     const { scripts } = JSON.parse(readFileSync("package.json", "utf8"));
-    const create = scripts.create.replace(
-      "npm run -s setup && node ",
-      `"${process.execPath}" "${resolve(".")}"/`,
-    );
+    const create = scripts.create.replace("npm run -s setup && node ", `"${process.execPath}" "${resolve(".")}"/`);
     mkdirSync(join(root, "clone"));
     writeFileSync(join(root, "clone/package.json"), JSON.stringify({ scripts: { create } }));
-    const { code, output } = await sh(
-      blockWith("npm run create -- ../my-webhook"),
-      join(root, "clone"),
-    );
+    const { code, output } = await sh(blockWith("npm run create -- ../my-webhook"), join(root, "clone"));
     expect(code, output).to.equal(0);
     // Other programs can use the default ports.
     dev = await start(`${commandWith("npm run dev")} -- --port 0`, "Inspector: ");
@@ -138,9 +123,7 @@ describe("the commands of README.md", () => {
     const generated = readFileSync(file, "utf8");
     writeFileSync(file, config);
     const isInForce = async () =>
-      (await sh("kubectl run a --image=nginx --dry-run=server")).output.includes(
-        "nginx has no version",
-      );
+      (await sh("kubectl run a --image=nginx --dry-run=server")).output.includes("nginx has no version");
     await until(isInForce, "the denial of the ready policy");
     writeFileSync(file, generated);
   });
@@ -150,8 +133,7 @@ describe("the commands of README.md", () => {
     const free = main.replace("serve({ ", "serve({ port: 0, shutdown: { gracePeriodSeconds: 0 }, ");
     writeFileSync(join(project, "main.ts"), free);
     const [command = ""] = /(?<=`)npx node main\.ts(?=`)/.exec(readme) ?? [];
-    const [url] =
-      /https:[^"]+/.exec((await start(command, "listening")).output.replace(/.*"url"/s, "")) ?? [];
+    const [url] = /https:[^"]+/.exec((await start(command, "listening")).output.replace(/.*"url"/s, "")) ?? [];
     const webhook = {
       name: "labels.example.com",
       clientConfig: {
@@ -159,9 +141,7 @@ describe("the commands of README.md", () => {
         caBundle: readFileSync(join(project, ".gatewright/ca.crt"), "base64"),
       },
       namespaceSelector: { matchLabels: { "kubernetes.io/metadata.name": "kube-system" } },
-      rules: [
-        { apiGroups: ["apps"], apiVersions: ["v1"], resources: ["deployments"], operations: ["*"] },
-      ],
+      rules: [{ apiGroups: ["apps"], apiVersions: ["v1"], resources: ["deployments"], operations: ["*"] }],
       sideEffects: "None",
       admissionReviewVersions: ["v1"],
     };
@@ -174,8 +154,7 @@ describe("the commands of README.md", () => {
     await sh(`echo '${JSON.stringify(configuration)}' | kubectl create -f -`);
     // The webhooks of `npm run dev` get no requests from this namespace.
     const kubectl = async (args: string) => (await sh(`kubectl -n kube-system ${args}`)).output;
-    const denial =
-      '"labels.example.com" denied the request: metadata.labels[team]: the label is required';
+    const denial = '"labels.example.com" denied the request: metadata.labels[team]: the label is required';
     const create = "create -f samples/without-team.yaml --dry-run=server";
     await until(async () => (await kubectl(create)).includes(denial), "the denial of main.ts");
     expect(await kubectl("create -f samples/with-team.yaml")).to.include("created");
@@ -197,9 +176,7 @@ describe("the commands of README.md", () => {
   it("gatewright manifests installs the server, and gatewright status shows its state", async () => {
     // The project's plugin would deny the server's own Deployment, whose namespace only an installation excludes.
     await sh("kubectl delete validatingwebhookconfiguration gatewright-dev");
-    const { code, output } = await sh(
-      `${commandWith("gatewright manifests")} | kubectl apply --server-side -f -`,
-    );
+    const { code, output } = await sh(`${commandWith("gatewright manifests")} | kubectl apply --server-side -f -`);
     expect(code, output).to.equal(0);
     // There are no nodes, so no replica starts.
     const status = await sh(commandWith("gatewright status"));

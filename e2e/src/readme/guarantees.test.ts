@@ -86,7 +86,9 @@ describe("the guarantees of README.md", () => {
     };
     const startReplica = () =>
       createServer({
-        ...{ port: 0, log: "silent", tls: { files: { cert, key } } },
+        port: 0,
+        log: "silent",
+        tls: { files: { cert, key } },
         webhooks: { [webhookName]: { plugins: [runAsNonRoot()], failurePolicy: "Fail" } },
       });
     await renew();
@@ -118,7 +120,8 @@ describe("the guarantees of README.md", () => {
     const writes = Promise.all([write(), write(), write(), write()]);
     const renewed = await renew();
     await waitUntil(async () => (await getFingerprint(port)) === renewed, {
-      ...{ what: "the new certificate", timeoutMs: 300_000 },
+      what: "the new certificate",
+      timeoutMs: 300_000,
     });
     newest = await startReplica();
     await first.close();

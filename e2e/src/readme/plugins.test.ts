@@ -27,8 +27,7 @@ describe("the plugins of README.md", () => {
     const subjects = [{ apiGroup, kind: "Group", name: "tenants" }];
     const body = { metadata: { name: "tenants" }, roleRef, subjects };
     await bed.plane.request(`/apis/${apiGroup}/v1/clusterrolebindings`, { body });
-    const as = (user: string, ...args: string[]) =>
-      bed.plane.kubectl(["--as", user, "--as-group=tenants", ...args]);
+    const as = (user: string, ...args: string[]) => bed.plane.kubectl(["--as", user, "--as-group=tenants", ...args]);
     const create = async () => (await as("ann", "create", "namespace", "team-a")).exitCode === 0;
     await waitUntil(create, { what: "the rights of ann", timeoutMs });
     const write = ["create", "configmap", "settings", "--namespace=team-a"];
@@ -47,7 +46,8 @@ describe("the plugins of README.md", () => {
     const get = ["get", "resourcequota,limitrange", "--namespace=new", "--output=name"];
     const expected = "resourcequota/gatewright-quota\nlimitrange/gatewright-quota\n";
     await waitUntil(async () => (await bed.plane.kubectl(get)).stdout === expected, {
-      ...{ what: "the quota", timeoutMs },
+      what: "the quota",
+      timeoutMs,
     });
   });
 
@@ -58,7 +58,8 @@ describe("the plugins of README.md", () => {
       await bed.kubectl(["create", "-f", "-"], pod(name));
       const conditions = [{ type: "Ready", status: "True" }];
       await bed.plane.request(`/api/v1/namespaces/${bed.namespace}/pods/${name}/status`, {
-        ...{ method: "PATCH", body: { status: { phase: "Running", conditions } } },
+        method: "PATCH",
+        body: { status: { phase: "Running", conditions } },
       });
     }
     const clusters = [{ name: "main", namespace: bed.namespace, members }];

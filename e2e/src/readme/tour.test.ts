@@ -47,8 +47,7 @@ describe("npm start", () => {
 
   it("prints the commands and answers that the README shows", () => {
     const readme = readFileSync("README.md", "utf8");
-    const [, shown = expect.fail("no tour")] =
-      /```text\n(run-as-nonroot .*?)```/s.exec(readme) ?? [];
+    const [, shown = expect.fail("no tour")] = /```text\n(run-as-nonroot .*?)```/s.exec(readme) ?? [];
     // The first column has the names of the plugins.
     for (const line of shown.split("\n").map((text) => text.slice(19).replace("…", ""))) {
       expect(normalize(printed)).to.include(normalize(line));
@@ -63,8 +62,7 @@ describe("npm start", () => {
     const leader = find(/pod (etcd-\d) is the leader/);
     const deleted = find(/pod "(etcd-\d)" deleted/);
     const next = ["etcd-0", "etcd-1", "etcd-2"].find((name) => name !== leader && name !== deleted);
-    const isDeleted = async () =>
-      (await sh(`kubectl delete pod ${next} -n etcd`)).startsWith("pod ");
+    const isDeleted = async () => (await sh(`kubectl delete pod ${next} -n etcd`)).startsWith("pod ");
     await until(isDeleted, "the deletion of the second follower");
   });
 
@@ -74,9 +72,7 @@ describe("npm start", () => {
     const next = find(/makes (etcd-\d) the leader/);
     await until(async () => {
       await fetch(url, { method: "POST", body });
-      return (await sh(`kubectl delete pod ${next} -n etcd --dry-run=server`)).includes(
-        "is the leader",
-      );
+      return (await sh(`kubectl delete pod ${next} -n etcd --dry-run=server`)).includes("is the leader");
     }, "the new leader");
   });
 
@@ -94,9 +90,7 @@ describe("npm start", () => {
   it("leaves no process and no file behind after Ctrl-C", async () => {
     const planeFolder = dirname(dirname(find(/KUBECONFIG=(\S+)/)));
     const listProcesses = async () =>
-      (await run("ps", ["-Awwo", "args"])).stdout
-        .split("\n")
-        .filter((line) => line.includes(planeFolder));
+      (await run("ps", ["-Awwo", "args"])).stdout.split("\n").filter((line) => line.includes(planeFolder));
     expect((await listProcesses()).join())
       .to.include("kube-apiserver")
       .and.include("--name=etcd-");

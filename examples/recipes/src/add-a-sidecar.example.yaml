@@ -11,11 +11,7 @@ changed:
     to:
       spec:
         initContainers:
-          - {
-              name: log-shipper,
-              image: "registry.example.com/log-shipper:1.4",
-              restartPolicy: Always,
-            }
+          - { name: log-shipper, image: "registry.example.com/log-shipper:1.4", restartPolicy: Always }
 allowed:
   - apiVersion: v1
     kind: Pod

@@ -24,18 +24,18 @@ PluginTester.run(plugin, {
 it("copy-a-secret creates and updates the copies in namespaces with the label", async () => {
   const cluster = createFakeCluster({
     objects: [
-      ...[namespace("platform"), secret("platform", "new")],
-      ...[namespace("shop", "true"), secret("shop", "old")],
-      ...[namespace("search", "true"), namespace("guests", "false")],
+      namespace("platform"),
+      secret("platform", "new"),
+      namespace("shop", "true"),
+      secret("shop", "old"),
+      namespace("search", "true"),
+      namespace("guests", "false"),
     ],
   });
   await reconcile(plugin(), { cluster });
   const { items } = await cluster.list("v1/secrets");
   await cluster.close();
   const secrets = items as Kinds["v1/secrets"][];
-  const found = secrets.map(({ metadata, data }) => [
-    metadata.namespace,
-    atob(data?.["token"] ?? ""),
-  ]);
+  const found = secrets.map(({ metadata, data }) => [metadata.namespace, atob(data?.["token"] ?? "")]);
   assert.deepEqual(Object.fromEntries(found), { platform: "new", shop: "new", search: "new" });
 });

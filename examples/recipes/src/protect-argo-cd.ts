@@ -1,9 +1,4 @@
-import {
-  type DeepReadonly,
-  definePlugin,
-  type KubernetesObject,
-  SYSTEM_CONTROLLERS,
-} from "@gatewright/core";
+import { type DeepReadonly, definePlugin, type KubernetesObject, SYSTEM_CONTROLLERS } from "@gatewright/core";
 
 const TRACKING_ID = "argocd.argoproj.io/tracking-id";
 const ARGO_CD = "system:serviceaccount:argocd:argocd-application-controller";

@@ -14,8 +14,11 @@ const claim = (namespace: string, storage: string) => ({
 });
 const stored = claim("shop-prod", "80Gi");
 const objects = [
-  ...[namespace("shop-dev", "shop"), namespace("shop-prod", "shop"), stored],
-  ...[namespace("search", "search"), claim("search", "1Ti")],
+  namespace("shop-dev", "shop"),
+  namespace("shop-prod", "shop"),
+  stored,
+  namespace("search", "search"),
+  claim("search", "1Ti"),
 ];
 const message = "team shop would have 101Gi of storage, but its limit is 100Gi";
 

@@ -10,8 +10,7 @@ const deployment = (image: string, reason?: string, replicas = 2) => ({
   spec: { replicas, template: { spec: { containers: [{ name: "web", image }] } } },
 });
 const request = updates(deployment("web:1"), deployment("web:2"));
-const emergency = (user: string) =>
-  updates(deployment("web:1"), deployment("web:2", "outage"), { user });
+const emergency = (user: string) => updates(deployment("web:1"), deployment("web:2", "outage"), { user });
 const message = /^no rollouts now/;
 
 describe("on a Friday in summer, at 16:00 in Berlin", () => {
@@ -51,8 +50,6 @@ describe("on a Friday in summer, at 16:00 in Berlin", () => {
         message,
       },
     ],
-    rejectsConfig: [
-      { config: { timeZone: "UTC", fromHour: 22 }, message: /greater than fromHour/ },
-    ],
+    rejectsConfig: [{ config: { timeZone: "UTC", fromHour: 22 }, message: /greater than fromHour/ }],
   });
 });

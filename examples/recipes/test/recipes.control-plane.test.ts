@@ -5,12 +5,7 @@ import { join } from "node:path";
 import { createServer, type KubernetesObject, type Plugin } from "@gatewright/core";
 import { connectCluster } from "@gatewright/kubernetes";
 import { useControlPlane } from "@gatewright/test-infra/shared-control-plane";
-import {
-  type ApiResponse,
-  type ControlPlane,
-  registerServer,
-  waitUntil,
-} from "@gatewright/testing/control-plane";
+import { type ApiResponse, type ControlPlane, registerServer, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { afterEach, before, describe, it } from "mocha";
 import { parse } from "yaml";
@@ -71,8 +66,7 @@ describe("recipes on a real API server", () => {
           message,
         );
       }
-      for (const { apply: object, to } of changed)
-        expect((await apply(object)).body).to.containSubset(to);
+      for (const { apply: object, to } of changed) expect((await apply(object)).body).to.containSubset(to);
       for (const object of allowed) expectSuccess(await apply(object));
     });
   }
@@ -87,11 +81,7 @@ describe("recipes on a real API server", () => {
       url: `http://127.0.0.1:${(scanner.address() as AddressInfo).port}`,
     });
     await kubectl("run web --image=new");
-    for (const command of [
-      "run a --image=old",
-      "set image pod/web web=old",
-      "debug web --image=old",
-    ]) {
+    for (const command of ["run a --image=old", "set image pod/web web=old", "debug web --image=old"]) {
       await kubectl(command, { denial: "old has 2 critical flaws" });
     }
     expect((await kubectl("run b --image=slow")).stderr).to.contain("slow was not scanned");
@@ -153,11 +143,9 @@ describe("recipes on a real API server", () => {
       metadata: { name: "registry", namespace },
     });
     const waitForCopy = (data: unknown) =>
-      waitUntil(
-        async () =>
-          expect((await plane.request(pathOf(copyIn("new")))).body.data).to.deep.equal(data),
-        { what: "the copy" },
-      );
+      waitUntil(async () => expect((await plane.request(pathOf(copyIn("new")))).body.data).to.deep.equal(data), {
+        what: "the copy",
+      });
     // The API server refuses each change of this Secret. The other namespace must get its copy anyway.
     await store({ ...copyIn(namespace), data: {}, immutable: true });
     await kubectl(`label namespace ${namespace} example.com/copy-registry=true`);
@@ -176,9 +164,7 @@ describe("recipes on a real API server", () => {
     const metadata = { annotations: { "example.com/emergency": "outage" } };
     const template = { metadata: { labels: { version: "2" } } };
     const command = `patch deployment web --patch=${JSON.stringify({ metadata, spec: { template } })}`;
-    await grant("Group", "sre", [
-      { apiGroups: ["apps"], resources: ["deployments"], verbs: ["emergency-rollout"] },
-    ]);
+    await grant("Group", "sre", [{ apiGroups: ["apps"], resources: ["deployments"], verbs: ["emergency-rollout"] }]);
     await kubectl(command, { denial: "you need the verb emergency-rollout" });
     await kubectl(command, { user: "bob" });
     await kubectl("rollout restart deployment web", { user: "bob", denial: "no rollouts now" });
@@ -222,7 +208,10 @@ async function install(name: string, config?: object): Promise<Example> {
     webhooks: { "recipes.example.com": { plugins: [plugin(config ?? example.config)] } },
     cluster: () => connectCluster({ kubeconfig: plane.kubeconfigFor("gatewright") }),
     leaderElection: { namespace },
-    ...{ port: 0, host: "127.0.0.1", log: "silent", shutdown: { gracePeriodSeconds: 0 } },
+    port: 0,
+    host: "127.0.0.1",
+    log: "silent",
+    shutdown: { gracePeriodSeconds: 0 },
     tls: { development: { folder: join(plane.dir, "webhooks") } },
   });
   uninstall = () => server.close();
@@ -257,11 +246,7 @@ function pathOf({ apiVersion, kind, metadata }: KubernetesObject): string {
 }
 
 /** Applies an object, by default as a dry run of a developer. */
-function apply(
-  body: KubernetesObject,
-  user = "alice",
-  query = "&dryRun=All",
-): Promise<ApiResponse> {
+function apply(body: KubernetesObject, user = "alice", query = "&dryRun=All"): Promise<ApiResponse> {
   const path = `${pathOf(body)}?fieldManager=test&force=true${query}`;
   return plane.request(path, {
     method: "PATCH",

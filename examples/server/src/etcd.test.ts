@@ -23,10 +23,7 @@ describe("configurations with etcd-leader-guard", () => {
     const terminal = { ...processTerminal(), stdout: { write: (more: string) => (text += more) } };
     const file = pathOf("examples/server/etcd/gatewright.yaml");
     expect(
-      await runGatewright(
-        ["manifests", "-c", file, "--image", "registry.example.com/gatewright:1"],
-        terminal,
-      ),
+      await runGatewright(["manifests", "-c", file, "--image", "registry.example.com/gatewright:1"], terminal),
     ).to.equal(0);
     const names = parseAllDocuments(text).map((one) => one.getIn(["metadata", "name"]));
     expect(names).to.include("etcd-guard");

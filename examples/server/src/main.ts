@@ -37,7 +37,5 @@ if (demo.etcdMembers) {
   };
 }
 
-const server = await serve(
-  demo.configure({ webhooks, cluster: () => connectCluster(demo.cluster) }),
-);
+const server = await serve(demo.configure({ webhooks, cluster: () => connectCluster(demo.cluster) }));
 await demo.show(server);

@@ -30,18 +30,12 @@ export interface ServerSelection extends ClusterOptions {
 
 export function addServerOptions(command: Command): Command {
   command
-    .option(
-      "-c, --config <file>",
-      `the configuration file; by default ${DEFAULT_CONFIG}, if it exists`,
-    )
+    .option("-c, --config <file>", `the configuration file; by default ${DEFAULT_CONFIG}, if it exists`)
     .option(
       "-n, --namespace <namespace>",
       `namespace of the server; by default that of the file, or ${DEFAULT_NAMESPACE}`,
     )
-    .option(
-      "--name <name>",
-      "name of the server's Deployment; by default that of the file, or gatewright",
-    );
+    .option("--name <name>", "name of the server's Deployment; by default that of the file, or gatewright");
   return addClusterOptions(command);
 }
 

@@ -9,9 +9,7 @@ import type { Terminal } from "./terminal/terminal.ts";
 export function policiesCommand(terminal: Terminal): Command {
   const command = new Command("policies")
     .summary("list the policies that come with Gatewright")
-    .description(
-      "Lists the policies of @gatewright/policies, or shows the configuration and an example of one policy.",
-    )
+    .description("Lists the policies of @gatewright/policies, or shows the configuration and an example of one policy.")
     .argument("[name]", "a policy, such as allowed-registries")
     .addOption(outputOption())
     .action((name: string | undefined, options: { readonly output: OutputFormat }) =>
@@ -25,7 +23,9 @@ export function policiesCommand(terminal: Terminal): Command {
 
 async function list(terminal: Terminal, output: OutputFormat): Promise<void> {
   const policies = [...(await readPolicies())].map(([plugin, { name, description = "" }]) => ({
-    ...{ name, plugin, description },
+    name,
+    plugin,
+    description,
   }));
   await writeOutput(terminal, output, policies, () => ({
     columns: ["policy", "rule"],

@@ -11,8 +11,7 @@ async function run(...args: string[]) {
   return { code, out: terminal.out(), err: terminal.err() };
 }
 
-const LISTED =
-  "(for the commands, run gatewright --help; write options after the command: gatewright COMMAND -c FILE)";
+const LISTED = "(for the commands, run gatewright --help; write options after the command: gatewright COMMAND -c FILE)";
 
 describe("gatewright", () => {
   it("prints the help to standard output with --help, and to standard error without a command", async () => {
@@ -30,7 +29,8 @@ describe("gatewright", () => {
 
   it("says which command does the work of an unknown command", async () => {
     expect(await run("scan", "-c", "a.yaml")).to.deep.equal({
-      ...{ code: 2, out: "" },
+      code: 2,
+      out: "",
       err: `unknown command 'scan'\n(to review existing objects, run gatewright review --cluster)\n${LISTED}\n`,
     });
     expect((await run("certs", "show")).err).to.include("run gatewright status)\n");
@@ -47,9 +47,7 @@ describe("gatewright", () => {
       expect([code, out]).to.deep.equal([2, ""]);
       return err;
     };
-    expect(await rejected("serv")).to.equal(
-      `unknown command 'serv'\n(Did you mean serve?)\n${LISTED}\n`,
-    );
+    expect(await rejected("serv")).to.equal(`unknown command 'serv'\n(Did you mean serve?)\n${LISTED}\n`);
     expect(await rejected("-c", "a.yaml", "serve")).to.equal(`unknown option '-c'\n${LISTED}\n`);
     expect(await rejected("serve", "--confg", "x")).to.equal(
       "unknown option '--confg'\n(Did you mean --config?)\n(for the options, run gatewright serve --help)\n",

@@ -34,10 +34,7 @@ export const commands: CommandGroups = {
  * @example
  * process.exitCode = await runGatewright(["manifests", "-c", "gatewright.yaml"], processTerminal());
  */
-export async function runGatewright(
-  args: readonly string[],
-  terminal: Terminal,
-): Promise<ExitCode> {
+export async function runGatewright(args: readonly string[], terminal: Terminal): Promise<ExitCode> {
   // The commands are created with their terminal, before commander parses `--no-color`.
   const plain = { ...terminal, colours: terminal.colours && !args.includes("--no-color") };
   let stopNaming = (): void => {};
@@ -46,8 +43,7 @@ export async function runGatewright(
     program.hook("preAction", async (_program, command) => {
       if (command.getOptionValue("config") === undefined) return;
       // In an outage, `unregister --name` must work in any folder.
-      const isNamed =
-        command.name() === "unregister" && command.getOptionValue("name") !== undefined;
+      const isNamed = command.name() === "unregister" && command.getOptionValue("name") !== undefined;
       if (command.getOptionValueSource("config") === "default" && !isNamed) {
         command.setOptionValueWithSource("config", findConfig(terminal.cwd), "default");
       }

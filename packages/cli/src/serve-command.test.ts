@@ -50,10 +50,7 @@ ${more}webhooks:
 
   it("serves the webhooks of -c and their inspector, and exits with 0 after SIGTERM", async () => {
     const [port = 0] = await freePorts(1);
-    await writeConfig(
-      `inspector: { port: ${port} }\nshutdown: { gracePeriodSeconds: 0 }\n`,
-      "other.yaml",
-    );
+    await writeConfig(`inspector: { port: ${port} }\nshutdown: { gracePeriodSeconds: 0 }\n`, "other.yaml");
     const { child, ended, url } = start("-c", "other.yaml", "--port", "0");
     expect(await url()).to.match(/^https:\/\/127\.0\.0\.1:[1-9]\d*$/);
     const { status, body } = await fetch(`http://127.0.0.1:${port}/api/events`);
@@ -66,8 +63,7 @@ ${more}webhooks:
   });
 
   it("exits after SIGTERM while it loads a plugin", async () => {
-    const source =
-      'console.log("loading"); await new Promise((end) => setTimeout(end, 3_600_000));';
+    const source = 'console.log("loading"); await new Promise((end) => setTimeout(end, 3_600_000));';
     await writeFile(join(cwd, "slow.mjs"), source);
     const slow = "webhooks: { pods.example.com: { plugins: [{ plugin: ./slow.mjs }] } }";
     await writeFile(join(cwd, "gatewright.yaml"), slow);
@@ -86,8 +82,7 @@ ${more}webhooks:
     const other = createServer().listen(0, "127.0.0.1");
     await once(other, "listening");
     await writeConfig("");
-    const { code, stderr } = await start("--port", `${(other.address() as AddressInfo).port}`)
-      .ended;
+    const { code, stderr } = await start("--port", `${(other.address() as AddressInfo).port}`).ended;
     other.close();
     expect(code).to.equal(1);
     expect(stderr).to.match(/^cannot listen: .* 127\.0\.0\.1:\d+; .* \[GW_LISTEN\]\n$/);

@@ -19,16 +19,9 @@ export function serveCommand(terminal: Terminal): Command {
       "Runs the server of a configuration file until SIGTERM or Ctrl-C. Plugins are searched in the file's folder, beside this command, and in the working directory.",
     )
     .addOption(configOption())
-    .option(
-      "--kubeconfig <file>",
-      "kubeconfig of the cluster, for plugins that need one; overrides the file",
-    )
+    .option("--kubeconfig <file>", "kubeconfig of the cluster, for plugins that need one; overrides the file")
     .option("--context <name>", "context of the kubeconfig; by default the current one")
-    .option(
-      "--port <number>",
-      "port to listen on; overrides the file; 0 selects a free port",
-      wholeNumber(0, 65_535),
-    )
+    .option("--port <number>", "port to listen on; overrides the file; 0 selects a free port", wholeNumber(0, 65_535))
     .action((options: ServeOptions) => start(terminal, options));
   addExamples(command, [
     ["gatewright serve -c gatewright.yaml", "run the server"],

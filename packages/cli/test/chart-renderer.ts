@@ -21,11 +21,7 @@ export interface ChartRenderer {
   /** Writes an installation's chart, and returns its folder. */
   write(installation: Installation): string;
   /** Returns the objects that helm renders from the chart, with `values` added to the chart's own. */
-  render(
-    installation: Installation,
-    values?: object,
-    namespace?: string,
-  ): Promise<ManifestObject[]>;
+  render(installation: Installation, values?: object, namespace?: string): Promise<ManifestObject[]>;
   /** Returns helm's error message for a chart that must not render. */
   refusal(installation: Installation, values: object): Promise<string>;
 }

@@ -12,8 +12,7 @@ const descriptions: Readonly<Record<string, string>> = {
   "tls.files": "PEM files. The server reloads them when they change. Default: none.",
   "tls.files.cert": "The certificate and its issuers, certificate first.",
   "tls.files.key": "The private key, without a passphrase.",
-  "tls.files.ca":
-    "The CAs that verify the certificate. registration needs them for caBundle. Default: none.",
+  "tls.files.ca": "The CAs that verify the certificate. registration needs them for caBundle. Default: none.",
   "tls.secret":
     "The server creates a certificate in a Secret and renews it. All replicas use this Secret. The map can be empty. Default: none.",
   "tls.secret.name": "The Secret's name. Default: the deployment's name and -tls.",
@@ -43,12 +42,9 @@ const descriptions: Readonly<Record<string, string>> = {
     "Leader election for plugins that reconcile. Only the server that holds the Lease gatewright-<plugin> reconciles. Default: see its keys.",
   "leaderElection.namespace":
     "Namespace of the Leases. It must be the same for all replicas. Default: the pod's namespace; outside of a cluster, the namespace of the context.",
-  "leaderElection.identity":
-    "Unique name of this server in the Leases. Default: the host's name and a random UUID.",
-  events:
-    "Writes a Kubernetes Event about each denied request, on the workload or the namespace. Needs `cluster`.",
-  inspector:
-    "Records the last reviews in memory, without secrets, for `gatewright inspect`. Default: off.",
+  "leaderElection.identity": "Unique name of this server in the Leases. Default: the host's name and a random UUID.",
+  events: "Writes a Kubernetes Event about each denied request, on the workload or the namespace. Needs `cluster`.",
+  inspector: "Records the last reviews in memory, without secrets, for `gatewright inspect`. Default: off.",
   "inspector.port": "Port on the Pod's loopback address.",
   reports:
     "The leader reviews existing objects at regular intervals, and writes the problems as reports of OpenReports, or as PolicyReports. Needs `cluster`. The map can be empty. Default: off.",
@@ -74,15 +70,13 @@ const descriptions: Readonly<Record<string, string>> = {
     "The server's image, which contains the plugins. Default: the published image of this version, if one exists and contains all plugins.",
   "deployment.imagePullPolicy": "When the kubelet pulls the image.",
   "deployment.imagePullSecrets": "Names of Secrets for the image registry. Default: none.",
-  "deployment.replicas":
-    "Number of servers. With only one, every restart is an outage. Use null with an autoscaler.",
+  "deployment.replicas": "Number of servers. With only one, every restart is an outage. Use null with an autoscaler.",
   "deployment.resources":
     "The container's requests and limits, as in a Pod. Default: measured values; see docs/deploying.md in Gatewright's repository.",
   "deployment.priorityClassName": "The PriorityClass of the server's pods. It must exist.",
   "deployment.hostNetwork":
     "Runs the server in the network of its node, for API servers that cannot reach Pods, as in EKS with Calico or Cilium. The ports must be free on the nodes.",
-  "deployment.nodeSelector":
-    "Labels of the nodes for the server's pods, as in a Pod. Default: all nodes.",
+  "deployment.nodeSelector": "Labels of the nodes for the server's pods, as in a Pod. Default: all nodes.",
   "deployment.tolerations": "Tolerations of the server's pods, as in a Pod. Default: none.",
   "deployment.podLabels": "Additional labels of the server's pods. Default: none.",
   "deployment.podAnnotations": "Additional annotations of the server's pods. Default: none.",
@@ -97,19 +91,15 @@ const descriptions: Readonly<Record<string, string>> = {
   "deployment.serviceMonitor":
     "A ServiceMonitor, with which the Prometheus operator finds the metrics. Default: see its keys.",
   "deployment.serviceMonitor.enabled": "Creates a ServiceMonitor. The cluster needs its CRD.",
-  "deployment.serviceMonitor.labels":
-    "Labels with which Prometheus selects its ServiceMonitors. Default: none.",
+  "deployment.serviceMonitor.labels": "Labels with which Prometheus selects its ServiceMonitors. Default: none.",
   "deployment.prometheusRule": "Alerts for the Prometheus operator. Default: see its keys.",
-  "deployment.prometheusRule.enabled":
-    "Creates a PrometheusRule. The cluster needs its CRD and kube-state-metrics.",
-  "deployment.prometheusRule.labels":
-    "Labels with which Prometheus selects its PrometheusRules. Default: none.",
+  "deployment.prometheusRule.enabled": "Creates a PrometheusRule. The cluster needs its CRD and kube-state-metrics.",
+  "deployment.prometheusRule.labels": "Labels with which Prometheus selects its PrometheusRules. Default: none.",
   "deployment.grafanaDashboard": "A dashboard for Grafana. Default: see its keys.",
   "deployment.grafanaDashboard.enabled": "Creates a ConfigMap with the dashboard.",
   "deployment.grafanaDashboard.labels":
     'Labels with which Grafana\'s sidecar selects dashboards. Default: { grafana_dashboard: "1" }.',
-  "deployment.networkPolicy":
-    "A NetworkPolicy for connections from and to the server. Default: see its keys.",
+  "deployment.networkPolicy": "A NetworkPolicy for connections from and to the server. Default: see its keys.",
   "deployment.networkPolicy.enabled": "Creates a NetworkPolicy.",
   "deployment.networkPolicy.apiServer":
     "CIDRs of the API servers, such as 10.0.0.1/32. Default: any address can call the server, and the server can call ports 443 and 6443 of any address.",
@@ -117,21 +107,17 @@ const descriptions: Readonly<Record<string, string>> = {
     "Additional ingress rules of the NetworkPolicy. The names of the ports are https and metrics. Default: the namespace monitoring can call the port metrics.",
   "deployment.networkPolicy.egress":
     "Additional egress rules of the NetworkPolicy. Default: only the services that plugins declare in connects.",
-  maxRequestBytes:
-    "Maximum size of a request body. The server refuses larger ones with status 413.",
+  maxRequestBytes: "Maximum size of a request body. The server refuses larger ones with status 413.",
   shutdown: "Timeouts of the server's shutdown. Default: see its keys.",
   "shutdown.gracePeriodSeconds":
     "Seconds to continue after the server reports that it is not ready. kube-proxy and kube-apiserver need this time to stop new calls.",
-  "shutdown.drainSeconds":
-    "Seconds that running reviews then have to end, before the server closes their connections.",
+  "shutdown.drainSeconds": "Seconds that running reviews then have to end, before the server closes their connections.",
   webhooks: "The webhooks, by name. A name is a domain name with at least three parts.",
   "webhooks.*": "The plugins of one webhook, and the settings of its registration.",
-  "webhooks.*.enforcement":
-    "The enforcement of all plugins that have none of their own: enforce, warn or audit.",
+  "webhooks.*.enforcement": "The enforcement of all plugins that have none of their own: enforce, warn or audit.",
   "webhooks.*.podTemplates":
     "The effect on Deployments, Jobs and other workloads whose Pods a plugin would deny. deny: the workload is denied. warn: it is allowed, and the user gets a warning. off: only the Pods are reviewed.",
-  "webhooks.*.exceptions":
-    "Objects for which no plugin of the webhook is enforced until a date. Default: none.",
+  "webhooks.*.exceptions": "Objects for which no plugin of the webhook is enforced until a date. Default: none.",
   "webhooks.*.exceptions.*.namespace": "Name of the namespaces. A * matches any characters.",
   "webhooks.*.exceptions.*.name":
     "Name of the objects, or of the workload that created them. A * matches any characters.",
@@ -140,8 +126,7 @@ const descriptions: Readonly<Record<string, string>> = {
   "webhooks.*.failurePolicy":
     "For the registration: whether kube-apiserver denies (Fail) or allows (Ignore) a request if the webhook does not answer. With Ignore, users can bypass all plugins, because they can make the server too slow. Default: Fail, or Ignore if no plugin is enforced.",
   "webhooks.*.timeoutSeconds": "For the registration: timeout of kube-apiserver, in whole seconds.",
-  "webhooks.*.plugins":
-    "The plugins. Mutators run in this order, and a denial lists the plugins in this order.",
+  "webhooks.*.plugins": "The plugins. Mutators run in this order, and a denial lists the plugins in this order.",
   "webhooks.*.plugins.*": "A plugin and its settings.",
   "webhooks.*.plugins.*.plugin":
     'A package ("@gatewright/plugin-run-as-nonroot"), or a file in this file\'s folder ("./no-host-network.js"). Its default export must be the result of definePlugin().',
@@ -155,14 +140,12 @@ const descriptions: Readonly<Record<string, string>> = {
     "Timeout of the plugin for one review, in seconds; it can be a fraction. Default: the timeout of the review.",
   "webhooks.*.plugins.*.exceptions":
     "Further objects for which this plugin is not enforced until a date. Default: none.",
-  "webhooks.*.plugins.*.exceptions.*.namespace":
-    "Name of the namespaces. A * matches any characters.",
+  "webhooks.*.plugins.*.exceptions.*.namespace": "Name of the namespaces. A * matches any characters.",
   "webhooks.*.plugins.*.exceptions.*.name":
     "Name of the objects, or of the workload that created them. A * matches any characters.",
   "webhooks.*.plugins.*.exceptions.*.reason": "Reason of the exception, for the log.",
   "webhooks.*.plugins.*.exceptions.*.until": "Last day of the exception, in UTC.",
-  "webhooks.*.plugins.*.config":
-    "The plugin's configuration; see the plugin's README. Default: the plugin's defaults.",
+  "webhooks.*.plugins.*.config": "The plugin's configuration; see the plugin's README. Default: the plugin's defaults.",
   "webhooks.*.namespaceSelector":
     "For the registration: a selector for namespaces. Users who may change a Namespace can change all labels except kubernetes.io/metadata.name, and bypass the webhook. Default: all namespaces, except those that disableDefaultExclusions lists.",
   "webhooks.*.objectSelector":

@@ -7,13 +7,9 @@ const policies = JSON.parse(
 
 /** The plugins of this repository, as in a configuration file. */
 const specifiers = [
-  ...[
-    "etcd-leader-guard",
-    "image-signatures",
-    "namespace-quota",
-    "namespace-tenancy",
-    "run-as-nonroot",
-  ].map((name) => `@gatewright/plugin-${name}`),
+  ...["etcd-leader-guard", "image-signatures", "namespace-quota", "namespace-tenancy", "run-as-nonroot"].map(
+    (name) => `@gatewright/plugin-${name}`,
+  ),
   ...Object.keys(policies.exports)
     .filter((key) => key !== "./package.json")
     .map((key) => key.replace(".", "@gatewright/policies")),

@@ -40,10 +40,7 @@ export function getOwnAddress(): string | undefined {
  * @param getPort - returns the port of this machine for port 8400 of a Pod, because all Pods share its loopback address.
  *   The other ports differ between the Pods.
  */
-function forwardPorts(
-  kubelet: ReturnType<typeof createServer>,
-  getPort: (pod: string) => number | undefined,
-): void {
+function forwardPorts(kubelet: ReturnType<typeof createServer>, getPort: (pod: string) => number | undefined): void {
   const sockets = new WebSocketServer({
     noServer: true,
     handleProtocols: () => "v4.channel.k8s.io",
@@ -54,13 +51,9 @@ function forwardPorts(
     if (command !== "portForward") return void socket.destroy();
     const asked = Number(searchParams.get("port"));
     sockets.handleUpgrade(request, socket, head, (client) => {
-      const write = (channel: number, data: Buffer) =>
-        client.send(Buffer.concat([Buffer.of(channel), data]));
+      const write = (channel: number, data: Buffer) => client.send(Buffer.concat([Buffer.of(channel), data]));
       for (const channel of [0, 1]) write(channel, Buffer.of(asked & 255, asked >> 8));
-      const target =
-        asked === 8400
-          ? connect(getPort(pod) ?? 1, "127.0.0.1")
-          : connect(asked, getOwnAddress() ?? "");
+      const target = asked === 8400 ? connect(getPort(pod) ?? 1, "127.0.0.1") : connect(asked, getOwnAddress() ?? "");
       target.on("data", (data) => write(0, data));
       target.on("error", ({ message }) => write(1, Buffer.from(message)));
       target.on("close", () => client.close());
@@ -88,13 +81,10 @@ export async function startReplicas(
   for (const one of kubeconfig.contexts) one.context = { ...one.context, namespace: NAMESPACE };
   await folder.write("kubeconfig", JSON.stringify(kubeconfig));
   const logs = new Map<string, () => string>();
-  const kubelet = createServer(
-    { cert: files["tls.crt"], key: files["tls.key"] },
-    (request, response) => {
-      const [, , , pod = ""] = request.url?.split("/") ?? [];
-      response.writeHead(200, { "Content-Type": "text/plain" }).end(logs.get(pod)?.());
-    },
-  );
+  const kubelet = createServer({ cert: files["tls.crt"], key: files["tls.key"] }, (request, response) => {
+    const [, , , pod = ""] = request.url?.split("/") ?? [];
+    response.writeHead(200, { "Content-Type": "text/plain" }).end(logs.get(pod)?.());
+  });
   const inspectors = new Map<string, number>();
   forwardPorts(kubelet, (pod) => inspectors.get(pod));
   await once(kubelet.listen(0, "127.0.0.1"), "listening");
@@ -159,9 +149,7 @@ ${webhooks}`;
         podIP: address,
         podIPs: [{ ip: address }],
         conditions: [{ type: "Ready", status: "True" }],
-        containerStatuses: [
-          { ...container, imageID: "", ready: true, restartCount: 0, state: { running: {} } },
-        ],
+        containerStatuses: [{ ...container, imageID: "", ready: true, restartCount: 0, state: { running: {} } }],
       },
     );
     const kill = async () => {

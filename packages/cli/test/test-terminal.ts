@@ -10,9 +10,7 @@ export interface TestTerminal extends Terminal {
 }
 
 /** Creates a terminal without colours, with empty standard input, in the working directory of the tests. */
-export function createTestTerminal(
-  given: Partial<Omit<Terminal, "stdin">> & { stdin?: string } = {},
-): TestTerminal {
+export function createTestTerminal(given: Partial<Omit<Terminal, "stdin">> & { stdin?: string } = {}): TestTerminal {
   let out = "";
   let err = "";
   const { stdin = "", ...rest } = given;

@@ -31,12 +31,19 @@ describe("the review in a browser", () => {
     const resolveDir = fileURLToPath(new URL("../../cli", import.meta.url));
     const { outputFiles } = await build({
       stdin: { contents: PAGE, resolveDir },
-      ...{ bundle: true, platform: "browser", write: false, minify: true },
+      bundle: true,
+      platform: "browser",
+      write: false,
+      minify: true,
     });
     const code = outputFiles[0]?.text ?? "";
     expect(code).to.have.length.below(250_000);
     const page = createContext({
-      ...{ performance, setTimeout, clearTimeout, structuredClone, AbortController },
+      performance,
+      setTimeout,
+      clearTimeout,
+      structuredClone,
+      AbortController,
     });
     runInContext(code, page);
     const review = page["review"] as (request: unknown) => Promise<string>;

@@ -93,7 +93,8 @@ describe("names of Object.prototype, such as constructor,", () => {
     });
     const pipeline = await createPipeline({
       webhooks: { "a.example.com": { plugins: [reader({ allowed: { web: true } })] } },
-      ...{ cluster: createFakeCluster({ objects: [teams] }), reconcile: false },
+      cluster: createFakeCluster({ objects: [teams] }),
+      reconcile: false,
     });
     await pipeline.reconcile();
     await pipeline.close();
@@ -104,17 +105,12 @@ describe("names of Object.prototype, such as constructor,", () => {
 describe("mistakes of a handler with its request", () => {
   for (const phase of ["validate", "mutate"] as const) {
     it(`object.hasOwnProperty() fails, and the error names Object.hasOwn(): ${phase}`, async () => {
-      const [pluginError] = (
-        await review(phase, ({ object }) => object.metadata.labels.hasOwnProperty("app"))
-      ).errors;
-      expect(String(pluginError?.cause)).to.match(
-        /use Object\.hasOwn\(object\.metadata\.labels, key\)$/,
-      );
+      const [pluginError] = (await review(phase, ({ object }) => object.metadata.labels.hasOwnProperty("app"))).errors;
+      expect(String(pluginError?.cause)).to.match(/use Object\.hasOwn\(object\.metadata\.labels, key\)$/);
     });
 
     it(`changes of userInfo fail, and the error has the line of the plugin: ${phase}`, async () => {
-      const handle: Handler = ({ userInfo }) =>
-        void (userInfo as { groups: string[] }).groups.push("x");
+      const handle: Handler = ({ userInfo }) => void (userInfo as { groups: string[] }).groups.push("x");
       const [pluginError] = (await review(phase, handle)).errors;
       const { stack = "" } = (pluginError?.cause ?? {}) as Error;
       expect(stack).to.match(

@@ -6,9 +6,7 @@ describe("closestMatch(word, known): string | undefined", () => {
   it("returns the known word with the fewest changes, if it is similar enough", () => {
     const known = ["rules", "sideEffects", "handle", "apiGroups"];
     const closest = (word: string) => closestMatch(word, known);
-    expect(["rule", "SIDEEFFECTS", "hadnle"].map(closest)).to.deep.equal([
-      ...["rules", "sideEffects", "handle"],
-    ]);
+    expect(["rule", "SIDEEFFECTS", "hadnle"].map(closest)).to.deep.equal(["rules", "sideEffects", "handle"]);
     expect(["matchConditions", "", "x"].map(closest)).to.deep.equal([...Array(3)]);
     expect(closestMatch("cats", ["bats", "cat", "carts"])).to.equal("bats");
   });

@@ -12,8 +12,7 @@ export function closestMatch(
   let best: string | undefined;
   let bestDistance = maxSlips + 1;
   for (const candidate of known) {
-    const distance =
-      candidate.toLowerCase() === word.toLowerCase() ? 0 : editDistance(word, candidate);
+    const distance = candidate.toLowerCase() === word.toLowerCase() ? 0 : editDistance(word, candidate);
     if (distance < bestDistance) {
       best = candidate;
       bestDistance = distance;

@@ -1,12 +1,5 @@
 // Builds certificates of all kinds, also those that no library creates.
-import {
-  createPublicKey,
-  generateKeyPairSync,
-  type KeyObject,
-  randomBytes,
-  sign,
-  X509Certificate,
-} from "node:crypto";
+import { createPublicKey, generateKeyPairSync, type KeyObject, randomBytes, sign, X509Certificate } from "node:crypto";
 import { isIPv4 } from "node:net";
 
 /** Returns the DER encoding of an ASN.1 value: its tag, its length, and its content. */
@@ -31,8 +24,7 @@ export function oid(dotted: string): Buffer {
 }
 
 /** Returns the DER of a certificate subject that has only a Common Name. */
-export const commonName = (value: string): Buffer =>
-  sequence(der(0x31, sequence(oid("2.5.4.3"), string(0x0c, value))));
+export const commonName = (value: string): Buffer => sequence(der(0x31, sequence(oid("2.5.4.3"), string(0x0c, value))));
 
 const NULL = der(0x05);
 const rsa = (id: number): Buffer => sequence(oid(`1.2.840.113549.1.1.${id}`), NULL);
@@ -84,10 +76,7 @@ export interface BuiltCertificate {
 }
 
 /** Creates a test certificate that `issuer` signs. Without `issuer`, the certificate is self-signed. */
-export function build(
-  spec: CertificateSpec,
-  issuer?: Pick<BuiltCertificate, "key" | "subject">,
-): BuiltCertificate {
+export function build(spec: CertificateSpec, issuer?: Pick<BuiltCertificate, "key" | "subject">): BuiltCertificate {
   const { key: type = "P-256", subject = commonName("webhook"), version = 3 } = spec;
   const key = typeof type === "string" ? KEYS[type]().privateKey : type;
   const signer = issuer?.key ?? key;
@@ -132,11 +121,9 @@ export const basicConstraints = (isCa: boolean): Buffer =>
   extension("2.5.29.19", sequence(...(isCa ? [der(0x01, [0xff])] : [])), true);
 
 /** Returns the certificate extension keyUsage. In `bits`, `0x04` is keyCertSign, and `0x80` is digitalSignature. */
-export const keyUsage = (bits: number): Buffer =>
-  extension("2.5.29.15", der(0x03, [0, bits]), true);
+export const keyUsage = (bits: number): Buffer => extension("2.5.29.15", der(0x03, [0, bits]), true);
 
-export const extendedKeyUsage = (...ids: string[]): Buffer =>
-  extension("2.5.29.37", sequence(...ids.map(oid)));
+export const extendedKeyUsage = (...ids: string[]): Buffer => extension("2.5.29.37", sequence(...ids.map(oid)));
 
 function generalName(name: string | Buffer): Buffer {
   if (typeof name !== "string") return name;

@@ -72,12 +72,9 @@ function selfSigned(spec: CertificateSpec = {}, trusts: "itself" | "another" = "
   return { chain: [one], caBundle: other.pem, host: HOST };
 }
 
-const leafWith = (...extensions: Buffer[]) =>
-  webhook({ leaf: { extensions: [named, ...extensions] } });
-const rootWith = (...extensions: Buffer[]) =>
-  webhook({ root: { extensions: [isCa, ...extensions] } });
-const isFor = (name: string | Buffer, host = HOST) =>
-  webhook({ leaf: { extensions: [altNames(name)] }, host });
+const leafWith = (...extensions: Buffer[]) => webhook({ leaf: { extensions: [named, ...extensions] } });
+const rootWith = (...extensions: Buffer[]) => webhook({ root: { extensions: [isCa, ...extensions] } });
+const isFor = (name: string | Buffer, host = HOST) => webhook({ leaf: { extensions: [altNames(name)] }, host });
 
 const signedWith = (signature: Signature, key: KeyType): Record<string, () => Webhook> => ({
   [`signature with ${signature}`]: () => webhook({ root: { key }, leaf: { signature } }),
@@ -109,8 +106,7 @@ export const cases: Readonly<Record<string, () => Webhook>> = {
   "certificate for clients": () => leafWith(extendedKeyUsage(CLIENT)),
   "certificate for any usage": () => leafWith(extendedKeyUsage(ANY)),
   "CA for clients": () => rootWith(extendedKeyUsage(CLIENT)),
-  "intermediate CA for clients": () =>
-    webhook({ intermediates: [{ extensions: [isCa, extendedKeyUsage(CLIENT)] }] }),
+  "intermediate CA for clients": () => webhook({ intermediates: [{ extensions: [isCa, extendedKeyUsage(CLIENT)] }] }),
 
   // Signatures and keys.
   ...signedWith("RSA SHA-1", "RSA 2048"),
@@ -134,8 +130,7 @@ export const cases: Readonly<Record<string, () => Webhook>> = {
   "self-signed, CA:TRUE": () => selfSigned({ extensions: [named, isCa] }),
   "self-signed with SHA-1": () => selfSigned({ key: "RSA 2048", signature: "RSA SHA-1" }),
   "self-signed, with another certificate of this name in caBundle": () => selfSigned({}, "another"),
-  "caBundle with the certificate instead of its CA": () =>
-    webhook({ trusts: (all) => all.slice(-1) }),
+  "caBundle with the certificate instead of its CA": () => webhook({ trusts: (all) => all.slice(-1) }),
 
   // CAs.
   "CA:FALSE": () => webhook({ root: { extensions: [basicConstraints(false)] } }),
@@ -143,8 +138,7 @@ export const cases: Readonly<Record<string, () => Webhook>> = {
   "CA of X.509 version 1": () => webhook({ root: { version: 1, extensions: [] } }),
   "CA without keyCertSign": () => rootWith(keyUsage(0x02)),
   "intermediate CA": () => webhook({ intermediates: [{}] }),
-  "intermediate CA that is not served": () =>
-    webhook({ intermediates: [{}], serves: (all) => all.slice(-1) }),
+  "intermediate CA that is not served": () => webhook({ intermediates: [{}], serves: (all) => all.slice(-1) }),
   "caBundle with the intermediate CA": () =>
     webhook({
       intermediates: [{}],
@@ -178,14 +172,12 @@ export const cases: Readonly<Record<string, () => Webhook>> = {
     const leaf = build({ extensions: [named] }, a);
     return { chain: [leaf, byB, byA], caBundle: webhook().caBundle, host: HOST };
   },
-  "wrong authority key identifier": () =>
-    leafWith(extension("2.5.29.35", sequence(der(0x80, [1])))),
+  "wrong authority key identifier": () => leafWith(extension("2.5.29.35", sequence(der(0x80, [1])))),
 
   // The caBundle.
   "caBundle without a certificate": () => webhook({ rewrite: () => "none" }),
   "caBundle with comments": () => webhook({ rewrite: (pem) => `# root\n${pem}# end\n` }),
-  "caBundle with Windows line ends": () =>
-    webhook({ rewrite: (pem) => pem.replaceAll("\n", "\r\n") }),
+  "caBundle with Windows line ends": () => webhook({ rewrite: (pem) => pem.replaceAll("\n", "\r\n") }),
   "caBundle with indented lines": () => webhook({ rewrite: (pem) => pem.replaceAll("\n", "\n  ") }),
   "caBundle without a line end between two certificates": () =>
     webhook({ rewrite: (pem) => (build({}).pem + pem).replace("-----\n-----", "----------") }),

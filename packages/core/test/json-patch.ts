@@ -23,8 +23,7 @@ function applyOne(holder: { root: unknown }, operation: PatchOperation): void {
   for (const key of keys) parent = getMember(parent, key, path);
   if (Array.isArray(parent)) {
     const index = getIndex(last, path);
-    if (index > (op === "add" ? parent.length : parent.length - 1))
-      throw new Error(`${op} ${path}`);
+    if (index > (op === "add" ? parent.length : parent.length - 1)) throw new Error(`${op} ${path}`);
     if (op === "add") parent.splice(index, 0, structuredClone(operation.value));
     else if (op === "remove") parent.splice(index, 1);
     else parent[index] = structuredClone(operation.value);

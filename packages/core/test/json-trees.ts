@@ -5,8 +5,26 @@ export type Json = null | boolean | number | string | Json[] | { [key: string]: 
 
 /** Generates random keys for JSON objects. Some are ordinary, and some often cause errors, such as `__proto__`. */
 export const keys = fc.constantFrom(
-  ...["a", "b", "name", "__proto__", "constructor", "toString", "hasOwnProperty", "length"],
-  ...["", "/", "~", "~1", "a/b", "~0~", "0", "1", "-", "é", "\u0000", "toJSON"],
+  "a",
+  "b",
+  "name",
+  "__proto__",
+  "constructor",
+  "toString",
+  "hasOwnProperty",
+  "length",
+  "",
+  "/",
+  "~",
+  "~1",
+  "a/b",
+  "~0~",
+  "0",
+  "1",
+  "-",
+  "é",
+  "\u0000",
+  "toJSON",
 );
 
 /** Sets a property of an object or array, even the property `__proto__`. */
@@ -49,15 +67,27 @@ export interface Edit {
 export type EditKind = (typeof everyKind)[number];
 
 const everyKind = [
-  ...["set", "replace", "delete", "push", "unshift", "pop", "shift", "splice"],
-  ...["reverse", "sort", "truncate", "move", "copyMember", "swap", "spread", "map", "assign"],
+  "set",
+  "replace",
+  "delete",
+  "push",
+  "unshift",
+  "pop",
+  "shift",
+  "splice",
+  "reverse",
+  "sort",
+  "truncate",
+  "move",
+  "copyMember",
+  "swap",
+  "spread",
+  "map",
+  "assign",
 ] as const;
 
 /** Generates lists of random changes for a JSON object. New values in the object come from `values`. */
-export function edits(
-  values: fc.Arbitrary<unknown>,
-  kinds: readonly EditKind[] = everyKind,
-): fc.Arbitrary<Edit[]> {
+export function edits(values: fc.Arbitrary<unknown>, kinds: readonly EditKind[] = everyKind): fc.Arbitrary<Edit[]> {
   return fc.array(
     fc.record({
       kind: fc.constantFrom(...kinds),

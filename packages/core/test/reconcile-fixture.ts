@@ -55,12 +55,7 @@ export async function reconciling(
   const caches = startCaches({ connection, reads, log, clock, registry });
   const behind = { connection, getCaches: caches.of, username: async () => "gatewright" };
   loaded.openCluster = createScopedCluster(loaded.name, loaded.access, behind);
-  const reconcilers = startControllers(
-    [loaded],
-    behind,
-    { leaderElection: { identity }, registry },
-    clock,
-  );
+  const reconcilers = startControllers([loaded], behind, { leaderElection: { identity }, registry }, clock);
   const metric = async (name: string) => {
     const found = await registry.getSingleMetric(`gatewright_reconcile_${name}`)?.get();
     return found?.values.map(({ value }) => value);

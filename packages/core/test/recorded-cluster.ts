@@ -37,14 +37,10 @@ export function createRecordedCluster(): RecordedCluster {
         items: Object.values(structuredClone(cluster.objects)),
         resourceVersion: "10",
       })),
-    watch: (resource, options) =>
-      called(`watch ${resource}`, options, () => silence(options.signal)),
-    create: (resource, object, options) =>
-      called(`create ${resource}`, options, () => structuredClone(object)),
-    update: (resource, object, options) =>
-      called(`update ${resource}`, options, () => structuredClone(object)),
-    apply: (resource, object, options) =>
-      called(`apply ${resource}`, options, () => structuredClone(object)),
+    watch: (resource, options) => called(`watch ${resource}`, options, () => silence(options.signal)),
+    create: (resource, object, options) => called(`create ${resource}`, options, () => structuredClone(object)),
+    update: (resource, object, options) => called(`update ${resource}`, options, () => structuredClone(object)),
+    apply: (resource, object, options) => called(`apply ${resource}`, options, () => structuredClone(object)),
     delete: (resource, name, options) => called(`delete ${resource} ${name}`, options),
     close: () => called("close"),
   };

@@ -2,12 +2,7 @@
 import type { AdmissionRequest, AdmissionReviewVersion } from "../src/k8s/admission-review.ts";
 import type { LoadedPlugin } from "../src/webhook/loaded-plugin.ts";
 import { type Logger, silentLogger } from "../src/logger.ts";
-import {
-  type AnyReads,
-  definePlugin,
-  type Plugin,
-  type ReviewContext,
-} from "../src/plugin/define-plugin.ts";
+import { type AnyReads, definePlugin, type Plugin, type ReviewContext } from "../src/plugin/define-plugin.ts";
 import type { Outcome } from "../src/admission/outcome.ts";
 import type { Reviewer } from "../src/admission/reviewer.ts";
 import { createPipeline } from "../src/pipeline/pipeline.ts";
@@ -120,10 +115,7 @@ export interface Parts {
 const on = { "v1/pods": ["CREATE", "UPDATE"] };
 
 /** Creates a plugin for tests. The plugin reviews the creation and update of pods. */
-export function plugin(
-  name: string,
-  { mutate, validate, sideEffects = "None", ...parts }: Parts,
-): Plugin {
+export function plugin(name: string, { mutate, validate, sideEffects = "None", ...parts }: Parts): Plugin {
   const definition = {
     name,
     ...parts,

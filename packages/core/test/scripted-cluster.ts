@@ -40,8 +40,7 @@ export const namespace = (name: string, resourceVersion: string): KubernetesObje
   metadata: { name, resourceVersion, managedFields: [] },
 });
 
-export const unreachable = () =>
-  new ClusterError("connection reset", { status: 0, reason: "Unreachable" });
+export const unreachable = () => new ClusterError("connection reset", { status: 0, reason: "Unreachable" });
 export const expired = () => new ClusterError("too old", { status: 410, reason: "Expired" });
 
 export function createScriptedCluster(): ScriptedCluster {

@@ -102,8 +102,7 @@ export function servers(): (
       ...options,
     });
     open.push(server);
-    const ca =
-      trusted === undefined ? await readFile(server.caFile as string) : Buffer.from(trusted);
+    const ca = trusted === undefined ? await readFile(server.caFile as string) : Buffer.from(trusted);
     const call = (path: string, given: Call = {}) => send(server.port, ca, path, given);
     return {
       server,

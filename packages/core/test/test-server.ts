@@ -7,11 +7,7 @@ import { join } from "node:path";
 import type { TLSSocket } from "node:tls";
 import { expect } from "chai";
 import { verifyCertificate, type CertificatePem } from "../src/tls/certificate.ts";
-import {
-  type ClientCertificateOptions,
-  clientIsAuthorized,
-  tlsOptions,
-} from "../src/tls/client-auth.ts";
+import { type ClientCertificateOptions, clientIsAuthorized, tlsOptions } from "../src/tls/client-auth.ts";
 import type { DevelopmentCertificate } from "../src/tls/development-certificate.ts";
 
 export interface TestServer {
@@ -25,10 +21,7 @@ export interface TestServer {
  * Starts an HTTPS server for tests. `/healthz` returns 200 to all clients. Other paths return 200 to authorized
  * clients, and 403 to others.
  */
-export async function serve(
-  pem: CertificatePem,
-  clients?: ClientCertificateOptions,
-): Promise<TestServer> {
+export async function serve(pem: CertificatePem, clients?: ClientCertificateOptions): Promise<TestServer> {
   const certificate = verifyCertificate(pem);
   const server = createServer(tlsOptions(certificate, clients), (incoming, response) => {
     const allowed = incoming.url === "/healthz" || clientIsAuthorized(incoming.socket, clients);

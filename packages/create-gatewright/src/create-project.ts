@@ -55,8 +55,7 @@ export function createProject(folder: string, { template, resource }: ProjectOpt
       const file = relative(from, source).replace(/^_/, "");
       let text = readFileSync(source, "utf8");
       if (file.endsWith(".test.ts")) text = adaptTest(text, resource);
-      if (file.startsWith("samples"))
-        text = adaptSample(text, `${apiVersion}/${resource.resource}`);
+      if (file.startsWith("samples")) text = adaptSample(text, `${apiVersion}/${resource.resource}`);
       text = text.replaceAll(names, (name) => replacements[name] ?? name);
       const path = join(folder, file);
       mkdirSync(dirname(path), { recursive: true });

@@ -8,8 +8,7 @@ import { afterEach, beforeEach, describe, it } from "mocha";
 
 const TEMPLATE = fileURLToPath(new URL("../templates/package/", import.meta.url));
 const CORE = fileURLToPath(new URL("../../core", import.meta.url));
-const getFolder = (name: string) =>
-  dirname(fileURLToPath(import.meta.resolve(`${name}/package.json`)));
+const getFolder = (name: string) => dirname(fileURLToPath(import.meta.resolve(`${name}/package.json`)));
 
 const KINDS = `declare module "@gatewright/core" {
   interface Kinds { "stable.example.com/v1/crontabs": CronTab }

@@ -5,10 +5,7 @@ import { builtinResources, parseResource } from "./resource.ts";
 
 describe("parseResource(text)", () => {
   it("returns the kind of every stable resource that webhooks receive", () => {
-    const types = readFileSync(
-      new URL("../../kubernetes-types/src/kinds.ts", import.meta.url),
-      "utf8",
-    );
+    const types = readFileSync(new URL("../../kubernetes-types/src/kinds.ts", import.meta.url), "utf8");
     const keys = [...types.matchAll(/^ {2}"((?:[^"/]+\/)?v\d+\/[a-z]+)": \w+\.(\w+);$/gm)]
       .map(([, key = "", kind]) => [key, kind] as const)
       // Reviews and bindings are not stored. The API server calls no webhooks for webhook configurations.

@@ -29,8 +29,7 @@ const builtinKinds: Readonly<Record<string, string>> = {
   "rbac.authorization.k8s.io/v1": "ClusterRole ClusterRoleBinding Role RoleBinding",
   "resource.k8s.io/v1": "DeviceClass ResourceClaim ResourceClaimTemplate ResourceSlice",
   "scheduling.k8s.io/v1": "PriorityClass",
-  "storage.k8s.io/v1":
-    "CSIDriver CSINode CSIStorageCapacity StorageClass VolumeAttachment VolumeAttributesClass",
+  "storage.k8s.io/v1": "CSIDriver CSINode CSIStorageCapacity StorageClass VolumeAttachment VolumeAttributesClass",
 };
 
 /** Built-in resources of Kubernetes, by names such as `apps/v1/deployments`. */
@@ -67,8 +66,7 @@ export function parseResource(text: string): Omit<Resource, "kind"> & { readonly
   const meant = [...builtinResources.keys()].find(
     (key) => key.endsWith(`/${resource.toLowerCase()}`) || key.endsWith(`/${plural}`),
   );
-  const example =
-    meant === undefined ? "write one such as apps/v1/deployments or v1/pods" : `write ${meant}`;
+  const example = meant === undefined ? "write one such as apps/v1/deployments or v1/pods" : `write ${meant}`;
   throw new Error(`"${text}" is not a resource: ${example}`);
 }
 

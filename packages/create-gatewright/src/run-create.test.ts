@@ -1,13 +1,5 @@
 import { execFileSync } from "node:child_process";
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  realpathSync,
-  rmSync,
-} from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync } from "node:fs";
 import { writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -53,14 +45,21 @@ describe("runCreate(args, process)", () => {
     expect({ code, err }).to.deep.equal({ code: 0, err: "" });
     expect(out).to.include("npm install\n  npm test\n");
     expect(readdirSync(folder)).to.have.members([
-      ...[".dockerignore", ".github", ".gitignore", ".oxlintrc.json", "Dockerfile", "README.md"],
-      ...["gatewright.config.ts", "package.json", "plugins", "samples", "tsconfig.json"],
+      ".dockerignore",
+      ".github",
+      ".gitignore",
+      ".oxlintrc.json",
+      "Dockerfile",
+      "README.md",
+      "gatewright.config.ts",
+      "package.json",
+      "plugins",
+      "samples",
+      "tsconfig.json",
     ]);
     expect(JSON.parse(read("package.json"))).to.include({ name: "team-policies" });
     expect(read("gatewright.config.ts")).to.include("plugins: [teamLabel()]");
-    expect(read("plugins/team-label.ts")).to.match(
-      /validate: \{\n +on: \{ "apps\/v1\/deployments": /,
-    );
+    expect(read("plugins/team-label.ts")).to.match(/validate: \{\n +on: \{ "apps\/v1\/deployments": /);
   });
 
   it("writes the Dockerfile and the .dockerignore of examples/custom-webhook", async () => {
@@ -86,16 +85,20 @@ describe("runCreate(args, process)", () => {
     await run([folder, "--template", "mutate", "--resource", "batch/v1/cronjobs"]);
     const plugin = read("plugins/team-label.ts");
     expect(plugin).to.match(/mutate: \{\n +on: \{ "batch\/v1\/cronjobs": /);
-    expect(read("samples/with-team.yaml")).to.match(
-      /^apiVersion: batch\/v1\nkind: CronJob\n[^]*\nspec: \{ schedule: /,
-    );
+    expect(read("samples/with-team.yaml")).to.match(/^apiVersion: batch\/v1\nkind: CronJob\n[^]*\nspec: \{ schedule: /);
   });
 
   it("creates an npm package with a plugin with --template package", async () => {
     await run([folder, "--template", "package", "--resource", "v1/pods"]);
     expect(readdirSync(folder)).to.have.members([
-      ...[".gitignore", ".oxlintrc.json", "README.md", "gatewright.yaml", "package.json"],
-      ...["plugins", "samples", "tsconfig.json"],
+      ".gitignore",
+      ".oxlintrc.json",
+      "README.md",
+      "gatewright.yaml",
+      "package.json",
+      "plugins",
+      "samples",
+      "tsconfig.json",
     ]);
     expect(JSON.parse(read("package.json"))).to.deep.include({
       name: "team-policies",
@@ -110,7 +113,11 @@ describe("runCreate(args, process)", () => {
     expect(code).to.equal(0);
     expect(out).to.include("npm install\n  npm run dev\n");
     expect(readdirSync(folder)).to.have.members([
-      ...[".gitignore", "README.md", "gatewright.yaml", "package.json", "samples"],
+      ".gitignore",
+      "README.md",
+      "gatewright.yaml",
+      "package.json",
+      "samples",
     ]);
     expect(read("samples/deployment.yaml")).to.include("kind: Deployment");
   });
@@ -140,9 +147,7 @@ describe("runCreate(args, process)", () => {
     const answers = [folder, "mutat", "mutate", "example.com/v1/widgets", "", "Widget"];
     const { code, out } = await run([], answers);
     expect(code).to.equal(0);
-    expect(out).to.include(
-      '"mutat" is not a template: write validate, mutate, package, or policies\n',
-    );
+    expect(out).to.include('"mutat" is not a template: write validate, mutate, package, or policies\n');
     expect(out).to.include("the kind of widgets is missing");
     expect(read("samples/with-team.yaml")).to.match(/^apiVersion: example.com\/v1\nkind: Widget\n/);
   });

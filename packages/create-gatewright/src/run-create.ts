@@ -1,12 +1,6 @@
 import { createInterface } from "node:readline/promises";
 import { parseArgs } from "node:util";
-import {
-  checkFolder,
-  createProject,
-  getVersion,
-  type Template,
-  templateNames,
-} from "./create-project.ts";
+import { checkFolder, createProject, getVersion, type Template, templateNames } from "./create-project.ts";
 import { parseResource } from "./resource.ts";
 
 const DEFAULT_RESOURCE = "apps/v1/deployments";
@@ -50,8 +44,7 @@ export async function runCreate(
   install?: (folder: string) => void,
 ): Promise<number> {
   const closed = new AbortController();
-  const terminal =
-    stdin.isTTY && stdout.isTTY ? createInterface({ input: stdin, output: stdout }) : undefined;
+  const terminal = stdin.isTTY && stdout.isTTY ? createInterface({ input: stdin, output: stdout }) : undefined;
   // Without this signal, a question would never end after Ctrl-C or Ctrl-D.
   terminal?.once("close", () => closed.abort());
 
@@ -149,7 +142,10 @@ function parseArguments(args: string[]) {
       args,
       allowPositionals: true,
       options: {
-        ...{ template: string, resource: string, kind: string, version: boolean },
+        template: string,
+        resource: string,
+        kind: string,
+        version: boolean,
         help: { ...boolean, short: "h" },
       },
     });
@@ -161,9 +157,7 @@ function parseArguments(args: string[]) {
       cause: error,
     });
   }
-  throw new Error(
-    `too many arguments: write -- before the options, as in\n${COMMAND} ../my-webhook --template mutate`,
-  );
+  throw new Error(`too many arguments: write -- before the options, as in\n${COMMAND} ../my-webhook --template mutate`);
 }
 
 /**

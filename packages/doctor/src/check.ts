@@ -79,7 +79,10 @@ export function createCheckContext(snapshot: Snapshot): CheckContext {
   const webhooks = hooks.filter(isWebhook);
   const objects = indexClusterObjects(snapshot);
   return {
-    ...{ hooks, webhooks, objects, snapshot },
+    hooks,
+    webhooks,
+    objects,
+    snapshot,
     served: findMountedCertificates(webhooks, objects),
     now: snapshot.now ?? new Date(),
     scenarios: createScenarios(webhooks, objects),

@@ -21,10 +21,7 @@ Source: ${source}
 `;
 }
 
-const page = [
-  HEAD,
-  ...families.flatMap(({ title, checks }) => [`## ${title}\n`, ...checks.map(section)]),
-].join("\n");
+const page = [HEAD, ...families.flatMap(({ title, checks }) => [`## ${title}\n`, ...checks.map(section)])].join("\n");
 
 describe("docs/doctor/checks.md", () => {
   it("has a section for each check", async () => {

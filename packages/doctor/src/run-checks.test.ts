@@ -57,8 +57,7 @@ describe("inspectWebhooks(snapshot)", () => {
     const objectSelector = { matchLabels: { "gatewright.dev/reachability-check": "gatewright" } };
     const checked = { name: "reachable.gatewright.dev", rules: [leases], objectSelector };
     expect(examine([validating(webhook(checked))])).to.be.empty;
-    expect(examine([validating(webhook({ ...checked, name: "leases.example.com" }))])).not.to.be
-      .empty;
+    expect(examine([validating(webhook({ ...checked, name: "leases.example.com" }))])).not.to.be.empty;
   });
 
   it("reports missing rules as an error in a cluster, and as a warning in files", () => {
@@ -66,10 +65,7 @@ describe("inspectWebhooks(snapshot)", () => {
       const [finding] = examine([judging()], { complete, unread: new Set(["EndpointSlice"]) });
       return `${finding?.id} ${finding?.severity}`;
     });
-    expect(severities).to.deep.equal([
-      "GWD707-nothing-matched error",
-      "GWD707-nothing-matched warning",
-    ]);
+    expect(severities).to.deep.equal(["GWD707-nothing-matched error", "GWD707-nothing-matched warning"]);
   });
 
   it("sorts findings by severity, and adds the place and a fix", () => {
@@ -97,18 +93,14 @@ describe("inspectWebhooks(snapshot)", () => {
     // Most parts are valid, so that the checks read the invalid ones.
     const part = <T>(usual: T) => fc.oneof({ weight: 4, arbitrary: fc.constant(usual) }, plain);
     const healthy = webhook();
-    const changed = fc.record(
-      Object.fromEntries(Object.entries(healthy).map(([key, value]) => [key, part(value)])),
-      { requiredKeys: [] },
-    );
+    const changed = fc.record(Object.fromEntries(Object.entries(healthy).map(([key, value]) => [key, part(value)])), {
+      requiredKeys: [],
+    });
     const object = fc.record(
       {
         apiVersion: part("admissionregistration.k8s.io/v1"),
         kind: fc.oneof(kind, plain),
-        metadata: fc.oneof(
-          fc.record({ name: part("webhook"), namespace: part("webhook-system") }),
-          plain,
-        ),
+        metadata: fc.oneof(fc.record({ name: part("webhook"), namespace: part("webhook-system") }), plain),
         webhooks: fc.oneof(fc.array(fc.oneof(changed, plain), { maxLength: 3 }), plain),
         spec: plain,
       },

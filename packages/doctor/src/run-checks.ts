@@ -20,13 +20,7 @@ import type { Snapshot } from "./snapshot.ts";
 export const families = [
   {
     title: "Bypasses",
-    checks: [
-      ...subresourceChecks,
-      ...selectorChecks,
-      ...conditionChecks,
-      ...ruleChecks,
-      ...coverageChecks,
-    ],
+    checks: [...subresourceChecks, ...selectorChecks, ...conditionChecks, ...ruleChecks, ...coverageChecks],
   },
   {
     title: "Lock-outs",
@@ -72,9 +66,7 @@ export function inspectWebhooks(snapshot: Snapshot, skip: readonly string[] = []
   });
   return {
     checked: { webhooks: webhooks.length, policies: hooks.length - webhooks.length },
-    findings: findings.toSorted(
-      (a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity),
-    ),
+    findings: findings.toSorted((a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity)),
     outage: scenarios.map((scenario) => createOutageRow(scenario, context)),
   };
 }

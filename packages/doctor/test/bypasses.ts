@@ -63,9 +63,7 @@ export const bypasses: readonly DoctorCase[] = [
   {
     name: "a webhook for pods, but not for pods/resize, pods/binding and pods/status",
     finds: ["GWD105", "GWD106", "GWD109"],
-    objects: [
-      judging(rule(["pods"], ["CREATE", "UPDATE"]), rule(["pods/ephemeralcontainers"], ["UPDATE"])),
-    ],
+    objects: [judging(rule(["pods"], ["CREATE", "UPDATE"]), rule(["pods/ephemeralcontainers"], ["UPDATE"]))],
   },
   {
     name: "a webhook for pods/exec, but not for pods/attach",
@@ -132,9 +130,7 @@ export const bypasses: readonly DoctorCase[] = [
             rule(["namespaces/status", "namespaces/finalize"], ["UPDATE"]),
           ],
           namespaceSelector: { matchExpressions: [{ key: "free", operator: "DoesNotExist" }] },
-          ...condition(
-            'request.userInfo.username != "system:serviceaccount:kube-system:namespace-controller"',
-          ),
+          ...condition('request.userInfo.username != "system:serviceaccount:kube-system:namespace-controller"'),
         }),
       ),
     ],
@@ -223,11 +219,7 @@ export const bypasses: readonly DoctorCase[] = [
           rules: [rule(["widgets"], ["CREATE", "UPDATE"], "example.com", "v1")],
         }),
       ),
-      widgets(
-        { name: "v1", served: true },
-        { name: "v2", served: true },
-        { name: "v0", served: false },
-      ),
+      widgets({ name: "v1", served: true }, { name: "v2", served: true }, { name: "v0", served: false }),
     ],
   },
   {

@@ -70,8 +70,7 @@ export function configuration(
   };
 }
 
-export const validating = (...webhooks: Loose[]) =>
-  configuration("Validating", "example", webhooks);
+export const validating = (...webhooks: Loose[]) => configuration("Validating", "example", webhooks);
 export const mutating = (...webhooks: Loose[]) => configuration("Mutating", "example", webhooks);
 
 /** Returns a ValidatingWebhookConfiguration with these rules. */
@@ -132,10 +131,7 @@ export function server(namespace = "webhook-system", name = "webhook") {
 }
 
 /** Returns a snapshot with these objects. */
-export function createSnapshot(
-  objects: readonly unknown[],
-  changes: Partial<Snapshot> = {},
-): Snapshot {
+export function createSnapshot(objects: readonly unknown[], changes: Partial<Snapshot> = {}): Snapshot {
   return {
     objects: objects.map((object) => ({ object })),
     complete: false,

@@ -58,9 +58,7 @@ export const lockOuts: readonly DoctorCase[] = [
   {
     name: "a webhook for CertificateSigningRequests",
     finds: ["GWD202"],
-    objects: [
-      judging(rule(["certificatesigningrequests"], ["CREATE", "UPDATE"], "certificates.k8s.io")),
-    ],
+    objects: [judging(rule(["certificatesigningrequests"], ["CREATE", "UPDATE"], "certificates.k8s.io"))],
   },
   {
     name: "a webhook for pods of a network plugin outside of kube-system",
@@ -85,11 +83,7 @@ export const lockOuts: readonly DoctorCase[] = [
   {
     name: "a webhook for service account tokens",
     finds: ["GWD202"],
-    objects: [
-      validating(
-        webhook({ rules: [rule(["serviceaccounts/token"], ["CREATE"])], namespaceSelector: {} }),
-      ),
-    ],
+    objects: [validating(webhook({ rules: [rule(["serviceaccounts/token"], ["CREATE"])], namespaceSelector: {} }))],
   },
   {
     name: "a webhook for SubjectAccessReviews",

@@ -37,13 +37,7 @@ export const policies: readonly DoctorCase[] = [
   {
     name: "four mutating webhooks with a timeout of 10 s",
     finds: ["GWD502"],
-    objects: [
-      mutating(
-        ...[1, 2, 3, 4].map((index) =>
-          webhook({ name: `m${index}.example.com`, timeoutSeconds: 10 }),
-        ),
-      ),
-    ],
+    objects: [mutating(...[1, 2, 3, 4].map((index) => webhook({ name: `m${index}.example.com`, timeoutSeconds: 10 })))],
   },
   {
     name: "a webhook without rules",

@@ -47,11 +47,7 @@ export const servers: readonly DoctorCase[] = [
   {
     name: "a ResourceQuota that refuses the pods of the webhook server",
     finds: ["GWD215"],
-    objects: [
-      ...withService({}),
-      quota("webhook-system"),
-      limitRange({ default: { memory: "1" } }),
-    ],
+    objects: [...withService({}), quota("webhook-system"), limitRange({ default: { memory: "1" } })],
   },
   {
     name: "a ResourceQuota that refuses pods of users",
@@ -94,19 +90,16 @@ export const servers: readonly DoctorCase[] = [
   {
     name: "a webhook server with one replica",
     finds: ["GWD605"],
-    objects: [
-      namespace,
-      service,
-      { ...deployment, spec: { ...deployment.spec, replicas: 1 } },
-      budget,
-      healthy,
-    ],
+    objects: [namespace, service, { ...deployment, spec: { ...deployment.spec, replicas: 1 } }, budget, healthy],
   },
   {
     name: "a webhook server without a PodDisruptionBudget",
     finds: ["GWD606"],
     objects: [
-      ...[namespace, service, deployment, healthy],
+      namespace,
+      service,
+      deployment,
+      healthy,
       { ...budget, spec: { selector: { matchLabels: { app: "other" } } } },
     ],
   },

@@ -1,13 +1,5 @@
 import { base64, issue, smallRsa } from "./certificates.ts";
-import {
-  type DoctorCase,
-  caBundle,
-  client,
-  configuration,
-  type Loose,
-  validating,
-  webhook,
-} from "./cluster.ts";
+import { type DoctorCase, caBundle, client, configuration, type Loose, validating, webhook } from "./cluster.ts";
 
 const trusting = (bundle: string) => webhook({ clientConfig: { ...client, caBundle: bundle } });
 const trustingAll = (pem: string): Loose[] => [validating(trusting(base64(pem)))];

@@ -58,12 +58,7 @@ export function focusLine(view: EditorView, lineIndex: number): void {
 }
 
 /** Creates an editor for an object, with the cursor in the given line. */
-export function createEditor(
-  parent: HTMLElement,
-  text: string,
-  lineIndex: number,
-  onSubmit: () => void,
-): EditorView {
+export function createEditor(parent: HTMLElement, text: string, lineIndex: number, onSubmit: () => void): EditorView {
   const submit = keymap.of([{ key: "Mod-Enter", run: () => (onSubmit(), true) }]);
   const view = createView(parent, text, "Object as YAML", [submit, yaml()]);
   focusLine(view, lineIndex);

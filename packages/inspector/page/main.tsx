@@ -28,8 +28,8 @@ kubectl run web --image=nginx --namespace=team-a`}
       </pre>
       <p>
         This page shows requests that a plugin reviews. The server runs{" "}
-        {plugins.length === 0 ? "no plugins" : `the plugins ${plugins.join(", ")}`}. If a request
-        does not appear, open <b>Why not called?</b>
+        {plugins.length === 0 ? "no plugins" : `the plugins ${plugins.join(", ")}`}. If a request does not appear, open{" "}
+        <b>Why not called?</b>
       </p>
     </div>
   );
@@ -143,8 +143,8 @@ function App() {
             <div class="hint">
               <p>Select a review to see who asked for what, and what each plugin did.</p>
               <p>
-                <kbd>↑</kbd> <kbd>↓</kbd> select a review, <kbd>Enter</kbd> and <kbd>Esc</kbd> go to
-                its details and back, <kbd>/</kbd> searches.
+                <kbd>↑</kbd> <kbd>↓</kbd> select a review, <kbd>Enter</kbd> and <kbd>Esc</kbd> go to its details and
+                back, <kbd>/</kbd> searches.
               </p>
             </div>
           )}

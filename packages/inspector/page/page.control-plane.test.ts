@@ -58,7 +58,9 @@ describe("page of the inspector", () => {
 
   async function serve(options: Partial<InspectorOptions> = {}): Promise<Inspector> {
     const inspector = await startInspector({
-      ...{ store, port: 0, token: "secret" },
+      store,
+      port: 0,
+      token: "secret",
       getState: () => ({ plugins: ["no-host-network"] }),
       replay: async () => deniedPod({ result: "allowed", findings: [] }),
       ...options,
@@ -76,7 +78,10 @@ describe("page of the inspector", () => {
       recordReviews(
         {
           webhooks: { "pods.example.com": { plugins: [noHostNetwork()] } },
-          ...{ port: 0, host: "127.0.0.1", log: "silent", tls: { development: { folder } } },
+          port: 0,
+          host: "127.0.0.1",
+          log: "silent",
+          tls: { development: { folder } },
           shutdown: { gracePeriodSeconds: 0 },
           async onStart(plugins) {
             started.resolve(plugins);
@@ -100,7 +105,9 @@ describe("page of the inspector", () => {
     await page.getByText("No requests yet").waitFor();
     const answer = await plane.request("/api/v1/namespaces/default/pods", {
       body: {
-        ...{ apiVersion: "v1", kind: "Pod", metadata: { name: "web" } },
+        apiVersion: "v1",
+        kind: "Pod",
+        metadata: { name: "web" },
         spec: { hostNetwork: true, containers: [{ name: "web", image: "nginx" }] },
       },
     });
@@ -182,7 +189,8 @@ describe("page of the inspector", () => {
       ...review,
       request: {
         ...request,
-        ...{ name: hostile, userInfo: { username: hostile } },
+        name: hostile,
+        userInfo: { username: hostile },
         object: { ...request.object, [hostile]: hostile },
       },
       findings: findings.map((finding) => ({ ...finding, message: hostile })),

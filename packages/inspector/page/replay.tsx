@@ -17,9 +17,7 @@ function Result({ title, review }: { title: string; review: RecordedReview }) {
         <span class="duration">{formatTime(milliseconds)}</span>
       </h3>
       <Findings findings={findings} />
-      {patch.length > 0 && (
-        <DiffView before={request.object} after={applyPatch(request.object, patch)} />
-      )}
+      {patch.length > 0 && <DiffView before={request.object} after={applyPatch(request.object, patch)} />}
     </section>
   );
 }

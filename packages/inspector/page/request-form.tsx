@@ -72,8 +72,7 @@ interface Fields {
   resource?: string;
 }
 
-const readFields = (form: HTMLFormElement) =>
-  Object.fromEntries(new FormData(form)) as object as Fields;
+const readFields = (form: HTMLFormElement) => Object.fromEntries(new FormData(form)) as object as Fields;
 
 /** The edited requests, which come back when the user returns to the form. */
 const drafts = new WeakMap<Request, Fields & { text: string; lineIndex: number }>();
@@ -122,9 +121,7 @@ export function RequestForm(props: RequestFormProps) {
     try {
       const object = parseYaml(editor.current.state.doc.toString()) as Request["object"];
       if (typeof object !== "object" || object === null) throw new Error("The object is empty.");
-      const changed = isNew
-        ? createRequest(object, operation, resource)
-        : withObject(request, object);
+      const changed = isNew ? createRequest(object, operation, resource) : withObject(request, object);
       const userInfo = {
         ...request.userInfo,
         username: user,

@@ -3,14 +3,7 @@ import type { RecordedPlugin, RecordedRead, RecordedReview } from "../src/record
 import type { ReplayResult } from "../src/api.ts";
 import { describeObject } from "./model.ts";
 import { ExplainReview, Replay } from "./replay.tsx";
-import {
-  Findings,
-  formatClock,
-  formatTime,
-  ResultIcon,
-  resultNames,
-  shorten,
-} from "./review-parts.tsx";
+import { Findings, formatClock, formatTime, ResultIcon, resultNames, shorten } from "./review-parts.tsx";
 import { toTestCases } from "./test-case.ts";
 import { applyPatch } from "./yaml.ts";
 import { DiffView, YamlView } from "./yaml-view.tsx";
@@ -199,9 +192,7 @@ export function ReviewDetails({ review, announce }: ReviewDetailsProps) {
           </button>
           <button
             type="button"
-            onClick={() =>
-              announce(`The review is in the downloaded file ${downloadReview(review)}`)
-            }
+            onClick={() => announce(`The review is in the downloaded file ${downloadReview(review)}`)}
           >
             Copy as file
           </button>
@@ -209,8 +200,7 @@ export function ReviewDetails({ review, announce }: ReviewDetailsProps) {
         <dl class="facts">
           <dt>Result</dt>
           <dd>
-            {resultNames[result]} {result === "running" ? "after" : "in"}{" "}
-            {formatTime(review.milliseconds)}
+            {resultNames[result]} {result === "running" ? "after" : "in"} {formatTime(review.milliseconds)}
             {request.dryRun && ", dry run"}
           </dd>
           <dt>User</dt>
@@ -232,8 +222,7 @@ export function ReviewDetails({ review, announce }: ReviewDetailsProps) {
       />
       {review.isShortened && (
         <p class="problem">
-          The review was too large to record: the objects have only their names. A replay would have
-          another result.
+          The review was too large to record: the objects have only their names. A replay would have another result.
         </p>
       )}
       <Times review={review} />

@@ -2,14 +2,7 @@ import type { Ref } from "preact";
 import { memo } from "preact/compat";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { RecordedReview } from "../src/recorded-review.ts";
-import {
-  type Count,
-  describeObject,
-  type Filter,
-  filterReviews,
-  type Model,
-  noFilter,
-} from "./model.ts";
+import { type Count, describeObject, type Filter, filterReviews, type Model, noFilter } from "./model.ts";
 import { formatClock, formatTime, ResultIcon, resultNames } from "./review-parts.tsx";
 
 /** Not rendered again when other reviews arrive. */
@@ -107,10 +100,7 @@ export function ReviewList(props: ReviewListProps) {
   const [paused, setPaused] = useState<Model["reviews"]>();
   const search = useRef<HTMLInputElement>(null);
   const reviews = paused ?? model.reviews;
-  const { shown, counts, total } = useMemo(
-    () => filterReviews(reviews.values(), filter),
-    [reviews, filter],
-  );
+  const { shown, counts, total } = useMemo(() => filterReviews(reviews.values(), filter), [reviews, filter]);
   const namespaces = useMemo(() => {
     const names = [...reviews.values()].map(({ request }) => request.namespace ?? "");
     return [...new Set(names)].filter(Boolean).sort();
@@ -176,12 +166,7 @@ export function ReviewList(props: ReviewListProps) {
         <legend class="hidden">Result</legend>
         {choices.map(([result, name, count]) => (
           <label key={result}>
-            <input
-              type="radio"
-              name="result"
-              checked={filter.result === result}
-              onChange={() => change({ result })}
-            />
+            <input type="radio" name="result" checked={filter.result === result} onChange={() => change({ result })} />
             {name} <span>{count}</span>
           </label>
         ))}

@@ -22,9 +22,7 @@ const MAX_LENGTH = 2000;
 
 /** Shortens a long text, such as a message that contains a whole object. Browsers need seconds for such lines. */
 export const shorten = (text: string) =>
-  text.length > MAX_LENGTH
-    ? `${text.slice(0, MAX_LENGTH)}… (${text.length - MAX_LENGTH} more characters)`
-    : text;
+  text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH)}… (${text.length - MAX_LENGTH} more characters)` : text;
 
 /** Formats a duration: `0.4 ms`, `12 ms`, `10 s`. */
 export function formatTime(milliseconds: number): string {

@@ -14,9 +14,7 @@ const { connects, creates, deletes, updates, PluginTester } = testing;
 function evaluate(review: RecordedReview) {
   const code = toTestCases(review);
   const names = Object.keys(testing).join(", ");
-  const create = runInThisContext(`({ ${names} }) => [${code}]`) as (
-    all: object,
-  ) => { request: AdmissionRequest }[];
+  const create = runInThisContext(`({ ${names} }) => [${code}]`) as (all: object) => { request: AdmissionRequest }[];
   const comments = [...code.matchAll(/the list "(\w+)" in the test of the plugin (\S+)/g)];
   return create(testing).map((testCase, index) => {
     const [, list = "", plugin] = comments[index] ?? [];
@@ -109,8 +107,7 @@ const owner = definePlugin({
       const found = await cluster.get("v1/namespaces", namespace);
       if ((await cluster.list("v1/namespaces")).length !== 2) throw new Error("not two");
       if (found?.owner !== "jane") throw new Error("not found");
-      if (!(await can({ verb: "get", resource: "v1/secrets", namespace })))
-        throw new Error("may not");
+      if (!(await can({ verb: "get", resource: "v1/secrets", namespace }))) throw new Error("may not");
       if (operation === "CREATE") {
         deny("one");
         deny("two", { field: "metadata" });
@@ -139,8 +136,7 @@ const label = definePlugin({
   mutate: {
     on: { "v1/pods": ["CREATE"] },
     async handle({ object: { metadata, spec }, namespace }, { cluster, warn }) {
-      if ((await cluster.list("v1/configmaps", { namespace })).length !== 1)
-        throw new Error("none");
+      if ((await cluster.list("v1/configmaps", { namespace })).length !== 1) throw new Error("none");
       if (spec.hostname) warn("a hostname");
       if (spec.priorityClassName === "low") metadata.labels = { priority: "low" };
     },
@@ -177,7 +173,9 @@ const webhooks = await createWebhooks(
   ),
 );
 const workload = ({ spec }: ReturnType<typeof pod>) => ({
-  ...{ apiVersion: "apps/v1", kind: "Deployment", metadata: { name: "web", namespace: "team-a" } },
+  apiVersion: "apps/v1",
+  kind: "Deployment",
+  metadata: { name: "web", namespace: "team-a" },
   spec: { template: { spec } },
 });
 const large = pod({ containers: [{ name: "a" }, { name: "b" }] });

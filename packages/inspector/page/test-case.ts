@@ -28,8 +28,7 @@ function toBuilderCall(request: Request): string {
     ...(operation === "DELETE" && !name && { name: "" }),
     ...(dryRun && { dryRun }),
   };
-  const call = (builder: string, ...args: unknown[]) =>
-    `${builder}(${args.map((arg) => toCode(arg)).join(", ")})`;
+  const call = (builder: string, ...args: unknown[]) => `${builder}(${args.map((arg) => toCode(arg)).join(", ")})`;
   if (operation === "CREATE") return call("creates", object, facts);
   if (operation === "UPDATE") return call("updates", request.oldObject, object, facts);
   const { kind: _kind, apiVersion: _version, ...rest } = (options ?? {}) as Record<string, unknown>;
@@ -63,9 +62,7 @@ function toExpectation(findings: readonly RecordedFinding[], patch: RecordedPlug
   if (denials.length === 1) return { list: "denies", expected: { ...denials[0] } };
   const error = findings.find(({ kind }) => kind === "error");
   if (error !== undefined) return { list: "errors", expected: { message: getPlainMessage(error) } };
-  return patch.length > 0
-    ? { list: "patches", expected: { patch } }
-    : { list: "allows", expected: {} };
+  return patch.length > 0 ? { list: "patches", expected: { patch } } : { list: "allows", expected: {} };
 }
 
 /** Returns the test case for one plugin. */
@@ -77,9 +74,7 @@ function toPluginCase(
   const own = findings.filter(({ plugin }) => plugin === name);
   const { list, expected } = toExpectation(own, patch);
   const warnings = own.filter(({ kind }) => kind === "warning").map(getPlainMessage);
-  const recordedReads = [
-    ...new Map(reads.map((one) => [JSON.stringify([one.method, one.args]), one])).values(),
-  ];
+  const recordedReads = [...new Map(reads.map((one) => [JSON.stringify([one.method, one.args]), one])).values()];
   const values = {
     ...(config !== undefined && { config }),
     ...(isPodTemplate && { podTemplates: "deny" }),
@@ -117,8 +112,7 @@ export function toTestCases({ request, findings, plugins }: RecordedReview): str
   let { object } = request;
   const cases = selected.map((plugin) => {
     const text = toPluginCase({ ...request, object }, findings, plugin);
-    const isChange = ({ plugin: by, kind }: RecordedFinding) =>
-      by === plugin.name && kind === "change";
+    const isChange = ({ plugin: by, kind }: RecordedFinding) => by === plugin.name && kind === "change";
     // Only plugins that are not enforced have this finding.
     if (!findings.some(isChange)) {
       object = applyPatch(object, plugin.patch ?? []) as Request["object"];

@@ -52,8 +52,6 @@ describe("applyPatch(object, patch)", () => {
     ] as const;
     const changed = applyPatch(pod, patch);
     expect(changed).to.have.nested.property("metadata.labels.example\\.com/zone", "b");
-    expect(diffYaml(pod, changed)?.flatMap(({ lines }) => lines)).to.include(
-      "+    example.com/zone: b",
-    );
+    expect(diffYaml(pod, changed)?.flatMap(({ lines }) => lines)).to.include("+    example.com/zone: b");
   });
 });

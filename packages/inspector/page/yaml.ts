@@ -43,7 +43,8 @@ export function toYamlLines(value: unknown) {
   const text = toYaml(value);
   const counter = new LineCounter();
   const document = parseDocument(text, {
-    ...{ version, lineCounter: counter },
+    version,
+    lineCounter: counter,
     // The check of an object with 30,000 keys would take a minute.
     uniqueKeys: false,
   });

@@ -13,14 +13,22 @@ function creates(kind: string, resource: string, object: object): AdmissionReque
   const group = { group: "", version: "v1" };
   const metadata = { name: "one", namespace: "team-a" };
   return {
-    ...{ uid: `uid-of-${kind}`, kind: { ...group, kind }, resource: { ...group, resource } },
-    ...{ name: "one", namespace: "team-a", operation: "CREATE", userInfo: { username: "jane" } },
-    ...{ object: { apiVersion: "v1", kind, metadata, ...object }, oldObject: null },
+    uid: `uid-of-${kind}`,
+    kind: { ...group, kind },
+    resource: { ...group, resource },
+    name: "one",
+    namespace: "team-a",
+    operation: "CREATE",
+    userInfo: { username: "jane" },
+    object: { apiVersion: "v1", kind, metadata, ...object },
+    oldObject: null,
   };
 }
 
 const STORED_SECRET = {
-  ...{ apiVersion: "v1", kind: "Secret", metadata: { name: "db", namespace: "default" } },
+  apiVersion: "v1",
+  kind: "Secret",
+  metadata: { name: "db", namespace: "default" },
   data: { url: "aHVudGVyMg==" },
 };
 
@@ -76,7 +84,10 @@ describe("recordReviews(options, record)", () => {
     expect(review).to.deep.include({ path: PATH, result: "denied", timeoutMs: 10_000, patch: [] });
     expect(review?.request).to.have.nested.property("object.metadata.name", "one");
     expect(review?.findings[0]).to.deep.equal({
-      ...{ plugin: "chatty", kind: "denial", message: "no: hunter2", field: "data" },
+      plugin: "chatty",
+      kind: "denial",
+      message: "no: hunter2",
+      field: "data",
     });
     const [plugin] = review?.plugins ?? [];
     expect(plugin?.name).to.equal("chatty");
@@ -92,10 +103,7 @@ describe("recordReviews(options, record)", () => {
       metadata: { name: "one", annotations, managedFields: [{ manager: "kubectl" }] },
       spec: { containers: [{ name: "app", image: "app", env, args: ["--key=open-sesame"] }] },
     });
-    const [ofSecret, ofPod] = [
-      JSON.stringify(await record(secret)),
-      JSON.stringify((await record(pod))[0]?.request),
-    ];
+    const [ofSecret, ofPod] = [JSON.stringify(await record(secret)), JSON.stringify((await record(pod))[0]?.request)];
     for (const hidden of ["aHVudGVyMg", "hunter2"]) expect(ofSecret).not.to.include(hidden);
     for (const hidden of ["open-sesame", "managedFields"]) expect(ofPod).not.to.include(hidden);
     expect(ofPod).to.include('"name":"PASSWORD","value":"(removed)"');
@@ -121,10 +129,7 @@ describe("recordReviews(options, record)", () => {
         },
       });
       const [review] = await record(creates("Pod", "pods", {}), reader());
-      expect(review?.plugins[0]?.reads.map(({ result }) => result)).to.deep.equal([
-        "(removed)",
-        ["(removed)"],
-      ]);
+      expect(review?.plugins[0]?.reads.map(({ result }) => result)).to.deep.equal(["(removed)", ["(removed)"]]);
       expect(JSON.stringify(review)).not.to.match(/aHVudGVyMg|hunter2/);
     }
   });
@@ -143,7 +148,8 @@ describe("recordReviews(options, record)", () => {
     const path = "/mutate/objects.example.com";
     const [review] = await record(creates("Pod", "pods", {}), logs(), path);
     expect(review?.plugins[0]?.log[0]?.fields).to.deep.equal({
-      ...{ object: review?.request.object, error: "TypeError: a" },
+      object: review?.request.object,
+      error: "TypeError: a",
     });
   });
 
@@ -164,9 +170,7 @@ describe("recordReviews(options, record)", () => {
   });
 
   it("records the messages, but not the objects, of a very large review", async () => {
-    const data = Object.fromEntries(
-      Array.from({ length: 2_000 }, (_, index) => [`key-${index}`, "x".repeat(1_000)]),
-    );
+    const data = Object.fromEntries(Array.from({ length: 2_000 }, (_, index) => [`key-${index}`, "x".repeat(1_000)]));
     const [review] = await record(creates("Pod", "pods", { data }));
     expect(review?.isShortened).to.equal(true);
     expect(review?.findings[0]?.message).to.equal("no: hunter2");

@@ -1,18 +1,5 @@
-import type {
-  AdmissionRequest,
-  AroundHandler,
-  AroundReview,
-  Logger,
-  Outcome,
-  ServerOptions,
-} from "@gatewright/core";
-import type {
-  RecordedFinding,
-  RecordedLine,
-  RecordedPlugin,
-  RecordedRead,
-  RecordedReview,
-} from "./recorded-review.ts";
+import type { AdmissionRequest, AroundHandler, AroundReview, Logger, Outcome, ServerOptions } from "@gatewright/core";
+import type { RecordedFinding, RecordedLine, RecordedPlugin, RecordedRead, RecordedReview } from "./recorded-review.ts";
 import { describeError, wrapReads } from "@gatewright/core/internal";
 import { createRedactor, redactPatch, removeKept } from "./redact.ts";
 
@@ -47,18 +34,13 @@ interface RunningPlugin {
  * @example
  * const server = await createServer(recordReviews(options, (review) => console.log(review.result)));
  */
-export function recordReviews<
-  Options extends Pick<ServerOptions, "webhooks" | "aroundReview" | "aroundHandler">,
->(
+export function recordReviews<Options extends Pick<ServerOptions, "webhooks" | "aroundReview" | "aroundHandler">>(
   options: Options,
   record: (review: RecordedReview) => void,
   started?: (review: RecordedReview) => void,
 ): Options {
   /** Reviews whose plugins are running, by the request's `uid`. */
-  const running = new Map<
-    string,
-    { kind: string; plugins: RunningPlugin[]; showRunning(): void }
-  >();
+  const running = new Map<string, { kind: string; plugins: RunningPlugin[]; showRunning(): void }>();
   const mayRecord = createBudget();
   const { aroundReview: around = (_review, next) => next() } = options;
   const aroundReview: AroundReview = async (review, next) => {
@@ -77,14 +59,19 @@ export function recordReviews<
         .map(({ name: plugin }) => ({ plugin, message: "still running" }));
       if (started === undefined || warnedBy.length === 0) return;
       const outcome: Outcome = {
-        ...{ kind: "allow", errors: [], warnedBy },
-        ...{ denials: [], patch: [], warnings: [], unenforced: [], auditAnnotations: new Map() },
+        kind: "allow",
+        errors: [],
+        warnedBy,
+        denials: [],
+        patch: [],
+        warnings: [],
+        unenforced: [],
+        auditAnnotations: new Map(),
       };
       const review = toRecordedReview(endpoint.path, request, outcome, plugins, getTimes());
       started({ ...review, result: "running" });
     };
-    if (spend !== undefined)
-      running.set(request.uid, { kind: request.kind.kind, plugins, showRunning });
+    if (spend !== undefined) running.set(request.uid, { kind: request.kind.kind, plugins, showRunning });
     try {
       const outcome = await around(review, next);
       const times = getTimes();
@@ -180,12 +167,12 @@ function recordLog(log: Logger, lines: RecordedLine[], outer: object = {}): Logg
       const fields = typeof first === "string" ? outer : { ...outer, ...first };
       const text = typeof first === "string" ? first : `${message}`;
       lines.push({ level, message: text, fields: copy(fields) });
-      (log[level] as (...line: unknown[]) => void)(
-        ...(message === undefined ? [first] : [first, message]),
-      );
+      (log[level] as (...line: unknown[]) => void)(...(message === undefined ? [first] : [first, message]));
     };
   return {
-    ...{ debug: method("debug"), info: method("info"), warn: method("warn") },
+    debug: method("debug"),
+    info: method("info"),
+    warn: method("warn"),
     error: method("error"),
     child: (fields) => recordLog(log.child(fields), lines, { ...outer, ...fields }),
     isLevelEnabled: () => true,
@@ -223,33 +210,37 @@ function toRecordedReview(
       collect({ data: read.result }, isSecretRead(read));
     }
     const review: RecordedReview = {
-      ...{ id: `${path}/${request.uid}`, path, result: getResult(outcome), ...times },
+      id: `${path}/${request.uid}`,
+      path,
+      result: getResult(outcome),
+      ...times,
       request: {
-        ...{ object: redact(object, isSecret), oldObject: redact(oldObject, isSecret) },
+        object: redact(object, isSecret),
+        oldObject: redact(oldObject, isSecret),
         ...(redact(facts) as Omit<AdmissionRequest, "object" | "oldObject">),
       },
       findings: redact(listFindings(outcome)),
       patch: redactPatch(outcome.patch, isSecret, redact),
-      plugins: plugins.map(
-        ({ name, config, isPodTemplate, milliseconds, log, reads }): RecordedPlugin => {
-          const redactRead = (read: RecordedRead): RecordedRead => {
-            const { method, result } = read;
-            if (!isSecretRead(read)) return { ...read, result: redact(result) };
-            return {
-              ...read,
-              result:
-                method === "list" ? (result as unknown[]).map(removeKept) : removeKept(result),
-            };
-          };
-          const patch = changes.get(name);
+      plugins: plugins.map(({ name, config, isPodTemplate, milliseconds, log, reads }): RecordedPlugin => {
+        const redactRead = (read: RecordedRead): RecordedRead => {
+          const { method, result } = read;
+          if (!isSecretRead(read)) return { ...read, result: redact(result) };
           return {
-            ...{ name, milliseconds, log: redact(log), reads: reads.map(redactRead) },
-            ...(config !== undefined && { config: redact(config) }),
-            ...(isPodTemplate && { isPodTemplate }),
-            ...(patch && { patch: redactPatch(patch, isSecret, redact) }),
+            ...read,
+            result: method === "list" ? (result as unknown[]).map(removeKept) : removeKept(result),
           };
-        },
-      ),
+        };
+        const patch = changes.get(name);
+        return {
+          name,
+          milliseconds,
+          log: redact(log),
+          reads: reads.map(redactRead),
+          ...(config !== undefined && { config: redact(config) }),
+          ...(isPodTemplate && { isPodTemplate }),
+          ...(patch && { patch: redactPatch(patch, isSecret, redact) }),
+        };
+      }),
     };
     if (JSON.stringify(review).length <= MAX_REVIEW) return review;
     return toShortReview(path, request, outcome, plugins, times, review.findings);
@@ -287,20 +278,30 @@ function toShortReview(
     };
   const { uid, kind, resource, subResource, name, namespace, operation, userInfo } = request;
   return {
-    ...{ id: `${path}/${uid}`, path, result: getResult(outcome), ...times, isShortened: true },
+    id: `${path}/${uid}`,
+    path,
+    result: getResult(outcome),
+    ...times,
+    isShortened: true,
     request: {
-      ...{ uid, kind, resource, operation, userInfo: { username: userInfo.username ?? "" } },
-      ...{ object: cut(request.object), oldObject: cut(request.oldObject) },
+      uid,
+      kind,
+      resource,
+      operation,
+      userInfo: { username: userInfo.username ?? "" },
+      object: cut(request.object),
+      oldObject: cut(request.oldObject),
       ...(subResource !== undefined && { subResource }),
       ...(name !== undefined && { name }),
       ...(namespace !== undefined && { namespace }),
     },
-    findings: findings
-      .slice(0, 20)
-      .map((finding) => ({ ...finding, message: finding.message.slice(0, 1_000) })),
+    findings: findings.slice(0, 20).map((finding) => ({ ...finding, message: finding.message.slice(0, 1_000) })),
     patch: [],
     plugins: plugins.map((one) => ({
-      ...{ name: one.name, milliseconds: one.milliseconds, log: [], reads: [] },
+      name: one.name,
+      milliseconds: one.milliseconds,
+      log: [],
+      reads: [],
     })),
   };
 }
@@ -309,7 +310,9 @@ function listFindings({ denials, errors, warnedBy = [], unenforced }: Outcome): 
   return [
     ...denials.map(
       ({ plugin, message, field }): RecordedFinding => ({
-        ...{ plugin, kind: "denial", message },
+        plugin,
+        kind: "denial",
+        message,
         ...(field !== undefined && { field }),
       }),
     ),
@@ -319,12 +322,14 @@ function listFindings({ denials, errors, warnedBy = [], unenforced }: Outcome): 
     ...warnedBy.map((warning): RecordedFinding => ({ kind: "warning", ...warning })),
     ...unenforced.map(
       ({ plugin, kind, message, field, enforcement, error }): RecordedFinding => ({
-        ...{ plugin, kind, enforcement, message: error ? getReason(error) : message },
+        plugin,
+        kind,
+        enforcement,
+        message: error ? getReason(error) : message,
         ...(field !== undefined && { field }),
       }),
     ),
   ];
 }
 
-const getReason = ({ code, cause }: Outcome["errors"][number]): string =>
-  `${code}: ${describeError(cause)}`;
+const getReason = ({ code, cause }: Outcome["errors"][number]): string => `${code}: ${describeError(cause)}`;

@@ -3,16 +3,18 @@ import { describe, it } from "mocha";
 import { createRedactor } from "./redact.ts";
 
 describe("createRedactor()", () => {
-  const redact = (value: unknown, isSecret?: boolean, at?: string[]) =>
-    createRedactor().redact(value, isSecret, at);
+  const redact = (value: unknown, isSecret?: boolean, at?: string[]) => createRedactor().redact(value, isSecret, at);
 
   it("removes the values of fields such as password and apiKey", () => {
     const spec = { password: "a", apiKey: "b", "client-secret": "c", token: "d", secretName: "e" };
     expect(redact({ kind: "Database", spec })).to.deep.equal({
       kind: "Database",
       spec: {
-        ...{ password: "(removed)", apiKey: "(removed)", "client-secret": "(removed)" },
-        ...{ token: "(removed)", secretName: "e" },
+        password: "(removed)",
+        apiKey: "(removed)",
+        "client-secret": "(removed)",
+        token: "(removed)",
+        secretName: "e",
       },
     });
   });
@@ -42,7 +44,8 @@ describe("createRedactor()", () => {
     });
     expect(redact("b", true, ["data", "a"])).to.equal("(removed)");
     expect(redact({ name: "A", value: "b" }, false, ["spec", "env", "0"])).to.deep.equal({
-      ...{ name: "A", value: "(removed)" },
+      name: "A",
+      value: "(removed)",
     });
   });
 
@@ -66,7 +69,8 @@ describe("createRedactor()", () => {
     const value = { args: ["--user=a", "open-sesame"], env: [{ name: "A", value: "open-sesame" }] };
     collect(value);
     expect(redactAll(value)).to.deep.equal({
-      ...{ args: ["--user=a", "(removed)"], env: [{ name: "A", value: "(removed)" }] },
+      args: ["--user=a", "(removed)"],
+      env: [{ name: "A", value: "(removed)" }],
     });
   });
 
@@ -119,8 +123,13 @@ describe("createRedactor()", () => {
       args: args.map((one) => (one.startsWith("x") ? "(removed)" : one)),
     });
     for (const option of [
-      ...["--api-key=", "--api-key ", "--db-pass=", "--requirepass ", "export AWS_SECRET_KEY="],
-      ...["-H 'Authorization: Bearer ", "git clone https://"],
+      "--api-key=",
+      "--api-key ",
+      "--db-pass=",
+      "--requirepass ",
+      "export AWS_SECRET_KEY=",
+      "-H 'Authorization: Bearer ",
+      "git clone https://",
     ]) {
       const end = option.endsWith("//") ? "@example.com" : "";
       expect(redact(`${option}0123456789abcdef${end}`)).to.equal(`${option}(removed)${end}`);

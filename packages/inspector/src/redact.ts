@@ -30,8 +30,7 @@ const MAX_SEARCHES = 100_000;
 const MAX_SECRETS = 5_000;
 
 /** Fields that everybody may read. Environment variables often repeat them, and are then no secrets. */
-const PUBLIC_FIELD =
-  /^(?:apiVersion|kind|name|namespace|generateName|image|serviceAccountName|uid|username)$/;
+const PUBLIC_FIELD = /^(?:apiVersion|kind|name|namespace|generateName|image|serviceAccountName|uid|username)$/;
 
 /** Maximum number of levels. An object that a plugin logs can contain itself. */
 const MAX_LEVELS = 100;
@@ -123,8 +122,7 @@ export function createRedactor(): Redactor {
       isCollecting = false;
       for (const one of known) secrets.delete(one);
     },
-    redact: <T>(value: T, isSecretObject = false, at: readonly string[] = []) =>
-      visit(value, isSecretObject, at) as T,
+    redact: <T>(value: T, isSecretObject = false, at: readonly string[] = []) => visit(value, isSecretObject, at) as T,
   };
 }
 
@@ -136,9 +134,7 @@ export function redactPatch(
 ): RecordedChange[] {
   return patch.map((change) => {
     const keys = change.path.split("/").slice(1);
-    return "value" in change
-      ? { ...change, value: redact(change.value, isSecretObject, keys) }
-      : { ...change };
+    return "value" in change ? { ...change, value: redact(change.value, isSecretObject, keys) } : { ...change };
   });
 }
 

@@ -10,7 +10,10 @@ describe("startInspector(options): Promise<Inspector>", () => {
   let inspector: Inspector;
   before(async () => {
     inspector = await startInspector({
-      ...{ store, port: 0, token: "secret", getState: () => ({ plugins: [] }) },
+      store,
+      port: 0,
+      token: "secret",
+      getState: () => ({ plugins: [] }),
       async replay(path) {
         if (path !== deniedPod().path) throw new Error("the replica has ended");
         return deniedPod();
@@ -22,7 +25,10 @@ describe("startInspector(options): Promise<Inspector>", () => {
   /** Sends a request with the token, and returns the status, the headers and the text of the answer. */
   async function call(path: string, headers: Record<string, string> = {}, body?: string) {
     const options: RequestOptions = {
-      ...{ port: inspector.port, path, method: body === undefined ? "GET" : "POST", agent: false },
+      port: inspector.port,
+      path,
+      method: body === undefined ? "GET" : "POST",
+      agent: false,
       headers: { Authorization: "Bearer secret", Host: own(), ...headers },
     };
     const sent = request(options).end(body);
@@ -46,9 +52,7 @@ describe("startInspector(options): Promise<Inspector>", () => {
         expect((await call(path, { Host: host })).status, host).to.equal(403);
       }
     }
-    expect((await call("/api/events", { Host: `localhost:${inspector.port}` })).status).to.equal(
-      200,
-    );
+    expect((await call("/api/events", { Host: `localhost:${inspector.port}` })).status).to.equal(200);
   });
 
   it("rejects requests from other sites, also with the token", async () => {

@@ -184,7 +184,9 @@ export async function startInspector(options: InspectorOptions): Promise<Inspect
 /** Reads the JSON text of a request. Answers 413 if it is too large, and 400 if it is not a JSON object. */
 async function readJson<Body extends object>(ctx: Koa.Context): Promise<Body> {
   const text = await readBody(ctx.req, {
-    ...{ limit: MAX_BODY, encoding: "utf8", length: ctx.request.length },
+    limit: MAX_BODY,
+    encoding: "utf8",
+    length: ctx.request.length,
   });
   try {
     const body: unknown = JSON.parse(text);

@@ -12,10 +12,7 @@ import { type Inspector, startInspector } from "./start-inspector.ts";
  * @example
  * const server = await createServer(withInspector(options));
  */
-export function withInspector<Options extends ServerOptions>(
-  options: Options,
-  port = 8400,
-): Options {
+export function withInspector<Options extends ServerOptions>(options: Options, port = 8400): Options {
   const store = new ReviewStore();
   const replays = new Map<string, (review: RecordedReview) => void>();
   const recorded = recordReviews(options, (review) => {
@@ -29,7 +26,9 @@ export function withInspector<Options extends ServerOptions>(
     let inspector: Inspector | undefined;
     try {
       inspector = await startInspector({
-        ...{ store, port, getState: () => ({ plugins }) },
+        store,
+        port,
+        getState: () => ({ plugins }),
         async replay(path, request) {
           const id = `${path}/${request.uid}`;
           let replayed: RecordedReview | undefined;

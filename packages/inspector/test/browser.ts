@@ -22,7 +22,5 @@ async function unpackChromium() {
 
 /** Starts Chromium without a window. */
 export async function launchBrowser(): Promise<Browser> {
-  return playwright.launch(
-    process.platform === "linux" ? await unpackChromium() : { channel: "chrome" },
-  );
+  return playwright.launch(process.platform === "linux" ? await unpackChromium() : { channel: "chrome" });
 }

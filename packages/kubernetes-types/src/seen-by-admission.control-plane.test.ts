@@ -142,8 +142,8 @@ function compile(statements: readonly string[]): string {
   const folder = mkdtempSync(join(tmpdir(), "gatewright-seen-"));
   try {
     const compilerOptions = {
-      ...{ noEmit: true, strict: true, exactOptionalPropertyTypes: true, types: [] },
-      ...{ target: "es2023", module: "esnext", moduleResolution: "bundler" },
+      noEmit: true, strict: true, exactOptionalPropertyTypes: true, types: [],
+      target: "es2023", module: "esnext", moduleResolution: "bundler",
       allowImportingTsExtensions: true,
     };
     writeFileSync(join(folder, "tsconfig.json"), JSON.stringify({ compilerOptions }));

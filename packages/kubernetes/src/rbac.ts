@@ -1,10 +1,5 @@
 import type { PolicyRule } from "@gatewright/core";
-import {
-  type CertificateAccess,
-  getCertificateNames,
-  getRegistrationNames,
-  type RegistrationAccess,
-} from "./names.ts";
+import { type CertificateAccess, getCertificateNames, getRegistrationNames, type RegistrationAccess } from "./names.ts";
 
 export const RBAC = "rbac.authorization.k8s.io";
 const READ = ["get", "list", "watch"];

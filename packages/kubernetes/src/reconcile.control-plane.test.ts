@@ -72,13 +72,11 @@ describe("reconcile of a plugin, on a real API server", () => {
     if (status === 404) await plane.request(path, { body });
   };
   const untilCopied = (name: string, key: string) =>
-    waitUntil(
-      async () =>
-        (await plane.request(`${path}/${name}`)).body.metadata?.annotations?.copied === key,
-      { what: `${key} to be copied in ${name}`, timeoutMs: 60_000 },
-    );
-  const getHolder = async (): Promise<unknown> =>
-    (await plane.request(leasePath)).body.spec?.holderIdentity;
+    waitUntil(async () => (await plane.request(`${path}/${name}`)).body.metadata?.annotations?.copied === key, {
+      what: `${key} to be copied in ${name}`,
+      timeoutMs: 60_000,
+    });
+  const getHolder = async (): Promise<unknown> => (await plane.request(leasePath)).body.spec?.holderIdentity;
   const untilHolder = (name: string) =>
     waitUntil(async () => (await getHolder()) === name, { what: `${name} to lead` });
 

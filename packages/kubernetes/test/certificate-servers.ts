@@ -1,17 +1,8 @@
 import { X509Certificate } from "node:crypto";
 import type { ClusterConnection, KubernetesObject, Logger } from "@gatewright/core";
-import {
-  type CertificateContext,
-  type CertificateData,
-  findRefusal,
-} from "@gatewright/core/internal";
+import { type CertificateContext, type CertificateData, findRefusal } from "@gatewright/core/internal";
 import { expect } from "chai";
-import {
-  decodeSecret,
-  encodeSecret,
-  type Secret,
-  SECRETS,
-} from "../src/certificates/certificate-secret.ts";
+import { decodeSecret, encodeSecret, type Secret, SECRETS } from "../src/certificates/certificate-secret.ts";
 import type { SelfManagedCertificateOptions } from "../src/certificates/open-certificate.ts";
 import { selfManagedCertificate } from "../src/certificates/self-managed-certificate.ts";
 import { CONFIGURATIONS } from "../src/registration/webhook-configurations.ts";
@@ -28,9 +19,7 @@ export function certificateServers(connection: ClusterConnection) {
   const method =
     (level: string): Logger["info"] =>
     (...line: [object, string] | [string]) => {
-      const shown = line.map((part) =>
-        typeof part === "object" && "err" in part ? { err: String(part.err) } : part,
-      );
+      const shown = line.map((part) => (typeof part === "object" && "err" in part ? { err: String(part.err) } : part));
       lines.push(JSON.stringify([level, ...shown]));
     };
   const log: Logger = {

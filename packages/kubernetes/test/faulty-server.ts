@@ -28,10 +28,7 @@ export function useOddServers(): typeof startOddServer {
 }
 
 /** Starts an HTTP server on 127.0.0.1 and connects to it. */
-async function startOddServer(
-  listener: RequestListener,
-  { timeoutMs = 5_000, prefix = "" } = {},
-): Promise<OddServer> {
+async function startOddServer(listener: RequestListener, { timeoutMs = 5_000, prefix = "" } = {}): Promise<OddServer> {
   const server = createServer(listener).listen(0, "127.0.0.1");
   await once(server, "listening");
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}${prefix}`;

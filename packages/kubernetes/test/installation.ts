@@ -3,10 +3,7 @@ import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
 import { createFakeCluster } from "@gatewright/testing";
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { afterEach, before } from "mocha";
-import {
-  CONFIGURATIONS,
-  type LiveConfiguration,
-} from "../src/registration/webhook-configurations.ts";
+import { CONFIGURATIONS, type LiveConfiguration } from "../src/registration/webhook-configurations.ts";
 import {
   edit,
   issueFor,
@@ -23,7 +20,10 @@ export const AS_TEST = { fieldManager: "test" };
 
 type Deployment = KubernetesObject & { spec: { replicas: number } };
 const rolledOut = {
-  ...{ replicas: 2, updatedReplicas: 2, readyReplicas: 2, availableReplicas: 2 },
+  replicas: 2,
+  updatedReplicas: 2,
+  readyReplicas: 2,
+  availableReplicas: 2,
   observedGeneration: 0,
 };
 
@@ -73,17 +73,13 @@ export async function roll(connection: ClusterConnection, status: object): Promi
 }
 
 /** Changes the ValidatingWebhookConfiguration, as a user would do. */
-export function change(
-  connection: ClusterConnection,
-  by: (object: LiveConfiguration) => void,
-): Promise<void> {
+export function change(connection: ClusterConnection, by: (object: LiveConfiguration) => void): Promise<void> {
   return edit<LiveConfiguration>(connection, CONFIGURATIONS.validate, "gatewright", by);
 }
 
 type Registered = Awaited<ReturnType<typeof registered>>;
 export const there = ({ validate }: Registered): boolean => validate !== undefined;
-export const getTimeout = ({ validate }: Registered): number | undefined =>
-  validate?.webhooks?.[0]?.timeoutSeconds;
+export const getTimeout = ({ validate }: Registered): number | undefined => validate?.webhooks?.[0]?.timeoutSeconds;
 
 /** Resolves when the server is the leader, and the registered webhooks are up to date. */
 export const untilCurrent = (server: Registering) =>

@@ -4,12 +4,7 @@ import { connectCluster } from "../src/client/connect-cluster.ts";
 import { registrationPolicyRules } from "../src/rbac.ts";
 import { endpoint, everything } from "./endpoints.ts";
 import { recordCalls } from "./record-calls.ts";
-import {
-  issueFor,
-  type Registering,
-  startRegistering,
-  type TestCertificate,
-} from "./registering.ts";
+import { issueFor, type Registering, startRegistering, type TestCertificate } from "./registering.ts";
 
 export const NAMESPACE = "gatewright-system";
 const ACCOUNT = `system:serviceaccount:${NAMESPACE}:gatewright`;
@@ -37,10 +32,7 @@ export interface RealInstallation {
   /** Creates everything except the webhook configurations. Resolves when the Deployment's replicas are ready. */
   install(): Promise<void>;
   /** Starts a server of the installation. */
-  start(
-    endpoints?: readonly WebhookEndpoint[],
-    certificate?: TestCertificate,
-  ): Promise<Registering>;
+  start(endpoints?: readonly WebhookEndpoint[], certificate?: TestCertificate): Promise<Registering>;
   /** Checks by a dry run whether the webhooks allow writes of other objects. */
   isFree(): Promise<boolean>;
   stop(): Promise<void>;
@@ -70,8 +62,7 @@ export async function startRealInstallation(): Promise<RealInstallation> {
       if (exitCode !== 0) throw new Error(stderr);
       await untilReady(plane);
       await waitUntil(
-        async () =>
-          (await plane.request(`${deployments}/gatewright`)).body.status.availableReplicas === 2,
+        async () => (await plane.request(`${deployments}/gatewright`)).body.status.availableReplicas === 2,
         { what: "the Deployment to be available" },
       );
     },
@@ -107,10 +98,7 @@ function rbac(): object[] {
     ];
   };
   const name = "gatewright";
-  return [
-    ...pair("Cluster", { name }, cluster),
-    ...pair("", { name, namespace: NAMESPACE }, namespace),
-  ];
+  return [...pair("Cluster", { name }, cluster), ...pair("", { name, namespace: NAMESPACE }, namespace)];
 }
 
 const labels = { app: "gatewright" };

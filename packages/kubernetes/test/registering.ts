@@ -1,23 +1,9 @@
 import { randomUUID } from "node:crypto";
 import { Registry } from "prom-client";
-import type {
-  ClusterConnection,
-  KubernetesObject,
-  Logger,
-  WebhookEndpoint,
-} from "@gatewright/core";
-import {
-  type CertificateSource,
-  generateKey,
-  issueCa,
-  issueLeaf,
-  type Registration,
-} from "@gatewright/core/internal";
+import type { ClusterConnection, KubernetesObject, Logger, WebhookEndpoint } from "@gatewright/core";
+import { type CertificateSource, generateKey, issueCa, issueLeaf, type Registration } from "@gatewright/core/internal";
 import { waitUntil } from "@gatewright/testing/control-plane";
-import {
-  CONFIGURATIONS,
-  type LiveConfiguration,
-} from "../src/registration/webhook-configurations.ts";
+import { CONFIGURATIONS, type LiveConfiguration } from "../src/registration/webhook-configurations.ts";
 import type { RegisterWebhooksOptions } from "../src/registration/registration-settings.ts";
 import { startRegistration } from "../src/registration/run-registration.ts";
 import { endpoint } from "./endpoints.ts";
@@ -149,11 +135,7 @@ export async function edit<T extends KubernetesObject>(
 ): Promise<void> {
   await waitUntil(
     async () => {
-      const found = await connection.get(
-        resource,
-        name,
-        namespace === undefined ? {} : { namespace },
-      );
+      const found = await connection.get(resource, name, namespace === undefined ? {} : { namespace });
       if (found === undefined) throw new Error(`there is no ${name}`);
       const object = structuredClone(found) as T;
       change(object);

@@ -3,23 +3,13 @@ import { createServer, type KubernetesObject } from "@gatewright/core";
 import { getPlural } from "@gatewright/core/internal";
 import { connectCluster } from "@gatewright/kubernetes";
 import { useControlPlane } from "@gatewright/test-infra/shared-control-plane";
-import {
-  type ApiResponse,
-  type ControlPlane,
-  registerServer,
-} from "@gatewright/testing/control-plane";
+import { type ApiResponse, type ControlPlane, registerServer } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import type { Page } from "playwright-core";
 import { getWarnings } from "../../cli/test/review/review-plane.ts";
 import { parseYaml, toYaml } from "../../inspector/page/yaml.ts";
-import {
-  listExisting,
-  NAMESPACE,
-  readCatalog,
-  readReadyPolicies,
-  readRecipes,
-} from "../read-examples.ts";
+import { listExisting, NAMESPACE, readCatalog, readReadyPolicies, readRecipes } from "../read-examples.ts";
 import { getResult, waitForResult } from "../test/page.ts";
 import { usePlayground } from "../test/use-playground.ts";
 import type { Example } from "./catalog.ts";
@@ -73,10 +63,7 @@ async function askPage(page: Page, key: string): Promise<Result> {
       ?.slice(1)
       .join(""),
     warnings: output.slice(0, -1).map((line) => line.replace("Warning: ", "")),
-    changes: countChanges(
-      await diff.locator("del").allTextContents(),
-      await diff.locator("ins").allTextContents(),
-    ),
+    changes: countChanges(await diff.locator("del").allTextContents(), await diff.locator("ins").allTextContents()),
   };
 }
 
@@ -86,7 +73,9 @@ function send(plane: ControlPlane, object: KubernetesObject, command = "apply", 
   const path = `${root}${kind === "Namespace" ? "" : `/namespaces/${namespace}`}/${getPlural(kind)}/${name}`;
   if (command === "delete") return plane.request(`${path}?${query}`, { method: "DELETE" });
   return plane.request(`${path}?fieldManager=kubectl&force=true&${query}`, {
-    ...{ method: "PATCH", contentType: "application/apply-patch+yaml", body: object },
+    method: "PATCH",
+    contentType: "application/apply-patch+yaml",
+    body: object,
   });
 }
 
@@ -135,7 +124,10 @@ describe("playground, compared with a real API server", () => {
       const server = await createServer({
         webhooks: { [WEBHOOK]: { ...settings, plugins: [plugin(example.config)] } },
         cluster: () => connectCluster({ kubeconfig: plane.kubeconfig }),
-        ...{ port: 0, host: "127.0.0.1", log: "silent", shutdown: { gracePeriodSeconds: 0 } },
+        port: 0,
+        host: "127.0.0.1",
+        log: "silent",
+        shutdown: { gracePeriodSeconds: 0 },
         tls: { development: { folder: join(plane.dir, "webhooks") } },
       });
       try {
@@ -170,8 +162,6 @@ describe("playground, compared with a real API server", () => {
 
 function expectLabel({ label }: Example, { denial, changes }: Result): void {
   const isChanged = Object.keys(changes).length > 0;
-  const result = denial?.includes("denied the request")
-    ? "denied"
-    : (denial ?? (isChanged ? "changed" : "allowed"));
+  const result = denial?.includes("denied the request") ? "denied" : (denial ?? (isChanged ? "changed" : "allowed"));
   expect(result, label).to.equal(label.split(":")[0]);
 }

@@ -26,8 +26,7 @@ describe("playground with a hostile link", () => {
 
   const editor = (name: string) => page.getByRole("textbox", { name });
   const agree = () => page.getByRole("button", { name: "Run this plugin" }).click();
-  const openPlugin = (code: string) =>
-    page.goto(playground.toLink({ code, runsCode: true, policies: {} }));
+  const openPlugin = (code: string) => page.goto(playground.toLink({ code, runsCode: true, policies: {} }));
   async function expectNoLeak(): Promise<void> {
     expect(await page.locator("#injected").count()).to.equal(0);
     expect(playground.requests.filter(({ path }) => path.includes("leak"))).to.deep.equal([]);
@@ -134,10 +133,7 @@ describe("playground with a hostile link", () => {
       { title: "forged", result: "allowed", output: [], findings: [], lines: [], diffs: [] }] }`;
     for (const [forged, expected] of [
       [answer(`[${element}]`), "has damaged the result"],
-      [
-        `JSON.stringify(${answer(`[${element}, { ...${element}, constructor: null }]`)})`,
-        "Allowed: forged",
-      ],
+      [`JSON.stringify(${answer(`[${element}, { ...${element}, constructor: null }]`)})`, "Allowed: forged"],
     ]) {
       await openPlugin(
         toPlugin(`const { postMessage } = MessagePort.prototype;
@@ -158,14 +154,9 @@ describe("playground with a hostile link", () => {
   });
 
   it("stays usable with a YAML bomb, and with a regular expression that never ends", async () => {
-    const levels = Array.from(
-      { length: 12 },
-      (_, n) => `a${n + 1}: &a${n + 1} [${`*a${n},`.repeat(9)}]`,
-    );
+    const levels = Array.from({ length: 12 }, (_, n) => `a${n + 1}: &a${n + 1} [${`*a${n},`.repeat(9)}]`);
     const bomb = ["a0: &a0 x", ...levels].join("\n");
-    await page.goto(
-      playground.toLink({ manifest: bomb, policies: { "registry-mirror": { mirrors: bomb } } }),
-    );
+    await page.goto(playground.toLink({ manifest: bomb, policies: { "registry-mirror": { mirrors: bomb } } }));
     await waitForResult(page, /too many aliases.*registry-mirror: mirrors: Excessive alias count/);
 
     const expression = `"${"a".repeat(60)}!".matches("^(a+)+$")`;

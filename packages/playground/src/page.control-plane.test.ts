@@ -124,8 +124,7 @@ describe("page of the playground", () => {
     await page.getByText("Copied").waitFor();
     const link = await readClipboard();
     expect(problems).to.deep.equal([]);
-    expect(playground.requests.filter(({ path }) => !/\/playground\/[\w.-]*$/.test(path))).to.be
-      .empty;
+    expect(playground.requests.filter(({ path }) => !/\/playground\/[\w.-]*$/.test(path))).to.be.empty;
 
     await page.close();
     page = await playground.openWindow();
@@ -201,9 +200,7 @@ describe("page of the playground", () => {
       }
       const times = (await page.evaluate<number[]>("times")).toSorted((a, b) => a - b);
       const median = times[times.length >> 1] ?? Number.NaN;
-      console.log(
-        `      ${label}: ${median.toFixed(0)} ms from a keystroke to the result (median)`,
-      );
+      console.log(`      ${label}: ${median.toFixed(0)} ms from a keystroke to the result (median)`);
     }
     await waitForResult(page, `Deployment web${"x".repeat(15)}`);
   });
@@ -217,11 +214,7 @@ describe("page of the playground", () => {
       ["= = 5", "= 5", /Unexpected token.*Line 2 of the plugin/],
       ["= five", "= 5", /five is not defined.*Line 2 of the plugin/],
       ["apps/v1/deployment", "apps/v1/deployments", /Line 6 of the plugin/],
-      [
-        "object.spek.replicas >",
-        "object.spec.replicas >",
-        /few-replicas failed.*line 8 of the plugin/,
-      ],
+      ["object.spek.replicas >", "object.spec.replicas >", /few-replicas failed.*line 8 of the plugin/],
     ] as const) {
       await editor("Plugin").fill(PLUGIN.replace(right, wrong));
       await waitForResult(page, expected);
@@ -230,18 +223,14 @@ describe("page of the playground", () => {
   });
 
   it("configures a policy in a form, and shows the changes of each document", async () => {
-    const pod =
-      "kind: Pod\napiVersion: v1\nmetadata: { name: a }\nspec: { containers: [{ name: a, image: a }] }";
+    const pod = "kind: Pod\napiVersion: v1\nmetadata: { name: a }\nspec: { containers: [{ name: a, image: a }] }";
     await page.goto(playground.toLink({ manifest: `${pod}\n---\n${DEPLOYMENT}`, policies: {} }));
     await tab("Ready policies").click();
     await page.getByRole("checkbox", { name: "run-as-nonroot" }).check();
     await editor("runAsUser").fill("0");
     await waitForResult(page, "run-as-nonroot: runAsUser: must be >= 1");
     await editor("runAsUser").fill("77");
-    await waitForResult(
-      page,
-      /1 changed, 1 allowed.*runAsUser: 77.*Changes of its Pods.*runAsUser: 77/,
-    );
+    await waitForResult(page, /1 changed, 1 allowed.*runAsUser: 77.*Changes of its Pods.*runAsUser: 77/);
     await editor("skippedNamespaces").fill("other, default");
     await waitForResult(page, "2 allowed");
   });
@@ -251,9 +240,7 @@ describe("page of the playground", () => {
     await editor("Plugin").fill(PLUGIN);
     await tab("Manifest").click();
     await editor("Manifest").fill(DEPLOYMENT);
-    await page.waitForURL(({ hash }) =>
-      Buffer.from(hash.slice("#state=".length), "base64url").includes("replicas: 7"),
-    );
+    await page.waitForURL(({ hash }) => Buffer.from(hash.slice("#state=".length), "base64url").includes("replicas: 7"));
     await page.reload();
     await waitForResult(page, "höchstens 5");
     await page.getByLabel("Example").selectOption("name-pattern/0");
@@ -265,16 +252,11 @@ describe("page of the playground", () => {
   });
 
   it("has no green headline for invalid objects, warnings and objects that no policy receives", async () => {
-    const pod =
-      "apiVersion: v1\nkind: Pod\nmetadata: { name: a }\nspec:\n  containers: { name: a }";
+    const pod = "apiVersion: v1\nkind: Pod\nmetadata: { name: a }\nspec:\n  containers: { name: a }";
     const claim = "apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: { name: a }";
     for (const [state, icon, text] of [
       [{ manifest: DEPLOYMENT, webhook: "" }, "Warning", "Deployment shop, 1 warning"],
-      [
-        { manifest: claim },
-        "Not checked",
-        "No selected policy is for CREATE of persistentvolumeclaims",
-      ],
+      [{ manifest: claim }, "Not checked", "No selected policy is for CREATE of persistentvolumeclaims"],
       [{ webhook: "enforcement: warn" }, "Warning", "Deployment web, 2 warnings"],
       [{ manifest: pod }, "Denied", "spec.containers must be a list"],
     ] as const) {
@@ -287,8 +269,7 @@ describe("page of the playground", () => {
 
   it("has a green headline for an allowed Deployment beside a Service without a policy, but not beside an excluded Deployment", async () => {
     const allowed = DEPLOYMENT.replace("image: shop", "image: shop:1.2");
-    const service =
-      "apiVersion: v1\nkind: Service\nmetadata: { name: shop }\nspec: { ports: [{ port: 80 }] }";
+    const service = "apiVersion: v1\nkind: Service\nmetadata: { name: shop }\nspec: { ports: [{ port: 80 }] }";
     const excluded = DEPLOYMENT.replace("{ name: shop }", "{ name: dns, namespace: kube-system }");
     for (const [other, text, icon] of [
       [service, "No selected policy is for CREATE of services", "Allowed"],
@@ -308,10 +289,7 @@ describe("page of the playground", () => {
         'async handle({ object }, { deny, log }) { console.log("a", [1]); log.info({ b: 2 }, "c"); await fetch("http://127.0.0.1");',
       ),
     );
-    await waitForResult(
-      page,
-      /the playground has no network.*line 7.*log: a \[1\]\sinfo: {"b":2} c/s,
-    );
+    await waitForResult(page, /the playground has no network.*line 7.*log: a \[1\]\sinfo: {"b":2} c/s);
   });
 
   it("says what it cannot know, and which objects the webhook does not receive", async () => {
@@ -336,9 +314,7 @@ describe("page of the playground", () => {
   });
 
   it("has no violations of axe-core, and fits into 400 and 1280 pixels, light and dark", async () => {
-    await page.goto(
-      playground.toLink({ code: PLUGIN, policies: { "pod-security": {}, "zone-spread": {} } }),
-    );
+    await page.goto(playground.toLink({ code: PLUGIN, policies: { "pod-security": {}, "zone-spread": {} } }));
     await editor("Manifest").waitFor();
     await page.evaluate(axe);
     for (const [width, colorScheme] of [
@@ -351,9 +327,7 @@ describe("page of the playground", () => {
         await one.click();
         const name = `${await one.textContent()} at ${width}`;
         if (name.startsWith("Take")) await editor("Link").waitFor();
-        const { violations } = await page.evaluate<{ violations: object[] }>(
-          "axe.run({ iframes: false })",
-        );
+        const { violations } = await page.evaluate<{ violations: object[] }>("axe.run({ iframes: false })");
         expect(violations, `${name}: ${JSON.stringify(violations)}`).to.be.empty;
         const overflow = `Math.max(...[...document.querySelectorAll("html, .tabs, .output, [role=tabpanel]")]
           .map((one) => one.scrollWidth - one.clientWidth))`;

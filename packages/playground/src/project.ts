@@ -24,10 +24,7 @@ export function describeProject(state: State, { configFile = "", plugin }: Answe
     const path = `plugins/${plugin.name.replaceAll(/[^a-z0-9-]/g, "")}.ts`;
     files.push({ path, text: toPrintable(state.code) });
   }
-  const written = [
-    ...files,
-    { path: "samples/playground.yaml", text: toPrintable(state.manifest) },
-  ];
+  const written = [...files, { path: "samples/playground.yaml", text: toPrintable(state.manifest) }];
   const options = ["--new-cluster"];
   if (state.existing.trim() !== "") {
     written.push({ path: "existing.yaml", text: toPrintable(state.existing) });
@@ -37,9 +34,7 @@ export function describeProject(state: State, { configFile = "", plugin }: Answe
   let end = "END";
   while (written.some(({ text }) => text.includes(end))) end += Math.floor(Math.random() * 10);
   const template = plugin ? "validate --resource apps/v1/deployments" : "policies";
-  const packages = Object.keys(state.policies).map((name) =>
-    getModule(name).split("/", 2).join("/"),
-  );
+  const packages = Object.keys(state.policies).map((name) => getModule(name).split("/", 2).join("/"));
   const command = [
     // until-release
     `npm run create -- ../my-policies --template ${template} &&`,

@@ -3,10 +3,7 @@ import { describe, it } from "mocha";
 import { initialState, parseState, toFragment } from "./state.ts";
 
 const throughLink = (changes: object) =>
-  parseState(
-    toFragment({ ...initialState, ...changes }).replace("state=", ""),
-    Object.keys(initialState.policies),
-  );
+  parseState(toFragment({ ...initialState, ...changes }).replace("state=", ""), Object.keys(initialState.policies));
 
 describe("state in a link", () => {
   it("keeps all characters", () => {

@@ -48,7 +48,12 @@ spec:
           securityContext:
             privileged: true
 `,
-  ...{ command: "apply", namespace: "default", user: "", groups: "", can: false, existing: "" },
+  command: "apply",
+  namespace: "default",
+  user: "",
+  groups: "",
+  can: false,
+  existing: "",
   webhook: "podTemplates: deny\n",
   policies: { "pod-security": {}, "no-latest-tag": {} },
   code: `import { definePlugin } from "@gatewright/core";
@@ -78,11 +83,9 @@ export function toFragment(state: State): string {
   return `state=${base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "")}`;
 }
 
-const isObject = (value: unknown): value is Record<string, unknown> =>
-  typeof value === "object" && value !== null;
+const isObject = (value: unknown): value is Record<string, unknown> => typeof value === "object" && value !== null;
 
-const isTexts = (value: unknown) =>
-  isObject(value) && Object.values(value).every((one) => typeof one === "string");
+const isTexts = (value: unknown) => isObject(value) && Object.values(value).every((one) => typeof one === "string");
 
 /**
  * Parses the value of `state` in a link. Anybody can have written it.
@@ -95,14 +98,10 @@ export function parseState(encoded: string, policyNames: readonly string[]): Sta
   const bytes = Uint8Array.from(binary, (character) => character.charCodeAt(0));
   const state = { ...initialState, ...JSON.parse(new TextDecoder().decode(bytes)) } as State;
   const isValid =
-    Object.entries(initialState).every(
-      ([key, value]) => typeof state[key as keyof State] === typeof value,
-    ) &&
+    Object.entries(initialState).every(([key, value]) => typeof state[key as keyof State] === typeof value) &&
     ["apply", "delete"].includes(state.command) &&
     isTexts(state.config) &&
-    Object.entries(state.policies).every(
-      ([name, texts]) => policyNames.includes(name) && isTexts(texts),
-    );
+    Object.entries(state.policies).every(([name, texts]) => policyNames.includes(name) && isTexts(texts));
   if (!isValid) throw new Error("the state is not valid");
   return state;
 }

@@ -11,8 +11,10 @@ import { buildPlayground } from "../build.ts";
 import { initialState, type State, toFragment } from "../src/state.ts";
 
 const TYPES: Record<string, string> = {
-  ...{ ".html": "text/html", ".js": "text/javascript" },
-  ...{ ".css": "text/css", ".svg": "image/svg+xml" },
+  ".html": "text/html",
+  ".js": "text/javascript",
+  ".css": "text/css",
+  ".svg": "image/svg+xml",
 };
 
 /** A page of a site with a dark theme, which embeds the playground. */
@@ -46,7 +48,9 @@ export async function startPlayground() {
   const url = `${site}playground/`;
   const browser = await launchBrowser();
   return {
-    ...{ site, url, requests },
+    site,
+    url,
+    requests,
     toLink: (state: Partial<State>) => `${url}#${toFragment({ ...initialState, ...state })}`,
     /** Opens a window that shares nothing with other windows. */
     async openWindow(): Promise<Page> {

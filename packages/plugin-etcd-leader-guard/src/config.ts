@@ -80,18 +80,14 @@ export function hasMember({ members }: ClusterConfig, pod: string): boolean {
 export function checkConfig({ clusters, breakGlass }: ConfigOf<typeof CONFIG>): void {
   for (const [index, { namespace, members }] of clusters.entries()) {
     if (!/^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/.test(namespace)) {
-      throw new Error(
-        `/clusters/${index}/namespace: must be the name of a namespace, without wildcards`,
-      );
+      throw new Error(`/clusters/${index}/namespace: must be the name of a namespace, without wildcards`);
     }
     for (const pod of Object.keys(members)) {
       const at = `/clusters/${index}/members`;
       if (!/^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/.test(pod)) {
         throw new Error(`${at}: "${pod}" must be the name of a Pod, without wildcards`);
       }
-      const earlier = clusters
-        .slice(0, index)
-        .find((other) => other.namespace === namespace && hasMember(other, pod));
+      const earlier = clusters.slice(0, index).find((other) => other.namespace === namespace && hasMember(other, pod));
       if (earlier !== undefined) {
         throw new Error(`${at}: the Pod ${pod} already belongs to the cluster "${earlier.name}"`);
       }

@@ -51,8 +51,7 @@ describe("etcd-leader-guard with client certificates of etcd", () => {
     await etcd.tls.issueClient(files);
     expect(await ask(etcd, tls(files))).to.deep.equal(healthy);
     await copyFile(etcd.tls.stranger.keyFile, files.keyFile);
-    for (const problem of await ask(etcd, tls(files)))
-      expect(problem).to.match(/key values mismatch/);
+    for (const problem of await ask(etcd, tls(files))) expect(problem).to.match(/key values mismatch/);
   });
 });
 

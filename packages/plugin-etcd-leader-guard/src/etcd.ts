@@ -93,9 +93,7 @@ export async function withMembers<T>(
   }
 
   try {
-    const asking = Object.entries(config.members).map(([pod, url]) =>
-      ask(pod, connect(url), config),
-    );
+    const asking = Object.entries(config.members).map(([pod, url]) => ask(pod, connect(url), config));
     return await use(await Promise.all(asking));
   } finally {
     for (const client of clients) client.close();
@@ -123,11 +121,7 @@ async function readOptions({ tls }: ClusterConfig): Promise<Omit<IOptions, "host
   };
 }
 
-async function ask(
-  pod: string,
-  connecting: Promise<Etcd3>,
-  { members: configured }: ClusterConfig,
-): Promise<Member> {
+async function ask(pod: string, connecting: Promise<Etcd3>, { members: configured }: ClusterConfig): Promise<Member> {
   let id: string | undefined;
   try {
     const client = await connecting;
@@ -142,7 +136,9 @@ async function ask(
       return { pod, problem: `has the URL of ${name} in the option "members"` };
     }
     return {
-      ...{ pod, client, id },
+      pod,
+      client,
+      id,
       clusterId: status.header.cluster_id,
       leaderId: status.leader,
       term: Number(status.raftTerm),
@@ -211,9 +207,6 @@ export async function moveLeader(leader: AnsweringMember, targetID: string): Pro
 /** Returns the cause of a failed call to etcd in a few words. */
 export function describeError(error: unknown): string {
   // Messages of OpenSSL have the form `<thread>:error:<code>:<library>:<function>:<reason>:<file>`.
-  const message = (error as Error).message.replace(
-    /[0-9A-F]+:error:[0-9A-F]+:[^:]*:[^:]*:([^:]*):.*/s,
-    "$1",
-  );
+  const message = (error as Error).message.replace(/[0-9A-F]+:error:[0-9A-F]+:[^:]*:[^:]*:([^:]*):.*/s, "$1");
   return message.replace(/^.*(?:Last error|etcdserver): /s, "").replace(/(?:\. |,).*/s, "");
 }

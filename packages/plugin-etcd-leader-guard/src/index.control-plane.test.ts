@@ -76,9 +76,7 @@ describe("etcd-leader-guard with three members", () => {
     };
     const guard = openGuard(etcd, pods, { members });
     const { status } = await guard.evicts(leader.name);
-    expect(status?.message).to.include(
-      `Pod ${leader.name} has the URL of ${one.name} in the option "members".`,
-    );
+    expect(status?.message).to.include(`Pod ${leader.name} has the URL of ${one.name} in the option "members".`);
   });
 
   it("does not change etcd in a dry run", async () => {
@@ -127,9 +125,7 @@ describe("etcd-leader-guard with three members", () => {
     await other.stop();
     const guard = openGuard(etcd, pods);
     const { status } = await guard.deletes(one.name);
-    expect(status?.message).to.include(
-      `pod ${one.name} may be needed, because no member answers reads. `,
-    );
+    expect(status?.message).to.include(`pod ${one.name} may be needed, because no member answers reads. `);
     const ended = createPods([leader.name, one.name], { phase: "Failed" });
     const guardOfEnded = openGuard(etcd, ended);
     expect(await guardOfEnded.deletes(one.name)).to.include({ allowed: true });

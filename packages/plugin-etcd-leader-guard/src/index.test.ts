@@ -92,7 +92,9 @@ PluginTester.run("etcd-leader-guard without an answer of etcd", guard, {
       name: "the eviction of a member's Pod",
       request: evicts(createPod("etcd-0")),
       config,
-      ...{ message: unreachable, code: 429, reason: "TooManyRequests" },
+      message: unreachable,
+      code: 429,
+      reason: "TooManyRequests",
     },
     {
       name: "the deletion of a Pod whose break-glass annotation is false",

@@ -41,9 +41,7 @@ export default definePlugin({
       const { operation, namespace = "", userInfo, object, oldObject } = request;
       // An item of a deletecollection has its name only in the object.
       const name = request.name || (oldObject?.metadata.name ?? "");
-      const guarded = config.clusters.find(
-        (one) => one.namespace === namespace && hasMember(one, name),
-      );
+      const guarded = config.clusters.find((one) => one.namespace === namespace && hasMember(one, name));
       if (guarded === undefined || CONTROLLERS.includes(userInfo.username ?? "")) return;
       // The kubelet's last DELETE must be allowed, or the Pod stays Terminating.
       if (oldObject?.metadata.deletionTimestamp) return;
@@ -72,8 +70,7 @@ export default definePlugin({
       }
       state.reviews++;
       try {
-        const isDryRun =
-          request.dryRun || (operation === "CREATE" && !!object.deleteOptions?.dryRun?.length);
+        const isDryRun = request.dryRun || (operation === "CREATE" && !!object.deleteOptions?.dryRun?.length);
         const pods = await cluster.list("v1/pods", { namespace });
         // The review must end before its deadline.
         const end = deadline - (deadline - Date.now()) / 10;

@@ -11,17 +11,21 @@ const getNames = (count: number) => Array.from({ length: count }, (_, index) => 
 /** Returns a member of a cluster whose leader is etcd-0. */
 function healthy(pod: string, more: Partial<AnsweringMember> = {}): AnsweringMember {
   return {
-    ...{ pod, client: {} as Etcd3, id: pod, clusterId: "1", leaderId: "etcd-0", term: 7 },
-    ...{ voters: getNames(3), record: undefined },
+    pod,
+    client: {} as Etcd3,
+    id: pod,
+    clusterId: "1",
+    leaderId: "etcd-0",
+    term: 7,
+    voters: getNames(3),
+    record: undefined,
     ...more,
   };
 }
 
 /** Returns the reason why a Pod cannot be deleted, or undefined. */
 async function getDenial(name: string, members: readonly Member[], isDryRun = true) {
-  const pods = members.map(({ pod }) =>
-    toPod(createPod(pod, { uid: pod, creationTimestamp }) as never),
-  );
+  const pods = members.map(({ pod }) => toPod(createPod(pod, { uid: pod, creationTimestamp }) as never));
   const pod = pods.find((one) => one.name === name) as ReturnType<typeof toPod>;
   const config = { name: "main", namespace: "etcd", members: {}, leader: "transfer" } as const;
   return (await reviewDeletion({ pod, pods, members, config, isDryRun })).denial;
@@ -40,13 +44,9 @@ describe("reviewDeletion({ pod, pods, members, config, isDryRun })", () => {
   it("denies a deletion if fewer healthy members than the quorum would be left", async () => {
     const getMembers = (count: number, silent: readonly string[]) =>
       getNames(count).map((pod) =>
-        silent.includes(pod)
-          ? { pod, id: pod, problem: "does not answer" }
-          : healthy(pod, { voters: getNames(count) }),
+        silent.includes(pod) ? { pod, id: pod, problem: "does not answer" } : healthy(pod, { voters: getNames(count) }),
       );
-    expect(await getDenial("etcd-1", getMembers(2, []))).to.include(
-      "1 would be left, and the quorum is 2.",
-    );
+    expect(await getDenial("etcd-1", getMembers(2, []))).to.include("1 would be left, and the quorum is 2.");
     expect(await getDenial("etcd-1", getMembers(5, ["etcd-4"]))).to.equal(undefined);
     expect(await getDenial("etcd-1", getMembers(5, ["etcd-3", "etcd-4"]))).to.include(
       "3 of 5 voters are healthy. Without it, 2 would be left, and the quorum is 3.",

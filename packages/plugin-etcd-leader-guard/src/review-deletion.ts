@@ -70,9 +70,7 @@ export async function reviewDeletion(deletion: Deletion): Promise<Result> {
       ? [`Each member ${first}.`]
       : [...problems].flatMap(([each, problem]) => (problem ? [`Pod ${each} ${problem}.`] : []))),
     ...(latest && latest.voters.length > members.length
-      ? [
-          `List all ${latest.voters.length} voters in the option "members", or remove old members from etcd.`,
-        ]
+      ? [`List all ${latest.voters.length} voters in the option "members", or remove old members from etcd.`]
       : []),
     `Wait until the other members are healthy. To delete it anyway, which can stop etcd: kubectl annotate pod ${name} --namespace ${namespace} '${BREAK_GLASS}=<reason>', then try again.`,
   ].join(" ");
@@ -116,13 +114,7 @@ export async function reviewDeletion(deletion: Deletion): Promise<Result> {
     if (wait !== undefined) return deny(wait);
     if (isDryRun) return {};
     // Also for a recorded Pod: another replica may be reviewing another Pod at this moment.
-    if (
-      !(await recordDeletion(
-        next,
-        { name, uid, creationTimestamp: creationTimestamp ?? "" },
-        isRecorded,
-      ))
-    ) {
+    if (!(await recordDeletion(next, { name, uid, creationTimestamp: creationTimestamp ?? "" }, isRecorded))) {
       return deny("Another Pod is being deleted. Try again.");
     }
     if (!isLeader || leader === undefined) return {};
@@ -149,8 +141,7 @@ async function checkLastDeletion(
   // As soon as the deletion is visible, the state of the Pod is enough.
   if (last === undefined || last.deletionTimestamp) return {};
   if (last.uid !== recorded.uid) {
-    const isReplaced =
-      Date.parse(last.creationTimestamp ?? "") > Date.parse(recorded.creationTimestamp);
+    const isReplaced = Date.parse(last.creationTimestamp ?? "") > Date.parse(recorded.creationTimestamp);
     return isReplaced ? {} : { wait: "This server does not know the newest Pods yet. Try again." };
   }
   const age = await getRecordAge(member);
@@ -171,11 +162,7 @@ async function checkLastDeletion(
 }
 
 /** Returns the reason why a member does not count for the quorum: "is not ready". Returns undefined if it counts. */
-function findProblem(
-  member: Member,
-  pods: readonly Pod[],
-  latest: AnsweringMember | undefined,
-): string | undefined {
+function findProblem(member: Member, pods: readonly Pod[], latest: AnsweringMember | undefined): string | undefined {
   const pod = pods.find(({ name }) => name === member.pod);
   if (pod === undefined) return "does not exist";
   if (pod.deletionTimestamp) return "is being deleted";

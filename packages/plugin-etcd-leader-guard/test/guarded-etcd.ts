@@ -12,7 +12,7 @@ export function createPod(name: string, metadata: object = {}, status: object = 
   return {
     apiVersion: "v1",
     kind: "Pod",
-    metadata: { ...{ name, namespace: "etcd", finalizers: ["example.com/hold"] }, ...metadata },
+    metadata: { name, namespace: "etcd", finalizers: ["example.com/hold"], ...metadata },
     spec: { containers: [{ name: "etcd", image: "etcd" }] },
     status: { phase: "Running", conditions: [{ type: "Ready", status: "True" }], ...status },
   };
@@ -44,8 +44,7 @@ export function openGuard(
   config: Partial<ClusterInput> = {},
 ): Guard {
   const clusters = [getConfig(etcd, config)];
-  const review = (request: ReturnType<typeof deletes>) =>
-    admit([guard({ clusters })], request, { cluster });
+  const review = (request: ReturnType<typeof deletes>) => admit([guard({ clusters })], request, { cluster });
   return {
     deletes: (pod, options) => review(deletes(createPod(pod), options)),
     evicts: (pod, options) => review(evicts(createPod(pod), options)),

@@ -55,8 +55,7 @@ export const schema = {
       },
     },
     allowUnsigned: {
-      description:
-        "Registries or paths whose images need no signature unless a rule matches, or *.",
+      description: "Registries or paths whose images need no signature unless a rule matches, or *.",
       type: "array",
       items: { type: "string", pattern: `^([*]|${PREFIX})$`, errorMessage: PREFIX_MESSAGE },
       default: [],
@@ -137,8 +136,7 @@ export function checkMirrors(config: Config, mirrors: Readonly<Record<string, st
     const source = sources.find(({ prefix }) => isBelow(name, prefix));
     if (signers === undefined || source === undefined) continue;
     if (Object.values(mirrors).some((mirror) => isBelow(name, mirror))) continue;
-    const renamed =
-      source.mirror.replace(/^[^/]+/, normalizeHost) + name.slice(source.prefix.length);
+    const renamed = source.mirror.replace(/^[^/]+/, normalizeHost) + name.slice(source.prefix.length);
     if (isDeepStrictEqual(findSignersOfName(config, renamed), signers)) continue;
     const index = config.rules.findIndex(({ signedBy }) => signedBy === signers);
     mistakes.add(`/rules/${index}/images: add ${renamed}, because registry-mirror renames ${name}`);
@@ -153,18 +151,14 @@ export function findSigners(config: Config, image: Image): readonly Signer[] | u
 
 function findSignersOfName({ rules }: Config, name: string): readonly Signer[] | undefined {
   return rules
-    .flatMap(({ images, signedBy }) =>
-      images.flatMap(expandPrefix).map((prefix) => ({ prefix, signedBy })),
-    )
+    .flatMap(({ images, signedBy }) => images.flatMap(expandPrefix).map((prefix) => ({ prefix, signedBy })))
     .filter(({ prefix }) => isBelow(name, prefix))
     .sort((a, b) => b.prefix.length - a.prefix.length)[0]?.signedBy;
 }
 
 /** Returns whether `allowUnsigned` contains an image. */
 export function allowsUnsigned({ allowUnsigned }: Config, image: Image): boolean {
-  return allowUnsigned
-    .flatMap(expandPrefix)
-    .some((prefix) => prefix === "*" || isBelow(getName(image), prefix));
+  return allowUnsigned.flatMap(expandPrefix).some((prefix) => prefix === "*" || isBelow(getName(image), prefix));
 }
 
 /** Returns the hosts of all registries in the rules. */

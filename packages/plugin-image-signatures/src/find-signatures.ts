@@ -1,19 +1,7 @@
 import { X509Certificate } from "node:crypto";
 import { DIGEST } from "./images.ts";
-import {
-  BUNDLE,
-  BUNDLE_V01,
-  copyText,
-  MAX_SIGNATURE_BYTES,
-  type Signature,
-} from "./rebuild-signature.ts";
-import {
-  parseJson,
-  RefusedError,
-  type RegistryError,
-  type Repository,
-  TooLargeError,
-} from "./registry.ts";
+import { BUNDLE, BUNDLE_V01, copyText, MAX_SIGNATURE_BYTES, type Signature } from "./rebuild-signature.ts";
+import { parseJson, RefusedError, type RegistryError, type Repository, TooLargeError } from "./registry.ts";
 import { SIGNATURE_PREDICATE } from "./verify-signature.ts";
 
 const PREDICATE = "dev.sigstore.bundle.predicateType";
@@ -31,10 +19,7 @@ interface Descriptor {
 }
 
 /** Yields a parser for each unverified signature of a digest: first bundles, then cosign's older format. */
-export async function* findSignatures(
-  repository: Repository,
-  digest: string,
-): AsyncGenerator<() => Signature> {
+export async function* findSignatures(repository: Repository, digest: string): AsyncGenerator<() => Signature> {
   const tag = digest.replace(":", "-");
   // No failed request may hide a valid signature in another place, so errors count only at the end.
   let failure: RegistryError | undefined;
@@ -55,9 +40,7 @@ export async function* findSignatures(
       return undefined;
     });
   // A registry without the referrers API has the same list under a tag.
-  const referrers =
-    (await list(`referrers/${digest}`, "manifests")) ??
-    (await list(`manifests/${tag}`, "manifests"));
+  const referrers = (await list(`referrers/${digest}`, "manifests")) ?? (await list(`manifests/${tag}`, "manifests"));
   for (const referrer of referrers ?? []) {
     const [layer] = listDescriptors(await read(`manifests/${referrer.digest}`), "layers");
     if (!layer?.mediaType.startsWith(BUNDLE)) continue;
@@ -81,8 +64,7 @@ export async function* findSignatures(
 /** Returns the entries of an index or a manifest that can be signatures, the newest first. */
 function listDescriptors(text: Buffer | undefined, key: "manifests" | "layers"): Descriptor[] {
   const list = parseJson<Record<string, unknown>>(text)?.[key];
-  const keep = (value: unknown) =>
-    typeof value === "string" && value.length <= MAX_FIELD_LENGTH ? value : "";
+  const keep = (value: unknown) => (typeof value === "string" && value.length <= MAX_FIELD_LENGTH ? value : "");
   return (Array.isArray(list) ? list : [])
     .filter((one) => DIGEST.test(keep(one?.digest)))
     .filter((one) => (one.annotations?.[PREDICATE] ?? SIGNATURE_PREDICATE) === SIGNATURE_PREDICATE)
@@ -113,9 +95,7 @@ function convertKeylessMaterial({ certificate, logEntry }: Descriptor): object |
   try {
     const rawBytes = new X509Certificate(certificate).raw.toString("base64");
     const { SignedEntryTimestamp, Payload: entry } = JSON.parse(logEntry);
-    const { kind, apiVersion } = JSON.parse(
-      Buffer.from(copyText(entry.body, MAX_FIELD_LENGTH), "base64").toString(),
-    );
+    const { kind, apiVersion } = JSON.parse(Buffer.from(copyText(entry.body, MAX_FIELD_LENGTH), "base64").toString());
     return {
       certificate: { rawBytes },
       tlogEntries: [

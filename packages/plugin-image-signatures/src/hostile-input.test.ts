@@ -5,12 +5,7 @@ import { afterEach, describe, it } from "mocha";
 import { listen } from "../test/registry.ts";
 import { ImageChecker, type Subject } from "./image-checker.ts";
 import { parseImage } from "./images.ts";
-import {
-  decodeSignature,
-  encodeSignature,
-  getAnnotationName,
-  KnownImages,
-} from "./known-images.ts";
+import { decodeSignature, encodeSignature, getAnnotationName, KnownImages } from "./known-images.ts";
 import { readPackagedRoot } from "./trusted-root.ts";
 import { SIGNATURE_PREDICATE, verifySignature } from "./verify-signature.ts";
 
@@ -42,8 +37,10 @@ describe("verifySignature", () => {
   for (let level = 0; level < 50; level++) nested = wrap(0x26, nested);
   const verifyKeyless = (certificate: Buffer, timestamp: Buffer) => {
     const entry = {
-      ...{ logId: { keyId: "AAAA" }, kindVersion: { kind: "dsse", version: "0.0.2" } },
-      ...{ canonicalizedBody: "AAAA", inclusionProof: { checkpoint: { envelope: "a" } } },
+      logId: { keyId: "AAAA" },
+      kindVersion: { kind: "dsse", version: "0.0.2" },
+      canonicalizedBody: "AAAA",
+      inclusionProof: { checkpoint: { envelope: "a" } },
     };
     const verificationMaterial = {
       certificate: { rawBytes: wrap(0x30, certificate).toString("base64") },
@@ -87,9 +84,7 @@ describe("verifySignature", () => {
   it("rejects an unknown version, a second signature, and the digest of another message", () => {
     const verifyBundle = (changed: object) => () =>
       verifySignature({ bundle: changed, payload: btoa("{}") }, digest, signer, root);
-    expect(verifyBundle({ ...bundle, mediaType: mediaType.replace("0.3", "9.9") })).to.throw(
-      "unknown version",
-    );
+    expect(verifyBundle({ ...bundle, mediaType: mediaType.replace("0.3", "9.9") })).to.throw("unknown version");
     expect(
       verifyBundle({
         mediaType,
@@ -97,9 +92,9 @@ describe("verifySignature", () => {
       }),
     ).to.throw("too long");
     const messageDigest = { algorithm: "SHA2_256", digest: "AAAA" };
-    expect(
-      verifyBundle({ mediaType, messageSignature: { messageDigest, signature: sig } }),
-    ).to.throw("another message");
+    expect(verifyBundle({ mediaType, messageSignature: { messageDigest, signature: sig } })).to.throw(
+      "another message",
+    );
   });
 
   it("returns no field that the signature does not cover", () => {
@@ -112,9 +107,9 @@ describe("verifySignature", () => {
         signatures: [{ sig, keyid: "padding" }],
       },
     };
-    expect(
-      verifySignature({ bundle: padded, payload: "padding" }, digest, signer, root),
-    ).to.deep.equal(verifySignature({ bundle }, digest, signer, root));
+    expect(verifySignature({ bundle: padded, payload: "padding" }, digest, signer, root)).to.deep.equal(
+      verifySignature({ bundle }, digest, signer, root),
+    );
   });
 });
 
@@ -143,9 +138,14 @@ describe("ImageChecker", () => {
     const checker = new ImageChecker(config, new KnownImages(), getRoot, closing.signal);
     const check = (name: string, more: Partial<Subject> = {}) =>
       checker.check({
-        ...{ namespace: "shop", pod: { metadata: {} } as never, signers: [signer] },
-        ...{ image: parseImage(`${host}/${name}`)!, deadline: Date.now() + 20_000 },
-        ...{ findLogins: async () => [], verifications: new Map(), ...more },
+        namespace: "shop",
+        pod: { metadata: {} } as never,
+        signers: [signer],
+        image: parseImage(`${host}/${name}`)!,
+        deadline: Date.now() + 20_000,
+        findLogins: async () => [],
+        verifications: new Map(),
+        ...more,
       });
     return { seen, check };
   }
@@ -161,9 +161,7 @@ describe("ImageChecker", () => {
 
   it("lets other work run between verifications, and starts none after the deadline", async () => {
     const { seen, check } = await start();
-    const all = Promise.all(
-      ["a", "b", "c", "d"].map((name) => check(`${name}@${digest}`, { pod })),
-    );
+    const all = Promise.all(["a", "b", "c", "d"].map((name) => check(`${name}@${digest}`, { pod })));
     while (seen.verifications === 0) await setImmediate();
     expect(seen.verifications).to.be.below(4);
     await all;

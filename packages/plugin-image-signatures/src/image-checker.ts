@@ -65,12 +65,7 @@ export class ImageChecker {
   readonly #queue = new LookupQueue();
   readonly #dispatcher = createDispatcher();
 
-  constructor(
-    config: Config,
-    known: KnownImages,
-    getRoot: () => TrustMaterial,
-    closed: AbortSignal,
-  ) {
+  constructor(config: Config, known: KnownImages, getRoot: () => TrustMaterial, closed: AbortSignal) {
     this.#config = config;
     this.#known = known;
     this.#getRoot = getRoot;

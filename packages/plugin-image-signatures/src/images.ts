@@ -40,8 +40,7 @@ export function parseImage(reference: string): Image | undefined {
   const host = hasHost ? normalizeHost(parts.shift() ?? "") : "docker.io";
   if (host === "docker.io" && parts.length === 1) parts.unshift("library");
   // The path becomes a part of URLs, so it must not contain `..`, `?` or `%`.
-  const [, path, tag] =
-    /^([a-z\d][a-z\d._-]*(?:\/[a-z\d][a-z\d._-]*)*)(?::(\w[\w.-]*))?$/.exec(parts.join("/")) ?? [];
+  const [, path, tag] = /^([a-z\d][a-z\d._-]*(?:\/[a-z\d][a-z\d._-]*)*)(?::(\w[\w.-]*))?$/.exec(parts.join("/")) ?? [];
   return path === undefined ? undefined : { host, path, tag, digest };
 }
 

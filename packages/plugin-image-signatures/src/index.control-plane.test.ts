@@ -2,13 +2,7 @@ import { generateKeyPairSync, sign } from "node:crypto";
 import { readFile, writeFile } from "node:fs/promises";
 import type { ServerResponse } from "node:http";
 import { join } from "node:path";
-import {
-  createServer,
-  definePlugin,
-  type Plugin,
-  type PluginEntry,
-  type Server,
-} from "@gatewright/core";
+import { createServer, definePlugin, type Plugin, type PluginEntry, type Server } from "@gatewright/core";
 import { connectCluster } from "@gatewright/kubernetes";
 import { useControlPlane } from "@gatewright/test-infra/shared-control-plane";
 import { admit, creates } from "@gatewright/testing";
@@ -45,17 +39,18 @@ describe("image-signatures with cosign and a registry", () => {
   });
   after(() => registry?.stop());
 
-  const createPlugin = (
-    signer: object = { publicKey: registry.publicKey },
-    options: Partial<Options> = {},
-  ) =>
+  const createPlugin = (signer: object = { publicKey: registry.publicKey }, options: Partial<Options> = {}) =>
     imageSignatures({
       rules: [{ images: [`${registry.host}/shop`], signedBy: [signer] }],
-      ...{ plainHttp: [registry.host], allowUnsigned: ["docker.io"], ...options },
+      plainHttp: [registry.host],
+      allowUnsigned: ["docker.io"],
+      ...options,
     });
   let count = 0;
   const toPod = (image: string, spec: object = {}, metadata: object = {}) => ({
-    ...{ apiVersion: "v1", kind: "Pod", metadata: { name: `pod-${count++}`, ...metadata } },
+    apiVersion: "v1",
+    kind: "Pod",
+    metadata: { name: `pod-${count++}`, ...metadata },
     spec: { containers: [{ name: "main", image }], ...spec },
   });
   const describeResult = (pod: unknown, message: string | undefined) =>
@@ -108,11 +103,7 @@ describe("image-signatures with cosign and a registry", () => {
 
       it(`denies a signature that was copied from another image (${format})`, async () => {
         const toTag = (digest: string) => `${digest.replace(":", "-")}${suffix}`;
-        await crane(
-          "tag",
-          `web:${toTag(digests[format])}`,
-          toTag(await registry.push("shop/web:copy")),
-        );
+        await crane("tag", `web:${toTag(digests[format])}`, toTag(await registry.push("shop/web:copy")));
         expect(await review("copy")).to.include("a signature of another image");
       });
     }
@@ -120,12 +111,7 @@ describe("image-signatures with cosign and a registry", () => {
     it("denies an attestation of the trusted key", async () => {
       await registry.push("shop/web:attested");
       await writeFile(join(registry.folder, "scan.json"), "{}");
-      const flags = [
-        ...registry.offline,
-        "--key=ci.key",
-        "--predicate=scan.json",
-        "--type=https://example.com/scan",
-      ];
+      const flags = [...registry.offline, "--key=ci.key", "--predicate=scan.json", "--type=https://example.com/scan"];
       await registry.run("cosign", "attest", ...flags, `${registry.direct}/shop/web:attested`);
       expect(await review("attested")).to.include("an attestation");
     });
@@ -139,10 +125,7 @@ describe("image-signatures with cosign and a registry", () => {
 
     for (const isBundle of [true, false]) {
       it(`checks the issuer, identity and trusted root without a key (${isBundle ? "bundle" : "old"})`, async () => {
-        const [own, other] = [
-          await startSigstore(registry, "own"),
-          await startSigstore(registry, "other"),
-        ];
+        const [own, other] = [await startSigstore(registry, "own"), await startSigstore(registry, "other")];
         const digest = await registry.push("shop/web:keyless");
         const reused = `reused-${isBundle}`;
         await registry.push(`shop/web:${reused}`);
@@ -158,17 +141,9 @@ describe("image-signatures with cosign and a registry", () => {
           await Promise.all([own.stop(), other.stop()]);
         }
         const reviewWith = (signer: object, { trustedRoot } = own, tag = "keyless") =>
-          review(
-            tag,
-            createPlugin(
-              { issuer, identity: "https://github.com/example/*", ...signer },
-              { trustedRoot },
-            ),
-          );
+          review(tag, createPlugin({ issuer, identity: "https://github.com/example/*", ...signer }, { trustedRoot }));
         expect(await reviewWith({})).to.equal(`${web}:keyless@${digest}`);
-        expect(await reviewWith({ identity: "https://github.com/example/sho" })).to.include(
-          `signed by ${sub}`,
-        );
+        expect(await reviewWith({ identity: "https://github.com/example/sho" })).to.include(`signed by ${sub}`);
         expect(await reviewWith({ issuer: "https://example.com" })).to.include(`of ${issuer}`);
         expect(await reviewWith({}, own, "pull")).to.include("for the pull request refs/pull/7");
         // A stranger's repository has called a reusable workflow of the organization.
@@ -197,19 +172,12 @@ describe("image-signatures with cosign and a registry", () => {
       it(`accepts both formats with a key of the type ${name}`, async () => {
         const pem = privateKey.export({ type: "pkcs8", format: "pem" });
         await writeFile(join(registry.folder, `${name}.pem`), pem);
-        await registry.run(
-          "cosign",
-          "import-key-pair",
-          `--key=${name}.pem`,
-          `--output-key-prefix=${name}`,
-        );
+        await registry.run("cosign", "import-key-pair", `--key=${name}.pem`, `--output-key-prefix=${name}`);
         const publicKey = await readFile(join(registry.folder, `${name}.pub`), "utf8");
         for (const isBundle of [true, false]) {
           const digest = await registry.push(`shop/web:${name}`);
           await registry.sign(`shop/web:${name}`, { key: name, isBundle });
-          expect(await review(name, createPlugin({ publicKey }))).to.equal(
-            `${web}:${name}@${digest}`,
-          );
+          expect(await review(name, createPlugin({ publicKey }))).to.equal(`${web}:${name}@${digest}`);
         }
       });
     }
@@ -224,14 +192,7 @@ describe("image-signatures with cosign and a registry", () => {
       for (const [name, text] of Object.entries({ payload, signature, publicKey })) {
         await writeFile(join(registry.folder, name), text);
       }
-      await registry.run(
-        "cosign",
-        "attach",
-        "signature",
-        "--payload=payload",
-        "--signature=signature",
-        image,
-      );
+      await registry.run("cosign", "attach", "signature", "--payload=payload", "--signature=signature", image);
       const flags = [
         "--key=publicKey",
         "--signature-digest-algorithm=sha512",
@@ -239,9 +200,7 @@ describe("image-signatures with cosign and a registry", () => {
         "--new-bundle-format=false",
       ];
       await registry.run("cosign", "verify", ...flags, image);
-      expect(await review("sha512", createPlugin({ publicKey }))).to.equal(
-        `${web}:sha512@${digest}`,
-      );
+      expect(await review("sha512", createPlugin({ publicKey }))).to.equal(`${web}:sha512@${digest}`);
     });
 
     it("finds a signature behind 120 newer ones of 8 KB", async () => {
@@ -252,8 +211,7 @@ describe("image-signatures with cosign and a registry", () => {
         chain: "a".repeat(8_000),
       };
       layers.push(...Array.from({ length: 120 }, () => ({ ...layers[0], annotations })));
-      registry.intercept = ({ url }, response) =>
-        url?.endsWith(tag) && response.end(JSON.stringify({ layers }));
+      registry.intercept = ({ url }, response) => url?.endsWith(tag) && response.end(JSON.stringify({ layers }));
       expect(await review("old")).to.equal(`${web}:old@${digests.old}`);
     });
 
@@ -267,9 +225,7 @@ describe("image-signatures with cosign and a registry", () => {
       const { manifests } = JSON.parse(await crane("manifest", `web:${digest.replace(":", "-")}`));
       const { layers } = JSON.parse(await crane("manifest", `web@${manifests[0].digest}`));
       const text = await crane("blob", `web@${layers[0].digest}`);
-      const reviewWith = (
-        change: (material: Material, entry: Material["tlogEntries"][number]) => unknown,
-      ) => {
+      const reviewWith = (change: (material: Material, entry: Material["tlogEntries"][number]) => unknown) => {
         const bundle = JSON.parse(text);
         change(bundle.verificationMaterial, bundle.verificationMaterial.tlogEntries[0]);
         registry.intercept = ({ url }, response) =>
@@ -306,10 +262,7 @@ describe("image-signatures with cosign and a registry", () => {
     it("warns only about unsigned images with enforcement: warn", async () => {
       const warn = async (tag: string) =>
         (
-          await admit(
-            [{ plugin: createPlugin(), enforcement: "warn" }],
-            creates(toPod(`${web}:${tag}`)),
-          )
+          await admit([{ plugin: createPlugin(), enforcement: "warn" }], creates(toPod(`${web}:${tag}`)))
         ).warnings.join();
       expect(await warn("unsigned")).to.include("has no signature");
       expect(await warn("bundle")).not.to.match(/has no signature|needs a digest/);
@@ -327,14 +280,9 @@ describe("image-signatures with cosign and a registry", () => {
       no_proxy: "",
     };
     try {
-      const rules = [
-        { images: ["registry.invalid"], signedBy: [{ publicKey: registry.publicKey }] },
-      ];
+      const rules = [{ images: ["registry.invalid"], signedBy: [{ publicKey: registry.publicKey }] }];
       const pod = toPod("registry.invalid/shop/web:bundle");
-      const plain = await admit(
-        [imageSignatures({ rules, plainHttp: ["registry.invalid"] })],
-        creates(pod),
-      );
+      const plain = await admit([imageSignatures({ rules, plainHttp: ["registry.invalid"] })], creates(pod));
       expect(plain.status).to.equal(undefined);
       // The registry has no TLS, so only the tunnel succeeds.
       await admit([imageSignatures({ rules })], creates(pod));
@@ -354,8 +302,7 @@ describe("image-signatures with cosign and a registry", () => {
         expect(await review(`unsigned@${digests.unsigned}`)).to.match(
           status === 500 ? /status 500$/ : /has no signature$/,
         );
-        registry.intercept = ({ url = "" }, response) =>
-          url.includes("referrers") && response.writeHead(status).end();
+        registry.intercept = ({ url = "" }, response) => url.includes("referrers") && response.writeHead(status).end();
         expect(await review("bundle")).to.equal(`${web}:bundle@${digests.bundle}`);
       });
     }
@@ -396,7 +343,9 @@ describe("image-signatures with cosign and a registry", () => {
     async function restart(...plugins: (Plugin | PluginEntry)[]): Promise<void> {
       const old = server;
       server = await createServer({
-        ...{ port: 0, log: "silent", shutdown: { gracePeriodSeconds: 0 } },
+        port: 0,
+        log: "silent",
+        shutdown: { gracePeriodSeconds: 0 },
         cluster: () => connectCluster({ kubeconfig: plane.kubeconfigFor("admin") }),
         webhooks: { "images.example.com": { podTemplates: "deny", plugins } },
       });
@@ -407,10 +356,7 @@ describe("image-signatures with cosign and a registry", () => {
       plane.kubectl(command.split(" "), input && { input: JSON.stringify(input) });
     /** Creates a Pod, and returns the denial or the stored image. */
     const create = async (namespace: string, pod: object) => {
-      const { stdout, stderr, exitCode } = await kubectl(
-        `create -n ${namespace} -o json -f -`,
-        pod,
-      );
+      const { stdout, stderr, exitCode } = await kubectl(`create -n ${namespace} -o json -f -`, pod);
       return exitCode === 0 ? describeResult(JSON.parse(stdout), undefined) : stderr;
     };
 
@@ -431,10 +377,7 @@ describe("image-signatures with cosign and a registry", () => {
         const image = `${web}:${tag}`;
         const debug = { spec: { ephemeralContainers: [{ name: "debug", image }] } };
         const results = [
-          await kubectl(
-            "create -n shop -o json -f -",
-            toPod("nginx", { initContainers: [{ name: "init", image }] }),
-          ),
+          await kubectl("create -n shop -o json -f -", toPod("nginx", { initContainers: [{ name: "init", image }] })),
           await kubectl(
             "create -n shop -o json -f -",
             toPod("nginx", { volumes: [{ name: "files", image: { reference: image } }] }),
@@ -446,8 +389,7 @@ describe("image-signatures with cosign and a registry", () => {
         ];
         const deployment = await kubectl(`create deployment -n shop ${tag} --image ${image}`);
         if (tag === "unsigned") {
-          for (const { stderr } of [...results, deployment])
-            expect(stderr).to.include("has no signature");
+          for (const { stderr } of [...results, deployment]) expect(stderr).to.include("has no signature");
         } else {
           for (const { stdout } of results) expect(stdout).to.include(`${image}@${digests.bundle}`);
           expect(deployment.stderr).to.equal("");
@@ -493,9 +435,7 @@ describe("image-signatures with cosign and a registry", () => {
       await restart(createPlugin({ publicKey: registry.strangerKey }));
       expect(await create("other", toPod(`${web}@${digests.bundle}`))).to.include("did not answer");
       await restart(createPlugin());
-      expect(await create("other", toPod(`${web}@${digests.bundle}`))).to.equal(
-        `${web}@${digests.bundle}`,
-      );
+      expect(await create("other", toPod(`${web}@${digests.bundle}`))).to.equal(`${web}@${digests.bundle}`);
       expect(await create("other", forged)).to.include("did not answer");
     });
 
@@ -504,8 +444,7 @@ describe("image-signatures with cosign and a registry", () => {
         name: "later",
         mutate: {
           on: { "v1/pods": ["CREATE"] },
-          handle: ({ object }) =>
-            void Object.assign(object.spec.containers?.[0] ?? {}, { image: `${web}:bundle` }),
+          handle: ({ object }) => void Object.assign(object.spec.containers?.[0] ?? {}, { image: `${web}:bundle` }),
         },
       });
       await restart(createPlugin(), later());
@@ -536,22 +475,15 @@ describe("image-signatures with cosign and a registry", () => {
 
       it("gets a token with the Pod's pull secrets, and shares nothing with other namespaces", async () => {
         registry.intercept = ({ url = "", headers: { authorization } }, response) => {
-          if (
-            url === "/token?service=test&scope=repository%3Ashop%2Fweb%3Apull" &&
-            authorization === basic
-          ) {
+          if (url === "/token?service=test&scope=repository%3Ashop%2Fweb%3Apull" && authorization === basic) {
             return response.end('{"token":"granted"}');
           }
           const challenge = `Bearer realm="http://${registry.host}/token",service="test"`;
           return authorization !== "Bearer granted" && refuse(response, challenge);
         };
         const image = await tagAs("private");
-        expect(await create("shop", toPod(image, { imagePullSecrets }))).to.equal(
-          `${image}@${digests.old}`,
-        );
-        expect(await create("other", toPod(image, { imagePullSecrets }))).to.include(
-          "refused access",
-        );
+        expect(await create("shop", toPod(image, { imagePullSecrets }))).to.equal(`${image}@${digests.old}`);
+        expect(await create("other", toPod(image, { imagePullSecrets }))).to.include("refused access");
       });
 
       it("keeps the login after a 403 for a missing tag", async () => {
@@ -566,13 +498,10 @@ describe("image-signatures with cosign and a registry", () => {
       });
 
       it("uses the pull secrets of the service account for a Deployment", async () => {
-        registry.intercept = ({ headers }, response) =>
-          headers.authorization !== basic && refuse(response, "Basic");
+        registry.intercept = ({ headers }, response) => headers.authorization !== basic && refuse(response, "Basic");
         const command = `create deployment -n shop private --image ${await tagAs("account")}`;
         expect((await kubectl(command)).stderr).to.include("refused access");
-        await kubectl(
-          `patch -n shop serviceaccount default -p ${JSON.stringify({ imagePullSecrets })}`,
-        );
+        await kubectl(`patch -n shop serviceaccount default -p ${JSON.stringify({ imagePullSecrets })}`);
         await waitUntil(async () => (await kubectl(command)).exitCode === 0, {
           what: "the Deployment",
         });
@@ -591,8 +520,7 @@ describe("image-signatures with cosign and a registry", () => {
               ? response.writeHead(307, { location: `http://${thief.host}` }).end()
               : refuse(response, "Basic");
           expect(await create("shop", pod)).to.include(`${thief.host} answered with status 401`);
-          registry.intercept = (_, response) =>
-            refuse(response, `Bearer realm="http://${thief.host}"`);
+          registry.intercept = (_, response) => refuse(response, `Bearer realm="http://${thief.host}"`);
           expect(await create("shop", pod)).to.include("a token service without TLS");
           expect(seen).to.deep.equal([undefined]);
         } finally {

@@ -13,7 +13,10 @@ import { readPackagedRoot } from "./trusted-root.ts";
 const keys = generateKeyPairSync("ec", { namedCurve: "P-256" });
 const signedBy = [{ publicKey: String(keys.publicKey.export({ type: "spki", format: "pem" })) }];
 const toConfig = (...rules: Config["rules"]): Config => ({
-  ...{ rules, allowUnsigned: [], plainHttp: [], pullSecrets: false },
+  rules,
+  allowUnsigned: [],
+  plainHttp: [],
+  pullSecrets: false,
 });
 const toPod = (image: string) => ({
   apiVersion: "v1",
@@ -27,21 +30,16 @@ describe("image-signatures without a registry", () => {
     const config = toConfig({ images: ["docker.io/library/nginx", "example.com/shop"], signedBy });
     const hasRule = (name: string) => findSigners(config, parseImage(name)!) !== undefined;
     const inside = [
-      ...[
-        "nginx",
-        "library/nginx:1",
-        "index.docker.io/nginx",
-        "registry-1.docker.io/library/nginx",
-      ],
-      ...["EXAMPLE.com/shop/a", "example.com:443/shop", "example.com.:0443/shop/a/b:1"],
+      "nginx",
+      "library/nginx:1",
+      "index.docker.io/nginx",
+      "registry-1.docker.io/library/nginx",
+      "EXAMPLE.com/shop/a",
+      "example.com:443/shop",
+      "example.com.:0443/shop/a/b:1",
       `example.com/shop:1@sha256:${"a".repeat(64)}`,
     ];
-    const outside = [
-      "nginx2",
-      "example.com/shop-2",
-      "example.com.test/shop",
-      "x.test/example.com/shop",
-    ];
+    const outside = ["nginx2", "example.com/shop-2", "example.com.test/shop", "x.test/example.com/shop"];
     expect([...inside, ...outside].filter(hasRule)).to.deep.equal(inside);
   });
 
@@ -51,12 +49,7 @@ describe("image-signatures without a registry", () => {
       { images: ["docker.io/library", "docker.io"], signedBy: other },
       { images: ["docker.io/nginx"], signedBy },
     );
-    for (const name of [
-      "docker.io/nginx:1.29",
-      "nginx",
-      "registry.hub.docker.com/library/nginx",
-      "nginx/ingress",
-    ]) {
+    for (const name of ["docker.io/nginx:1.29", "nginx", "registry.hub.docker.com/library/nginx", "nginx/ingress"]) {
       expect(findSigners(config, parseImage(name)!), name).to.equal(signedBy);
     }
     expect(findSigners(config, parseImage("nginx2")!)).to.equal(other);
@@ -102,9 +95,7 @@ describe("image-signatures without a registry", () => {
     expect(await start(["docker.io/nginx", "m.test/nginx"], { "docker.io": "m.test" })).to.include(
       "add m.test/library/nginx,",
     );
-    expect(await start(["a.test/shop", "m.test/a/shop"], { "a.test": "m.test/a" })).to.equal(
-      "started",
-    );
+    expect(await start(["a.test/shop", "m.test/a/shop"], { "a.test": "m.test/a" })).to.equal("started");
     expect(await start(["a.test"], { "b.test": "m.test" })).to.equal("started");
   });
 
@@ -124,10 +115,7 @@ describe("image-signatures without a registry", () => {
 
   it("uses the rule with the longest path", () => {
     const team = [{ issuer: "a", identity: "b" }];
-    const config = toConfig(
-      { images: ["example.com"], signedBy },
-      { images: ["example.com/team"], signedBy: team },
-    );
+    const config = toConfig({ images: ["example.com"], signedBy }, { images: ["example.com/team"], signedBy: team });
     expect(findSigners(config, parseImage("example.com/team/a")!)).to.equal(team);
   });
 
@@ -143,14 +131,7 @@ describe("image-signatures without a registry", () => {
     expect(await review("nginx", ["*"])).to.equal("allowed");
     expect(await review("other/nginx", ["docker.io/library"])).to.include("is neither in rules");
     const id = "a".repeat(64);
-    for (const image of [
-      id,
-      "ba2a85c9cd9a",
-      "b",
-      `sha256:${id}`,
-      "x.test/a/../b",
-      `x.test/a@sha512:${id}${id}`,
-    ]) {
+    for (const image of [id, "ba2a85c9cd9a", "b", `sha256:${id}`, "x.test/a/../b", `x.test/a@sha512:${id}${id}`]) {
       expect(await review(image, ["*"]), image).to.include("must be the name of an image");
     }
   });
@@ -172,11 +153,7 @@ describe("image-signatures without a registry", () => {
 
   it("matches a pull request only if the pattern names pull requests", () => {
     const matches = (pattern: string) => matchesIdentity(pattern, `${workflow}@refs/pull/7/merge`);
-    const patterns = [
-      "https://github.com/example/*",
-      `${workflow}@refs/*`,
-      `${workflow}@refs/pull/*`,
-    ];
+    const patterns = ["https://github.com/example/*", `${workflow}@refs/*`, `${workflow}@refs/pull/*`];
     expect(patterns.map(matches)).to.deep.equal([false, false, true]);
   });
 
@@ -186,10 +163,7 @@ describe("image-signatures without a registry", () => {
       [{ ...signedBy[0], identity: "a" }, "needs either"],
       [{ ...signedBy[0], sourceRepository: "a" }, "needs either"],
       [{ publicKey: "cosign.pub" }, "PEM"],
-      [
-        { issuer: "a", identity: "b", sourceRepository: "https://github.com/example*" },
-        "strangers",
-      ],
+      [{ issuer: "a", identity: "b", sourceRepository: "https://github.com/example*" }, "strangers"],
       [{ publicKey: String(keys.privateKey.export({ type: "pkcs8", format: "pem" })) }, "private"],
       [{ publicKey: String(signedBy[0]?.publicKey).repeat(2) }, "several keys"],
       [{ issuer: "https://*.example.com", identity: "a@example.com" }, "exact URL"],
@@ -210,9 +184,7 @@ describe("image-signatures without a registry", () => {
         "*@gmail.com",
       ].map((identity) => [{ issuer: "a", identity }, "strangers"] as const),
     ] as const) {
-      expect(() => checkConfig(toConfig({ images: ["example.com"], signedBy: [signer] }))).to.throw(
-        message,
-      );
+      expect(() => checkConfig(toConfig({ images: ["example.com"], signedBy: [signer] }))).to.throw(message);
     }
   });
 

@@ -1,10 +1,4 @@
-import {
-  type Cluster,
-  type DeepReadonly,
-  definePlugin,
-  type Kinds,
-  type ReviewContext,
-} from "@gatewright/core";
+import { type Cluster, type DeepReadonly, definePlugin, type Kinds, type ReviewContext } from "@gatewright/core";
 import {
   allowsUnsigned,
   type Config,
@@ -19,13 +13,7 @@ import {
 import { ImageChecker, type SignedImage, type Subject, UnsignedError } from "./image-checker.ts";
 import { type Image, type ImageField, listNewImages, type Pod, parseImage } from "./images.ts";
 import { getAnnotationName, KnownImages } from "./known-images.ts";
-import {
-  findLogins,
-  keepLogins,
-  keepSecretNames,
-  type Login,
-  type PullSecrets,
-} from "./pull-secrets.ts";
+import { findLogins, keepLogins, keepSecretNames, type Login, type PullSecrets } from "./pull-secrets.ts";
 import { RegistryError } from "./registry.ts";
 import type { Signer } from "./signers.ts";
 import { openTrustedRoot, TUF_MIRROR } from "./trusted-root.ts";

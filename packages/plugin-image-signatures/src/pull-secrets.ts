@@ -60,18 +60,12 @@ export function keepSecretNames({
 }
 
 /** Returns the logins that the kubelet has for the images of a Pod. */
-export async function findLogins(
-  cluster: Cluster<PullSecrets>,
-  namespace: string,
-  { spec }: Pod,
-): Promise<Login[]> {
+export async function findLogins(cluster: Cluster<PullSecrets>, namespace: string, { spec }: Pod): Promise<Login[]> {
   // The API server copies the service account's pull secrets into Pods, but not into Pod templates.
   const account = spec.serviceAccountName || "default";
   const names = spec.imagePullSecrets?.length
     ? keepSecretNames(spec)
     : await cluster.get("v1/serviceaccounts", account, { namespace });
-  const secrets = await Promise.all(
-    (names ?? []).map((name) => cluster.get("v1/secrets", name, { namespace })),
-  );
+  const secrets = await Promise.all((names ?? []).map((name) => cluster.get("v1/secrets", name, { namespace })));
   return secrets.flatMap((logins) => logins ?? []);
 }

@@ -10,12 +10,7 @@ export const BUNDLE = "application/vnd.dev.sigstore.bundle";
 /** The only version whose log entries need no inclusion proof. */
 export const BUNDLE_V01 = `${BUNDLE}+json;version=0.1`;
 const BUNDLE_V03 = `${BUNDLE}.v0.3+json`;
-const MEDIA_TYPES = [
-  BUNDLE_V01,
-  `${BUNDLE}+json;version=0.2`,
-  `${BUNDLE}+json;version=0.3`,
-  BUNDLE_V03,
-];
+const MEDIA_TYPES = [BUNDLE_V01, `${BUNDLE}+json;version=0.2`, `${BUNDLE}+json;version=0.3`, BUNDLE_V03];
 const HASHES = new Map([
   ["SHA2_256", "sha256"],
   ["SHA2_384", "sha384"],
@@ -42,8 +37,7 @@ type Material = SerializedBundle["verificationMaterial"];
 
 /** Copies the fields that a verification checks. Throws if one of them is malformed or too large. */
 export function rebuildSignature(signature: Signature, isKeyless: boolean): Signature {
-  const { mediaType, dsseEnvelope, messageSignature, verificationMaterial } =
-    signature.bundle as SerializedBundle;
+  const { mediaType, dsseEnvelope, messageSignature, verificationMaterial } = signature.bundle as SerializedBundle;
   if (!MEDIA_TYPES.includes(mediaType)) throw new Error("an unknown version of a bundle");
   // A key needs no log. Certificates are removed, because the verifier would not check their time.
   const material = isKeyless

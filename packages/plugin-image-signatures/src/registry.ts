@@ -177,8 +177,7 @@ async function readBody(response: Response, maxBytes = MAX_ANSWER_BYTES): Promis
   } catch (error) {
     throw toNoAnswer(host, error as Error);
   }
-  if (size > maxBytes)
-    throw new TooLargeError(`${host} sent an answer above ${maxBytes / 1024} KiB`);
+  if (size > maxBytes) throw new TooLargeError(`${host} sent an answer above ${maxBytes / 1024} KiB`);
   return Buffer.concat(chunks);
 }
 

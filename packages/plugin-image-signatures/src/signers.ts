@@ -32,8 +32,7 @@ export function findSignerMistake(signer: Signer): string | undefined {
     if (/[\s\\^|]|\$$|\.\+|(^|[/@])\.\*/.test(pattern)) {
       return `${JSON.stringify(pattern)} never matches. Write no spaces and no regular expression: * matches any text`;
     }
-    const isOwned =
-      OWNED_URL.test(pattern) || (OWNED_EMAIL.test(pattern) && !PUBLIC_EMAIL.test(pattern));
+    const isOwned = OWNED_URL.test(pattern) || (OWNED_EMAIL.test(pattern) && !PUBLIC_EMAIL.test(pattern));
     if (pattern.includes("*") && !isOwned) {
       return `${pattern} matches strangers. Use * as in https://github.com/example/*@refs/heads/main or *@example.com`;
     }
@@ -41,16 +40,12 @@ export function findSignerMistake(signer: Signer): string | undefined {
   if (!/^https?:\/\/[^\s*\\]+$/.test(issuer) || issuer === `${GITHUB_ISSUER}/`) {
     return `issuer must be the exact URL, such as ${GITHUB_ISSUER}`;
   }
-  const workflow =
-    /^https:\/\/github\.com\/([^@]*\*[^@]*(@.+)?|[^@]+\/\.github\/workflows\/[^@]+@.+)$/;
+  const workflow = /^https:\/\/github\.com\/([^@]*\*[^@]*(@.+)?|[^@]+\/\.github\/workflows\/[^@]+@.+)$/;
   const hasShortRef = /^[^@]*@(?!refs\/|[a-f\d]{40}$)[^*]*$/.test(identity);
   if (issuer === GITHUB_ISSUER && (!workflow.test(identity) || hasShortRef)) {
     return "identity must be a workflow, such as https://github.com/example/shop/.github/workflows/release.yml@refs/heads/main";
   }
-  if (
-    sourceRepository !== undefined &&
-    !/^https?:\/\/[^@/]+\/[^@]+(?<!\/|\.git)$/.test(sourceRepository)
-  ) {
+  if (sourceRepository !== undefined && !/^https?:\/\/[^@/]+\/[^@]+(?<!\/|\.git)$/.test(sourceRepository)) {
     return "sourceRepository must be a URL such as https://github.com/example/shop";
   }
   return undefined;

@@ -23,11 +23,7 @@ export function readPackagedRoot(): TrustMaterial {
  * Returns a function that returns the current trusted root. Reviews never wait for Sigstore: the public root begins as
  * the packaged one, and is refreshed in the background until `signal` aborts.
  */
-export async function openTrustedRoot(
-  config: Config,
-  log: Logger,
-  signal: AbortSignal,
-): Promise<() => TrustMaterial> {
+export async function openTrustedRoot(config: Config, log: Logger, signal: AbortSignal): Promise<() => TrustMaterial> {
   if (!needsPublicRoot(config)) {
     const root = parseRoot(config.trustedRoot ? await readFile(config.trustedRoot) : "{}");
     if (config.trustedRoot && root.certificateAuthorities.length === 0) {

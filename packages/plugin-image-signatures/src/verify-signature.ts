@@ -49,11 +49,7 @@ export function verifySignature(
     return needed;
   }
   // The library's own policy would treat the identity as a regular expression without anchors.
-  const {
-    subjectAlternativeName = "",
-    extensions,
-    oids,
-  } = new Verifier(root).verify(entity).identity ?? {};
+  const { subjectAlternativeName = "", extensions, oids } = new Verifier(root).verify(entity).identity ?? {};
   if (extensions?.issuer !== issuer || !matchesIdentity(identity, subjectAlternativeName)) {
     throw new Error(`signed by ${subjectAlternativeName} of ${extensions?.issuer}`);
   }

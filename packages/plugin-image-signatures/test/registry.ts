@@ -2,13 +2,7 @@
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
-import {
-  createServer,
-  type IncomingMessage,
-  type RequestListener,
-  request,
-  type ServerResponse,
-} from "node:http";
+import { createServer, type IncomingMessage, type RequestListener, request, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -45,10 +39,8 @@ export async function startRegistry(hook: Mocha.Context) {
     const { method, url = "", headers } = incoming;
     registry.requests.push(`${method} ${url}`);
     if (registry.intercept?.(incoming, response)) return;
-    const outgoing = request(
-      `http://${direct}${url}`,
-      { method, headers, agent: false },
-      (answer) => answer.pipe(response.writeHead(answer.statusCode ?? 502, answer.headers)),
+    const outgoing = request(`http://${direct}${url}`, { method, headers, agent: false }, (answer) =>
+      answer.pipe(response.writeHead(answer.statusCode ?? 502, answer.headers)),
     );
     incoming.pipe(outgoing.on("error", () => response.destroy()));
   });
@@ -59,7 +51,11 @@ export async function startRegistry(hook: Mocha.Context) {
   const offline = ["--yes", "--use-signing-config=false", "--tlog-upload=false"];
   let count = 0;
   const registry = {
-    ...{ folder, direct, run, offline, host: proxy.host },
+    folder,
+    direct,
+    run,
+    offline,
+    host: proxy.host,
     publicKey: await readFile(join(folder, "ci.pub"), "utf8"),
     strangerKey: await readFile(join(folder, "stranger.pub"), "utf8"),
     requests: [] as string[],

@@ -27,11 +27,8 @@ export async function startSigstore(registry: TestRegistry, name: string) {
         }
         // The mock expects the token in the body, and has only version 2 of Fulcio's API. The older format uses 1.
         const credentials = { oidcIdentityToken: request.headers.authorization?.split(" ")[1] };
-        const { publicKeyRequest = { publicKey: { content: atob(json.publicKey.content) } } } =
-          json;
-        const answer = await fulcioHandler(ca).fn(
-          JSON.stringify({ credentials, publicKeyRequest }),
-        );
+        const { publicKeyRequest = { publicKey: { content: atob(json.publicKey.content) } } } = json;
+        const answer = await fulcioHandler(ca).fn(JSON.stringify({ credentials, publicKeyRequest }));
         const { chain } = JSON.parse(answer.response as string).signedCertificateEmbeddedSct;
         if (json.publicKey) response.writeHead(201).end(chain.certificates.join(""));
         else response.end(answer.response);
@@ -44,11 +41,9 @@ export async function startSigstore(registry: TestRegistry, name: string) {
     const der = key.export({ type: "spki", format: "der" });
     const rawBytes = der.toString("base64");
     return {
-      ...{
-        baseUrl: url,
-        hashAlgorithm: "SHA2_256",
-        logId: { keyId: sha256(der).toString("base64") },
-      },
+      baseUrl: url,
+      hashAlgorithm: "SHA2_256",
+      logId: { keyId: sha256(der).toString("base64") },
       publicKey: { rawBytes, keyDetails: "PKIX_ECDSA_P256_SHA_256", validFor },
     };
   };
@@ -69,7 +64,9 @@ export async function startSigstore(registry: TestRegistry, name: string) {
     signingConfig,
     JSON.stringify({
       mediaType: "application/vnd.dev.sigstore.signingconfig.v0.2+json",
-      ...{ caUrls: services, rekorTlogUrls: services, rekorTlogConfig: { selector: "ANY" } },
+      caUrls: services,
+      rekorTlogUrls: services,
+      rekorTlogConfig: { selector: "ANY" },
     }),
   );
   return {
@@ -82,15 +79,15 @@ export async function startSigstore(registry: TestRegistry, name: string) {
         .join(".");
       const flags = isBundle
         ? [`--signing-config=${signingConfig}`, `--trusted-root=${trustedRoot}`]
-        : [
-            "--use-signing-config=false",
-            `--fulcio-url=${url}`,
-            `--rekor-url=${url}`,
-            "--insecure-skip-verify",
-          ];
+        : ["--use-signing-config=false", `--fulcio-url=${url}`, `--rekor-url=${url}`, "--insecure-skip-verify"];
       await registry.run(
-        ...(["cosign", "sign", "--yes", `--identity-token=${token}`] as const),
-        ...[`--new-bundle-format=${isBundle}`, ...flags, `${registry.direct}/${image}`],
+        "cosign",
+        "sign",
+        "--yes",
+        `--identity-token=${token}`,
+        `--new-bundle-format=${isBundle}`,
+        ...flags,
+        `${registry.direct}/${image}`,
       );
     },
   };

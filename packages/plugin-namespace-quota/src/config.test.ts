@@ -12,9 +12,7 @@ describe("getRequiredLimits(config)", () => {
     const quota = { pods: 10, cpu: 4, "requests.memory": "1Gi", "limits.cpu": 8 };
     expect(required(quota)).to.deep.equal(["cpu", "requests.memory", "limits.cpu"]);
     expect(required(quota, { default: { cpu: 1 } })).to.deep.equal(["requests.memory"]);
-    expect(required(quota, { defaultRequest: { cpu: 1, memory: 1 } })).to.deep.equal([
-      "limits.cpu",
-    ]);
+    expect(required(quota, { defaultRequest: { cpu: 1, memory: 1 } })).to.deep.equal(["limits.cpu"]);
     expect(required(quota, { max: { cpu: 1, memory: 1 } })).to.deep.equal([]);
   });
 });

@@ -41,8 +41,7 @@ const rule = {
     },
     quota: {
       ...quantities,
-      description:
-        "The spec.hard of the ResourceQuota, without the objects that Kubernetes creates.",
+      description: "The spec.hard of the ResourceQuota, without the objects that Kubernetes creates.",
       default: {},
       examples: [{ configmaps: 1, pods: 10, "requests.cpu": "4" }],
     },
@@ -99,8 +98,7 @@ export const CONFIG = {
         pattern: "^(?!system:serviceaccounts(:|$))[^*]+$",
         errorMessage: "must be the full name of a user, or of a group: group:admins",
       },
-      description:
-        "Users and groups that can move a namespace to another rule: alice, group:admins.",
+      description: "Users and groups that can move a namespace to another rule: alice, group:admins.",
       default: ["group:system:masters", "group:kubeadm:cluster-admins"],
     },
   },
@@ -194,8 +192,7 @@ export function getRequiredLimits({ rules }: Config): string[] {
       // A limit is also the default for the request.
       const hasDefault = defaults.some(
         ({ default: limits, defaultRequest, max }) =>
-          (limits ?? max)?.[resource] !== undefined ||
-          (kind !== "limits." && defaultRequest?.[resource] !== undefined),
+          (limits ?? max)?.[resource] !== undefined || (kind !== "limits." && defaultRequest?.[resource] !== undefined),
       );
       return resource !== "" && !hasDefault;
     });

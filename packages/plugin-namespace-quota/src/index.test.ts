@@ -1,21 +1,19 @@
 import type { KubernetesObject } from "@gatewright/core";
-import {
-  createFakeCluster,
-  creates,
-  deletes,
-  PluginTester,
-  reconcile,
-  updates,
-} from "@gatewright/testing";
+import { createFakeCluster, creates, deletes, PluginTester, reconcile, updates } from "@gatewright/testing";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import plugin from "./index.ts";
 
 const object = (kind: string, name: string, namespace: string, rest = {}): KubernetesObject => ({
-  ...{ apiVersion: "v1", kind, metadata: { name, namespace }, ...rest },
+  apiVersion: "v1",
+  kind,
+  metadata: { name, namespace },
+  ...rest,
 });
 const namespace = (name: string, metadata = {}): KubernetesObject => ({
-  ...{ apiVersion: "v1", kind: "Namespace", metadata: { name, ...metadata } },
+  apiVersion: "v1",
+  kind: "Namespace",
+  metadata: { name, ...metadata },
 });
 const old = namespace("old", { creationTimestamp: "2026-01-01T00:00:00Z" });
 const configMap = (within: string, name = "a") => object("ConfigMap", name, within);
@@ -51,9 +49,7 @@ PluginTester.run("namespace-quota", plugin, {
     },
     {
       name: "a user's quota in a namespace without a rule",
-      request: creates(
-        object("ResourceQuota", "own", "old", { spec: { hard: { resourcequotas: "0" } } }),
-      ),
+      request: creates(object("ResourceQuota", "own", "old", { spec: { hard: { resourcequotas: "0" } } })),
       config: { rules: [{ quota: { configmaps: 1 } }], excludedNamespaces: ["old"] },
     },
     {
@@ -88,9 +84,7 @@ PluginTester.run("namespace-quota", plugin, {
     },
     {
       name: "a quota that leaves no space for the managed quota",
-      request: creates(
-        object("ResourceQuota", "own", "old", { spec: { hard: { resourcequotas: "0" } } }),
-      ),
+      request: creates(object("ResourceQuota", "own", "old", { spec: { hard: { resourcequotas: "0" } } })),
       message: "only administrators can limit the number of ResourceQuotas and LimitRanges",
     },
     {
@@ -132,8 +126,7 @@ PluginTester.run("namespace-quota", plugin, {
     { config: {}, message: /"rules" is missing/, pointer: "" },
     {
       config: { rules: [{ quota: { pod: 1 } }] },
-      message:
-        "the quota cannot count this: use names such as pods, requests.cpu or count/jobs.batch",
+      message: "the quota cannot count this: use names such as pods, requests.cpu or count/jobs.batch",
       pointer: "/rules/0/quota/pod",
     },
     {
@@ -180,15 +173,10 @@ describe("namespace-quota: the ResourceQuota and the LimitRange of a namespace",
     const cluster = createFakeCluster({ objects: [old] });
     const limitRange = { limits: [{ type: "Container", default: { cpu: "1" } }] };
     const run = (config: object = {}) =>
-      reconcile(
-        plugin({ rules: [{ quota: { configmaps: 1, pods: 10 }, limitRange }], ...config }),
-        { cluster },
-      );
+      reconcile(plugin({ rules: [{ quota: { configmaps: 1, pods: 10 }, limitRange }], ...config }), { cluster });
     const getSpecs = async () => {
       const get = async (resource: string) =>
-        (await cluster.get(`v1/${resource}`, "gatewright-quota", { namespace: "old" })) as
-          | { spec: object }
-          | undefined;
+        (await cluster.get(`v1/${resource}`, "gatewright-quota", { namespace: "old" })) as { spec: object } | undefined;
       return [(await get("resourcequotas"))?.spec, (await get("limitranges"))?.spec];
     };
     await run();

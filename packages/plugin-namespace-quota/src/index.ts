@@ -1,21 +1,9 @@
 import { setTimeout } from "node:timers/promises";
-import {
-  type ClusterError,
-  definePlugin,
-  parseQuantity,
-  type ReconcileResult,
-} from "@gatewright/core";
+import { type ClusterError, definePlugin, parseQuantity, type ReconcileResult } from "@gatewright/core";
 import { checkConfig, CONFIG, getRequiredLimits } from "./config.ts";
 import { countsBuiltIn, NAME } from "./limits.ts";
 import { type QuotaCluster, reads } from "./reads.ts";
-import {
-  getProtectedChange,
-  getReviewed,
-  getSpec,
-  mustWaitForCount,
-  missesBuiltIn,
-  SETTLE_MS,
-} from "./review.ts";
+import { getProtectedChange, getReviewed, getSpec, mustWaitForCount, missesBuiltIn, SETTLE_MS } from "./review.ts";
 
 const LABELS = { "app.kubernetes.io/managed-by": "gatewright" };
 
@@ -71,15 +59,16 @@ export default definePlugin({
       if (server.startsWith(`system:serviceaccount:${request.namespace}:`)) return;
       if (change === undefined) {
         deny(`the quota of namespace "${request.namespace}" does not count yet. Try again`, {
-          ...{ code: 429, reason: "TooManyRequests", retryAfterSeconds: 2 },
+          code: 429,
+          reason: "TooManyRequests",
+          retryAfterSeconds: 2,
         });
         return;
       }
       const { username = "", groups = [] } = request.userInfo;
       // A user can have a name that looks like a group.
       const isNamed = !username.startsWith("group:") && config.administrators.includes(username);
-      const isAdministrator =
-        isNamed || groups.some((group) => config.administrators.includes(`group:${group}`));
+      const isAdministrator = isNamed || groups.some((group) => config.administrators.includes(`group:${group}`));
       if (!isAdministrator && username !== server) deny(`only administrators can ${change}`);
     },
   },
@@ -96,9 +85,7 @@ export default definePlugin({
       const age = Date.now() - object.createdAt;
       if (age < SETTLE_MS) return { requeueAfterSeconds: (SETTLE_MS - age) / 1_000 };
 
-      const isServerNamespace = (await cluster.username()).startsWith(
-        `system:serviceaccount:${namespace}:`,
-      );
+      const isServerNamespace = (await cluster.username()).startsWith(`system:serviceaccount:${namespace}:`);
       const { quota = {}, limitRange } = (isServerNamespace ? undefined : object.rule) ?? {};
       const limits = Object.entries(quota).map(([limit, value]) => {
         return [limit, String(countsBuiltIn(limit) ? (parseQuantity(value) ?? 0) + 1 : value)];
@@ -156,7 +143,9 @@ async function repairCount(
   const unknown = Object.keys(hard).filter((limit) => !Object.hasOwn(used, limit));
   if (unknown.length > 0) {
     await cluster.apply("v1/resourcequotas/status", {
-      ...{ apiVersion: "v1", kind: "ResourceQuota", metadata: { name: NAME, namespace } },
+      apiVersion: "v1",
+      kind: "ResourceQuota",
+      metadata: { name: NAME, namespace },
       status: { used: Object.fromEntries(unknown.map((limit) => [limit, "0"])) },
     });
   }

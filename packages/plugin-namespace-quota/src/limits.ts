@@ -21,10 +21,7 @@ const COUNTED: readonly (readonly [limit: RegExp, resource: string])[] = [
   [/^services\.(nodeports|loadbalancers)$/, "services"],
   [/^((requests|limits)\.)?(cpu|memory|ephemeral-storage)$/, "pods"],
   [/^(requests\.)?hugepages-\w+$|^requests\.[a-z0-9.-]+\/\S+$/, "pods"],
-  [
-    /^(\S+\.storageclass\.storage\.k8s\.io\/)?(requests\.storage|persistentvolumeclaims)$/,
-    "persistentvolumeclaims",
-  ],
+  [/^(\S+\.storageclass\.storage\.k8s\.io\/)?(requests\.storage|persistentvolumeclaims)$/, "persistentvolumeclaims"],
   [/^\S+\.deviceclass\.resource\.k8s\.io\/devices$/, "resourceclaims.resource.k8s.io"],
 ];
 

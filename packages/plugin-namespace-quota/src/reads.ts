@@ -7,8 +7,7 @@ type Managed = DeepReadonly<Kinds["v1/resourcequotas" | "v1/limitranges"]>;
 /** Returns whether this plugin wrote an object. Those of a Gatewright installation have the label `instance`, too. */
 function isOwn({ metadata: { labels } }: Managed): boolean {
   return (
-    labels?.["app.kubernetes.io/managed-by"] === "gatewright" &&
-    labels["app.kubernetes.io/instance"] === undefined
+    labels?.["app.kubernetes.io/managed-by"] === "gatewright" && labels["app.kubernetes.io/instance"] === undefined
   );
 }
 

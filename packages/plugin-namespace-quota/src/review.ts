@@ -1,10 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import {
-  type AdmissionRequest,
-  type DeepReadonly,
-  type Operation,
-  SYSTEM_CONTROLLERS,
-} from "@gatewright/core";
+import { type AdmissionRequest, type DeepReadonly, type Operation, SYSTEM_CONTROLLERS } from "@gatewright/core";
 import { type Config, findRule } from "./config.ts";
 import { BUILT_IN, countsBuiltIn, getCounted, NAME } from "./limits.ts";
 import type { Namespace, QuotaCluster, ResourceQuota } from "./reads.ts";
@@ -28,8 +23,7 @@ export function getProtectedChange(
   const resource = getResource(request);
   const name = (object ?? oldObject)?.metadata?.name;
   if (resource === "namespaces") {
-    const isSame =
-      !object || !oldObject || findRule(object, config) === findRule(oldObject, config);
+    const isSame = !object || !oldObject || findRule(object, config) === findRule(oldObject, config);
     return isSame ? undefined : "change labels that select another quota";
   }
   // Kubernetes counts the objects, and deletes them with their namespace or owner.
@@ -46,8 +40,7 @@ export function getProtectedChange(
   }
   // The garbage collector deletes what users choose by owner references.
   const isNamespaceEnding =
-    namespace?.isEnding === true ||
-    userInfo.username === "system:serviceaccount:kube-system:namespace-controller";
+    namespace?.isEnding === true || userInfo.username === "system:serviceaccount:kube-system:namespace-controller";
   const isBuiltIn = operation === "DELETE" && BUILT_IN.get(resource) === name;
   if (!isBuiltIn || isNamespaceEnding || !isCounted(resource, namespace)) return undefined;
   // Without this object, the quota would have space for one more object of the user.
@@ -85,9 +78,7 @@ export async function mustWaitForCount(
 
 /** Returns whether the API server has not counted an object that exists in each namespace. */
 export function missesBuiltIn({ status }: ResourceQuota): boolean {
-  return Object.entries(status?.used ?? {}).some(
-    ([limit, used]) => used === "0" && countsBuiltIn(limit),
-  );
+  return Object.entries(status?.used ?? {}).some(([limit, used]) => used === "0" && countsBuiltIn(limit));
 }
 
 export function getSpec(object: object | null): { readonly hard?: object } | undefined {

@@ -1,15 +1,7 @@
 import { createHash } from "node:crypto";
 import type { Cluster, DeepReadonly } from "@gatewright/core";
 import type { Context, Problem, Write } from "./messages.ts";
-import {
-  CREATOR,
-  getOwnership,
-  MEMBERS,
-  type NamespaceObject,
-  type Ownership,
-  OWNERS,
-  PREFIX,
-} from "./ownership.ts";
+import { CREATOR, getOwnership, MEMBERS, type NamespaceObject, type Ownership, OWNERS, PREFIX } from "./ownership.ts";
 import { APPROVAL_LABEL, APPROVAL_RULE, type Kept, ROLE_BINDINGS, ROLES } from "./reads.ts";
 import { hasRoleBindings } from "./role-bindings.ts";
 import { isNamed, quoteName } from "./users.ts";
@@ -25,9 +17,7 @@ export type Approval = DeepReadonly<NonNullable<Kept[typeof ROLES]>>;
 const MAX_PENDING = { perCreator: 100, total: 2_000 };
 
 export function getTenants({ metadata }: NamespaceObject): Tenants {
-  return Object.fromEntries(
-    KEYS.map((key) => [key, metadata?.annotations?.[key] ?? ""]),
-  ) as Tenants;
+  return Object.fromEntries(KEYS.map((key) => [key, metadata?.annotations?.[key] ?? ""])) as Tenants;
 }
 
 export const NOBODY = getTenants({ metadata: {} });
@@ -86,8 +76,7 @@ export async function findApproved(
   const tenants = getTenants(namespace);
   // `gatewright review` needs no approvals for a Namespace that is only in a file.
   if (!creationTimestamp) return tenants;
-  const getApproval = () =>
-    cluster.get(ROLES, getApprovalName(namespace), { namespace: cluster.namespace });
+  const getApproval = () => cluster.get(ROLES, getApprovalName(namespace), { namespace: cluster.namespace });
   // A cache miss asks the API server. This must not happen for each write in a namespace that never had owners.
   const isEmpty = isSameTenants(tenants, NOBODY);
   if (!isEmpty && (await getApproval())) return tenants;
@@ -127,9 +116,7 @@ export async function approve(write: Write, context: Context): Promise<Problem[]
   const refusal = `cannot set the owners and members of namespace ${quoteName(object.metadata.name)}`;
   // A change of the members must not approve forged owners, and forged owners must not approve others.
   const isForgedOwner = found === undefined && !isNamed(userInfo, config.administrators);
-  const forged = KEYS.find(
-    (key) => before[key] !== approved[key] && (isForgedOwner || after[key] === before[key]),
-  );
+  const forged = KEYS.find((key) => before[key] !== approved[key] && (isForgedOwner || after[key] === before[key]));
   if (forged !== undefined) {
     const message = `${refusal}: annotation ${forged} was changed without a review. Try again when the server has restored it`;
     return [{ message }];

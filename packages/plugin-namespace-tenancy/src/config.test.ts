@@ -14,8 +14,7 @@ PluginTester.run("namespace-tenancy: configuration", namespaceTenancy, {
   rejectsConfig: [
     {
       config: { administrators: ["system:serviceaccounts:ops"] },
-      message:
-        '/administrators/0: "system:serviceaccounts:ops" is no user: this is a group: write group:<name>',
+      message: '/administrators/0: "system:serviceaccounts:ops" is no user: this is a group: write group:<name>',
     },
     {
       config: { controllers: ["system:serviceaccount:flux-system:*"] },
@@ -43,12 +42,10 @@ PluginTester.run("namespace-tenancy: configuration", namespaceTenancy, {
       config: { provisioners: [name] },
       message: /^\/provisioners\/0: .* is no user/,
     })),
-    ...["pod-security.kubernetes.io", "plan=gold", "a/b/", "/", "example.com/plan-", "plan "].map(
-      (key) => ({
-        config: { protectedKeys: [key] },
-        message: /^\/protectedKeys\/0: .* is no label/,
-      }),
-    ),
+    ...["pod-security.kubernetes.io", "plan=gold", "a/b/", "/", "example.com/plan-", "plan "].map((key) => ({
+      config: { protectedKeys: [key] },
+      message: /^\/protectedKeys\/0: .* is no label/,
+    })),
     { config: { reservedNames: ["istio-"] }, message: /end a prefix with \*/ },
     { config: { clusterRoles: { owners: "clusterrole/admin" } }, message: /is no ClusterRole/ },
     { config: { clusterRoles: { members: "*" } }, message: /is no ClusterRole/ },

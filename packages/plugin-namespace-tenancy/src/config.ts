@@ -43,8 +43,7 @@ export const CONFIG = {
       examples: [["monitoring", "istio-*"]],
     },
     unowned: {
-      description:
-        "Namespaces without an owner: open uses only RBAC, and closed allows only administrators to write.",
+      description: "Namespaces without an owner: open uses only RBAC, and closed allows only administrators to write.",
       type: "string",
       enum: ["open", "closed"],
       default: "open",
@@ -71,16 +70,11 @@ export const CONFIG = {
       description:
         "Labels and annotations of a namespace that its tenants cannot set. A key that ends with a slash is a prefix. " +
         "Your list replaces the default.",
-      default: [
-        "pod-security.kubernetes.io/",
-        "scheduler.alpha.kubernetes.io/",
-        "quota.gatewright.dev/",
-      ],
+      default: ["pod-security.kubernetes.io/", "scheduler.alpha.kubernetes.io/", "quota.gatewright.dev/"],
       examples: [["pod-security.kubernetes.io/", "plan"]],
     },
     maxNamespacesPerOwner: {
-      description:
-        "Maximum number of namespaces that a user can create. Each one takes memory in every server.",
+      description: "Maximum number of namespaces that a user can create. Each one takes memory in every server.",
       type: "integer",
       minimum: 1,
       default: 100,
@@ -134,8 +128,7 @@ function findKeyProblem(key: string): string | undefined {
   if (/^[^/]*\b(kubernetes\.io|k8s\.io|gatewright\.dev)$/.test(key)) return "end a prefix with /";
   const [, prefix, name = ""] = /^(?:([^/]*)\/)?(.*)$/s.exec(key) ?? [];
   // The prefix of an annotation can have capital letters.
-  const isPrefix =
-    prefix === undefined || (prefix.length <= 253 && SUBDOMAIN.test(prefix.toLowerCase()));
+  const isPrefix = prefix === undefined || (prefix.length <= 253 && SUBDOMAIN.test(prefix.toLowerCase()));
   const isName = /^([a-z0-9]([-\w.]{0,61}[a-z0-9])?)?$/i.test(name);
   return isPrefix && isName
     ? undefined

@@ -1,10 +1,4 @@
-import type {
-  AdmissionRequest,
-  DeepReadonly,
-  DenialDetails,
-  KubernetesObject,
-  ReviewContext,
-} from "@gatewright/core";
+import type { AdmissionRequest, DeepReadonly, DenialDetails, KubernetesObject, ReviewContext } from "@gatewright/core";
 import type { Config } from "./config.ts";
 import type { OwnedNamespace } from "./ownership.ts";
 import type { Kept } from "./reads.ts";
@@ -12,8 +6,7 @@ import type { State } from "./state.ts";
 import { formatNames, quoteName, type User } from "./users.ts";
 
 /** Admission request for any resource. */
-export interface Write
-  extends DeepReadonly<Omit<AdmissionRequest, "object" | "oldObject" | "options">> {
+export interface Write extends DeepReadonly<Omit<AdmissionRequest, "object" | "oldObject" | "options">> {
   readonly object: DeepReadonly<KubernetesObject> | null;
   readonly oldObject: DeepReadonly<KubernetesObject> | null;
 }

@@ -33,9 +33,7 @@ describe("maxNamespacesPerOwner", () => {
     admit(replica, creates(namespace(name), facts));
   it("allows exactly maxNamespacesPerOwner namespaces of 10 simultaneous requests", async () => {
     const replica = await start();
-    const all = await Promise.all(
-      Array.from({ length: 10 }, (_, index) => create(replica, `team-${index}`)),
-    );
+    const all = await Promise.all(Array.from({ length: 10 }, (_, index) => create(replica, `team-${index}`)));
     const refused = all.filter(({ allowed }) => !allowed);
     expect(refused).to.have.length(10 - limit);
     for (const { status } of refused) expect(status?.message).to.match(enough);
@@ -64,11 +62,9 @@ describe("maxNamespacesPerOwner", () => {
 
   it("counts existing namespaces, and counts a repeated request once", async () => {
     for (const name of ["a", "b"]) {
-      await cluster.create(
-        "v1/namespaces",
-        namespace(name, { ...belongsTo(["alice", "bob"]), [CREATOR]: "alice" }),
-        { fieldManager: "test" },
-      );
+      await cluster.create("v1/namespaces", namespace(name, { ...belongsTo(["alice", "bob"]), [CREATOR]: "alice" }), {
+        fieldManager: "test",
+      });
     }
     const replica = await start();
     expect((await create(replica, "c")).allowed).to.equal(true);

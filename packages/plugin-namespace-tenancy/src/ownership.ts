@@ -38,9 +38,7 @@ export function getOwnership({ metadata }: NamespaceObject): Ownership {
     if (owned.owners.length === 0) return { state: "closed", why: "it belongs to nobody" };
     // Members can create Pods with any service account of the namespace, and would become owners.
     if (owned.owners.some((owner) => isAccountsOf(owner, name))) {
-      throw new Error(
-        `annotation ${OWNERS} is wrong: service accounts of the namespace cannot own it`,
-      );
+      throw new Error(`annotation ${OWNERS} is wrong: service accounts of the namespace cannot own it`);
     }
     return { state: "owned", ...owned };
   } catch (error) {
@@ -82,10 +80,7 @@ export function isAccountsOf(name: string, namespace: string): boolean {
 }
 
 /** Returns the relation of a user to a namespace. The namespace's service accounts are members. */
-export function getRole(
-  user: User,
-  { name, owners, members }: OwnedNamespace,
-): "owner" | "member" | "stranger" {
+export function getRole(user: User, { name, owners, members }: OwnedNamespace): "owner" | "member" | "stranger" {
   if (isNamed(user, owners)) return "owner";
   return isNamed(user, members) || isAccountOf(user.username ?? "", name) ? "member" : "stranger";
 }
@@ -105,9 +100,7 @@ export async function isReserved(
     name.startsWith("kube-") ||
     name === cluster.namespace ||
     trusted.some((user) => isAccountsOf(user, name)) ||
-    reservedNames.some((one) =>
-      one.endsWith("*") ? name.startsWith(one.slice(0, -1)) : name === one,
-    ) ||
+    reservedNames.some((one) => (one.endsWith("*") ? name.startsWith(one.slice(0, -1)) : name === one)) ||
     isAccountOf(await cluster.username().catch(() => ""), name) ||
     // The API server does not send changes of such a Namespace, so every user who may patch it can write its owners.
     state.excluded.includes(name)

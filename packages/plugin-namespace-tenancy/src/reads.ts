@@ -21,13 +21,7 @@ export const APPROVAL_RULE = {
 /** What the plugin keeps of each object. Users can fill all other annotations and labels with a megabyte. */
 export const reads = {
   "v1/namespaces": ({ metadata, status }: DeepReadonly<Kinds["v1/namespaces"]>) => {
-    const {
-      name = "",
-      uid = "",
-      resourceVersion = "",
-      creationTimestamp = "",
-      annotations,
-    } = metadata;
+    const { name = "", uid = "", resourceVersion = "", creationTimestamp = "", annotations } = metadata;
     const own = Object.entries(annotations ?? {}).filter(([key]) =>
       [OWNERS, MEMBERS, CREATOR].some((own) => own === key),
     );
@@ -41,8 +35,7 @@ export const reads = {
       },
       isEnding: metadata.deletionTimestamp !== undefined,
       remainingFinalizers:
-        status?.conditions?.find(({ type }) => type === "NamespaceFinalizersRemaining")?.message ??
-        "",
+        status?.conditions?.find(({ type }) => type === "NamespaceFinalizersRemaining")?.message ?? "",
     };
   },
   // Only Gatewright and administrators can write RoleBindings with these names. Those of users can be very large.

@@ -59,11 +59,7 @@ async function confirm(namespace: Namespace, approvals: readonly Approval[], con
 }
 
 /** Deletes approvals that no write can use any more. Otherwise, a removed member could write old annotations again. */
-async function deleteOutdated(
-  approvals: readonly Approval[],
-  namespace: Namespace | undefined,
-  { cluster }: Context,
-) {
+async function deleteOutdated(approvals: readonly Approval[], namespace: Namespace | undefined, { cluster }: Context) {
   let isPending = false;
   for (const { name, resourceVersion, uid, version, isStored, time } of approvals) {
     const isOlder = version < Number(namespace?.metadata.resourceVersion ?? Infinity);
@@ -74,9 +70,7 @@ async function deleteOutdated(
       isPending = true;
       continue;
     }
-    await cluster
-      .delete(ROLES, name, { namespace: cluster.namespace, resourceVersion })
-      .catch(ignoreOutdated);
+    await cluster.delete(ROLES, name, { namespace: cluster.namespace, resourceVersion }).catch(ignoreOutdated);
   }
   return isPending ? { requeueAfterSeconds: PENDING_SECONDS } : undefined;
 }
@@ -87,12 +81,7 @@ function ignoreOutdated(error: { status?: number }): void {
 }
 
 /** Replaces annotations that the webhook has not approved. */
-async function restore(
-  namespace: Namespace,
-  approved: Tenants,
-  approvals: readonly Approval[],
-  context: Context,
-) {
+async function restore(namespace: Namespace, approved: Tenants, approvals: readonly Approval[], context: Context) {
   const { cluster, log } = context;
   const { name, uid, resourceVersion, annotations: before } = namespace.metadata;
   const keys = KEYS.filter((key) => approved[key] !== "" || before[key] !== undefined);

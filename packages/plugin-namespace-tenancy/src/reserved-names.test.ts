@@ -17,8 +17,7 @@ const config = {
 const reserved = (name: string) =>
   `user "alice" may not change the owners of namespace "${name}": its name is reserved for administrators`;
 
-const clusterAs = (username: string) =>
-  createFakeCluster({ username, objects: [namespace("kube-system")] });
+const clusterAs = (username: string) => createFakeCluster({ username, objects: [namespace("kube-system")] });
 
 PluginTester.run("namespace-tenancy: reserved names", namespaceTenancy, {
   cluster: () => clusterAs("system:serviceaccount:gatewright-home:gatewright"),
@@ -51,23 +50,13 @@ PluginTester.run("namespace-tenancy: reserved names", namespaceTenancy, {
     {
       name: "a change of labels of a reserved namespace by a user with RBAC rights",
       config,
-      request: updates(
-        namespace("infra", alice),
-        namespace("infra", alice, { labels: { a: "b" } }),
-      ),
+      request: updates(namespace("infra", alice), namespace("infra", alice, { labels: { a: "b" } })),
     },
   ],
   denies: [
-    ...[
-      "default",
-      "kube-alice",
-      "gatewright-home",
-      "flux-system",
-      "operations",
-      "portal",
-      "infra",
-      "shared-cache",
-    ].map((name) => ({ config, request: creates(namespace(name)), message: reserved(name) })),
+    ...["default", "kube-alice", "gatewright-home", "flux-system", "operations", "portal", "infra", "shared-cache"].map(
+      (name) => ({ config, request: creates(namespace(name)), message: reserved(name) }),
+    ),
     {
       name: "the deletion of a reserved namespace by a user with RBAC rights",
       config,

@@ -1,13 +1,5 @@
 import { connects, creates, deletes, evicts, PluginTester, updates } from "@gatewright/testing";
-import {
-  belongsTo,
-  configMap,
-  namespace,
-  OWNERS,
-  pod,
-  roleBinding,
-  createCluster,
-} from "../test/objects.ts";
+import { belongsTo, configMap, namespace, OWNERS, pod, roleBinding, createCluster } from "../test/objects.ts";
 import namespaceTenancy from "./index.ts";
 
 const bob = { user: "bob" };
@@ -97,8 +89,7 @@ PluginTester.run("namespace-tenancy: objects in a namespace", namespaceTenancy, 
     {
       name: "a write in a namespace whose owners are not JSON",
       request: creates(configMap("broken")),
-      message:
-        /^namespace "broken" is closed to all but administrators: annotation .* it is not valid JSON/,
+      message: /^namespace "broken" is closed to all but administrators: annotation .* it is not valid JSON/,
       auditAnnotations: { ownership: /not valid JSON/ },
     },
     {
@@ -123,7 +114,9 @@ const serviceToken = {
   metadata: { name: "default", namespace: "team-a" },
 };
 const lease = (name: string, within: string) => ({
-  ...{ apiVersion: "coordination.k8s.io/v1", kind: "Lease", metadata: { name, namespace: within } },
+  apiVersion: "coordination.k8s.io/v1",
+  kind: "Lease",
+  metadata: { name, namespace: within },
 });
 const kept = roleBinding("team-a", ["alice"], { name: "gatewright-owners", role: "admin" });
 const server = "system:serviceaccount:gatewright-system:gatewright";
@@ -134,9 +127,7 @@ PluginTester.run("namespace-tenancy: RoleBindings and tokens", namespaceTenancy,
     {
       name: "a RoleBinding for owners, members and service accounts of the namespace",
       request: creates(
-        roleBinding("team-a", [
-          ...["carol", "group:leads", "account:team-a/bot", "group:system:serviceaccounts:team-a"],
-        ]),
+        roleBinding("team-a", ["carol", "group:leads", "account:team-a/bot", "group:system:serviceaccounts:team-a"]),
       ),
     },
     { name: "a Lease of a tenant", request: creates(lease("web-leader", "team-a")) },

@@ -1,14 +1,6 @@
 import { readOwnership } from "./approvals.ts";
 import type { Config } from "./config.ts";
-import {
-  type Context,
-  denyUnlessSelf,
-  formatUser,
-  isClosed,
-  notMember,
-  type Problem,
-  type Write,
-} from "./messages.ts";
+import { type Context, denyUnlessSelf, formatUser, isClosed, notMember, type Problem, type Write } from "./messages.ts";
 import { getRole, isAccountsOf, isReserved, type OwnedNamespace } from "./ownership.ts";
 import { APPROVAL_LABEL, MANAGED_NAMES } from "./reads.ts";
 import { type RoleBinding, toName } from "./role-bindings.ts";
@@ -35,8 +27,7 @@ export async function reviewContent(write: Write, context: Context): Promise<voi
   const isElection =
     resource.resource === "leases" &&
     resource.group === "coordination.k8s.io" &&
-    (name.startsWith("gatewright-") ||
-      (namespace === cluster.namespace && name.endsWith("-registration")));
+    (name.startsWith("gatewright-") || (namespace === cluster.namespace && name.endsWith("-registration")));
   if (isElection) return isOurs("Lease", "Gatewright uses it for leader election");
   // All servers watch the Roles with this label, and users can make a Role very large.
   const isApproval =
@@ -52,8 +43,7 @@ export async function reviewContent(write: Write, context: Context): Promise<voi
     const message = `namespaces ${quoteName(namespace)} not found`;
     return refuse({ message, reason: "NotFound", code: 404 });
   }
-  const isBinding =
-    resource.resource === "rolebindings" && resource.group === "rbac.authorization.k8s.io";
+  const isBinding = resource.resource === "rolebindings" && resource.group === "rbac.authorization.k8s.io";
   const ownership = await readOwnership(found, context);
   if (ownership.state === "unowned" || (await isReserved(namespace, context))) {
     if (config.unowned === "closed") return refuse(isClosed(namespace, "it has no owner"));
@@ -67,10 +57,7 @@ export async function reviewContent(write: Write, context: Context): Promise<voi
     return refuse(...findBindingProblems(before, after ?? {}, ownership, config.clusterRoles));
   }
   if (isBinding && MANAGED_NAMES.includes(name)) {
-    return isOurs(
-      "RoleBinding",
-      "the plugin writes it from the owners and members of the namespace",
-    );
+    return isOurs("RoleBinding", "the plugin writes it from the owners and members of the namespace");
   }
 }
 
@@ -94,10 +81,7 @@ function findBindingProblems(
   if (subjects.length > 100 && added.length > 0) {
     say(`may have at most 100 subjects, not ${subjects.length}`, "subjects");
   } else if (foreign.length > 0) {
-    say(
-      `may list only its owners, its members and its own service accounts, not ${formatNames(foreign)}`,
-      "subjects",
-    );
+    say(`may list only its owners, its members and its own service accounts, not ${formatNames(foreign)}`, "subjects");
   }
   const { kind, name = "" } = roleRef ?? {};
   const given = [clusterRoles.owners, clusterRoles.members, ...clusterRoles.grantable];

@@ -11,13 +11,14 @@ const carol = { user: "carol" };
 const root = { user: "root", groups: ["system:masters"] };
 const made = (creator: string, owners: string[], members?: string[]) =>
   namespace("team-a", { ...belongsTo(owners, members), [CREATOR]: creator });
-const owned = (owners: string[], members?: string[]) =>
-  namespace("team-a", belongsTo(owners, members));
+const owned = (owners: string[], members?: string[]) => namespace("team-a", belongsTo(owners, members));
 const bare = namespace("team-a");
 const privileged = { "pod-security.kubernetes.io/enforce": "privileged" };
 /** With this entry, the plugin's next server-side apply would remove a label. */
 const forgedEntry = {
-  ...{ manager: "gatewright-namespace-tenancy", operation: "Apply", apiVersion: "v1" },
+  manager: "gatewright-namespace-tenancy",
+  operation: "Apply",
+  apiVersion: "v1",
   fieldsV1: { "f:metadata": { "f:labels": { "f:pod-security.kubernetes.io/enforce": {} } } },
 };
 /** Returns a namespace of alice, in which the plugin has set these fields of the metadata. */
@@ -26,12 +27,11 @@ const withManaged = (fields: object) =>
     managedFields: [{ ...forgedEntry, fieldsV1: { "f:metadata": fields } }],
   });
 const generated = { apiVersion: "v1", kind: "Namespace", metadata: { generateName: "team-" } };
-const createdBy =
-  (name: string) => (object: { metadata: { annotations?: Record<string, string> } }) => {
-    const found = JSON.stringify(object.metadata.annotations);
-    const desired = JSON.stringify({ [OWNERS]: JSON.stringify([name]), [CREATOR]: name });
-    if (found !== desired) throw new Error(`${found} instead of ${desired}`);
-  };
+const createdBy = (name: string) => (object: { metadata: { annotations?: Record<string, string> } }) => {
+  const found = JSON.stringify(object.metadata.annotations);
+  const desired = JSON.stringify({ [OWNERS]: JSON.stringify([name]), [CREATOR]: name });
+  if (found !== desired) throw new Error(`${found} instead of ${desired}`);
+};
 
 describe("namespace-tenancy: namespaceSelectors of the server's webhooks", () => {
   const nameLabel = "kubernetes.io/metadata.name";
@@ -201,9 +201,7 @@ PluginTester.run("namespace-tenancy: new namespaces", namespaceTenancy, {
     },
     {
       name: "a namespace with protected labels",
-      request: creates(
-        namespace("team-a", {}, { labels: { "pod-security.kubernetes.io/enforce": "privileged" } }),
-      ),
+      request: creates(namespace("team-a", {}, { labels: { "pod-security.kubernetes.io/enforce": "privileged" } })),
       message: /may not change metadata.labels\[pod-security.kubernetes.io\/enforce\]/,
     },
     {
@@ -214,11 +212,8 @@ PluginTester.run("namespace-tenancy: new namespaces", namespaceTenancy, {
   ],
 });
 
-const change = (
-  annotations: Record<string, string>,
-  facts: object = {},
-  before = owned(["alice"], ["carol"]),
-) => updates(before, namespace("team-a", annotations), facts);
+const change = (annotations: Record<string, string>, facts: object = {}, before = owned(["alice"], ["carol"])) =>
+  updates(before, namespace("team-a", annotations), facts);
 const nobodys = namespace("team-a", { [OWNERS]: "[]" });
 
 const keepsOwners = [/^namespace "team-a" keeps its owners and members, although the update omits/];
@@ -283,11 +278,7 @@ PluginTester.run("namespace-tenancy: existing namespaces", namespaceTenancy, {
     },
     {
       name: "a change by an administrator although the owners are not JSON, with a warning",
-      request: updates(
-        namespace("team-a", { [OWNERS]: "?" }),
-        namespace("team-a", { [OWNERS]: "?", a: "b" }),
-        root,
-      ),
+      request: updates(namespace("team-a", { [OWNERS]: "?" }), namespace("team-a", { [OWNERS]: "?", a: "b" }), root),
       warnings: [/^namespace "team-a" is closed to all but administrators: annotation/],
     },
     {
@@ -348,8 +339,7 @@ PluginTester.run("namespace-tenancy: existing namespaces", namespaceTenancy, {
     {
       name: "a new owner of a namespace without owners",
       request: change(belongsTo(["bob"]), bob, bare),
-      message:
-        /\[tenancy.gatewright.dev\/owners\] of namespace "team-a": only an administrator can/,
+      message: /\[tenancy.gatewright.dev\/owners\] of namespace "team-a": only an administrator can/,
     },
     {
       name: "a new owner of a namespace that belongs to nobody",
@@ -388,18 +378,12 @@ PluginTester.run("namespace-tenancy: existing namespaces", namespaceTenancy, {
     },
     {
       name: "a change of the plugin's managed fields",
-      request: updates(
-        owned(["alice"]),
-        namespace("team-a", belongsTo(["alice"]), { managedFields: [forgedEntry] }),
-      ),
+      request: updates(owned(["alice"]), namespace("team-a", belongsTo(["alice"]), { managedFields: [forgedEntry] })),
       message: /may not change metadata.managedFields/,
     },
     {
       name: "a larger field in the plugin's managed fields",
-      request: updates(
-        withManaged({ "f:annotations": { "f:a": {} } }),
-        withManaged({ "f:annotations": {} }),
-      ),
+      request: updates(withManaged({ "f:annotations": { "f:a": {} } }), withManaged({ "f:annotations": {} })),
       message: /may not change metadata.managedFields/,
     },
     {

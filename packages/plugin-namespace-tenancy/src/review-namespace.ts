@@ -59,17 +59,14 @@ export function setOwner(
   if (!(isProvisioner || owner) || username === "" || username.startsWith("group:")) return;
   object.metadata.annotations = {
     ...(owner !== undefined && { [OWNERS]: JSON.stringify([owner]) }),
-    ...{ [CREATOR]: username, ...annotations },
+    [CREATOR]: username,
+    ...annotations,
   };
 }
 
 /** Restores the plugin's annotations if an update omits them, as `kubectl replace` and Terraform do. */
 export function keepOwners(
-  {
-    object,
-    oldObject,
-    userInfo,
-  }: { object: KubernetesObject; oldObject: NamespaceObject; userInfo: User },
+  { object, oldObject, userInfo }: { object: KubernetesObject; oldObject: NamespaceObject; userInfo: User },
   { config, warn }: Pick<ReviewContext<Config, State>, "config" | "warn">,
 ): void {
   if (isNamed(userInfo, config.administrators)) return;
@@ -83,9 +80,7 @@ export function keepOwners(
   (object.metadata ??= {}).annotations = annotations;
   if (!omitted.includes(OWNERS) || before[OWNERS] === "") return;
   const name = quoteName(oldObject.metadata?.name);
-  warn(
-    `namespace ${name} keeps its owners and members, although the update omits their annotations`,
-  );
+  warn(`namespace ${name} keeps its owners and members, although the update omits their annotations`);
 }
 
 /** Checks whether a user can create, change or delete a Namespace. Its stored owners decide, and not those in the request. */
@@ -106,11 +101,7 @@ export async function reviewNamespace(write: Write, context: Context): Promise<v
   const request: NamespaceWrite = { write, name, ownership, guarded, wrong };
   const find = oldObject === null ? findCreationProblems : findUpdateProblems;
   const problems = isAdministrator ? wrong : await find(request, context);
-  await denyUnlessSelf(
-    problems.length > 0 ? problems : await approve(write, context),
-    user,
-    context,
-  );
+  await denyUnlessSelf(problems.length > 0 ? problems : await approve(write, context), user, context);
 }
 
 interface NamespaceWrite {
@@ -195,8 +186,7 @@ async function findUpdateProblems(
   const { userInfo: user, object } = write;
   const before = write.oldObject as NamespaceObject;
   const [changed] = ownership;
-  const isProvisioner =
-    isNamed(user, config.provisioners) && before.metadata?.annotations?.[CREATOR] === user.username;
+  const isProvisioner = isNamed(user, config.provisioners) && before.metadata?.annotations?.[CREATOR] === user.username;
   if (isController(user, config) && !isProvisioner) {
     return changed === undefined ? [] : [onlyAdministrators(user, name, changed)];
   }
@@ -220,16 +210,12 @@ async function findUpdateProblems(
   }
   // An owner reference to a missing object makes the garbage collector delete the namespace. The labels of Pod Security
   // decide who can use a node as root, also in a namespace without an owner.
-  const problems = isController(user, config)
-    ? []
-    : guarded.map((field) => isProtected(user, name, field));
+  const problems = isController(user, config) ? [] : guarded.map((field) => isProtected(user, name, field));
   if (changed === undefined) return problems;
   if (role === "member" && now.state === "owned") {
     return [...problems, onlyOwners(user, now, "change its owners and members")];
   }
-  const strange = ownership.find(
-    (field) => role !== "owner" || ![OWNERS, MEMBERS].map(getField).includes(field),
-  );
+  const strange = ownership.find((field) => role !== "owner" || ![OWNERS, MEMBERS].map(getField).includes(field));
   if (strange !== undefined) return [...problems, onlyAdministrators(user, name, strange)];
   const text = object.metadata?.annotations?.[OWNERS];
   if (!text || text.trim() === "[]") {
@@ -237,11 +223,7 @@ async function findUpdateProblems(
     return [...problems, { message, field: getField(OWNERS) }];
   }
   const [had, has] = [listTenants(before), listTenants(object)];
-  return [
-    ...problems,
-    ...wrong,
-    ...findEverybody([...has.owners, ...has.members], [...had.owners, ...had.members]),
-  ];
+  return [...problems, ...wrong, ...findEverybody([...has.owners, ...has.members], [...had.owners, ...had.members])];
 }
 
 function listTenants(namespace: NamespaceObject) {
@@ -298,10 +280,7 @@ function findChanges(before: Namespace, after: Namespace, protectedKeys: readonl
   }
   // The API server adds its own finalizer to a new Namespace. Later, only `namespaces/finalize` changes the spec.
   const finalizers = (after.spec as { finalizers?: string[] } | undefined)?.finalizers ?? [];
-  const isChanged =
-    before === null
-      ? finalizers.some((one) => one !== "kubernetes")
-      : !isSame(before.spec, after.spec);
+  const isChanged = before === null ? finalizers.some((one) => one !== "kubernetes") : !isSame(before.spec, after.spec);
   if (isChanged) guarded.push("spec.finalizers");
   return { ownership, guarded };
 }

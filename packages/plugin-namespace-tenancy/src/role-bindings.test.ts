@@ -27,8 +27,7 @@ describe("RoleBindings and approvals of namespace-tenancy", () => {
   });
   afterEach(() => cluster.close());
 
-  const create = (resource: string, object: KubernetesObject) =>
-    cluster.create(resource, object, { fieldManager });
+  const create = (resource: string, object: KubernetesObject) => cluster.create(resource, object, { fieldManager });
   const get = async (name: string) => (await cluster.get(NAMESPACES, name)) as KubernetesObject;
   /** Replaces the annotations of a namespace without a review. */
   const forge = (annotations: Record<string, string>, name = "team-a") =>
@@ -66,8 +65,7 @@ describe("RoleBindings and approvals of namespace-tenancy", () => {
     const log: Logger = {
       ...silentLogger,
       child: () => log,
-      warn: (fields: unknown, message?: string) =>
-        warnings.push({ ...(fields as object), message }),
+      warn: (fields: unknown, message?: string) => warnings.push({ ...(fields as object), message }),
     };
     const webhooks = { "plugins.gatewright.dev": { plugins: [namespaceTenancy(config)] } };
     const pipeline = await createPipeline({ webhooks, cluster, reconcile: false, log });

@@ -109,27 +109,17 @@ function hasSubjects(binding: KeptBinding | undefined, names: readonly string[])
  * Returns whether the RoleBindings of a namespace give access to exactly these owners and members. The API server lets
  * only users with the rights of a role give it to others.
  */
-export function hasRoleBindings(
-  ownership: Ownership,
-  bindings: readonly KeptBinding[],
-  config: Config,
-): boolean {
+export function hasRoleBindings(ownership: Ownership, bindings: readonly KeptBinding[], config: Config): boolean {
   if (ownership.state !== "owned") return false;
   return (["owners", "members"] as const).every((who) => {
     // A finalizer can keep a forged RoleBinding that an administrator has deleted.
-    const found = bindings.find(
-      (binding) => isManaged(binding, who, config) && !binding.terminating,
-    );
+    const found = bindings.find((binding) => isManaged(binding, who, config) && !binding.terminating);
     return hasSubjects(found, ownership[who]);
   });
 }
 
 /** Returns whether a RoleBinding gives the owners or members of a namespace their ClusterRole. */
-function isManaged(
-  { name, roleRef }: KeptBinding,
-  who: keyof typeof MANAGED,
-  { clusterRoles }: Config,
-): boolean {
+function isManaged({ name, roleRef }: KeptBinding, who: keyof typeof MANAGED, { clusterRoles }: Config): boolean {
   // Everybody can create a RoleBinding for a role without rights, such as an empty Role with the same name.
   const isRole = roleRef.kind === "ClusterRole" && roleRef.name === clusterRoles[who];
   return name === MANAGED[who] && isRole;

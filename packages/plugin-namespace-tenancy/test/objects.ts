@@ -10,11 +10,7 @@ export function createCluster(...objects: readonly KubernetesObject[]): ClusterC
   return createFakeCluster({ objects: [namespace("kube-system"), ...objects] });
 }
 
-export function namespace(
-  name: string,
-  annotations: Record<string, string> = {},
-  more: Record<string, unknown> = {},
-) {
+export function namespace(name: string, annotations: Record<string, string> = {}, more: Record<string, unknown> = {}) {
   return { apiVersion: "v1", kind: "Namespace", metadata: { name, annotations, ...more } };
 }
 

@@ -37,11 +37,7 @@ PluginTester.run("run-as-nonroot", plugin, {
       ...sets("a Pod without a securityContext", undefined, defaults),
       patch: [{ op: "add", path: "/spec/securityContext", value: defaults }],
     },
-    sets(
-      "a Pod with null instead of missing fields",
-      { runAsNonRoot: null, runAsUser: null },
-      defaults,
-    ),
+    sets("a Pod with null instead of missing fields", { runAsNonRoot: null, runAsUser: null }, defaults),
     sets("a Pod with a uid", { runAsUser: 1000 }, { runAsNonRoot: true, runAsUser: 1000 }),
     sets("a Pod with uid 0, which asks for root", root, asksForRoot),
     sets("a Pod with a container that asks for root", {}, defaults, [asksForRoot]),
@@ -61,9 +57,7 @@ PluginTester.run("run-as-nonroot", plugin, {
     },
     {
       name: "a Pod with a uid or runAsNonRoot: true in each container and init container",
-      request: creates(
-        having({ initContainers: [{ name: "i", securityContext: image }] }, pod({}, [root7])),
-      ),
+      request: creates(having({ initContainers: [{ name: "i", securityContext: image }] }, pod({}, [root7]))),
     },
     { name: "a Pod with runAsNonRoot: false", request: creates(pod({ runAsNonRoot: false })) },
     {
@@ -93,10 +87,7 @@ PluginTester.run("run-as-nonroot", plugin, {
     {
       name: "a Pod with uid 0 in containers and init containers, with all fields in one answer",
       request: creates(
-        having(
-          { initContainers: [{ name: "i0" }, { name: "i1", securityContext: root }] },
-          pod({}, [root]),
-        ),
+        having({ initContainers: [{ name: "i0" }, { name: "i1", securityContext: root }] }, pod({}, [root])),
       ),
       messages: ["spec.initContainers[1]", "spec.containers[0]"].map((at) => ({
         field: `${at}.securityContext.runAsUser`,
@@ -106,7 +97,9 @@ PluginTester.run("run-as-nonroot", plugin, {
     {
       name: "a Deployment with runAsNonRoot: true and uid 0 in the Pod template, with podTemplates",
       request: creates({
-        ...{ apiVersion: "apps/v1", kind: "Deployment", metadata: { name: "web" } },
+        apiVersion: "apps/v1",
+        kind: "Deployment",
+        metadata: { name: "web" },
         spec: { template: { spec: conflict.spec } },
       }),
       podTemplates: "deny",
@@ -121,9 +114,7 @@ PluginTester.run("run-as-nonroot: options", plugin, {
   patches: [
     sets("a Pod with the uid in runAsUser", {}, { runAsNonRoot: true, runAsUser: 10_001 }),
     {
-      ...sets("a Pod without a uid if runAsUser is null", undefined, image, [
-        { capabilities: { add: ["NET_ADMIN"] } },
-      ]),
+      ...sets("a Pod without a uid if runAsUser is null", undefined, image, [{ capabilities: { add: ["NET_ADMIN"] } }]),
       config: { runAsUser: null },
     },
     {
@@ -139,11 +130,13 @@ PluginTester.run("run-as-nonroot: options", plugin, {
     },
     {
       name: "a Pod without a securityContext in kube-system by default",
-      ...{ config: {}, request: creates(pod(), { namespace: "kube-system" }) },
+      config: {},
+      request: creates(pod(), { namespace: "kube-system" }),
     },
     {
       name: "a Pod with runAsNonRoot: true and uid 0 in kube-public by default",
-      ...{ config: {}, request: creates(conflict, { namespace: "kube-public" }) },
+      config: {},
+      request: creates(conflict, { namespace: "kube-public" }),
     },
   ],
   rejectsConfig: [
@@ -172,12 +165,7 @@ PluginTester.run("run-as-nonroot: strict", plugin, {
     },
   ],
   denies: [
-    denies(
-      "uid 0 in a Pod, with one message for all containers",
-      [root, {}, {}],
-      "securityContext.runAsUser",
-      ROOT,
-    ),
+    denies("uid 0 in a Pod, with one message for all containers", [root, {}, {}], "securityContext.runAsUser", ROOT),
     denies(
       "runAsNonRoot: false without a uid in a container",
       [image, { runAsNonRoot: false }],
@@ -198,14 +186,14 @@ PluginTester.run("run-as-nonroot: strict", plugin, {
 function debugs(own: SecurityContext, before: SecurityContext[], after: SecurityContext[]) {
   const [old, changed] = [before, after].map((all) => {
     const ephemeralContainers = all.map((securityContext, index) => ({
-      ...{ name: `e${index}`, securityContext },
+      name: `e${index}`,
+      securityContext,
     }));
     return having({ ephemeralContainers }, pod(own, [{ runAsNonRoot: true, runAsUser: 0 }]));
   });
   return updates(old ?? {}, changed ?? {}, { subResource: "ephemeralcontainers" });
 }
-const inEphemeral = (index: number, key = "runAsUser") =>
-  `spec.ephemeralContainers[${index}].securityContext.${key}`;
+const inEphemeral = (index: number, key = "runAsUser") => `spec.ephemeralContainers[${index}].securityContext.${key}`;
 
 PluginTester.run("run-as-nonroot: ephemeral containers", plugin, {
   allows: [
@@ -222,23 +210,27 @@ PluginTester.run("run-as-nonroot: ephemeral containers", plugin, {
     {
       name: "an ephemeral container with uid 0",
       request: debugs(defaults, [{}], [{}, root]),
-      ...{ field: inEphemeral(1), message: INHERITED },
+      field: inEphemeral(1),
+      message: INHERITED,
     },
     {
       name: "an ephemeral container that was changed to uid 0",
       request: debugs(defaults, [{}], [root]),
-      ...{ field: inEphemeral(0), message: INHERITED },
+      field: inEphemeral(0),
+      message: INHERITED,
     },
     {
       name: "an ephemeral container that inherits runAsNonRoot: true and uid 0",
       request: debugs({ runAsNonRoot: true, runAsUser: 0 }, [], [{}]),
-      ...{ field: inEphemeral(0), message: CONFLICT },
+      field: inEphemeral(0),
+      message: CONFLICT,
     },
     {
       name: "an ephemeral container without settings in a Pod without settings, if strict is true",
       config: { strict: true },
       request: debugs({}, [root, {}], [root, {}, {}]),
-      ...{ field: inEphemeral(2, "runAsNonRoot"), message: OPEN },
+      field: inEphemeral(2, "runAsNonRoot"),
+      message: OPEN,
     },
   ],
 });
@@ -250,27 +242,20 @@ const debugged = createPod({ ...debugging, securityContext: defaults });
 PluginTester.run("run-as-nonroot: warnings", plugin, {
   patches: [
     {
-      ...sets("a container with added capabilities, with a warning", {}, defaults, [
-        adds("NET_ADMIN", "NET_RAW"),
-      ]),
+      ...sets("a container with added capabilities, with a warning", {}, defaults, [adds("NET_ADMIN", "NET_RAW")]),
       warnings: [
         "spec.containers[0] asks for NET_ADMIN, NET_RAW, which usually only root can use, but runs as uid 1234; " +
           "for root, set runAsNonRoot: false and runAsUser: 0 in its securityContext",
       ],
     },
     {
-      ...sets(
-        "a privileged container, with a warning that does not advise root if strict is true",
-        {},
-        defaults,
-        [{ privileged: true }],
-      ),
+      ...sets("a privileged container, with a warning that does not advise root if strict is true", {}, defaults, [
+        { privileged: true },
+      ]),
       config: { strict: true },
       warnings: [/asks for privileged, .* but runs as uid 1234$/],
     },
-    sets("a container with NET_BIND_SERVICE, without a warning", {}, defaults, [
-      adds("NET_BIND_SERVICE"),
-    ]),
+    sets("a container with NET_BIND_SERVICE, without a warning", {}, defaults, [adds("NET_BIND_SERVICE")]),
     sets("a container with NET_ADMIN that asks for root, without a warning", {}, defaults, [
       { ...adds("NET_ADMIN"), ...asksForRoot },
     ]),

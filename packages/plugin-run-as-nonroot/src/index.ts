@@ -23,8 +23,7 @@ export default definePlugin({
     additionalProperties: false,
     properties: {
       runAsUser: {
-        description:
-          "The uid of pods that set neither runAsNonRoot nor runAsUser. null keeps the user of the image.",
+        description: "The uid of pods that set neither runAsNonRoot nor runAsUser. null keeps the user of the image.",
         type: ["integer", "null"],
         minimum: 1,
         // The largest uid that Kubernetes accepts (apimachinery/pkg/util/validation, IsValidUserID).
@@ -72,9 +71,7 @@ export default definePlugin({
       if (!spec || isSkipped(spec, namespace, config.skippedNamespaces)) return;
       const pod = spec.securityContext ?? {};
       const podIsNew = oldObject === null;
-      const containers = podIsNew
-        ? listContainers(spec)
-        : newEphemeralContainers(spec, oldObject.spec ?? {});
+      const containers = podIsNew ? listContainers(spec) : newEphemeralContainers(spec, oldObject.spec ?? {});
       const violations = findViolations({ pod, containers, podIsNew, strict: config.strict });
       for (const [field, message] of violations) deny(message, { field });
       if (violations.size > 0 || config.runAsUser === null) return;
@@ -86,9 +83,7 @@ export default definePlugin({
         const advice = config.strict
           ? ""
           : "; for root, set runAsNonRoot: false and runAsUser: 0 in its securityContext";
-        warn(
-          `${path} asks for ${privileges}, which usually only root can use, but runs as uid ${uid}${advice}`,
-        );
+        warn(`${path} asks for ${privileges}, which usually only root can use, but runs as uid ${uid}${advice}`);
       }
     },
   },
@@ -103,14 +98,8 @@ function isSkipped(
 }
 
 /** Sets the uid of all containers that have neither a uid nor `runAsNonRoot: true`. */
-function setUser(
-  pod: PodSpec,
-  containers: NonNullable<PodSpec["containers"]>,
-  runAsUser: number,
-): void {
-  const withoutUser = containers.filter(
-    ({ securityContext }) => typeof securityContext?.runAsUser !== "number",
-  );
+function setUser(pod: PodSpec, containers: NonNullable<PodSpec["containers"]>, runAsUser: number): void {
+  const withoutUser = containers.filter(({ securityContext }) => typeof securityContext?.runAsUser !== "number");
   // With `runAsNonRoot: true`, a container keeps the user of its image, who possibly owns files in the image.
   const open = withoutUser.filter(({ securityContext }) => securityContext?.runAsNonRoot !== true);
   for (const each of open.length === withoutUser.length ? [pod] : open) {

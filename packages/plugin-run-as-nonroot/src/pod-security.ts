@@ -38,15 +38,10 @@ export function listContainers(spec: PartialPodSpec): ContainerWithPath[] {
 }
 
 /** Returns the ephemeral containers that an update adds to a pod. */
-export function newEphemeralContainers(
-  spec: PartialPodSpec,
-  old: PartialPodSpec,
-): ContainerWithPath[] {
+export function newEphemeralContainers(spec: PartialPodSpec, old: PartialPodSpec): ContainerWithPath[] {
   // Existing ephemeral containers cannot be changed or removed. If the plugin refused them again, users could not debug
   // the pod.
-  const before = new Map(
-    (old.ephemeralContainers ?? []).map(({ name, securityContext }) => [name, securityContext]),
-  );
+  const before = new Map((old.ephemeralContainers ?? []).map(({ name, securityContext }) => [name, securityContext]));
   return listContainers({ ephemeralContainers: spec.ephemeralContainers ?? [] }).filter(
     ({ name, own }) => !before.has(name) || !isSame(before.get(name) ?? {}, own),
   );
@@ -89,10 +84,7 @@ export function isForWindows({ os, nodeSelector, affinity }: PartialPodSpec): bo
   const required = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
   const terms = required?.nodeSelectorTerms ?? [];
   // A node must match only one of the terms.
-  return (
-    terms.length > 0 &&
-    terms.every(({ matchExpressions = [] }) => matchExpressions.some(excludesLinux))
-  );
+  return terms.length > 0 && terms.every(({ matchExpressions = [] }) => matchExpressions.some(excludesLinux));
 }
 
 function excludesLinux({

@@ -54,10 +54,7 @@ function withoutNulls(said: SecurityContext | null | undefined): SecurityContext
   return Object.fromEntries(Object.entries(said ?? {}).filter(([, value]) => value !== null));
 }
 
-const all = ({ initContainers, containers }: PodSecurity) => [
-  ...(initContainers ?? []),
-  ...(containers ?? []),
-];
+const all = ({ initContainers, containers }: PodSecurity) => [...(initContainers ?? []), ...(containers ?? [])];
 
 describe("run-as-nonroot, for any Pod", () => {
   let lenient: Pipeline;

@@ -1,8 +1,4 @@
-import {
-  mergeSecurityContext,
-  type ContainerWithPath,
-  type SecurityContext,
-} from "./pod-security.ts";
+import { mergeSecurityContext, type ContainerWithPath, type SecurityContext } from "./pod-security.ts";
 
 export interface PodToValidate {
   /** The pod's own settings. */
@@ -29,12 +25,7 @@ const POD = "spec.securityContext";
  *
  * @returns messages by the path of the field. Several containers can inherit the same field from their pod.
  */
-export function findViolations({
-  pod,
-  containers,
-  podIsNew,
-  strict,
-}: PodToValidate): Map<string, string> {
+export function findViolations({ pod, containers, podIsNew, strict }: PodToValidate): Map<string, string> {
   const found = new Map<string, string>();
   if (podIsNew && isConflict(pod)) found.set(`${POD}.runAsUser`, CONFLICT);
   for (const { path, own } of containers) {

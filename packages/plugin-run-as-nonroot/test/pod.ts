@@ -7,8 +7,7 @@ export interface ContainerSecurity {
 }
 
 /** Spec of a test pod. Unlike in the generated types, security settings can be null. */
-export interface PodSecurity
-  extends DeepReadonly<Pick<Partial<PodSpec>, "os" | "nodeSelector" | "affinity">> {
+export interface PodSecurity extends DeepReadonly<Pick<Partial<PodSpec>, "os" | "nodeSelector" | "affinity">> {
   readonly securityContext?: SecurityContext | null;
   readonly initContainers?: readonly ContainerSecurity[];
   readonly containers?: readonly ContainerSecurity[];
@@ -23,10 +22,7 @@ export interface TestPod {
 }
 
 /** Creates a test pod with these security settings, and with one container for each item of `containers`. */
-export function pod(
-  own?: SecurityContext | null,
-  containers: readonly SecurityContext[] = [{}],
-): TestPod {
+export function pod(own?: SecurityContext | null, containers: readonly SecurityContext[] = [{}]): TestPod {
   return createPod({
     ...(own === undefined ? {} : { securityContext: own }),
     containers: containers.map((securityContext, index) => ({

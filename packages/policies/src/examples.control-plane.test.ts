@@ -14,26 +14,23 @@ const LABEL = "gatewright.dev/example";
 /** A namespace without policies. */
 const PLAIN = "plain";
 const policies = (await readPolicies()).filter(({ celText }) => celText !== undefined);
-const edgeCases = parse(
-  readFileSync(new URL("../test/edge-cases.yaml", import.meta.url), "utf8"),
-) as {
+const edgeCases = parse(readFileSync(new URL("../test/edge-cases.yaml", import.meta.url), "utf8")) as {
   images: string[];
   pods: object[];
   services: object[];
 };
 
 const pod = (spec: object, metadata: object = {}): KubernetesObject => ({
-  ...{ apiVersion: "v1", kind: "Pod", metadata: { name: "web", ...metadata }, spec },
+  apiVersion: "v1",
+  kind: "Pod",
+  metadata: { name: "web", ...metadata },
+  spec,
 });
-const podWith = (image: string, metadata?: object) =>
-  pod({ containers: [{ name: "web", image }] }, metadata);
+const podWith = (image: string, metadata?: object) => pod({ containers: [{ name: "web", image }] }, metadata);
 
 /** Returns the objects in the examples of a policy and its neighbors, and the edge cases. */
 function listObjects({ area, example: own, celText = "" }: Policy): KubernetesObject[] {
-  const examples =
-    area === "objects"
-      ? [own]
-      : policies.filter((one) => one.area === area).map((one) => one.example);
+  const examples = area === "objects" ? [own] : policies.filter((one) => one.area === area).map((one) => one.example);
   const objects = [
     ...examples.flatMap(({ allowed = [], denied = [], changed = [] }) => [
       ...allowed,
@@ -53,7 +50,9 @@ function listObjects({ area, example: own, celText = "" }: Policy): KubernetesOb
         ]),
     ...(area === "network" ? [] : edgeCases.pods.map((spec) => pod(spec))),
     ...(area === "network" ? edgeCases.services : []).map((spec) => ({
-      ...{ apiVersion: "v1", kind: "Service", metadata: { name: "web" } },
+      apiVersion: "v1",
+      kind: "Service",
+      metadata: { name: "web" },
       spec: { ports: [{ port: 80 }], ...spec },
     })),
   ];
@@ -94,10 +93,7 @@ describe("policies with runs: api-server, on a real API server", () => {
       const { denied = [], changed = [] } = policy.example;
       for (const { apply: object } of [...denied, ...changed]) {
         if (object?.kind !== "Pod") continue;
-        const [plain, answer] = [
-          await createMirrorPod(object, PLAIN),
-          await createMirrorPod(object, first.namespace),
-        ];
+        const [plain, answer] = [await createMirrorPod(object, PLAIN), await createMirrorPod(object, first.namespace)];
         expectSuccess(answer);
         expect(toComparable(answer.body), "a mirror Pod").to.deep.equal(toComparable(plain.body));
       }
@@ -146,10 +142,7 @@ describe("policies with runs: api-server, on a real API server", () => {
 
   it("reviews CronJobs, ephemeral containers and resized Pods, and lets old Pods change", async () => {
     const resources = { requests: { cpu: "1", memory: "1Gi" }, limits: { memory: "2Gi" } };
-    const old = pod(
-      { containers: [{ name: "web", image: "nginx", resources }] },
-      { name: "older" },
-    );
+    const old = pod({ containers: [{ name: "web", image: "nginx", resources }] }, { name: "older" });
     const withOld = (name: string) => {
       const { example, ...policy } = named(name);
       return install({ ...policy, example: { existing: [old] } }, { config: example.config });
@@ -167,16 +160,12 @@ describe("policies with runs: api-server, on a real API server", () => {
     expect(await compareAll(tags, [cronJob, labelled])).to.equal("denied allowed");
     const patch = ({ namespace }: Case, subresource: string, spec: object) =>
       plane.request(`${pathOf("Pod", namespace)}/older/${subresource}?dryRun=All`, {
-        ...{
-          method: "PATCH",
-          contentType: "application/strategic-merge-patch+json",
-          body: { spec },
-        },
+        method: "PATCH",
+        contentType: "application/strategic-merge-patch+json",
+        body: { spec },
       });
     const debug = { ephemeralContainers: [{ name: "debug", image: "nginx" }] };
-    expect((await patch(tags, "ephemeralcontainers", debug)).text).to.contain(
-      "nginx has no version",
-    );
+    expect((await patch(tags, "ephemeralcontainers", debug)).text).to.contain("nginx has no version");
     expect((await patch(mirror, "ephemeralcontainers", debug)).body).to.containSubset({
       spec: {
         containers: [{ image: "nginx" }],
@@ -245,10 +234,7 @@ describe("policies with runs: api-server, on a real API server", () => {
     const labels = { ...example.namespaceLabels, [LABEL]: namespace };
     const objects = [await createNamespace(namespace, labels)];
     for (const object of example.existing ?? []) {
-      const labelled =
-        object.kind === "Namespace"
-          ? { ...object, metadata: { ...object.metadata, labels } }
-          : object;
+      const labelled = object.kind === "Namespace" ? { ...object, metadata: { ...object.metadata, labels } } : object;
       expectSuccess(await apply(labelled, namespace));
     }
     const plugins = [{ plugin: `@gatewright/policies/${name}`, runs: "api-server", ...entry }];
@@ -282,8 +268,7 @@ describe("policies with runs: api-server, on a real API server", () => {
     const complete = await addDefaults(object);
     const sent = { ...complete, metadata: { ...complete.metadata, namespace } };
     const old = await plane.request(`${pathOf(kind, namespace, apiVersion)}/${name}`);
-    const request =
-      old.status === 200 ? updates(old.body as KubernetesObject, sent) : creates(sent);
+    const request = old.status === 200 ? updates(old.body as KubernetesObject, sent) : creates(sent);
     const result = await admit(webhooks, request, { cluster: createFakeCluster({ objects }) });
     const facts = `${JSON.stringify(object)} in ${own}: ${answer.text.slice(0, 600)}`;
     expect(answer.text, "an error in CEL").not.to.match(/resulted in error|failed expression/i);
@@ -295,13 +280,7 @@ describe("policies with runs: api-server, on a real API server", () => {
       const expected = isChanged ? await addDefaults(result.object as KubernetesObject) : complete;
       expect(toComparable(answer.body), facts).to.deep.equal(toComparable(expected));
     }
-    const outcome = !result.allowed
-      ? "denied"
-      : isWarned
-        ? "warned"
-        : isChanged
-          ? "changed"
-          : "allowed";
+    const outcome = !result.allowed ? "denied" : isWarned ? "warned" : isChanged ? "changed" : "allowed";
     compared[outcome]++;
     return outcome;
   }
@@ -312,10 +291,7 @@ describe("policies with runs: api-server, on a real API server", () => {
     const object = { ...rest, metadata: { name, labels, annotations, ownerReferences } };
     const key = JSON.stringify(object);
     if (!completed.has(key)) {
-      const answer = await plane.request(
-        `${pathOf(rest.kind, PLAIN, rest.apiVersion)}?dryRun=All`,
-        { body: object },
-      );
+      const answer = await plane.request(`${pathOf(rest.kind, PLAIN, rest.apiVersion)}?dryRun=All`, { body: object });
       expectSuccess(answer);
       completed.set(key, answer.body as KubernetesObject);
     }
@@ -323,17 +299,9 @@ describe("policies with runs: api-server, on a real API server", () => {
   }
 
   async function createNamespace(name: string, labels: Record<string, string>) {
-    const answer = await apply(
-      { apiVersion: "v1", kind: "Namespace", metadata: { name, labels } },
-      name,
-    );
+    const answer = await apply({ apiVersion: "v1", kind: "Namespace", metadata: { name, labels } }, name);
     expectSuccess(answer);
-    expectSuccess(
-      await apply(
-        { apiVersion: "v1", kind: "ServiceAccount", metadata: { name: "default" } },
-        name,
-      ),
-    );
+    expectSuccess(await apply({ apiVersion: "v1", kind: "ServiceAccount", metadata: { name: "default" } }, name));
     return answer.body as KubernetesObject;
   }
 
@@ -353,7 +321,9 @@ describe("policies with runs: api-server, on a real API server", () => {
     const path = `${pathOf(kind, metadata?.namespace ?? namespace, apiVersion)}/${metadata?.name}`;
     const query = `?fieldManager=kubectl&force=true${dryRun ? "&dryRun=All" : ""}`;
     return plane.request(`${path}${query}`, {
-      ...{ method: "PATCH", contentType: "application/apply-patch+yaml", body },
+      method: "PATCH",
+      contentType: "application/apply-patch+yaml",
+      body,
     });
   }
 });
@@ -367,9 +337,7 @@ function pathOf(kind: string, namespace: string, apiVersion = "v1"): string {
 /** Returns the fields of a Pod that policies change, without the random name of its token's volume. */
 function toComparable(pod: unknown): unknown {
   const { metadata: { labels, annotations } = {}, spec } = pod as KubernetesObject;
-  return JSON.parse(
-    JSON.stringify({ labels, annotations, spec }).replaceAll(/kube-api-access-\w+/g, ""),
-  );
+  return JSON.parse(JSON.stringify({ labels, annotations, spec }).replaceAll(/kube-api-access-\w+/g, ""));
 }
 
 /** Returns the object, and for a Pod also a Deployment with the same Pod. */

@@ -70,9 +70,7 @@ function toPage({ name, source, plugin, example, celText }: Policy): string {
     ...(rows.length > 0 ? [["| option | default | |", "|---|---|---|", ...rows].join("\n")] : []),
     ...(example.note === undefined ? [] : [example.note.trim()]),
     "## Example",
-    ...(namespaceLabels === undefined
-      ? []
-      : ["The namespace has these labels:", yaml(namespaceLabels)]),
+    ...(namespaceLabels === undefined ? [] : ["The namespace has these labels:", yaml(namespaceLabels)]),
     ...(denied === undefined
       ? []
       : [
@@ -82,12 +80,7 @@ function toPage({ name, source, plugin, example, celText }: Policy): string {
         ]),
     ...(changed === undefined
       ? []
-      : [
-          "The policy changes this object:",
-          yaml(changed.apply),
-          "The result has these fields:",
-          yaml(changed.to),
-        ]),
+      : ["The policy changes this object:", yaml(changed.apply), "The result has these fields:", yaml(changed.to)]),
     "## Without a webhook",
     ...(celText === undefined ? [] : [describeCel(celText, source), fence("yaml", celText)]),
     ...(example.cel === undefined ? [] : [example.cel.trim()]),
@@ -112,8 +105,7 @@ function describeCel(text: string, source: string): string {
     include,
     since = patch === undefined ? "1.30" : "1.36",
   } = parse(text) as Record<string, string | undefined>;
-  const shared =
-    include === undefined ? "" : `, with [${include}](../${join(dirname(source), include)})`;
+  const shared = include === undefined ? "" : `, with [${include}](../${join(dirname(source), include)})`;
   return `From Kubernetes ${since} on, [\`runs: api-server\`](../README.md#without-a-server) uses this CEL${shared}:`;
 }
 
@@ -126,15 +118,13 @@ describe("documentation of the policies", () => {
       const configured = (plugin as (config?: object) => Plugin)(example.config);
       expect(configured.config).to.equal(example.config);
       expect(example.denied ?? example.changed, "an example").to.have.length.above(0);
-      expect(policy.celText ?? example.cel, "a CEL policy, or the reason why there is none").to.be
-        .ok;
+      expect(policy.celText ?? example.cel, "a CEL policy, or the reason why there is none").to.be.ok;
       expectFile(`docs/${name}.md`, toPage(policy));
     });
   }
 
   it("README.md lists all policies, and package.json exports them", () => {
-    const built = ({ source }: Policy, end: string) =>
-      `./${source.replace("src", "dist").replace(".ts", end)}`;
+    const built = ({ source }: Policy, end: string) => `./${source.replace("src", "dist").replace(".ts", end)}`;
     expect(exported).to.deep.equal({
       ...Object.fromEntries(
         policies.map((policy) => [
@@ -151,13 +141,7 @@ describe("documentation of the policies", () => {
           const mark = name === "pod-security" ? "built in" : celText === undefined ? "no" : "yes";
           return `| [${name}](docs/${name}.md) | ${plugin.definition.description} | ${mark} |`;
         });
-      return [
-        `### ${title}`,
-        "",
-        "| policy | | without a webhook |",
-        "|---|---|---|",
-        ...rows,
-      ].join("\n");
+      return [`### ${title}`, "", "| policy | | without a webhook |", "|---|---|---|", ...rows].join("\n");
     });
     const readme = readFileSync(join(root, "README.md"), "utf8");
     const [start] = readme.split("\n### ");

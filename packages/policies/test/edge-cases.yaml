@@ -20,8 +20,7 @@ images:
   - registry.example.com:443/web:1
   - ba2a85c9cd9a
 pods:
-  - initContainers:
-      [{ name: init, image: "quay.io/init", resources: { requests: { memory: 1Gi } } }]
+  - initContainers: [{ name: init, image: "quay.io/init", resources: { requests: { memory: 1Gi } } }]
     containers: [{ name: web, image: "registry.example.com/web:1" }]
   - containers: [{ name: web, image: "registry.example.com/web:1" }]
     imagePullSecrets: [{ name: hub }]

@@ -55,7 +55,10 @@ export async function readPolicies(): Promise<Policy[]> {
       const celText = existsSync(cel) ? readFileSync(cel, "utf8") : undefined;
       const { default: plugin } = (await import(join(root, source))) as { default: PluginFactory };
       return {
-        ...{ name: basename(source, ".ts"), area: source.split("/")[1] ?? "", source, plugin },
+        name: basename(source, ".ts"),
+        area: source.split("/")[1] ?? "",
+        source,
+        plugin,
         example: parse(readFileSync(join(root, file), "utf8")) as Example,
         celText,
       };

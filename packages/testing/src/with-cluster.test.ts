@@ -45,8 +45,7 @@ const configMap = (of: string) => ({
   kind: "ConfigMap",
   metadata: { name: "a", namespace: of },
 });
-const shops = () =>
-  createFakeCluster({ objects: [namespace("shop"), namespace("ice", { frozen: "" })] });
+const shops = () => createFakeCluster({ objects: [namespace("shop"), namespace("ice", { frozen: "" })] });
 
 describe("PluginTester.run(plugin, { cluster })", () => {
   PluginTester.run(freezer, {
@@ -69,9 +68,7 @@ describe("PluginTester.run(plugin, { cluster })", () => {
       {
         name: "a request with recordedReads, which replace the cluster",
         request: creates(configMap("shop")),
-        recordedReads: [
-          { method: "get", args: ["v1/namespaces", "shop"], result: { isFrozen: true } },
-        ],
+        recordedReads: [{ method: "get", args: ["v1/namespaces", "shop"], result: { isFrozen: true } }],
         message: "it is frozen",
       },
       { request: creates(configMap("else")), message: /no such/, reason: "NotFound" },
@@ -81,8 +78,7 @@ describe("PluginTester.run(plugin, { cluster })", () => {
 });
 
 describe("admit(webhooks, request, { cluster })", () => {
-  const written = (cluster: ClusterConnection) =>
-    cluster.get("v1/configmaps", "admitted", { namespace: "shop" });
+  const written = (cluster: ClusterConnection) => cluster.get("v1/configmaps", "admitted", { namespace: "shop" });
 
   it("leaves the given connection open, so that a test can read the written objects", async () => {
     const cluster = shops();
@@ -111,14 +107,10 @@ describe("createFakeCluster({ can })", () => {
     },
   });
   const isAllowed = async (groups: string[], cluster = createFakeCluster()) =>
-    (await admit([asking()], creates(configMap("shop"), { user: "jane", groups }), { cluster }))
-      .allowed;
+    (await admit([asking()], creates(configMap("shop"), { user: "jane", groups }), { cluster })).allowed;
 
   it("allows only system:masters by default", async () => {
-    expect([await isAllowed(["system:masters"]), await isAllowed(["developers"])]).to.deep.equal([
-      true,
-      false,
-    ]);
+    expect([await isAllowed(["system:masters"]), await isAllowed(["developers"])]).to.deep.equal([true, false]);
   });
 
   it("passes the user and the action of context.can to the option", async () => {

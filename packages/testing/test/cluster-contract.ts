@@ -42,12 +42,7 @@ export function configMap(
 /**
  * Checks that a call to a Kubernetes cluster fails with a `ClusterError`, and compares its status, reason and message.
  */
-export async function refused(
-  call: Promise<unknown>,
-  status: number,
-  reason: string,
-  message = /./,
-): Promise<void> {
+export async function refused(call: Promise<unknown>, status: number, reason: string, message = /./): Promise<void> {
   const error = await call.then(
     (answer) => new Error(`it was not refused: ${JSON.stringify(answer)}`),
     (refusal: unknown) => refusal as Error,

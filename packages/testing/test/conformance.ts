@@ -57,11 +57,14 @@ const readTests: Record<string, ClusterTest> = {
       await cluster.create(CONFIGS, configMap(namespace, name), writer);
     }
     const transform = ({ metadata, ...rest }: KubernetesObject): KubernetesObject => ({
-      ...{ apiVersion: rest.apiVersion, kind: rest.kind },
+      apiVersion: rest.apiVersion,
+      kind: rest.kind,
       metadata: { name: `${metadata?.name}!` },
     });
     const { items, resourceVersion } = await cluster.list(CONFIGS, {
-      ...{ namespace, transform, limit: 2 },
+      namespace,
+      transform,
+      limit: 2,
     });
     const object = { apiVersion: "v1", kind: "ConfigMap" };
     deepEqual(
@@ -76,10 +79,7 @@ const readTests: Record<string, ClusterTest> = {
     }
     const first = await cluster.list(CONFIGS, { namespace, limit: 2 });
     const next = await cluster.list(CONFIGS, { namespace, limit: 2, continue: first.continue });
-    deepEqual(
-      [next.items.map(({ metadata }) => metadata?.name), next.continue],
-      [["c"], undefined],
-    );
+    deepEqual([next.items.map(({ metadata }) => metadata?.name), next.continue], [["c"], undefined]);
   },
   "fails with 404 for a resource that the cluster does not have": async (cluster) => {
     const apiVersion = "not-served.gatewright.dev/v1";
@@ -92,10 +92,7 @@ const readTests: Record<string, ClusterTest> = {
     const options = { resourceVersion: "1", timeoutSeconds: 1, signal };
     await refused(cluster.watch(resource, options), 404, "NotFound");
   },
-  "fails for a missing namespace, and for a namespace of a cluster-scoped resource": async (
-    cluster,
-    namespace,
-  ) => {
+  "fails for a missing namespace, and for a namespace of a cluster-scoped resource": async (cluster, namespace) => {
     const object = { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "a" } };
     const missing = /v1\/configmaps.*namespace/;
     await refused(cluster.get(CONFIGS, "a"), 404, "NotFound", missing);
@@ -124,10 +121,7 @@ const readTests: Record<string, ClusterTest> = {
 };
 
 const writeTests: Record<string, ClusterTest> = {
-  "creates an object with a uid, and fails if the name exists already": async (
-    cluster,
-    namespace,
-  ) => {
+  "creates an object with a uid, and fails if the name exists already": async (cluster, namespace) => {
     const given = Object.freeze(configMap(namespace, "a", { key: "value" }));
     const { kind, metadata } = await cluster.create(CONFIGS, given, writer);
     equal(kind, "ConfigMap");
@@ -138,10 +132,7 @@ const writeTests: Record<string, ClusterTest> = {
     const generated = await cluster.create(CONFIGS, unnamed, writer);
     match(generated.metadata?.name ?? "", /^some-[a-z0-9]{5}$/);
   },
-  "creates no object in a namespace that is missing or being deleted": async (
-    cluster,
-    namespace,
-  ) => {
+  "creates no object in a namespace that is missing or being deleted": async (cluster, namespace) => {
     const elsewhere = configMap(`${namespace}-not`, "a");
     await refused(cluster.create(CONFIGS, elsewhere, writer), 404, "NotFound");
     const held = configMap(namespace, "held", {}, { finalizers: ["gatewright.dev/test"] });
@@ -152,10 +143,7 @@ const writeTests: Record<string, ClusterTest> = {
     await refused(cluster.create(CONFIGS, configMap(namespace, "late"), writer), 403, "Forbidden");
     await cluster.update(CONFIGS, configMap(namespace, "held"), writer);
   },
-  "updates an object, and fails with 409 if the object has changed meanwhile": async (
-    cluster,
-    namespace,
-  ) => {
+  "updates an object, and fails with 409 if the object has changed meanwhile": async (cluster, namespace) => {
     const made = await cluster.create(CONFIGS, configMap(namespace, "a"), writer);
     const version = made.metadata?.resourceVersion;
     const same = await cluster.update(CONFIGS, made, writer);
@@ -184,10 +172,7 @@ const writeTests: Record<string, ClusterTest> = {
     await cluster.update(CONFIGS, theirs, { fieldManager: "somebody-else" });
     deepEqual(await apply({ shared: "3" }), { shared: "3", theirs: "1" });
   },
-  "deletes an object, and fails if the object's uid or resourceVersion differs": async (
-    cluster,
-    namespace,
-  ) => {
+  "deletes an object, and fails if the object's uid or resourceVersion differs": async (cluster, namespace) => {
     const made = await cluster.create(CONFIGS, configMap(namespace, "a"), writer);
     const { uid, resourceVersion } = made.metadata ?? {};
     const remove = (options: object) => cluster.delete(CONFIGS, "a", { namespace, ...options });
@@ -243,8 +228,7 @@ const watchTests: Record<string, ClusterTest> = {
     deepEqual(await watched(cluster, 1, { ...later, name: "before" }), ["DELETED before"]);
   },
   "watches objects by their labels, also when the labels change": async (cluster, namespace) => {
-    const labelled = (name: string, labels: Record<string, string>) =>
-      configMap(namespace, name, {}, { labels });
+    const labelled = (name: string, labels: Record<string, string>) => configMap(namespace, name, {}, { labels });
     await cluster.create(CONFIGS, labelled("a", { team: namespace }), writer);
     const { resourceVersion } = await cluster.list(CONFIGS);
     await cluster.update(CONFIGS, labelled("a", {}), writer);

@@ -30,9 +30,7 @@ export function createMembership({
   const joined = async (name: string) => {
     const urls = new Map([...own].map(([of, { peerUrl }]) => [peerUrl, of]));
     const list = await view.memberList();
-    const entries = list.flatMap(({ peerURLs }) =>
-      peerURLs.map((url) => `${urls.get(url) ?? name}=${url}`),
-    );
+    const entries = list.flatMap(({ peerURLs }) => peerURLs.map((url) => `${urls.get(url) ?? name}=${url}`));
     return ["--initial-cluster", entries.join(","), "--initial-cluster-state", "existing"];
   };
 
@@ -122,12 +120,8 @@ export function createClusterView(
     const voters = (await memberList()).filter(({ isLearner }) => !isLearner).length;
     const terms = answers.map(({ raftTerm }) => BigInt(raftTerm));
     const highest = terms.toSorted((a, b) => (a < b ? 1 : -1))[0];
-    const votes = answers
-      .filter((_, index) => terms[index] === highest)
-      .map(({ leader }) => leader);
-    return votes.find(
-      (id) => id !== "0" && votes.filter((vote) => vote === id).length > voters / 2,
-    );
+    const votes = answers.filter((_, index) => terms[index] === highest).map(({ leader }) => leader);
+    return votes.find((id) => id !== "0" && votes.filter((vote) => vote === id).length > voters / 2);
   };
   const memberList = () => askAny((member) => readMemberList(gateway, member.endpoint));
 

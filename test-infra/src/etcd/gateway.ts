@@ -39,13 +39,7 @@ export function createEtcdGateway(tls: EtcdTls | undefined): EtcdGateway {
   let login: { name: string; password: string } | undefined;
   let token: string | undefined;
 
-  const post = async (
-    endpoint: string,
-    path: string,
-    body: object,
-    timeoutMs: number,
-    authorization?: string,
-  ) => {
+  const post = async (endpoint: string, path: string, body: object, timeoutMs: number, authorization?: string) => {
     const bytes = Buffer.from(JSON.stringify(body));
     const options = {
       method: "POST",
@@ -59,9 +53,7 @@ export function createEtcdGateway(tls: EtcdTls | undefined): EtcdGateway {
       signal: AbortSignal.timeout(timeoutMs),
     };
     const url = `${endpoint}${path}`;
-    const outgoing = tls
-      ? httpsRequest(url, { ...options, ...(await credentials(tls)) })
-      : httpRequest(url, options);
+    const outgoing = tls ? httpsRequest(url, { ...options, ...(await credentials(tls)) }) : httpRequest(url, options);
     outgoing.end(bytes);
     const [response] = (await once(outgoing, "response")) as [IncomingMessage];
     // From here on, the response reports errors.
@@ -130,10 +122,7 @@ export async function readStatus(gateway: EtcdGateway, endpoint: string): Promis
 }
 
 /** Reads the member list as one member knows it. This needs no quorum. */
-export async function readMemberList(
-  gateway: EtcdGateway,
-  endpoint: string,
-): Promise<EtcdMemberEntry[]> {
+export async function readMemberList(gateway: EtcdGateway, endpoint: string): Promise<EtcdMemberEntry[]> {
   const { members } = await gateway.call(endpoint, "/v3/cluster/member/list", {
     linearizable: false,
   });

@@ -3,13 +3,7 @@ import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { promisify } from "node:util";
-import {
-  type Child,
-  type OrphanGuard,
-  startChild,
-  untilReady,
-  waitUntil,
-} from "@gatewright/testing/control-plane";
+import { type Child, type OrphanGuard, startChild, untilReady, waitUntil } from "@gatewright/testing/control-plane";
 import { type EtcdGateway, readMemberList, readStatus } from "./gateway.ts";
 import type { EtcdTls } from "./tls.ts";
 import type { EtcdMember, EtcdOptions } from "./types.ts";
@@ -72,8 +66,14 @@ export async function createMember(
     env: getEnv(context),
     args: async () => [
       ...flags(context, name),
-      ...["--listen-client-urls", endpoint, "--advertise-client-urls", endpoint],
-      ...["--listen-peer-urls", peerUrl, "--initial-advertise-peer-urls", peerUrl],
+      "--listen-client-urls",
+      endpoint,
+      "--advertise-client-urls",
+      endpoint,
+      "--listen-peer-urls",
+      peerUrl,
+      "--initial-advertise-peer-urls",
+      peerUrl,
       ...(await initialCluster()),
     ],
     ready,
@@ -88,7 +88,9 @@ export async function createMember(
   };
   const member: EtcdMember = Object.setPrototypeOf(
     {
-      ...{ name, endpoint, ...control },
+      name,
+      endpoint,
+      ...control,
       get running() {
         return running();
       },
@@ -124,15 +126,24 @@ function getEnv({ env, tls }: MemberContext): NodeJS.ProcessEnv {
 
 function flags({ dir, token, authToken, tls }: MemberContext, name: string): string[] {
   return [
-    ...["--name", name, "--data-dir", join(dir, "data", name)],
-    ...["--initial-cluster-token", token],
+    "--name",
+    name,
+    "--data-dir",
+    join(dir, "data", name),
+    "--initial-cluster-token",
+    token,
     // With this check, etcd adds a member only when all members have been connected for 5 s.
     "--strict-reconfig-check=false",
     ...(authToken === undefined ? [] : ["--auth-token", authToken, "--bcrypt-cost", "4"]),
     ...(tls
       ? [
-          ...["--cert-file", tls.server.certFile, "--key-file", tls.server.keyFile],
-          ...["--client-cert-auth", "--trusted-ca-file", tls.caFile],
+          "--cert-file",
+          tls.server.certFile,
+          "--key-file",
+          tls.server.keyFile,
+          "--client-cert-auth",
+          "--trusted-ca-file",
+          tls.caFile,
         ]
       : []),
   ];
@@ -185,9 +196,7 @@ function createMemberProcess(settings: MemberProcessSettings): MemberProcess {
       if (child && running()) return child;
       const own = await startChild({ name, file, args: await args(), env, logFile, guard });
       own.onUnexpectedEnd((ending) =>
-        console.error(
-          `${name} (${own.pid}) of the etcd cluster in ${dir} ended by itself: ${ending}`,
-        ),
+        console.error(`${name} (${own.pid}) of the etcd cluster in ${dir} ended by itself: ${ending}`),
       );
       frozen = false;
       child = own;
@@ -246,8 +255,6 @@ async function isStopped(pid: number): Promise<boolean> {
     // The file contains "1234 (etcd) T 1 …", with Z instead of T after the end of the process.
     return states.every((stat) => stat === "" || /\) [TtZX] /.test(stat));
   }
-  const { stdout } = await promisify(execFile)("ps", ["-o", "stat=", "-p", String(pid)]).catch(
-    () => ({ stdout: "" }),
-  );
+  const { stdout } = await promisify(execFile)("ps", ["-o", "stat=", "-p", String(pid)]).catch(() => ({ stdout: "" }));
   return /^(?:[TZ]|$)/.test(stdout.trim());
 }

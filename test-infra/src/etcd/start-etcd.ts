@@ -28,10 +28,7 @@ import type { EtcdCluster, EtcdMember, EtcdOptions } from "./types.ts";
 export async function startEtcd(options: EtcdOptions = {}): Promise<EtcdCluster> {
   const { members = 1 } = options;
   const count = typeof members === "number" ? members : members.length;
-  const names =
-    typeof members === "number"
-      ? Array.from({ length: members }, (_, index) => `etcd-${index}`)
-      : members;
+  const names = typeof members === "number" ? Array.from({ length: members }, (_, index) => `etcd-${index}`) : members;
   const { etcd } = await findControlPlane();
 
   return retryOnPortConflict(2 * count, async (ports) => {
@@ -53,16 +50,15 @@ export async function startEtcd(options: EtcdOptions = {}): Promise<EtcdCluster>
   });
 }
 
-async function prepare(
-  dir: string,
-  guard: OrphanGuard,
-  etcd: string,
-  options: EtcdOptions,
-): Promise<MemberContext> {
+async function prepare(dir: string, guard: OrphanGuard, etcd: string, options: EtcdOptions): Promise<MemberContext> {
   for (const name of ["logs", "data", "home"]) await mkdir(join(dir, name));
   const tls = options.tls ? await createEtcdTls(join(dir, "tls")) : undefined;
   return {
-    ...{ etcd, dir, guard, options, tls },
+    etcd,
+    dir,
+    guard,
+    options,
+    tls,
     // The user's other variables must not have effects: etcd reads ETCD_*. GOGC saves CPU time.
     env: { PATH: process.env.PATH, HOME: join(dir, "home"), TMPDIR: dir, GOGC: "400" },
     token: `gatewright-${randomBytes(8).toString("hex")}`,
@@ -97,7 +93,11 @@ async function startOn(
   await view.healthy();
   const users = options.auth ? await enableAuth(view, gateway) : {};
   const cluster = {
-    ...{ members, dir, users, stop, [Symbol.asyncDispose]: stop },
+    members,
+    dir,
+    users,
+    stop,
+    [Symbol.asyncDispose]: stop,
     ...createMembership({ context, view, own, members, closers }),
     leader: view.leader,
     healthy: view.healthy,
@@ -141,10 +141,7 @@ async function createAuthToken(dir: string): Promise<string> {
  * Creates the users `root` and `guest`, and turns etcd's authentication on.
  * @returns the passwords by user name
  */
-async function enableAuth(
-  view: ClusterView,
-  gateway: EtcdGateway,
-): Promise<Record<"root" | "guest", string>> {
+async function enableAuth(view: ClusterView, gateway: EtcdGateway): Promise<Record<"root" | "guest", string>> {
   const secret = () => randomBytes(12).toString("hex");
   const users = { root: secret(), guest: secret() };
   for (const [name, password] of Object.entries(users)) {

@@ -70,9 +70,7 @@ async function startWithTour({ port = 8443 }: Arguments): Promise<Demo> {
       try {
         await registerServer(plane, server);
         console.log(`\nKubernetes ${plane.version} calls Gatewright at ${server.url}`);
-        console.log(
-          "No kubelet runs, so Pods start no containers. The etcd members are local processes.",
-        );
+        console.log("No kubelet runs, so Pods start no containers. The etcd members are local processes.");
         await takeTour(plane, etcd);
       } catch (error) {
         fail(error);
@@ -114,10 +112,7 @@ async function startWithSamples({ port, cluster, host, config }: Arguments): Pro
 }
 
 /** Writes the webhook configurations into a file. The user decides whether the cluster gets them. */
-async function showRegistration(
-  { endpoints, port, caFile = "" }: Server,
-  host: string,
-): Promise<void> {
+async function showRegistration({ endpoints, port, caFile = "" }: Server, host: string): Promise<void> {
   const items = webhookConfigurations(endpoints, {
     name: "gatewright-example",
     namespace: "gatewright-system",

@@ -80,8 +80,7 @@ export async function startEtcdPods(plane: ControlPlane, program: string): Promi
           logFile: join(plane.dir, "logs", `${name}.log`),
           guard,
         });
-        const isHealthy = async (signal: AbortSignal) =>
-          (await fetch(`${clientUrl}/health`, { signal })).ok;
+        const isHealthy = async (signal: AbortSignal) => (await fetch(`${clientUrl}/health`, { signal })).ok;
         await untilReady(child, isHealthy, TIMEOUT_MS);
         return child;
       }),
@@ -113,8 +112,7 @@ export async function startEtcdPods(plane: ControlPlane, program: string): Promi
  */
 async function followPod(plane: ControlPlane, name: string, start: () => Promise<Child>) {
   const path = `/api/v1/namespaces/etcd/pods/${name}`;
-  const getUid = async (): Promise<string | undefined> =>
-    (await plane.request(path)).body.metadata?.uid;
+  const getUid = async (): Promise<string | undefined> => (await plane.request(path)).body.metadata?.uid;
   const startPod = async (uid: string | undefined) => {
     if (uid === undefined) return undefined;
     const child = await start();
@@ -139,7 +137,5 @@ async function followPod(plane: ControlPlane, name: string, start: () => Promise
       child = await startPod(uid);
     }
   };
-  follow().catch((error: Error) =>
-    console.error(`The demo no longer runs ${name}: ${error.message}`),
-  );
+  follow().catch((error: Error) => console.error(`The demo no longer runs ${name}: ${error.message}`));
 }

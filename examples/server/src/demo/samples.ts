@@ -29,9 +29,7 @@ export async function sendSamples({ url, caFile = "" }: Server): Promise<void> {
     const file = fileURLToPath(new URL(`../../reviews/${name}.json`, import.meta.url));
     const target = `${url}/${phase}/pods.gatewright.dev`;
     const headers = { "Content-Type": "application/json" };
-    const call = request(target, { method: "POST", headers, ca, agent: false }).end(
-      await readFile(file),
-    );
+    const call = request(target, { method: "POST", headers, ca, agent: false }).end(await readFile(file));
     const [answer] = (await once(call, "response")) as [IncomingMessage];
     const { response } = (await json(answer)) as { response: Response };
     console.log(`\n${styleText("bold", label)}`);

@@ -31,13 +31,7 @@ export async function takeTour(plane: ControlPlane, etcd: EtcdPods): Promise<voi
   // So only the plugins refuse what alice and bob do.
   await plane.kubectl(["create", "clusterrole", "developer", "--verb=*", "--resource=*.*"]);
   const users = ["--user=alice", "--user=bob"];
-  await plane.kubectl([
-    "create",
-    "clusterrolebinding",
-    "developers",
-    "--clusterrole=developer",
-    ...users,
-  ]);
+  await plane.kubectl(["create", "clusterrolebinding", "developers", "--clusterrole=developer", ...users]);
 
   begin("run-as-nonroot");
   await show("run web --image=nginx:1.29");
@@ -54,10 +48,7 @@ export async function takeTour(plane: ControlPlane, etcd: EtcdPods): Promise<voi
     timeoutMs: 120_000,
   });
   begin("namespace-quota");
-  await show(
-    "create configmap first --namespace=team-a --as=alice",
-    "one besides kube-root-ca.crt",
-  );
+  await show("create configmap first --namespace=team-a --as=alice", "one besides kube-root-ca.crt");
   await show("create configmap second --namespace=team-a --as=alice");
 
   begin("etcd-leader-guard");
@@ -65,10 +56,7 @@ export async function takeTour(plane: ControlPlane, etcd: EtcdPods): Promise<voi
   const leader = members.find(({ isLeader }) => isLeader);
   const [follower, next] = members.filter(({ isLeader }) => !isLeader);
   await show(`delete pod ${leader?.name} --namespace=etcd`);
-  await show(
-    `delete pod ${follower?.name} --namespace=etcd`,
-    "a follower; its StatefulSet replaces it",
-  );
+  await show(`delete pod ${follower?.name} --namespace=etcd`, "a follower; its StatefulSet replaces it");
   const transfer = `curl ${leader?.clientUrl}/v3/maintenance/transfer-leadership -d '{"targetID":"${next?.id}"}'`;
   console.log(`\nWithout etcdctl, this command makes ${next?.name} the leader:\n  ${transfer}`);
 }

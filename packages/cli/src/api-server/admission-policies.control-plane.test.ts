@@ -34,9 +34,7 @@ describe("runs: api-server, with a real API server", () => {
   });
   afterEach(async () => {
     const kinds = ["validating", "mutating"].flatMap((phase) =>
-      ["admissionpolicies", "admissionpolicybindings", "webhookconfigurations"].map(
-        (end) => phase + end,
-      ),
+      ["admissionpolicies", "admissionpolicybindings", "webhookconfigurations"].map((end) => phase + end),
     );
     await kubectl(`delete ${kinds.join()} --all`);
     await server?.close();
@@ -111,8 +109,7 @@ describe("runs: api-server, with a real API server", () => {
     await untilAnswer("nginx:1", "mirror.example.com/docker/library/nginx:1");
     const { code, text } = await run("status");
     expect(code, text).to.equal(0);
-    const binding =
-      "mutatingadmissionpolicybinding/prod-gatewright.registry-mirror.a.example.com-eu";
+    const binding = "mutatingadmissionpolicybinding/prod-gatewright.registry-mirror.a.example.com-eu";
     await kubectl(`patch ${binding} --type merge -p {"spec":{"policyName":"other"}}`);
     expect((await run("status")).text).to.contain("refers to the missing policy other");
   });

@@ -13,16 +13,14 @@ const policy = (name: string, settings: object = {}) => ({
   plugin: `@gatewright/policies/${name}`,
   ...settings,
 });
-const moved = (name: string, settings: object = {}) =>
-  policy(name, { runs: "api-server", ...settings });
+const moved = (name: string, settings: object = {}) => policy(name, { runs: "api-server", ...settings });
 const SERVER = {
   cluster: {},
   tls: { secret: {} },
   registration: {},
   deployment: { image: "registry.example.com/gatewright:1" },
 };
-const POD =
-  "{ apiVersion: v1, kind: Pod, metadata: { name: a }, spec: { containers: [{ name: a, image: nginx }] } }";
+const POD = "{ apiVersion: v1, kind: Pod, metadata: { name: a }, spec: { containers: [{ name: a, image: nginx }] } }";
 
 describe("runs: api-server", () => {
   const createFolder = configFolders();
@@ -42,8 +40,10 @@ describe("runs: api-server", () => {
   it("writes no server if the API server runs all plugins", async () => {
     const { out, err } = await run("manifests", [moved("no-latest-tag"), moved("zone-spread")]);
     expect(listKinds(out)).to.deep.equal([
-      ...["ValidatingAdmissionPolicy", "ValidatingAdmissionPolicyBinding"],
-      ...["MutatingAdmissionPolicy", "MutatingAdmissionPolicyBinding"],
+      "ValidatingAdmissionPolicy",
+      "ValidatingAdmissionPolicyBinding",
+      "MutatingAdmissionPolicy",
+      "MutatingAdmissionPolicyBinding",
     ]);
     expect(err).to.match(/^[^\n]*plugins\/1: warning: needs Kubernetes 1.36[^\n]*\n$/);
     for (const command of ["serve", "register --dry-run"]) {
@@ -53,14 +53,12 @@ describe("runs: api-server", () => {
   });
 
   it("leaves the plugin out of the server, its webhooks and its RBAC rules", async () => {
-    const plugins = [
-      moved("namespace-labels", { config: { labels: ["a"] } }),
-      policy("no-node-ports"),
-    ];
+    const plugins = [moved("namespace-labels", { config: { labels: ["a"] } }), policy("no-node-ports")];
     const { cwd } = await run("manifests -o kustomize --output-dir base", plugins, SERVER);
     const read = (file: string) => readFile(join(cwd, "base", file), "utf8");
     expect(parse(await read("kustomization.yaml")).resources).to.include.members([
-      ...["deployment.yaml", "mutatingadmissionpolicy.yaml"],
+      "deployment.yaml",
+      "mutatingadmissionpolicy.yaml",
     ]);
     expect(await read("clusterrole.yaml")).not.to.contain("namespaces");
     const { webhooks } = await loadConfigFile(join(cwd, "gatewright.yaml"), {
@@ -72,16 +70,11 @@ describe("runs: api-server", () => {
   });
 
   it("lets the reports list the plugin's objects, and read what the plugin reads", async () => {
-    const plugins = [
-      moved("namespace-labels", { config: { labels: ["a"] } }),
-      policy("no-node-ports"),
-    ];
+    const plugins = [moved("namespace-labels", { config: { labels: ["a"] } }), policy("no-node-ports")];
     const { out } = await run("manifests", plugins, { ...SERVER, reports: {} });
     const { rules } = parseAllDocuments(out)
       .map((one) => one.toJS())
-      .find(
-        ({ kind, metadata }) => kind === "ClusterRole" && metadata.name === "gatewright-reports",
-      );
+      .find(({ kind, metadata }) => kind === "ClusterRole" && metadata.name === "gatewright-reports");
     expect(rules).to.deep.include.members([
       { apiGroups: [""], resources: ["pods"], verbs: ["list"] },
       { apiGroups: [""], resources: ["namespaces"], verbs: ["get", "list", "watch"] },
@@ -139,9 +132,7 @@ describe("runs: api-server", () => {
   it("reviews files for the namespace gatewright-system only if there is no server", async () => {
     const command = "review pod.yaml -n gatewright-system";
     expect((await run(command, [moved("no-latest-tag")])).code).to.equal(1);
-    expect((await run(command, [moved("no-latest-tag"), policy("no-node-ports")])).code).to.equal(
-      0,
-    );
+    expect((await run(command, [moved("no-latest-tag"), policy("no-node-ports")])).code).to.equal(0);
   });
 
   it("gives the reports no rights for objects that they do not review", async () => {
@@ -149,9 +140,7 @@ describe("runs: api-server", () => {
       const { out } = await run("manifests", plugins, { ...SERVER, reports: {} });
       const role = parseAllDocuments(out)
         .map((document) => document.toJS())
-        .find(
-          ({ kind, metadata }) => kind === "ClusterRole" && metadata.name === "gatewright-reports",
-        );
+        .find(({ kind, metadata }) => kind === "ClusterRole" && metadata.name === "gatewright-reports");
       return (role.rules as PolicyRule[])
         .filter(({ verbs }) => verbs.join() === "list")
         .flatMap(({ resources }) => resources);
@@ -174,14 +163,8 @@ describe("runs: api-server", () => {
         "set disableDefaultExclusions: [nodes]",
       ],
       [[moved("zone-spread", { enforcement: "warn" })], "cannot warn"],
-      [
-        [policy("default-resources", defaults), moved("required-resources", templates)],
-        "changes of default-resources",
-      ],
-      [
-        [moved("default-resources", defaults), policy("required-resources", templates)],
-        "changes of default-resources",
-      ],
+      [[policy("default-resources", defaults), moved("required-resources", templates)], "changes of default-resources"],
+      [[moved("default-resources", defaults), policy("required-resources", templates)], "changes of default-resources"],
     ] as const) {
       expect((await run("manifests", [...plugins], SERVER)).err).to.contain(reason);
     }
@@ -197,11 +180,9 @@ describe("runs: api-server", () => {
 
   it("lets doctor list the policies that need no webhook", async () => {
     const { out } = await run("doctor -c gatewright.yaml -o json", [
-      ...[
-        moved("no-latest-tag", { podTemplates: "deny" }),
-        policy("no-node-ports"),
-        policy("pod-security"),
-      ],
+      moved("no-latest-tag", { podTemplates: "deny" }),
+      policy("no-node-ports"),
+      policy("pod-security"),
       policy("zone-spread", { enforcement: "warn" }),
     ]);
     expect(JSON.parse(out).findings).to.deep.equal([]);

@@ -8,23 +8,13 @@ import {
   loadWebhooks,
   workloadRules,
 } from "@gatewright/core/internal";
-import {
-  forbiddenExclusions,
-  registrationSettings,
-  toRegisteredWebhook,
-} from "@gatewright/kubernetes/registration";
+import { forbiddenExclusions, registrationSettings, toRegisteredWebhook } from "@gatewright/kubernetes/registration";
 import { DEFAULT_NAMESPACE } from "../cluster.ts";
 import { hasServer } from "../config-file/check-config.ts";
 import type { FileEntry } from "../config-file/load-plugins.ts";
 import type { InspectedConfigFile } from "../config-file/parse-config.ts";
 import { clusterScoped, type ManifestObject } from "../manifests/manifest.ts";
-import {
-  type CelSource,
-  type NamedExpression,
-  readCelSource,
-  toLiteral,
-  toRegularExpression,
-} from "./cel-source.ts";
+import { type CelSource, type NamedExpression, readCelSource, toLiteral, toRegularExpression } from "./cel-source.ts";
 
 type LoadedPlugin = Awaited<ReturnType<typeof loadWebhooks>>[number]["plugins"][number];
 
@@ -37,8 +27,7 @@ export const ORIGINAL_NAME = "gatewright.dev/name";
 const FOR_SERVER = ["gatewright-not-itself", "gatewright-not-own-reports"];
 
 const ACTIONS = { enforce: ["Deny"], warn: ["Warn", "Audit"], audit: ["Audit"] } as const;
-const TEMPLATE =
-  "(request.kind.kind == 'CronJob' ? one.spec.jobTemplate.spec.template : one.spec.template)";
+const TEMPLATE = "(request.kind.kind == 'CronJob' ? one.spec.jobTemplate.spec.template : one.spec.template)";
 
 /** A kubelet creates only mirror Pods of its static Pods, which run already. */
 const NOT_MIRROR_POD = {
@@ -71,9 +60,7 @@ export async function createAdmissionPolicies(
     const warn = (message: string) => warnings.push(createIssue(entry.pointer, message));
     const since = cel.since ?? (cel.patch === undefined ? undefined : "1.36");
     if (since !== undefined) {
-      warn(
-        `needs Kubernetes ${since}. An older cluster does not enforce the policy: there, remove runs`,
-      );
+      warn(`needs Kubernetes ${since}. An older cluster does not enforce the policy: there, remove runs`);
     }
   }
   return { objects, warnings };
@@ -103,8 +90,7 @@ async function toObjects(
       // A policy has no outage. But any user can make its expressions fail, with an object that exceeds their cost limit.
       failurePolicy: "Fail",
       matchConstraints: {
-        resourceRules:
-          cel.reviewsStatus && !isForWorkloads ? webhook.rules?.map(addStatus) : webhook.rules,
+        resourceRules: cel.reviewsStatus && !isForWorkloads ? webhook.rules?.map(addStatus) : webhook.rules,
         matchPolicy,
         namespaceSelector,
         objectSelector,
@@ -153,9 +139,7 @@ async function toObjects(
 
 /** Returns a rule that also matches the `status` of its resources. */
 function addStatus<Rule extends { readonly resources?: readonly string[] }>(rule: Rule): Rule {
-  const resources = rule.resources?.flatMap((name) =>
-    name.includes("/") ? name : [name, `${name}/status`],
-  );
+  const resources = rule.resources?.flatMap((name) => (name.includes("/") ? name : [name, `${name}/status`]));
   return { ...rule, resources };
 }
 
@@ -168,11 +152,7 @@ export function selectConditions(
 }
 
 /** Returns the variables that `CelSource` describes. */
-function listVariables(
-  config: unknown,
-  cel: CelSource,
-  isForWorkloads: boolean,
-): NamedExpression[] {
+function listVariables(config: unknown, cel: CelSource, isForWorkloads: boolean): NamedExpression[] {
   const listTexts = (value: unknown): string[] => {
     if (Array.isArray(value)) return value.flatMap(listTexts);
     if (isRecord(value)) return Object.entries(value).flatMap(listTexts);
@@ -193,10 +173,7 @@ function listVariables(
 }
 
 /** Returns the condition that the labels of a Pod template match a selector. They can differ from those of the workload. */
-function selectTemplates({
-  matchLabels = {},
-  matchExpressions = [],
-}: LabelSelector): NamedExpression[] {
+function selectTemplates({ matchLabels = {}, matchExpressions = [] }: LabelSelector): NamedExpression[] {
   const requirements = [
     ...Object.entries(matchLabels).map(([key, value]) => ({
       key,

@@ -52,9 +52,7 @@ export function toLiteral(value: unknown): string {
   const toDynamic = (one: unknown) => `dyn(${toLiteral(one)})`;
   if (Array.isArray(value)) return `[${value.map(toDynamic).join(", ")}]`;
   if (typeof value === "object" && value !== null) {
-    const entries = Object.entries(value).map(
-      ([key, one]) => `${toLiteral(key)}: ${toDynamic(one)}`,
-    );
+    const entries = Object.entries(value).map(([key, one]) => `${toLiteral(key)}: ${toDynamic(one)}`);
     return `{${entries.join(", ")}}`;
   }
   if (typeof value === "number" && !Number.isSafeInteger(value)) return value.toExponential();

@@ -6,9 +6,7 @@ import { readCelSource } from "./cel-source.ts";
 type LoadedPlugin = Awaited<ReturnType<typeof loadWebhooks>>[number]["plugins"][number];
 
 /** Returns the reasons why plugins with `runs: api-server` cannot run there. */
-export async function findApiServerIssues(
-  entries: readonly FileEntry[],
-): Promise<ConfigurationIssue[]> {
+export async function findApiServerIssues(entries: readonly FileEntry[]): Promise<ConfigurationIssue[]> {
   const all = [];
   for (const entry of entries) {
     const [webhook] = await loadWebhooks(entry.alone);

@@ -29,9 +29,7 @@ describe("a file without a server, with a real API server", () => {
     const inCluster = (...args: string[]) => run(...args, "--kubeconfig", plane.kubeconfig);
 
     await write(["no-latest-tag", "zone-spread"]);
-    expect((await inCluster("status")).text).to.contain(
-      "gatewright.zone-spread.a.example.com is missing",
-    );
+    expect((await inCluster("status")).text).to.contain("gatewright.zone-spread.a.example.com is missing");
     const pod = {
       metadata: { name: "old" },
       spec: { containers: [{ name: "a", image: "nginx" }] },
@@ -41,9 +39,7 @@ describe("a file without a server, with a real API server", () => {
     await plane.kubectl(["apply", "--server-side", "-f", join(cwd, "manifests.yaml")]);
     expect((await inCluster("status")).code).to.equal(0);
     expect((await inCluster("review", "--cluster")).text).to.contain("nginx has no version");
-    expect((await inCluster("unregister")).text).to.contain(
-      "the API server still runs the policies",
-    );
+    expect((await inCluster("unregister")).text).to.contain("the API server still runs the policies");
 
     await write(["no-latest-tag"], "warn");
     const { code, text } = await inCluster("status");

@@ -19,14 +19,10 @@ const KINDS = ["Validating", "Mutating"].flatMap((phase) => [
 const getId = ({ kind, metadata }: Named) => `${kind.toLowerCase()}/${metadata?.name}`;
 
 /** Returns the command that deletes these objects. */
-export const toDeleteCommand = (objects: readonly Named[]): string =>
-  `kubectl delete ${objects.map(getId).join(" ")}`;
+export const toDeleteCommand = (objects: readonly Named[]): string => `kubectl delete ${objects.map(getId).join(" ")}`;
 
 /** Lists the admission policies and bindings in the cluster that are from the manifests of an installation. */
-export async function listInstalled(
-  connection: ClusterConnection,
-  name: string,
-): Promise<Installed[]> {
+export async function listInstalled(connection: ClusterConnection, name: string): Promise<Installed[]> {
   const labelSelector = toLabelSelector({ name });
   const lists = KINDS.map(async (kind) => {
     const resource = `admissionregistration.k8s.io/v1/${getPlural(kind)}`;
@@ -61,16 +57,11 @@ export function comparePolicies(
   const needed = new Set<Installed>();
   const ids = new Set(installed.map(getId));
   const hasPolicy = ({ kind, policyName: name }: Installed) =>
-    name === undefined ||
-    ids.has(getId({ kind: kind.replace(/Binding$/, ""), metadata: { name } }));
+    name === undefined || ids.has(getId({ kind: kind.replace(/Binding$/, ""), metadata: { name } }));
   for (const { kind, metadata } of wanted) {
     const { name, annotations } = metadata;
-    const versions = installed.filter(
-      (object) => object.kind === kind && getOriginalName(object) === name,
-    );
-    const current = versions.filter(
-      (object) => object.metadata?.annotations?.[CONTENT] === annotations?.[CONTENT],
-    );
+    const versions = installed.filter((object) => object.kind === kind && getOriginalName(object) === name);
+    const current = versions.filter((object) => object.metadata?.annotations?.[CONTENT] === annotations?.[CONTENT]);
     // After a change of `namePrefix`, an outdated version stays beside the current one.
     for (const object of current.length > 0 ? current : versions) needed.add(object);
     if (current.some(hasPolicy) || problems.has(name)) continue;

@@ -11,7 +11,5 @@ export function certsCommand(terminal: Terminal): Command {
       "A server with `tls.secret` creates and renews its certificate without these commands, and `gatewright status` checks the certificate; see docs/certificates.md in Gatewright's repository.",
     );
   command.addCommand(rotateCommand(terminal)).addCommand(createClientCommand(terminal));
-  return addExamples(command, [
-    ["gatewright certs rotate -c gatewright.yaml", "replace the CA without a failed call"],
-  ]);
+  return addExamples(command, [["gatewright certs rotate -c gatewright.yaml", "replace the CA without a failed call"]]);
 }

@@ -22,23 +22,11 @@ export function createClientCommand(terminal: Terminal): Command {
     )
     .addOption(configOption())
     .requiredOption("--output-dir <folder>", "folder for the two files")
-    .option(
-      "--path <folder>",
-      "folder of these files on the control plane nodes",
-      "/etc/kubernetes/gatewright",
-    )
-    .option(
-      "--days <number>",
-      "validity of the certificate and its CA",
-      wholeNumber(1, 99_999),
-      3650,
-    )
+    .option("--path <folder>", "folder of these files on the control plane nodes", "/etc/kubernetes/gatewright")
+    .option("--days <number>", "validity of the certificate and its CA", wholeNumber(1, 99_999), 3650)
     .action((options: Options) => run(terminal, options));
   addExamples(command, [
-    [
-      "gatewright certs create-client -c gatewright.yaml --output-dir apiserver",
-      "write both files",
-    ],
+    ["gatewright certs create-client -c gatewright.yaml --output-dir apiserver", "write both files"],
   ]);
   return command;
 }

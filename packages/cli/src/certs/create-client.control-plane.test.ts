@@ -4,12 +4,7 @@ import { request } from "node:https";
 import { join } from "node:path";
 import { createServer, type Server } from "@gatewright/core";
 import { silentLogger } from "@gatewright/core/internal";
-import {
-  type ControlPlane,
-  freePorts,
-  registerServer,
-  startControlPlane,
-} from "@gatewright/testing/control-plane";
+import { type ControlPlane, freePorts, registerServer, startControlPlane } from "@gatewright/testing/control-plane";
 import { loadConfigFile } from "../config-file/load-config-file.ts";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
@@ -26,10 +21,7 @@ describe("gatewright certs create-client, with a real API server", () => {
   let server: Server;
   before(async () => {
     const [port] = (await freePorts(1)) as [number];
-    await folder.write(
-      "names.yaml",
-      stringify({ registration: { service: { ...service, port } } }),
-    );
+    await folder.write("names.yaml", stringify({ registration: { service: { ...service, port } } }));
     const out = join(folder.path(), "apiserver");
     const terminal = createTestTerminal({ cwd: folder.path() });
     const args = ["certs", "create-client", "-c", "names.yaml", "--output-dir", out, "--path", out];

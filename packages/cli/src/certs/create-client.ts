@@ -20,11 +20,7 @@ export interface ClientFiles {
  * `gatewright.gatewright-system.svc`
  * @param folder - absolute path of the folder where kube-apiserver finds the files
  */
-export async function createClientFiles(
-  host: string,
-  folder: string,
-  notAfter: Date,
-): Promise<ClientFiles> {
+export async function createClientFiles(host: string, folder: string, notAfter: Date): Promise<ClientFiles> {
   const dates = { notBefore: new Date(Date.now() - CLOCK_SKEW_MS), notAfter };
   const caKey = await generateKey();
   const ca = await issueCa(caKey, "Gatewright clients", dates);
@@ -50,10 +46,7 @@ export async function createClientFiles(
     ca,
     files: new Map([
       ["admission.yaml", yamlText({ apiVersion: CONFIG, kind: "AdmissionConfiguration", plugins })],
-      [
-        "kubeconfig.yaml",
-        yamlText({ apiVersion: "v1", kind: "Config", users: [{ name: host, user }] }),
-      ],
+      ["kubeconfig.yaml", yamlText({ apiVersion: "v1", kind: "Config", users: [{ name: host, user }] })],
     ]),
   };
 }

@@ -20,17 +20,10 @@ export function rotateCommand(terminal: Terminal): Command {
       .description(
         "Replaces the CA and the certificate in the server's Secret, for example because a private key was leaked. API servers trust both CAs meanwhile, so no call fails. The command takes about two minutes. If it is interrupted, run it again.",
       )
-      .option(
-        "--timeout <seconds>",
-        "maximum time until every caBundle has the new CA",
-        wholeNumber(0, 999_999),
-        600,
-      ),
+      .option("--timeout <seconds>", "maximum time until every caBundle has the new CA", wholeNumber(0, 999_999), 600),
   ).action((options: Options) => run(terminal, options));
   addClusterOptions(command);
-  addExamples(command, [
-    ["gatewright certs rotate -c gatewright.yaml", "replace the CA and the certificate"],
-  ]);
+  addExamples(command, [["gatewright certs rotate -c gatewright.yaml", "replace the CA and the certificate"]]);
   return command;
 }
 

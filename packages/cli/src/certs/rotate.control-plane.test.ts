@@ -56,16 +56,13 @@ describe("gatewright certs rotate, with a real API server", () => {
     return { code, out: terminal.out(), err: terminal.err() };
   };
   const secret = "/api/v1/namespaces/default/secrets/kept";
-  const bundle = async (): Promise<string> =>
-    (await plane.request(secret)).body.data["ca.crt"] as string;
+  const bundle = async (): Promise<string> => (await plane.request(secret)).body.data["ca.crt"] as string;
   const register = async (caBundle: string) => {
     const path = "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations";
     await plane.request(`${path}/hook`, { method: "DELETE" });
     const webhook = {
       clientConfig: { service: { name: "hook", namespace: "default" }, caBundle },
-      rules: [
-        { apiGroups: [""], apiVersions: ["v1"], resources: ["pods"], operations: ["CREATE"] },
-      ],
+      rules: [{ apiGroups: [""], apiVersions: ["v1"], resources: ["pods"], operations: ["CREATE"] }],
       failurePolicy: "Ignore",
       sideEffects: "None",
       admissionReviewVersions: ["v1"],

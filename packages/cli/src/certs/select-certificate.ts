@@ -25,10 +25,7 @@ export function addCertificateOptions(command: Command): Command {
       "--namespace <name>",
       `namespace of the Secret and the Service; by default that of the file, or gatewright-system`,
     )
-    .option(
-      "--secret <name>",
-      "name of the Secret; by default that of the file, or the Service's name with -tls",
-    )
+    .option("--secret <name>", "name of the Secret; by default that of the file, or the Service's name with -tls")
     .option("--service <name>", "name of the Service; by default that of the file, or gatewright");
 }
 
@@ -45,10 +42,7 @@ export async function certificateNames(
  * Returns the names of a server's Service and certificate Secret. Command-line options take precedence over the
  * configuration file.
  */
-export function selectCertificate(
-  options: CertificateOptions,
-  file: ServerNames,
-): NamedCertificate {
+export function selectCertificate(options: CertificateOptions, file: ServerNames): NamedCertificate {
   const deployed = file.deployment?.name ?? "gatewright";
   const namespace = options.namespace ?? file.deployment?.namespace ?? DEFAULT_NAMESPACE;
   const service = file.registration?.service;
@@ -57,7 +51,6 @@ export function selectCertificate(
   return {
     secret: { name: options.secret ?? file.tls?.secret?.name ?? `${name}-tls`, namespace },
     service: { name, namespace: options.namespace ?? service?.namespace ?? namespace },
-    hosts:
-      url !== undefined && URL.canParse(url) ? [new URL(url).hostname.replace(/^\[|\]$/g, "")] : [],
+    hosts: url !== undefined && URL.canParse(url) ? [new URL(url).hostname.replace(/^\[|\]$/g, "")] : [],
   };
 }

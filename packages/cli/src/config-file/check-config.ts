@@ -6,8 +6,7 @@ import type { ConfigFile } from "./schema.ts";
  * webhooks. Returns other values as they are.
  */
 export function withDefaults(value: unknown): unknown {
-  if (!isRecord(value) || value["deployment"] === undefined || value["tls"] !== undefined)
-    return value;
+  if (!isRecord(value) || value["deployment"] === undefined || value["tls"] !== undefined) return value;
   // With a kubeconfig, a start on a laptop would write to the cluster that happens to be selected.
   return { cluster: { inCluster: true }, registration: {}, ...value, tls: { secret: {} } };
 }

@@ -38,17 +38,9 @@ describe("defineConfig(config)", () => {
 
   it("adds a certificate, a cluster and the registration only with deployment and without tls", () => {
     const getKeys = (config: Partial<Config>) => Object.keys(defineConfig({ webhooks, ...config }));
-    expect(getKeys({ deployment: {} })).to.have.members([
-      "webhooks",
-      "tls",
-      "cluster",
-      "registration",
-    ]);
+    expect(getKeys({ deployment: {} })).to.have.members(["webhooks", "tls", "cluster", "registration"]);
     expect(getKeys({})).to.have.members(["webhooks"]);
-    expect(getKeys({ deployment: {}, tls: { development: {} } })).to.have.members([
-      "webhooks",
-      "tls",
-    ]);
+    expect(getKeys({ deployment: {}, tls: { development: {} } })).to.have.members(["webhooks", "tls"]);
   });
 
   it("starts the reports and the inspector with the server", () => {
@@ -113,12 +105,10 @@ deployment: ${deployment}`;
     const code = await runGatewright(args, terminal);
     return { code, out: terminal.out(), err: terminal.err() };
   }
-  const runModule = (text: string, ...args: string[]) =>
-    run({ "gatewright.config.ts": text }, ...args);
+  const runModule = (text: string, ...args: string[]) => run({ "gatewright.config.ts": text }, ...args);
 
   it("gives the manifests of the same YAML, without a ConfigMap and without arguments", async () => {
-    const parse = ({ out }: { out: string }) =>
-      parseAllDocuments(out).map((document) => document.toJS());
+    const parse = ({ out }: { out: string }) => parseAllDocuments(out).map((document) => document.toJS());
     const ofYaml = parse(await run({ "gatewright.yaml": yaml }, "manifests"));
     const expected = ofYaml.filter(({ kind }) => kind !== "ConfigMap");
     const { spec } = expected.find(({ kind }) => kind === "Deployment").spec.template;
@@ -135,9 +125,7 @@ deployment: ${deployment}`;
     const files = { "gatewright.config.mjs": toModule(), "pod.json": pod };
     expect((await run(files, "review", "pod.json")).out).to.include("nginx has no version");
     const doctor = await run(files, "doctor", "-c", "gatewright.config.mjs");
-    expect(doctor.out + doctor.err).to.include(
-      "runs: api-server: @gatewright/policies/no-latest-tag",
-    );
+    expect(doctor.out + doctor.err).to.include("runs: api-server: @gatewright/policies/no-latest-tag");
     const base = await run(files, "manifests", "-o", "kustomize", "--output-dir", "base");
     expect(base.err).to.include("base/deployment.yaml").and.not.include("gatewright.yaml");
     const options = await loadConfigFile(`${await createFolder(files)}/gatewright.config.mjs`);
@@ -154,8 +142,7 @@ deployment: ${deployment}`;
   });
 
   it("runs a ready policy in the API server, but not another plugin with its name", async () => {
-    const write = (plugin: string) =>
-      runModule(toModule(`{ plugin: ${plugin}, runs: "api-server" }`), "manifests");
+    const write = (plugin: string) => runModule(toModule(`{ plugin: ${plugin}, runs: "api-server" }`), "manifests");
     expect((await write("noLatestTag()")).out).to.include("kind: ValidatingAdmissionPolicy");
     const namesake = await write("definePlugin({ ...noLatestTag.definition })()");
     expect(namesake.err).to.include("the API server cannot run no-latest-tag");
@@ -163,10 +150,7 @@ deployment: ${deployment}`;
 
   for (const command of ["manifests", "serve", "dev", "register", "unregister", "status"]) {
     it(`is refused beside gatewright.yaml by ${command}`, async () => {
-      const { code, err } = await run(
-        { "gatewright.config.ts": toModule(), "gatewright.yaml": yaml },
-        command,
-      );
+      const { code, err } = await run({ "gatewright.config.ts": toModule(), "gatewright.yaml": yaml }, command);
       expect(err).to.include("several configurations, gatewright.config.ts and gatewright.yaml");
       expect(code).to.equal(2);
     });
@@ -188,8 +172,6 @@ deployment: ${deployment}`;
 
   it("is the advice for middleware in YAML", async () => {
     const { err } = await run({ "gatewright.yaml": `${yaml}\nmiddleware: []` }, "manifests");
-    expect(err).to.include(
-      "/middleware: is code, which YAML cannot contain: use gatewright.config.ts",
-    );
+    expect(err).to.include("/middleware: is code, which YAML cannot contain: use gatewright.config.ts");
   });
 });

@@ -35,10 +35,7 @@ export interface ConfigWebhook extends Omit<WebhookOptions, "plugins"> {
 }
 
 /** The options that YAML cannot express. */
-export type CodeOptions = Pick<
-  ServerOptions,
-  "middleware" | "aroundReview" | "aroundHandler" | "onStart" | "log"
->;
+export type CodeOptions = Pick<ServerOptions, "middleware" | "aroundReview" | "aroundHandler" | "onStart" | "log">;
 
 /** The keys of `gatewright.yaml`, with imported plugins, and with the options that are functions. */
 export interface Config extends Omit<ConfigFile, "webhooks" | "log">, CodeOptions {
@@ -98,8 +95,7 @@ function toDeclaration(config: Config): Declaration {
     const entry = isRecord(item) && !isPlugin(item) ? item : { plugin: item };
     const { plugin } = entry;
     if ("config" in entry) {
-      const message =
-        "is a key of YAML files: pass the configuration to the plugin, as in myPlugin({ … })";
+      const message = "is a key of YAML files: pass the configuration to the plugin, as in myPlugin({ … })";
       issues.push(createIssue(`${pointer}/config`, message));
     }
     if (isPlugin(plugin)) plugins.set(pointer, plugin);
@@ -137,8 +133,7 @@ const functionsSchema = {
 };
 
 function describeNonPlugin(value: unknown): string {
-  if (typeof value === "function")
-    return `must be a plugin: call the function, as in ${value.name || "myPlugin"}()`;
+  if (typeof value === "function") return `must be a plugin: call the function, as in ${value.name || "myPlugin"}()`;
   return "must be a plugin: import the plugin and call it, as in plugins: [myPlugin()]";
 }
 

@@ -12,8 +12,7 @@ import { importUrl } from "./import-plugin.ts";
  * @throws ConfigurationError with the file's name
  */
 export async function importConfig(path: string): Promise<Declaration> {
-  const refuse = (code: ErrorCode, message: string) =>
-    new ConfigurationError([{ code, pointer: "", message }], path);
+  const refuse = (code: ErrorCode, message: string) => new ConfigurationError([{ code, pointer: "", message }], path);
   if (!existsSync(path)) throw refuse("GW_CONFIG_UNREADABLE", "the file does not exist");
   let namespace: { default?: unknown };
   try {

@@ -24,8 +24,7 @@ describe("importPlugin(specifier, config, source)", () => {
       "syntax.js": "// comment\nexport default {;",
       "imports-syntax.js": 'import "./syntax.js";',
       "missing-inside.js": "import 'nobody-has-this';\nexport default 1;",
-      "node_modules/import-only/package.json":
-        '{ "type": "module", "exports": { "import": "./index.js" } }',
+      "node_modules/import-only/package.json": '{ "type": "module", "exports": { "import": "./index.js" } }',
       "node_modules/import-only/index.js": pluginModule("import-only"),
       "node_modules/@example/plugin-unbuilt/package.json":
         '{ "exports": { ".": { "types": "./dist/index.d.ts", "default": "./dist/index.js" } } }',
@@ -35,10 +34,7 @@ describe("importPlugin(specifier, config, source)", () => {
   });
 
   /** Returns the name of the imported plugin, or the error. */
-  async function outcome(
-    specifier: string,
-    fallback?: (specifier: string) => Promise<unknown>,
-  ): Promise<string> {
+  async function outcome(specifier: string, fallback?: (specifier: string) => Promise<unknown>): Promise<string> {
     const source = { file: join(folder, "gatewright.yaml"), importPlugin: fallback };
     const plugin = await importPlugin(specifier, { some: "config" }, source);
     if ("code" in plugin) return `${plugin.code} ${plugin.message.replaceAll(folder, "FOLDER")}`;
@@ -61,9 +57,7 @@ describe("importPlugin(specifier, config, source)", () => {
   });
 
   it("returns advice for a missing file or package", async () => {
-    expect(await outcome("./god.js")).to.equal(
-      "GW_PLUGIN_NOT_FOUND the file FOLDER/god.js does not exist",
-    );
+    expect(await outcome("./god.js")).to.equal("GW_PLUGIN_NOT_FOUND the file FOLDER/god.js does not exist");
     expect(await outcome("plugins/typed.ts")).to.equal(
       'GW_PLUGIN_NOT_FOUND the package "plugins/typed.ts" is not installed; for a file in the same folder, write "./plugins/typed.ts"',
     );

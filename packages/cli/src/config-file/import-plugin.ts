@@ -42,9 +42,7 @@ export async function importPlugin(
     // A factory of definePlugin() never throws, so this is another function.
   }
   const mistake =
-    found === undefined
-      ? "it has no default export"
-      : "its default export is not the result of definePlugin()";
+    found === undefined ? "it has no default export" : "its default export is not the result of definePlugin()";
   const message = `${JSON.stringify(specifier)} is not a plugin: ${mistake}; write: export default definePlugin({ … })`;
   return { code: "GW_PLUGIN_INVALID", message };
 }
@@ -57,10 +55,7 @@ function isFactory(value: unknown): value is (config: unknown) => unknown {
 /**
  * Imports a package, or a file such as `./plugin.ts`. If this fails, returns an `ImportProblem` instead of throwing.
  */
-async function importModule(
-  specifier: string,
-  source: PluginSource,
-): Promise<{ namespace: unknown } | ImportProblem> {
+async function importModule(specifier: string, source: PluginSource): Promise<{ namespace: unknown } | ImportProblem> {
   const folder = dirname(source.file);
   const path = resolve(folder, specifier);
   const isPath = /^\.{1,2}(?:[/\\]|$)/.test(specifier) || isAbsolute(specifier);
@@ -96,8 +91,7 @@ async function importModule(
 }
 
 // Codes of Node's errors for a missing package or file.
-const NOT_FOUND =
-  /^(?:ERR_)?(?:MODULE|PACKAGE|INVALID_PACKAGE|INVALID_MODULE|UNSUPPORTED_DIR|UNKNOWN_FILE)_/;
+const NOT_FOUND = /^(?:ERR_)?(?:MODULE|PACKAGE|INVALID_PACKAGE|INVALID_MODULE|UNSUPPORTED_DIR|UNKNOWN_FILE)_/;
 
 function describeImportError(specifier: string, error: unknown): ImportProblem {
   const message = `cannot import ${JSON.stringify(specifier)}: ${describeError(error).replaceAll("\n", " ")}`;

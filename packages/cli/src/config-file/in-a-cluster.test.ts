@@ -99,9 +99,7 @@ describe("configuration file of a server in a cluster", () => {
     expect((await wrong("port: 8443", "reads"))[0]).to.match(
       /^\/webhooks\/pods\.example\.com\/plugins\/0: plugin "reads" needs a cluster for v1\/namespaces: /,
     );
-    expect(
-      await wrong('cluster: {}\nregistration: { url: "https://a.example.com/validate" }'),
-    ).to.deep.equal([
+    expect(await wrong('cluster: {}\nregistration: { url: "https://a.example.com/validate" }')).to.deep.equal([
       "/registration/url: must be https://host or https://host:port, without a path",
     ]);
     expect(await wrong("cluster: { inCluster: true, context: a }")).to.deep.equal([

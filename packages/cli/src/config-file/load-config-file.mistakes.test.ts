@@ -113,15 +113,13 @@ describe("mistakes in a configuration file", () => {
     });
     const refused = await getConfigError(loadConfigFile(join(folder, "gatewright.yaml")), folder);
     const at = "/webhooks/b.example.com/plugins/0/config";
-    expect(refused.map((line) => line.replace(/^\S+ /, "").replace(/ \[GW\S+$/, ""))).to.deep.equal(
-      [
-        '/webhooks/a.example.com/plugins/0/config: "names" is missing; for example config: { names: [ a ] }',
-        `${at}/names/0: must be string, not number: write it in quotes; for example names: [ a, "b: c" ]`,
-        `${at}/amount: must be string, not array`,
-        `${at}/amount: must be number, not array; for example amount: 500m`,
-        `${at}/plain: must be string, not number: write it in quotes`,
-        `${at}/nmes: unknown key "nmes" (did you mean "names"?); known keys: names, amount, plain`,
-      ],
-    );
+    expect(refused.map((line) => line.replace(/^\S+ /, "").replace(/ \[GW\S+$/, ""))).to.deep.equal([
+      '/webhooks/a.example.com/plugins/0/config: "names" is missing; for example config: { names: [ a ] }',
+      `${at}/names/0: must be string, not number: write it in quotes; for example names: [ a, "b: c" ]`,
+      `${at}/amount: must be string, not array`,
+      `${at}/amount: must be number, not array; for example amount: 500m`,
+      `${at}/plain: must be string, not number: write it in quotes`,
+      `${at}/nmes: unknown key "nmes" (did you mean "names"?); known keys: names, amount, plain`,
+    ]);
   });
 });

@@ -29,16 +29,12 @@ describe("loadConfigFile(path, options)", () => {
       "package.json": '{ "type": "module" }',
       "limits.js": limits,
       "plain.js": pluginModule("plain"),
-      "throws.js": pluginModule("throws").replace(
-        "on: {",
-        'on: () => { throw Error("no") }, scope: undefined && {',
-      ),
+      "throws.js": pluginModule("throws").replace("on: {", 'on: () => { throw Error("no") }, scope: undefined && {'),
       "mistakes.yaml": "prt: 8443\nwebhooks: *none\n",
     });
   });
 
-  const load = async (text: string) =>
-    (await parseConfig(text, join(folder, "gatewright.yaml"), undefined)).options;
+  const load = async (text: string) => (await parseConfig(text, join(folder, "gatewright.yaml"), undefined)).options;
   const refusal = (text: string) => getConfigError(load(text), folder);
 
   it("returns the options that code would pass to createServer", async () => {
@@ -106,9 +102,7 @@ webhooks:
 
   it("accepts the URL of a file, and reports mistakes with the given path", async () => {
     const url = pathToFileURL(join(folder, "mistakes.yaml"));
-    expect((await getConfigError(loadConfigFile(url), folder))[0]).to.match(
-      /^mistakes\.yaml:1:1: /,
-    );
+    expect((await getConfigError(loadConfigFile(url), folder))[0]).to.match(/^mistakes\.yaml:1:1: /);
     const path = relative(process.cwd(), join(folder, "mistakes.yaml"));
     expect((await getConfigError(loadConfigFile(path), "/nowhere"))[0]).to.match(
       new RegExp(`^${path.replaceAll(".", "\\.")}:1:1: `),
@@ -123,11 +117,8 @@ webhooks:
       "latin1.yaml": Buffer.from(text, "latin1"),
     });
     expect((await loadConfigFile(join(files, "mark.yaml"))).port).to.equal(1);
-    const refused = async (name: string) =>
-      (await getConfigError(loadConfigFile(join(files, name)), files))[0];
-    expect(await refused("none.yaml")).to.equal(
-      "none.yaml: the file does not exist [GW_CONFIG_UNREADABLE]",
-    );
+    const refused = async (name: string) => (await getConfigError(loadConfigFile(join(files, name)), files))[0];
+    expect(await refused("none.yaml")).to.equal("none.yaml: the file does not exist [GW_CONFIG_UNREADABLE]");
     expect(await refused("latin1.yaml")).to.equal(
       "latin1.yaml: is not UTF-8: save the file as UTF-8 [GW_CONFIG_UNREADABLE]",
     );
@@ -181,8 +172,7 @@ webhooks:
     await fc.assert(
       fc.asyncProperty(fc.array(edit, { minLength: 1, maxLength: 4 }), async (edits) => {
         let edited = text;
-        for (const [at, cut, put] of edits)
-          edited = edited.slice(0, at) + put + edited.slice(at + cut);
+        for (const [at, cut, put] of edits) edited = edited.slice(0, at) + put + edited.slice(at + cut);
         await load(edited).catch((error: unknown) => {
           if (!(error instanceof ConfigurationError)) throw error;
         });
@@ -192,8 +182,7 @@ webhooks:
   });
 
   it("rejects a file with a later version", async () => {
-    const text =
-      "apiVersion: gatewright.dev/v2\nwebhooks: { a.b.c: { plugins: [{ plugin: ./plain.js }] } }\n";
+    const text = "apiVersion: gatewright.dev/v2\nwebhooks: { a.b.c: { plugins: [{ plugin: ./plain.js }] } }\n";
     const error = await load(text).catch((reason: Error) => reason);
     expect(error).to.have.property("message").that.includes("needs a newer Gatewright");
     expect(await load(text.replace("v2", "v1"))).to.have.property("webhooks");

@@ -24,10 +24,7 @@ export interface LoadConfigOptions {
  * const options = await loadConfigFile("gatewright.yaml", { importPlugin: (name) => import(name) });
  * await serve(options);
  */
-export async function loadConfigFile(
-  path: string | URL,
-  options: LoadConfigOptions = {},
-): Promise<ServerOptions> {
+export async function loadConfigFile(path: string | URL, options: LoadConfigOptions = {}): Promise<ServerOptions> {
   const inspected = await inspectConfigFile(path, { env: process.env, ...options });
   const { withFeatures } = await import("./with-features.ts");
   return withFeatures(requireServer(inspected), inspected.file, inspected.options.webhooks);
@@ -42,10 +39,7 @@ export function requireServer({ server, path, locate }: InspectedConfigFile): Se
   if (server !== undefined) return server;
   const message =
     "all plugins have runs: api-server, so there is no server and no webhook: apply the output of gatewright manifests";
-  throw new ConfigurationError(
-    [locate({ code: "GW_CONFIG_INVALID", pointer: "/webhooks", message })],
-    path,
-  );
+  throw new ConfigurationError([locate({ code: "GW_CONFIG_INVALID", pointer: "/webhooks", message })], path);
 }
 
 /**

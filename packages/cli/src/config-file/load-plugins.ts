@@ -37,11 +37,7 @@ export interface FileWebhooks {
 }
 
 /** Returns the plugin of the entry at `pointer`, from the entry's keys `plugin` and `config`. */
-export type LoadPlugin = (
-  specifier: string,
-  config: unknown,
-  pointer: string,
-) => Promise<Plugin | ImportProblem>;
+export type LoadPlugin = (specifier: string, config: unknown, pointer: string) => Promise<Plugin | ImportProblem>;
 
 /**
  * Imports the plugins of a configuration file, and replaces their names by the plugins. Checks the webhooks, the plugins
@@ -116,10 +112,7 @@ export async function loadFileWebhooks(
       // Only the last of several issues at one place gets the example.
       const isLast = error.issues[index + 1]?.pointer !== issue.pointer;
       const [, inConfig] = /^\/config(.*)$/s.exec(inEntry) ?? [];
-      const example =
-        inConfig === undefined || !isLast
-          ? undefined
-          : schemaExampleAt(schemas.get(entry), inConfig);
+      const example = inConfig === undefined || !isLast ? undefined : schemaExampleAt(schemas.get(entry), inConfig);
       if (example === undefined) issues.push(issue);
       else {
         const { key = "config", value } = example;
@@ -165,8 +158,7 @@ export function schemaExampleAt(schema: unknown, pointer: string): SchemaExample
   const segments = pointer.split("/").slice(1);
   let at = schema;
   // The example of the whole configuration does not help with a mistake in one key.
-  let nearest =
-    segments.length === 0 ? (getExample(at, undefined) ?? combineExamples(at)) : undefined;
+  let nearest = segments.length === 0 ? (getExample(at, undefined) ?? combineExamples(at)) : undefined;
   let key: string | undefined;
   for (const segment of segments) {
     const name = segment.replaceAll("~1", "/").replaceAll("~0", "~");

@@ -20,11 +20,7 @@ describe("nameSlowPlugins()", () => {
 
   for (const [command, name, source] of [
     ["serve", "./plugin.ts", LOOP],
-    [
-      "review pod.json",
-      "slow",
-      pluginModule("slow", "setup: () => new Promise((end) => setTimeout(end, 1e9)),"),
-    ],
+    ["review pod.json", "slow", pluginModule("slow", "setup: () => new Promise((end) => setTimeout(end, 1e9)),")],
     ["review pod.json", "slow", pluginModule("slow").replace("handle() {", `handle() { ${LOOP}`)],
   ] as const) {
     const [cause] = /\w*\W*(?:for \(;;\)|new Promise)/.exec(source) ?? [];

@@ -59,8 +59,7 @@ export async function parseConfig(
   const parsed = await parseYaml(text, env);
   if (parsed.value === undefined) throw new ConfigurationError(parsed.issues, named);
   if (parsed.value === null) {
-    const message =
-      "is empty; the minimum is: webhooks: { pods.example.com: { plugins: [{ plugin: … }] } }";
+    const message = "is empty; the minimum is: webhooks: { pods.example.com: { plugins: [{ plugin: … }] } }";
     throw new ConfigurationError([{ code: "GW_CONFIG_INVALID", pointer: "", message }], named);
   }
   const source = { file: resolve(named), importPlugin: importPackage };
@@ -74,10 +73,7 @@ export async function parseConfig(
  *
  * @throws ConfigurationError with all mistakes
  */
-export async function inspectModule(
-  named: string,
-  { skip = [] }: InspectOptions = {},
-): Promise<InspectedConfigFile> {
+export async function inspectModule(named: string, { skip = [] }: InspectOptions = {}): Promise<InspectedConfigFile> {
   const { file, plugins, code } = await importConfig(named);
   const webhooks: Record<string, object> = {};
   for (const [name, webhook] of Object.entries(file.webhooks)) {

@@ -43,14 +43,9 @@ describe("parseYaml(text)", () => {
 
   it("reports the first mistake of each line with its position", async () => {
     for (const [text, mistakes] of Object.entries({
-      'a: 1\nb:\n  "1": x\n  "1": y\na: 2\n': [
-        "4:3 this key is set twice",
-        "5:1 this key is set twice",
-      ],
+      'a: 1\nb:\n  "1": x\n  "1": y\na: 2\n': ["4:3 this key is set twice", "5:1 this key is set twice"],
       "a: !secret b\n": ["1:4 not YAML: Unresolved tag: !secret"],
-      "a: 1\n---\nb: 2\n": [
-        "2:1 a second YAML document starts here (---), but the file must have only one",
-      ],
+      "a: 1\n---\nb: 2\n": ["2:1 a second YAML document starts here (---), but the file must have only one"],
       "a: `b`\nc: [1, 2\nd: 'e'f\n": [
         "1:4 not YAML: Plain value cannot start with reserved character `; write the value in quotes",
         "3:1 not YAML: Flow sequence in block collection must be sufficiently indented and end with a ]",
@@ -61,9 +56,7 @@ describe("parseYaml(text)", () => {
   });
 
   it("returns the position of a pointer, or of its nearest existing parent", async () => {
-    const { locate } = await parseYaml(
-      "a:\r\n  - b: 1\r\n    c/d~: &x { e: 2 }\r\n  -\r\n  - *x\r\n",
-    );
+    const { locate } = await parseYaml("a:\r\n  - b: 1\r\n    c/d~: &x { e: 2 }\r\n  -\r\n  - *x\r\n");
     const at = (pointer: string) => {
       const { line, column } = locate({ code: "GW_CONFIG_INVALID", pointer, message: "" });
       return `${line}:${column}`;
@@ -79,17 +72,24 @@ describe("parseYaml(text)", () => {
       'a: ${URL:-https://a.b.svc:80}/v1\nb: "${PORT:-1}"\nc: ${PORT:-1}\nd: ${ON:-true}\ne: $${X}\n${K:-k}: 0 # ${Y}\n';
     const literal = { e: "${X}", "${K:-k}": 0 };
     expect((await parseYaml(text)).value).to.deep.equal({
-      ...{ a: "https://a.b.svc:80/v1", b: "1", c: 1, d: true, ...literal },
+      a: "https://a.b.svc:80/v1",
+      b: "1",
+      c: 1,
+      d: true,
+      ...literal,
     });
     const env = { URL: 'http://c:1/"#: x', PORT: "3000", ON: "" };
     expect((await parseYaml(text, env)).value).to.deep.equal({
-      ...{ a: 'http://c:1/"#: x/v1', b: "3000", c: 3000, d: true, ...literal },
+      a: 'http://c:1/"#: x/v1',
+      b: "3000",
+      c: 3000,
+      d: true,
+      ...literal,
     });
   });
 
   it("reports variables without a value for the cluster, and variables that need quotes", async () => {
-    const value =
-      "write a variable with its value for the cluster, as in ${NAME:-value}; for the text ${, write $${";
+    const value = "write a variable with its value for the cluster, as in ${NAME:-value}; for the text ${, write $${";
     const quotes = 'between brackets, a variable needs quotes: "${NAME:-value}"';
     for (const wrong of ["${URL}", "${URL-x}", "${1:-x}", "${A:-${B:-x}}", "x ${A:-", '"${}"']) {
       expect(await said(`a: 1\nb: ${wrong}\n`), wrong).to.deep.equal([`2:4 ${value}`]);

@@ -71,16 +71,11 @@ export async function parseYaml(text: string, env: Environment = {}): Promise<Pa
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-const VARIABLES =
-  "write a variable with its value for the cluster, as in ${NAME:-value}; for the text ${, write $${";
+const VARIABLES = "write a variable with its value for the cluster, as in ${NAME:-value}; for the text ${, write $${";
 const QUOTES = 'between brackets, a variable needs quotes: "${NAME:-value}"';
 
 /** Replaces the variables in the document's values. Returns the positions of the values with mistakes. */
-export function replaceVariables(
-  { visit }: typeof import("yaml"),
-  document: Document,
-  env: Environment,
-): number[] {
+export function replaceVariables({ visit }: typeof import("yaml"), document: Document, env: Environment): number[] {
   const mistakes: number[] = [];
   visit(document, {
     Scalar(key, node) {

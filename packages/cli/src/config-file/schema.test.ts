@@ -8,8 +8,7 @@ import { addDescriptions } from "../../test/config-descriptions.ts";
 import { describePlugins } from "../../test/plugin-configs.ts";
 import { type ConfigFile, configFileSchema } from "./schema.ts";
 
-type Same<A, B> =
-  (<T>() => T extends A ? 1 : 2) extends <T>() => T extends B ? 1 : 2 ? true : false;
+type Same<A, B> = (<T>() => T extends A ? 1 : 2) extends <T>() => T extends B ? 1 : 2 ? true : false;
 type Fits<A, B> = [A] extends [B] ? ([B] extends [A] ? true : false) : false;
 
 const ADVICE = "run: UPDATE_SNAPSHOTS=1 mocha packages/cli/src/config-file/schema.test.ts";
@@ -17,12 +16,7 @@ const ADVICE = "run: UPDATE_SNAPSHOTS=1 mocha packages/cli/src/config-file/schem
 /** Options that a file describes by plain data. */
 type Made = "webhooks" | "tls" | "log" | "cluster" | "registration";
 /** Options that only code can set. */
-type OnlyInCode =
-  | "aroundReview"
-  | "aroundHandler"
-  | "onStart"
-  | "middleware"
-  | "otherNamespaceSelectors";
+type OnlyInCode = "aroundReview" | "aroundHandler" | "onStart" | "middleware" | "otherNamespaceSelectors";
 type Plain = Omit<ServerOptions, OnlyInCode | Made>;
 type Selectors = "namespaceSelector" | "objectSelector";
 type Webhook = ConfigFile["webhooks"][string];
@@ -72,8 +66,7 @@ function* propertiesOf(schema: object, pointer = ""): Generator<Property> {
     yield* propertiesOf(value, at);
   }
   if (items !== undefined) yield* propertiesOf(items, `${pointer}/*`);
-  if (typeof additionalProperties === "object")
-    yield* propertiesOf(additionalProperties, `${pointer}/*`);
+  if (typeof additionalProperties === "object") yield* propertiesOf(additionalProperties, `${pointer}/*`);
 }
 
 const entry = await describePlugins();
@@ -82,9 +75,7 @@ describe("configFileSchema", () => {
   const published = addDescriptions(configFileSchema);
   Object.assign(published.properties.webhooks.additionalProperties.properties.plugins.items, entry);
   // Label selectors are the same as in Kubernetes.
-  const properties = [...propertiesOf(published)].filter(
-    ({ pointer }) => !pointer.includes("Selector/match"),
-  );
+  const properties = [...propertiesOf(published)].filter(({ pointer }) => !pointer.includes("Selector/match"));
   const ajv = new Ajv({ allErrors: true, strict: true, strictRequired: false });
   ajv.addVocabulary(["errorMessage"]).addFormat("date", /^\d{4}-(0[1-9]|1[0-2])-([0-2]\d|3[01])$/);
 
@@ -118,16 +109,11 @@ describe("configFileSchema", () => {
   });
 
   it("has the keys and defaults that docs/configuration.md lists", async () => {
-    const page = await readFile(
-      new URL("../../../../docs/configuration.md", import.meta.url),
-      "utf8",
-    );
+    const page = await readFile(new URL("../../../../docs/configuration.md", import.meta.url), "utf8");
     const rows = [...page.matchAll(/^\| `(\S+)` \|([^|]*)/gm)];
     expect(rows).not.to.have.length(0);
     for (const [, key = "", shown] of rows) {
-      const found = properties.find(({ pointer }) =>
-        pointer.endsWith(`/${key.replaceAll(".", "/")}`),
-      );
+      const found = properties.find(({ pointer }) => pointer.endsWith(`/${key.replaceAll(".", "/")}`));
       expect(found, key).not.to.equal(undefined);
       for (const part of [found?.schema.default ?? []].flat()) {
         expect(shown).to.include(`\`${String(part)}\``);

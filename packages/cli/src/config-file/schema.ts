@@ -189,8 +189,7 @@ export const configFileSchema = {
           plugins: {
             ...webhookSchema.properties.plugins,
             items: plugin,
-            errorMessage:
-              'must list at least one plugin: - plugin: "@gatewright/plugin-run-as-nonroot"',
+            errorMessage: 'must list at least one plugin: - plugin: "@gatewright/plugin-run-as-nonroot"',
           },
         },
       },

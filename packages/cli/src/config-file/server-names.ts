@@ -26,10 +26,7 @@ export interface ServerNames {
  *
  * @throws CommandError if the file cannot be read, parsed or imported
  */
-export async function readServerNames(
-  { cwd }: Pick<Terminal, "cwd">,
-  config: string,
-): Promise<ServerNames> {
+export async function readServerNames({ cwd }: Pick<Terminal, "cwd">, config: string): Promise<ServerNames> {
   if (isModule(config)) {
     const { importConfig } = await import("./import-config.ts");
     const { file } = await importConfig(resolve(cwd, config)).catch((error: Error) => {

@@ -15,11 +15,7 @@ import type { ConfigFile } from "./schema.ts";
  * @param webhooks - the file's webhooks with the imported plugins
  * @param folder - the folder in which relative paths start
  */
-export function toServerOptions(
-  file: ConfigFile,
-  webhooks: ServerOptions["webhooks"],
-  folder: string,
-): ServerOptions {
+export function toServerOptions(file: ConfigFile, webhooks: ServerOptions["webhooks"], folder: string): ServerOptions {
   const { webhooks: _webhooks, tls, cluster, registration, ...others } = file;
   const { apiVersion: _apiVersion, kind: _kind, deployment: _deployment, ...served } = others;
   const { inspector: _inspector, reports: _reports, ...rest } = served;
@@ -96,8 +92,7 @@ export function certificateSettings(file: ConfigFile): FileCertificate | undefin
   const { port: _port, ...service } = getServiceName(file);
   const url = file.registration?.url;
   // If the API server calls a URL, it checks the certificate for the URL's host, and not for the Service.
-  const hosts =
-    url === undefined || !URL.canParse(url) ? [] : [new URL(url).hostname.replace(/^\[|\]$/g, "")];
+  const hosts = url === undefined || !URL.canParse(url) ? [] : [new URL(url).hostname.replace(/^\[|\]$/g, "")];
   return { secret: { name: secret.name ?? `${service.name}-tls` }, service, hosts };
 }
 
@@ -109,8 +104,7 @@ export function toClusterSource(
   { kubeconfig, ...rest }: NonNullable<ConfigFile["cluster"]>,
   folder: string,
 ): () => Promise<ClusterConnection> {
-  const settings =
-    kubeconfig === undefined ? rest : { ...rest, kubeconfig: resolve(folder, kubeconfig) };
+  const settings = kubeconfig === undefined ? rest : { ...rest, kubeconfig: resolve(folder, kubeconfig) };
   return async () => {
     const { connectCluster } = await import("@gatewright/kubernetes");
     return connectCluster(settings);
@@ -138,9 +132,7 @@ export function registrationSettings(file: ConfigFile): FileRegistration {
   const namespace = deployment?.namespace;
   return {
     name: registration.name ?? deployed,
-    ...(registration.url === undefined
-      ? { service: getServiceName(file) }
-      : { url: registration.url }),
+    ...(registration.url === undefined ? { service: getServiceName(file) } : { url: registration.url }),
     ...(deployment !== undefined && {
       deployment: { name: deployed, ...(namespace !== undefined && { namespace }) },
     }),

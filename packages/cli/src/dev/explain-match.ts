@@ -1,11 +1,6 @@
 import type { AdmissionRequest, ClusterConnection } from "@gatewright/core";
 import { matchesRequest } from "@gatewright/doctor";
-import {
-  type AdmissionHook,
-  indexClusterObjects,
-  parseHooks,
-  type Request,
-} from "@gatewright/doctor/model";
+import { type AdmissionHook, indexClusterObjects, parseHooks, type Request } from "@gatewright/doctor/model";
 import type { WebhookMatch } from "@gatewright/inspector";
 import type { WebhookConfiguration } from "@gatewright/kubernetes";
 
@@ -28,8 +23,7 @@ export async function explainMatch(
   return hooks.map((hook) => {
     const phase = hook.kind === "MutatingWebhookConfiguration" ? "mutate" : "validate";
     const path = `/${phase}/${hook.name}`;
-    const matches = (one: AdmissionHook) =>
-      matchesRequest(one, toRequest(request), objects) !== "no";
+    const matches = (one: AdmissionHook) => matchesRequest(one, toRequest(request), objects) !== "no";
     if (matches(hook)) return { path, isCalled: true };
     const [rules, ofNamespace, ofObject] = [
       { ...hook, namespaceSelector: [], objectSelector: [], matchConditions: [] },
@@ -49,9 +43,7 @@ export async function explainMatch(
       const reason = "the objectSelector excludes the labels of the object";
       return { path, isCalled: false, reason };
     }
-    const condition = hook.matchConditions.find(
-      (one) => !matches({ ...hook, matchConditions: [one] }),
-    );
+    const condition = hook.matchConditions.find((one) => !matches({ ...hook, matchConditions: [one] }));
     const reason = `the matchCondition ${condition?.name ?? ""} excludes the request: ${condition?.expression ?? ""}`;
     return { path, isCalled: false, reason };
   });
@@ -62,8 +54,16 @@ function toRequest(request: AdmissionRequest): Request {
   const { object, oldObject, kind } = request;
   const { group, version } = resource;
   return {
-    ...{ operation, group, version, resource: resource.resource, subresource: subResource },
-    ...{ name, namespace, kind: kind.kind, object, oldObject },
+    operation,
+    group,
+    version,
+    resource: resource.resource,
+    subresource: subResource,
+    name,
+    namespace,
+    kind: kind.kind,
+    object,
+    oldObject,
     labels: (object ?? oldObject)?.metadata?.labels ?? {},
     username: userInfo.username ?? "",
     groups: userInfo.groups ?? [],

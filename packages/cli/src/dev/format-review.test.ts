@@ -4,21 +4,29 @@ import { describe, it } from "mocha";
 import { formatReview } from "./format-review.ts";
 
 const review = {
-  ...{ id: "1", time: "", path: "/validate/a.example.com", timeoutMs: 10_000, milliseconds: 1.6 },
+  id: "1",
+  time: "",
+  path: "/validate/a.example.com",
+  timeoutMs: 10_000,
+  milliseconds: 1.6,
   result: "denied",
   request: {
-    ...{ uid: "1", operation: "CREATE", name: "web", namespace: "team-a", oldObject: null },
-    ...{ kind: { group: "", version: "v1", kind: "Pod" }, userInfo: { username: "jane\u001b[2J" } },
-    ...{ resource: { group: "", version: "v1", resource: "pods" }, object: null },
+    uid: "1",
+    operation: "CREATE",
+    name: "web",
+    namespace: "team-a",
+    oldObject: null,
+    kind: { group: "", version: "v1", kind: "Pod" },
+    userInfo: { username: "jane\u001b[2J" },
+    resource: { group: "", version: "v1", resource: "pods" },
+    object: null,
   },
   findings: [
     { plugin: "one", kind: "denial", message: "not allowed", field: "spec.hostNetwork" },
     { plugin: "two", kind: "denial", message: "no\nnot that", enforcement: "warn" },
   ],
   patch: [],
-  plugins: [
-    { name: "one", milliseconds: 1, reads: [], log: [{ level: "info", message: "looking" }] },
-  ],
+  plugins: [{ name: "one", milliseconds: 1, reads: [], log: [{ level: "info", message: "looking" }] }],
 } as const satisfies RecordedReview;
 
 describe("formatReview(review, colours)", () => {

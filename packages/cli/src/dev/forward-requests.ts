@@ -24,9 +24,7 @@ export async function forwardRequests(
   getPort: (path: string) => number | undefined,
 ): Promise<Forwarder> {
   const { certFile, keyFile, caFile } = await developmentCertificate({ folder, hosts });
-  const [cert, key, ca] = await Promise.all(
-    [certFile, keyFile, caFile].map((file) => readFile(file, "utf8")),
-  );
+  const [cert, key, ca] = await Promise.all([certFile, keyFile, caFile].map((file) => readFile(file, "utf8")));
   const server = createServer({ cert, key, keepAliveTimeout: 100_000 }, (request, response) => {
     const refuse = (message: string): void => {
       if (response.headersSent) response.destroy();

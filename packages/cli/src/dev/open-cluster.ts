@@ -54,13 +54,13 @@ export async function startOwnCluster(
   { sample = [], reset = false }: DevOptions,
 ): Promise<DevCluster> {
   // This package is not in the image of a server.
-  const { findControlPlane, startControlPlane } = await import(
-    "@gatewright/testing/control-plane"
-  ).catch((error: NodeJS.ErrnoException) => {
-    if (error.code !== "ERR_MODULE_NOT_FOUND") throw error;
-    const message = `gatewright dev needs a package: ${getInstallAdvice("@gatewright/testing")}`;
-    throw new CommandError(message, exitCodes.refused);
-  });
+  const { findControlPlane, startControlPlane } = await import("@gatewright/testing/control-plane").catch(
+    (error: NodeJS.ErrnoException) => {
+      if (error.code !== "ERR_MODULE_NOT_FOUND") throw error;
+      const message = `gatewright dev needs a package: ${getInstallAdvice("@gatewright/testing")}`;
+      throw new CommandError(message, exitCodes.refused);
+    },
+  );
   const kubeconfig = join(folder, "kubeconfig");
   const running = await openCluster(terminal, { kubeconfig }).catch(() => undefined);
   if (running !== undefined) {
@@ -76,22 +76,20 @@ export async function startOwnCluster(
     throw new CommandError(`${message}\n${alternative}`, exitCodes.refused);
   });
   const { versions, source } = binaries;
-  log(
-    `starting an API server on this machine: Kubernetes ${versions.kubernetes} (source: ${source})`,
-  );
+  log(`starting an API server on this machine: Kubernetes ${versions.kubernetes} (source: ${source})`);
   const hasState = existsSync(state);
-  const plane = await startControlPlane({ binaries, log, etcdFolder: state }).catch(
-    (error: Error) => {
-      if (!hasState) throw error;
-      const advice = "If another version of etcd or Kubernetes has saved the state, use --reset.";
-      throw new CommandError(`${error.message}\n${advice}`, exitCodes.refused);
-    },
-  );
+  const plane = await startControlPlane({ binaries, log, etcdFolder: state }).catch((error: Error) => {
+    if (!hasState) throw error;
+    const advice = "If another version of etcd or Kubernetes has saved the state, use --reset.";
+    throw new CommandError(`${error.message}\n${advice}`, exitCodes.refused);
+  });
   await writeFile(kubeconfig, await readFile(plane.kubeconfig), { mode: 0o600 });
   return {
     connection: await openCluster(terminal, { kubeconfig }),
     options: { kubeconfig },
-    ...{ name: NAME, host: "127.0.0.1", isOwn: true },
+    name: NAME,
+    host: "127.0.0.1",
+    isOwn: true,
     description: `Kubernetes ${plane.version.replace(/^v/, "")} runs on this machine.`,
     exportCommand: `export KUBECONFIG=${shellQuote(kubeconfig)} PATH=${shellQuote(dirname(binaries.kubectl))}:"$PATH"`,
     limit: (endpoints) => endpoints,
@@ -114,18 +112,13 @@ export async function startOwnCluster(
  * Connects to the user's cluster. Webhooks get only the requests of one namespace, and never block a request. The user is
  * asked once for each cluster.
  */
-export async function openUserCluster(
-  terminal: Terminal,
-  folder: string,
-  options: DevOptions,
-): Promise<DevCluster> {
+export async function openUserCluster(terminal: Terminal, folder: string, options: DevOptions): Promise<DevCluster> {
   if (options.sample !== undefined) {
     const message = "--sample needs the API server on this machine: use kubectl apply instead";
     throw new CommandError(message, exitCodes.wrongUsage);
   }
   if (options.reset === true) {
-    const message =
-      "--reset deletes only the state of the API server on this machine: leave it out";
+    const message = "--reset deletes only the state of the API server on this machine: leave it out";
     throw new CommandError(message, exitCodes.wrongUsage);
   }
   const connection = await openCluster(terminal, options);
@@ -137,7 +130,9 @@ export async function openUserCluster(
       ...(options.kubeconfig && { kubeconfig: resolve(terminal.cwd, options.kubeconfig) }),
       ...(options.context && { context: options.context }),
     },
-    ...{ name: `${NAME}-${getUser()}`, host, isOwn: false },
+    name: `${NAME}-${getUser()}`,
+    host,
+    isOwn: false,
     description: `${connection.url} calls this machine for the namespace ${namespace}.`,
     limit: (endpoints) =>
       endpoints.map((endpoint) => ({
@@ -147,9 +142,7 @@ export async function openUserCluster(
         timeoutSeconds: Math.min(endpoint.timeoutSeconds, 5),
         // A selector for namespaces does not exclude cluster-scoped objects.
         rules: endpoint.rules.map((rule) =>
-          rule.resources.every((one) => one === "namespaces")
-            ? rule
-            : { ...rule, scope: "Namespaced" },
+          rule.resources.every((one) => one === "namespaces") ? rule : { ...rule, scope: "Namespaced" },
         ),
         namespaceSelector: {
           ...endpoint.namespaceSelector,
@@ -176,12 +169,7 @@ function findAddress(): string {
   return all.find(({ family, internal }) => family === "IPv4" && !internal)?.address ?? "127.0.0.1";
 }
 
-async function confirm(
-  { stderr, isTTY }: Terminal,
-  folder: string,
-  target: string,
-  isYes: boolean,
-): Promise<void> {
+async function confirm({ stderr, isTTY }: Terminal, folder: string, target: string, isYes: boolean): Promise<void> {
   const file = join(folder, "clusters");
   const known = (await readFile(file, "utf8").catch(() => "")).split("\n");
   if (known.includes(target)) return;

@@ -85,9 +85,7 @@ export class PluginRunner {
     this.#pending?.child.kill("SIGKILL");
     this.#pending = undefined;
     const previous = this.#lastLoad;
-    const load: Promise<void> = previous.then(() =>
-      this.#lastLoad === load ? this.#load(saved) : undefined,
-    );
+    const load: Promise<void> = previous.then(() => (this.#lastLoad === load ? this.#load(saved) : undefined));
     this.#lastLoad = load;
     await this.#settle();
   }
@@ -194,14 +192,18 @@ export class PluginRunner {
       const message = `the process of the plugins ended (${signal ?? `exit code ${code}`})`;
       for (const review of this.#isClosed ? [] : running.values()) {
         const findings = review.findings.map(({ plugin }) => ({
-          ...{ plugin, kind: "error" as const, message },
+          plugin,
+          kind: "error" as const,
+          message,
         }));
         const milliseconds = Date.now() - Date.parse(review.time);
         this.#options.review({ ...review, result: "error", findings, milliseconds });
       }
     });
     return {
-      ...{ child, port: 0, paths: new Set() },
+      child,
+      port: 0,
+      paths: new Set(),
       send: (message) => void (child.connected && child.send(message)),
     };
   }
@@ -219,8 +221,7 @@ export class PluginRunner {
   #watchFolder(folder: string): void {
     if (this.#watchers.has(folder)) return;
     try {
-      const onEvent = (event: string, name: string | null) =>
-        this.#onEvent(event, resolve(folder, name ?? ""));
+      const onEvent = (event: string, name: string | null) => this.#onEvent(event, resolve(folder, name ?? ""));
       this.#watchers.set(folder, watch(folder, onEvent));
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw error;

@@ -175,10 +175,7 @@ describe("gatewright dev", () => {
         await answers(`version ${index + 1}`);
       }
       const plugin = files["no-host-network.ts"];
-      await save(
-        "no-host-network.ts",
-        plugin.replace("validate:", "setup: () => new Promise(() => {}), validate:"),
-      );
+      await save("no-host-network.ts", plugin.replace("validate:", "setup: () => new Promise(() => {}), validate:"));
       await running.prints("no-host-network.ts saved: still loading no-host-network;");
       await save("message.ts", files["message.ts"]);
       await running.prints("message.ts saved: still loading no-host-network;");
@@ -197,9 +194,7 @@ describe("gatewright dev", () => {
     it("names a plugin with an endless loop, and starts the plugins again", async () => {
       const blocked = createPod(running.cluster, "loop-");
       await running.prints('"plugin":"no-host-network","msg":"the server has been blocked for 3 s');
-      await running.prints(
-        "the process of the plugins ended (SIGKILL), and the plugins start again",
-      );
+      await running.prints("the process of the plugins ended (SIGKILL), and the plugins start again");
       expect(await blocked).to.match(/failed calling webhook|no complete response/);
       const [, url = "", token] = /(http:\S+)#token=(\w+)/.exec(running.getOutput()) ?? [];
       const headers = { authorization: `Bearer ${token}` };
@@ -268,19 +263,12 @@ describe("gatewright dev", () => {
         "no-host-network.ts": files["no-host-network.ts"]
           .replace("validate:", 'reads: { "v1/namespaces": () => true }, validate:')
           .replace("handle({ object }, { deny })", "handle({ object }, { deny, cluster })")
-          .replace(
-            "deny(message)",
-            'deny((await cluster.get("v1/namespaces", "default")) && message)',
-          ),
+          .replace("deny(message)", 'deny((await cluster.get("v1/namespaces", "default")) && message)'),
         "other.yaml": createKubeconfig("production", { production: "https://127.0.0.1:1" }),
       });
       const production = plane.url.replace("127.0.0.1", "localhost");
       const useContext = (name: string) => {
-        const content = createKubeconfig(
-          name,
-          { test: plane.url, production },
-          plane.token("admin"),
-        );
+        const content = createKubeconfig(name, { test: plane.url, production }, plane.token("admin"));
         return writeFile(join(folder, "all.yaml"), content);
       };
       return { folder, useContext };
@@ -348,7 +336,9 @@ export default defineConfig({
 function createKubeconfig(current: string, servers: Record<string, string>, token = ""): string {
   const names = Object.keys(servers);
   return JSON.stringify({
-    ...{ apiVersion: "v1", kind: "Config", "current-context": current },
+    apiVersion: "v1",
+    kind: "Config",
+    "current-context": current,
     clusters: names.map((name) => ({
       name,
       cluster: { server: servers[name], "insecure-skip-tls-verify": true },

@@ -21,12 +21,7 @@ import { checkTypes } from "./check-types.ts";
 import { explainMatch } from "./explain-match.ts";
 import { formatReview } from "./format-review.ts";
 import { type Forwarder, forwardRequests } from "./forward-requests.ts";
-import {
-  type DevCluster,
-  type DevOptions,
-  openUserCluster,
-  startOwnCluster,
-} from "./open-cluster.ts";
+import { type DevCluster, type DevOptions, openUserCluster, startOwnCluster } from "./open-cluster.ts";
 import { PluginRunner } from "./plugin-runner.ts";
 
 const REPLAY_MS = 35_000;
@@ -87,7 +82,9 @@ async function start(
 
   // The inspector is first, because its port shows whether another `gatewright dev` runs.
   const inspector = await startInspector({
-    ...{ store, port: options.port, token: randomBytes(16).toString("hex") },
+    store,
+    port: options.port,
+    token: randomBytes(16).toString("hex"),
     getState: () => ({
       plugins,
       ...(loadError !== undefined && { loadError }),
@@ -113,14 +110,9 @@ async function start(
   opened.push(() => inspector.close());
 
   const isExternal = (options.kubeconfig ?? options.context) !== undefined;
-  const cluster: DevCluster = await (isExternal ? openUserCluster : startOwnCluster)(
-    terminal,
-    folder,
-    options,
-  );
+  const cluster: DevCluster = await (isExternal ? openUserCluster : startOwnCluster)(terminal, folder, options);
   opened.push(() => cluster.close());
-  const unregister = () =>
-    removeConfigurations(cluster.connection, cluster.name, `${cluster.name}/${cluster.name}`);
+  const unregister = () => removeConfigurations(cluster.connection, cluster.name, `${cluster.name}/${cluster.name}`);
   // This runs after the runner is closed, which could still register new plugins.
   opened.push(unregister);
 
@@ -131,9 +123,12 @@ async function start(
   };
   const debugPort = options.inspect === true ? 9229 : options.inspect;
   const runner = new PluginRunner({
-    ...{ config: resolve(terminal.cwd, options.config), skip: options.skip },
+    config: resolve(terminal.cwd, options.config),
+    skip: options.skip,
     cluster: { ...cluster.options, url: cluster.connection.url },
-    ...{ reconciles: cluster.isOwn, secretPath, debugPort },
+    reconciles: cluster.isOwn,
+    secretPath,
+    debugPort,
     // For plugins with a client of their own.
     env: { ...terminal.env, KUBECONFIG: cluster.options.kubeconfig ?? terminal.env["KUBECONFIG"] },
     refused: (id, message) => replays.get(id)?.reject(new Error(message)),
@@ -163,9 +158,7 @@ async function start(
         `https://${cluster.host}:${forwarder.port}${secretPath}`,
         forwarder.ca,
         // At a breakpoint, the API server waits as long as it can.
-        debugPort === undefined
-          ? endpoints
-          : endpoints.map((endpoint) => ({ ...endpoint, timeoutSeconds: 30 })),
+        debugPort === undefined ? endpoints : endpoints.map((endpoint) => ({ ...endpoint, timeoutSeconds: 30 })),
       );
       loadError = loading = undefined;
       plugins = [...new Set(endpoints.flatMap((endpoint) => endpoint.plugins))];
@@ -219,7 +212,10 @@ async function register(
   endpoints: readonly WebhookEndpoint[],
 ): Promise<WebhookConfiguration[]> {
   const desired = webhookConfigurations([...limit(endpoints), reachabilityEndpoint(name)], {
-    ...{ name, deployment: name, namespace: name, caBundle: ca },
+    name,
+    deployment: name,
+    namespace: name,
+    caBundle: ca,
     clientConfig: { url },
   });
   const live = await readConfigurations(connection, name);
@@ -228,16 +224,9 @@ async function register(
 }
 
 /** @throws CommandError with advice if the API server cannot call this machine */
-async function expectCalls(
-  { connection, name, host }: DevCluster,
-  { port }: Forwarder,
-): Promise<void> {
+async function expectCalls({ connection, name, host }: DevCluster, { port }: Forwarder): Promise<void> {
   const webhook = [{ name: "reachable.gatewright.dev" }];
-  const reason = await findReachabilityError(
-    connection,
-    { name, namespace: "kube-system" },
-    webhook,
-  );
+  const reason = await findReachabilityError(connection, { name, namespace: "kube-system" }, webhook);
   if (reason === undefined) return;
   const advice = [
     `the API server cannot call https://${host}:${port}: ${reason}`,

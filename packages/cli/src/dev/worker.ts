@@ -91,7 +91,8 @@ async function load(message: LoadMessage): Promise<void> {
   onPluginCode((plugin) => send({ type: "loading", plugin }));
   const { options } = await inspectConfigFile(config, {
     importPlugin: (name) => import(name),
-    ...{ env: process.env, skip },
+    env: process.env,
+    skip,
   });
   const { leaderElection, maxRequestBytes, aroundReview, aroundHandler, middleware = [] } = options;
   const log = withoutReviews(createLogger("warn"));

@@ -46,9 +46,7 @@ describe("gatewright doctor, with a real API server", () => {
       return text.includes("failed calling webhook");
     };
     await waitUntil(isBlocked, { what: "the API server to refuse a Namespace" });
-    expect((await plane.request(`${registrations}/example`, { method: "DELETE" })).status).to.equal(
-      200,
-    );
+    expect((await plane.request(`${registrations}/example`, { method: "DELETE" })).status).to.equal(200);
   });
 
   it("exits with 3 for a user without permission to read webhook configurations", async () => {

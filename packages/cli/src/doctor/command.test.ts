@@ -30,9 +30,7 @@ describe("gatewright doctor", () => {
     const { code, out, err } = await doctor(["good"]);
     expect({ code, err }).to.deep.equal({ code: 0, err: "" });
     expect(out).to.match(/\n3 webhooks, 1 policy: nothing found\n$/);
-    expect(out).to.include(
-      "Does this still work if all webhook servers are down?\n  yes     nodes register",
-    );
+    expect(out).to.include("Does this still work if all webhook servers are down?\n  yes     nodes register");
   });
 
   it("prints the location, the problem, a fix, the reason and the source of a finding", async () => {
@@ -49,9 +47,7 @@ describe("gatewright doctor", () => {
     const webhooks = names.map((name) => webhook({ name, timeoutSeconds: 20 }));
     const { out } = await doctor(["-"], list(validating(...webhooks)));
     expect(out.match(/GWD501/g)).to.have.length(1);
-    expect(out.match(/webhook pods-\d+\.example\.com .* has a timeout of 20 s/g)).to.have.length(
-      43,
-    );
+    expect(out.match(/webhook pods-\d+\.example\.com .* has a timeout of 20 s/g)).to.have.length(43);
     expect(out).to.match(/: 43 warnings\n$/);
   });
 
@@ -89,10 +85,7 @@ describe("gatewright doctor", () => {
     const own = await doctor(["-c", "four-plugins.yaml"]);
     expect(own.code, own.out + own.err).to.equal(0);
     expect(own.out).to.match(/\n6 webhooks, 0 policies: nothing found/);
-    const beside = await doctor(
-      ["-c", "four-plugins.yaml", "-"],
-      list(judging(rule(["nodes"], ["CREATE", "UPDATE"]))),
-    );
+    const beside = await doctor(["-c", "four-plugins.yaml", "-"], list(judging(rule(["nodes"], ["CREATE", "UPDATE"]))));
     expect(beside.code).to.equal(1);
     expect(beside.out).to.match(/GWD202.*\n[^]*\n7 webhooks/);
   });
@@ -107,9 +100,7 @@ describe("gatewright doctor", () => {
   it("prints a note if there is no webhook configuration", async () => {
     const { code, out } = await doctor(["-"], list());
     expect(code).to.equal(0);
-    expect(out).to.match(
-      /note {2}found no webhook configuration .*\n0 webhooks, 0 policies: nothing/,
-    );
+    expect(out).to.match(/note {2}found no webhook configuration .*\n0 webhooks, 0 policies: nothing/);
   });
 
   it("exits with 2 if a file cannot be read, or a plugin rejects its configuration", async () => {

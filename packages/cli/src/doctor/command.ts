@@ -51,11 +51,7 @@ export function doctorCommand(terminal: Terminal): Command {
   return command;
 }
 
-async function examine(
-  terminal: Terminal,
-  files: readonly string[],
-  options: DoctorOptions,
-): Promise<void> {
+async function examine(terminal: Terminal, files: readonly string[], options: DoctorOptions): Promise<void> {
   const { inspectWebhooks, findUnknownChecks } = await import("@gatewright/doctor");
   const [unknown] = findUnknownChecks(options.skip ?? []);
   if (unknown !== undefined) {
@@ -73,11 +69,7 @@ async function examine(
     hidden: all.length - findings.length,
   };
   await writeOutput(terminal, options.output, report, () =>
-    reportText(
-      report,
-      createColors(terminal),
-      terminal.isTTY.stdout ? terminal.columns : undefined,
-    ),
+    reportText(report, createColors(terminal), terminal.isTTY.stdout ? terminal.columns : undefined),
   );
   if (findings.length > 0 || isPartial) throw exitWith(exitCodes.refused);
 }
@@ -101,17 +93,14 @@ async function readSnapshot(
   }
   const { readManifests } = await import("../files/read-manifests.ts");
   const { objects, ...found } = await readManifests(terminal, files, options);
-  const unread = found.errors.map(
-    ({ message, place }) => `${place.file}:${place.line}:${place.column}: ${message}`,
-  );
+  const unread = found.errors.map(({ message, place }) => `${place.file}:${place.line}:${place.column}: ${message}`);
   if (unread[0] !== undefined && objects.length === 0) {
     throw new CommandError(unread[0], exitCodes.wrongUsage);
   }
   const notes = [...unread, ...found.notes];
   const isPartial = unread.length > 0;
   const { readConfig } = await import("./input/read-config.ts");
-  const own =
-    config === undefined ? { objects: [], notes: [] } : await readConfig(terminal, config);
+  const own = config === undefined ? { objects: [], notes: [] } : await readConfig(terminal, config);
   return {
     snapshot: { objects: [...objects, ...own.objects], complete: false },
     notes: [...notes, ...own.notes],

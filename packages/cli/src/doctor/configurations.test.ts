@@ -17,9 +17,7 @@ const checkedWebhooks = (objects: readonly SourceObject[], now = new Date()) =>
 const found = (objects: readonly SourceObject[]) =>
   checkedWebhooks(objects)
     .filter(({ severity }) => severity !== "info")
-    .map(
-      ({ id, severity, where }) => `${severity} ${id.slice(0, 6)} ${where.webhook ?? where.object}`,
-    );
+    .map(({ id, severity, where }) => `${severity} ${id.slice(0, 6)} ${where.webhook ?? where.object}`);
 
 describe("gatewright doctor, for complete configurations", () => {
   it("finds no error and no warning in test/doctor/good", async () => {
@@ -37,13 +35,7 @@ describe("gatewright doctor, for complete configurations", () => {
       .outage.filter(({ works }) => works !== "yes")
       .map(({ id }) => id);
     // A cluster needs none of these operations to recover.
-    expect(stopped).to.deep.equal([
-      "namespace-deletion",
-      "namespaces-created",
-      "pods",
-      "rollouts",
-      "drains",
-    ]);
+    expect(stopped).to.deep.equal(["namespace-deletion", "namespaces-created", "pods", "rollouts", "drains"]);
   });
 
   const published: Record<string, readonly string[]> = {

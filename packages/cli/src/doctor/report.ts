@@ -36,15 +36,10 @@ export function reportText(report: Report, paint: Paint, columns?: number): stri
 }
 
 /** Formats all findings of a check: the location of each problem, each different fix, and the explanation. */
-function findingsText(
-  findings: readonly Finding[],
-  paint: Paint,
-  columns: number | undefined,
-): string {
+function findingsText(findings: readonly Finding[], paint: Paint, columns: number | undefined): string {
   const problems = [...Map.groupBy(findings, ({ fix }) => fix)].map(([fix, equal]) => {
     const places = equal.map(
-      ({ where, what }) =>
-        `  ${wrap(oneLine(`${formatLocation(where)}${what}.`), columns, "    ")}\n`,
+      ({ where, what }) => `  ${wrap(oneLine(`${formatLocation(where)}${what}.`), columns, "    ")}\n`,
     );
     return `${places.join("")}${fix.replaceAll(/^/gm, "    ")}\n`;
   });
@@ -81,11 +76,7 @@ function outageText(rows: readonly OutageRow[], paint: Paint, columns: number | 
   return `${paint("heading", "Does this still work if all webhook servers are down?")}\n${lines.join("\n")}\n`;
 }
 
-function summaryText(
-  { checked, findings, notes, hidden }: Report,
-  paint: Paint,
-  columns: number | undefined,
-): string {
+function summaryText({ checked, findings, notes, hidden }: Report, paint: Paint, columns: number | undefined): string {
   const notesText = notes
     .map((note) => `${paint("faint", "note")}  ${wrap(oneLine(note), columns, " ".repeat(6))}\n`)
     .join("");

@@ -43,16 +43,13 @@ spec:
         - name: web
           image: example.com/web:1
 `;
-const toPatch = (spec: string) =>
-  `apiVersion: apps/v1\nkind: Deployment\nmetadata: { name: web }\nspec: ${spec}\n`;
+const toPatch = (spec: string) => `apiVersion: apps/v1\nkind: Deployment\nmetadata: { name: web }\nspec: ${spec}\n`;
 const toPod = (spec: string) => toPatch(`\n  template:\n    spec:\n      ${spec}`);
 const LATEST = toPod("containers:\n        - name: web\n          image: example.com/web:latest");
 const indent = (text: string, by: string) => text.trimEnd().replaceAll(/^/gm, by);
 
 /** Files of an overlay, and the expected denial with its position. Without a file name, it is the kustomization. */
-const overlays: Readonly<
-  Record<string, readonly [kustomization: string, expected: string, file?: string]>
-> = {
+const overlays: Readonly<Record<string, readonly [kustomization: string, expected: string, file?: string]>> = {
   patch: ["patches: [{ path: patch.yaml }]", "patch.yaml:9:18 image", LATEST],
   strategic: ["patchesStrategicMerge: [patch.yaml]", "patch.yaml:9:18 image", LATEST],
   inline: [`patches:\n  - patch: |-\n${indent(LATEST, "      ")}`, ":12:24 image"],
@@ -66,11 +63,7 @@ const overlays: Readonly<
     "patches:\n  - target: { kind: Deployment, name: w.* }\n    patch: |-\n      - op: replace\n        path: /spec/template/spec/containers/0/image\n        value: example.com/web:latest",
     ":7:16 image",
   ],
-  removed: [
-    "patches: [{ path: patch.yaml }]",
-    "patch.yaml:7:24 root",
-    toPod("securityContext: null"),
-  ],
+  removed: ["patches: [{ path: patch.yaml }]", "patch.yaml:7:24 root", toPod("securityContext: null")],
   images: ["images: [{ name: example.com/web, newTag: latest }]", ":2:43 image"],
   selected: [
     `patches: [{ patch: ${JSON.stringify(LATEST)} }, { path: patch.yaml, target: { labelSelector: app=b } }]`,
@@ -138,10 +131,7 @@ describe("gatewright review, for a field that a kustomization sets", () => {
 
   it("shows the last change over several levels and components", async () => {
     const component = "apiVersion: kustomize.config.k8s.io/v1alpha1\nkind: Component\n";
-    await write(
-      "levels/part/kustomization.yaml",
-      `${component}replicas: [{ name: web, count: 4 }]`,
-    );
+    await write("levels/part/kustomization.yaml", `${component}replicas: [{ name: web, count: 4 }]`);
     await write(
       "levels/middle/kustomization.yaml",
       "resources: [../../base]\ncomponents: [../part]\nnamePrefix: a-\npatches: [{ path: patch.yaml }]",
@@ -165,10 +155,7 @@ describe("gatewright review, for a field that a kustomization sets", () => {
       "resources: [../base]\ntransformers: [transformers/t.yaml, transformers/other.yaml]",
     );
     const target = "target: { kind: Deployment }";
-    await write(
-      "far/transformers/t.yaml",
-      toTransformer("PatchTransformer", `path: patches/patch.yaml\n${target}`),
-    );
+    await write("far/transformers/t.yaml", toTransformer("PatchTransformer", `path: patches/patch.yaml\n${target}`));
     // kustomize ignores the field `path` of this kind.
     await write(
       "far/transformers/other.yaml",
@@ -184,10 +171,7 @@ describe("gatewright review, for a field that a kustomization sets", () => {
   it("shows the resource if a patch sets only other fields", async () => {
     await write("own/web.yaml", BASE.replace("web:1", "web:latest"));
     await write("own/kustomization.yaml", "resources: [web.yaml]\npatches: [{ path: patch.yaml }]");
-    await write(
-      "own/patch.yaml",
-      toPod("containers:\n        - name: first\n          image: a:1"),
-    );
+    await write("own/patch.yaml", toPod("containers:\n        - name: first\n          image: a:1"));
     expect(await review("own")).to.deep.equal(["own/web.yaml:13:18 image"]);
   });
 });

@@ -30,9 +30,7 @@ export async function createPlaceFinder(
   parse: (file: string, text: string) => readonly SourceObject[],
 ): Promise<(object: unknown, source: SourceObject & { file: string }, pointer: string) => Place> {
   const finders = (
-    await Promise.all(
-      [...files].map(([file, { folder }]) => readKustomization(file, folder, parse)),
-    )
+    await Promise.all([...files].map(([file, { folder }]) => readKustomization(file, folder, parse)))
   ).flat();
   return (object, source, pointer) => {
     const keys = pointer.split("/").slice(1).map(unescape);
@@ -111,12 +109,7 @@ function parseInline(patch: string, text: string, start: Place): SourceObject[] 
   }));
 }
 
-function findInPatch(
-  file: string,
-  patch: SourceObject,
-  target: unknown,
-  field: BuiltField,
-): Place | undefined {
+function findInPatch(file: string, patch: SourceObject, target: unknown, field: BuiltField): Place | undefined {
   const { kind, name, labelSelector } = asObject(target ?? { kind: getPath(patch.object, "kind") });
   const own = target === undefined ? getName(patch.object) : (asString(name) ?? "");
   // The name of a target can be a regular expression.
@@ -139,9 +132,7 @@ function findOperation(patch: readonly unknown[], field: BuiltField): string[] |
   const index = patch.findLastIndex((operation) => {
     const { op, path, value } = asObject(operation);
     const keys = String(path).split("/").slice(1).map(unescape);
-    const isSame = keys.every(
-      (key, at) => at >= field.keys.length || key === field.keys[at] || key === "-",
-    );
+    const isSame = keys.every((key, at) => at >= field.keys.length || key === field.keys[at] || key === "-");
     if (!isSame) return false;
     if (keys.length > field.keys.length) return field.isChanged;
     if (op === "remove") return field.value === undefined;
@@ -166,10 +157,7 @@ function findValue(
 }
 
 /** Returns the keys of the entry in `images`, `replicas`, `labels` and others that sets the field. */
-function findTransformer(
-  kustomization: Readonly<Record<string, unknown>>,
-  field: BuiltField,
-): string[] | undefined {
+function findTransformer(kustomization: Readonly<Record<string, unknown>>, field: BuiltField): string[] | undefined {
   const { keys, value } = field;
   const [parent, last = ""] = keys.slice(-2);
   /** Returns the keys of the first entry for which `getKey` returns the key of its value. */
@@ -191,10 +179,7 @@ function findTransformer(
     });
   }
   if (keys.join("/") === "spec/replicas") {
-    return find(
-      "replicas",
-      ({ name, count }) => count === value && isNameOf(asString(name) ?? "", field) && "count",
-    );
+    return find("replicas", ({ name, count }) => count === value && isNameOf(asString(name) ?? "", field) && "count");
   }
   if (keys.join("/") === "metadata/namespace") {
     return kustomization["namespace"] === value ? ["namespace"] : undefined;
@@ -216,17 +201,12 @@ function findReplacement(
   /** Returns whether a path such as `spec.containers.[name=web].image` can be the one of the field. */
   const isSame = (path: unknown) => {
     const parts = String(path).match(/\[[^\]]*\]|[^.]+/g) ?? [];
-    return (
-      parts.length === keys.length &&
-      parts.every((one, at) => /^[[*]/.test(one) || one === keys[at])
-    );
+    return parts.length === keys.length && parts.every((one, at) => /^[[*]/.test(one) || one === keys[at]);
   };
   const index = asArray(kustomization["replacements"]).findLastIndex((entry) =>
     asArray(getPath(entry, "targets")).some((target) => {
       const kind = getPath(target, "select", "kind") ?? getPath(object, "kind");
-      return (
-        kind === getPath(object, "kind") && asArray(getPath(target, "fieldPaths")).some(isSame)
-      );
+      return kind === getPath(object, "kind") && asArray(getPath(target, "fieldPaths")).some(isSame);
     }),
   );
   return isChanged && index !== -1 ? ["replacements", String(index)] : undefined;

@@ -38,8 +38,7 @@ spec:
     spec:
       containers: [{ name: web, image: example.com/web }]
 `;
-const REPLICAS =
-  "apiVersion: apps/v1\nkind: Deployment\nmetadata: { name: web }\nspec: { replicas: 5 }\n";
+const REPLICAS = "apiVersion: apps/v1\nkind: Deployment\nmetadata: { name: web }\nspec: { replicas: 5 }\n";
 
 describe("gatewright review, for a folder with a kustomization", () => {
   const folder = useConfigurations();
@@ -57,9 +56,7 @@ describe("gatewright review, for a folder with a kustomization", () => {
     return {
       errors,
       results: objects.map(({ kind, namespace, name, messages, operation }) => {
-        const texts = messages.map(
-          ({ message, place }) => `${place.file}:${place.line} ${message}`,
-        );
+        const texts = messages.map(({ message, place }) => `${place.file}:${place.line} ${message}`);
         return [`${operation} ${kind} ${namespace}/${name}`, ...texts];
       }),
     };
@@ -88,18 +85,13 @@ describe("gatewright review, for a folder with a kustomization", () => {
   it("reviews the built objects, and shows the lines of their sources and patches", async () => {
     expect(await review("k8s")).to.deep.equal({
       errors: [],
-      results: [
-        ["CREATE Service shop/my-web"],
-        ["CREATE Deployment shop/my-web", "k8s/prod/replicas.yaml:4 too many"],
-      ],
+      results: [["CREATE Service shop/my-web"], ["CREATE Deployment shop/my-web", "k8s/prod/replicas.yaml:4 too many"]],
     });
   });
 
   it("reviews the changes since the version of --old", async () => {
     const { results } = await review("k8s", "--old", "git:main");
-    expect(results).to.deep.equal([
-      ["UPDATE Deployment shop/my-web", "k8s/prod/replicas.yaml:4 too many"],
-    ]);
+    expect(results).to.deep.equal([["UPDATE Deployment shop/my-web", "k8s/prod/replicas.yaml:4 too many"]]);
   });
 
   it("reports a kustomization that cannot be built", async () => {
@@ -122,8 +114,7 @@ describe("gatewright review, for a folder with a kustomization", () => {
 
   it("reviews the other objects if a base is a URL, without an error for a URL in --exclude", async () => {
     await write({
-      "remote/kustomization.yaml":
-        "namePrefix: a-\nresources: [../k8s/prod, 'https://example.com/a.yaml']",
+      "remote/kustomization.yaml": "namePrefix: a-\nresources: [../k8s/prod, 'https://example.com/a.yaml']",
     });
     const { errors, results } = await review("remote");
     expect(errors).to.deep.equal([
@@ -205,7 +196,8 @@ describe("gatewright review, for a folder with a kustomization", () => {
     await write({
       "nested/kustomization.yaml": "resources: [base, https://example.com/a.yaml]",
       "nested/base/kustomization.yaml": "resources: [a.yaml]",
-      ...{ "nested/base/a.yaml": WEB, "nested/other/a.txt": "" },
+      "nested/base/a.yaml": WEB,
+      "nested/other/a.txt": "",
     });
     await symlink("../other", join(folder.path(), "nested/base/link"));
     const { errors, results } = await review("nested");

@@ -26,8 +26,12 @@ const UNREACHABLE = "http://127.0.0.1:9";
 /** Environment variables that prevent downloads by kustomize and by git. */
 const OFFLINE = {
   GIT_ALLOW_PROTOCOL: "none",
-  ...{ HTTP_PROXY: UNREACHABLE, HTTPS_PROXY: UNREACHABLE, NO_PROXY: "" },
-  ...{ http_proxy: UNREACHABLE, https_proxy: UNREACHABLE, no_proxy: "" },
+  HTTP_PROXY: UNREACHABLE,
+  HTTPS_PROXY: UNREACHABLE,
+  NO_PROXY: "",
+  http_proxy: UNREACHABLE,
+  https_proxy: UNREACHABLE,
+  no_proxy: "",
 };
 
 /** The paths in a kustomization, or in another configuration file of kustomize. */
@@ -60,7 +64,9 @@ export async function readKustomization(file: string): Promise<Kustomization> {
   const references = documents.flatMap(({ object, placeOf }) =>
     findPaths(object).map(
       ({ field, text, pointer }): Reference => ({
-        ...{ field, text, absolutePath: resolve(dirname(file), text) },
+        field,
+        text,
+        absolutePath: resolve(dirname(file), text),
         place: { file, line: 1, column: 1, ...placeOf?.(pointer) },
       }),
     ),
@@ -68,11 +74,7 @@ export async function readKustomization(file: string): Promise<Kustomization> {
   return { isComponent: getPath(documents[0]?.object, "kind") === "Component", references };
 }
 
-function findPaths(
-  value: unknown,
-  field = "",
-  pointer = "",
-): { field: string; text: string; pointer: string }[] {
+function findPaths(value: unknown, field = "", pointer = ""): { field: string; text: string; pointer: string }[] {
   if (typeof value === "string") {
     if (![...FOLDERS, ...CONFIGURATIONS, ...FILES].includes(field)) return [];
     // In `files`, a file can have another name: `app.conf=production.conf`
@@ -207,9 +209,7 @@ async function copyLocalPart(bases: ReadonlyMap<string, Base>, target: string) {
     const [content] = parseManifests(file, await readFile(file, "utf8"));
     const entries = Object.entries(asObject(content?.object)).map(([field, value]) => [
       field,
-      FOLDERS.includes(toField(field))
-        ? asArray(value).filter((one) => !names.includes(String(one)))
-        : value,
+      FOLDERS.includes(toField(field)) ? asArray(value).filter((one) => !names.includes(String(one))) : value,
     ]);
     const path = join(toCopy(await realpath(dirname(file))), basename(file));
     if (names.length === 0) continue;
@@ -250,9 +250,7 @@ async function runKustomize(folder: string, file: string, env: NodeJS.ProcessEnv
         .trim()
         .split(/recursed accumulation of path '[^']*': /)
         .at(-1) || message;
-    return fail(
-      `cannot build this folder: ${cause.replace(/^error: /i, "").replaceAll(/\s+/g, " ")}`,
-    );
+    return fail(`cannot build this folder: ${cause.replace(/^error: /i, "").replaceAll(/\s+/g, " ")}`);
   }
 }
 

@@ -121,10 +121,7 @@ function splitYaml(file: string, text: string): DocumentText[] {
   return [...documents, { file, text: text.slice(start), line }];
 }
 
-function parseDocument(
-  { file, text, line: firstLine }: DocumentText,
-  isIndented = false,
-): ParsedDocument {
+function parseDocument({ file, text, line: firstLine }: DocumentText, isIndented = false): ParsedDocument {
   const lineCounter = new LineCounter();
   const toPlace = (offset: number): Place => {
     const { line, col } = lineCounter.linePos(offset);
@@ -132,8 +129,14 @@ function parseDocument(
   };
   // The schema `failsafe` leaves all scalars as text. `resolveScalar` converts them as kubectl does.
   const documents = parseAllDocuments(text, {
-    ...{ version: "1.1", schema: "failsafe", resolveKnownTags: false, uniqueKeys: false },
-    ...{ prettyErrors: false, logLevel: "error", strict: false, lineCounter },
+    version: "1.1",
+    schema: "failsafe",
+    resolveKnownTags: false,
+    uniqueKeys: false,
+    prettyErrors: false,
+    logLevel: "error",
+    strict: false,
+    lineCounter,
   });
   // kubectl ignores everything after the end of the first document (`...`).
   const [document] = "empty" in documents ? [] : documents;
@@ -161,8 +164,7 @@ function parseDocument(
 }
 
 /** Matches the key of a value, or the dash of a list item, before a block scalar, a quote or a bracket. */
-const VALUE =
-  /^( *(?:- +)*)(?:(?:"[^"\n]*"|'[^'\n]*'|[^\s"'#[{-][^\n#]*?): +)?(?:([|>]).*|(?=["'[{]))/gm;
+const VALUE = /^( *(?:- +)*)(?:(?:"[^"\n]*"|'[^'\n]*'|[^\s"'#[{-][^\n#]*?): +)?(?:([|>]).*|(?=["'[{]))/gm;
 
 /**
  * Indents all values in quotes or brackets that have several lines. kubectl accepts such lines without indentation, but
@@ -175,9 +177,7 @@ function indentValues(text: string): string {
     if (index < end) continue;
     const offset = index + start.length;
     const rest = text.slice(offset);
-    const pattern = isBlock
-      ? new RegExp(`^(?:\\n(?: {${parent.length + 1}}.*| *$))*`, "m")
-      : QUOTED;
+    const pattern = isBlock ? new RegExp(`^(?:\\n(?: {${parent.length + 1}}.*| *$))*`, "m") : QUOTED;
     const value = pattern.exec(rest)?.[0] ?? rest.slice(0, findBracket(rest));
     indented += text.slice(end, offset);
     indented += isBlock ? value : value.replaceAll("\n", `\n${" ".repeat(100)}`);
@@ -220,8 +220,7 @@ function toValue({ root, anchors, toPlace }: ParsedDocument): unknown {
     if (target === undefined) return fail(`there is no anchor &${alias.source}`, alias);
     if (expanding.has(target)) return fail(`the anchor &${alias.source} contains itself`, alias);
     // Nested aliases can expand a small text to gigabytes.
-    if (copies > 400_000 || (nodes > 1000 && copies > 0.99 * nodes))
-      fail("too many aliases", alias);
+    if (copies > 400_000 || (nodes > 1000 && copies > 0.99 * nodes)) fail("too many aliases", alias);
     expanding.add(target);
     const value = convert(target);
     expanding.delete(target);
@@ -290,9 +289,7 @@ function findPlace({ root, anchors, toPlace }: ParsedDocument, pointer: string):
     if (isSeq(node)) node = node.items[Number(name)];
     else if (isMap(node)) {
       // If a key is duplicated, the last value counts.
-      const pair = node.items.findLast(
-        ({ key }) => isScalar(key) && String(resolveScalar(key)) === name,
-      );
+      const pair = node.items.findLast(({ key }) => isScalar(key) && String(resolveScalar(key)) === name);
       node = pair?.value;
     } else break;
     const start = (node as Node | null | undefined)?.range?.[0];

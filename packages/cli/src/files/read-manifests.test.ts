@@ -24,9 +24,7 @@ describe("readManifests(terminal, paths, options)", () => {
     const terminal = createTestTerminal({ cwd, stdin, env: { PATH: cwd } });
     const found = await readManifests(terminal, paths, { exclude });
     return {
-      objects: found.objects.map(
-        ({ file, object }) => `${file} ${(object as { kind: string }).kind}`,
-      ),
+      objects: found.objects.map(({ file, object }) => `${file} ${(object as { kind: string }).kind}`),
       notes: found.notes,
       errors: found.errors.map(({ message, place }) => `${place.file}:${place.line} ${message}`),
     };
@@ -65,10 +63,7 @@ describe("readManifests(terminal, paths, options)", () => {
     await symlink("/dev/null", join(cwd, "k8s/base/kustomization.yaml"));
     expect(await read(["k8s"])).to.deep.include({
       objects: ["k8s/a.yaml A"],
-      errors: [
-        "k8s/device.yaml:1 not a regular file",
-        "k8s/base/kustomization.yaml:1 not a regular file",
-      ],
+      errors: ["k8s/device.yaml:1 not a regular file", "k8s/base/kustomization.yaml:1 not a regular file"],
     });
     expect((await read(["/dev/null"])).errors).to.be.empty;
   });
@@ -132,9 +127,7 @@ describe("readManifests(terminal, paths, options)", () => {
       expect(await read(["k8s"])).to.deep.equal({
         objects: ["k8s/b.yaml B"],
         notes: ["k8s/base/patch.yaml is used by no kustomization"],
-        errors: [
-          "k8s/base/kustomization.yaml:1 needs kustomize or kubectl, and neither is installed",
-        ],
+        errors: ["k8s/base/kustomization.yaml:1 needs kustomize or kubectl, and neither is installed"],
       });
     });
 

@@ -5,12 +5,7 @@ import { asObject, getPath, type SourceObject } from "@gatewright/doctor/model";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import { oneLine, shellQuote } from "../terminal/output.ts";
 import { readStdin, type Terminal } from "../terminal/terminal.ts";
-import {
-  buildKustomization,
-  KUSTOMIZATION,
-  readKustomization,
-  readRegularFile,
-} from "./kustomize.ts";
+import { buildKustomization, KUSTOMIZATION, readKustomization, readRegularFile } from "./kustomize.ts";
 import { type FileError, ManifestError, parseManifests } from "./parse-manifests.ts";
 
 /** Matches the names of files with expected results of Kuttl and Chainsaw tests, such as `00-assert.yaml`. */
@@ -65,8 +60,7 @@ export async function readManifests(
     } catch (error) {
       if (!(error instanceof ManifestError)) throw error;
       // A folder can contain other files, such as a `tsconfig.json` with comments.
-      if (isNamed || /apiVersion/.test(text))
-        errors.push({ message: error.message, place: error.place });
+      if (isNamed || /apiVersion/.test(text)) errors.push({ message: error.message, place: error.place });
       else notes.push(`${file} is no Kubernetes object`);
     }
   };
@@ -163,11 +157,7 @@ interface Listing {
  *
  * @throws CommandError if the folder has no manifests, or is a Helm chart
  */
-async function listManifests(
-  cwd: string,
-  path: string,
-  isExcluded: (name: string) => boolean,
-): Promise<Listing> {
+async function listManifests(cwd: string, path: string, isExcluded: (name: string) => boolean): Promise<Listing> {
   const fail = (why: string): never => {
     throw new CommandError(`${oneLine(path)} ${why}`, exitCodes.wrongUsage);
   };
@@ -199,9 +189,7 @@ async function listManifests(
     }),
   );
   const used = new Set(
-    kustomizations.flatMap(({ references = [] }) =>
-      references.map(({ absolutePath }) => absolutePath),
-    ),
+    kustomizations.flatMap(({ references = [] }) => references.map(({ absolutePath }) => absolutePath)),
   );
   const folders = kustomizations.map(({ folder }) => folder);
   const files = applied.filter((file) => !isKustomization(file));

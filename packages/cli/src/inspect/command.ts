@@ -14,12 +14,7 @@ export function inspectCommand(terminal: Terminal): Command {
     .description(
       "Shows the reviews of all replicas on a page for your browser, until Ctrl-C. There you can change a request, and review it again as a dry run. Known kinds of secrets are removed, such as the data of Secrets. The server needs inspector: {} in its configuration file. You need the rights to get and create pods/portforward.",
     )
-    .option(
-      "--port <number>",
-      "port of the page on this machine; by default a free one",
-      wholeNumber(0, 65_535),
-      0,
-    )
+    .option("--port <number>", "port of the page on this machine; by default a free one", wholeNumber(0, 65_535), 0)
     .addOption(
       new Option(
         "-o, --output <file>",

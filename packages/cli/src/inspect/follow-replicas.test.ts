@@ -1,11 +1,6 @@
 import { once } from "node:events";
 import { connect } from "node:net";
-import {
-  type Inspector,
-  type RecordedReview,
-  ReviewStore,
-  startInspector,
-} from "@gatewright/inspector";
+import { type Inspector, type RecordedReview, ReviewStore, startInspector } from "@gatewright/inspector";
 import type { V1ContainerStatus, V1Pod } from "@kubernetes/client-node";
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
@@ -31,7 +26,9 @@ describe("followReplicas(options)", () => {
   /** Starts the inspector of a Pod. */
   async function start(name: string, store = new ReviewStore(), port = 0): Promise<void> {
     const inspector = await startInspector({
-      ...{ store, port, getState: () => ({ plugins: [`plugin of ${name}`] }) },
+      store,
+      port,
+      getState: () => ({ plugins: [`plugin of ${name}`] }),
       replay: async () => createReview(`replayed by ${name}`),
     });
     pods.set(name, { inspector, store });
@@ -44,7 +41,9 @@ describe("followReplicas(options)", () => {
     await start("old");
     pods.get("old")?.store.add(createReview("1"));
     const replicas = followReplicas({
-      ...{ namespace: "gatewright-system", labelSelector: "app=gatewright", port: 8400 },
+      namespace: "gatewright-system",
+      labelSelector: "app=gatewright",
+      port: 8400,
       client: {
         list: async () =>
           [...pods.keys(), "starting"].map((name): V1Pod => {

@@ -108,14 +108,12 @@ export function followReplicas(options: FollowOptions): FollowedReplicas {
   };
 
   /** Sends a request to the inspector of a replica, and returns its successful response. */
-  const call = async (
-    { pod, ended }: Replica,
-    path: string,
-    body?: ReviewRequest,
-  ): Promise<IncomingMessage> => {
+  const call = async ({ pod, ended }: Replica, path: string, body?: ReviewRequest): Promise<IncomingMessage> => {
     const connection = await client.connect(pod, port);
     const sent = send({
-      ...{ path, signal: ended.signal, method: body === undefined ? "GET" : "POST" },
+      path,
+      signal: ended.signal,
+      method: body === undefined ? "GET" : "POST",
       headers: { Host: "127.0.0.1" },
       createConnection: () => connection,
     }).end(body && JSON.stringify(body));
@@ -124,15 +122,9 @@ export function followReplicas(options: FollowOptions): FollowedReplicas {
     return response;
   };
 
-  const readEvents = async (
-    replica: Replica,
-    receive: (event: InspectorEvent) => void,
-  ): Promise<void> => {
+  const readEvents = async (replica: Replica, receive: (event: InspectorEvent) => void): Promise<void> => {
     const response = await call(replica, "/api/events");
-    const silence = setTimeout(
-      () => response.destroy(new Error("the replica does not answer")),
-      SILENCE_MS,
-    );
+    const silence = setTimeout(() => response.destroy(new Error("the replica does not answer")), SILENCE_MS);
     try {
       let rest = "";
       for await (const part of response.setEncoding("utf8") as AsyncIterable<string>) {

@@ -81,7 +81,8 @@ describe("gatewright inspect", () => {
       body: JSON.stringify(review?.request),
     });
     expect(await explained.json()).to.deep.include({
-      ...{ path: "/validate/pods.example.com", isCalled: true },
+      path: "/validate/pods.example.com",
+      isCalled: true,
     });
     child.kill("SIGINT");
     const { code, stderr } = await ended;

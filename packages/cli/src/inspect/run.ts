@@ -3,12 +3,7 @@ import { once } from "node:events";
 import { appendFileSync, closeSync, openSync } from "node:fs";
 import { resolve } from "node:path";
 import type { ClusterConnection } from "@gatewright/core";
-import {
-  type Inspector,
-  type RecordedReview,
-  ReviewStore,
-  startInspector,
-} from "@gatewright/inspector";
+import { type Inspector, type RecordedReview, ReviewStore, startInspector } from "@gatewright/inspector";
 import { type ClusterOptions, openCluster } from "../cluster.ts";
 import { explainMatch } from "../dev/explain-match.ts";
 import { connectToPods } from "../status/pod-client.ts";
@@ -56,7 +51,9 @@ export async function runInspect(terminal: Terminal, options: InspectOptions): P
       say: (line) => void terminal.stderr.write(`${line}\n`),
     });
     inspector = await startInspector({
-      ...{ store, port: options.port, token: randomBytes(16).toString("hex") },
+      store,
+      port: options.port,
+      token: randomBytes(16).toString("hex"),
       getState: () => ({ plugins: replicas.plugins() }),
       replay: (path, request, before) => replicas.review({ path, request }, before?.replica),
       async explain(request) {
@@ -148,8 +145,7 @@ function createFile(path: string, name: string): number {
     return openSync(path, "wx", 0o600);
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
-    const reason =
-      code === "EEXIST" ? `${name} exists: choose another file, or delete it` : message;
+    const reason = code === "EEXIST" ? `${name} exists: choose another file, or delete it` : message;
     throw new CommandError(reason, exitCodes.refused);
   }
 }

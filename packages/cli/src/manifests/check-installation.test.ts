@@ -10,8 +10,7 @@ import { runGatewright } from "../run-gatewright.ts";
 // This folder is in the package, so that plugins in the package's node_modules are found.
 const TEST = fileURLToPath(new URL("../../test/", import.meta.url));
 
-const WEBHOOKS =
-  '\nwebhooks: { pods.example.com: { plugins: [{ plugin: "@gatewright/plugin-run-as-nonroot" }] } }\n';
+const WEBHOOKS = '\nwebhooks: { pods.example.com: { plugins: [{ plugin: "@gatewright/plugin-run-as-nonroot" }] } }\n';
 const TLS = "tls: { files: { cert: /etc/files/tls.crt, key: /etc/files/tls.key } }\n";
 const VOLUMES = "volumes: [{ secret: files, path: /etc/files }]";
 
@@ -103,27 +102,18 @@ registration: { service: { port: 8443 } }
 deployment: { image: a/b:1 }
 ${WEBHOOKS}`);
     // The port is that of the webhooks, and also that of the Service.
-    expect(getPointers(second.err)).to.deep.equal([
-      "/metrics/port",
-      "/metrics/port",
-      "/tls",
-      "/cluster/context",
-    ]);
+    expect(getPointers(second.err)).to.deep.equal(["/metrics/port", "/metrics/port", "/tls", "/cluster/context"]);
     const third = `deployment: { image: a/b:1, serviceMonitor: { enabled: true }, ${VOLUMES} }`;
     const { err: monitored } = await run(TLS + third + WEBHOOKS);
     expect(getPointers(monitored)).to.deep.equal(["/deployment/serviceMonitor"]);
   });
 
   it("reject environment variables that are set twice", async () => {
-    const env = (...names: string[]) =>
-      `env: [${names.map((name) => `{ name: ${name}, value: "1" }`).join(", ")}]`;
+    const env = (...names: string[]) => `env: [${names.map((name) => `{ name: ${name}, value: "1" }`).join(", ")}]`;
     const { code, err } = await run(
       `${TLS}deployment: { image: a/b:1, ${VOLUMES}, ${env("NODE_OPTIONS", "A", "B", "A")} }${WEBHOOKS}`,
     );
-    expect([code, getPointers(err)]).to.deep.equal([
-      2,
-      ["/deployment/env/0/name", "/deployment/env/3/name"],
-    ]);
+    expect([code, getPointers(err)]).to.deep.equal([2, ["/deployment/env/0/name", "/deployment/env/3/name"]]);
     expect(err).to.include("is reserved for the heap size").and.include("A is set twice");
   });
 
@@ -135,9 +125,7 @@ ${WEBHOOKS}`);
     - { name: D, valueFrom: { secretKeyRef: { name: other, key: d, optional: true } } }
     - { name: E, valueFrom: { secretKeyRef: { name: files, key: e } } }
     - { name: F, valueFrom: { fieldRef: { fieldPath: metadata.name } } }`;
-    const { out } = await run(
-      `${TLS}deployment:\n  image: a/b:1\n  ${VOLUMES}\n  ${env}\n${WEBHOOKS}`,
-    );
+    const { out } = await run(`${TLS}deployment:\n  image: a/b:1\n  ${VOLUMES}\n  ${env}\n${WEBHOOKS}`);
     expect(out).to.include(
       "when these objects exist in the namespace gatewright-system: Secret files, Secret token, ConfigMap settings.\n",
     );
@@ -203,10 +191,7 @@ export default definePlugin({ name: "local", validate: { on: { "v1/pods": ["CREA
       const moved = await runWith("./plugins/local.ts", source);
       expect(moved.err).to.include(`${at}is a file in another folder`);
       await writeFile(join(cwd, "other.ts"), "export const a = 1;");
-      const { code, err } = await runWith(
-        "./local.ts",
-        `export {\n  a\n} from "./other.ts";\n${source}`,
-      );
+      const { code, err } = await runWith("./local.ts", `export {\n  a\n} from "./other.ts";\n${source}`);
       expect(err).to.include(`${at}imports "./other.ts"`);
       expect(code).to.equal(2);
     });

@@ -42,11 +42,7 @@ function createIssue(pointer: string, message: string): ConfigurationIssue {
 const ALL = new Set(["0.0.0.0", "::", "[::]"]);
 
 /** Checks the addresses and ports at which the API server and Prometheus call the server. */
-function checkAddresses(
-  { host, port, metrics, registration }: ConfigFile,
-  error: Add,
-  warn: Add,
-): void {
+function checkAddresses({ host, port, metrics, registration }: ConfigFile, error: Add, warn: Add): void {
   for (const [pointer, address, callers] of [
     ["/host", host, "the API server and the kubelet call"],
     ["/metrics/host", metrics?.host, "Prometheus calls"],
@@ -85,11 +81,7 @@ function checkAddresses(
 }
 
 /** Checks the settings that have another effect in the network of a node. */
-function checkHostNetwork(
-  { port, metrics, inspector, deployment }: ConfigFile,
-  error: Add,
-  warn: Add,
-): void {
+function checkHostNetwork({ port, metrics, inspector, deployment }: ConfigFile, error: Add, warn: Add): void {
   const { enabled, ...rules } = deployment?.networkPolicy ?? {};
   if (enabled === true || (enabled === undefined && Object.keys(rules).length > 0)) {
     error(
@@ -103,15 +95,9 @@ function checkHostNetwork(
   ] as const) {
     if (number === undefined || number === 0) continue;
     if (number < 1024) {
-      error(
-        pointer,
-        "must be above 1023 with hostNetwork, because the server does not run as root",
-      );
+      error(pointer, "must be above 1023 with hostNetwork, because the server does not run as root");
     } else if (NODE_PORTS.includes(number)) {
-      error(
-        pointer,
-        "is a port of the kubelet or kube-proxy: with hostNetwork, choose a free port",
-      );
+      error(pointer, "is a port of the kubelet or kube-proxy: with hostNetwork, choose a free port");
     }
   }
   if (inspector !== undefined) {
@@ -122,10 +108,7 @@ function checkHostNetwork(
 const NODE_PORTS = [10_248, 10_249, 10_250, 10_256];
 
 /** Checks whether the server's certificate and other configured files exist in the server's pods. */
-function checkCertificate(
-  { tls, cluster, registration, deployment }: ConfigFile,
-  error: Add,
-): void {
+function checkCertificate({ tls, cluster, registration, deployment }: ConfigFile, error: Add): void {
   const { files, secret, certManager } = tls ?? {};
   if (files === undefined && secret === undefined && certManager === undefined) {
     error(
@@ -144,10 +127,7 @@ function checkCertificate(
     if (message !== undefined) error(pointer, message);
   }
   if (cluster?.kubeconfig === undefined && cluster?.context !== undefined) {
-    error(
-      "/cluster/context",
-      "a pod uses its service account instead of a kubeconfig: write cluster: {}",
-    );
+    error("/cluster/context", "a pod uses its service account instead of a kubeconfig: write cluster: {}");
   }
   if (registration !== undefined && files !== undefined && files.ca === undefined) {
     error("/tls/files", "registration needs the CA of the certificate: also set ca");
@@ -163,9 +143,7 @@ function getMissingReason(path: string, mounted: readonly string[]): string | un
     return `must be an absolute path in the pod, below a path of deployment.volumes: [{ secret: gatewright-files, path: /etc/gatewright/files }]`;
   }
   const normal = posix.normalize(path);
-  if (
-    mounted.some((folder) => normal.startsWith(`${posix.normalize(folder).replace(/\/$/, "")}/`))
-  ) {
+  if (mounted.some((folder) => normal.startsWith(`${posix.normalize(folder).replace(/\/$/, "")}/`))) {
     return undefined;
   }
   return `the pod has no volume for this path: add deployment.volumes: [{ secret: gatewright-files, path: ${posix.dirname(normal)} }]`;
@@ -240,10 +218,7 @@ function checkDeployment(
   for (const [index, name] of names.entries()) {
     const pointer = `/deployment/env/${index}/name`;
     if (name === "NODE_OPTIONS") {
-      error(
-        pointer,
-        "is reserved for the heap size, which follows resources.limits.memory: remove it",
-      );
+      error(pointer, "is reserved for the heap size, which follows resources.limits.memory: remove it");
     } else if (name !== undefined && names.indexOf(name) !== index) {
       error(pointer, `${name} is set twice: remove one`);
     }
@@ -282,10 +257,7 @@ function checkPlugins({ webhooks }: ConfigFile, error: Add, warn: Add): void {
       checkExceptions(`/webhooks/${name}/plugins/${index}`, exceptions);
       const pointer = `/webhooks/${name}/plugins/${index}/plugin`;
       if (/^\.{1,2}\//.test(plugin) && !isBeside(plugin)) {
-        error(
-          pointer,
-          `is a file in another folder: move it to the folder of this file, or ${OR_IN_IMAGE}`,
-        );
+        error(pointer, `is a file in another folder: move it to the folder of this file, or ${OR_IN_IMAGE}`);
       } else if (isAbsolute(plugin) || plugin.startsWith("file:")) {
         warn(pointer, "must have the same path in the image");
       }
@@ -314,12 +286,10 @@ export function checkPluginConfigs({ file, options }: InspectedConfigFile): Conf
           : undefined;
       });
       // By convention, the keys of files are `file`, `caFile` or `ca_file`. A `profile` is no file.
-      const files = [...text.matchAll(/"(file|\w*(?:File|_file))":"([^"]+)"/g)].map(
-        ([, key, path = ""]) => {
-          const reason = getMissingReason(path, mounted);
-          return reason && `${key}: ${reason}`;
-        },
-      );
+      const files = [...text.matchAll(/"(file|\w*(?:File|_file))":"([^"]+)"/g)].map(([, key, path = ""]) => {
+        const reason = getMissingReason(path, mounted);
+        return reason && `${key}: ${reason}`;
+      });
       return [...urls, ...files]
         .filter((message) => message !== undefined)
         .map((message) => createIssue(`/webhooks/${name}/plugins/${index}/config`, message));

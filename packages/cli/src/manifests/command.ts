@@ -20,35 +20,20 @@ export function manifestsCommand(terminal: Terminal): Command {
     .addOption(configOption())
     .option("--image <image>", "the server's image; overrides deployment.image of the file")
     .addOption(
-      new Option(
-        "-o, --output <format>",
-        "format of the manifests; kustomize and helm need --output-dir",
-      )
+      new Option("-o, --output <format>", "format of the manifests; kustomize and helm need --output-dir")
         .choices(["yaml", "kustomize", "helm"] satisfies Format[])
         .default("yaml"),
     )
-    .option(
-      "--output-dir <folder>",
-      "folder for the files; by default YAML goes to standard output",
-    )
+    .option("--output-dir <folder>", "folder for the files; by default YAML goes to standard output")
     .action((options: ManifestsOptions) => write(terminal, options));
   addExamples(command, [
     [
       "gatewright manifests -c gatewright.yaml | kubectl apply --server-side --force-conflicts -f -",
       "install or update the server",
     ],
-    [
-      "gatewright manifests -c gatewright.yaml | kubectl diff --server-side -f -",
-      "show the changes",
-    ],
-    [
-      "gatewright manifests -c gatewright.yaml -o kustomize --output-dir base",
-      "a base for overlays",
-    ],
-    [
-      "gatewright manifests -c gatewright.yaml -o helm --output-dir chart",
-      "a chart for helm install",
-    ],
+    ["gatewright manifests -c gatewright.yaml | kubectl diff --server-side -f -", "show the changes"],
+    ["gatewright manifests -c gatewright.yaml -o kustomize --output-dir base", "a base for overlays"],
+    ["gatewright manifests -c gatewright.yaml -o helm --output-dir chart", "a chart for helm install"],
   ]);
   return command;
 }

@@ -37,8 +37,7 @@ export async function render(
         throw new CommandError(message, exitCodes.wrongUsage);
       }
       if (Object.keys(installation.pluginFiles ?? {}).length > 0) {
-        const message =
-          "a Helm chart cannot contain plugin files: add each plugin to the image as a package";
+        const message = "a Helm chart cannot contain plugin files: add each plugin to the image as a package";
         throw new CommandError(message, exitCodes.wrongUsage);
       }
       const { helmChart } = await import("./helm/helm-chart.ts");

@@ -33,10 +33,7 @@ export function toLabelSelector(installation: Pick<Installation, "name">): strin
 }
 
 /** Returns the `metadata` of an object in the server's namespace. */
-export function namespaced(
-  installation: Pick<Installation, "name" | "namespace">,
-  name = installation.name,
-) {
+export function namespaced(installation: Pick<Installation, "name" | "namespace">, name = installation.name) {
   return { name, namespace: installation.namespace, labels: objectLabels(installation) };
 }
 

@@ -140,10 +140,7 @@ webhooks: { pods.example.com: { plugins: [{ plugin: "@gatewright/plugin-run-as-n
     const config = `tls: { secret: {} }\ncluster: {}\n${settings}\nwebhooks:\n  pods.example.com:\n    plugins:\n      - plugin: ./${name}.ts\n        config: ${JSON.stringify({ urls, ...files })}\n`;
     await folder.write("gatewright.yaml", config);
     const terminal = createTestTerminal({ cwd: folder.path() });
-    expect(
-      await runGatewright(["manifests", "--image", "a/b:1"], terminal),
-      terminal.err(),
-    ).to.equal(0);
+    expect(await runGatewright(["manifests", "--image", "a/b:1"], terminal), terminal.err()).to.equal(0);
     const policy = objectsIn(terminal.out()).find(({ kind }) => kind === "NetworkPolicy");
     const { egress } = (policy?.["spec"] ?? {}) as { egress: object[] };
     // The first rules are for DNS and the API server.
@@ -157,8 +154,11 @@ webhooks: { pods.example.com: { plugins: [{ plugin: "@gatewright/plugin-run-as-n
     });
     const port = (number: number) => ({ port: number, protocol: "TCP" });
     const urls = [
-      ...["https://scanner.security.svc", "http://db-0.db.security.svc.cluster.local:81"],
-      ...["https://www.example.com", "http://10.1.2.3:8080", "http://tickets.support:82"],
+      "https://scanner.security.svc",
+      "http://db-0.db.security.svc.cluster.local:81",
+      "https://www.example.com",
+      "http://10.1.2.3:8080",
+      "http://tickets.support:82",
       "http://neighbour",
     ];
     const egress = "deployment: { networkPolicy: { egress: [{ ports: [{ port: 1 }] }] } }";
@@ -173,12 +173,9 @@ webhooks: { pods.example.com: { plugins: [{ plugin: "@gatewright/plugin-run-as-n
   });
 
   it("allow the port of a proxy in the server's environment", async () => {
-    const env =
-      'deployment: { env: [{ name: HTTPS_PROXY, value: "http://a:b@proxy.example.com:3128" }] }';
+    const env = 'deployment: { env: [{ name: HTTPS_PROXY, value: "http://a:b@proxy.example.com:3128" }] }';
     const { egress } = await connect(CONNECTS, ["https://www.example.com"], env);
-    expect(egress).to.deep.equal([
-      { ports: [443, 3128].map((port) => ({ port, protocol: "TCP" })) },
-    ]);
+    expect(egress).to.deep.equal([{ ports: [443, 3128].map((port) => ({ port, protocol: "TCP" })) }]);
   });
 
   it("come with a warning if a plugin has a URL that the server cannot reach", async () => {

@@ -15,8 +15,7 @@ import { serviceMonitorObject, serviceObject } from "./objects/service.ts";
  * configurations are created later, by the server or by `gatewright register`.
  */
 export function manifests(installation: Installation): ManifestObject[] {
-  const { configText, issuerRef, networkPolicy, serviceMonitor, prometheusRule, grafanaDashboard } =
-    installation;
+  const { configText, issuerRef, networkPolicy, serviceMonitor, prometheusRule, grafanaDashboard } = installation;
   return [
     namespaceObject(installation),
     resourceQuotaObject(installation),

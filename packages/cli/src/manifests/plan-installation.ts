@@ -23,12 +23,7 @@ import { getConfigMapName } from "./objects/config-map.ts";
 import { egressRules, listProxies } from "./objects/network-policy.ts";
 import { getAccess } from "./rbac.ts";
 import { MEASURED_RESOURCES } from "./resources.ts";
-import {
-  checkInstallation,
-  checkPluginFiles,
-  checkPluginConfigs,
-  isBeside,
-} from "./check-installation.ts";
+import { checkInstallation, checkPluginFiles, checkPluginConfigs, isBeside } from "./check-installation.ts";
 
 /** Result of `planInstallation`: the checked settings of an installation, and warnings about the configuration file. */
 export interface Plan {
@@ -90,9 +85,7 @@ export async function planInstallation(
   }
   const description = await describeServer(inspected.server);
   const installation = await createInstallation(inspected, description, named);
-  const forbidden = installation.registers
-    ? forbiddenExclusions(description.endpoints, installation.namespace)
-    : [];
+  const forbidden = installation.registers ? forbiddenExclusions(description.endpoints, installation.namespace) : [];
   const issues = [...forbidden, ...checkPluginFiles(inspected.file, installation.pluginFiles)];
   if (issues.length > 0) throw new ConfigurationError(issues.map(inspected.locate), config);
   return {
@@ -132,16 +125,7 @@ function getPublishedImage({ text, file: { webhooks } }: InspectedConfigFile): s
 
 function getHeading(
   file: string,
-  {
-    registers,
-    name,
-    namespace,
-    networkPolicy,
-    hostNetwork,
-    env,
-    volumes,
-    configText,
-  }: Installation,
+  { registers, name, namespace, networkPolicy, hostNetwork, env, volumes, configText }: Installation,
 ): string {
   const registration = registers
     ? "These manifests have no webhook configurations: the server registers its webhooks when all replicas are ready."
@@ -154,9 +138,7 @@ function getHeading(
     ? "\nThe server's ports are open on its nodes, and no NetworkPolicy applies. Restrict them with the nodes' firewall."
     : "";
   const needed = [
-    ...volumes.map(({ secret, configMap }) =>
-      secret === undefined ? `ConfigMap ${configMap}` : `Secret ${secret}`,
-    ),
+    ...volumes.map(({ secret, configMap }) => (secret === undefined ? `ConfigMap ${configMap}` : `Secret ${secret}`)),
     ...env.flatMap((variable) => {
       const { secretKeyRef, configMapKeyRef } = asObject(asObject(variable)["valueFrom"]);
       const { name, optional } = asObject(secretKeyRef ?? configMapKeyRef);
@@ -210,16 +192,10 @@ export async function createInstallation(
   const { file, text, registration } = inspected;
   const { port = DEFAULT_PORT, shutdown = {} } = file;
   const deployment = { ...DEPLOYMENT, ...file.deployment };
-  const {
-    enabled = true,
-    apiServer,
-    ingress = [],
-    egress: more = [],
-  } = deployment.networkPolicy ?? {};
+  const { enabled = true, apiServer, ingress = [], egress: more = [] } = deployment.networkPolicy ?? {};
   const connections = [...description.connections, ...listProxies(deployment.env)];
   const egress = [...egressRules(connections), ...more];
-  const { gracePeriodSeconds = DEFAULT_GRACE_SECONDS, drainSeconds = DEFAULT_DRAIN_SECONDS } =
-    shutdown;
+  const { gracePeriodSeconds = DEFAULT_GRACE_SECONDS, drainSeconds = DEFAULT_DRAIN_SECONDS } = shutdown;
   const { issuerRef } = file.tls?.certManager ?? {};
   const pluginFiles = await readPluginFiles(inspected);
   return {
@@ -246,10 +222,7 @@ export async function createInstallation(
   };
 }
 
-async function readPluginFiles({
-  path,
-  file,
-}: InspectedConfigFile): Promise<Record<string, string>> {
+async function readPluginFiles({ path, file }: InspectedConfigFile): Promise<Record<string, string>> {
   const names = Object.values(file.webhooks)
     .flatMap(({ plugins }) => plugins.map(({ plugin }) => plugin))
     .filter(isBeside)

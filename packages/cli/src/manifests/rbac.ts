@@ -1,10 +1,6 @@
 import type { PolicyRule } from "@gatewright/core";
 import type { ServerDescription } from "@gatewright/core/internal";
-import {
-  certificateClusterPolicyRules,
-  certificatePolicyRules,
-  registrationPolicyRules,
-} from "@gatewright/kubernetes";
+import { certificateClusterPolicyRules, certificatePolicyRules, registrationPolicyRules } from "@gatewright/kubernetes";
 import { rolloutRolePolicyRules } from "@gatewright/kubernetes/registration";
 import type { InspectedConfigFile } from "../config-file/parse-config.ts";
 import { getReportAccess } from "../reports/access.ts";

@@ -13,12 +13,7 @@ import type { Files } from "./files.ts";
  *   files exists, no file is written.
  * @throws CommandError if a file cannot be written, or if its folder is a symbolic link
  */
-export async function writeFiles(
-  terminal: Terminal,
-  folder: string,
-  files: Files,
-  isPrivate = false,
-): Promise<void> {
+export async function writeFiles(terminal: Terminal, folder: string, files: Files, isPrivate = false): Promise<void> {
   const existing = [...files.keys()]
     .map((path) => join(folder, path))
     .find((file) => existsSync(resolve(terminal.cwd, file)));
@@ -42,8 +37,7 @@ export async function writeFiles(
       await writeFile(absolute, text, isPrivate ? { mode: 0o600, flag: "wx" } : {});
     } catch (cause) {
       const { code, message: why } = cause as NodeJS.ErrnoException;
-      const said =
-        code === "EEXIST" || code === "ENOTDIR" ? `${folder} is a file: choose a folder` : why;
+      const said = code === "EEXIST" || code === "ENOTDIR" ? `${folder} is a file: choose a folder` : why;
       const message = `cannot write ${file}: ${said}`;
       throw new CommandError(message, exitCodes.refused, { cause });
     }

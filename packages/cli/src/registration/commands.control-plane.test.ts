@@ -35,8 +35,7 @@ describe("gatewright register and unregister, with a real API server", () => {
   };
   const cluster = () => ["--kubeconfig", plane.kubeconfig];
   const status = async (kind: string) =>
-    (await plane.request(`/apis/admissionregistration.k8s.io/v1/${kind.toLowerCase()}s/gatewright`))
-      .status;
+    (await plane.request(`/apis/admissionregistration.k8s.io/v1/${kind.toLowerCase()}s/gatewright`)).status;
 
   it("prints valid webhook configurations with --dry-run, without a cluster", async () => {
     const { code, out, err } = await run("register", "--dry-run", "-o", "yaml");
@@ -60,17 +59,13 @@ describe("gatewright register and unregister, with a real API server", () => {
     await plane.request(path, { body: { metadata: { name: "gatewright" }, spec } });
     const late = await run("register", ...cluster(), "--timeout", "0");
     expect(late.code).to.equal(1);
-    expect(late.err).to.match(
-      /^not registered after 0 s: Deployment gatewright-system\/gatewright/,
-    );
+    expect(late.err).to.match(/^not registered after 0 s: Deployment gatewright-system\/gatewright/);
 
     const counts = { replicas: 2, updatedReplicas: 2, readyReplicas: 2, availableReplicas: 2 };
     const { generation } = (await plane.request(`${path}/gatewright`)).body.metadata;
     const body = { status: { ...counts, observedGeneration: generation } };
     await plane.request(`${path}/gatewright/status`, { method: "PATCH", body });
-    expect((await run("register", ...cluster())).err).to.include(
-      "Service gatewright-system/gatewright does not exist",
-    );
+    expect((await run("register", ...cluster())).err).to.include("Service gatewright-system/gatewright does not exist");
     const service = { selector: labels, ports: [{ port: 443, targetPort: 8443 }] };
     await plane.request("/api/v1/namespaces/gatewright-system/services", {
       body: { metadata: { name: "gatewright" }, spec: service },
@@ -79,9 +74,7 @@ describe("gatewright register and unregister, with a real API server", () => {
     // There are no servers behind this Deployment.
     expect(err).to.include("the webhooks are registered, but the API server cannot call them: ");
     expect(code).to.equal(1);
-    expect(out.split("\n")[1]).to.match(
-      /^MutatingWebhookConfiguration +gatewright +pods\.example\.com +Fail$/,
-    );
+    expect(out.split("\n")[1]).to.match(/^MutatingWebhookConfiguration +gatewright +pods\.example\.com +Fail$/);
     for (const kind of KINDS) expect(await status(kind)).to.equal(200);
   });
 
@@ -100,9 +93,7 @@ describe("gatewright register and unregister, with a real API server", () => {
     expect((await run("register", "--no-wait", ...cluster())).code).to.equal(0);
     const typo = await run("unregister", "--name", "gatewrihgt", ...cluster());
     expect(typo.code).to.equal(1);
-    expect(typo.out).to.match(
-      /^no webhook configuration has the name gatewrihgt\nto list all, run kubectl get /,
-    );
+    expect(typo.out).to.match(/^no webhook configuration has the name gatewrihgt\nto list all, run kubectl get /);
     const named = await run("unregister", "--name", "gatewright", ...cluster(), "-o", "json");
     expect(JSON.parse(named.out).deleted).to.have.length(2);
     expect((await run("unregister", ...cluster())).code).to.equal(0);
@@ -118,9 +109,7 @@ describe("gatewright register and unregister, with a real API server", () => {
     await plane.kubectl(["create", "-f", "-"], { input: JSON.stringify(other) });
     const terminal = createTestTerminal({ cwd: join(folder.path(), "elsewhere") });
     expect(await runGatewright(["unregister", ...cluster()], terminal)).to.equal(2);
-    expect(terminal.err()).to.include(
-      "several servers, and nothing was deleted: gatewright, other",
-    );
+    expect(terminal.err()).to.include("several servers, and nothing was deleted: gatewright, other");
     await plane.kubectl(["delete", "validatingwebhookconfiguration", "other"]);
     expect(await runGatewright(["unregister", ...cluster()], terminal)).to.equal(0);
     expect(terminal.out()).to.include("ValidatingWebhookConfiguration gatewright deleted\n");

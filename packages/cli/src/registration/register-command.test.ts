@@ -10,8 +10,7 @@ import { runGatewright } from "../run-gatewright.ts";
 describe("gatewright register --dry-run", () => {
   const folder = useConfigurations();
   before(async () => {
-    for (const [name, text] of Object.entries(await testCertificate()))
-      await folder.write(name, text);
+    for (const [name, text] of Object.entries(await testCertificate())) await folder.write(name, text);
     await folder.write(
       "gatewright.yaml",
       `tls: { files: { cert: tls.crt, key: tls.key, ca: ca.key } }
@@ -60,11 +59,7 @@ webhooks:
     );
     const { code, err } = await run();
     expect(code).to.equal(2);
-    expect(err).to.match(
-      /^tls\.files\.ca .*ca\.key contains a private key: .*\nto use another file, use --ca-file\n$/,
-    );
-    expect((await run("--ca-file", "tls.crt")).err).to.equal(
-      "--ca-file tls.crt has no CA certificate\n",
-    );
+    expect(err).to.match(/^tls\.files\.ca .*ca\.key contains a private key: .*\nto use another file, use --ca-file\n$/);
+    expect((await run("--ca-file", "tls.crt")).err).to.equal("--ca-file tls.crt has no CA certificate\n");
   });
 });

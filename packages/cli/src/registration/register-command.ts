@@ -5,12 +5,7 @@ import { configOption, addExamples, wholeNumber } from "../terminal/program.ts";
 import { type OutputFormat, outputOption, writeOutput } from "../terminal/output.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Terminal } from "../terminal/terminal.ts";
-import {
-  DEFAULT_NAMESPACE,
-  addClusterOptions,
-  type ClusterOptions,
-  withCluster,
-} from "../cluster.ts";
+import { DEFAULT_NAMESPACE, addClusterOptions, type ClusterOptions, withCluster } from "../cluster.ts";
 
 interface Options extends ClusterOptions {
   readonly config: string;
@@ -34,26 +29,15 @@ export function registerCommand(terminal: Terminal): Command {
       "namespace of the server, if the file has no deployment.namespace",
       DEFAULT_NAMESPACE,
     )
-    .option(
-      "--ca-file <file>",
-      "PEM file of the CA of the server's certificate; overrides tls.files.ca",
-    )
-    .option(
-      "--timeout <seconds>",
-      "maximum time to wait for the Deployment",
-      wholeNumber(0, 999_999),
-      300,
-    )
+    .option("--ca-file <file>", "PEM file of the CA of the server's certificate; overrides tls.files.ca")
+    .option("--timeout <seconds>", "maximum time to wait for the Deployment", wholeNumber(0, 999_999), 300)
     .option("--no-wait", "register now, without waiting for the replicas")
     .option("--dry-run", "show the webhook configurations; no cluster is needed")
     .addOption(outputOption())
     .action((options: Options) => run(terminal, options));
   addClusterOptions(command);
   addExamples(command, [
-    [
-      "gatewright register -c gatewright.yaml",
-      "after you apply the manifests, or to undo gatewright unregister",
-    ],
+    ["gatewright register -c gatewright.yaml", "after you apply the manifests, or to undo gatewright unregister"],
     ["gatewright register -c gatewright.yaml --dry-run -o yaml", "show the webhook configurations"],
   ]);
   return command;
@@ -87,9 +71,7 @@ async function run(terminal: Terminal, options: Options): Promise<void> {
 
 async function registerWebhooks(terminal: Terminal, options: Options): Promise<void> {
   const { planRegistration, register } = await import("./register.ts");
-  const { findReachabilityError, REACHABILITY_ADVICE } = await import(
-    "@gatewright/kubernetes/registration"
-  );
+  const { findReachabilityError, REACHABILITY_ADVICE } = await import("@gatewright/kubernetes/registration");
   const { config, caFile, namespace } = options;
   const plan = await planRegistration(terminal, config, caFile, namespace);
   if (options.dryRun === true) {
@@ -105,9 +87,7 @@ async function registerWebhooks(terminal: Terminal, options: Options): Promise<v
   const { registered, reason } = await withCluster(terminal, options, async (connection, say) => {
     const registered = await register(connection, plan, { timeoutSeconds, say });
     const { endpoints, settings } = plan;
-    const reason = options.wait
-      ? await findReachabilityError(connection, settings, endpoints)
-      : undefined;
+    const reason = options.wait ? await findReachabilityError(connection, settings, endpoints) : undefined;
     return { registered, reason };
   });
   await show(terminal, options.output, registered);
@@ -117,11 +97,7 @@ async function registerWebhooks(terminal: Terminal, options: Options): Promise<v
   }
 }
 
-function show(
-  terminal: Terminal,
-  format: OutputFormat,
-  items: readonly WebhookConfiguration[],
-): Promise<void> {
+function show(terminal: Terminal, format: OutputFormat, items: readonly WebhookConfiguration[]): Promise<void> {
   const list = { apiVersion: "v1", kind: "List", items };
   return writeOutput(terminal, format, list, () => createTable(items));
 }

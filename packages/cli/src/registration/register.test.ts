@@ -56,8 +56,7 @@ describe("registration of the webhooks", () => {
     return planRegistration(createTestTerminal(), config, undefined);
   };
   const options = { timeoutSeconds: 5, say() {}, everyMs: 5 };
-  const found = (connection: ClusterConnection) =>
-    connection.get(CONFIGURATIONS.validate, "gatewright");
+  const found = (connection: ClusterConnection) => connection.get(CONFIGURATIONS.validate, "gatewright");
   const refusal = (promise: Promise<unknown>) =>
     promise.then(
       () => expect.fail("it was done"),

@@ -3,12 +3,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { type ClusterConnection, ConfigurationError, type WebhookEndpoint } from "@gatewright/core";
 import { describeServer, findRefusal } from "@gatewright/core/internal";
 import { type WebhookConfiguration, webhookConfigurations } from "@gatewright/kubernetes";
-import {
-  decodeSecret,
-  getCalledHost,
-  type Secret,
-  SECRETS,
-} from "@gatewright/kubernetes/certificates";
+import { decodeSecret, getCalledHost, type Secret, SECRETS } from "@gatewright/kubernetes/certificates";
 import {
   createRolloutCheck,
   DEPLOYMENTS,
@@ -74,12 +69,10 @@ export async function register(
     const message = `a webhook configuration "${name}" already exists and belongs to ${other}: choose another registration.name`;
     throw new CommandError(message, exitCodes.refused);
   }
-  const owner = await findRegistrationOwner(connection, settings, deployment).catch(
-    (error: Error) => {
-      const message = `${error.message}\ncheck deployment.name and deployment.namespace in the file`;
-      throw new CommandError(message, exitCodes.refused);
-    },
-  );
+  const owner = await findRegistrationOwner(connection, settings, deployment).catch((error: Error) => {
+    const message = `${error.message}\ncheck deployment.name and deployment.namespace in the file`;
+    throw new CommandError(message, exitCodes.refused);
+  });
   const options = { ...plan.settings, caBundle, ownerReferences: [owner] };
   const desired = webhookConfigurations(plan.endpoints, options);
   say(`registering ${name}`);

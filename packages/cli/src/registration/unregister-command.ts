@@ -21,17 +21,13 @@ export function unregisterCommand(terminal: Terminal): Command {
       "Deletes the webhook configurations of a Gatewright server, and lists them. The server does not register them again until you run `gatewright register`. The command also works while all servers are down.",
     )
     .addOption(configOption())
-    .option(
-      "--name <name>",
-      "name of the webhook configurations; without a configuration file: gatewright",
-    )
+    .option("--name <name>", "name of the webhook configurations; without a configuration file: gatewright")
     .option("--dry-run", "only show the webhook configurations")
     .addOption(outputOption())
     .action((options: Options) => {
       // In an outage, the user can be in any folder. So a missing gatewright.yaml is no error.
       const isMissing =
-        command.getOptionValueSource("config") === "default" &&
-        !existsSync(resolve(terminal.cwd, options.config));
+        command.getOptionValueSource("config") === "default" && !existsSync(resolve(terminal.cwd, options.config));
       return run(terminal, options, isMissing);
     });
   addClusterOptions(command);
@@ -46,28 +42,20 @@ async function run(terminal: Terminal, options: Options, isMissing: boolean): Pr
   const { config, dryRun = false } = options;
   const { name = isMissing ? "gatewright" : undefined } = options;
   const { checkOnlyServer, namedInstallation, unregister } = await import("./unregister.ts");
-  const named =
-    name === undefined
-      ? await namedInstallation(terminal, config)
-      : { name, installation: undefined };
+  const named = name === undefined ? await namedInstallation(terminal, config) : { name, installation: undefined };
   const result = await withCluster(terminal, options, async (connection) => {
     if (isMissing && options.name === undefined) await checkOnlyServer(connection);
     const result = await unregister(connection, named, dryRun);
     const { listInstalled, toDeleteCommand } = await import("../api-server/installed-policies.ts");
     // The webhooks are unregistered, so an error here must not fail the command.
-    const policies = await listInstalled(
-      connection,
-      named.installation?.split("/")[1] ?? named.name,
-    ).catch(() => []);
+    const policies = await listInstalled(connection, named.installation?.split("/")[1] ?? named.name).catch(() => []);
     if (policies.length === 0) return result;
     const note = `the API server still runs the policies with runs: api-server. To stop them, run ${toDeleteCommand(policies)}`;
     return { ...result, notes: [...result.notes, note] };
   });
   for (const note of result.notes) terminal.stderr.write(`${note}\n`);
   await writeOutput(terminal, options.output, { ...named, ...result }, () => {
-    const lines = result.deleted.map(
-      ({ kind, name }) => `${kind} ${name} ${dryRun ? "would be deleted" : "deleted"}`,
-    );
+    const lines = result.deleted.map(({ kind, name }) => `${kind} ${name} ${dryRun ? "would be deleted" : "deleted"}`);
     if (lines.length === 0) {
       lines.push(
         `no webhook configuration has the name ${named.name}`,
@@ -75,9 +63,7 @@ async function run(terminal: Terminal, options: Options, isMissing: boolean): Pr
       );
     }
     if (result.told) {
-      lines.push(
-        "the server does not register its webhooks again until you run gatewright register",
-      );
+      lines.push("the server does not register its webhooks again until you run gatewright register");
     }
     return lines.join("\n");
   });

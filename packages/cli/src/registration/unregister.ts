@@ -71,16 +71,12 @@ export async function unregister(
   try {
     told = await setUnregistered(connection, { namespace, deployment }, true);
     if (!told && found.length > 0) {
-      notes.push(
-        "if a server without a Deployment still runs, stop it: it registers its webhooks again",
-      );
+      notes.push("if a server without a Deployment still runs, stop it: it registers its webhooks again");
     }
   } catch (error) {
     // The configurations are deleted anyway.
     const { message } = error as Error;
-    notes.push(
-      `the server may register its webhooks again, because its Deployment cannot be changed (${message})`,
-    );
+    notes.push(`the server may register its webhooks again, because its Deployment cannot be changed (${message})`);
   }
   return { deleted: await removeConfigurations(connection, name, installation), told, notes };
 }
@@ -116,10 +112,7 @@ export interface NamedInstallation {
  *
  * @throws CommandError if the file cannot be read or is not YAML
  */
-export async function namedInstallation(
-  terminal: Pick<Terminal, "cwd">,
-  config: string,
-): Promise<NamedInstallation> {
+export async function namedInstallation(terminal: Pick<Terminal, "cwd">, config: string): Promise<NamedInstallation> {
   const file = await readServerNames(terminal, config).catch((error: CommandError) => {
     const message = `${error.message}\nto use another file, use -c FILE; without a file, run gatewright unregister --name gatewright`;
     throw new CommandError(message, error.exitCode);

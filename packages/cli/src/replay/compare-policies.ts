@@ -57,8 +57,7 @@ export function compareResults(
   const difference = findDifference(request, before, after, isChanged);
   const unsure = new Set([...before.unsure, ...after.unsure]);
   const isDenied = after.messages.some(
-    ({ kind, enforcement, plugin }) =>
-      kind === "denial" && enforcement === "enforce" && !unsure.has(plugin),
+    ({ kind, enforcement, plugin }) => kind === "denial" && enforcement === "enforce" && !unsure.has(plugin),
   );
   const doubtful = [...unsure].filter(
     (name) => isChanged(name) || difference?.messages.some(({ plugin }) => plugin === name),
@@ -150,7 +149,8 @@ export function createReport(requests: number, notes: readonly string[]) {
         group.requests++;
         if (group.examples.length === MAX_EXAMPLES) continue;
         const example: ReplayExample = {
-          ...{ place, operation },
+          place,
+          operation,
           resource: [resource.resource, subResource].filter(Boolean).join("/"),
           // Only validating webhooks get a generated name.
           name:

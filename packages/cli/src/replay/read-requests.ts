@@ -150,7 +150,13 @@ function getRequestKey({ request }: RecordedReview): string {
   const { generateName } = object?.metadata ?? {};
   const { resourceVersion } = oldObject?.metadata ?? {};
   return JSON.stringify([
-    ...[operation, group, resource, request.subResource, namespace, userInfo.username, dryRun],
+    operation,
+    group,
+    resource,
+    request.subResource,
+    namespace,
+    userInfo.username,
+    dryRun,
     // Only the validating webhooks get a generated name.
     ...(operation === "CREATE" && generateName ? ["", generateName] : [name]),
     ...(operation === "DELETE" ? [] : [resourceVersion]),
@@ -163,8 +169,7 @@ function canFollow(earlier: readonly RecordedReview[], review: RecordedReview): 
   const isDeletion = review.request.operation === "DELETE";
   return earlier.every(
     (one) =>
-      (isDeletion || one.path !== review.path) &&
-      (isMutating(one) ? one.result !== "denied" : !isMutating(review)),
+      (isDeletion || one.path !== review.path) && (isMutating(one) ? one.result !== "denied" : !isMutating(review)),
   );
 }
 

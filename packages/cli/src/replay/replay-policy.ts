@@ -76,19 +76,21 @@ export async function replayPolicy(
     return validator.run(phase === "mutate" ? undefined : plugin, () => next(replayed));
   };
   const isReceiver = createReceiverCheck(requests.map(({ reviews }) => reviews[0].request));
-  const webhooks = await filterPlugins(config.options.webhooks, (_entry, description) =>
-    isReceiver(description),
-  );
+  const webhooks = await filterPlugins(config.options.webhooks, (_entry, description) => isReceiver(description));
   const pipeline =
     Object.keys(webhooks).length === 0
       ? undefined
       : await createPipeline({
-          ...{ webhooks, cluster: cluster.connection, reconcile: false, log },
+          webhooks,
+          cluster: cluster.connection,
+          reconcile: false,
+          log,
           observer: { aroundHandler },
         }).catch(toCommandError);
   const review = createRequestReview({
     reviewers: [...(pipeline?.reviewers.values() ?? [])],
-    ...{ hooks, objects: indexClusterObjects({ objects: given, complete: false }) },
+    hooks,
+    objects: indexClusterObjects({ objects: given, complete: false }),
   });
   return {
     async review(recorded) {
@@ -161,14 +163,9 @@ function toOutcome({ result, findings, patch, plugins }: RecordedReview): Outcom
 
 function toResult(found: readonly ReviewMessage[] | readonly PolicyMessage[]) {
   // The fields of a change do not tell whether its values are the same, so changes are compared by their patches.
-  const messages = found.filter(
-    ({ kind, enforcement }) => kind !== "change" || enforcement !== "enforce",
-  );
+  const messages = found.filter(({ kind, enforcement }) => kind !== "change" || enforcement !== "enforce");
   const has = (wanted: string) =>
-    messages.some(
-      ({ kind, enforcement }) =>
-        kind === wanted && (enforcement === "enforce" || wanted === "unknown"),
-    );
+    messages.some(({ kind, enforcement }) => kind === wanted && (enforcement === "enforce" || wanted === "unknown"));
   const result = has("denial") ? "denied" : has("unknown") ? "unknown" : "allowed";
   return { result, messages } as const;
 }

@@ -62,8 +62,12 @@ describe("gatewright review reviews.jsonl, with reviews of a real API server", (
     const tls = await mkdtemp(join(folder.path(), "tls-"));
     const { webhooks } = await loadConfigFile(old);
     const options = {
-      ...{ port: 0, host: "127.0.0.1", log: "silent" as const, webhooks },
-      ...{ tls: { development: { folder: tls } }, shutdown: { gracePeriodSeconds: 0 } },
+      port: 0,
+      host: "127.0.0.1",
+      log: "silent" as const,
+      webhooks,
+      tls: { development: { folder: tls } },
+      shutdown: { gracePeriodSeconds: 0 },
     };
     const server = await createServer(recordReviews(options, (one) => reviews.push(one)));
     const { unregister } = await registerServer(plane, server, { name: "replay" });

@@ -128,10 +128,7 @@ describe("gatewright review reviews.jsonl", () => {
       objects: [toNamespace("prod", { labels }), toNamespace("test")],
     });
     const reviews: RecordedReview[] = [];
-    const start = () =>
-      createWebhooks(
-        recordReviews({ webhooks, cluster, log: "silent" }, (one) => reviews.push(one)),
-      );
+    const start = () => createWebhooks(recordReviews({ webhooks, cluster, log: "silent" }, (one) => reviews.push(one)));
     let server = await start();
     for (const request of requests) {
       let { object } = request;
@@ -218,9 +215,7 @@ other changes: 1 request
     await write("new.yaml", "c");
     await record(old, [deploys("web", "test", 1)]);
     const { groups } = await replayJson("-c", "new.yaml", "--against", "old.yaml");
-    expect(groups.map(({ effect, plugin }) => [effect, plugin])).to.deep.equal([
-      ["changed", "checks"],
-    ]);
+    expect(groups.map(({ effect, plugin }) => [effect, plugin])).to.deep.equal([["changed", "checks"]]);
   });
 
   it("has an unknown result if a plugin reads an object or a field that was not recorded", async () => {
@@ -263,9 +258,7 @@ other changes: 1 request
     await write("list");
     const { unknown, groups } = await replayJson("-c", "list.yaml");
     expect(unknown).to.equal(2);
-    expect(groups[0]?.examples[0]?.message).to.include(
-      "asks what the user may do, which was not recorded",
-    );
+    expect(groups[0]?.examples[0]?.message).to.include("asks what the user may do, which was not recorded");
   });
 
   it("passes the changes of mutators and of other clients' webhooks to the validators", async () => {
@@ -290,9 +283,7 @@ other changes: 1 request
     ]) {
       const { groups, unknown } = await replayJson(...args);
       expect(unknown).to.equal(1);
-      expect(groups[0]?.examples[0]?.message).to.match(
-        /^reads a value that the recorder has removed/,
-      );
+      expect(groups[0]?.examples[0]?.message).to.match(/^reads a value that the recorder has removed/);
     }
     const same = await replayJson("-c", "old.yaml", "--against", "old.yaml");
     expect(same.groups).to.deep.equal([]);
@@ -366,8 +357,14 @@ other changes: 1 request
       const requestResource = { ...request.resource, version: "v1" };
       const path = version === "v1" ? "/validate/a.example.com" : "/validate/v2.a.example.com";
       return {
-        ...{ id: version, time: "2027-01-01T00:00:00Z", path, result: "allowed" },
-        ...{ request: { ...request, requestResource }, findings: [], patch: [], plugins: [] },
+        id: version,
+        time: "2027-01-01T00:00:00Z",
+        path,
+        result: "allowed",
+        request: { ...request, requestResource },
+        findings: [],
+        patch: [],
+        plugins: [],
       };
     });
     await folder.write("versions.jsonl", reviews.map((one) => JSON.stringify(one)).join("\n"));

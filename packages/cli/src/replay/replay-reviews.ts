@@ -15,12 +15,7 @@ import { createColors, jsonText } from "../terminal/output.ts";
 import { createPluginLogger } from "../terminal/plugin-log.ts";
 import { type Print, withProgress } from "../terminal/progress.ts";
 import type { Terminal } from "../terminal/terminal.ts";
-import {
-  compareResults,
-  createReport,
-  type Difference,
-  type ReplayReport,
-} from "./compare-policies.ts";
+import { compareResults, createReport, type Difference, type ReplayReport } from "./compare-policies.ts";
 import { formatReport } from "./format-report.ts";
 import { readRequests } from "./read-requests.ts";
 import { getRecordedResult, isSecret, replayPolicy } from "./replay-policy.ts";
@@ -37,9 +32,15 @@ export interface ReplayOptions {
 
 /** Options of `gatewright review` that only manifests have. */
 const OF_MANIFESTS = {
-  ...{ as: "--as", asGroup: "--as-group", diff: "--diff", exclude: "--exclude" },
-  ...{ failOn: "--fail-on", namespace: "--namespace", newCluster: "--new-cluster" },
-  ...{ old: "--old", snapshot: "--snapshot" },
+  as: "--as",
+  asGroup: "--as-group",
+  diff: "--diff",
+  exclude: "--exclude",
+  failOn: "--fail-on",
+  namespace: "--namespace",
+  newCluster: "--new-cluster",
+  old: "--old",
+  snapshot: "--snapshot",
 };
 const DEFAULTS: Readonly<Record<string, string>> = { failOn: "denied" };
 
@@ -70,16 +71,11 @@ export async function replayReviews(
     const message = `recorded reviews have no report as ${other.format}: use text or json`;
     throw new CommandError(message, exitCodes.wrongUsage);
   }
-  const report = await withProgress(terminal, "reading", (say) =>
-    compare(terminal, files, options, say),
-  );
+  const report = await withProgress(terminal, "reading", (say) => compare(terminal, files, options, say));
   const hasStdout = outputs.some(({ file }) => file === undefined);
-  const all: readonly Output[] = hasStdout
-    ? outputs
-    : [{ format: "text", file: undefined }, ...outputs];
+  const all: readonly Output[] = hasStdout ? outputs : [{ format: "text", file: undefined }, ...outputs];
   for (const { format, file } of all) {
-    const text =
-      format === "json" ? jsonText(report) : formatReport(report, createColors(terminal));
+    const text = format === "json" ? jsonText(report) : formatReport(report, createColors(terminal));
     if (file === undefined) terminal.stdout.write(text);
     else await writeFiles(terminal, dirname(file), new Map([[basename(file), text]]));
   }
@@ -103,17 +99,15 @@ async function compare(
   const given = await readGivenObjects(terminal, objects);
   const report = createReport(requests.length, notes);
   const isChanged = (plugin: string) =>
-    oldConfig !== undefined &&
-    !isDeepStrictEqual(getEntries(oldConfig, plugin), getEntries(newConfig, plugin));
-  const [newReads, oldReads] = [
-    await getReads(newConfig),
-    oldConfig && (await getReads(oldConfig)),
-  ];
+    oldConfig !== undefined && !isDeepStrictEqual(getEntries(oldConfig, plugin), getEntries(newConfig, plugin));
+  const [newReads, oldReads] = [await getReads(newConfig), oldConfig && (await getReads(oldConfig))];
   const log = createPluginLogger(terminal);
   const newPolicy = await replayPolicy(
-    ...([newConfig, requests, given, log] as const),
-    (plugin) =>
-      oldReads !== undefined && !isDeepStrictEqual(oldReads.get(plugin), newReads.get(plugin)),
+    newConfig,
+    requests,
+    given,
+    log,
+    (plugin) => oldReads !== undefined && !isDeepStrictEqual(oldReads.get(plugin), newReads.get(plugin)),
   );
   try {
     const oldPolicy = oldConfig ? await replayPolicy(oldConfig, requests, given, log) : undefined;
@@ -125,8 +119,7 @@ async function compare(
         const before = (await oldPolicy?.review(request)) ?? getRecordedResult(request);
         const found = await newPolicy.review(request);
         const redacted = redactPatch(found.patch, isSecret(request.reviews[0].request));
-        const after =
-          oldPolicy === undefined ? { ...found, patch: redacted as PatchOperation[] } : found;
+        const after = oldPolicy === undefined ? { ...found, patch: redacted as PatchOperation[] } : found;
         const difference = compareResults(request, before, after, isChanged);
         if (difference === undefined) continue;
         report.add(request, oldPolicy || !request.isIncomplete ? difference : INCOMPLETE);

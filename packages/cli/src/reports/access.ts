@@ -22,9 +22,7 @@ const NEVER_LISTED = ["secrets", "events", "leases"];
 /** Describes the webhooks with only the plugins that a scan runs. */
 export async function describeScanned(webhooks: ServerOptions["webhooks"]): Promise<Endpoints> {
   const { selected } = await selectWebhooks(webhooks);
-  return Object.keys(selected).length === 0
-    ? { endpoints: [] }
-    : describeServer({ webhooks: selected });
+  return Object.keys(selected).length === 0 ? { endpoints: [] } : describeServer({ webhooks: selected });
 }
 
 /**
@@ -43,9 +41,7 @@ function getListed(description: Endpoints): { group: string; resource: string }[
     );
   const reviewsPods = isReviewed({ group: "", resource: "pods", namespaced: true });
   const isWorkload = ({ group, resource }: { group: string; resource: string }) =>
-    WORKLOADS.map(parseResourceKey).some(
-      (key) => key?.group === group && key.resource === resource,
-    );
+    WORKLOADS.map(parseResourceKey).some((key) => key?.group === group && key.resource === resource);
   const builtin = builtinResources
     .filter((one) => isStored(one) && !isExempt(one) && !NEVER_LISTED.includes(one.resource))
     .filter((served) => isReviewed(served) || (reviewsPods && isWorkload(served)));
@@ -81,8 +77,7 @@ export async function getReportAccess(
   const description = await describeScanned(options.webhooks);
   // The server's ClusterRole has no rules for the plugins with `runs: api-server`.
   const webhooks = joinEntries(entries.filter(({ inApiServer }) => inApiServer));
-  const reads =
-    Object.keys(webhooks).length === 0 ? [] : (await describeServer({ webhooks })).policyRules;
+  const reads = Object.keys(webhooks).length === 0 ? [] : (await describeServer({ webhooks })).policyRules;
   const own = getReportsName(name);
   const roles = { apiGroups: ["rbac.authorization.k8s.io"], resources: ["clusterroles"] } as const;
   const leases = { apiGroups: ["coordination.k8s.io"], resources: ["leases"] } as const;

@@ -5,7 +5,8 @@ import type { WebhookCall } from "../review/review-request.ts";
 import { createResultCollector } from "./collect-results.ts";
 
 const pod = (name: string, namespace = "shop"): KubernetesObject => ({
-  ...{ apiVersion: "v1", kind: "Pod" },
+  apiVersion: "v1",
+  kind: "Pod",
   metadata: { name, namespace },
 });
 const calls = (outcome: Partial<Outcome>) =>
@@ -32,8 +33,7 @@ describe("createResultCollector(webhooks)", () => {
       plugin: "a",
       message: `${index}`,
     }));
-    for (let index = 0; index <= 80; index++)
-      collector.add(pod("p", `n${index}`), calls({ warnedBy }));
+    for (let index = 0; index <= 80; index++) collector.add(pod("p", `n${index}`), calls({ warnedBy }));
     const results = collector.results();
     expect([results.get("n79")?.length, results.get("n80")?.length]).to.deep.equal([250, 11]);
   });
@@ -50,18 +50,12 @@ describe("createResultCollector(webhooks)", () => {
     const denials = [499, 500].map((code) => ({ plugin: `${code}`, message: "no", code }));
     collector.add(pod("p"), calls({ denials }));
     const results = collector.results().get("shop") ?? [];
-    expect(results.map((one) => `${one.policy} ${one.result}`)).to.have.members([
-      "499 fail",
-      "500 error",
-    ]);
+    expect(results.map((one) => `${one.policy} ${one.result}`)).to.have.members(["499 fail", "500 error"]);
   });
 
   it("leaves out the cause of an error", () => {
     const collector = createResultCollector({});
-    collector.add(
-      pod("p"),
-      calls({ errors: [{ plugin: "a", cause: new Error("sesame") }] as never }),
-    );
+    collector.add(pod("p"), calls({ errors: [{ plugin: "a", cause: new Error("sesame") }] as never }));
     const results = collector.results().get("shop");
     expect(results?.map(({ result }) => result)).to.deep.equal(["error"]);
     expect(JSON.stringify(results)).to.not.include("sesame");

@@ -64,8 +64,10 @@ export function createResultCollector(webhooks: Readonly<Record<string, WebhookO
       const owner = findWorkload(object);
       // The API server does not limit the texts in an owner reference.
       const resource = {
-        ...{ apiVersion: shorten(owner.apiVersion, 100), kind: shorten(owner.kind, 63) },
-        ...{ name: shorten(owner.name, 253), ...(namespace !== "" && { namespace }) },
+        apiVersion: shorten(owner.apiVersion, 100),
+        kind: shorten(owner.kind, 63),
+        name: shorten(owner.name, 253),
+        ...(namespace !== "" && { namespace }),
       };
       const redact = createMessageRedactor(object);
       for (const { outcome, endpoint } of calls) {

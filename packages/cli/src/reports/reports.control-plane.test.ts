@@ -52,10 +52,7 @@ describe("the option reports, with the rights from gatewright manifests", () => 
   let kubeconfig: string;
 
   async function kubectl(command: string, input?: string | object): Promise<string> {
-    const { stdout, stderr, exitCode } = await plane.kubectl(
-      command.split(" "),
-      input === undefined ? {} : { input },
-    );
+    const { stdout, stderr, exitCode } = await plane.kubectl(command.split(" "), input === undefined ? {} : { input });
     expect(exitCode, stderr).to.equal(0);
     return stdout;
   }
@@ -72,10 +69,13 @@ describe("the option reports, with the rights from gatewright manifests", () => 
     for (const prefix of ["Cluster", ""]) {
       const plural = prefix.toLowerCase() + resource;
       await kubectl("apply -f -", {
-        ...{ apiVersion: "apiextensions.k8s.io/v1", kind: "CustomResourceDefinition" },
+        apiVersion: "apiextensions.k8s.io/v1",
+        kind: "CustomResourceDefinition",
         metadata: { name: `${plural}.${group}` },
         spec: {
-          ...{ group, scope: prefix || "Namespaced", names: { plural, kind: prefix + kind } },
+          group,
+          scope: prefix || "Namespaced",
+          names: { plural, kind: prefix + kind },
           versions: [{ name: version, served: true, storage: true, schema }],
         },
       });
@@ -85,9 +85,7 @@ describe("the option reports, with the rights from gatewright manifests", () => 
     const server = servers.length;
     const write = (fields: object | string, message?: string) =>
       void lines.push(
-        typeof fields === "string"
-          ? { server, message: fields }
-          : { ...fields, server, message: `${message}` },
+        typeof fields === "string" ? { server, message: fields } : { ...fields, server, message: `${message}` },
       );
     const log: Logger = { debug() {}, info: write, warn: write, error: write, child: () => log };
     const options = await loadConfigFile(`${folder.path()}/gatewright.yaml`, {
@@ -95,7 +93,11 @@ describe("the option reports, with the rights from gatewright manifests", () => 
     });
     servers.push(
       await createServer({
-        ...{ ...options, log, host: "127.0.0.1", port: 0, metrics: { port: 0, host: "127.0.0.1" } },
+        ...options,
+        log,
+        host: "127.0.0.1",
+        port: 0,
+        metrics: { port: 0, host: "127.0.0.1" },
         tls: { development: { folder: folder.path() } },
         cluster: () => connectCluster({ kubeconfig }),
         shutdown: { gracePeriodSeconds: 0 },
@@ -103,8 +105,7 @@ describe("the option reports, with the rights from gatewright manifests", () => 
     );
   }
   async function readReports({ group, version, resource }: Api): Promise<Report[]> {
-    const read = async (name: string) =>
-      (await plane.request(`/apis/${group}/${version}/${name}`)).body.items;
+    const read = async (name: string) => (await plane.request(`/apis/${group}/${version}/${name}`)).body.items;
     return [...(await read(`cluster${resource}`)), ...(await read(resource))];
   }
   const untilReports = (api: Api, count: number) =>
@@ -132,17 +133,14 @@ describe("the option reports, with the rights from gatewright manifests", () => 
     const containers = [{ name: "a", image: "a", env: [{ name: "A", value: "open-sesame" }] }];
     const template = { metadata: { labels }, spec: { containers } };
     await kubectl("apply -f -", {
-      ...{
-        apiVersion: "apps/v1",
-        kind: "Deployment",
-        metadata: { name: "web", namespace: "shop" },
-      },
+      apiVersion: "apps/v1",
+      kind: "Deployment",
+      metadata: { name: "web", namespace: "shop" },
       spec: { replicas: 2, selector: { matchLabels: labels }, template },
     });
-    await waitUntil(
-      async () => (await plane.request("/api/v1/namespaces/shop/pods")).body.items.length === 2,
-      { what: "the Pods" },
-    );
+    await waitUntil(async () => (await plane.request("/api/v1/namespaces/shop/pods")).body.items.length === 2, {
+      what: "the Pods",
+    });
     await startServer();
     await startServer();
   });
@@ -193,14 +191,7 @@ describe("the option reports, with the rights from gatewright manifests", () => 
   it("may neither list Secrets nor write the reports of others", async () => {
     for (const action of ["list secrets", "patch policyreports/other", "create policyreports"]) {
       const as = "--as=system:serviceaccount:gates:gatewright";
-      const { stdout } = await plane.kubectl([
-        "auth",
-        "can-i",
-        ...action.split(" "),
-        "-n",
-        "shop",
-        as,
-      ]);
+      const { stdout } = await plane.kubectl(["auth", "can-i", ...action.split(" "), "-n", "shop", as]);
       expect(stdout.trim(), action).to.equal("no");
     }
   });
@@ -295,22 +286,17 @@ describe("the option reports, with the rights from gatewright manifests", () => 
       - { plugin: "@gatewright/policies/no-node-ports" }`);
     await Promise.all(servers.map((server) => server.close()));
     await startServer();
-    await waitUntil(
-      async () => JSON.stringify(await readReports(OLD)).includes("NodePort is not"),
-      {
-        what: "the result of no-node-ports",
-        timeoutMs: 90_000,
-      },
-    );
+    await waitUntil(async () => JSON.stringify(await readReports(OLD)).includes("NodePort is not"), {
+      what: "the result of no-node-ports",
+      timeoutMs: 90_000,
+    });
     await untilReports(OLD, 2);
     expect(JSON.stringify(await readReports(OLD))).to.contain("lack example.com/v2/widgets");
     const readMetrics = async () => {
       const url = `http://127.0.0.1:${servers.at(-1)?.metricsPort}/metrics`;
       return (await fetch(url, { headers: { connection: "close" } })).text();
     };
-    expect(await readMetrics()).to.contain(
-      'gatewright_reports_unlisted{resource="example.com/v2/widgets"} 1',
-    );
+    expect(await readMetrics()).to.contain('gatewright_reports_unlisted{resource="example.com/v2/widgets"} 1');
     const terminal = createTestTerminal({ cwd: folder.path() });
     const args = ["review", "--cluster", "--kubeconfig", plane.kubeconfig];
     expect(await runGatewright(args, terminal)).to.equal(3);
@@ -327,10 +313,13 @@ describe("the option reports, with the rights from gatewright manifests", () => 
   it("moves the reports to OpenReports, although its webhook blocks all other clients", async () => {
     // No server listens at this URL.
     const [configuration] = webhookConfigurations(servers[0]?.endpoints ?? [], {
-      ...{ name: "gatewright", namespace: "gates", clientConfig: { url: "https://127.0.0.1:1" } },
+      name: "gatewright",
+      namespace: "gates",
+      clientConfig: { url: "https://127.0.0.1:1" },
     });
     const webhooks = configuration?.webhooks.map((webhook) => ({
-      ...{ ...webhook, failurePolicy: "Fail" },
+      ...webhook,
+      failurePolicy: "Fail",
       rules: webhook.rules.map((rule) => ({
         ...rule,
         apiGroups: [OLD.group, OPEN.group, "rbac.authorization.k8s.io"],
@@ -360,8 +349,7 @@ describe("the option reports, with the rights from gatewright manifests", () => 
       kind: "ClusterRole",
       name: "gatewright-reports",
     });
-    const owners =
-      "get clusterrole gatewright-reports -o jsonpath={.metadata.ownerReferences[*].name}";
+    const owners = "get clusterrole gatewright-reports -o jsonpath={.metadata.ownerReferences[*].name}";
     expect(await kubectl(owners)).to.equal("gates");
   });
 

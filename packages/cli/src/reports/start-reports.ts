@@ -2,11 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { ClusterConnection, PolicyRule, ServerOptions } from "@gatewright/core";
 import { describeServer, runWithLease, type StartedPlugins } from "@gatewright/core/internal";
 import { webhookConfigurations } from "@gatewright/kubernetes";
-import {
-  findOwner,
-  getReportsName,
-  registrationSettings,
-} from "@gatewright/kubernetes/registration";
+import { findOwner, getReportsName, registrationSettings } from "@gatewright/kubernetes/registration";
 import { Gauge } from "prom-client";
 import type { FileRegistration } from "../config-file/to-server-options.ts";
 import { scanObjects } from "../scan/scan-cluster.ts";
@@ -50,15 +46,15 @@ export async function startReports(
   const stop = await options.onStart?.(started);
   const { deployment, namespace } = registrationSettings(reports.registration, connection);
   const lease = runWithLease({
-    ...{ connection, log, name: getReportsName(deployment), task: "writing reports" },
-    ...{ namespace, ...options.leaderElection },
+    connection,
+    log,
+    name: getReportsName(deployment),
+    task: "writing reports",
+    namespace,
+    ...options.leaderElection,
     lead() {
       const ending = new AbortController();
-      const running = runRounds(
-        connection,
-        { ...reports, endpoints, log, isSelected, metrics },
-        ending.signal,
-      );
+      const running = runRounds(connection, { ...reports, endpoints, log, isSelected, metrics }, ending.signal);
       return {
         end() {
           ending.abort();
@@ -100,21 +96,15 @@ interface RoundOptions extends ReportOptions, Pick<StartedPlugins, "endpoints" |
 
 async function runRounds(
   connection: ClusterConnection,
-  {
-    endpoints,
-    log,
-    registration,
-    webhooks,
-    isSelected,
-    metrics,
-    intervalSeconds = 600,
-  }: RoundOptions,
+  { endpoints, log, registration, webhooks, isSelected, metrics, intervalSeconds = 600 }: RoundOptions,
   signal: AbortSignal,
 ): Promise<void> {
   const settings = registrationSettings(registration, connection);
   const { deployment: name, namespace } = settings;
   const scanOptions = {
-    ...{ webhooks, signal, say() {} },
+    webhooks,
+    signal,
+    say() {},
     configurations: webhookConfigurations(endpoints, settings),
     isSelected,
   };
@@ -143,10 +133,7 @@ async function runRounds(
     });
     metrics.unlisted.reset();
     for (const { resource, message } of scan.unlisted) {
-      log.error(
-        { resource, cause: message },
-        "cannot list a resource, so the reports lack its objects",
-      );
+      log.error({ resource, cause: message }, "cannot list a resource, so the reports lack its objects");
       metrics.unlisted.set({ resource }, 1);
       collector.addUnlisted(resource);
     }
@@ -155,10 +142,7 @@ async function runRounds(
     const changed = await writeReports(connection, results, { apis, name, owner, signal, log });
     const seconds = Math.round((performance.now() - began) / 1000);
     const skippedPlugins = scan.pluginsWithController;
-    log.info(
-      { objects, changed, seconds, skippedPlugins },
-      "reviewed existing objects for the reports",
-    );
+    log.info({ objects, changed, seconds, skippedPlugins }, "reviewed existing objects for the reports");
     metrics.failing.set(0);
     return Infinity;
   };

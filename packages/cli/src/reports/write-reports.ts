@@ -25,10 +25,7 @@ interface WriteReportsOptions {
 }
 
 /** Returns the APIs for reports whose CustomResourceDefinitions are installed. */
-export async function findReportApis(
-  connection: ClusterConnection,
-  signal: AbortSignal,
-): Promise<ReportApi[]> {
+export async function findReportApis(connection: ClusterConnection, signal: AbortSignal): Promise<ReportApi[]> {
   const found: ReportApi[] = [];
   for (const api of REPORT_APIS) {
     const served = await connection.listResources(`${api.group}/${api.version}`, { signal });
@@ -102,7 +99,8 @@ function createReport(
     apiVersion: `${group}/${version}`,
     kind: namespace === "" ? `Cluster${kind}` : kind,
     metadata: {
-      ...{ name, ...(namespace !== "" && { namespace }) },
+      name,
+      ...(namespace !== "" && { namespace }),
       labels: { "app.kubernetes.io/managed-by": "gatewright" },
       ownerReferences: [owner],
     },

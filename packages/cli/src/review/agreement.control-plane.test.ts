@@ -45,9 +45,7 @@ async function readRepository(): Promise<KubernetesObject[]> {
 const READ = [
   "api/v1/pods",
   "api/v1/replicationcontrollers",
-  ...["replicasets", "deployments", "statefulsets", "daemonsets"].map(
-    (one) => `apis/apps/v1/${one}`,
-  ),
+  ...["replicasets", "deployments", "statefulsets", "daemonsets"].map((one) => `apis/apps/v1/${one}`),
   ...["jobs", "cronjobs"].map((one) => `apis/batch/v1/${one}`),
   "api/v1/namespaces",
   "api/v1/resourcequotas",
@@ -94,9 +92,7 @@ describe("gatewright review, compared with a real API server", () => {
           key === "managedFields" ? undefined : value,
         );
         const placed = { ...object, metadata: { ...object.metadata, namespace: "default" } };
-        const expected = JSON.parse(
-          received.replaceAll(/kube-api-access-\w+/g, "kube-api-access-x7k2p"),
-        );
+        const expected = JSON.parse(received.replaceAll(/kube-api-access-\w+/g, "kube-api-access-x7k2p"));
         const found = applyDefaults(isNamespaced(object) ? placed : object);
         for (const difference of jsonPatch.compare(found, expected)) {
           differences.push(`${object.metadata?.name}: ${JSON.stringify(difference)}`);
@@ -133,8 +129,12 @@ describe("gatewright review, compared with a real API server", () => {
         isNamespaced(object) ? { ...object, metadata: { ...object.metadata, namespace } } : object,
       );
       const reviewed = await reviewObjects({
-        ...{ config: await config, given, objects: placed.map((object) => ({ object })) },
-        ...{ userInfo, namespace, say() {} },
+        config: await config,
+        given,
+        objects: placed.map((object) => ({ object })),
+        userInfo,
+        namespace,
+        say() {},
       });
       for (const [index, object] of placed.entries()) {
         const applied = await reviewPlane.apply(object, { userInfo, dryRun: true });
@@ -146,9 +146,7 @@ describe("gatewright review, compared with a real API server", () => {
         for (const name of ["objects", operation, result]) add(name);
         if (JSON.stringify(found) === JSON.stringify(expected)) continue;
         const title = `${object.kind} ${object.metadata?.name} by ${userInfo.username}`;
-        differences.push(
-          `${title}\n  API server: ${JSON.stringify(expected)}\n  review:     ${JSON.stringify(found)}`,
-        );
+        differences.push(`${title}\n  API server: ${JSON.stringify(expected)}\n  review:     ${JSON.stringify(found)}`);
       }
     }
     const summary = [...counts].map(([name, count]) => `${count} ${name}`).join(", ");
@@ -180,8 +178,7 @@ function getResult(applied: AppliedObject): Result {
   const own = getOwnWarnings(applied);
   return {
     isAllowed: status < 300,
-    message:
-      status < 300 ? "" : body.message.replace(/^admission webhook "[^"]+" denied .*?: /, ""),
+    message: status < 300 ? "" : body.message.replace(/^admission webhook "[^"]+" denied .*?: /, ""),
     warnings: getWarnings(answer)
       .filter((text) => !own.includes(text))
       .map((text) => text.replace(NOT_ENFORCED, "$1: "))
@@ -208,7 +205,8 @@ function toResult({ result, messages, patch }: ObjectReview, message: string): R
   return {
     isAllowed: result === "allowed" || result === "changed",
     message: texts.includes(message) ? message : (texts[0] ?? ""),
-    ...{ warnings: warnings.sort(), patch: withoutSignature(patch) },
+    warnings: warnings.sort(),
+    patch: withoutSignature(patch),
   };
 }
 

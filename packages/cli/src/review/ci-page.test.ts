@@ -45,9 +45,7 @@ describe("workflows in docs/ci.md, for a pull request with one changed field", (
 
   before(async () => {
     const page = await readFile(PAGE, "utf8");
-    const [github, gitlab] = [...page.matchAll(/^```yaml\n([^]*?)^```$/gm)].map(([, text = ""]) =>
-      parseYaml(text),
-    );
+    const [github, gitlab] = [...page.matchAll(/^```yaml\n([^]*?)^```$/gm)].map(([, text = ""]) => parseYaml(text));
     workflows = { github, gitlab };
 
     const origin = join(folder.path(), "origin");
@@ -58,10 +56,7 @@ describe("workflows in docs/ci.md, for a pull request with one changed field", (
     };
     await mkdir(join(origin, "k8s"), { recursive: true });
     git(origin, "init", "--quiet", "--initial-branch", "main");
-    await write(
-      "gatewright.yaml",
-      "webhooks: { a.example.com: { plugins: [plugin: ./plugin.mjs] } }",
-    );
+    await write("gatewright.yaml", "webhooks: { a.example.com: { plugins: [plugin: ./plugin.mjs] } }");
     await write("plugin.mjs", PLUGIN);
     await write(".gitignore", "node_modules\n");
     await write("k8s/web.yaml", `${deployment("api", 4)}---\n${deployment("web", 10)}`);
@@ -101,14 +96,14 @@ describe("workflows in docs/ci.md, for a pull request with one changed field", (
   it("add one annotation at the line of the field, on GitHub", async () => {
     const commands = workflows.github.jobs.review.steps.flatMap(({ run }) => run ?? []);
     const { status, stdout, stderr } = await runJob("merge", commands, (clone) => ({
-      ...{ GITHUB_ACTIONS: "true", GITHUB_BASE_REF: "main", GITHUB_WORKSPACE: clone },
+      GITHUB_ACTIONS: "true",
+      GITHUB_BASE_REF: "main",
+      GITHUB_WORKSPACE: clone,
     }));
     expect(stderr.split("\n").filter((line) => line.startsWith("::"))).to.deep.equal([
       "::error file=k8s/web.yaml,line=13,col=13,title=replicas::Deployment default/web: spec.replicas: more than half of 10: 50%25",
     ]);
-    expect(stdout).to.match(
-      /\nnote {2}unchanged, and therefore not reviewed: 3\n1 object: 1 denied\n$/,
-    );
+    expect(stdout).to.match(/\nnote {2}unchanged, and therefore not reviewed: 3\n1 object: 1 denied\n$/);
     expect(status).to.equal(1);
   });
 

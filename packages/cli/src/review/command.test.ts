@@ -2,10 +2,7 @@ import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "chai";
 import { before, describe, it } from "mocha";
-import {
-  belongsTo,
-  namespace as createNamespace,
-} from "../../../plugin-namespace-tenancy/test/objects.ts";
+import { belongsTo, namespace as createNamespace } from "../../../plugin-namespace-tenancy/test/objects.ts";
 import { useConfigurations } from "../../test/configuration-folder.ts";
 import { createTestTerminal } from "../../test/test-terminal.ts";
 import { runGatewright } from "../run-gatewright.ts";
@@ -91,16 +88,12 @@ note  k8s/values.yaml:1:1 is no Kubernetes object with a name
     await folder.write("some/b.yaml", "apiVersion: v1\nmetadata:\n  name: {{ .Values.name }}\n");
     const { code, out, err } = await review(runAsNonRoot, ["some"]);
     expect({ code, err }).to.deep.equal({ code: 1, err: "" });
-    expect(out).to.match(
-      /^\? some\/b\.yaml:3:\d+ {2}not YAML for Kubernetes: .*helm template CHART$/m,
-    );
+    expect(out).to.match(/^\? some\/b\.yaml:3:\d+ {2}not YAML for Kubernetes: .*helm template CHART$/m);
     expect(out).to.match(/\n1 object: 1 denied, 1 error\n$/);
     const text = `${pod("a", NONROOT)}---\n{kind: AdmissionReview}`;
     const [good, bad] = await reviewJson(runAsNonRoot, ["-"], text);
     expect([good?.result, bad?.result, bad?.place.line]).to.deep.equal(["allowed", "unknown", 9]);
-    expect(bad?.messages[0]?.message).to.match(
-      /^cannot read this AdmissionReview: apiVersion must/,
-    );
+    expect(bad?.messages[0]?.message).to.match(/^cannot read this AdmissionReview: apiVersion must/);
   });
 
   describe("for a workload", () => {
@@ -112,8 +105,7 @@ spec:
   template:
     spec: { ${spec}containers: [{ name: ui, image: "nginx:1" }] }
 `;
-    const message =
-      "spec.securityContext.runAsUser: runAsNonRoot specified, but runAsUser set to 0 (the root user)";
+    const message = "spec.securityContext.runAsUser: runAsNonRoot specified, but runAsUser set to 0 (the root user)";
 
     it("shows how the Pods will change, unless their template is the same as before", async () => {
       const { code, out } = await review(runAsNonRoot, ["-"], deployment());
@@ -189,8 +181,7 @@ spec:
       };
       export default definePlugin({ name: "scanner", validate: { on, handle } });`,
     );
-    const template =
-      "{ metadata: { labels: { a: b } }, spec: { containers: [{ name: a, image: a }] } }";
+    const template = "{ metadata: { labels: { a: b } }, spec: { containers: [{ name: a, image: a }] } }";
     const deployment = `
 apiVersion: apps/v1
 kind: Deployment
@@ -198,8 +189,7 @@ metadata: { name: web }
 spec: { selector: { matchLabels: { a: b } }, template: ${template} }
 `;
     const scanner = "{ plugins: [{ plugin: ./scanner.mjs }] }";
-    const logged =
-      /^scanner error: the scanner failed {2}fetch failed \(.*scanner.mjs:8:\d+\) {2}image=a\n$/;
+    const logged = /^scanner error: the scanner failed {2}fetch failed \(.*scanner.mjs:8:\d+\) {2}image=a\n$/;
     for (const object of [pod("web"), deployment, `${pod("web")}---${deployment}`]) {
       const { code, out, err } = await review(scanner, ["-"], object);
       expect(code).to.equal(0);
@@ -212,9 +202,7 @@ spec: { selector: { matchLabels: { a: b } }, template: ${template} }
     expect(broken.out).to.include("the Pods cannot be reviewed: the scanner failed");
     const selected = scanner.replace("{", "{ namespaceSelector: { matchLabels: { a: b } },");
     const uncertain = await review(selected, ["-"], pod("web"));
-    expect(uncertain.out).to.match(
-      /a was not scanned; the namespaceSelector .*\n1 object: 1 warning/,
-    );
+    expect(uncertain.out).to.match(/a was not scanned; the namespaceSelector .*\n1 object: 1 warning/);
   });
 
   it("exits with 0 for denials that are not enforced, or with 1 if --fail-on warning is set", async () => {
@@ -244,10 +232,7 @@ spec: { selector: { matchLabels: { a: b } }, template: ${template} }
       (await reviewJson(webhooks, ["-", ...args], text)).map(({ result }) => result);
     const checked = ", labels: { checked: always }";
     const withNamespace = `${inShop}---${namespace("shop")}`;
-    expect(await results(labelled, `${inShop}---${namespace("shop", checked)}`)).to.deep.equal([
-      "denied",
-      "allowed",
-    ]);
+    expect(await results(labelled, `${inShop}---${namespace("shop", checked)}`)).to.deep.equal(["denied", "allowed"]);
     expect(await results(labelled, withNamespace)).to.deep.equal(["allowed", "allowed"]);
     // The labels of an existing namespace stay when its manifest is applied.
     await folder.write("labelled.yaml", namespace("shop", checked));
@@ -282,15 +267,9 @@ spec: { selector: { matchLabels: { a: b } }, template: ${template} }
       const handle = async (_, { can }) => void (await can({ verb: "get", resource: "v1/secrets" }));
       export default definePlugin({ name: "asking", validate: { on: { "v1/pods": ["CREATE"] }, handle } });`,
     );
-    const { code, out } = await review(
-      "{ plugins: [{ plugin: ./asking.mjs }] }",
-      ["-", "--new-cluster"],
-      pod("a"),
-    );
+    const { code, out } = await review("{ plugins: [{ plugin: ./asking.mjs }] }", ["-", "--new-cluster"], pod("a"));
     expect(code).to.equal(1);
-    expect(out).to.include(
-      "asking asks what the user may do, which only a cluster knows: --skip asking",
-    );
+    expect(out).to.include("asking asks what the user may do, which only a cluster knows: --skip asking");
   });
 
   it("lets plugins read the objects under review and those of --objects", async () => {
@@ -314,9 +293,7 @@ spec: { selector: { matchLabels: { a: b } }, template: ${template} }
     expect(await getMessage("--objects", "ns.yaml")).to.equal(
       "reads v1/resourcequotas, v1/limitranges, and none are given: --objects FILE or --new-cluster",
     );
-    const lists = ["ResourceQuota", "LimitRange"].map(
-      (kind) => `{ apiVersion: v1, kind: ${kind}List, items: [] }`,
-    );
+    const lists = ["ResourceQuota", "LimitRange"].map((kind) => `{ apiVersion: v1, kind: ${kind}List, items: [] }`);
     await folder.write("empty.yaml", lists.join("\n---\n"));
     // The API server could exceed the quota of the real cluster.
     expect(await getMessage("--objects", "ns.yaml", "empty.yaml")).to.match(
@@ -388,8 +365,7 @@ spec: { hard: { pods: "0" } }
   });
 
   it("finds the scope of custom resources in their definitions", async () => {
-    const custom = (kind: string) =>
-      `\napiVersion: example.com/v1\nkind: ${kind}\nmetadata: { name: a }\n`;
+    const custom = (kind: string) => `\napiVersion: example.com/v1\nkind: ${kind}\nmetadata: { name: a }\n`;
     const definition = `
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
@@ -414,8 +390,7 @@ spec: { group: example.com, scope: Cluster, names: { kind: Zone, plural: zones }
       export default definePlugin({ name: "versions", validate: { on, handle } });`,
     );
     const widget = "apiVersion: example.com/v1beta1\nkind: Widget\nmetadata: { name: a }";
-    const scaler =
-      "apiVersion: autoscaling/v1\nkind: HorizontalPodAutoscaler\nmetadata: { name: a }";
+    const scaler = "apiVersion: autoscaling/v1\nkind: HorizontalPodAutoscaler\nmetadata: { name: a }";
     const definition = (conversion: string) => `
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
@@ -426,23 +401,14 @@ spec:
   versions: [{ name: v1, served: true }, { name: v1beta1, served: true }]
   conversion: { strategy: ${conversion} }`;
     const getMessages = async (...objects: string[]) => {
-      const found = await reviewJson(
-        "{ plugins: [{ plugin: ./versions.mjs }] }",
-        ["-"],
-        objects.join("\n---\n"),
-      );
+      const found = await reviewJson("{ plugins: [{ plugin: ./versions.mjs }] }", ["-"], objects.join("\n---\n"));
       return found.flatMap(({ messages }) => messages.map(({ message }) => message));
     };
     const uncertain = (version: string) =>
       `would deny: ${version}; the API server converts the object to ${version}: use this version in the file`;
     expect(await getMessages(widget, definition("None"))).to.deep.equal(["example.com/v1"]);
-    expect(await getMessages(widget, definition("Webhook"))).to.deep.equal([
-      uncertain("example.com/v1"),
-    ]);
-    expect(await getMessages(widget, scaler)).to.deep.equal([
-      uncertain("example.com/v1"),
-      uncertain("autoscaling/v2"),
-    ]);
+    expect(await getMessages(widget, definition("Webhook"))).to.deep.equal([uncertain("example.com/v1")]);
+    expect(await getMessages(widget, scaler)).to.deep.equal([uncertain("example.com/v1"), uncertain("autoscaling/v2")]);
   });
 
   it("calls all plugins of a webhook whose plugins select different versions of a resource", async () => {
@@ -504,9 +470,7 @@ spec:
     const skip = ["--skip", "scanner", "--skip", "@acme/not-installed"];
     const { code, out, err } = await review(webhooks, ["-", ...skip], pod("api", ROOT));
     expect({ code, err }).to.deep.equal({ code: 1, err: "" });
-    expect(out)
-      .to.include("note  scanner was skipped (--skip)\n")
-      .and.include("1 object: 1 denied");
+    expect(out).to.include("note  scanner was skipped (--skip)\n").and.include("1 object: 1 denied");
     for (const [format, expected] of Object.entries({
       json: '"skippedPlugins": [\n    "scanner",',
       github: "::notice::scanner was skipped (--skip)\n",
@@ -519,7 +483,8 @@ spec:
     // A webhook can remain without plugins.
     const only = "{ plugins: [{ plugin: ./scan-images.mjs }] }";
     expect(await review(only, ["-", "--skip", "scan-images"], pod("api"))).to.deep.include({
-      ...{ code: 0, err: "" },
+      code: 0,
+      err: "",
     });
     const unknown = await review(runAsNonRoot, ["-", "--skip", "scaner"], pod("api"));
     expect(unknown.code).to.equal(2);

@@ -4,14 +4,7 @@ import { Command, Option } from "commander";
 import { writeFiles } from "../manifests/write-files.ts";
 import { addClusterOptions, type ClusterOptions, withCluster } from "../cluster.ts";
 import { CommandError, exitCodes, exitWith } from "../terminal/errors.ts";
-import {
-  addExamples,
-  collect,
-  configOption,
-  excludeOption,
-  failOnOption,
-  skipOption,
-} from "../terminal/program.ts";
+import { addExamples, collect, configOption, excludeOption, failOnOption, skipOption } from "../terminal/program.ts";
 import { withProgress } from "../terminal/progress.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { isWarning } from "./output/format-text.ts";
@@ -51,10 +44,7 @@ export function reviewCommand(terminal: Terminal): Command {
     .option("--as <user>", "user who applies the objects; by default an administrator")
     .option("--as-group <group>", "a group of this user; may be repeated", collect)
     .addOption(
-      new Option(
-        "--cluster",
-        "review the existing objects of a cluster instead of files",
-      ).conflicts(FOR_FILES),
+      new Option("--cluster", "review the existing objects of a cluster instead of files").conflicts(FOR_FILES),
     )
     .option(
       "-n, --namespace <name>",
@@ -78,10 +68,7 @@ export function reviewCommand(terminal: Terminal): Command {
       parseOutput,
     )
     .addOption(skipOption())
-    .option(
-      "--snapshot <file>",
-      "only write the cluster's objects that the plugins read, for --objects",
-    )
+    .option("--snapshot <file>", "only write the cluster's objects that the plugins read, for --objects")
     .action((files: string[], options: Options) => run(terminal, files, options));
   addClusterOptions(command);
   addExamples(command, [
@@ -96,10 +83,7 @@ export function reviewCommand(terminal: Terminal): Command {
       "gatewright review --snapshot cluster.yaml\n  gatewright review k8s/ --objects cluster.yaml",
       "with plugins that read the cluster",
     ],
-    [
-      "gatewright review k8s/ --old git:origin/main -o sarif=review.sarif",
-      "only what a pull request changes",
-    ],
+    ["gatewright review k8s/ --old git:origin/main -o sarif=review.sarif", "only what a pull request changes"],
     [
       "gatewright review reviews.jsonl -c new.yaml --against old.yaml",
       "the effect of a new policy on recorded requests",
@@ -111,8 +95,7 @@ export function reviewCommand(terminal: Terminal): Command {
 async function run(terminal: Terminal, files: readonly string[], options: Options): Promise<void> {
   const { cluster, snapshot, skip, namespace = "default" } = options;
   if ((snapshot === undefined && !cluster) === (files.length === 0)) {
-    const message =
-      "name the files to review, or - for standard input, or only --cluster or --snapshot FILE";
+    const message = "name the files to review, or - for standard input, or only --cluster or --snapshot FILE";
     throw new CommandError(message, exitCodes.wrongUsage);
   }
   if (options.against !== undefined || files.some((file) => file.endsWith(".jsonl"))) {
@@ -125,7 +108,8 @@ async function run(terminal: Terminal, files: readonly string[], options: Option
   const { inspectConfigFile } = await import("../config-file/load-config-file.ts");
   const config = await inspectConfigFile(resolve(terminal.cwd, options.config), {
     importPlugin: (name) => import(name),
-    ...{ env: terminal.env, skip },
+    env: terminal.env,
+    skip,
   });
   if (cluster) {
     const { reviewCluster } = await import("../scan/review-cluster.ts");
@@ -151,9 +135,15 @@ async function run(terminal: Terminal, files: readonly string[], options: Option
     const { reviewObjects } = await import("./review-objects.ts");
     const { createPluginLogger } = await import("../terminal/plugin-log.ts");
     const reviewed = await reviewObjects({
-      ...{ config, given, objects, changes, namespace, say },
+      config,
+      given,
+      objects,
+      changes,
+      namespace,
+      say,
       userInfo: getUserInfo(options),
-      ...{ diff: options.diff, newCluster: options.newCluster },
+      diff: options.diff,
+      newCluster: options.newCluster,
       log: createPluginLogger(terminal),
     });
     const hasQuota = [...given, ...objects, ...(changes?.unchanged ?? [])].some(({ object }) =>
@@ -166,8 +156,7 @@ async function run(terminal: Terminal, files: readonly string[], options: Option
   if (isFailure(report, options.failOn)) throw exitWith(exitCodes.refused);
 }
 
-const QUOTA_NOTE =
-  "ResourceQuotas are not checked: the API server can still refuse an object that exceeds a quota";
+const QUOTA_NOTE = "ResourceQuotas are not checked: the API server can still refuse an object that exceeds a quota";
 
 function isQuota({ apiVersion, kind }: Partial<KubernetesObject>): boolean {
   return apiVersion === "v1" && kind === "ResourceQuota";
@@ -175,9 +164,7 @@ function isQuota({ apiVersion, kind }: Partial<KubernetesObject>): boolean {
 
 function isFailure({ objects, errors }: ReviewReport, failOn: Options["failOn"]): boolean {
   const isRefused = ({ result, messages }: ObjectReview) =>
-    result === "denied" ||
-    result === "unknown" ||
-    (failOn === "warning" && messages.some(isWarning));
+    result === "denied" || result === "unknown" || (failOn === "warning" && messages.some(isWarning));
   return errors.length > 0 || objects.some(isRefused);
 }
 
@@ -188,7 +175,6 @@ function getUserInfo({ as: username, asGroup }: Options): UserInfo | undefined {
     throw new CommandError("--as-group needs --as, as in kubectl", exitCodes.wrongUsage);
   }
   const account = /^system:serviceaccount:([^:]+):[^:]+$/.exec(username);
-  const own =
-    account === null ? [] : ["system:serviceaccounts", `system:serviceaccounts:${account[1]}`];
+  const own = account === null ? [] : ["system:serviceaccounts", `system:serviceaccounts:${account[1]}`];
   return { username, groups: [...new Set([...(asGroup ?? own), "system:authenticated"])] };
 }

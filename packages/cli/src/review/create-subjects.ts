@@ -1,12 +1,6 @@
 import type { AdmissionRequest, KubernetesObject, UserInfo } from "@gatewright/core";
 import { decodeReview, isRecord } from "@gatewright/core/internal";
-import {
-  type AdmissionHook,
-  asArray,
-  asObject,
-  getPath,
-  type SourceObject,
-} from "@gatewright/doctor/model";
+import { type AdmissionHook, asArray, asObject, getPath, type SourceObject } from "@gatewright/doctor/model";
 import type { Place } from "../files/parse-manifests.ts";
 import { applyDefaults } from "./defaults.ts";
 import { findRefusal } from "./find-refusal.ts";
@@ -83,9 +77,7 @@ export function createSubjects(
   for (const { object } of given) {
     const { apiVersion, kind, metadata } = object as KubernetesObject;
     if (metadata?.name === undefined && kind.endsWith("List")) {
-      cluster.setComplete(
-        findResource({ apiVersion, kind: kind.slice(0, -"List".length) }).resource,
-      );
+      cluster.setComplete(findResource({ apiVersion, kind: kind.slice(0, -"List".length) }).resource);
       continue;
     }
     const { object: stored, resource } = complete(object);
@@ -105,11 +97,13 @@ export function createSubjects(
     const before = old?.get(source);
     const oldObject = stored ?? (before === undefined ? null : complete(before.object).object);
     // A stored value has priority over a default.
-    const merged =
-      stored === undefined ? applied : (merge(stored, applied, before?.object) as KubernetesObject);
+    const merged = stored === undefined ? applied : (merge(stored, applied, before?.object) as KubernetesObject);
     const object = applyDefaults(merged);
     const request = createRequest({
-      ...{ operation: oldObject === null ? "CREATE" : "UPDATE", resource, object, oldObject },
+      operation: oldObject === null ? "CREATE" : "UPDATE",
+      resource,
+      object,
+      oldObject,
       userInfo: userInfo ?? ADMINISTRATOR,
     });
     const placeOf = (pointer: string) => getPlace(source, pointer);
@@ -121,7 +115,10 @@ export function createSubjects(
     const { object, resource } = complete(source.object);
     const oldObject = cluster.find(resource, object) ?? object;
     const request = createRequest({
-      ...{ operation: "DELETE", resource, object: null, oldObject },
+      operation: "DELETE",
+      resource,
+      object: null,
+      oldObject,
       userInfo: userInfo ?? ADMINISTRATOR,
     });
     return { request, resource, placeOf: (pointer) => getPlace(source, pointer) };
@@ -151,8 +148,7 @@ function fromRecordedReview(source: SourceObject, userInfo: UserInfo | undefined
   let recorded: AdmissionRequest;
   try {
     const { request, tooComplex } = decodeReview(Buffer.from(JSON.stringify(source.object)));
-    if (tooComplex !== undefined)
-      throw new Error(`the object is too complex: ${tooComplex.reason}`);
+    if (tooComplex !== undefined) throw new Error(`the object is too complex: ${tooComplex.reason}`);
     recorded = request;
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error);
@@ -160,7 +156,10 @@ function fromRecordedReview(source: SourceObject, userInfo: UserInfo | undefined
     const object = source.object as KubernetesObject;
     return {
       request: createRequest({
-        ...{ operation: "CREATE", resource: "", object, oldObject: null },
+        operation: "CREATE",
+        resource: "",
+        object,
+        oldObject: null,
         userInfo: ADMINISTRATOR,
       }),
       resource: undefined,
@@ -192,9 +191,6 @@ function merge(stored: unknown, applied: unknown, before: unknown): unknown {
   if (!isRecord(stored) || !isRecord(applied)) return applied;
   const old = asObject(before);
   const kept = Object.entries(stored).filter(([key]) => !(key in old));
-  const changed = Object.entries(applied).map(([key, value]) => [
-    key,
-    merge(stored[key], value, old[key]),
-  ]);
+  const changed = Object.entries(applied).map(([key, value]) => [key, merge(stored[key], value, old[key])]);
   return Object.fromEntries([...kept, ...changed]);
 }

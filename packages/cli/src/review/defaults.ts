@@ -38,21 +38,40 @@ const QUANTITIES = new Set(["limits", "requests", "hard", "capacity", "overhead"
  * Names of fields with keys that users choose, such as `labels`. The API server sorts these keys, and removes the field
  * if it is empty.
  */
-const MAPS = new Set([
-  ...["labels", "annotations", "nodeSelector", "matchLabels"],
-  ...["data", "stringData", "parameters"],
-]);
+const MAPS = new Set(["labels", "annotations", "nodeSelector", "matchLabels", "data", "stringData", "parameters"]);
 /** Names of fields that the API server keeps if they are `""`. It removes all other empty texts. */
 const KEPT = new Set([
-  ...["appProtocol", "default", "ingressClassName", "loadBalancerClass"],
-  ...["runtimeClassName", "storageClassName", "value", "volumeAttributesClassName"],
+  "appProtocol",
+  "default",
+  "ingressClassName",
+  "loadBalancerClass",
+  "runtimeClassName",
+  "storageClassName",
+  "value",
+  "volumeAttributesClassName",
 ]);
 /** Names of fields that the API server removes if they are `false` or 0. */
 const OPTIONAL = new Set([
-  ...["hostNetwork", "hostPID", "hostIPC", "stdin", "stdinOnce", "tty", "readOnly", "paused"],
-  ...["publishNotReadyAddresses", "globalDefault", "preserveUnknownFields"],
-  ...["minReadySeconds", "initialDelaySeconds", "timeoutSeconds", "periodSeconds"],
-  ...["successThreshold", "failureThreshold", "hostPort", "nodePort", "targetPort"],
+  "hostNetwork",
+  "hostPID",
+  "hostIPC",
+  "stdin",
+  "stdinOnce",
+  "tty",
+  "readOnly",
+  "paused",
+  "publishNotReadyAddresses",
+  "globalDefault",
+  "preserveUnknownFields",
+  "minReadySeconds",
+  "initialDelaySeconds",
+  "timeoutSeconds",
+  "periodSeconds",
+  "successThreshold",
+  "failureThreshold",
+  "hostPort",
+  "nodePort",
+  "targetPort",
 ]);
 
 const sortKeys = (map: Fields): Fields =>
@@ -72,10 +91,7 @@ function normalize(value: unknown, field = ""): unknown {
   }
   const entries = Object.entries(value).filter(([name, content]) => !isRemoved(name, content));
   const copy = Object.fromEntries(
-    entries.map(([name, content]) => [
-      name,
-      QUANTITIES.has(field) ? toQuantity(content) : normalize(content, name),
-    ]),
+    entries.map(([name, content]) => [name, QUANTITIES.has(field) ? toQuantity(content) : normalize(content, name)]),
   );
   return QUANTITIES.has(field) ? sortKeys(copy) : copy;
 }
@@ -132,9 +148,7 @@ const IMAGE = (() => {
   const part = "[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*";
   const registry = "(?:(?=[^/]*[.:A-Z]|localhost/)[\\w.:-]+/)?";
   const tag = "(?::(?<tag>\\w[\\w.-]{0,127}))?";
-  return new RegExp(
-    `^(?![\\da-f]{64}$)${registry}${part}(?:/${part})*${tag}(?<digest>@[\\w.+-]+:[\\da-fA-F]{32,})?$`,
-  );
+  return new RegExp(`^(?![\\da-f]{64}$)${registry}${part}(?:/${part})*${tag}(?<digest>@[\\w.+-]+:[\\da-fA-F]{32,})?$`);
 })();
 
 /** Images with the tag `latest` are always pulled. An image without a tag and a digest, such as `nginx`, has this tag. */
@@ -160,15 +174,15 @@ function setPodDefaults(_pod: Fields, spec: Fields): void {
   if (spec["priority"] !== undefined) return;
   const tolerations = listFields(spec["tolerations"]);
   const missing = ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"].filter(
-    (taint) =>
-      !tolerations.some(
-        ({ key = taint, effect = "NoExecute" }) => key === taint && effect === "NoExecute",
-      ),
+    (taint) => !tolerations.some(({ key = taint, effect = "NoExecute" }) => key === taint && effect === "NoExecute"),
   );
   spec["tolerations"] = [
     ...tolerations,
     ...missing.map((key) => ({
-      ...{ key, operator: "Exists", effect: "NoExecute", tolerationSeconds: 300 },
+      key,
+      operator: "Exists",
+      effect: "NoExecute",
+      tolerationSeconds: 300,
     })),
   ];
   const { priorityClassName } = spec;
@@ -180,8 +194,7 @@ function setPodDefaults(_pod: Fields, spec: Fields): void {
 
 function mountToken(spec: Fields): void {
   const without = getContainers(spec).filter(
-    ({ volumeMounts }) =>
-      !listFields(volumeMounts).some(({ mountPath }) => mountPath === TOKEN_PATH),
+    ({ volumeMounts }) => !listFields(volumeMounts).some(({ mountPath }) => mountPath === TOKEN_PATH),
   );
   if (without.length === 0) return;
   for (const container of without) {
@@ -196,10 +209,7 @@ function mountToken(spec: Fields): void {
     { configMap: { name: "kube-root-ca.crt", items: [{ key: "ca.crt", path: "ca.crt" }] } },
     { downwardAPI: { items: [{ path: "namespace", fieldRef }] } },
   ];
-  spec["volumes"] = [
-    ...asArray(spec["volumes"]),
-    { name: TOKEN_VOLUME, projected: { sources, defaultMode: 420 } },
-  ];
+  spec["volumes"] = [...asArray(spec["volumes"]), { name: TOKEN_VOLUME, projected: { sources, defaultMode: 420 } }];
 }
 
 /** Adds an empty `rollingUpdate` to the update strategy of a workload, so that `setDefaults` can add its fields. */
@@ -245,8 +255,7 @@ const COMPUTED: Readonly<Record<string, (object: Fields, spec: Fields) => void>>
     copyLabels(object, spec);
     if (spec["parallelism"] === undefined) spec["completions"] ??= 1;
     spec["backoffLimit"] ??= spec["backoffLimitPerIndex"] === undefined ? 6 : 2_147_483_647;
-    spec["podReplacementPolicy"] ??=
-      spec["podFailurePolicy"] === undefined ? "TerminatingOrFailed" : "Failed";
+    spec["podReplacementPolicy"] ??= spec["podFailurePolicy"] === undefined ? "TerminatingOrFailed" : "Failed";
   },
   "v1 LimitRange"(_, spec) {
     for (const limit of listFields(spec["limits"])) {
@@ -276,10 +285,7 @@ const COMPUTED: Readonly<Record<string, (object: Fields, spec: Fields) => void>>
   "v1 Secret"(object) {
     const entries = Object.entries(asObject(object["stringData"]));
     if (entries.length === 0) return;
-    const encoded = entries.map(([key, text]) => [
-      key,
-      Buffer.from(String(text)).toString("base64"),
-    ]);
+    const encoded = entries.map(([key, text]) => [key, Buffer.from(String(text)).toString("base64")]);
     object["data"] = sortKeys({ ...asObject(object["data"]), ...Object.fromEntries(encoded) });
     delete object["stringData"];
   },

@@ -68,7 +68,6 @@ function findRemoval({ apiVersion, kind }: KubernetesObject): string | undefined
   const [next] = served;
   // Some distributions serve more resources, such as `v1/templates`.
   if (next === undefined && !version.includes("beta")) return undefined;
-  const hint =
-    next === undefined ? "" : `: use ${[next.group, next.versions[0]].filter(Boolean).join("/")}`;
+  const hint = next === undefined ? "" : `: use ${[next.group, next.versions[0]].filter(Boolean).join("/")}`;
   return `Kubernetes 1.36 has no ${kind} in ${apiVersion}${hint}`;
 }

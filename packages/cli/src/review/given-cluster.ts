@@ -66,11 +66,7 @@ export interface GivenCluster {
  * @param username - user name of the server
  * @param isNew - whether the cluster has no other objects than the given ones
  */
-export function createGivenCluster(
-  username: string,
-  namespace: string,
-  isNew = false,
-): GivenCluster {
+export function createGivenCluster(username: string, namespace: string, isNew = false): GivenCluster {
   const stores = new Map<string, Store>();
   const complete = new Set<string>();
   const removed = new Set<string>();
@@ -90,8 +86,7 @@ export function createGivenCluster(
   };
   const refuse = () => Promise.reject(new Error("gatewright review writes nothing"));
   return {
-    find: (resource, { metadata }) =>
-      stores.get(resource)?.get(metadata?.name ?? "", metadata?.namespace),
+    find: (resource, { metadata }) => stores.get(resource)?.get(metadata?.name ?? "", metadata?.namespace),
     put(resource, object) {
       // With `generateName`, an object has no name yet, so plugins cannot know it.
       if (object.metadata?.name === undefined) return;

@@ -124,7 +124,8 @@ describe("gatewright review --old", () => {
     await folder.write("old.yaml", `${pod("api", 5)}---${pod("b", 5)}`);
     const file = await review(repository(), ["k8s/api.yaml", "--old", "../old.yaml"]);
     expect(file).to.deep.equal({
-      ...{ code: 1, err: "" },
+      code: 1,
+      err: "",
       results: ["DELETE ../old.yaml b allowed", "UPDATE k8s/api.yaml api denied"],
     });
     const args = ["k8s/api.yaml", "other.yaml", "--old", join(folder.path(), "old.yaml")];
@@ -169,9 +170,7 @@ describe("gatewright review --old", () => {
       expect(code).to.equal(2);
       return err;
     };
-    expect(await error(repository(), "git:none")).to.equal(
-      "git merge-base HEAD none: Not a valid object name none\n",
-    );
+    expect(await error(repository(), "git:none")).to.equal("git merge-base HEAD none: Not a valid object name none\n");
     expect(await error(repository(), "main")).to.equal(
       "--old main does not exist; for a git ref, use --old git:main\n",
     );

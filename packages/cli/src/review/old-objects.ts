@@ -49,8 +49,7 @@ export async function readChanges(
       const oldPaths = paths.map((path) => relative(cwd, resolve(cwd, path)) || ".");
       old = await readEach({ ...terminal, cwd: root }, oldPaths, options);
       // A folder such as `old` for `new`, and not another version of the working directory.
-      hasOtherPaths =
-        !source.startsWith("git:") && old.every(isError) && !current.some((one) => isError(one));
+      hasOtherPaths = !source.startsWith("git:") && old.every(isError) && !current.some((one) => isError(one));
       if (hasOtherPaths) old = await readEach(terminal, [source], options);
     }
   } finally {
@@ -76,7 +75,8 @@ export async function readChanges(
       ? "--old has none of these files, so all objects are new"
       : `unchanged, and therefore not reviewed: ${changes.unchanged.length}`;
   return {
-    ...{ objects: changed, changes },
+    objects: changed,
+    changes,
     notes: [...found.flatMap(({ notes }) => notes), note],
     errors: found.flatMap(({ errors }) => errors),
   };
@@ -145,12 +145,7 @@ function findChanges(
  * Writes the manifests of an old commit to `folder`. This is the merge base of HEAD and `ref`, so later commits on the
  * branch `ref` do not count as changes. Returns the folder that corresponds to the working directory.
  */
-async function checkOut(
-  cwd: string,
-  ref: string,
-  paths: readonly string[],
-  folder: string,
-): Promise<string> {
+async function checkOut(cwd: string, ref: string, paths: readonly string[], folder: string): Promise<string> {
   if (paths.includes("-")) {
     const message = `--old git:${ref} needs files. For standard input, write the old manifests to a file: --old FILE`;
     throw new CommandError(message, exitCodes.wrongUsage);
@@ -160,9 +155,7 @@ async function checkOut(
   const [root = "", prefix = ""] = place.split("\n");
   const files = (await runGit(root, ["ls-tree", "-r", "-z", "--name-only", base])).split("\0");
   // A kustomization can use files of any type.
-  const folders = files
-    .filter((file) => KUSTOMIZATION.test(basename(file)))
-    .map((file) => dirname(file));
+  const folders = files.filter((file) => KUSTOMIZATION.test(basename(file))).map((file) => dirname(file));
   const needed = files.filter(
     (file) => isManifest(file) || folders.some((one) => one === "." || file.startsWith(`${one}/`)),
   );
@@ -202,7 +195,9 @@ async function runGit(
     // A pull request can contain a bare repository, whose settings run commands.
     const safe = ["-c", "safe.bareRepository=explicit", ...args];
     const running = promisify(execFile)("git", safe, {
-      ...{ cwd, maxBuffer: Number.POSITIVE_INFINITY, env: { ...process.env, ...env } },
+      cwd,
+      maxBuffer: Number.POSITIVE_INFINITY,
+      env: { ...process.env, ...env },
     });
     // Without a listener, an early end of git would be an uncaught error. The promise rejects as well.
     running.child.stdin?.on("error", () => {}).end(input);

@@ -29,10 +29,7 @@ export async function readObjects(
  *
  * @throws CommandError also if a part of the objects cannot be read, because plugins would then get wrong answers
  */
-export async function readGivenObjects(
-  terminal: Terminal,
-  paths: readonly string[],
-): Promise<SourceObject[]> {
+export async function readGivenObjects(terminal: Terminal, paths: readonly string[]): Promise<SourceObject[]> {
   const { objects, errors } = await readManifests(terminal, paths);
   const [error] = errors;
   if (error !== undefined) {
@@ -48,9 +45,7 @@ export function isKubernetesObject(value: unknown): boolean {
   if (getPath(value, "kind") === "AdmissionReview") return true;
   return (
     hasType(value) &&
-    ["name", "generateName"].some(
-      (field) => asString(getPath(value, "metadata", field)) !== undefined,
-    )
+    ["name", "generateName"].some((field) => asString(getPath(value, "metadata", field)) !== undefined)
   );
 }
 

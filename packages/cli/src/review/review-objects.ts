@@ -74,7 +74,8 @@ export async function reviewObjects(options: ReviewOptions): Promise<ObjectRevie
     .map(({ request }) => ({ object: request.object }));
   try {
     const review = createRequestReview({
-      ...{ reviewers: [...(pipeline?.reviewers.values() ?? [])], hooks },
+      reviewers: [...(pipeline?.reviewers.values() ?? [])],
+      hooks,
       objects: indexClusterObjects({
         objects: [...unchanged, ...deleted, ...given, ...existing],
         complete: newCluster,
@@ -135,21 +136,17 @@ function toObjectReview(
 ): ObjectReview {
   const { operation, kind, resource, object, oldObject } = request;
   const { metadata = {} } = object ?? oldObject ?? {};
-  const has = (wanted: string) =>
-    messages.some((one) => one.kind === wanted && one.enforcement === "enforce");
+  const has = (wanted: string) => messages.some((one) => one.kind === wanted && one.enforcement === "enforce");
   const isNamespace = resource.group === "" && resource.resource === "namespaces";
   return {
-    ...{ operation, kind: kind.kind, namespace: isNamespace ? "" : (request.namespace ?? "") },
+    operation,
+    kind: kind.kind,
+    namespace: isNamespace ? "" : (request.namespace ?? ""),
     name: request.name || metadata.name || metadata.generateName || "",
     place: placeOf(""),
-    result: has("denial")
-      ? "denied"
-      : has("unknown")
-        ? "unknown"
-        : patch.length > 0
-          ? "changed"
-          : "allowed",
-    ...{ messages, patch },
+    result: has("denial") ? "denied" : has("unknown") ? "unknown" : patch.length > 0 ? "changed" : "allowed",
+    messages,
+    patch,
     ...(diff && { diff: object === null || after === null ? [] : toDiff(object, after) }),
   };
 }

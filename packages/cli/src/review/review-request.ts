@@ -16,13 +16,7 @@ import {
   toValidatingRequest,
 } from "@gatewright/core/internal";
 import { matchesRequest } from "@gatewright/doctor";
-import {
-  type AdmissionHook,
-  type ClusterObjects,
-  getPath,
-  NAME_LABEL,
-  type Request,
-} from "@gatewright/doctor/model";
+import { type AdmissionHook, type ClusterObjects, getPath, NAME_LABEL, type Request } from "@gatewright/doctor/model";
 import { applyDefaults } from "./defaults.ts";
 
 /** The result of a webhook for one admission request. */
@@ -65,8 +59,7 @@ export function createRequestReview({
 ) => Promise<RequestReview> {
   const webhooks = reviewers.flatMap((reviewer) => {
     const { name, phase } = reviewer.endpoint;
-    const kind =
-      phase === "mutate" ? "MutatingWebhookConfiguration" : "ValidatingWebhookConfiguration";
+    const kind = phase === "mutate" ? "MutatingWebhookConfiguration" : "ValidatingWebhookConfiguration";
     const hook = hooks.find((one) => one.kind === kind && one.name === name);
     return hook === undefined ? [] : [{ ...reviewer, hook }];
   });
@@ -75,10 +68,7 @@ export function createRequestReview({
   return async (request, toValidating = toValidatingRequest) => {
     const calls: WebhookCall[] = [];
     const patch: PatchOperation[] = [];
-    const call = async (
-      { endpoint, review, hook }: (typeof webhooks)[number],
-      current: AdmissionRequest,
-    ) => {
+    const call = async ({ endpoint, review, hook }: (typeof webhooks)[number], current: AdmissionRequest) => {
       const match = matchHook(hook, current, objects);
       if (match === undefined) return "skipped";
       const converted = convertVersion(hook, current, objects);
@@ -89,12 +79,7 @@ export function createRequestReview({
       patch.push(...outcome.patch);
       return outcome.kind === "allow" ? outcome.patch : "rejected";
     };
-    const { mutated, isRejected } = await callMutatingWebhooks(
-      webhooks,
-      request,
-      call,
-      applyDefaults,
-    );
+    const { mutated, isRejected } = await callMutatingWebhooks(webhooks, request, call, applyDefaults);
     if (!isRejected) {
       const validated = toValidating(mutated, patch);
       for (const webhook of validating) await call(webhook, validated);
@@ -133,9 +118,7 @@ function matchHook(
     return { uncertainty };
   }
   return {
-    uncertainty: isCalled
-      ? undefined
-      : `the match conditions of ${hook.name} need data that only the cluster has`,
+    uncertainty: isCalled ? undefined : `the match conditions of ${hook.name} need data that only the cluster has`,
   };
 }
 
@@ -162,7 +145,11 @@ function convertVersion(
 function toMatchRequest(request: AdmissionRequest): Omit<Request, "namespace" | "labels"> {
   const { operation, resource, subResource = "", name = "", userInfo, object, oldObject } = request;
   return {
-    ...{ operation, ...resource, subresource: subResource, name, kind: request.kind.kind },
+    operation,
+    ...resource,
+    subresource: subResource,
+    name,
+    kind: request.kind.kind,
     object: object ?? oldObject,
     oldObject,
     username: userInfo.username ?? "",
@@ -193,7 +180,9 @@ const OPTIONS = { CREATE: "CreateOptions", UPDATE: "UpdateOptions", DELETE: "Del
 export function createRequest(content: RequestContent): AdmissionRequest {
   const { operation, object, oldObject, userInfo } = content;
   const { group, version, resource } = parseResourceKey(content.resource) ?? {
-    ...{ group: "", version: "", resource: content.resource },
+    group: "",
+    version: "",
+    resource: content.resource,
   };
   const { kind = "", metadata } = object ?? oldObject ?? {};
   const { name = "", namespace = "" } = metadata ?? {};
@@ -204,7 +193,10 @@ export function createRequest(content: RequestContent): AdmissionRequest {
   ];
   return {
     uid: crypto.randomUUID(),
-    ...{ kind: ofKind, resource: ofResource, requestKind: ofKind, requestResource: ofResource },
+    kind: ofKind,
+    resource: ofResource,
+    requestKind: ofKind,
+    requestResource: ofResource,
     // As from the API server, mutators get no name for an object with `generateName`.
     ...(name !== "" && { name }),
     ...(ofNamespace !== "" && { namespace: ofNamespace }),
@@ -217,13 +209,7 @@ export function createRequest(content: RequestContent): AdmissionRequest {
   };
 }
 
-const WRITTEN_BY_SERVER = [
-  "uid",
-  "resourceVersion",
-  "generation",
-  "creationTimestamp",
-  "managedFields",
-];
+const WRITTEN_BY_SERVER = ["uid", "resourceVersion", "generation", "creationTimestamp", "managedFields"];
 
 /** Returns an object without the fields that nobody can set in a new one, or that the scheduler writes. */
 export function withoutServerFields(existing: KubernetesObject): KubernetesObject {

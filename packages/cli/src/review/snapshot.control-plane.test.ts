@@ -57,13 +57,16 @@ describe("gatewright review --snapshot, on a real API server", () => {
       "example.com/backup": password,
     };
     await create("/api/v1/namespaces/shop/secrets", {
-      ...{ metadata: { name: "login", annotations }, data: { password } },
+      metadata: { name: "login", annotations },
+      data: { password },
     });
     const schema = { openAPIV3Schema: { type: "object" } };
     await create("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", {
       metadata: { name: "staff.example.com" },
       spec: {
-        ...{ group: "example.com", scope: "Cluster", names: { plural: "staff", kind: "Employee" } },
+        group: "example.com",
+        scope: "Cluster",
+        names: { plural: "staff", kind: "Employee" },
         versions: [{ name: "v1", served: true, storage: true, schema }],
       },
     });
@@ -87,12 +90,7 @@ describe("gatewright review --snapshot, on a real API server", () => {
     expect((await review("-")).out).to.match(
       /reads v1\/secrets, v1\/resourcequotas, example\.com\/v1\/staff, and none are given/,
     );
-    const { code, err } = await review(
-      "--snapshot",
-      "a/cluster.yaml",
-      "--kubeconfig",
-      plane.kubeconfig,
-    );
+    const { code, err } = await review("--snapshot", "a/cluster.yaml", "--kubeconfig", plane.kubeconfig);
     expect(code, err).to.equal(0);
     const snapshot = await readFile(join(folder.path(), "a/cluster.yaml"), "utf8");
     expect(snapshot).to.not.match(/password|annotations|managedFields|openAPIV3Schema/);
@@ -115,12 +113,7 @@ describe("gatewright review --snapshot, on a real API server", () => {
   });
 
   it("exits with 3 for a user without permission to list the objects", async () => {
-    const { code, err } = await review(
-      "--snapshot",
-      "b.yaml",
-      "--kubeconfig",
-      plane.kubeconfigFor("bob"),
-    );
+    const { code, err } = await review("--snapshot", "b.yaml", "--kubeconfig", plane.kubeconfigFor("bob"));
     expect(code).to.equal(3);
     expect(err).to.match(/namespaces.*forbidden/i);
   });

@@ -74,8 +74,7 @@ function ofCall({ outcome }: Omit<WebhookCall, "endpoint">): Content[] {
     ...unenforced.map(({ kind, message, error, exception, code = 403, ...rest }): Content => {
       const until = exception === undefined ? "" : ` (exception until ${exception.until})`;
       const text = error === undefined ? message.replace(DENIES, "") : getReason(error);
-      if (isUndecided({ code }))
-        return { ...rest, kind: "unknown", message: `failed: ${text}${until}` };
+      if (isUndecided({ code })) return { ...rest, kind: "unknown", message: `failed: ${text}${until}` };
       return { ...rest, kind: kind === "error" ? "unknown" : kind, message: `${text}${until}` };
     }),
   ];
@@ -98,13 +97,11 @@ function ofUncertainCall(call: Omit<WebhookCall, "endpoint">): Content[] {
     .filter(({ enforcement }) => enforcement === "enforce")
     .map(({ kind, message, ...rest }) => {
       const { field } = rest;
-      const text =
-        kind === "denial"
-          ? `would deny: ${formatDenial({ message, ...(field && { field }) })}`
-          : message;
+      const text = kind === "denial" ? `would deny: ${formatDenial({ message, ...(field && { field }) })}` : message;
       const isWarning = kind === "warning";
       return {
-        ...{ ...rest, kind: isWarning ? kind : "unknown" },
+        ...rest,
+        kind: isWarning ? kind : "unknown",
         message: `${text}; ${call.uncertainty}`,
       };
     });
@@ -145,9 +142,7 @@ export function toPodMessages(
           .map(({ plugin, cause }) => {
             return { plugin, message: `the Pods cannot be reviewed: ${describeError(cause)}` };
           }),
-      ].map(
-        (one): ReviewMessage => ({ ...common, kind: "warning", ...one, place: placeOf("spec") }),
-      ),
+      ].map((one): ReviewMessage => ({ ...common, kind: "warning", ...one, place: placeOf("spec") })),
       ...(patch.length === 0 ? [] : [formatPatch(patch)]).map((changes): ReviewMessage => {
         const message = `will change the Pods: ${changes}`;
         const place = placeOf("spec");

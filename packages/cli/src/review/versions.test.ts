@@ -17,8 +17,7 @@ export default definePlugin({ name: "${name}", validate: ${JSON.stringify(keys)}
 `;
 
 const FILES = {
-  "gatewright.yaml":
-    "webhooks: { a.example.com: { plugins: [{ plugin: ./first.js }, { plugin: ./second.js }] } }",
+  "gatewright.yaml": "webhooks: { a.example.com: { plugins: [{ plugin: ./first.js }, { plugin: ./second.js }] } }",
   "first.js": toPlugin("first", ["*/*/*"]),
   "second.js": toPlugin("second", ["example.com/v1/widgets", "example.com/v1beta1/widgets"]),
   "widget.yaml": "{ apiVersion: example.com/v1, kind: Widget, metadata: { name: a } }",

@@ -1,10 +1,5 @@
 import type { KubernetesObject } from "@gatewright/core";
-import type {
-  V1DaemonSetStatus,
-  V1DeploymentStatus,
-  V1ObjectMeta,
-  V1Pod,
-} from "@kubernetes/client-node";
+import type { V1DaemonSetStatus, V1DeploymentStatus, V1ObjectMeta, V1Pod } from "@kubernetes/client-node";
 
 /** The resources with a Pod template. */
 export const WORKLOADS = [
@@ -60,9 +55,7 @@ export function createTemplateIndex() {
       const template = templates.get(getId(pod, owner, owner.name));
       if (template === undefined) return true;
       // Another webhook has added a container to this Pod, and will add it to future Pods too.
-      const hasSidecar = listContainerNames(pod).some(
-        (name) => !template.containers.includes(name),
-      );
+      const hasSidecar = listContainerNames(pod).some((name) => !template.containers.includes(name));
       return template.isRolledOut && hasSidecar;
     },
   };

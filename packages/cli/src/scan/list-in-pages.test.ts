@@ -16,8 +16,7 @@ describe("listInPages(connection, resource, options)", () => {
     const found: unknown[] = [];
     const foundAtCall: number[] = [];
     const list: ClusterConnection["list"] = async (...call) => {
-      if (foundAtCall.push(found.length) === 3)
-        throw new ClusterError("too old", { status: 410, reason: "Expired" });
+      if (foundAtCall.push(found.length) === 3) throw new ClusterError("too old", { status: 410, reason: "Expired" });
       return cluster.list(...call);
     };
     for await (const { metadata } of listInPages({ list }, "v1/namespaces", {})) {

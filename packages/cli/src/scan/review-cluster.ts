@@ -15,15 +15,10 @@ interface Options extends ClusterOptions {
   readonly skip?: readonly string[];
 }
 
-const WITH_PODS =
-  /\/(?:Pod|Deployment|StatefulSet|DaemonSet|ReplicaSet|CronJob|Job|ReplicationController)\//;
+const WITH_PODS = /\/(?:Pod|Deployment|StatefulSet|DaemonSet|ReplicaSet|CronJob|Job|ReplicationController)\//;
 
 /** Runs `gatewright review --cluster`. */
-export async function reviewCluster(
-  terminal: Terminal,
-  config: InspectedConfigFile,
-  options: Options,
-): Promise<void> {
+export async function reviewCluster(terminal: Terminal, config: InspectedConfigFile, options: Options): Promise<void> {
   const { namespace, output = [] } = options;
   const other = output.find(({ format }) => format !== "text" && format !== "json");
   if (other !== undefined) {
@@ -34,14 +29,15 @@ export async function reviewCluster(
   const configurations = await registeredConfigurations(config);
   const found = await withCluster(terminal, options, (connection, say) =>
     scanCluster(connection, {
-      ...{ webhooks, configurations, namespace, say },
+      webhooks,
+      configurations,
+      namespace,
+      say,
       log: createPluginLogger(terminal),
     }),
   );
   const report = { ...found, ...(options.skip && { skippedPlugins: options.skip }) };
-  await writeOutputs(terminal, output, (format) =>
-    format === "json" ? jsonText(report) : reportText(report),
-  );
+  await writeOutputs(terminal, output, (format) => (format === "json" ? jsonText(report) : reportText(report)));
   const { violations, errors, warnings, unlisted } = report;
   if (unlisted.length > 0) throw exitWith(exitCodes.cluster);
   const failures = violations.length + errors.length;
@@ -88,8 +84,7 @@ function reportText(report: ScanReport & { skippedPlugins?: readonly string[] })
         `the result is incomplete, because ${resource} cannot be listed: ${oneLine(message)}\n`,
     ),
     ...pluginsWithController.map(
-      (plugin) =>
-        `${plugin} was skipped: its controller (reconcile) does not run in this command\n`,
+      (plugin) => `${plugin} was skipped: its controller (reconcile) does not run in this command\n`,
     ),
     ...(report.skippedPlugins ?? []).map((plugin) => `${plugin} was skipped (--skip)\n`),
     `${denied.size} of ${checked} objects would be denied${more > 0 ? `, and ${more} more if all plugins were enforced` : ""}${warned > 0 ? `; ${warned} had warnings` : ""}\n${advice}`,
@@ -103,9 +98,7 @@ function formatWarnings([plugin, warnings]: [string, readonly ScanWarning[]]): s
   const lines = warnings
     .toSorted((a, b) => b.objects.length - a.objects.length)
     .slice(0, MAX_WARNINGS)
-    .map(
-      ({ message, objects }) => `  ${objects.length}, such as ${objects[0]}: ${oneLine(message)}`,
-    );
+    .map(({ message, objects }) => `  ${objects.length}, such as ${objects[0]}: ${oneLine(message)}`);
   const more = warnings.length - lines.length;
   if (more > 0) lines.push(`  and ${more} other warnings: -o json`);
   return [`${plugin} had warnings for ${countObjects(warnings)} objects`, ...lines, ""].join("\n");

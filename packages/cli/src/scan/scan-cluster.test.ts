@@ -107,9 +107,9 @@ describe("scanCluster(connection, options)", () => {
 
   it("returns with each denial whether the plugin or its webhook only warns", async () => {
     const enforcements = async (entry: object, policy?: Partial<WebhookOptions>) =>
-      (
-        await scan(objects, [{ plugin: needsTeam(), ...entry }], { within: "web", ...policy })
-      ).violations.map(({ enforcement }) => enforcement);
+      (await scan(objects, [{ plugin: needsTeam(), ...entry }], { within: "web", ...policy })).violations.map(
+        ({ enforcement }) => enforcement,
+      );
     expect(await enforcements({})).to.deep.equal(["enforce"]);
     expect(await enforcements({}, { enforcement: "warn" })).to.deep.equal(["warn"]);
     const entry = { enforcement: "audit" };
@@ -151,9 +151,7 @@ describe("scanCluster(connection, options)", () => {
       around: (cluster) => ({
         ...cluster,
         list: (resource, options) =>
-          options?.namespace === "shop"
-            ? cluster.list(resource, options)
-            : Promise.reject(new Error("forbidden")),
+          options?.namespace === "shop" ? cluster.list(resource, options) : Promise.reject(new Error("forbidden")),
       }),
     });
     expect(one.checked).to.equal(2);
@@ -202,11 +200,15 @@ describe("scanCluster(connection, options)", () => {
     const owner = { ...set, controller: true };
     const labels = { "pod-template-hash": "6d4b" };
     const pod = {
-      ...{ apiVersion: "v1", kind: "Pod", spec: { hostNetwork: true } },
+      apiVersion: "v1",
+      kind: "Pod",
+      spec: { hostNetwork: true },
       metadata: { name: "running-6d4b-x", namespace: "shop", labels, ownerReferences: [owner] },
     };
     const workload = (apiVersion: string, kind: string, name: string, spec: object) => ({
-      ...{ apiVersion, kind, spec },
+      apiVersion,
+      kind,
+      spec,
       metadata: { name, namespace: "shop" },
     });
     const workloads = [
@@ -323,9 +325,7 @@ describe("scanCluster(connection, options)", () => {
     });
     const { violations, errors } = await scan(objects, [broken()]);
     expect(violations).to.be.empty;
-    expect(errors).to.deep.equal([
-      { plugin: "broken", message: "no such thing", objects: ["shop/ConfigMap/a"] },
-    ]);
+    expect(errors).to.deep.equal([{ plugin: "broken", message: "no such thing", objects: ["shop/ConfigMap/a"] }]);
   });
 
   it("reports the warnings of plugins, also if a plugin is not enforced", async () => {

@@ -100,11 +100,7 @@ export interface ScanOptions {
 }
 
 /** Receives the results for one object. For a workload, they can be the results for a new Pod. */
-type OnReview = (
-  object: KubernetesObject,
-  calls: readonly WebhookCall[],
-  isPod: boolean,
-) => void | Promise<void>;
+type OnReview = (object: KubernetesObject, calls: readonly WebhookCall[], isPod: boolean) => void | Promise<void>;
 
 const PODS = "v1/pods";
 
@@ -117,10 +113,7 @@ const READY_TIMEOUT_MS = 30_000;
  * @throws ClusterError if the namespaces cannot be read
  * @throws CommandError if the namespace does not exist
  */
-export async function scanCluster(
-  connection: ClusterConnection,
-  options: ScanOptions,
-): Promise<ScanReport> {
+export async function scanCluster(connection: ClusterConnection, options: ScanOptions): Promise<ScanReport> {
   const findings = createFindings(options.webhooks);
   const omitted = await scanObjects(connection, options, findings.add);
   return { ...findings.report(), ...omitted };
@@ -134,10 +127,7 @@ export async function scanObjects(
 ): Promise<Pick<ScanReport, "pluginsWithController" | "unlisted">> {
   const { webhooks, namespace, signal } = options;
   const { selected, pluginsWithController } = await selectWebhooks(webhooks);
-  const rules =
-    Object.keys(selected).length === 0
-      ? []
-      : creationRules(await describeServer({ webhooks: selected }));
+  const rules = Object.keys(selected).length === 0 ? [] : creationRules(await describeServer({ webhooks: selected }));
   const list = (resource: string, within?: string) => {
     options.say(`reading ${resource}`);
     return listInPages(connection, resource, { namespace: within, signal });
@@ -156,9 +146,7 @@ export async function scanObjects(
     namespace === undefined
       ? await collectWithoutDetails(list("v1/namespaces"))
       : [await existingNamespace(connection, namespace)];
-  const hasCustom = rules.some((rule) =>
-    rule.apiGroups.some((one) => one === "*" || isCustomGroup(one)),
-  );
+  const hasCustom = rules.some((rule) => rule.apiGroups.some((one) => one === "*" || isCustomGroup(one)));
   const definitions = hasCustom
     ? await collectWithoutDetails(read("apiextensions.k8s.io/v1/customresourcedefinitions"))
     : [];
@@ -167,7 +155,9 @@ export async function scanObjects(
   if (rules.length > 0) {
     const cluster = readOnly(connection);
     const pipeline = await createPipeline({
-      ...{ webhooks: selected, cluster, reconcile: false },
+      webhooks: selected,
+      cluster,
+      reconcile: false,
       ...(options.log && { log: options.log }),
     });
     try {
@@ -190,9 +180,7 @@ export async function scanObjects(
   return { pluginsWithController, unlisted: [...unlisted.values()] };
 }
 
-async function collectWithoutDetails(
-  objects: AsyncIterable<KubernetesObject>,
-): Promise<KubernetesObject[]> {
+async function collectWithoutDetails(objects: AsyncIterable<KubernetesObject>): Promise<KubernetesObject[]> {
   const found: KubernetesObject[] = [];
   for await (const object of objects) found.push(withoutDetails(object));
   return found;
@@ -206,10 +194,7 @@ function withoutDetails({ metadata, ...object }: KubernetesObject): KubernetesOb
   return { ...object, metadata: { name, labels }, spec: { ...spec, versions } };
 }
 
-async function existingNamespace(
-  { get }: Pick<ClusterConnection, "get">,
-  name: string,
-): Promise<KubernetesObject> {
+async function existingNamespace({ get }: Pick<ClusterConnection, "get">, name: string): Promise<KubernetesObject> {
   const found = await get("v1/namespaces", name);
   if (found !== undefined) return found;
   throw new CommandError(`the namespace "${name}" does not exist`, exitCodes.wrongUsage);
@@ -232,9 +217,11 @@ async function checkObjects(options: ObjectsToCheck): Promise<void> {
   const userInfo = { username, groups: ["system:authenticated"] };
   const check = async (object: KubernetesObject, created: string, next: KubernetesObject) => {
     const request = createRequest({
-      ...{ operation: "CREATE", resource: created },
+      operation: "CREATE",
+      resource: created,
       userInfo: getKubelet(next) ?? userInfo,
-      ...{ object: withoutServerFields(next), oldObject: null },
+      object: withoutServerFields(next),
+      oldObject: null,
     });
     const { calls } = await review(request);
     await onReview(object, calls, created === PODS);
@@ -280,11 +267,7 @@ function formatOwner(object: KubernetesObject): string {
 }
 
 /** Returns the workload that an object belongs to, such as a Deployment. Without one, returns the object. */
-export function findWorkload({
-  apiVersion,
-  kind,
-  metadata = {},
-}: KubernetesObject): OwnerReference {
+export function findWorkload({ apiVersion, kind, metadata = {} }: KubernetesObject): OwnerReference {
   const { name = "", labels } = metadata;
   const references = (metadata["ownerReferences"] ?? []) as readonly OwnerReference[];
   const owner = references.find(({ controller }) => controller === true) ?? {

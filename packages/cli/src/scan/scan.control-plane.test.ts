@@ -14,8 +14,7 @@ webhooks:
   pods.example.com:
     plugins: [{ plugin: "@gatewright/plugin-run-as-nonroot" }]
 `;
-const MESSAGE =
-  "spec.securityContext.runAsUser: runAsNonRoot specified, but runAsUser set to 0 (the root user)";
+const MESSAGE = "spec.securityContext.runAsUser: runAsNonRoot specified, but runAsUser set to 0 (the root user)";
 const asRoot = { securityContext: { runAsNonRoot: true, runAsUser: 0 } };
 const containers = [{ name: "main", image: "example.com/app:1" }];
 
@@ -61,10 +60,7 @@ describe("gatewright review --cluster, on a real API server", () => {
 
   const scan = async (...args: string[]) => {
     const terminal = createTestTerminal({ cwd: folder.path() });
-    const code = await runGatewright(
-      ["review", "--cluster", "--kubeconfig", plane.kubeconfig, ...args],
-      terminal,
-    );
+    const code = await runGatewright(["review", "--cluster", "--kubeconfig", plane.kubeconfig, ...args], terminal);
     return { code, out: terminal.out(), err: terminal.err() };
   };
 
@@ -91,10 +87,7 @@ describe("gatewright review --cluster, on a real API server", () => {
       const handle = async (_, { can, deny }) => deny(\`can: \${await can({ verb: "get", resource: "v1/secrets" })}\`);
       export default definePlugin({ name: "asking", validate: { on: { "v1/pods": ["CREATE"] }, handle } });`,
     );
-    await folder.write(
-      "asking.yaml",
-      FILE.replace("@gatewright/plugin-run-as-nonroot", "./asking.mjs"),
-    );
+    await folder.write("asking.yaml", FILE.replace("@gatewright/plugin-run-as-nonroot", "./asking.mjs"));
     const { out, err } = await scan("-c", "asking.yaml");
     expect(out, err).to.match(/can: (true|false)/);
   });
@@ -145,9 +138,7 @@ Denied Pods keep running, but cannot be created again, for example after a node 
     const { checked, violations, errors, pluginsWithController } = JSON.parse(out);
     expect([checked, violations.length, errors]).to.deep.equal([3, 2, []]);
     expect(pluginsWithController).to.have.members(["namespace-tenancy", "namespace-quota"]);
-    expect((await scan("-c", config)).out).to.include(
-      "namespace-quota was skipped: its controller",
-    );
+    expect((await scan("-c", config)).out).to.include("namespace-quota was skipped: its controller");
   });
 
   it("exits with 2 for files, and for options that need files", async () => {

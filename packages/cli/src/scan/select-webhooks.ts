@@ -51,11 +51,7 @@ export async function selectWebhooks(
  *
  * @param registered - name of the plugin's registered webhook, `a.example.com` or `my-plugin.a.example.com`
  */
-export function getEnforcement(
-  webhooks: Webhooks,
-  registered: string,
-  plugin: string,
-): Enforcement {
+export function getEnforcement(webhooks: Webhooks, registered: string, plugin: string): Enforcement {
   // A plugin whose hooks select different versions also has names such as `my-plugin-2.my-plugin.a.example.com`.
   for (const added of [0, 1, 2]) {
     const webhook = webhooks[registered.split(".").slice(added).join(".")];
@@ -113,8 +109,7 @@ export function createReceiverCheck(
       .some(({ operations, resources }) =>
         [...received.values()].some(
           ({ operation, resource, subResource }) =>
-            includesValue(operations, operation) &&
-            matchesResource(resources, resource, subResource),
+            includesValue(operations, operation) && matchesResource(resources, resource, subResource),
         ),
       );
 }
@@ -154,13 +149,10 @@ export function getResources(
   for (const served of resources) {
     const { versions, namespaced } = served;
     if (!isStored(served) || (namespace !== undefined && !namespaced)) continue;
-    const selected = rules
-      .filter((rule) => selectsResource(rule, served))
-      .flatMap(({ apiVersions }) => apiVersions);
+    const selected = rules.filter((rule) => selectsResource(rule, served)).flatMap(({ apiVersions }) => apiVersions);
     // A plugin for all versions also accepts the version that another plugin selects.
     const version =
-      versions.find((one) => selected.includes(one)) ??
-      (selected.includes("*") ? versions[0] : undefined);
+      versions.find((one) => selected.includes(one)) ?? (selected.includes("*") ? versions[0] : undefined);
     if (version !== undefined) found.add(resourceKey(served, version));
   }
   return found;

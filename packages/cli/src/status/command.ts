@@ -38,19 +38,12 @@ async function run(terminal: Terminal, options: StatusOptions): Promise<void> {
     const ofServer = hasServer(file ?? {})
       ? await readStatus(connection, connectToPods(terminal, options), server)
       : [];
-    return [
-      ...ofServer,
-      ...(await compareWithFile(terminal, connection, { ...server, config, file })),
-    ];
+    return [...ofServer, ...(await compareWithFile(terminal, connection, { ...server, config, file }))];
   });
   const paint = createColors(terminal);
   await writeOutput(terminal, options.output, rows, () => ({
     columns: ["subject", "status", "details"],
-    rows: rows.map(({ subject, status, details }) => [
-      subject,
-      paint(STYLES[status], status),
-      details,
-    ]),
+    rows: rows.map(({ subject, status, details }) => [subject, paint(STYLES[status], status), details]),
   }));
   if (rows.some(({ status }) => status === "error")) throw exitWith(exitCodes.refused);
 }

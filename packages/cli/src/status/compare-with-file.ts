@@ -1,16 +1,8 @@
 import { resolve } from "node:path";
 import type { ClusterConnection } from "@gatewright/core";
-import {
-  CONFIGURATIONS,
-  DEPLOYMENTS,
-  INSTALLATION_ANNOTATION,
-} from "@gatewright/kubernetes/registration";
+import { CONFIGURATIONS, DEPLOYMENTS, INSTALLATION_ANNOTATION } from "@gatewright/kubernetes/registration";
 import { createAdmissionPolicies } from "../api-server/admission-policies.ts";
-import {
-  comparePolicies,
-  listInstalled,
-  toDeleteCommand,
-} from "../api-server/installed-policies.ts";
+import { comparePolicies, listInstalled, toDeleteCommand } from "../api-server/installed-policies.ts";
 import { hasServer } from "../config-file/check-config.ts";
 import { inspectConfigFile } from "../config-file/load-config-file.ts";
 import type { ServerNames } from "../config-file/server-names.ts";
@@ -69,10 +61,7 @@ async function readPolicies(path: string, { webhooks }: ServerNames) {
 }
 
 /** Finds the server of an installation whose file now has only admission policies. */
-async function findRemovedServer(
-  connection: ClusterConnection,
-  { name, config }: Described,
-): Promise<string[]> {
+async function findRemovedServer(connection: ClusterConnection, { name, config }: Described): Promise<string[]> {
   const labelSelector = toLabelSelector({ name });
   // Without `deployment`, the file no longer has the namespace of the server.
   const { items } = await connection.list(DEPLOYMENTS, { labelSelector });
@@ -99,9 +88,7 @@ async function findRemovedParts(
   const registered = (await listRegistered(connection, name)).filter(
     ({ metadata }) => metadata?.annotations?.[INSTALLATION_ANNOTATION] === `${namespace}/${name}`,
   );
-  const renamed = registered.filter(
-    ({ metadata }) => metadata?.name !== (file?.registration?.name ?? name),
-  );
+  const renamed = registered.filter(({ metadata }) => metadata?.name !== (file?.registration?.name ?? name));
   // Until the new name is registered, the old configurations are the only protection.
   if (renamed.length > 0 && renamed.length < registered.length) {
     problems.push(
@@ -130,7 +117,5 @@ async function listRegistered(connection: ClusterConnection, name: string) {
   );
   return lists
     .flatMap(({ items }) => items)
-    .filter(({ metadata }) =>
-      metadata?.annotations?.[INSTALLATION_ANNOTATION]?.endsWith(`/${name}`),
-    );
+    .filter(({ metadata }) => metadata?.annotations?.[INSTALLATION_ANNOTATION]?.endsWith(`/${name}`));
 }

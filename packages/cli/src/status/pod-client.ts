@@ -125,10 +125,7 @@ export function connectToPods(
     }
     const connection = await connect(pod, number);
     // The option `timeout` of requests and sockets has no effect on such a connection.
-    const timer = setTimeout(
-      () => connection.destroy(new Error("the Pod does not answer")),
-      timeoutMs,
-    );
+    const timer = setTimeout(() => connection.destroy(new Error("the Pod does not answer")), timeoutMs);
     try {
       return await work(connection);
     } finally {
@@ -153,12 +150,11 @@ export function connectToPods(
     get: (pod, port, path) =>
       withPort(pod, port, (connection) => {
         const sent = request({
-          ...{ path: `/${path}`, headers: { Host: "127.0.0.1" } },
+          path: `/${path}`,
+          headers: { Host: "127.0.0.1" },
           // The certificate is for the Service, and the kubelet does not verify it either.
           createConnection: () =>
-            port === "https"
-              ? connectTls({ socket: connection, rejectUnauthorized: false })
-              : connection,
+            port === "https" ? connectTls({ socket: connection, rejectUnauthorized: false }) : connection,
         }).end();
         // The connection can also fail after the first part of the answer.
         const failed = new Promise<never>((_, reject) => sent.on("error", reject));

@@ -38,9 +38,7 @@ describe("readStatus(connection, podClient, { name, namespace })", () => {
       },
       status: {
         phase: "Running",
-        conditions: [
-          { type: "Ready", status: ready ? "True" : "False", reason: "ContainersNotReady" },
-        ],
+        conditions: [{ type: "Ready", status: ready ? "True" : "False", reason: "ContainersNotReady" }],
         containerStatuses: [sidecar, { started: ready, ...container, ...status }],
       },
     };
@@ -55,7 +53,8 @@ describe("readStatus(connection, podClient, { name, namespace })", () => {
       ...client,
     };
     const rows = await readStatus(connection as ClusterConnection, podClient as PodClient, {
-      ...{ name: "gatewright", namespace: "gatewright-system" },
+      name: "gatewright",
+      namespace: "gatewright-system",
     });
     const lines = rows.map((row) => `${row.subject}: ${row.status}: ${row.details}`);
     return lines.filter((line) => line.startsWith(subject));
@@ -64,9 +63,7 @@ describe("readStatus(connection, podClient, { name, namespace })", () => {
   it("says since when the logs are complete if they begin less than an hour ago", async () => {
     const lastState = terminated("Error", 1, "", 20);
     const since = lastState.terminated.startedAt.toISOString().slice(11, 16);
-    expect(
-      await getLines("last hour", { ready: true, restartCount: 3, state: running(5), lastState }),
-    ).to.deep.equal([
+    expect(await getLines("last hour", { ready: true, restartCount: 3, state: running(5), lastState })).to.deep.equal([
       `last hour: ok: no denials and no errors; the logs are complete only since ${since} UTC`,
     ]);
   });
@@ -81,11 +78,14 @@ describe("readStatus(connection, podClient, { name, namespace })", () => {
   });
 
   const blocked = JSON.stringify({
-    ...{ level: 50, time: "2026-12-22T04:00:00.000Z", plugin: "team" },
+    level: 50,
+    time: "2026-12-22T04:00:00.000Z",
+    plugin: "team",
     msg: "the server has been blocked for 30 s and ends now",
   });
   const failed = JSON.stringify({
-    ...{ level: 50, cause: 'Error: no "db"\n    at connect (db.ts:1:1)' },
+    level: 50,
+    cause: 'Error: no "db"\n    at connect (db.ts:1:1)',
     msg: "uncaught exception",
   });
   const heap =
@@ -137,9 +137,7 @@ describe("readStatus(connection, podClient, { name, namespace })", () => {
     const recovered = line(8, { msg: "the registration has recovered" });
     const read = async (log: string, state = running(180)) =>
       (await getLines("registration", { state }, { readLog: async () => log })).join();
-    expect(await read(error)).to.equal(
-      "registration: error: cannot register the webhooks; retrying: no Service",
-    );
+    expect(await read(error)).to.equal("registration: error: cannot register the webhooks; retrying: no Service");
     expect(await read(`${error}\n${recovered}`)).to.not.include("no Service");
     expect(await read(error, running(5))).to.not.include("no Service");
   });

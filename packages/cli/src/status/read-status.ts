@@ -99,9 +99,7 @@ export async function readDeployment(
   connection: ClusterConnection,
   { name, namespace }: { readonly name: string; readonly namespace: string },
 ): Promise<{ deployment: Deployment; labelSelector: string }> {
-  const deployment = (await connection.get(DEPLOYMENTS, name, { namespace })) as
-    | Deployment
-    | undefined;
+  const deployment = (await connection.get(DEPLOYMENTS, name, { namespace })) as Deployment | undefined;
   if (deployment === undefined) {
     const message = `Deployment ${namespace}/${name} does not exist: use -c FILE, or --namespace and --name`;
     throw new CommandError(message, exitCodes.refused);
@@ -112,10 +110,7 @@ export async function readDeployment(
 }
 
 /** Returns the rows of `work`, or a row with the status `unknown` and the error. */
-export async function attempt(
-  subject: string,
-  work: () => Promise<StatusRow[]>,
-): Promise<StatusRow[]> {
+export async function attempt(subject: string, work: () => Promise<StatusRow[]>): Promise<StatusRow[]> {
   try {
     return await work();
   } catch (error) {
@@ -166,9 +161,7 @@ async function getPodProblem(pod: V1Pod, podClient: PodClient): Promise<StatusRo
     : [waiting?.reason, waiting?.message].filter(Boolean).join(": ");
   // If /readyz answers "ok", the kubelet's next probe makes the Pod ready.
   const isStarting = /^(?:ok$|ContainerCreating|PodInitializing|ContainersNotReady)/.test(reason);
-  const details = [isStarting ? "starting" : reason || "waiting for a node", ...restarts].join(
-    "; ",
-  );
+  const details = [isStarting ? "starting" : reason || "waiting for a node", ...restarts].join("; ");
   return [{ subject, status: isStarting && restartCount === 0 ? "warning" : "error", details }];
 }
 
@@ -219,8 +212,7 @@ async function getRegistration(
   const [first] = found;
   if (first === undefined) {
     if (!isUnregistered(deployment)) return undefined;
-    const details =
-      "gatewright unregister was run: to register the webhooks, run gatewright register";
+    const details = "gatewright unregister was run: to register the webhooks, run gatewright register";
     return { subject, status: "error", details };
   }
   const webhooks = found.flatMap((one) => one.webhooks);
@@ -289,12 +281,8 @@ function getLoggedState(pod: V1Pod, log: string): LoggedState[] {
  *
  * @param row - undefined if no webhooks are registered
  */
-function getRegistrationRows(
-  row: StatusRow | undefined,
-  states: readonly LoggedState[],
-): StatusRow[] {
-  const describe = ({ msg, reason, advice }: LoggedState) =>
-    [msg, reason, advice].filter(Boolean).join(": ");
+function getRegistrationRows(row: StatusRow | undefined, states: readonly LoggedState[]): StatusRow[] {
+  const describe = ({ msg, reason, advice }: LoggedState) => [msg, reason, advice].filter(Boolean).join(": ");
   const toRow = (details: string): StatusRow => ({
     subject: "registration",
     status: "error",
@@ -306,21 +294,15 @@ function getRegistrationRows(
   const [waiting] = states
     .filter(({ reason }) => reason !== undefined)
     .toSorted((a, b) => b.time.localeCompare(a.time));
-  const unknown =
-    "the webhooks are not registered yet: the server registers them when all replicas are ready";
+  const unknown = "the webhooks are not registered yet: the server registers them when all replicas are ready";
   return [toRow(waiting === undefined ? unknown : describe(waiting))];
 }
 
 function parseMetrics(text: string): Sample[] {
-  return [...text.matchAll(/^(\w+)(?:\{(.*)\})? (\S+)$/gm)].map(
-    ([, metric = "", list = "", value]) => {
-      const labels = [...list.matchAll(/(\w+)="((?:[^"\\]|\\.)*)"/g)].map(([, key, text]) => [
-        key,
-        text,
-      ]);
-      return { metric, labels: Object.fromEntries(labels), value: Number(value) };
-    },
-  );
+  return [...text.matchAll(/^(\w+)(?:\{(.*)\})? (\S+)$/gm)].map(([, metric = "", list = "", value]) => {
+    const labels = [...list.matchAll(/(\w+)="((?:[^"\\]|\\.)*)"/g)].map(([, key, text]) => [key, text]);
+    return { metric, labels: Object.fromEntries(labels), value: Number(value) };
+  });
 }
 
 /** Returns rows for the certificates, the caches, the reports, and the exceptions that end soon. */
@@ -333,26 +315,17 @@ function getHealth(samples: readonly Sample[]): StatusRow[] {
   };
   const certificates = lowest("gatewright_certificate_days_left", (one) => `${one["certificate"]}`);
   const days = certificates.map(([which, left]) => `${which}: ${Math.floor(left)} days left`);
-  const stale = samples.filter(
-    (one) => one.metric === "gatewright_cluster_cache_stale" && one.value > 0,
-  );
+  const stale = samples.filter((one) => one.metric === "gatewright_cluster_cache_stale" && one.value > 0);
   const resources = [...new Set(stale.map(({ labels }) => labels["resource"]))];
-  const exceptions = lowest(
-    "gatewright_exception_days_left",
-    (one) => `${one["plugin"]}: ${one["exception"]}`,
-  );
-  const listActive = (name: string) =>
-    samples.filter(({ metric, value }) => metric === name && value > 0);
-  const unlisted = new Set(
-    listActive("gatewright_reports_unlisted").map(({ labels }) => labels["resource"]),
-  );
+  const exceptions = lowest("gatewright_exception_days_left", (one) => `${one["plugin"]}: ${one["exception"]}`);
+  const listActive = (name: string) => samples.filter(({ metric, value }) => metric === name && value > 0);
+  const unlisted = new Set(listActive("gatewright_reports_unlisted").map(({ labels }) => labels["resource"]));
   const reportProblems = [
     ...(listActive("gatewright_reports_failing").length > 0
       ? ["the reports are old, because the last round failed: see the leader's log"]
       : []),
     ...[...unlisted].map(
-      (resource) =>
-        `the reports lack ${resource}, which the server cannot list: see the leader's log`,
+      (resource) => `the reports lack ${resource}, which the server cannot list: see the leader's log`,
     ),
   ];
   return [
@@ -364,12 +337,9 @@ function getHealth(samples: readonly Sample[]): StatusRow[] {
     {
       subject: "caches",
       status: stale.length > 0 ? "error" : "ok",
-      details:
-        stale.length > 0 ? `no changes arrive of ${resources.join(", ")}` : "all are current",
+      details: stale.length > 0 ? `no changes arrive of ${resources.join(", ")}` : "all are current",
     },
-    ...reportProblems.map(
-      (details): StatusRow => ({ subject: "reports", status: "error", details }),
-    ),
+    ...reportProblems.map((details): StatusRow => ({ subject: "reports", status: "error", details })),
     ...exceptions
       .filter(([, left]) => left < EXCEPTION_DAYS)
       .map(([which, left]): StatusRow => {

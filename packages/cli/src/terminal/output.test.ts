@@ -6,17 +6,7 @@ import { createColors, shellQuote, writeOutput } from "./output.ts";
 
 describe("shellQuote(text)", () => {
   it("returns an argument that a shell passes on unchanged", () => {
-    for (const text of [
-      "/a/b.yaml",
-      "/my work/a",
-      "it's",
-      "$HOME",
-      "a\nb",
-      "`id`",
-      "~",
-      "a=b",
-      "",
-    ]) {
+    for (const text of ["/a/b.yaml", "/my work/a", "it's", "$HOME", "a\nb", "`id`", "~", "a=b", ""]) {
       const args = ["-c", `printf %s ${shellQuote(text)}`];
       expect(execFileSync("sh", args, { encoding: "utf8" })).to.equal(text);
     }

@@ -41,7 +41,10 @@ export function createPluginLogger(
       terminal.stderr.write(`${start}${shown}\n`);
     };
   return {
-    ...{ debug() {}, info() {}, warn: method("warn"), error: method("error") },
+    debug() {},
+    info() {},
+    warn: method("warn"),
+    error: method("error"),
     child: (fields) => createPluginLogger(terminal, { ...outer, ...fields }, printed),
     isLevelEnabled: (level) => level === "warn" || level === "error",
   };

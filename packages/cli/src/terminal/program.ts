@@ -62,8 +62,7 @@ function prepare(command: Command, { stdout, stderr, columns, colours, isTTY }: 
       getOutHasColors: () => colours,
       getErrHasColors: () => colours && isTTY.stderr,
     });
-  if (command.commands.length > 0)
-    command.helpCommand("help [command]", "print the help of a command");
+  if (command.commands.length > 0) command.helpCommand("help [command]", "print the help of a command");
   const path = getPath(command);
   command.showHelpAfterError(
     command.commands.length === 0
@@ -88,10 +87,7 @@ function getPath(command: Command): string {
   return `${parent}${command.name()}`;
 }
 
-export function addExamples(
-  command: Command,
-  examples: readonly (readonly [line: string, what: string])[],
-): Command {
+export function addExamples(command: Command, examples: readonly (readonly [line: string, what: string])[]): Command {
   const lines = examples.map(([line, what]) => `  # ${what}\n  ${line}`);
   return command.addHelpText("after", `\nExamples:\n${lines.join("\n")}`);
 }
@@ -102,17 +98,11 @@ export function version(): string {
 }
 
 export function configOption(): Option {
-  return new Option("-c, --config <file>", "the configuration file").default(
-    "gatewright.yaml",
-    DEFAULT_CONFIG,
-  );
+  return new Option("-c, --config <file>", "the configuration file").default("gatewright.yaml", DEFAULT_CONFIG);
 }
 
 /** Adds the value of an option that may be repeated to the earlier values. */
-export const collect = (value: string, previous: readonly string[] = []): string[] => [
-  ...previous,
-  value,
-];
+export const collect = (value: string, previous: readonly string[] = []): string[] => [...previous, value];
 
 export function skipOption(): Option {
   return new Option("--skip <plugin>", "leave out this plugin; may be repeated").argParser(collect);

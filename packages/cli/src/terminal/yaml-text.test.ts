@@ -4,15 +4,11 @@ import { describe, it } from "mocha";
 import { parse } from "yaml";
 import { yamlText } from "./yaml-text.ts";
 
-const words =
-  "yes no on y ~ null 0755 0o755 1_000 1:30 0x1f 1e3 .5 +1 NaN 2024-01-01 = # % @ |".split(" ");
+const words = "yes no on y ~ null 0755 0o755 1_000 1:30 0x1f 1e3 .5 +1 NaN 2024-01-01 = # % @ |".split(" ");
 
 describe("yamlText(data)", () => {
   it("returns text with the same meaning in YAML 1.1 and 1.2", () => {
-    const text = fc.oneof(
-      fc.constantFrom(...words, "- a", "a: b", " a", ""),
-      fc.string({ unit: "grapheme" }),
-    );
+    const text = fc.oneof(fc.constantFrom(...words, "- a", "a: b", " a", ""), fc.string({ unit: "grapheme" }));
     const data = fc.array(fc.dictionary(text, fc.oneof(text, fc.boolean(), fc.integer())));
     fc.assert(
       fc.property(data, (given) => {

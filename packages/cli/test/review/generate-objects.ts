@@ -27,7 +27,8 @@ function createPodSpec(number: number): object {
   const ofPod = pick(securityContexts, number);
   const ofContainer = pick(securityContexts, Math.floor(number / securityContexts.length));
   const container = {
-    ...{ name: "app", image: pick(images, number) },
+    name: "app",
+    image: pick(images, number),
     ...(ofContainer && { securityContext: ofContainer }),
   };
   return {
@@ -47,15 +48,19 @@ const workloads: Readonly<Record<string, (template: object, number: number) => o
   "v1 ReplicationController": (template) => ({ template }),
   "apps/v1 ReplicaSet": (template) => ({ selector: { matchLabels: labels }, template }),
   "apps/v1 Deployment": (template, number) => ({
-    ...{ selector: { matchLabels: labels }, template },
+    selector: { matchLabels: labels },
+    template,
     ...(number % 2 === 0 && { replicas: 2 }),
   }),
   "apps/v1 StatefulSet": (template) => ({
-    ...{ selector: { matchLabels: labels }, template, serviceName: "app" },
+    selector: { matchLabels: labels },
+    template,
+    serviceName: "app",
   }),
   "apps/v1 DaemonSet": (template) => ({ selector: { matchLabels: labels }, template }),
   "batch/v1 Job": (template, number) => ({
-    ...{ template, ...(number % 2 === 0 && { backoffLimit: 2 }) },
+    template,
+    ...(number % 2 === 0 && { backoffLimit: 2 }),
   }),
   "batch/v1 CronJob": (template) => ({ schedule: "@daily", jobTemplate: { spec: { template } } }),
 };
@@ -63,7 +68,9 @@ const workloads: Readonly<Record<string, (template: object, number: number) => o
 /** Returns sample Pods with all combinations of security contexts, and several workloads of each kind. */
 export function generateObjects(each: number): KubernetesObject[] {
   const pods = Array.from({ length: securityContexts.length ** 2 }, (_, number) => ({
-    ...{ apiVersion: "v1", kind: "Pod", metadata: { name: `pod-${number}`, labels } },
+    apiVersion: "v1",
+    kind: "Pod",
+    metadata: { name: `pod-${number}`, labels },
     spec: createPodSpec(number),
   }));
   const others = Object.entries(workloads).flatMap(([type, createSpec], offset) =>
@@ -73,7 +80,9 @@ export function generateObjects(each: number): KubernetesObject[] {
       const restartPolicy = type.startsWith("batch/") ? { restartPolicy: "Never" } : {};
       const spec = { ...createPodSpec(number), ...restartPolicy };
       return {
-        ...{ apiVersion, kind, metadata: { name: `${kind.toLowerCase()}-${number}` } },
+        apiVersion,
+        kind,
+        metadata: { name: `${kind.toLowerCase()}-${number}` },
         spec: createSpec({ metadata: { labels }, spec }, number),
       };
     }),
@@ -82,7 +91,10 @@ export function generateObjects(each: number): KubernetesObject[] {
 }
 
 const managed = (apiVersion: string, kind: string, content: object, name: string) => ({
-  ...{ apiVersion, kind, metadata: { name }, ...content },
+  apiVersion,
+  kind,
+  metadata: { name },
+  ...content,
 });
 const rbac = "rbac.authorization.k8s.io/v1";
 const grant = (role: string, name: string) => ({

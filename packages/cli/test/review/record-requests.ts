@@ -25,7 +25,10 @@ export async function recordRequests(plane: ControlPlane): Promise<RequestRecord
   const received = new Map<string, KubernetesObject>();
   const keyOf = ({ kind, metadata }: KubernetesObject) => `${kind} ${metadata?.name}`;
   const server = await createServer({
-    ...{ port: 0, host: "127.0.0.1", log: "silent", tls: { development: { folder } } },
+    port: 0,
+    host: "127.0.0.1",
+    log: "silent",
+    tls: { development: { folder } },
     shutdown: { gracePeriodSeconds: 0 },
     webhooks: {
       "all.gatewright.dev": {

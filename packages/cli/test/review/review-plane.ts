@@ -79,7 +79,10 @@ export async function openReviewPlane(config: InspectedConfigFile): Promise<Revi
       webhooks: config.options.webhooks,
       cluster: () => connectCluster({ kubeconfig: plane.kubeconfigFor(SERVER) }),
       leaderElection: { namespace: namespace.metadata.name },
-      ...{ port: 0, host: "127.0.0.1", log: "silent", shutdown: { gracePeriodSeconds: 0 } },
+      port: 0,
+      host: "127.0.0.1",
+      log: "silent",
+      shutdown: { gracePeriodSeconds: 0 },
       tls: { development: { folder: join(plane.dir, "webhooks") } },
       async aroundReview({ endpoint, request }, next) {
         const outcome = await next();
@@ -96,21 +99,21 @@ export async function openReviewPlane(config: InspectedConfigFile): Promise<Revi
   const order = server.endpoints.map(({ path }) => path);
 
   return {
-    ...{ plane, close },
+    plane,
+    close,
     async apply(object, { userInfo, dryRun = false }) {
       const { username = "", groups = [] } = userInfo;
       const found = await findPath(object);
       if (found === undefined) throw new Error(`${object.apiVersion} has no ${object.kind}`);
       const exists = found.own !== undefined && (await plane.request(found.own)).status === 200;
       const query = dryRun ? "dryRun=All&" : "";
-      const path = exists
-        ? `${found.own}?${query}fieldManager=review&force=true`
-        : `${found.path}?${query}`;
+      const path = exists ? `${found.own}?${query}fieldManager=review&force=true` : `${found.path}?${query}`;
       const headers = { "impersonate-user": username, "impersonate-group": groups };
       for (let attempt = 1; ; attempt++) {
         recorded = [];
         const answer = await plane.request(path, {
-          ...{ headers, body: object },
+          headers,
+          body: object,
           ...(exists && APPLY),
         });
         if (answer.status === 429 && attempt < ATTEMPTS) {
@@ -136,10 +139,7 @@ export async function openReviewPlane(config: InspectedConfigFile): Promise<Revi
 }
 
 /** Returns a function that finds the API paths of an object, such as `/api/v1/namespaces/shop/pods/web`. */
-export function createPathLookup(
-  { request }: Pick<ControlPlane, "request">,
-  defaultNamespace: string,
-) {
+export function createPathLookup({ request }: Pick<ControlPlane, "request">, defaultNamespace: string) {
   const known = new Map<string, { name: string; namespaced: boolean }>();
   return async ({ apiVersion, kind, metadata }: KubernetesObject) => {
     const root = apiVersion.includes("/") ? `/apis/${apiVersion}` : `/api/${apiVersion}`;
@@ -187,9 +187,7 @@ async function grantAccess(plane: ControlPlane): Promise<void> {
  * versions.
  */
 export function getOwnWarnings({ answer, calls }: AppliedObject): string[] {
-  const known = calls.flatMap(
-    ({ request, outcome }) => toAdmissionResponse(request, outcome).warnings ?? [],
-  );
+  const known = calls.flatMap(({ request, outcome }) => toAdmissionResponse(request, outcome).warnings ?? []);
   return getWarnings(answer).filter((message) => !known.includes(message));
 }
 

@@ -86,26 +86,27 @@ const podSpecs: readonly object[] = [
     hostNetwork: true,
     containers: [{ name: "app", image: "app", ports: [{ containerPort: 8080 }] }],
     tolerations: [{ key: "node.kubernetes.io/not-ready", operator: "Exists" }],
-    topologySpreadConstraints: [
-      { maxSkew: 1, topologyKey: "zone", whenUnsatisfiable: "DoNotSchedule" },
-    ],
+    topologySpreadConstraints: [{ maxSkew: 1, topologyKey: "zone", whenUnsatisfiable: "DoNotSchedule" }],
     automountServiceAccountToken: false,
     serviceAccountName: "default",
     priorityClassName: "system-cluster-critical",
   },
   {
     serviceAccount: "default",
-    ...{ nodeSelector: {}, tolerations: [], imagePullSecrets: null, affinity: {} },
+    nodeSelector: {},
+    tolerations: [],
+    imagePullSecrets: null,
+    affinity: {},
     containers: [
       {
-        ...{ name: "app", image: "registry.example.com:5000/app", env: [] },
+        name: "app",
+        image: "registry.example.com:5000/app",
+        env: [],
         resources: {
           limits: { cpu: ".5", memory: "1024Mi" },
           requests: { cpu: 0.1, memory: "1.5Gi", "example.com/device": 2 },
         },
-        volumeMounts: [
-          { name: "none", mountPath: "/var/run/secrets/kubernetes.io/serviceaccount" },
-        ],
+        volumeMounts: [{ name: "none", mountPath: "/var/run/secrets/kubernetes.io/serviceaccount" }],
       },
       { name: "side", image: "side", resources: { limits: { cpu: "2000m", memory: 128000000 } } },
     ],
@@ -113,11 +114,21 @@ const podSpecs: readonly object[] = [
   },
   // Charts write such fields for values that the user left empty.
   {
-    ...{ serviceAccountName: "", priorityClassName: "", nodeName: "", restartPolicy: "" },
-    ...{ hostNetwork: false, hostPID: false, hostIPC: false, automountServiceAccountToken: false },
+    serviceAccountName: "",
+    priorityClassName: "",
+    nodeName: "",
+    restartPolicy: "",
+    hostNetwork: false,
+    hostPID: false,
+    hostIPC: false,
+    automountServiceAccountToken: false,
     containers: [
       {
-        ...{ name: "app", image: "app", imagePullPolicy: "", workingDir: "", tty: false },
+        name: "app",
+        image: "app",
+        imagePullPolicy: "",
+        workingDir: "",
+        tty: false,
         ports: [{ containerPort: 8080, protocol: "", hostPort: 0 }],
         livenessProbe: { httpGet: { port: 80, path: "" }, initialDelaySeconds: 0 },
         securityContext: { privileged: false, allowPrivilegeEscalation: false },
@@ -130,11 +141,30 @@ const podSpecs: readonly object[] = [
 
 /** Images whose pull policy depends on their tag, their digest, or their validity. */
 const images = [
-  ...["web:latest", "web@", "web:1.2", "Web", "Web/web", "web/Web", "localhost/web", "a.b/c__d"],
-  ...["a.b/c___d", "a--b", "a..b", "a/b-", "a//b", "web:", "web:a:b", "web:latest ", "$IMAGE", ""],
-  ...["registry.example.com:5000/web", "registry.example.com:5000/web:latest"],
+  "web:latest",
+  "web@",
+  "web:1.2",
+  "Web",
+  "Web/web",
+  "web/Web",
+  "localhost/web",
+  "a.b/c__d",
+  "a.b/c___d",
+  "a--b",
+  "a..b",
+  "a/b-",
+  "a//b",
+  "web:",
+  "web:a:b",
+  "web:latest ",
+  "$IMAGE",
+  "",
+  "registry.example.com:5000/web",
+  "registry.example.com:5000/web:latest",
   ...["", ":latest", ":1.2"].map((tag) => `web${tag}@sha256:${"0".repeat(64)}`),
-  ...["web@sha256:12", "a".repeat(64), undefined],
+  "web@sha256:12",
+  "a".repeat(64),
+  undefined,
 ].map((name, index) => ({ name: `c${index}`, ...(name !== undefined && { image: name }) }));
 
 const labels = { app: "web" };
@@ -172,7 +202,8 @@ const contents: Readonly<Record<string, readonly object[]>> = {
     },
     {
       spec: {
-        ...{ selector, template: template() },
+        selector,
+        template: template(),
         strategy: { type: "RollingUpdate", rollingUpdate: {} },
       },
     },
@@ -181,23 +212,24 @@ const contents: Readonly<Record<string, readonly object[]>> = {
     { spec: { selector, serviceName: "web", template: template() } },
     {
       spec: {
-        ...{ selector, template: template(), updateStrategy: { type: "OnDelete" } },
+        selector,
+        template: template(),
+        updateStrategy: { type: "OnDelete" },
         volumeClaimTemplates: [{ metadata: { name: "data" }, spec: claim }],
         persistentVolumeClaimRetentionPolicy: { whenDeleted: "Delete" },
       },
     },
     {
       spec: {
-        ...{ selector, template: template() },
+        selector,
+        template: template(),
         updateStrategy: { type: "RollingUpdate", rollingUpdate: {} },
         persistentVolumeClaimRetentionPolicy: { whenScaled: "Delete" },
       },
     },
-    ...[{ type: "RollingUpdate" }, { rollingUpdate: { partition: 1 } }, {}].map(
-      (updateStrategy) => ({
-        spec: { selector, template: { spec: podSpecs[0] }, updateStrategy },
-      }),
-    ),
+    ...[{ type: "RollingUpdate" }, { rollingUpdate: { partition: 1 } }, {}].map((updateStrategy) => ({
+      spec: { selector, template: { spec: podSpecs[0] }, updateStrategy },
+    })),
   ],
   "apps/v1 DaemonSet": [
     { spec: { selector, template: { spec: podSpecs[0] } } },
@@ -205,13 +237,15 @@ const contents: Readonly<Record<string, readonly object[]>> = {
     { spec: { selector, template: template(), updateStrategy: { type: "OnDelete" } } },
     {
       spec: {
-        ...{ selector, template: template() },
+        selector,
+        template: template(),
         updateStrategy: { rollingUpdate: { maxSurge: 1 } },
       },
     },
     {
       spec: {
-        ...{ selector, template: template() },
+        selector,
+        template: template(),
         updateStrategy: { rollingUpdate: { maxUnavailable: 2 } },
       },
     },
@@ -223,7 +257,9 @@ const contents: Readonly<Record<string, readonly object[]>> = {
     { spec: { completions: 2, suspend: true, template: jobTemplate } },
     {
       spec: {
-        ...{ completions: 2, completionMode: "Indexed", backoffLimitPerIndex: 1 },
+        completions: 2,
+        completionMode: "Indexed",
+        backoffLimitPerIndex: 1,
         template: jobTemplate,
         podFailurePolicy: {
           rules: [{ action: "Ignore", onPodConditions: [{ type: "DisruptionTarget" }] }],
@@ -240,7 +276,9 @@ const contents: Readonly<Record<string, readonly object[]>> = {
     },
     {
       spec: {
-        ...{ schedule: "@daily", concurrencyPolicy: "Forbid", successfulJobsHistoryLimit: 0 },
+        schedule: "@daily",
+        concurrencyPolicy: "Forbid",
+        successfulJobsHistoryLimit: 0,
         jobTemplate: { spec: { backoffLimit: 1, template: jobTemplate } },
       },
     },
@@ -254,7 +292,9 @@ const contents: Readonly<Record<string, readonly object[]>> = {
     { spec: { ...service, type: "", externalIPs: ["192.0.2.1"], clusterIP: "" } },
     {
       spec: {
-        ...{ ...service, sessionAffinity: "ClientIP", sessionAffinityConfig: { clientIP: {} } },
+        ...service,
+        sessionAffinity: "ClientIP",
+        sessionAffinityConfig: { clientIP: {} },
       },
     },
   ],
@@ -269,14 +309,12 @@ const contents: Readonly<Record<string, readonly object[]>> = {
     { type: "Opaque", data: { a: "YQ==", b: "Yg==" }, stringData: { b: "c" } },
   ],
   "v1 ServiceAccount": [{}],
-  "v1 PersistentVolumeClaim": [
-    { spec: claim },
-    { spec: { ...claim, volumeMode: "Block", storageClassName: "" } },
-  ],
+  "v1 PersistentVolumeClaim": [{ spec: claim }, { spec: { ...claim, volumeMode: "Block", storageClassName: "" } }],
   "v1 PersistentVolume": [
     {
       spec: {
-        ...{ accessModes: ["ReadWriteOnce"], capacity: { storage: "1Gi" } },
+        accessModes: ["ReadWriteOnce"],
+        capacity: { storage: "1Gi" },
         hostPath: { path: "/data" },
       },
     },
@@ -289,7 +327,8 @@ const contents: Readonly<Record<string, readonly object[]>> = {
   "v1 Endpoints": [{ subsets: [{ addresses: [{ ip: "192.0.2.1" }], ports: [{ port: 80 }] }] }],
   "discovery.k8s.io/v1 EndpointSlice": [
     {
-      ...{ addressType: "IPv4", endpoints: [{ addresses: ["192.0.2.1"] }] },
+      addressType: "IPv4",
+      endpoints: [{ addresses: ["192.0.2.1"] }],
       ports: [{ port: 80 }],
     },
   ],
@@ -301,7 +340,8 @@ const contents: Readonly<Record<string, readonly object[]>> = {
             http: {
               paths: [
                 {
-                  ...{ path: "/", pathType: "Prefix" },
+                  path: "/",
+                  pathType: "Prefix",
                   backend: { service: { name: "web", port: { number: 80 } } },
                 },
               ],
@@ -344,10 +384,7 @@ const contents: Readonly<Record<string, readonly object[]>> = {
       },
     },
   ],
-  [`${rolesApi}/v1 Role`]: [
-    { rules: [{ apiGroups: [""], resources: ["pods"], verbs: ["get"] }] },
-    {},
-  ],
+  [`${rolesApi}/v1 Role`]: [{ rules: [{ apiGroups: [""], resources: ["pods"], verbs: ["get"] }] }, {}],
   [`${rolesApi}/v1 ClusterRole`]: [
     { aggregationRule: { clusterRoleSelectors: [{ matchLabels: labels }] } },
     { rules: [{ apiGroups: [""], resources: ["pods"], verbs: ["get"] }] },
@@ -373,14 +410,15 @@ const contents: Readonly<Record<string, readonly object[]>> = {
     {
       metadata: { name: "v1.example.com" },
       spec: {
-        ...{ group: "example.com", version: "v1", groupPriorityMinimum: 1, versionPriority: 1 },
+        group: "example.com",
+        version: "v1",
+        groupPriorityMinimum: 1,
+        versionPriority: 1,
         service: { name: "a", namespace: "default" },
       },
     },
   ],
-  "flowcontrol.apiserver.k8s.io/v1 FlowSchema": [
-    { spec: { priorityLevelConfiguration: { name: "global-default" } } },
-  ],
+  "flowcontrol.apiserver.k8s.io/v1 FlowSchema": [{ spec: { priorityLevelConfiguration: { name: "global-default" } } }],
   "flowcontrol.apiserver.k8s.io/v1 PriorityLevelConfiguration": [
     { spec: { type: "Limited", limited: { limitResponse: { type: "Reject" } } } },
   ],
@@ -390,11 +428,14 @@ const contents: Readonly<Record<string, readonly object[]>> = {
     {
       metadata: { name: "widgets.example.com" },
       spec: {
-        ...{ group: "example.com", scope: "Namespaced" },
+        group: "example.com",
+        scope: "Namespaced",
         names: { plural: "widgets", kind: "Widget" },
         versions: [
           {
-            ...{ name: "v1", served: true, storage: true },
+            name: "v1",
+            served: true,
+            storage: true,
             schema: { openAPIV3Schema: { type: "object" } },
           },
         ],
@@ -404,12 +445,11 @@ const contents: Readonly<Record<string, readonly object[]>> = {
 };
 
 /** Sample objects of the built-in kinds. The first object of each kind has only the required fields. */
-export const samples: readonly KubernetesObject[] = Object.entries(contents).flatMap(
-  ([type, variants]) =>
-    variants.map((content, index) => {
-      const [apiVersion = "", kind = ""] = type.split(" ");
-      const name = `${kind.toLowerCase()}-${index}`;
-      const { metadata, ...rest } = content as { metadata?: object };
-      return { apiVersion, kind, metadata: { name, ...metadata }, ...rest };
-    }),
+export const samples: readonly KubernetesObject[] = Object.entries(contents).flatMap(([type, variants]) =>
+  variants.map((content, index) => {
+    const [apiVersion = "", kind = ""] = type.split(" ");
+    const name = `${kind.toLowerCase()}-${index}`;
+    const { metadata, ...rest } = content as { metadata?: object };
+    return { apiVersion, kind, metadata: { name, ...metadata }, ...rest };
+  }),
 );

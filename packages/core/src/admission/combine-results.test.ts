@@ -46,9 +46,7 @@ describe("combineResults(results): Outcome", () => {
         const errors = enforced.flatMap(({ error: pluginError }) => pluginError ?? []);
         const kind = denials.length > 0 ? "deny" : errors.length > 0 ? "error" : "allow";
         expect(outcome.kind).to.equal(kind);
-        expect(outcome.denials.map(({ message }) => message)).to.deep.equal(
-          denials.map(({ message }) => message),
-        );
+        expect(outcome.denials.map(({ message }) => message)).to.deep.equal(denials.map(({ message }) => message));
         expect(outcome.errors).to.deep.equal(errors);
         const patch = kind === "allow" ? enforced.flatMap(({ changes }) => changes) : [];
         expect(outcome.patch).to.deep.equal(patch);

@@ -88,10 +88,7 @@ export function createContext(
     const why = hasTimedOut
       ? "after its review had timed out: pass the signal of the context to slow calls"
       : "after the end of its review: use await for all promises";
-    throw new GatewrightError(
-      "GW_CONTEXT_ENDED",
-      `plugin "${plugin.name}" called ${method}() ${why}`,
-    );
+    throw new GatewrightError("GW_CONTEXT_ENDED", `plugin "${plugin.name}" called ${method}() ${why}`);
   };
   // Rounded down, because a deadline that is less than a millisecond early does no harm.
   const deadline = Math.floor(Date.now() + until - performance.now());
@@ -118,9 +115,7 @@ export function createContext(
         throw new GatewrightError("GW_CLUSTER_CONFIG", message);
       }
       const options = { ...getLimits(context), plugin: plugin.name };
-      return plugin
-        .connect()
-        .then((connection) => reviewAccess(connection, userInfo, attributes, options));
+      return plugin.connect().then((connection) => reviewAccess(connection, userInfo, attributes, options));
     },
     deny(message, details) {
       assertActive("deny");

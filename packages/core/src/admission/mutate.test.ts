@@ -1,14 +1,7 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { applyPatch } from "../../test/json-patch.ts";
-import {
-  type Handler,
-  loaded,
-  observed,
-  plugin,
-  podRequest,
-  reviewWith,
-} from "../../test/reviews.ts";
+import { type Handler, loaded, observed, plugin, podRequest, reviewWith } from "../../test/reviews.ts";
 import { gate } from "../../test/servers.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { definePlugin } from "../plugin/define-plugin.ts";
@@ -43,9 +36,7 @@ async function run(
 }
 
 const listErrors = ({ results }: Mutation) =>
-  results.flatMap(({ plugin: { name }, error: pluginError }) =>
-    pluginError ? [`${name} ${pluginError.code}`] : [],
-  );
+  results.flatMap(({ plugin: { name }, error: pluginError }) => (pluginError ? [`${name} ${pluginError.code}`] : []));
 
 const label =
   (key: string, value = "1"): Handler =>
@@ -81,10 +72,7 @@ describe("mutate(plugins, request, deadline, observer, digits)", () => {
     const plugins = [definePlugin({ name: "mixed", mutate: hooks } as never)()];
     const { patch, warnings } = await reviewWith("mutate", { enforcement: "warn", plugins });
     expect(patch).to.deep.equal([{ op: "add", path: "/metadata/labels/owner", value: "1" }]);
-    expect(warnings.join())
-      .to.include("would change")
-      .and.include("other")
-      .and.not.include("owner");
+    expect(warnings.join()).to.include("would change").and.include("other").and.not.include("owner");
   });
 
   it("returns no patch without a change or without an object", async () => {
@@ -170,9 +158,7 @@ describe("mutate(plugins, request, deadline, observer, digits)", () => {
       user: ({ userInfo }) => void (userInfo as { groups: string[] }).groups.push("system:masters"),
     };
     const mutation = await run(writes, { oldObject: podRequest().object });
-    expect(listErrors(mutation)).to.deep.equal(
-      Object.keys(writes).map((name) => `${name} GW_PLUGIN_ERROR`),
-    );
+    expect(listErrors(mutation)).to.deep.equal(Object.keys(writes).map((name) => `${name} GW_PLUGIN_ERROR`));
   });
 
   it("returns the changes of mutators without enforcement separately, and does not apply them", async () => {
@@ -182,10 +168,7 @@ describe("mutate(plugins, request, deadline, observer, digits)", () => {
       const mutation = await run({ one: label("x"), two: label("y"), look }, {}, { enforcement });
       expect(mutation.patch).to.deep.equal([]);
       expect(seen).to.deep.equal(["app"]);
-      const would = mutation.results.map(({ plugin: { name }, changes }) => [
-        name,
-        changes?.[0]?.path,
-      ]);
+      const would = mutation.results.map(({ plugin: { name }, changes }) => [name, changes?.[0]?.path]);
       expect(would).to.deep.equal([
         ["one", "/metadata/labels/x"],
         ["two", "/metadata/labels/y"],

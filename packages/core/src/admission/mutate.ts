@@ -5,12 +5,7 @@ import { openDraft } from "../patch/draft.ts";
 import { createPatch, type IntegerDigits } from "../patch/json-patch.ts";
 import { joinHooks, listHooks } from "../webhook/join-hooks.ts";
 import type { LoadedPlugin } from "../webhook/loaded-plugin.ts";
-import {
-  type HandlerObserver,
-  type PluginResult,
-  runHandler,
-  toPluginError,
-} from "./run-handler.ts";
+import { type HandlerObserver, type PluginResult, runHandler, toPluginError } from "./run-handler.ts";
 
 /**
  * Runs the `mutate` hooks of the plugins. The hooks of enforced plugins run one after another, and each gets the object

@@ -121,12 +121,7 @@ const MAX_KEY = 63;
  * Adds an audit annotation. If the key already has another value, the plugin's name is added to the new key, because
  * kube-apiserver would drop one of two equal keys.
  */
-function annotate(
-  annotations: Map<string, string>,
-  plugin: string,
-  key: string,
-  value: string,
-): void {
+function annotate(annotations: Map<string, string>, plugin: string, key: string, value: string): void {
   let free = key;
   for (let n = 1; (annotations.get(free) ?? value) !== value; n++) {
     const suffix = n === 1 ? "" : `.${n}`;

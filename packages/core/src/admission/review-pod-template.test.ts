@@ -52,9 +52,7 @@ describe("podTemplates of a webhook", () => {
       const pipeline = await createPipeline({
         webhooks: { [NAME]: { podTemplates, plugins: [denies] } },
       });
-      const outcome = await pipeline.reviewers
-        .get(`/validate/${NAME}`)
-        ?.review(deployment, { tooComplex });
+      const outcome = await pipeline.reviewers.get(`/validate/${NAME}`)?.review(deployment, { tooComplex });
       await pipeline.close();
       expect(outcome?.kind).to.equal(kind);
       expect(JSON.stringify(outcome)).to.include("too complex");
@@ -63,8 +61,13 @@ describe("podTemplates of a webhook", () => {
 
   it("deny each kind of workload, with the path in the workload", async () => {
     for (const kind of [
-      ...(["Deployment", "StatefulSet", "DaemonSet", "ReplicaSet"] as const),
-      ...(["ReplicationController", "Job", "CronJob"] as const),
+      "Deployment",
+      "StatefulSet",
+      "DaemonSet",
+      "ReplicaSet",
+      "ReplicationController",
+      "Job",
+      "CronJob",
     ]) {
       const path = kind === "CronJob" ? "spec.jobTemplate.spec.template" : "spec.template";
       const request = createWorkloadRequest(kind);
@@ -84,9 +87,7 @@ describe("podTemplates of a webhook", () => {
       warn("image: spec is old");
     };
     const { messages, warnings } = await review([plugin("a", { validate })]);
-    expect(messages).to.deep.equal([
-      ...["spec.template.spec.hostNetwork: must be false", "specify an image"],
-    ]);
+    expect(messages).to.deep.equal(["spec.template.spec.hostNetwork: must be false", "specify an image"]);
     expect(warnings).to.deep.equal(["spec.template.metadata has no owner", "image: spec is old"]);
   });
 
@@ -130,21 +131,16 @@ describe("podTemplates of a webhook", () => {
   it("add the API server's defaults to the changes of a mutator", async () => {
     const limits = { memory: "1Gi" };
     const both = plugin("both", {
-      mutate: ({ object }) =>
-        void (object.spec.containers[0] = { name: "a", resources: { limits } }),
-      validate: ({ object }, { deny }) =>
-        deny(JSON.stringify(object.spec.containers[0]?.["resources"])),
+      mutate: ({ object }) => void (object.spec.containers[0] = { name: "a", resources: { limits } }),
+      validate: ({ object }, { deny }) => deny(JSON.stringify(object.spec.containers[0]?.["resources"])),
     });
-    expect((await review([both])).messages).to.deep.equal([
-      JSON.stringify({ limits, requests: limits }),
-    ]);
+    expect((await review([both])).messages).to.deep.equal([JSON.stringify({ limits, requests: limits })]);
   });
 
   it("review an UPDATE only if it changes the template", async () => {
     const update = async (object: AdmissionObject, facts = {}) => {
       const change = { operation: "UPDATE", object, oldObject: withImage("nginx") } as const;
-      return (await review([denies], createWorkloadRequest("Deployment", { ...change, ...facts })))
-        .kind;
+      return (await review([denies], createWorkloadRequest("Deployment", { ...change, ...facts }))).kind;
     };
     expect(await update(withImage("nginx", {}, 3))).to.equal("allow");
     expect(await update(withImage("nginx:2"))).to.equal("deny");
@@ -176,10 +172,7 @@ describe("podTemplates of a webhook", () => {
 
   it("report an error of a plugin, except for podTemplates: warn", async () => {
     const mutator = plugin("mutator", { mutate: fails });
-    for (const plugins of [
-      [plugin("a", { validate: fails })],
-      [mutator, denies, plugin("b", { validate() {} })],
-    ]) {
+    for (const plugins of [[plugin("a", { validate: fails })], [mutator, denies, plugin("b", { validate() {} })]]) {
       const { kind, errors } = await review(plugins);
       expect(kind).to.equal("error");
       expect(errors.map(({ code }) => code)).to.deep.equal(["GW_PLUGIN_ERROR"]);
@@ -199,7 +192,8 @@ describe("podTemplates of a webhook", () => {
     const { kind, warnings } = await review([{ plugin: denies, enforcement: "warn" }]);
     const text = `would deny: spec.template.${field}: needs a tag`;
     expect({ kind, warnings }).to.deep.equal({
-      ...{ kind: "allow", warnings: [`tags (not enforced) ${text}`] },
+      kind: "allow",
+      warnings: [`tags (not enforced) ${text}`],
     });
   });
 
@@ -249,9 +243,7 @@ describe("podTemplates of a webhook", () => {
       const mesh = { "mesh.example.com": { ...selection, plugins: [proxy] } };
       const getKind = async (count: number, own = {}) =>
         (await review([expectContainers(count)], deployment, own, mesh)).kind;
-      expect([await getKind(1), await getKind(2), await getKind(3)].join()).to.equal(
-        "allow,allow,deny",
-      );
+      expect([await getKind(1), await getKind(2), await getKind(3)].join()).to.equal("allow,allow,deny");
       expect(await getKind(1, selection)).to.equal("deny");
     }
   });

@@ -9,10 +9,7 @@ import type { HandlerObserver, PluginResult } from "./run-handler.ts";
 import { validate } from "./validate.ts";
 
 /** Function that reviews the Pod template of a workload, such as a Deployment. */
-export type PodTemplateReviewer = (
-  request: AdmissionRequest,
-  deadline: number,
-) => Promise<readonly PluginResult[]>;
+export type PodTemplateReviewer = (request: AdmissionRequest, deadline: number) => Promise<readonly PluginResult[]>;
 
 /**
  * Creates a function that checks whether the plugins of a webhook would deny the Pods of a workload, such as a
@@ -39,9 +36,7 @@ export function createPodTemplateReviewer(
     // The Pods are reviewed again. So if the server cannot know their mutators, the mildest result counts.
     let mildest: PluginResult[] | undefined;
     for (const skipped of listSubsets(uncertain)) {
-      const called = mutating.filter(
-        (other, index) => answers[index] !== "no" && !skipped.includes(other),
-      );
+      const called = mutating.filter((other, index) => answers[index] !== "no" && !skipped.includes(other));
       const ofPod = await reviewPod(called, validators, request, deadline, observer);
       const results = ofPod.map((result) => toTemplateResult(result, path));
       if (mildest === undefined || getSeverity(results) < getSeverity(mildest)) mildest = results;
@@ -104,10 +99,7 @@ function listSubsets<T>(items: readonly T[]): (readonly T[])[] {
   if (items.length > 3) {
     return [items, [], ...items.map((item) => items.filter((other) => other !== item))];
   }
-  return items.reduce<T[][]>(
-    (subsets, item) => [...subsets.map((subset) => [...subset, item]), ...subsets],
-    [[]],
-  );
+  return items.reduce<T[][]>((subsets, item) => [...subsets.map((subset) => [...subset, item]), ...subsets], [[]]);
 }
 
 /** Returns 2 if the workload is refused, 1 if it has denials or errors that are not enforced, and otherwise 0. */
@@ -134,8 +126,7 @@ export function toTemplatePlugin(plugin: LoadedPlugin): LoadedPlugin {
  * `spec.hostNetwork` becomes `spec.template.spec.hostNetwork`.
  */
 function toTemplateResult(result: PluginResult, path: string): PluginResult {
-  const locate = (text: string) =>
-    /^(?:metadata|spec)(?![\w-])/.test(text) ? `${path}.${text}` : text;
+  const locate = (text: string) => (/^(?:metadata|spec)(?![\w-])/.test(text) ? `${path}.${text}` : text);
   return {
     ...result,
     plugin: toTemplatePlugin(result.plugin),

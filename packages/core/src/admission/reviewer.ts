@@ -10,11 +10,7 @@ import type { LoadedPlugin, LoadedWebhook } from "../webhook/loaded-plugin.ts";
 import { separateHooks } from "../webhook/separate-versions.ts";
 import { mutate } from "./mutate.ts";
 import { ALLOWED, combineResults, type Outcome } from "./outcome.ts";
-import {
-  createPodTemplateReviewer,
-  type PodTemplateReviewer,
-  toTemplatePlugin,
-} from "./review-pod-template.ts";
+import { createPodTemplateReviewer, type PodTemplateReviewer, toTemplatePlugin } from "./review-pod-template.ts";
 import type { HandlerObserver } from "./run-handler.ts";
 import { validate } from "./validate.ts";
 
@@ -66,8 +62,7 @@ export function createReviewers(
   const reviewers = webhooks.flatMap((webhook) =>
     (["mutate", "validate"] as const).flatMap((phase) =>
       separateHooks(webhook, phase).map((part) => {
-        const reviewTemplate =
-          phase === "validate" ? createPodTemplateReviewer(part, webhooks, observer) : undefined;
+        const reviewTemplate = phase === "validate" ? createPodTemplateReviewer(part, webhooks, observer) : undefined;
         const endpoint = toEndpoint(part, phase);
         return createReviewer(endpoint, part.plugins, observer, reviewTemplate, connection);
       }),
@@ -105,11 +100,7 @@ function createReviewer(
           plugin.enforcement === "enforce" ? { ...plugin, enforcement: "audit" } : plugin,
         );
       }
-      if (
-        tooComplex !== undefined &&
-        reviewTemplate !== undefined &&
-        matches(workloadRules, request)
-      ) {
+      if (tooComplex !== undefined && reviewTemplate !== undefined && matches(workloadRules, request)) {
         const reviewing = plugins.filter(({ podTemplates }) => podTemplates !== "off");
         matched = [...matched, ...reviewing.map(toTemplatePlugin)];
       }
@@ -133,16 +124,12 @@ function createReviewer(
  * It has the name and the enforcement of the first plugin. An error instead of a denial would allow the request if the
  * webhook's `failurePolicy` is `Ignore`.
  */
-function answerTooComplex(
-  plugins: readonly LoadedPlugin[],
-  { reason, onlyRemovesFinalizers }: TooComplex,
-): Outcome {
+function answerTooComplex(plugins: readonly LoadedPlugin[], { reason, onlyRemovesFinalizers }: TooComplex): Outcome {
   const plugin = plugins.find(({ enforcement }) => enforcement === "enforce") ?? plugins[0];
   if (plugin === undefined) return ALLOWED;
   const message = `the object is too complex to review: ${reason}`;
   // With `warn`, the request is allowed, the user gets a warning, and the server logs the result.
-  const enforcement =
-    onlyRemovesFinalizers && plugin.enforcement === "enforce" ? "warn" : plugin.enforcement;
+  const enforcement = onlyRemovesFinalizers && plugin.enforcement === "enforce" ? "warn" : plugin.enforcement;
   const result = { plugin: { ...plugin, enforcement }, denials: [{ message }], changes: [] };
   return combineResults([{ ...result, warnings: [], annotations: new Map() }]);
 }

@@ -11,9 +11,7 @@ const LONG = 60_000;
 async function run(handle: Handler, timeoutMs = LONG, ownSeconds?: number) {
   const watch = observed();
   const one = plugin("one", { validate: handle });
-  const [step] = await loaded([
-    ownSeconds === undefined ? one : { plugin: one, timeoutSeconds: ownSeconds },
-  ]);
+  const [step] = await loaded([ownSeconds === undefined ? one : { plugin: one, timeoutSeconds: ownSeconds }]);
   if (step === undefined) throw new Error("not loaded");
   const request = podRequest();
   const deadline = performance.now() + timeoutMs;
@@ -21,11 +19,7 @@ async function run(handle: Handler, timeoutMs = LONG, ownSeconds?: number) {
   return { result, ...watch };
 }
 
-async function getPluginError(
-  handle: Handler,
-  timeoutMs?: number,
-  own?: number,
-): Promise<PluginError | undefined> {
+async function getPluginError(handle: Handler, timeoutMs?: number, own?: number): Promise<PluginError | undefined> {
   const { result } = await run(handle, timeoutMs, own);
   return (await result).error;
 }
@@ -44,9 +38,7 @@ describe("runHandler(plugin, phase, request, deadline, observer)", () => {
       for (const handle of [() => value, async () => value]) {
         const pluginError = await getPluginError(handle);
         expect(pluginError?.code).to.equal("GW_PLUGIN_ERROR");
-        expect(pluginError?.cause)
-          .to.have.property("message")
-          .that.includes("call the deny function");
+        expect(pluginError?.cause).to.have.property("message").that.includes("call the deny function");
       }
     }
   });

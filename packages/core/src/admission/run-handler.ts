@@ -43,12 +43,7 @@ export interface HandlerObserver {
   /** Called when a mutator adds a value that it has added in another review, too. `path` is a JSON Pointer. */
   sharedValueAdded?(path: string, value: object): void;
   /** Called when a plugin calls `deny`, `warn` or another method after the end of its review. */
-  callAfterEnd?(
-    plugin: LoadedPlugin,
-    method: string,
-    request: AdmissionRequest,
-    hasTimedOut: boolean,
-  ): void;
+  callAfterEnd?(plugin: LoadedPlugin, method: string, request: AdmissionRequest, hasTimedOut: boolean): void;
 }
 
 /** Result of one plugin for one admission request. */
@@ -84,12 +79,8 @@ export async function runHandler(
   // A handler runs even if no time is left, because it can deny the request without waiting.
   const timeoutMs = Math.max(0, Math.min(plugin.timeoutMs, deadline - started, LONGEST_TIMER_MS));
   const until = started + timeoutMs;
-  const { context, findings, misuse, end } = createContext(
-    plugin,
-    hook,
-    request,
-    until,
-    (method, late) => observer.callAfterEnd?.(plugin, method, request, late),
+  const { context, findings, misuse, end } = createContext(plugin, hook, request, until, (method, late) =>
+    observer.callAfterEnd?.(plugin, method, request, late),
   );
   const { aroundHandler: around = (call, next) => next(call.context) } = observer;
   let error: PluginError | undefined;
@@ -97,14 +88,10 @@ export async function runHandler(
   try {
     // Without `aroundHandler`, this is `hook.handle(request, context)`. `plugin.run` only notes whose code runs.
     let returned = plugin.run(
-      () =>
-        around({ plugin: plugin.name, phase, request, context }, (given) =>
-          hook.handle(request, given),
-        ),
+      () => around({ plugin: plugin.name, phase, request, context }, (given) => hook.handle(request, given)),
       request.uid,
     );
-    const isPromise =
-      typeof (returned as Partial<Promise<unknown>> | undefined)?.then === "function";
+    const isPromise = typeof (returned as Partial<Promise<unknown>> | undefined)?.then === "function";
     if (isPromise) returned = await waitFor(returned, plugin, timeoutMs);
     expectNoResult(returned, request, phase);
   } catch (cause) {
@@ -121,11 +108,7 @@ export async function runHandler(
 }
 
 /** Waits for the promise of a handler. @throws GatewrightError `GW_PLUGIN_TIMEOUT` after `timeoutMs` */
-async function waitFor(
-  returned: unknown,
-  { name }: LoadedPlugin,
-  timeoutMs: number,
-): Promise<unknown> {
+async function waitFor(returned: unknown, { name }: LoadedPlugin, timeoutMs: number): Promise<unknown> {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const timeout = new Promise((_, reject) => {
     const message =
@@ -150,9 +133,7 @@ async function waitFor(
 function expectNoResult(returned: unknown, request: AdmissionRequest, phase: Phase): void {
   // A mutator can be an arrow function that returns the assigned value: `({ object }) => (object.a = 1)`.
   const isDecision =
-    phase === "mutate"
-      ? returned === false || (isRecord(returned) && "allowed" in returned)
-      : returned !== undefined;
+    phase === "mutate" ? returned === false || (isRecord(returned) && "allowed" in returned) : returned !== undefined;
   if (isDecision) {
     throw new TypeError(
       "the handler returned a value, but a return value does not deny a request: call the deny function of the context instead",
@@ -199,11 +180,9 @@ export function toPluginError(
 }
 
 /** Matches V8's errors for changes of a frozen object. */
-const FROZEN =
-  /^Cannot (?:assign to read only property|(?:add|define) property .* is not extensible|delete property)/;
+const FROZEN = /^Cannot (?:assign to read only property|(?:add|define) property .* is not extensible|delete property)/;
 
-const READ_ONLY =
-  "only mutate can change the object of a request, and everything else is read-only";
+const READ_ONLY = "only mutate can change the object of a request, and everything else is read-only";
 const READ_ONLY_IN_MUTATE =
   "config, the rest of the request, results of cluster, and values that a mutator has added in another review are read-only";
 const CLONE = "clone(value) of @gatewright/core";

@@ -1,14 +1,7 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { createRecordedCluster } from "../../test/recorded-cluster.ts";
-import {
-  type Handler,
-  type Parts,
-  plugin,
-  podRequest,
-  reviewWith,
-  type TestRequest,
-} from "../../test/reviews.ts";
+import { type Handler, type Parts, plugin, podRequest, reviewWith, type TestRequest } from "../../test/reviews.ts";
 import { createPipeline } from "../pipeline/pipeline.ts";
 import { definePlugin } from "../plugin/define-plugin.ts";
 

@@ -6,18 +6,11 @@ import type { PluginResult } from "./run-handler.ts";
 import { validate } from "./validate.ts";
 
 async function run(handlers: Record<string, Handler>): Promise<readonly PluginResult[]> {
-  const plugins = Object.entries(handlers).map(([name, handle]) =>
-    plugin(name, { validate: handle }),
-  );
+  const plugins = Object.entries(handlers).map(([name, handle]) => plugin(name, { validate: handle }));
   const request = podRequest({ oldObject: podRequest().object });
   const before = structuredClone(request);
   const { observer } = observed();
-  const results = await validate(
-    await loaded(plugins),
-    request,
-    performance.now() + 60_000,
-    observer,
-  );
+  const results = await validate(await loaded(plugins), request, performance.now() + 60_000, observer);
   expect(request).to.deep.equal(before);
   return results;
 }
@@ -52,10 +45,7 @@ describe("validate(plugins, request, deadline, observer)", () => {
     ]);
     const { observer } = observed();
     const results = await validate(plugins, podRequest(), performance.now() + 60_000, observer);
-    expect(results.map(({ error: pluginError }) => pluginError)).to.deep.equal([
-      undefined,
-      undefined,
-    ]);
+    expect(results.map(({ error: pluginError }) => pluginError)).to.deep.equal([undefined, undefined]);
   });
 
   it("reports an error if a validator changes the request", async () => {
@@ -67,7 +57,10 @@ describe("validate(plugins, request, deadline, observer)", () => {
       look: ({ object, oldObject }) => void seen.push(JSON.stringify([object, oldObject])),
     });
     expect(results.map(({ error: pluginError }) => pluginError?.code)).to.deep.equal([
-      ...["GW_PLUGIN_ERROR", "GW_PLUGIN_ERROR", "GW_PLUGIN_ERROR", undefined],
+      "GW_PLUGIN_ERROR",
+      "GW_PLUGIN_ERROR",
+      "GW_PLUGIN_ERROR",
+      undefined,
     ]);
     const { object } = podRequest();
     expect(seen).to.deep.equal([JSON.stringify([object, object])]);

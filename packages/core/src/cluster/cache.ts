@@ -24,11 +24,7 @@ export interface CacheOptions extends Omit<ReflectorOptions, "store" | "clock" |
 }
 
 /** Starts to cache the objects of a Kubernetes resource. A watch keeps the cache up to date until `close` is called. */
-export function startCache({
-  clock = systemClock,
-  transform = freezeShared,
-  ...options
-}: CacheOptions): Cache {
+export function startCache({ clock = systemClock, transform = freezeShared, ...options }: CacheOptions): Cache {
   const store = createStore(transform);
   const { resource, selection = {} } = options;
   const reflector = startReflector({ ...options, transform, clock, store });
@@ -71,7 +67,9 @@ export function startCaches({ connection, reads, log, clock, registry }: CachesO
   const byResource = Map.groupBy(caches, ({ resource }) => resource);
   const gauge = (name: string, help: string, getValue: (own: readonly Cache[]) => number) =>
     new Gauge({
-      ...{ name: `gatewright_cluster_cache_${name}`, help, labelNames: ["resource"] },
+      name: `gatewright_cluster_cache_${name}`,
+      help,
+      labelNames: ["resource"],
       registers: [registry],
       collect() {
         for (const [resource, own] of byResource) this.set({ resource }, getValue(own));
@@ -87,7 +85,8 @@ export function startCaches({ connection, reads, log, clock, registry }: CachesO
   new Counter({
     name: "gatewright_cluster_cache_lists_total",
     help: "Number of successful lists of a resource",
-    ...{ labelNames: ["resource"], registers: [registry] },
+    labelNames: ["resource"],
+    registers: [registry],
     collect() {
       this.reset();
       for (const [resource, own] of byResource) this.inc({ resource }, sum(own, "lists"));

@@ -28,20 +28,14 @@ export function countCalls(connection: ClusterConnection, registry: Registry): C
     url: connection.url,
     namespace: connection.namespace,
     username: (options) => count("create", reviews, () => connection.username(options)),
-    listResources: (version, ...call) =>
-      count("get", version, () => connection.listResources(version, ...call)),
+    listResources: (version, ...call) => count("get", version, () => connection.listResources(version, ...call)),
     get: (resource, ...call) => count("get", resource, () => connection.get(resource, ...call)),
     list: (resource, ...call) => count("list", resource, () => connection.list(resource, ...call)),
-    watch: (resource, ...call) =>
-      count("watch", resource, () => connection.watch(resource, ...call)),
-    create: (resource, ...call) =>
-      count("create", resource, () => connection.create(resource, ...call)),
-    update: (resource, ...call) =>
-      count("update", resource, () => connection.update(resource, ...call)),
-    apply: (resource, ...call) =>
-      count("apply", resource, () => connection.apply(resource, ...call)),
-    delete: (resource, ...call) =>
-      count("delete", resource, () => connection.delete(resource, ...call)),
+    watch: (resource, ...call) => count("watch", resource, () => connection.watch(resource, ...call)),
+    create: (resource, ...call) => count("create", resource, () => connection.create(resource, ...call)),
+    update: (resource, ...call) => count("update", resource, () => connection.update(resource, ...call)),
+    apply: (resource, ...call) => count("apply", resource, () => connection.apply(resource, ...call)),
+    delete: (resource, ...call) => count("delete", resource, () => connection.delete(resource, ...call)),
     close: () => connection.close(),
   };
 }

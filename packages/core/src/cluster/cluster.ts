@@ -13,9 +13,7 @@ export type ResourceKey = keyof Kinds | (string & Record<never, never>);
  * The TypeScript type of a resource's objects, such as `Pod` for `"v1/pods"`. For a custom resource, the type is
  * `KubernetesObject` by default.
  */
-export type ObjectOf<Key extends ResourceKey> = Key extends keyof Kinds
-  ? Kinds[Key]
-  : KubernetesObject;
+export type ObjectOf<Key extends ResourceKey> = Key extends keyof Kinds ? Kinds[Key] : KubernetesObject;
 
 /**
  * The type of an object that a plugin sends to the API server. TypeScript requires only `apiVersion` and `kind`, but
@@ -99,10 +97,7 @@ export interface Cluster<Kept = Record<never, never>> {
    * @throws GatewrightError `GW_UNDECLARED_ACCESS` if `writes` does not list `create` for the resource, or the hook's
    *   `sideEffects` is `None`; `GW_DRY_RUN_WRITE` in a dry run
    */
-  create<Key extends ResourceKey>(
-    resource: Key,
-    object: ObjectToWrite<Key>,
-  ): Promise<DeepReadonly<ObjectOf<Key>>>;
+  create<Key extends ResourceKey>(resource: Key, object: ObjectToWrite<Key>): Promise<DeepReadonly<ObjectOf<Key>>>;
   /**
    * Replaces the object of the same name. If `metadata.resourceVersion` is set and the stored object has changed since,
    * the call rejects with 409 Conflict.
@@ -113,10 +108,7 @@ export interface Cluster<Kept = Record<never, never>> {
    * @throws GatewrightError `GW_UNDECLARED_ACCESS` if `writes` does not list `update` for the resource, or the hook's
    *   `sideEffects` is `None`; `GW_DRY_RUN_WRITE` in a dry run
    */
-  update<Key extends ResourceKey>(
-    resource: Key,
-    object: ObjectToWrite<Key>,
-  ): Promise<DeepReadonly<ObjectOf<Key>>>;
+  update<Key extends ResourceKey>(resource: Key, object: ObjectToWrite<Key>): Promise<DeepReadonly<ObjectOf<Key>>>;
   /**
    * Creates or updates an object by server-side apply, as the field manager `gatewright-<plugin>`. The plugin takes
    * over fields that other field managers have set. Fields that the plugin applied before and leaves out now are
@@ -126,10 +118,7 @@ export interface Cluster<Kept = Record<never, never>> {
    * @throws GatewrightError `GW_UNDECLARED_ACCESS` if `writes` lacks `create` or `patch` for the resource, or the
    *   hook's `sideEffects` is `None`; `GW_DRY_RUN_WRITE` in a dry run
    */
-  apply<Key extends ResourceKey>(
-    resource: Key,
-    object: ObjectToWrite<Key>,
-  ): Promise<DeepReadonly<ObjectOf<Key>>>;
+  apply<Key extends ResourceKey>(resource: Key, object: ObjectToWrite<Key>): Promise<DeepReadonly<ObjectOf<Key>>>;
   /**
    * Deletes an object. An object with finalizers remains until they are removed.
    *

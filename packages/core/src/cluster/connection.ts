@@ -108,11 +108,7 @@ export interface ClusterConnection {
    */
   listResources(apiVersion: string, options?: CallOptions): Promise<readonly string[]>;
   /** Returns one object, or undefined if the object or its namespace does not exist. */
-  get(
-    resource: string,
-    name: string,
-    options?: NamespaceOption & CallOptions,
-  ): Promise<KubernetesObject | undefined>;
+  get(resource: string, name: string, options?: NamespaceOption & CallOptions): Promise<KubernetesObject | undefined>;
   /** Returns all selected objects by a consistent read. Long lists are read in several pages. */
   list(resource: string, options?: ObjectListOptions): Promise<ObjectList>;
   /**
@@ -133,17 +129,9 @@ export interface ClusterConnection {
     options: WriteOptions & { dryRun?: boolean },
   ): Promise<KubernetesObject>;
   /** Replaces an object. If `metadata.resourceVersion` is set and outdated, the call rejects with 409 Conflict. */
-  update(
-    resource: string,
-    object: KubernetesObject,
-    options: WriteOptions,
-  ): Promise<KubernetesObject>;
+  update(resource: string, object: KubernetesObject, options: WriteOptions): Promise<KubernetesObject>;
   /** Applies an object by server-side apply with `force`. */
-  apply(
-    resource: string,
-    object: KubernetesObject,
-    options: WriteOptions,
-  ): Promise<KubernetesObject>;
+  apply(resource: string, object: KubernetesObject, options: WriteOptions): Promise<KubernetesObject>;
   /**
    * Deletes an object. Resolves when the API server has accepted the deletion. An object with finalizers can still
    * exist at this time.

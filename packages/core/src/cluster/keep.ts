@@ -11,10 +11,7 @@ class CachedObject implements KubernetesObject {
   readonly kept: unknown;
   readonly error: Error | undefined;
 
-  constructor(
-    { resource, keep }: Pick<DeclaredRead, "resource" | "keep">,
-    object: KubernetesObject,
-  ) {
+  constructor({ resource, keep }: Pick<DeclaredRead, "resource" | "keep">, object: KubernetesObject) {
     const { name = "", namespace = "", resourceVersion = "" } = object.metadata ?? {};
     this.metadata = { name, namespace, resourceVersion };
     try {

@@ -59,9 +59,7 @@ describe("startReflector(options): Reflector, without events", () => {
       expect(cluster.lists).to.equal(1);
       cluster.newest().send("ADDED", namespace("b", "30"));
       await settled();
-      expect(
-        log.lines.map(({ level }) => level).filter((level) => level !== "debug"),
-      ).to.deep.equal(["warn", "info"]);
+      expect(log.lines.map(({ level }) => level).filter((level) => level !== "debug")).to.deep.equal(["warn", "info"]);
     }));
 
   it("reconnects within a second after a long connection, even after many interruptions", () =>

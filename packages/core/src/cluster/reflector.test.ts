@@ -2,12 +2,7 @@ import { expect } from "chai";
 import { describe, it } from "mocha";
 import { settled } from "../../test/fake-clock.ts";
 import { watchedSource, MINUTE, SECOND } from "../../test/reflector-fixture.ts";
-import {
-  expired,
-  namespace,
-  createScriptedCluster,
-  unreachable,
-} from "../../test/scripted-cluster.ts";
+import { expired, namespace, createScriptedCluster, unreachable } from "../../test/scripted-cluster.ts";
 import type { ObjectList } from "./connection.ts";
 import { ClusterError } from "../errors.ts";
 
@@ -80,9 +75,7 @@ describe("startReflector(options): Reflector", () => {
     }));
 
   for (const [what, fail] of Object.entries({
-    "an expired revision at the start of a watch": (
-      cluster: ReturnType<typeof createScriptedCluster>,
-    ) => {
+    "an expired revision at the start of a watch": (cluster: ReturnType<typeof createScriptedCluster>) => {
       cluster.opened = expired();
       cluster.newest().fail(unreachable());
     },

@@ -88,8 +88,7 @@ export function startReflector(options: ReflectorOptions): Reflector {
    * again. A watch from the store's version would send no events, although the objects in the store are wrong.
    */
   const detectRestore = (revision: string | undefined): boolean => {
-    if (revision === undefined || version === undefined || !isLower(revision, version))
-      return false;
+    if (revision === undefined || version === undefined || !isLower(revision, version)) return false;
     const message =
       "the API server has an older state than the cache, probably because etcd was restored from a backup; reading all objects again";
     log.warn({ resource, revision, before: version }, message);
@@ -136,10 +135,7 @@ export function startReflector(options: ReflectorOptions): Reflector {
     const watchdog = async (): Promise<void> => {
       while (!watch.signal.aborted) {
         const left = deadline - clock.now();
-        if (left <= 0)
-          watch.abort(
-            openedAt !== undefined ? SILENT : new Error("the watch did not start in time"),
-          );
+        if (left <= 0) watch.abort(openedAt !== undefined ? SILENT : new Error("the watch did not start in time"));
         else await clock.delay(left, watch.signal);
       }
     };

@@ -121,9 +121,7 @@ describe("createScopedCluster(plugin, access, behind): (scope) => Cluster", () =
   it("sends one request for 50 simultaneous lists while the cache is not current", async () => {
     const { cluster, connection } = open({}, { current: false });
     connection.objects["a"] = namespace("a", "9");
-    const lists = await Promise.all(
-      Array.from({ length: 50 }, () => cluster.list("v1/namespaces")),
-    );
+    const lists = await Promise.all(Array.from({ length: 50 }, () => cluster.list("v1/namespaces")));
     expect(lists.flat()).to.have.length(50);
     await cluster.list("v1/namespaces");
     expect(connection.calls).to.have.length(2);
@@ -133,21 +131,11 @@ describe("createScopedCluster(plugin, access, behind): (scope) => Cluster", () =
     const selection = { namespace: "a", name: "x", labelSelector: "app=web" };
     const { cluster, connection } = open({}, { selection, current: false });
     const within = { namespace: "a" };
-    const refused = (what: string, list: string) =>
-      `plugin "tenancy" may not ${what}: add it to ${list} in reads`;
+    const refused = (what: string, list: string) => `plugin "tenancy" may not ${what}: add it to ${list} in reads`;
     const namespaceB = 'v1/namespaces with the namespace "b"';
-    expectRefusal(
-      () => cluster.get(NAMESPACES, "x", { namespace: "b" }),
-      refused(`get ${namespaceB}`, "namespaces"),
-    );
-    expectRefusal(
-      () => cluster.get(NAMESPACES, "y", within),
-      refused('get v1/namespaces with the name "y"', "names"),
-    );
-    expectRefusal(
-      () => cluster.list(NAMESPACES, { namespace: "b" }),
-      refused(`list ${namespaceB}`, "namespaces"),
-    );
+    expectRefusal(() => cluster.get(NAMESPACES, "x", { namespace: "b" }), refused(`get ${namespaceB}`, "namespaces"));
+    expectRefusal(() => cluster.get(NAMESPACES, "y", within), refused('get v1/namespaces with the name "y"', "names"));
+    expectRefusal(() => cluster.list(NAMESPACES, { namespace: "b" }), refused(`list ${namespaceB}`, "namespaces"));
     // The object exists, but does not match the selector.
     connection.objects["x"] = namespace("x", "1");
     expect(await cluster.get(NAMESPACES, "x", within)).to.equal(undefined);
@@ -194,7 +182,11 @@ describe("createScopedCluster(plugin, access, behind): (scope) => Cluster", () =
     const metadata = { generateName: "q-", namespace: "a" };
     await cluster.create(QUOTAS, { ...quota, metadata });
     expect(connection.calls.map((call) => call.split(" ")[0])).to.deep.equal([
-      ...["create", "update", "apply", "delete", "create"],
+      "create",
+      "update",
+      "apply",
+      "delete",
+      "create",
     ]);
   });
 
@@ -209,10 +201,7 @@ describe("createScopedCluster(plugin, access, behind): (scope) => Cluster", () =
     expectRefusal(() => cluster.delete(NAMESPACES, "a"), missing(NAMESPACES, "delete"));
     expectRefusal(() => cluster.update(QUOTAS, quota), missing(QUOTAS, "create", "update"));
     expectRefusal(() => cluster.apply(QUOTAS, quota), missing(QUOTAS, "create", "patch"));
-    expectRefusal(
-      () => cluster.list("configmaps"),
-      'may not list "configmaps": use "v1/configmaps"',
-    );
+    expectRefusal(() => cluster.list("configmaps"), 'may not list "configmaps": use "v1/configmaps"');
     expect(misused).to.have.length(5);
     expect(connection.calls).to.deep.equal([]);
   });

@@ -45,8 +45,7 @@ export function createScopedCluster(
   behind: ClusterBackend | undefined,
 ): ScopedClusterFactory {
   const running: RunningLists = new Map();
-  return (scope) =>
-    new ScopedCluster(plugin, access, behind, scope, running) as unknown as AnyCluster;
+  return (scope) => new ScopedCluster(plugin, access, behind, scope, running) as unknown as AnyCluster;
 }
 
 /** The lists that a plugin currently reads from the API server. */
@@ -74,17 +73,11 @@ class ScopedCluster {
     this.#running = running;
   }
 
-  readonly get = (
-    resource: string,
-    name: string | undefined,
-    { namespace }: NamespaceOption = {},
-  ) => {
+  readonly get = (resource: string, name: string | undefined, { namespace }: NamespaceOption = {}) => {
     const { connection, caches } = this.#openForReading("get", resource);
     // The name can come from a user. No object has an invalid name, and a URL must not contain an invalid name.
     if (!isName(name) || (namespace && !isName(namespace))) return Promise.resolve(undefined);
-    const cache = caches.find(
-      ({ selection }) => isWithin(selection, namespace) && (selection.name ?? name) === name,
-    );
+    const cache = caches.find(({ selection }) => isWithin(selection, namespace) && (selection.name ?? name) === name);
     if (cache === undefined) {
       const isInside = caches.some(({ selection }) => isWithin(selection, namespace));
       if (isInside) this.#refuseOutside("get", resource, "name", name);
@@ -99,9 +92,7 @@ class ScopedCluster {
     });
     const isSelected = parseLabelSelector(cache.selection.labelSelector ?? "");
     return found.then((object) =>
-      object !== undefined && isSelected(object.metadata?.labels)
-        ? getKept(cache.transform(object))
-        : undefined,
+      object !== undefined && isSelected(object.metadata?.labels) ? getKept(cache.transform(object)) : undefined,
     );
   };
 
@@ -109,8 +100,7 @@ class ScopedCluster {
     const { connection, caches } = this.#openForReading("list", resource);
     if (namespace && !isName(namespace)) return Promise.resolve(Object.freeze([]));
     const selected = caches.filter(({ selection }) => !namespace || isWithin(selection, namespace));
-    if (namespace && selected.length === 0)
-      this.#refuseOutside("list", resource, "namespace", namespace);
+    if (namespace && selected.length === 0) this.#refuseOutside("list", resource, "namespace", namespace);
     const [unknown] = Object.keys(others);
     // The plugin would get more objects than it expects.
     if (unknown !== undefined) {
@@ -120,9 +110,7 @@ class ScopedCluster {
       );
     }
     const lists = selected.map(async (cache) =>
-      cache.isCurrent()
-        ? cache.list(namespace || undefined)
-        : this.#listDirectly(connection, cache, namespace),
+      cache.isCurrent() ? cache.list(namespace || undefined) : this.#listDirectly(connection, cache, namespace),
     );
     return Promise.all(lists).then((all) =>
       Object.freeze(
@@ -151,11 +139,7 @@ class ScopedCluster {
     const { connection } = this.#openForWriting("delete", resource, ["delete"]);
     const { namespace } = options;
     if (!isName(name) || (namespace && !isName(namespace))) {
-      return rejected(
-        404,
-        "NotFound",
-        `delete ${resource}: ${JSON.stringify(name)} does not exist`,
-      );
+      return rejected(404, "NotFound", `delete ${resource}: ${JSON.stringify(name)} does not exist`);
     }
     this.#expectName("delete", resource, name);
     const { logWrite } = this.#scope;
@@ -191,12 +175,7 @@ class ScopedCluster {
     return untilAborted(listed, this.#scope.signal);
   }
 
-  #put(
-    verb: "create" | "update" | "apply",
-    needed: readonly WriteVerb[],
-    resource: string,
-    object: KubernetesObject,
-  ) {
+  #put(verb: "create" | "update" | "apply", needed: readonly WriteVerb[], resource: string, object: KubernetesObject) {
     const { connection } = this.#openForWriting(verb, resource, needed);
     const wrong = unusableName(object, verb === "create");
     if (wrong !== undefined) return rejected(422, "Invalid", `${verb} ${resource}: ${wrong}`);
@@ -222,10 +201,7 @@ class ScopedCluster {
   #openDeclared(member: "namespace" | "username"): ClusterBackend {
     const there = this.#open(member);
     if (this.#access.reads.size === 0 && this.#access.writes.size === 0) {
-      this.#refuse(
-        "GW_UNDECLARED_ACCESS",
-        `may not use cluster.${member}: the plugin must declare reads or writes`,
-      );
+      this.#refuse("GW_UNDECLARED_ACCESS", `may not use cluster.${member}: the plugin must declare reads or writes`);
     }
     return there;
   }
@@ -287,10 +263,7 @@ class ScopedCluster {
   /** Refuses a resource with a wrong name, which the plugin could not declare either. */
   #expectResource(verb: string, resource: string, correct: string | undefined): void {
     if (correct === resource) return;
-    const advice =
-      correct === undefined
-        ? 'write its apiVersion and plural, as in "v1/pods"'
-        : `use "${correct}"`;
+    const advice = correct === undefined ? 'write its apiVersion and plural, as in "v1/pods"' : `use "${correct}"`;
     this.#refuse("GW_UNDECLARED_ACCESS", `may not ${verb} "${resource}": ${advice}`);
   }
 
@@ -319,9 +292,7 @@ function isWithin(selection: ObjectSelection, namespace: string | undefined): bo
 /** Returns whether a Kubernetes object can have this name. For example, no name contains a `/`. */
 function isName(name: unknown): name is string {
   // As `IsValidPathSegmentName` in apimachinery.
-  return (
-    typeof name === "string" && name !== "" && name !== "." && name !== ".." && !/[/%]/.test(name)
-  );
+  return typeof name === "string" && name !== "" && name !== "." && name !== ".." && !/[/%]/.test(name);
 }
 
 function unusableName({ metadata }: KubernetesObject, mayBeGenerated: boolean): string | undefined {

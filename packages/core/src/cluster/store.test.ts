@@ -23,9 +23,7 @@ describe("createStore(): Store", () => {
     expect(names(store.list())).to.deep.equal(["x/a", "x/b", "y/a"]);
     expect(names(store.list("x"))).to.deep.equal(["x/a", "x/b"]);
     expect(names(store.list("z"))).to.deep.equal([]);
-    expect(names(store.list(undefined, (labels) => labels?.["app"] === "web"))).to.deep.equal([
-      "x/a",
-    ]);
+    expect(names(store.list(undefined, (labels) => labels?.["app"] === "web"))).to.deep.equal(["x/a"]);
     expect(store.size()).to.equal(3);
   });
 

@@ -6,10 +6,7 @@ import type { Labels } from "../k8s/label-selector.ts";
  * A function that is called for each change of a stored object. `before` is undefined for a new object, and `after` is
  * undefined for a deleted object.
  */
-export type OnObjectChanged = (
-  before: KubernetesObject | undefined,
-  after: KubernetesObject | undefined,
-) => void;
+export type OnObjectChanged = (before: KubernetesObject | undefined, after: KubernetesObject | undefined) => void;
 
 /** Stores a copy of one Kubernetes resource's objects in memory. */
 export interface Store {
@@ -36,8 +33,7 @@ type Namespaces = Map<string, Map<string, KubernetesObject>>;
 export function createStore(transform: Transform = freezeShared): Store {
   let namespaces: Namespaces = new Map();
   let everything: readonly KubernetesObject[] | undefined;
-  const all = () =>
-    (everything ??= Object.freeze([...namespaces.values()].flatMap((one) => [...one.values()])));
+  const all = () => (everything ??= Object.freeze([...namespaces.values()].flatMap((one) => [...one.values()])));
   const subscribers = new Set<OnObjectChanged>();
   const tell: OnObjectChanged = (before, after) => {
     // Most objects of a new list have not changed. After a restore of etcd, a resourceVersion can have another content.
@@ -47,8 +43,7 @@ export function createStore(transform: Transform = freezeShared): Store {
   return {
     get: (name, namespace = "") => namespaces.get(namespace)?.get(name),
     list(namespace, matches) {
-      const within =
-        namespace === undefined ? all() : [...(namespaces.get(namespace)?.values() ?? [])];
+      const within = namespace === undefined ? all() : [...(namespaces.get(namespace)?.values() ?? [])];
       if (matches === undefined) return Object.freeze(within);
       return Object.freeze(within.filter(({ metadata }) => matches(metadata?.labels)));
     },
@@ -62,8 +57,7 @@ export function createStore(transform: Transform = freezeShared): Store {
       everything = undefined;
       if (subscribers.size === 0) return;
       for (const item of stored) tell(remove(gone, item), item);
-      for (const within of gone.values())
-        for (const object of within.values()) tell(object, undefined);
+      for (const within of gone.values()) for (const object of within.values()) tell(object, undefined);
     },
     apply({ type, object }) {
       if (type === "BOOKMARK") return;

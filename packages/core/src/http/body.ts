@@ -57,11 +57,7 @@ export class Buffers {
  * - 415: the content type is not `application/json`, or the body is compressed
  * - 500: a middleware has already read the body, and has not kept its bytes
  */
-export function readBody(
-  ctx: Context,
-  maxBytes: number,
-  buffers: Buffers,
-): Promise<Buffer | undefined> {
+export function readBody(ctx: Context, maxBytes: number, buffers: Buffers): Promise<Buffer | undefined> {
   const request = ctx.req;
   const { headers, socket } = request;
   if (!/^application\/json\s*(?:;|$)/i.test(headers["content-type"] ?? "")) {

@@ -40,10 +40,7 @@ describe("decodeReview(body): DecodedReview", () => {
     "a long uid": [reviewWith({ uid: "a".repeat(5_000) }), /^uid must be/],
     "a long namespace": [reviewWith({ namespace: "a".repeat(5_000) }), /^namespace must be/],
     "a list as its namespace": [reviewWith({ namespace: ["a"] }), /^namespace must be/],
-    "a long username": [
-      reviewWith({ userInfo: { username: "a".repeat(5_000) } }),
-      /^username must/,
-    ],
+    "a long username": [reviewWith({ userInfo: { username: "a".repeat(5_000) } }), /^username must/],
   };
   for (const [what, [body, message]] of Object.entries(bodies)) {
     it(`rejects a review with ${what}`, () => {
@@ -144,9 +141,7 @@ describe("decodeReview(body) of a complex object", () => {
       decode(withObjects(object, stored, "UPDATE")).tooComplex?.onlyRemovesFinalizers;
     const removed = stored.replace('["a/b"]', "[]");
     expect(onlyRemovesFinalizers(removed)).to.equal(true);
-    expect(onlyRemovesFinalizers(removed.replace('"name"', '"managedFields":[1],"name"'))).to.equal(
-      true,
-    );
+    expect(onlyRemovesFinalizers(removed.replace('"name"', '"managedFields":[1],"name"'))).to.equal(true);
     for (const object of [
       stored,
       stored.replace('"a/b"', '"c/d"'),
@@ -165,9 +160,7 @@ describe("decodeReview(body) of a complex object", () => {
     // The API server adds these fields.
     const managedFields = [{ fieldsV1: { "f:metadata": { "f:labels": owned } } }];
     const object = JSON.stringify({ metadata: { ...created.metadata, managedFields } });
-    expect(decode(withObjects(JSON.stringify(created), "null", "CREATE")).tooComplex).to.equal(
-      undefined,
-    );
+    expect(decode(withObjects(JSON.stringify(created), "null", "CREATE")).tooComplex).to.equal(undefined);
     expect(decode(withObjects(object, object, "UPDATE")).tooComplex).to.equal(undefined);
   });
 

@@ -1,10 +1,6 @@
 import type { TooComplex } from "../admission/reviewer.ts";
 import { BadRequestError } from "../errors.ts";
-import type {
-  AdmissionObject,
-  AdmissionRequest,
-  AdmissionReviewVersion,
-} from "../k8s/admission-review.ts";
+import type { AdmissionObject, AdmissionRequest, AdmissionReviewVersion } from "../k8s/admission-review.ts";
 import { isEqualData, isRecord, type KubernetesObject } from "../k8s/object.ts";
 import { type IntegerDigits, isLargeInteger, parseJson } from "../patch/json-patch.ts";
 
@@ -158,23 +154,13 @@ function isRequest(value: unknown): value is AdmissionRequest {
 }
 
 /** Adds the metadata of a deleted object to its request, without `managedFields`, which can also have many levels. */
-function withMetadata(
-  request: AdmissionRequest,
-  deleted: AdmissionRequest["oldObject"],
-): AdmissionRequest {
-  const {
-    apiVersion = "",
-    kind = "",
-    metadata: { managedFields: _, ...metadata } = {},
-  } = deleted ?? {};
+function withMetadata(request: AdmissionRequest, deleted: AdmissionRequest["oldObject"]): AdmissionRequest {
+  const { apiVersion = "", kind = "", metadata: { managedFields: _, ...metadata } = {} } = deleted ?? {};
   return { ...request, oldObject: { apiVersion, kind, metadata } };
 }
 
 /** Returns whether an update only removes finalizers, which must stay possible for each stored object. */
-function removesOnlyFinalizers(
-  object: AdmissionObject | null,
-  oldObject: AdmissionObject | null,
-): boolean {
+function removesOnlyFinalizers(object: AdmissionObject | null, oldObject: AdmissionObject | null): boolean {
   const split = (stored: AdmissionObject | null) => {
     // The API server changes the other two fields with each update.
     const {

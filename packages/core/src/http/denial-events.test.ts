@@ -68,26 +68,45 @@ describe("recordDenials(connect, log, around): AroundReview", () => {
     });
     const oldObject = { metadata: { name: "web", uid: "u3", ownerReferences } };
     expect(await getInvolved({ operation: "DELETE", object: null, oldObject })).to.deep.equal({
-      ...{ apiVersion: "v1", kind: "Pod", name: "web", namespace, uid: "u3" },
+      apiVersion: "v1",
+      kind: "Pod",
+      name: "web",
+      namespace,
+      uid: "u3",
     });
     const eviction = {
-      ...{ subResource: "eviction", name: "web-1", object: { metadata: { name: "web-1" } } },
+      subResource: "eviction",
+      name: "web-1",
+      object: { metadata: { name: "web-1" } },
       kind: { group: "policy", version: "v1", kind: "Eviction" },
     };
     expect(await getInvolved(eviction)).to.deep.equal({
-      ...{ apiVersion: "v1", kind: "Pod", name: "web-1", namespace, uid: "v1/pods/web-1" },
+      apiVersion: "v1",
+      kind: "Pod",
+      name: "web-1",
+      namespace,
+      uid: "v1/pods/web-1",
     });
     const generated = { name: "", object: { metadata: { generateName: "web-" } } };
     expect(await getInvolved(generated)).to.deep.equal({
-      ...{ apiVersion: "v1", kind: "Namespace", name: "shop", namespace },
+      apiVersion: "v1",
+      kind: "Namespace",
+      name: "shop",
+      namespace,
     });
     const node = {
-      ...({ operation: "UPDATE", name: "node-1", namespace: "", oldObject: stored } as const),
+      operation: "UPDATE",
+      name: "node-1",
+      namespace: "",
+      oldObject: stored,
       resource: { group: "", version: "v1", resource: "nodes" },
       kind: { group: "", version: "v1", kind: "Node" },
     };
     expect(await getInvolved(node)).to.deep.equal({
-      ...{ apiVersion: "v1", kind: "Node", name: "node-1", uid: "u1" },
+      apiVersion: "v1",
+      kind: "Node",
+      name: "node-1",
+      uid: "u1",
     });
   });
 });

@@ -119,10 +119,7 @@ const RESOURCES: Readonly<Record<string, string>> = {
 };
 
 /** Adds the uid of an existing object, because `kubectl describe` shows only Events with this uid. */
-async function addUid(
-  about: InvolvedObject,
-  cluster: Pick<ClusterConnection, "get">,
-): Promise<InvolvedObject> {
+async function addUid(about: InvolvedObject, cluster: Pick<ClusterConnection, "get">): Promise<InvolvedObject> {
   const { apiVersion, kind, name, namespace } = about;
   const resource = RESOURCES[`${apiVersion}/${kind}`];
   if (about.uid !== undefined || resource === undefined || namespace === undefined) return about;

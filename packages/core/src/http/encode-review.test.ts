@@ -67,8 +67,7 @@ describe("toAdmissionResponse(request, outcome): AdmissionResponse", () => {
     const ownerReferences = [{ kind: "StatefulSet", name: "db", controller: true }];
     const created = podRequest({ namespace: "shop", object: { metadata: { ownerReferences } } });
     const outcome = denied({ plugin: "a", message: "runs as root" });
-    const messageOf = (facts: object) =>
-      toAdmissionResponse({ ...created, ...facts }, outcome).status?.message;
+    const messageOf = (facts: object) => toAdmissionResponse({ ...created, ...facts }, outcome).status?.message;
     expect(messageOf({})).to.equal("runs as root (from StatefulSet shop/db)");
     // The message names no workload, because a user who updates a Pod knows its workload.
     expect(messageOf({ operation: "UPDATE" })).to.equal("runs as root");

@@ -15,18 +15,12 @@ import type { Outcome } from "../admission/outcome.ts";
  *
  * @param apiVersion - the same as in the request
  */
-export function encodeReview(
-  apiVersion: AdmissionReviewVersion,
-  response: AdmissionResponse,
-): string {
+export function encodeReview(apiVersion: AdmissionReviewVersion, response: AdmissionResponse): string {
   return JSON.stringify(toAdmissionReview(apiVersion, response));
 }
 
 /** Wraps the answer to an admission request in an AdmissionReview. */
-export function toAdmissionReview(
-  apiVersion: AdmissionReviewVersion,
-  response: AdmissionResponse,
-): AdmissionReview {
+export function toAdmissionReview(apiVersion: AdmissionReviewVersion, response: AdmissionResponse): AdmissionReview {
   return { apiVersion, kind: "AdmissionReview", response };
 }
 
@@ -34,10 +28,7 @@ export function toAdmissionReview(
  * Creates the `response` of an AdmissionReview for a request that is allowed or denied. If a plugin has failed, use
  * `formatPluginErrors` instead.
  */
-export function toAdmissionResponse(
-  request: AdmissionRequest,
-  outcome: Outcome,
-): AdmissionResponse {
+export function toAdmissionResponse(request: AdmissionRequest, outcome: Outcome): AdmissionResponse {
   const response: AdmissionResponse = { uid: request.uid, allowed: outcome.kind === "allow" };
   if (outcome.kind === "deny") {
     // If a controller creates the object, the message names the object's workload, such as a Deployment. Users find
@@ -60,10 +51,7 @@ export function toAdmissionResponse(
  * Returns the text of the HTTP 500 answer after an error of a plugin. kube-apiserver shows this text to the user. The
  * cause of the error is only in the server's log.
  */
-export function formatPluginErrors(
-  request: AdmissionRequest,
-  { errors: pluginErrors }: Outcome,
-): string {
+export function formatPluginErrors(request: AdmissionRequest, { errors: pluginErrors }: Outcome): string {
   const names = pluginErrors.map(({ plugin, code }) => `plugin "${plugin}" failed (${code})`);
   const { resource, subResource, operation, uid } = request;
   const what = subResource ? `${resource.resource}/${subResource}` : resource.resource;
@@ -123,9 +111,7 @@ function asManyAsFit(lines: string[]): string[] {
 }
 
 function escape(text: string): string {
-  return text
-    .toWellFormed()
-    .replace(/\p{Cc}/gu, (character) => (character === "\t" ? " " : `\\u${hex(character)}`));
+  return text.toWellFormed().replace(/\p{Cc}/gu, (character) => (character === "\t" ? " " : `\\u${hex(character)}`));
 }
 
 function hex(character: string): string {

@@ -19,10 +19,7 @@ export function createGates() {
   const ordinary = new Gate(getHeapStatistics().heap_size_limit / 4);
   const large = new Gate(0);
   let turn: Promise<unknown> = Promise.resolve();
-  return async <T>(
-    bodyBytes: number,
-    review: (addMemory: (bytes: number) => void) => Promise<T>,
-  ): Promise<T> => {
+  return async <T>(bodyBytes: number, review: (addMemory: (bytes: number) => void) => Promise<T>): Promise<T> => {
     const gate = bodyBytes > LARGE_BYTES ? large : ordinary;
     let memory = REVIEW_BYTES + bodyBytes;
     await gate.enter(memory);

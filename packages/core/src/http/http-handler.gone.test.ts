@@ -2,15 +2,7 @@ import { once } from "node:events";
 import { expect } from "chai";
 import { afterEach, beforeEach, describe, it } from "mocha";
 import { plugin, createReview } from "../../test/reviews.ts";
-import {
-  type Connection,
-  gate,
-  type Gate,
-  post,
-  servers,
-  until,
-  WEBHOOK,
-} from "../../test/servers.ts";
+import { type Connection, gate, type Gate, post, servers, until, WEBHOOK } from "../../test/servers.ts";
 
 const PATH = `/mutate/${WEBHOOK}`;
 
@@ -58,9 +50,7 @@ describe("createHttpHandler(options): a client that closes its connection", () =
       await once(connection.resume(), "close");
       await server.call("/healthz");
       expect(server.log.written()).to.deep.equal([]);
-      expect(await Promise.race([entered.passed, Promise.resolve("no plugin")])).to.equal(
-        "no plugin",
-      );
+      expect(await Promise.race([entered.passed, Promise.resolve("no plugin")])).to.equal("no plugin");
     });
 
     it(`finishes the review without an error if the client ${how} during the review`, async () => {

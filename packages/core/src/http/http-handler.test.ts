@@ -55,19 +55,12 @@ describe("createHttpHandler(options): HttpHandler", () => {
     });
     expect(answer.status).to.equal(500);
     expect(answer.headers["content-type"]).to.equal("text/plain; charset=utf-8");
-    expect(answer.body).to.equal(
-      `plugin "broken" failed (GW_PLUGIN_ERROR): CREATE pods, review ${podRequest().uid}`,
-    );
+    expect(answer.body).to.equal(`plugin "broken" failed (GW_PLUGIN_ERROR): CREATE pods, review ${podRequest().uid}`);
   });
 
   const big = Buffer.alloc(2_000, 0x20);
   const refusals: Record<string, [path: string, call: Call, status: number, body: string]> = {
-    "another method": [
-      PATH,
-      { method: "GET" },
-      405,
-      "GET is not allowed: send an AdmissionReview with POST",
-    ],
+    "another method": [PATH, { method: "GET" }, 405, "GET is not allowed: send an AdmissionReview with POST"],
     "a POST of /healthz": ["/healthz", { method: "POST" }, 405, "Method Not Allowed"],
     "another path": [
       "/validate/other.example.com",
@@ -119,8 +112,7 @@ describe("createHttpHandler(options): HttpHandler", () => {
   it("accepts a body in chunks, without a Content-Length", async () => {
     const server = await start([allow], { maxRequestBytes: 2_000 });
     const review = createReview();
-    const send = (body: string[]) =>
-      server.call(PATH, { method: "POST", headers: JSON_TYPE, body });
+    const send = (body: string[]) => server.call(PATH, { method: "POST", headers: JSON_TYPE, body });
     expect((await send([review.slice(0, 7), review.slice(7)])).status).to.equal(200);
     expect((await send([review, " ".repeat(2_000)])).status).to.equal(413);
   });
@@ -131,9 +123,7 @@ describe("createHttpHandler(options): HttpHandler", () => {
     twice.write(post(PATH, createReview()).repeat(2));
     expect(await readAll(twice)).not.to.match(/ 200 OK[^]* 200 OK/);
     const endless = await server.connect();
-    endless.write(
-      `PUT ${PATH} HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n1\r\n{\r\n`,
-    );
+    endless.write(`PUT ${PATH} HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n1\r\n{\r\n`);
     expect(await readAll(endless)).to.match(/^HTTP\/1.1 405 /);
     const next = { method: "POST", headers: JSON_TYPE, body: createReview() };
     expect((await server.call(PATH, next)).status).to.equal(200);

@@ -1,12 +1,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { Router } from "@koa/router";
 import Koa, { type Context, type Middleware } from "koa";
-import {
-  countRefusal,
-  createReviewRoute,
-  type ReviewHandler,
-  type ReviewRouteOptions,
-} from "./review-route.ts";
+import { countRefusal, createReviewRoute, type ReviewHandler, type ReviewRouteOptions } from "./review-route.ts";
 
 export interface HttpHandlerOptions extends ReviewRouteOptions {
   /** Returns the function that reviews the requests of a webhook's path; undefined for other paths. */
@@ -18,11 +13,7 @@ export interface HttpHandlerOptions extends ReviewRouteOptions {
 }
 
 /** Function that handles an HTTP request in an application with `node:http`, `node:https`, Express or Connect. */
-export type NodeHandler = (
-  request: IncomingMessage,
-  response: ServerResponse,
-  next?: () => void,
-) => void;
+export type NodeHandler = (request: IncomingMessage, response: ServerResponse, next?: () => void) => void;
 
 /** Functions that answer admission requests in an application: one for Node's HTTP server, and one for Koa. */
 export interface HttpHandler {
@@ -50,8 +41,7 @@ export function createHttpHandler(options: HttpHandlerOptions): HttpHandler {
     })
     .routes() as Middleware;
   // The router writes `ctx.params` and `ctx.matched`, which must not reach the routes of another application.
-  const koaMiddleware: Middleware = (ctx, next) =>
-    findHandler(ctx.path) === undefined ? next() : reviews(ctx, next);
+  const koaMiddleware: Middleware = (ctx, next) => (findHandler(ctx.path) === undefined ? next() : reviews(ctx, next));
   const probes = new Router()
     .get("/healthz", (ctx) => {
       ctx.body = "ok";
@@ -64,8 +54,7 @@ export function createHttpHandler(options: HttpHandlerOptions): HttpHandler {
   const app = new Koa();
   app.on("error", (error: Error & { expose?: boolean }, { req }: Context) => {
     // Koa also reports refused requests, and clients that closed their connection.
-    if (error.expose !== true && error !== req.socket.errored)
-      log.error({ err: error }, "internal error");
+    if (error.expose !== true && error !== req.socket.errored) log.error({ err: error }, "internal error");
   });
   app.use(async ({ res }, next) => {
     try {

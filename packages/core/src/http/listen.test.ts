@@ -20,9 +20,7 @@ async function getRefusal(address: { port: number; host?: string }): Promise<Gat
 describe("listen(server, { port, host }): Promise<number>", () => {
   it("throws GW_LISTEN for an address that this machine does not have", async () => {
     const { message } = await getRefusal({ port: 0, host: "192.0.2.1" });
-    expect(message).to.equal(
-      "cannot listen: listen EADDRNOTAVAIL: address not available 192.0.2.1",
-    );
+    expect(message).to.equal("cannot listen: listen EADDRNOTAVAIL: address not available 192.0.2.1");
   });
 
   it("throws GW_LISTEN for an invalid port", async () => {

@@ -20,8 +20,7 @@ export async function listen(
     return (server.address() as AddressInfo).port;
   } catch (cause) {
     const { code, message } = cause as NodeJS.ErrnoException;
-    const advice =
-      code === "EADDRINUSE" ? `; stop the other program, or use another port: ${otherPort}` : "";
+    const advice = code === "EADDRINUSE" ? `; stop the other program, or use another port: ${otherPort}` : "";
     throw new GatewrightError("GW_LISTEN", `cannot listen: ${message}${advice}`, { cause });
   }
 }

@@ -123,14 +123,8 @@ describe("withMetricsAndLog(reviewer, metrics, log, around): ReviewHandler", () 
   });
 
   const causes: Record<string, [cause: unknown, shown: RegExp]> = {
-    "an error": [
-      new Error("why", { cause: new Error("deeper") }),
-      /^Error: why\n {4}at .*\ncaused by Error: deeper/s,
-    ],
-    "an object, which may be a part of a Secret": [
-      { data: "hunter2" },
-      /^a thrown value that is not an Error$/,
-    ],
+    "an error": [new Error("why", { cause: new Error("deeper") }), /^Error: why\n {4}at .*\ncaused by Error: deeper/s],
+    "an object, which may be a part of a Secret": [{ data: "hunter2" }, /^a thrown value that is not an Error$/],
   };
   for (const [what, [cause, shown]] of Object.entries(causes)) {
     it(`logs the cause of a plugin's error in one line if the plugin throws ${what}`, async () => {
@@ -199,9 +193,7 @@ describe("withMetricsAndLog(reviewer, metrics, log, around): ReviewHandler", () 
     expect(told[2]?.cause).to.include("hunter2");
     const counted = await metrics();
     expect(counted).to.match(/handler_errors_total\{.*plugin="b",code="GW_PLUGIN_ERROR"\} 1/);
-    expect(counted).to.match(
-      /unenforced_total\{.*plugin="a",kind="change",enforcement="audit"\} 1/,
-    );
+    expect(counted).to.match(/unenforced_total\{.*plugin="a",kind="change",enforcement="audit"\} 1/);
   });
 
   it("logs and counts requests that an exception allowed", async () => {
@@ -223,11 +215,7 @@ describe("withMetricsAndLog(reviewer, metrics, log, around): ReviewHandler", () 
 
   it("counts an error of aroundReview, and throws the error", async () => {
     const around = (): never => broken();
-    const { handler: reviewHandler, metrics } = await reviewed(
-      "validate",
-      { a: () => {} },
-      { around },
-    );
+    const { handler: reviewHandler, metrics } = await reviewed("validate", { a: () => {} }, { around });
     const error = await reviewHandler().catch((thrown: unknown) => thrown);
     expect(error).to.have.property("message", "password=hunter2");
     expect(await metrics()).to.match(/review_duration_seconds_count\{.*result="error"\} 1/);

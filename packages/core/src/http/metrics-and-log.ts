@@ -78,10 +78,7 @@ export function withMetricsAndLog(
  * Returns handlers for webhooks that are still registered in the cluster, but no longer in the server's configuration.
  * The handlers allow all requests, because no plugin reviews them.
  */
-export function createRemovedWebhookHandlers(
-  metrics: Metrics,
-  log: Logger,
-): (path: string) => ReviewHandler {
+export function createRemovedWebhookHandlers(metrics: Metrics, log: Logger): (path: string) => ReviewHandler {
   const logged = new Set<string>();
   return (path) => async () => {
     metrics.removedWebhookReviews.inc({ path });
@@ -153,12 +150,7 @@ function getLevel({ kind, unenforced }: Outcome): "debug" | "info" | "error" {
   return kind === "deny" || unenforced.length > 0 ? "info" : "debug";
 }
 
-function logOutcome(
-  log: Logger,
-  request: AdmissionRequest,
-  outcome: Outcome,
-  milliseconds: number,
-): void {
+function logOutcome(log: Logger, request: AdmissionRequest, outcome: Outcome, milliseconds: number): void {
   const fields = { ...describeRequest(request), ms: Math.round(milliseconds * 100) / 100 };
   const told = outcome.unenforced.map(({ error: pluginError, ...one }) =>
     pluginError === undefined ? one : { ...one, ...getLine(pluginError) },
@@ -197,9 +189,7 @@ function describeRequest(request: AdmissionRequest) {
         .join("/"),
     ),
     namespace: shorten(namespace),
-    name: shorten(
-      name || request.oldObject?.metadata?.name || request.object?.metadata?.generateName,
-    ),
+    name: shorten(name || request.oldObject?.metadata?.name || request.object?.metadata?.generateName),
     workload: formatWorkload(request),
     dryRun: dryRun === true ? true : undefined,
   };

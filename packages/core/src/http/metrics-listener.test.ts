@@ -13,8 +13,7 @@ describe("listenForScrapes(registry, address, onError): Promise<Server>", () => 
   it("answers only GET and HEAD of /metrics, in plain HTTP", async () => {
     const server = await start([plugin("one", { validate() {} })]);
     const url = `http://127.0.0.1:${server.server.metricsPort}`;
-    const statusOf = async (path: string, method?: string) =>
-      (await getPlain(url + path, method)).status;
+    const statusOf = async (path: string, method?: string) => (await getPlain(url + path, method)).status;
     expect(await statusOf("/metrics?name[]=x")).to.equal(200);
     expect(await statusOf("/metrics", "HEAD")).to.equal(200);
     expect(await statusOf("/metrics", "POST")).to.equal(405);

@@ -11,8 +11,7 @@ describe("the metrics of a server", () => {
 
   it("count reviews, errors and denials, with no label from a request", async () => {
     const one = plugin("one", {
-      setup: (context) =>
-        (context as SetupContext<never>).metrics.counter({ name: "calls_total", help: "Calls" }),
+      setup: (context) => (context as SetupContext<never>).metrics.counter({ name: "calls_total", help: "Calls" }),
       mutate: ({ object, name }) => {
         if (name === "patched") object.metadata.labels["x"] = "1";
         if (name === "inexact") object.spec["replicas"] = NaN;
@@ -21,8 +20,7 @@ describe("the metrics of a server", () => {
         (state as PluginCounter).inc();
         if (name === "denied") deny("no");
         if (name === "broken") throw new Error("broken");
-        if (name === "slow")
-          await new Promise((resolve) => signal.addEventListener("abort", resolve));
+        if (name === "slow") await new Promise((resolve) => signal.addEventListener("abort", resolve));
       },
     });
     const two = plugin("two", { validate: (_r, { deny }) => deny("never enforced") });
@@ -35,22 +33,16 @@ describe("the metrics of a server", () => {
       },
     });
     const send = (phase: string, name: string) => {
-      const [headers, body] = [
-        { "Content-Type": "application/json" },
-        createReview({ name, namespace: name }),
-      ];
+      const [headers, body] = [{ "Content-Type": "application/json" }, createReview({ name, namespace: name })];
       return server.call(`/${phase}/${WEBHOOK}`, { method: "POST", headers, body });
     };
     for (const name of ["patched", "plain", "inexact"]) await send("mutate", name);
-    await Promise.all(
-      ["denied", "denied", "broken", "slow", "plain"].map((name) => send("validate", name)),
-    );
+    await Promise.all(["denied", "denied", "broken", "slow", "plain"].map((name) => send("validate", name)));
     await server.call(`/validate/${WEBHOOK}`, { method: "POST" });
     await server.call("/nowhere-that-anybody-made-up");
     const scrape = await getPlain(`http://127.0.0.1:${server.server.metricsPort}/metrics`);
     const samples = parseExposition(scrape.body);
-    const count = (name: string, labels: string) =>
-      samples.get(`gatewright_${name}{webhook="${WEBHOOK}",${labels}}`);
+    const count = (name: string, labels: string) => samples.get(`gatewright_${name}{webhook="${WEBHOOK}",${labels}}`);
     const reviews = (phase: string) =>
       ["allow", "change", "deny", "error"].map((result) =>
         count("review_duration_seconds_count", `phase="${phase}",result="${result}"`),

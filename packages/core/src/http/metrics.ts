@@ -2,9 +2,7 @@ import { Counter, Histogram, Registry } from "prom-client";
 
 // Upper bounds of the buckets in all histograms, in seconds. They are the same as in kube-apiserver's metrics for
 // webhooks, with additional bounds up to 10 ms.
-const BUCKETS = [
-  0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.1, 0.5, 1, 2.5, 10, 25,
-];
+const BUCKETS = [0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.1, 0.5, 1, 2.5, 10, 25];
 
 /**
  * Prometheus metrics of one webhook server. Labels never contain names of objects, users or namespaces, so the number
@@ -28,15 +26,8 @@ export function createMetrics() {
       "Duration of reviews, without reading and decoding; the result error means that a plugin failed",
       ["webhook", "phase", "result"],
     ),
-    handlerDuration: histogram("handler_duration_seconds", "Duration of a plugin's handler", [
-      "webhook",
-      "plugin",
-    ]),
-    handlerErrors: counter("handler_errors_total", "Errors of plugins, by error code", [
-      "webhook",
-      "plugin",
-      "code",
-    ]),
+    handlerDuration: histogram("handler_duration_seconds", "Duration of a plugin's handler", ["webhook", "plugin"]),
+    handlerErrors: counter("handler_errors_total", "Errors of plugins, by error code", ["webhook", "plugin", "code"]),
     unenforced: counter(
       "unenforced_total",
       "Results of plugins that were not enforced, because of warn, audit or an exception",
@@ -52,10 +43,7 @@ export function createMetrics() {
       "Requests that were refused because they are not valid reviews, by HTTP status",
       ["status"],
     ),
-    certificateReloadFailures: counter(
-      "certificate_reload_failures_total",
-      "Failed reloads of the certificate",
-    ),
+    certificateReloadFailures: counter("certificate_reload_failures_total", "Failed reloads of the certificate"),
     tlsHandshakeFailures: counter("tls_handshake_failures_total", "Failed TLS handshakes"),
   };
 }

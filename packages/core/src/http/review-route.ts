@@ -68,8 +68,7 @@ export function createReviewRoute(options: ReviewRouteOptions) {
       addMemory(memory);
       const timeoutMs = deadline - performance.now();
       const outcome = await handler(request, { timeoutMs, digits, tooComplex });
-      if (outcome.kind === "error")
-        return { status: 500, body: formatPluginErrors(request, outcome) };
+      if (outcome.kind === "error") return { status: 500, body: formatPluginErrors(request, outcome) };
       const response = toAdmissionResponse(request, outcome);
       return { status: 200, body: toAdmissionReview(apiVersion, response) };
     });
@@ -93,8 +92,7 @@ export function createReviewRoute(options: ReviewRouteOptions) {
       answer = await readAndReview(ctx, handler);
     } catch (error) {
       if (!(error instanceof BadRequestError)) log.error({ err: error }, "internal error");
-      const { status, message } =
-        error instanceof BadRequestError ? error : { status: 500, message: "internal error" };
+      const { status, message } = error instanceof BadRequestError ? error : { status: 500, message: "internal error" };
       countRefusal(options, status, message);
       answer = { status, body: message };
     }
@@ -119,11 +117,7 @@ export function createReviewRoute(options: ReviewRouteOptions) {
 }
 
 /** Counts and logs a request that gets no review. */
-export function countRefusal(
-  { log, metrics }: ReviewRouteOptions,
-  status: number,
-  reason: string,
-): void {
+export function countRefusal({ log, metrics }: ReviewRouteOptions, status: number, reason: string): void {
   metrics.badRequests.inc({ status });
   log.debug({ status, reason }, "request refused");
 }

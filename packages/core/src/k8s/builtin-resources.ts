@@ -79,10 +79,7 @@ export function isExempt({ group, resource }: { group: string; resource: string 
 }
 
 /** Returns the name of a resource with its API group and version, such as `apps/v1/deployments`. */
-export function resourceKey(
-  { group, resource }: Pick<ServedResource, "group" | "resource">,
-  version: string,
-): string {
+export function resourceKey({ group, resource }: Pick<ServedResource, "group" | "resource">, version: string): string {
   return `${group === "" ? "" : `${group}/`}${version}/${resource}`;
 }
 
@@ -99,9 +96,7 @@ export function getPlural(kind: string): string {
   return `${singular}s`;
 }
 
-export const builtinGroups: ReadonlySet<string> = new Set(
-  builtinResources.map(({ group }) => group),
-);
+export const builtinGroups: ReadonlySet<string> = new Set(builtinResources.map(({ group }) => group));
 
 // Rule for the group of a CustomResourceDefinition
 // (apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go).

@@ -8,16 +8,33 @@ describe("parseLabelSelector(selector): (labels) => boolean", () => {
 
   it("returns true for labels that match each requirement", () => {
     const selectors = [
-      ...["", "app", "app=web", "app==web", "app = web , example.com/tier=front", "empty="],
-      ...["app!=db", "missing!=db", "!missing", "app in (db, web)", "missing notin (a)"],
+      "",
+      "app",
+      "app=web",
+      "app==web",
+      "app = web , example.com/tier=front",
+      "empty=",
+      "app!=db",
+      "missing!=db",
+      "!missing",
+      "app in (db, web)",
+      "missing notin (a)",
     ];
     expect(selectors.filter((selector) => !matches(selector))).to.deep.equal([]);
   });
 
   it("returns false for other labels, and for inherited members such as toString", () => {
     const selectors = [
-      ...["missing", "!app", "app=we", "app!=web", "missing=", "app in (db)", "missing in (a,)"],
-      ...["app notin (db,web)", "app=web,missing", "toString"],
+      "missing",
+      "!app",
+      "app=we",
+      "app!=web",
+      "missing=",
+      "app in (db)",
+      "missing in (a,)",
+      "app notin (db,web)",
+      "app=web,missing",
+      "toString",
     ];
     expect(selectors.filter(matches)).to.deep.equal([]);
   });

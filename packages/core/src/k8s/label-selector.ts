@@ -70,9 +70,7 @@ export function findSelectorMistake(requirements: readonly LabelRequirement[]): 
   }
   const labels = chooseLabels(requirements);
   const unmet = requirements.find((requirement) => !matchesLabels([requirement], labels));
-  return (
-    unmet && `can never match, because the requirements for ${unmet.key} contradict each other`
-  );
+  return unmet && `can never match, because the requirements for ${unmet.key} contradict each other`;
 }
 
 /**
@@ -153,9 +151,7 @@ function parseRequirement(text: string, selector: string): LabelRequirement {
     const values = list.split(",").map((one) => one.trim());
     for (const one of values) {
       if (!VALUE.test(one))
-        throw new TypeError(
-          `"${selector}" is not a label selector: "${one}" is not a valid label value`,
-        );
+        throw new TypeError(`"${selector}" is not a label selector: "${one}" is not a valid label value`);
     }
     return { key, operator: word === "in" ? "In" : "NotIn", values };
   }

@@ -17,11 +17,7 @@ const of = (group: string, version: string, resource: string) => ({
 
 describe("matches(rules, request): boolean", () => {
   it("compares resource, subresource, operation and scope as kube-apiserver does", () => {
-    const [apps, v2, nodes] = [
-      of("apps", "v1", "pods"),
-      of("", "v2", "pods"),
-      of("", "v1", "nodes"),
-    ];
+    const [apps, v2, nodes] = [of("apps", "v1", "pods"), of("", "v2", "pods"), of("", "v1", "nodes")];
     const [status, scale] = [{ subResource: "status" }, { subResource: "scale" }];
     const cluster = { namespace: "" };
     type Requests = Partial<AdmissionRequest>[];

@@ -94,11 +94,7 @@ export interface KubernetesObject {
 export type DeepReadonly<T> = {
   // Editors show the fields of a conditional type instead of its name. This mapped type has a name, and leaves
   // primitives as they are written.
-  readonly [K in keyof T]: unknown extends T[K]
-    ? T[K]
-    : T[K] extends Primitive
-      ? T[K]
-      : DeepReadonly<T[K]>;
+  readonly [K in keyof T]: unknown extends T[K] ? T[K] : T[K] extends Primitive ? T[K] : DeepReadonly<T[K]>;
 };
 
 type Primitive = string | number | boolean | null | undefined;

@@ -24,13 +24,18 @@ describe("createPod(workload): AdmissionObject", () => {
       apiVersion: "v1",
       kind: "Pod",
       metadata: {
-        ...{ name: "web-xxxxx", generateName: "web-", namespace: "shop" },
-        ...{ labels: { app: "web" }, annotations: { a: "b" } },
+        name: "web-xxxxx",
+        generateName: "web-",
+        namespace: "shop",
+        labels: { app: "web" },
+        annotations: { a: "b" },
         ownerReferences: [{ ...owner, controller: true, blockOwnerDeletion: true }],
       },
       spec: {
-        ...{ hostNetwork: true, enableServiceLinks: true },
-        ...{ serviceAccountName: "default", serviceAccount: "default" },
+        hostNetwork: true,
+        enableServiceLinks: true,
+        serviceAccountName: "default",
+        serviceAccount: "default",
         containers: [
           {
             ...container,
@@ -74,16 +79,15 @@ describe("findNewPodTemplate(request): PodTemplate | undefined", () => {
     const { object, ...request } = found?.request ?? { object: null };
     expect(object?.metadata?.generateName).to.equal("web-");
     expect(request).to.deep.include({
-      ...{ operation: "CREATE", namespace: "default", name: "web-xxxxx", dryRun: true },
+      operation: "CREATE",
+      namespace: "default",
+      name: "web-xxxxx",
+      dryRun: true,
       resource: { group: "", version: "v1", resource: "pods" },
       oldObject: null,
       userInfo: {
         username: "system:serviceaccount:kube-system:job-controller",
-        groups: [
-          "system:serviceaccounts",
-          "system:serviceaccounts:kube-system",
-          "system:authenticated",
-        ],
+        groups: ["system:serviceaccounts", "system:serviceaccounts:kube-system", "system:authenticated"],
       },
     });
   });

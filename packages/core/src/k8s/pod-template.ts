@@ -89,17 +89,17 @@ function createPodRequest(
   const kind = { group: "", version: "v1", kind: "Pod" };
   const resource = { group: "", version: "v1", resource: "pods" };
   return {
-    ...{ uid, kind, resource, requestKind: kind, requestResource: resource },
+    uid,
+    kind,
+    resource,
+    requestKind: kind,
+    requestResource: resource,
     name: object.metadata?.name ?? "",
     namespace,
     operation: "CREATE",
     userInfo: {
       username: `system:serviceaccount:kube-system:${CONTROLLERS[workload.resource]}`,
-      groups: [
-        "system:serviceaccounts",
-        "system:serviceaccounts:kube-system",
-        "system:authenticated",
-      ],
+      groups: ["system:serviceaccounts", "system:serviceaccounts:kube-system", "system:authenticated"],
     },
     object,
     oldObject: null,
@@ -123,7 +123,12 @@ export function createPod(workload: AdmissionObject): AdmissionObject {
     metadata: {
       // The API server adds five random characters.
       name: `${generateName.slice(0, 58)}xxxxx`,
-      ...{ generateName, namespace, labels, annotations, finalizers, ownerReferences: [owner] },
+      generateName,
+      namespace,
+      labels,
+      annotations,
+      finalizers,
+      ownerReferences: [owner],
     },
     spec,
     status: {},
@@ -178,8 +183,7 @@ function addRequests(resources: unknown, defaults: Record<string, unknown> = {})
 
 /** Returns the sum of the containers' requests (component-helpers/resource/helpers.go, AggregateContainerRequests). */
 function sumRequests(spec: Record<string, unknown>, name: string): unknown {
-  const getRequest = ({ resources }: Record<string, unknown>) =>
-    asRecord(asRecord(resources)["requests"])[name];
+  const getRequest = ({ resources }: Record<string, unknown>) => asRecord(asRecord(resources)["requests"])[name];
   const [first, ...others] = listContainers(spec).flatMap((one) => getRequest(one) ?? []);
   if (others.length === 0) return first;
   let sidecars = 0;

@@ -2,8 +2,15 @@ import { type ConfigurationIssue, createIssue, toJsonPointer } from "../errors.t
 import { isRecord } from "./object.ts";
 
 const DECIMAL_SUFFIXES: Readonly<Record<string, string>> = {
-  ...{ n: "e-9", u: "e-6", m: "e-3", k: "e3" },
-  ...{ M: "e6", G: "e9", T: "e12", P: "e15", E: "e18" },
+  n: "e-9",
+  u: "e-6",
+  m: "e-3",
+  k: "e3",
+  M: "e6",
+  G: "e9",
+  T: "e12",
+  P: "e15",
+  E: "e18",
 };
 
 /** No container starts with less memory, so a number such as 2048 means MiB. */
@@ -15,8 +22,7 @@ const MIN_BYTES = 2 ** 20;
  */
 export function parseQuantity(quantity: unknown): number | undefined {
   const [, number, suffix = ""] =
-    /^([-+]?(?:\d+\.?\d*|\.\d+))([eE][-+]?\d+|[numk]|[MGTPE]|[KMGTPE]i)?$/.exec(String(quantity)) ??
-    [];
+    /^([-+]?(?:\d+\.?\d*|\.\d+))([eE][-+]?\d+|[numk]|[MGTPE]|[KMGTPE]i)?$/.exec(String(quantity)) ?? [];
   if (number === undefined) return undefined;
   if (suffix.endsWith("i")) return Number(number) * 1024 ** ("KMGTPE".indexOf(suffix[0] ?? "") + 1);
   return Number(number + (DECIMAL_SUFFIXES[suffix] ?? suffix));

@@ -22,12 +22,29 @@ export interface ResourceMistake {
 
 /** Short names of resources, such as `deploy`, which kubectl accepts but webhook rules do not. */
 const SHORT_NAMES: Readonly<Record<string, string>> = {
-  ...{ cj: "cronjobs", cm: "configmaps", crd: "customresourcedefinitions", deploy: "deployments" },
-  ...{ ds: "daemonsets", ep: "endpoints", ev: "events", hpa: "horizontalpodautoscalers" },
-  ...{ ing: "ingresses", netpol: "networkpolicies", no: "nodes", ns: "namespaces", po: "pods" },
-  ...{ pdb: "poddisruptionbudgets", pv: "persistentvolumes", pvc: "persistentvolumeclaims" },
-  ...{ quota: "resourcequotas", rc: "replicationcontrollers", rs: "replicasets" },
-  ...{ sa: "serviceaccounts", sc: "storageclasses", sts: "statefulsets", svc: "services" },
+  cj: "cronjobs",
+  cm: "configmaps",
+  crd: "customresourcedefinitions",
+  deploy: "deployments",
+  ds: "daemonsets",
+  ep: "endpoints",
+  ev: "events",
+  hpa: "horizontalpodautoscalers",
+  ing: "ingresses",
+  netpol: "networkpolicies",
+  no: "nodes",
+  ns: "namespaces",
+  po: "pods",
+  pdb: "poddisruptionbudgets",
+  pv: "persistentvolumes",
+  pvc: "persistentvolumeclaims",
+  quota: "resourcequotas",
+  rc: "replicationcontrollers",
+  rs: "replicasets",
+  sa: "serviceaccounts",
+  sc: "storageclasses",
+  sts: "statefulsets",
+  svc: "services",
 };
 
 /**
@@ -76,11 +93,7 @@ export function findResourceMistake(
  * Returns the API group and resource that were probably meant, such as `deployments` of `apps` for `Deployment`. Returns
  * an empty object if nothing is similar.
  */
-function findSimilar(
-  group: string,
-  resource: string,
-  served: readonly ServedResource[],
-): Partial<ResourceParts> {
+function findSimilar(group: string, resource: string, served: readonly ServedResource[]): Partial<ResourceParts> {
   const bare = group.toLowerCase().replace(/(?:^|\/)v\d\w*$/, "");
   if (bare !== group && isCustomGroup(bare)) return { group: bare };
   const [word = ""] = resource.toLowerCase().split(".");
@@ -115,9 +128,7 @@ export function correctResourceKey(key: string): string | undefined {
   const parts = parseResourcePattern(key);
   if (parts !== undefined) {
     const mistake = findResourceMistake(parts);
-    return mistake?.severity === "error"
-      ? formatResourceKey({ ...parts, ...mistake.instead })
-      : key;
+    return mistake?.severity === "error" ? formatResourceKey({ ...parts, ...mistake.instead }) : key;
   }
   const [name = "", group] = key.split("/").toReversed();
   const { resource } = findSimilar("*", name, builtinResources);

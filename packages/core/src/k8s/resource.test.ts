@@ -8,7 +8,10 @@ describe("parseResourceKey(key): ResourceParts | undefined", () => {
     expect(parseResourceKey("v1/pods")).to.deep.equal(pods);
     expect(parseResourceKey("v1/pods/status")).to.deep.equal({ ...pods, subresource: "status" });
     expect(parseResourceKey("a.example.com/v2alpha11/pods/scale")).to.deep.equal({
-      ...{ group: "a.example.com", version: "v2alpha11", resource: "pods", subresource: "scale" },
+      group: "a.example.com",
+      version: "v2alpha11",
+      resource: "pods",
+      subresource: "scale",
     });
   });
 

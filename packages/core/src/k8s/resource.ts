@@ -26,18 +26,11 @@ export function parseResourceKey(key: string): ResourceParts | undefined {
 /** Parses a resource in a plugin's `on`, such as `apps/v1/*`. Each part can be `*`, or have capitals. */
 export function parseResourcePattern(key: string): ResourceParts | undefined {
   const [, group = "", version, resource, subresource] = PATTERN.exec(key) ?? [];
-  return version === undefined || resource === undefined
-    ? undefined
-    : { group, version, resource, subresource };
+  return version === undefined || resource === undefined ? undefined : { group, version, resource, subresource };
 }
 
 /** Returns the name of a resource, such as `apps/v1/deployments`. The reverse of `parseResourcePattern`. */
-export function formatResourceKey({
-  group,
-  version,
-  resource,
-  subresource,
-}: ResourceParts): string {
+export function formatResourceKey({ group, version, resource, subresource }: ResourceParts): string {
   return [group, version, resource, subresource].filter(Boolean).join("/");
 }
 

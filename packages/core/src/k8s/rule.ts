@@ -45,11 +45,7 @@ export function includesValue(values: readonly string[], value: string): boolean
  * Returns whether one of the patterns in a webhook rule selects the resource or subresource. For example, `pods/*`
  * selects pods and all their subresources.
  */
-export function matchesResource(
-  patterns: readonly string[],
-  resource: string,
-  subresource: string,
-): boolean {
+export function matchesResource(patterns: readonly string[], resource: string, subresource: string): boolean {
   return patterns.some((pattern) => {
     const slash = pattern.indexOf("/");
     const expectedResource = slash === -1 ? pattern : pattern.slice(0, slash);
@@ -66,7 +62,10 @@ export function getAttributes(request: AdmissionRequest): RequestAttributes {
   // The `namespace` of a Namespace is its own name, although a Namespace is cluster-scoped.
   const isNamespace = group === "" && resource === "namespaces";
   return {
-    ...{ operation: request.operation, group, version, resource },
+    operation: request.operation,
+    group,
+    version,
+    resource,
     subresource: request.subResource ?? "",
     isNamespaced: (request.namespace ?? "") !== "" && !isNamespace,
   };
@@ -81,10 +80,7 @@ export function matches(rules: readonly Rule[], request: AdmissionRequest): bool
  * Returns a request in the version that the rules of a webhook select, as with `matchPolicy: Equivalent`. Changes only
  * the `apiVersion` of its objects. Returns the request itself if the API server would not convert it.
  */
-export function toSelectedVersion(
-  rules: readonly AnyRule[],
-  request: AdmissionRequest,
-): AdmissionRequest {
+export function toSelectedVersion(rules: readonly AnyRule[], request: AdmissionRequest): AdmissionRequest {
   const attributes = getAttributes(request);
   const selected = rules
     .filter((rule) => matchesRule({ ...rule, apiVersions: ["*"] }, attributes))
@@ -112,10 +108,7 @@ export function toSelectedVersion(
 export type SideEffects = "None" | "NoneOnDryRun";
 
 /** Converts a plugin's `on` to rules. Resources of the same API group with the same operations are in one rule. */
-export function toRules(
-  on: Readonly<Record<string, Rule["operations"]>>,
-  scope?: Rule["scope"],
-): Rule[] {
+export function toRules(on: Readonly<Record<string, Rule["operations"]>>, scope?: Rule["scope"]): Rule[] {
   const rules = Object.entries(on).flatMap(([key, operations]): Rule[] => {
     const parts = parseResourcePattern(key);
     if (parts === undefined) return [];

@@ -35,9 +35,7 @@ describe("SYSTEM_CONTROLLERS", () => {
     const subjects = bindings.flatMap((binding) => binding.subjects ?? []);
     const names = subjects
       .filter(({ kind }) => kind !== "Group")
-      .map(({ name, namespace }) =>
-        namespace === undefined ? name : `system:serviceaccount:${namespace}:${name}`,
-      )
+      .map(({ name, namespace }) => (namespace === undefined ? name : `system:serviceaccount:${namespace}:${name}`))
       .filter((name) => !others.includes(name));
     expect(names).to.include("system:serviceaccount:kube-system:namespace-controller");
     expect(SYSTEM_CONTROLLERS).to.include.members(names);

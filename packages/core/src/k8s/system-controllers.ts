@@ -12,9 +12,7 @@ const OF_KUBE_SYSTEM =
   root-ca-cert-publisher route-controller selinux-warning-controller service-account-controller
   service-cidrs-controller service-controller statefulset-controller storage-version-garbage-collector
   storage-version-migrator-controller token-cleaner ttl-after-finished-controller ttl-controller
-  validatingadmissionpolicy-status-controller volumeattributesclass-protection-controller`.split(
-    /\s+/,
-  );
+  validatingadmissionpolicy-status-controller volumeattributesclass-protection-controller`.split(/\s+/);
 
 /**
  * User names of Kubernetes' own components and controllers, for example for `exemptUsernames`. The group of all service

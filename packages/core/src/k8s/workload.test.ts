@@ -18,10 +18,7 @@ describe("formatWorkload(request): string | undefined", () => {
   it("returns the controller of a Pod, or the Deployment or CronJob behind the controller", () => {
     for (const [request, workload] of [
       [podOf("ReplicaSet", "web-5d4f8c7b9", hash), "Deployment shop/web"],
-      [
-        podOf("ReplicaSet", "web-5d4f8c7b9", { "rollouts-pod-template-hash": "5d4f8c7b9" }),
-        "Rollout shop/web",
-      ],
+      [podOf("ReplicaSet", "web-5d4f8c7b9", { "rollouts-pod-template-hash": "5d4f8c7b9" }), "Rollout shop/web"],
       [podOf("ReplicaSet", "web-5d4f8c7b9"), "ReplicaSet shop/web-5d4f8c7b9"],
       [podOf("ReplicaSet", "web", hash), "ReplicaSet shop/web"],
       [podOf("StatefulSet", "db"), "StatefulSet shop/db"],
@@ -34,7 +31,10 @@ describe("formatWorkload(request): string | undefined", () => {
 
   it("returns undefined without a controller, or for an invalid one", () => {
     for (const request of [
-      ...[podRequest(), podOf("Job", "x\nadmin"), podOf("Job\u001b[2J", "x"), podOf(undefined, 7)],
+      podRequest(),
+      podOf("Job", "x\nadmin"),
+      podOf("Job\u001b[2J", "x"),
+      podOf(undefined, 7),
       podRequest({ object: { metadata: { ownerReferences: "x" } } }),
       podRequest({ object: { metadata: { ownerReferences: [null] } } }),
     ]) {

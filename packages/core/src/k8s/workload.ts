@@ -44,7 +44,8 @@ export function findWorkload({
   if (typeof kind !== "string" || !/^[A-Za-z0-9]{1,63}$/.test(kind)) return undefined;
   if (typeof name !== "string" || !/^[a-z0-9][a-z0-9.-]{0,252}$/.test(name)) return undefined;
   const workload = {
-    ...{ kind, name },
+    kind,
+    name,
     ...(typeof apiVersion === "string" && /^[\w./-]{1,300}$/.test(apiVersion) && { apiVersion }),
     ...(typeof uid === "string" && /^[\w-]{1,64}$/.test(uid) && { uid }),
   };
@@ -71,9 +72,7 @@ function getCronJob(job: string): Workload | undefined {
   const [, name, minutes] = /^(.+)-(\d{8})$/.exec(job) ?? [];
   // The eight digits can also be a date, such as 20270131. As a number of minutes, a date is many years ago.
   const isRecent = Math.abs(Date.now() / 60_000 - Number(minutes)) < MINUTES_PER_YEAR;
-  return name !== undefined && isRecent
-    ? { apiVersion: "batch/v1", kind: "CronJob", name }
-    : undefined;
+  return name !== undefined && isRecent ? { apiVersion: "batch/v1", kind: "CronJob", name } : undefined;
 }
 
 /**
@@ -84,8 +83,7 @@ export function isMirrorPod(request: AdmissionRequest): boolean {
   const { operation, resource, subResource = "", userInfo, object } = request;
   if (operation !== "CREATE" || resource.resource !== "pods" || subResource !== "") return false;
   // Other users cannot bypass plugins with this annotation.
-  const isKubelet =
-    userInfo.username?.startsWith("system:node:") && userInfo.groups?.includes("system:nodes");
+  const isKubelet = userInfo.username?.startsWith("system:node:") && userInfo.groups?.includes("system:nodes");
   const { annotations } = object?.metadata ?? {};
   return isKubelet === true && annotations?.["kubernetes.io/config.mirror"] !== undefined;
 }

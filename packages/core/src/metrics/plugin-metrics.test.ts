@@ -88,9 +88,7 @@ describe("createPluginMetrics(registry, plugin)", () => {
       pods.inc({ name: `pod-${index}` });
       if (index < 1_009) pods.remove({ name: `pod-${index}` });
     }
-    expect(await lines()).to.deep.equal([
-      'gatewright_plugin_one_pods{webhook="a.example.com",name="pod-1009"} 2',
-    ]);
+    expect(await lines()).to.deep.equal(['gatewright_plugin_one_pods{webhook="a.example.com",name="pod-1009"} 2']);
     expect(log.written()).to.deep.equal([]);
   });
 });

@@ -49,14 +49,11 @@ export function createPluginMetrics(registry: Registry, owner: Owner): PluginMet
     return (call: (labels: object, value?: number) => void, isRemoval = false) =>
       (...given: unknown[]): void => {
         const [labels, value] = typeof given[0] === "object" ? given : [{}, given[0]];
-        const key = JSON.stringify(
-          Object.entries(labels ?? {}).toSorted(([a], [b]) => (a < b ? -1 : 1)),
-        );
+        const key = JSON.stringify(Object.entries(labels ?? {}).toSorted(([a], [b]) => (a < b ? -1 : 1)));
         if (isRemoval) series.delete(key);
         else if (series.size < MAX_SERIES) series.add(key);
         else if (!series.has(key)) {
-          const message =
-            "the metric has too many series, and drops others; use labels with few values";
+          const message = "the metric has too many series, and drops others; use labels with few values";
           if (!isLogged) owner.log.warn({ metric }, message);
           isLogged = true;
           return;
@@ -85,9 +82,7 @@ export function createPluginMetrics(registry: Registry, owner: Owner): PluginMet
     histogram(declaration) {
       const metric = declare(Histogram, declaration);
       return {
-        observe: createLimit(declaration.name)((labels, value) =>
-          metric.observe(labels, value as number),
-        ),
+        observe: createLimit(declaration.name)((labels, value) => metric.observe(labels, value as number)),
       };
     },
   };

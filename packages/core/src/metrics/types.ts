@@ -49,9 +49,7 @@ export interface PluginHistogram<Label extends string = never> {
  */
 export interface PluginMetrics {
   /** Declares a counter. Without labels, it starts at 0. With labels, each series starts at its first `inc`. */
-  counter<Label extends string = never>(
-    declaration: MetricDeclaration<Label>,
-  ): PluginCounter<Label>;
+  counter<Label extends string = never>(declaration: MetricDeclaration<Label>): PluginCounter<Label>;
   gauge<Label extends string = never>(declaration: MetricDeclaration<Label>): PluginGauge<Label>;
   histogram<Label extends string = never>(
     declaration: MetricDeclaration<Label> & {

@@ -22,9 +22,7 @@ async function start(change: (spec: Spec, namespace: string) => unknown) {
   const { reviewers } = await createPipeline({ webhooks, log });
   const review = async (namespace: string) => {
     const outcome = await reviewers.get("/mutate/a.example.com")?.review(podRequest({ namespace }));
-    return (
-      outcome?.errors.map(({ cause }) => String(cause)).join() || JSON.stringify(outcome?.patch)
-    );
+    return outcome?.errors.map(({ cause }) => String(cause)).join() || JSON.stringify(outcome?.patch);
   };
   return { review, log };
 }
@@ -46,10 +44,8 @@ describe("a constant that a mutator adds and then changes", () => {
     "a new list": (spec, agent) => (spec["init"] = [{ ...agent }]),
     "push to a new list": (spec, agent) => (spec["init"] ??= []).push({ ...agent }),
     "Object.assign": (spec, agent) => Object.assign(spec, { init: [agent] }),
-    "Object.defineProperty": (spec, agent) =>
-      Object.defineProperty(spec, "init", { value: [agent], enumerable: true }),
-    "an object with a frozen first level": (spec, agent) =>
-      spec["containers"]?.push(Object.freeze(agent)),
+    "Object.defineProperty": (spec, agent) => Object.defineProperty(spec, "init", { value: [agent], enumerable: true }),
+    "an object with a frozen first level": (spec, agent) => spec["containers"]?.push(Object.freeze(agent)),
   };
   for (const [way, add] of Object.entries(ways)) {
     it(`is an error in the next review, if it is added by ${way}`, async () => {
@@ -117,9 +113,7 @@ describe("clone(value)", () => {
       setRole(spec["init"], namespace);
     });
     await review("blue");
-    expect((await review("green")).match(/role-of-\w+/g)).to.deep.equal(
-      Array(3).fill("role-of-green"),
-    );
+    expect((await review("green")).match(/role-of-\w+/g)).to.deep.equal(Array(3).fill("role-of-green"));
     expect(log.lines).to.deep.equal([]);
   });
 

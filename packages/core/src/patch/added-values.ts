@@ -72,10 +72,7 @@ export class AddedValues {
 /** Returns the keys and values of an object in one list, without a call of its getters. */
 function listMembers(value: object): unknown[] {
   if (Array.isArray(value)) return Object.values(value);
-  return Object.keys(value).flatMap((key) => [
-    key,
-    Object.getOwnPropertyDescriptor(value, key)?.value,
-  ]);
+  return Object.keys(value).flatMap((key) => [key, Object.getOwnPropertyDescriptor(value, key)?.value]);
 }
 
 /** Returns whether an object is no instance of a class. */

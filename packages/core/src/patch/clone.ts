@@ -2,9 +2,7 @@ import { copyWithoutPrototype } from "../k8s/object.ts";
 import { isPlain } from "./added-values.ts";
 
 /** Makes all fields of `T` writable, also in nested objects. The reverse of `DeepReadonly`. */
-export type DeepWritable<T> = T extends object
-  ? { -readonly [K in keyof T]: DeepWritable<T[K]> }
-  : T;
+export type DeepWritable<T> = T extends object ? { -readonly [K in keyof T]: DeepWritable<T[K]> } : T;
 
 /**
  * Returns a deep copy of JSON data, which you can change. Use it for each template that a mutator adds to its object: a

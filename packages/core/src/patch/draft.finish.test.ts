@@ -101,18 +101,9 @@ describe("Draft.finish(): object", () => {
     "a circle": [circle, /^\/spec\/extra\/x\/self\/self\/.*a circular reference/],
   };
   const changes: Record<string, [make: (draft: Pod) => unknown, message: RegExp]> = {
-    "a hole by length": [
-      (d) => (d.spec.containers.length = 3),
-      /^\/spec\/containers\/2 .*undefined/,
-    ],
-    "a circle in the draft": [
-      (d) => (d.spec.extra["spec"] = d.spec),
-      /\/extra\/spec\/.*a circular reference/,
-    ],
-    "a bad value under a key to be escaped": [
-      (d) => (d.metadata.labels["a/b~"] = NaN),
-      /^\/metadata\/labels\/a~1b~0 /,
-    ],
+    "a hole by length": [(d) => (d.spec.containers.length = 3), /^\/spec\/containers\/2 .*undefined/],
+    "a circle in the draft": [(d) => (d.spec.extra["spec"] = d.spec), /\/extra\/spec\/.*a circular reference/],
+    "a bad value under a key to be escaped": [(d) => (d.metadata.labels["a/b~"] = NaN), /^\/metadata\/labels\/a~1b~0 /],
   };
   for (const [what, [value, message]] of Object.entries(values)) {
     changes[what] = [(draft) => (draft.spec.extra["x"] = value), message];

@@ -44,9 +44,7 @@ class Part implements ProxyHandler<Members> {
 
   constructor(original: object, parent: Part | undefined, draft: DraftState) {
     this.original = original as Members;
-    this.members = (
-      Array.isArray(original) ? original.slice() : copyWithoutPrototype(original)
-    ) as Members;
+    this.members = (Array.isArray(original) ? original.slice() : copyWithoutPrototype(original)) as Members;
     this.proxy = new Proxy(this.members, this);
     this.#parent = parent;
     this.draft = draft;
@@ -178,18 +176,14 @@ function toJson(value: unknown, before: unknown, progress: Progress): unknown {
       `${toPointer(path)} has data of another review, because the mutator changed a value that its reviews share: add a copy, clone(value) of @gatewright/core. A spread such as { ...value } copies only the first level`,
     );
   }
-  if (use === "unchanged" && Object.keys(value).length > 0)
-    progress.onShared?.(toPointer(path), value);
+  if (use === "unchanged" && Object.keys(value).length > 0) progress.onShared?.(toPointer(path), value);
   if (part?.isChanged === false) return part.original;
   // A few lines of code can create millions of values, for example from shared objects.
   if (++progress.values > MAX_OBJECTS) {
     throw invalidValueError(path.slice(0, 1), `more than ${MAX_OBJECTS} changed objects and lists`);
   }
   if (path.length >= MAX_LEVELS) {
-    throw invalidValueError(
-      [...path.slice(0, 8), "…"],
-      "a circular reference, or more than 1,000 levels",
-    );
+    throw invalidValueError([...path.slice(0, 8), "…"], "a circular reference, or more than 1,000 levels");
   }
   const now = part?.members ?? value;
   const old = isObject(before) && Array.isArray(before) === Array.isArray(now) ? before : undefined;
@@ -243,10 +237,7 @@ function expectPlain(value: object, path: readonly (string | number)[]): void {
 }
 
 function invalidValueError(path: readonly (string | number)[], what: string): GatewrightError {
-  return new GatewrightError(
-    "GW_PATCH_NOT_JSON",
-    `${toPointer(path)} was set to ${what}, which JSON does not support`,
-  );
+  return new GatewrightError("GW_PATCH_NOT_JSON", `${toPointer(path)} was set to ${what}, which JSON does not support`);
 }
 
 function toPointer(path: readonly (string | number)[]): string {

@@ -11,8 +11,14 @@ function roundTrip(text: string): string {
 describe("parseJson(text): { value, digits }", () => {
   it("distinguishes integers that JSON.parse rounds to the same number", () => {
     const sorted = [
-      ...["-9223372036854775808", "-9223372036854775807", "-9007199254740993", "-9007199254740992"],
-      ...["9007199254740992", "9007199254740993", "9223372036854775806", "9223372036854775807"],
+      "-9223372036854775808",
+      "-9223372036854775807",
+      "-9007199254740993",
+      "-9007199254740992",
+      "9007199254740992",
+      "9007199254740993",
+      "9223372036854775806",
+      "9223372036854775807",
     ];
     const shuffled = sorted.toReversed();
     const numbers = parseJson(`[${shuffled.join()}]`).value as number[];
@@ -34,8 +40,6 @@ describe("parseJson(text): { value, digits }", () => {
 
 describe("parseJson(text): limits", () => {
   it("leaves numbers with an exponent to JSON.parse", () => {
-    expect(parseJson("[1e0000000000000000002,9007199254740993]").value).to.deep.equal([
-      100, 9007199254740992,
-    ]);
+    expect(parseJson("[1e0000000000000000002,9007199254740993]").value).to.deep.equal([100, 9007199254740992]);
   });
 });

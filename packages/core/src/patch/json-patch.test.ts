@@ -44,7 +44,11 @@ describe("createPatch(before, after, digits): PatchOperation[]", () => {
 
 /** Integers that a double cannot hold, some of which round to the same number, and a small one. */
 const literals = fc.constantFrom(
-  ...["9007199254740993", "9007199254740992", "9223372036854775807", "9223372036854775806", "1"],
+  "9007199254740993",
+  "9007199254740992",
+  "9223372036854775807",
+  "9223372036854775806",
+  "1",
 );
 
 /** Creates pairs of texts: one with numbers, and one with `n:<literal>` instead, which JavaScript does not round. */
@@ -62,8 +66,7 @@ type Reviver = (key: string, value: unknown, context: { source?: string }) => un
 
 /** Returns the patch as the API server reads it, with numbers as `n:<literal>`. */
 function withNumbersAsText(patch: readonly PatchOperation[]): PatchOperation[] {
-  const revive: Reviver = (_key, value, { source }) =>
-    typeof value === "number" ? `n:${source}` : value;
+  const revive: Reviver = (_key, value, { source }) => (typeof value === "number" ? `n:${source}` : value);
   return JSON.parse(JSON.stringify(patch), revive as never) as PatchOperation[];
 }
 

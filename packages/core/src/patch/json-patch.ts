@@ -2,16 +2,10 @@ import jsonPatch from "fast-json-patch";
 import type { KubernetesObject } from "../k8s/object.ts";
 
 /** One operation of a JSON Patch (RFC 6902) that changes an object: `add`, `replace` or `remove`. */
-export type PatchOperation =
-  | { op: "add" | "replace"; path: string; value: unknown }
-  | { op: "remove"; path: string };
+export type PatchOperation = { op: "add" | "replace"; path: string; value: unknown } | { op: "remove"; path: string };
 
 /** Returns the JSON Patch (RFC 6902) that changes `before` into `after`. It is empty without an object. */
-export function createPatch(
-  before: object | null,
-  after: object | null,
-  digits: IntegerDigits,
-): PatchOperation[] {
+export function createPatch(before: object | null, after: object | null, digits: IntegerDigits): PatchOperation[] {
   if (before === null || after === null) return [];
   // Skips nested objects that are the same instance in both.
   const patch = jsonPatch.compare(before, after) as PatchOperation[];
@@ -63,9 +57,7 @@ export function parseJson(text: string): { value: unknown; digits: IntegerDigits
     last = number > last ? number : last + Math.abs(last) * Number.EPSILON;
     numbers.set(String(integer), last);
   }
-  const rounded = text.replace(STRINGS_AND_INTEGERS, (token) =>
-    String(numbers.get(token) ?? token),
-  );
+  const rounded = text.replace(STRINGS_AND_INTEGERS, (token) => String(numbers.get(token) ?? token));
   const digits = new Map([...numbers].map(([integer, number]) => [number, integer]));
   return { value: JSON.parse(rounded), digits };
 }
@@ -98,9 +90,7 @@ const NAMED = 20;
 export function formatPatch(patch: readonly PatchOperation[], withValues = false): string {
   const named = patch.slice(0, NAMED).map((operation) => {
     const what = `${operation.op} ${operation.path}`;
-    return operation.op === "remove" || !withValues
-      ? what
-      : `${what} ${shorten(JSON.stringify(operation.value))}`;
+    return operation.op === "remove" || !withValues ? what : `${what} ${shorten(JSON.stringify(operation.value))}`;
   });
   const more = patch.length - named.length;
   return [...named, ...(more > 0 ? [`and ${more} more`] : [])].join("; ");

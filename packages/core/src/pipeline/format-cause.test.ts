@@ -2,8 +2,7 @@ import { expect } from "chai";
 import { describe, it } from "mocha";
 import { describeError } from "./format-cause.ts";
 
-const OURS =
-  "    at runHandler (file:///app/node_modules/@gatewright/core/dist/run-handler.js:1:1)";
+const OURS = "    at runHandler (file:///app/node_modules/@gatewright/core/dist/run-handler.js:1:1)";
 const CALLER = "    at async main (file:///app/main.ts:1:1)";
 
 function withStack(...frames: string[]): Error {
@@ -30,10 +29,7 @@ describe("describeError(error)", () => {
       ["    at handle (file:///my%20work/100%25/a.ts:1:2)"],
       " (/my work/100%/a.ts:1:2)",
     ],
-    "the path of a CommonJS file with a percent sign": [
-      ["    at handle (/100%/a.cjs:1:2)"],
-      " (/100%/a.cjs:1:2)",
-    ],
+    "the path of a CommonJS file with a percent sign": [["    at handle (/100%/a.cjs:1:2)"], " (/100%/a.cjs:1:2)"],
     "no line if only Gatewright and Node are in the stack": [
       ["    at JSON.parse (<anonymous>)", OURS, "    at node:internal/process:1:2"],
       "",

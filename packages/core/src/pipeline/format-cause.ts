@@ -43,8 +43,7 @@ export function describeError(error: unknown): string {
   const start = places.findIndex((one) => !OURS.test(one));
   const end = places.findIndex((one, index) => index > start && OURS.test(one));
   const own = places.slice(start, end === -1 ? undefined : end);
-  const place =
-    own.find((one) => !one.includes("/node_modules/")) ?? (start === 0 ? own[0] : undefined);
+  const place = own.find((one) => !one.includes("/node_modules/")) ?? (start === 0 ? own[0] : undefined);
   if (place === undefined) return message;
   const inFolder = relative(process.cwd(), place);
   return `${message} (${inFolder.startsWith("..") ? place : inFolder})`;

@@ -1,11 +1,7 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { settled } from "../../test/fake-clock.ts";
-import {
-  type RecordedCluster,
-  createRecordedCluster,
-  refusal,
-} from "../../test/recorded-cluster.ts";
+import { type RecordedCluster, createRecordedCluster, refusal } from "../../test/recorded-cluster.ts";
 import { type Handler, plugin, podRequest } from "../../test/reviews.ts";
 import { namespace } from "../../test/scripted-cluster.ts";
 import { ConfigurationError, GatewrightError } from "../errors.ts";
@@ -93,10 +89,9 @@ describe("createPipeline({ webhooks, cluster })", () => {
     const setup = () => {
       throw new Error("no");
     };
-    const error = await pipelineOf(
-      [plugin("one", { validate, reads, setup })],
-      () => cluster,
-    ).catch((given: unknown) => given);
+    const error = await pipelineOf([plugin("one", { validate, reads, setup })], () => cluster).catch(
+      (given: unknown) => given,
+    );
     expect(error).to.include({ code: "GW_PLUGIN_SETUP" });
     expect(cluster.calls.at(-1)).to.equal("close");
   });
@@ -155,11 +150,7 @@ describe("context.cluster", () => {
       await cluster.create("v1/configmaps", configMap);
     });
     expect(outcome).to.deep.include({ kind: "allow", warnings: ["a"] });
-    expect(calls).to.deep.equal([
-      "list v1/namespaces",
-      "watch v1/namespaces",
-      "create v1/configmaps",
-    ]);
+    expect(calls).to.deep.equal(["list v1/namespaces", "watch v1/namespaces", "create v1/configmaps"]);
   });
 
   it("fails the review after an undeclared call, even if the plugin catches the exception", async () => {
@@ -177,9 +168,7 @@ describe("context.cluster", () => {
     const handle: Handler = (_request, context) => context.cluster.get("v1/namespaces", "a");
     const pipeline = await pipelineOf([plugin("one", { validate: handle, reads })], cluster);
     cluster.failing = refusal();
-    const outcome = await pipeline.reviewers
-      .get("/validate/pods.example.com")
-      ?.review(podRequest());
+    const outcome = await pipeline.reviewers.get("/validate/pods.example.com")?.review(podRequest());
     expect(outcome?.errors[0]?.code).to.equal("GW_CLUSTER");
     await pipeline.close();
   });
@@ -190,9 +179,7 @@ describe("context.can", () => {
   const ask = async (given: unknown, cluster?: ClusterSource) => {
     const handle: Handler = async (_request, { can }) => void (await can(given as never));
     const pipeline = await pipelineOf([plugin("one", { validate: handle })], cluster);
-    const outcome = await pipeline.reviewers
-      .get("/validate/pods.example.com")
-      ?.review(podRequest());
+    const outcome = await pipeline.reviewers.get("/validate/pods.example.com")?.review(podRequest());
     await pipeline.close();
     return outcome?.errors.map(({ code, cause }) => `${code} ${String(cause)}`).join();
   };
@@ -200,10 +187,7 @@ describe("context.can", () => {
   it("connects for the first call, and disconnects at the end", async () => {
     const cluster = createRecordedCluster();
     expect(await ask(action, () => cluster)).to.equal("");
-    expect(cluster.calls).to.deep.equal([
-      "create authorization.k8s.io/v1/subjectaccessreviews",
-      "close",
-    ]);
+    expect(cluster.calls).to.deep.equal(["create authorization.k8s.io/v1/subjectaccessreviews", "close"]);
   });
 
   it("connects again in a server after a failure", async () => {
@@ -212,8 +196,7 @@ describe("context.can", () => {
     const started = await startWebhooks({
       webhooks: { "pods.example.com": { plugins: [plugin("one", { validate: handle })] } },
       log: "silent",
-      cluster: async () =>
-        attempts++ === 0 ? Promise.reject(new Error("down")) : createRecordedCluster(),
+      cluster: async () => (attempts++ === 0 ? Promise.reject(new Error("down")) : createRecordedCluster()),
     });
     const review = () => started.review("/validate/pods.example.com", podRequest());
     const kinds = [(await review()).kind, (await review()).kind, (await review()).kind];

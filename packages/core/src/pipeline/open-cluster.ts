@@ -7,13 +7,7 @@ import type { ClusterAccess } from "../cluster/cluster.ts";
 import type { ClusterConnection } from "../cluster/connection.ts";
 import { type ClusterBackend, createScopedCluster } from "../cluster/scoped-cluster.ts";
 import { createUsername } from "../cluster/username.ts";
-import {
-  ConfigurationError,
-  type ConfigurationIssue,
-  createIssue,
-  GatewrightError,
-  toJsonPointer,
-} from "../errors.ts";
+import { ConfigurationError, type ConfigurationIssue, createIssue, GatewrightError, toJsonPointer } from "../errors.ts";
 import type { Logger } from "../logger.ts";
 import { readsJobs } from "../webhook/exceptions.ts";
 import type { LoadedWebhook } from "../webhook/loaded-plugin.ts";
@@ -22,9 +16,7 @@ import type { LoadedWebhook } from "../webhook/loaded-plugin.ts";
  * Connection to a Kubernetes cluster, or a function that creates the connection. If you pass a connection, close it
  * yourself. If you pass a function, Gatewright closes the connection.
  */
-export type ClusterSource =
-  | ClusterConnection
-  | (() => ClusterConnection | Promise<ClusterConnection>);
+export type ClusterSource = ClusterConnection | (() => ClusterConnection | Promise<ClusterConnection>);
 
 export interface OpenCluster {
   /** Connection and caches for all plugins; undefined without a cluster. */
@@ -84,8 +76,7 @@ export async function openCluster(
   };
   for (const plugin of plugins) plugin.connect = open;
   // Plugins do not declare `can`, so its first call connects.
-  if (missing.length === 0 && !plugins.some(readsJobs))
-    return { ...NO_CLUSTER, close: shared.close };
+  if (missing.length === 0 && !plugins.some(readsJobs)) return { ...NO_CLUSTER, close: shared.close };
   const connection = await open();
   const reads = plugins.flatMap(({ access }) => [...access.reads.values()]);
   const caches = startCaches({ connection, reads, log, clock, registry });

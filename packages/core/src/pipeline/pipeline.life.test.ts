@@ -32,9 +32,7 @@ describe("createPipeline(options): plugins, from setup to close", () => {
     expect(outcome?.warnings).to.deep.equal(["a: state of a", "b: state of b"]);
     await Promise.all([pipeline.close(), pipeline.close()]);
     await pipeline.close();
-    expect(life.slice(3)).to.deep.equal([
-      ...["close c: state of c", "close b: state of b", "close a: state of a"],
-    ]);
+    expect(life.slice(3)).to.deep.equal(["close c: state of c", "close b: state of b", "close a: state of a"]);
   });
 
   it("reports the plugin whose setup() fails, and closes the earlier plugins", async () => {
@@ -42,9 +40,7 @@ describe("createPipeline(options): plugins, from setup to close", () => {
     const cause = new Error("no database");
     const setup = () => Promise.reject(cause);
     const plugins = [lived("a", life), lived("b", life, { setup }), lived("c", life)];
-    const error = await createPipeline({ webhooks: { [NAME]: { plugins } } }).catch(
-      (e: unknown) => e,
-    );
+    const error = await createPipeline({ webhooks: { [NAME]: { plugins } } }).catch((e: unknown) => e);
     expect(error).to.include({
       code: "GW_PLUGIN_SETUP",
       message: 'plugin "b" failed in setup(): no database',

@@ -11,7 +11,10 @@ const NAME = "pods.example.com";
 describe("createPipeline(options): Promise<Pipeline>", () => {
   it("creates an endpoint for each phase of a webhook, with the rules of its plugins", async () => {
     const rule = (resource: string) => ({
-      ...{ apiGroups: [""], apiVersions: ["v1"], resources: [resource], operations: ["CREATE"] },
+      apiGroups: [""],
+      apiVersions: ["v1"],
+      resources: [resource],
+      operations: ["CREATE"],
     });
     const hook = (resource: string, sideEffects = "None") => ({
       on: { [`v1/${resource}`]: ["CREATE"] },
@@ -33,7 +36,9 @@ describe("createPipeline(options): Promise<Pipeline>", () => {
       },
     });
     expect([...reviewers.keys()]).to.deep.equal([
-      ...["/mutate/a.example.com", "/validate/a.example.com", "/validate/b.example.com"],
+      "/mutate/a.example.com",
+      "/validate/a.example.com",
+      "/validate/b.example.com",
     ]);
     const first = { name: "a.example.com", failurePolicy: "Ignore", timeoutSeconds: 5 };
     expect(reviewers.get("/mutate/a.example.com")?.endpoint).to.deep.equal({
@@ -62,7 +67,9 @@ describe("createPipeline(options): Promise<Pipeline>", () => {
     const policies = async (options: WebhookOptions) => {
       const { reviewers } = await createPipeline({ webhooks: { [NAME]: options } });
       return [...reviewers.values()].map(({ endpoint }) => [
-        ...[endpoint.phase, endpoint.failurePolicy, endpoint.notEnforced],
+        endpoint.phase,
+        endpoint.failurePolicy,
+        endpoint.notEnforced,
       ]);
     };
     const enforced = plugin("b", { validate() {} });
@@ -104,7 +111,8 @@ describe("createPipeline(options): Promise<Pipeline>", () => {
     expect((await reviewWith("mutate", [both], facts)).patch).to.deep.equal([]);
     const { kind, unenforced } = await reviewWith("validate", [both], facts);
     expect({ kind, found: unenforced.map(({ message }) => message) }).to.deep.equal({
-      ...{ kind: "allow", found: ["would deny: no"] },
+      kind: "allow",
+      found: ["would deny: no"],
     });
     // Users cannot bypass a plugin with the annotation.
     for (const userInfo of [
@@ -171,9 +179,7 @@ describe("createPipeline(options): Promise<Pipeline>", () => {
     const outcome = await reviewWith("mutate", plugins, {}, { timeoutMs: 300 });
     expect(outcome).to.deep.include({ kind: "allow", errors: [] });
     expect(outcome.patch).to.have.length(1);
-    expect(outcome.unenforced.map(({ plugin: name, kind }) => `${name} ${kind}`)).to.deep.equal([
-      "hangs error",
-    ]);
+    expect(outcome.unenforced.map(({ plugin: name, kind }) => `${name} ${kind}`)).to.deep.equal(["hangs error"]);
   });
 
   it("calls its observer for each handler, and for calls after the end of the review", async () => {
@@ -186,10 +192,7 @@ describe("createPipeline(options): Promise<Pipeline>", () => {
     const { reviewers } = await createPipeline({ webhooks: { [NAME]: { plugins } }, observer });
     await reviewers.get(`/validate/${NAME}`)?.review(podRequest());
     expect(steps).to.deep.equal(["a", "b"]);
-    expect(() => deny("late")).to.throw(
-      GatewrightError,
-      /called deny\(\) after the end of its review/,
-    );
+    expect(() => deny("late")).to.throw(GatewrightError, /called deny\(\) after the end of its review/);
     expect(late).to.deep.equal(["a deny"]);
   });
 
@@ -225,7 +228,8 @@ describe("createPipeline(options): Promise<Pipeline>", () => {
       expect([...audited.auditAnnotations]).to.deep.equal([["one", `would deny: ${message}`]]);
       const other = { ...request, resource: { group: "", version: "v1", resource: "services" } };
       expect(await reviewWith("validate", plugins, other, { tooComplex })).to.deep.include({
-        ...{ kind: "allow", unenforced: [] },
+        kind: "allow",
+        unenforced: [],
       });
     });
   });

@@ -131,7 +131,8 @@ function addExceptionMetrics(registry: Registry, plugins: readonly LoadedPlugin[
   new Gauge({
     name: "gatewright_exception_days_left",
     help: "Days until an exception of a plugin ends",
-    ...{ labelNames: ["webhook", "plugin", "exception"], registers: [registry] },
+    labelNames: ["webhook", "plugin", "exception"],
+    registers: [registry],
     collect() {
       this.reset();
       for (const { webhook, name: plugin, exceptions } of plugins) {
@@ -172,7 +173,10 @@ async function setUp(
     try {
       plugin.state = await plugin.run(() =>
         definition.setup?.({
-          ...{ config, log, webhook, namespaceSelectors },
+          config,
+          log,
+          webhook,
+          namespaceSelectors,
           metrics: createPluginMetrics(registry, plugin),
         }),
       );

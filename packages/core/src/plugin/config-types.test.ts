@@ -4,8 +4,7 @@ import type { ConfigInput, ConfigOf } from "./config-types.ts";
 import { definePlugin } from "./define-plugin.ts";
 
 /** Compiles only if both types are the same. */
-type Same<A, B> =
-  (<T>() => T extends A ? 1 : 2) extends <T>() => T extends B ? 1 : 2 ? true : false;
+type Same<A, B> = (<T>() => T extends A ? 1 : 2) extends <T>() => T extends B ? 1 : 2 ? true : false;
 const same = <A, B>(_is: Same<A, B>): void => {};
 
 const schema = {

@@ -73,9 +73,7 @@ type ObjectOf<S, W extends Side> = S extends { readonly properties: infer P }
     ? { readonly [key: string]: TypeOf<A, W> }
     : { readonly [key: string]: unknown };
 
-type OtherKeys<S> = S extends { readonly additionalProperties: false }
-  ? unknown
-  : { readonly [key: string]: unknown };
+type OtherKeys<S> = S extends { readonly additionalProperties: false } ? unknown : { readonly [key: string]: unknown };
 
 /** Names of the properties that are always set in a plugin's configuration. */
 type Present<S, P, W extends Side> =

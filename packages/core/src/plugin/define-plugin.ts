@@ -8,12 +8,7 @@ import type { LabelSelector } from "../k8s/label-selector.ts";
 import type { PluginMetrics } from "../metrics/types.ts";
 import type { PolicyRule } from "../k8s/resource.ts";
 import type { AnyReconcileHook, ReconcileHook } from "./reconcile-types.ts";
-import type {
-  KnownKeys,
-  MutateRequest,
-  ReviewedResources,
-  ValidateRequest,
-} from "./request-types.ts";
+import type { KnownKeys, MutateRequest, ReviewedResources, ValidateRequest } from "./request-types.ts";
 
 /** Details of a denial, such as the denied field and the HTTP status: the second argument of `context.deny`. */
 export interface DenialDetails {
@@ -145,10 +140,7 @@ export interface MutateHook<
    * Changes `request.object` in place, and returns nothing. An exception is an error of the plugin, and discards its
    * changes.
    */
-  handle(
-    request: MutateRequest<On>,
-    context: ReviewContext<Config, State, Kept>,
-  ): void | Promise<void>;
+  handle(request: MutateRequest<On>, context: ReviewContext<Config, State, Kept>): void | Promise<void>;
 }
 
 /**
@@ -162,10 +154,7 @@ export interface ValidateHook<
   Kept = Record<never, never>,
 > extends Hook<On, Config> {
   /** Validates a request, which is read-only. An exception is an error of the plugin, and not a denial. */
-  handle(
-    request: ValidateRequest<On>,
-    context: ReviewContext<Config, State, Kept>,
-  ): void | Promise<void>;
+  handle(request: ValidateRequest<On>, context: ReviewContext<Config, State, Kept>): void | Promise<void>;
 }
 
 /** Function that returns what a plugin keeps of an object, as JSON data. With undefined, the plugin ignores the object. */
@@ -309,23 +298,13 @@ export interface PluginDefinition<
   mutate?:
     | MutateHook<M, ConfigOf<Schema>, StateOf<State>, NoInfer<Kept>>
     | {
-        readonly [Index in keyof ManyM]: MutateHook<
-          ManyM[Index],
-          ConfigOf<Schema>,
-          StateOf<State>,
-          NoInfer<Kept>
-        >;
+        readonly [Index in keyof ManyM]: MutateHook<ManyM[Index], ConfigOf<Schema>, StateOf<State>, NoInfer<Kept>>;
       };
   /** One hook, or a list of hooks for different resources. All hooks that match a request run in this order. */
   validate?:
     | ValidateHook<V, ConfigOf<Schema>, StateOf<State>, NoInfer<Kept>>
     | {
-        readonly [Index in keyof ManyV]: ValidateHook<
-          ManyV[Index],
-          ConfigOf<Schema>,
-          StateOf<State>,
-          NoInfer<Kept>
-        >;
+        readonly [Index in keyof ManyV]: ValidateHook<ManyV[Index], ConfigOf<Schema>, StateOf<State>, NoInfer<Kept>>;
       };
   reconcile?: ReconcileHook<Reconciled, ConfigOf<Schema>, StateOf<State>, NoInfer<Kept>>;
 }
@@ -349,10 +328,7 @@ export interface AnyPluginDefinition {
   policyRules?: readonly PolicyRule[] | ((config: unknown) => readonly PolicyRule[]);
   connects?: readonly string[] | ((config: unknown) => readonly string[]);
   checkConfig?(config: unknown): void;
-  checkConflicts?(
-    config: unknown,
-    others: readonly { readonly name: string; readonly config: unknown }[],
-  ): void;
+  checkConflicts?(config: unknown, others: readonly { readonly name: string; readonly config: unknown }[]): void;
   setup?(context: SetupContext): unknown;
   ready?(state: unknown): boolean | Promise<boolean>;
   close?(state: unknown): void | Promise<void>;
@@ -424,15 +400,16 @@ export function definePlugin<
   const ManyV extends readonly ReviewedResources[] = [],
   Kept = Record<never, never>,
   const Reconciled extends ResourceKey = ResourceKey,
->(
-  definition: PluginDefinition<Schema, State, M, V, ManyM, ManyV, Kept, Reconciled>,
-): PluginFactory<Schema> {
+>(definition: PluginDefinition<Schema, State, M, V, ManyM, ManyV, Kept, Reconciled>): PluginFactory<Schema> {
   const declared = definition as unknown as AnyPluginDefinition;
   const factory = (config?: unknown): Plugin => {
     // The definition can be invalid here. The server reports the mistakes when it starts.
     const name = (declared as AnyPluginDefinition | null | undefined)?.name as string;
     const plugin = {
-      ...{ interfaceVersion: INTERFACE_VERSION, name, config, definition: declared },
+      interfaceVersion: INTERFACE_VERSION,
+      name,
+      config,
+      definition: declared,
       [brand]: undefined as unknown,
     };
     plugin[brand] = plugin;

@@ -1,15 +1,10 @@
 import type { KubernetesObject, DeepReadonly } from "../k8s/object.ts";
 import type { Kinds, ServedOperations } from "@gatewright/kubernetes-types";
-import type {
-  CreateOptions,
-  DeleteOptions,
-  UpdateOptions,
-} from "@gatewright/kubernetes-types/meta/v1";
+import type { CreateOptions, DeleteOptions, UpdateOptions } from "@gatewright/kubernetes-types/meta/v1";
 import type { AdmissionRequest, Operation } from "../k8s/admission-review.ts";
 
 /** Fields that an admission request has for every operation: CREATE, UPDATE, DELETE and CONNECT. */
-interface RequestFacts
-  extends DeepReadonly<Omit<AdmissionRequest, "operation" | "object" | "oldObject" | "options">> {}
+interface RequestFacts extends DeepReadonly<Omit<AdmissionRequest, "operation" | "object" | "oldObject" | "options">> {}
 
 /**
  * Admission request to create an object, or a subresource such as `pods/eviction`. `Received` is the type of `object`,
@@ -131,8 +126,7 @@ type ObjectOf<Key> = Key extends keyof Kinds ? Kinds[Key] : KubernetesObject;
 
 /** The operations of a key in `on` that the API server also knows for the resource. */
 type OperationsOf<On, Key extends keyof On> = On[Key] extends readonly unknown[]
-  ? ServedOn<Key> &
-      (On[Key][number] extends infer One ? (One extends "*" ? Operation : One) : never)
+  ? ServedOn<Key> & (On[Key][number] extends infer One ? (One extends "*" ? Operation : One) : never)
   : never;
 
 type ServedOn<Key> = Key extends keyof ServedOperations

@@ -1,12 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import {
-  resolveAccess,
-  resolveConnections,
-  resolveHook,
-  resolvePolicyRules,
-} from "./resolve-definition.ts";
+import { resolveAccess, resolveConnections, resolveHook, resolvePolicyRules } from "./resolve-definition.ts";
 
 const access = (parts: object, config?: unknown) => {
   const mistakes: string[] = [];
@@ -35,13 +30,10 @@ describe("resolveHook(path, hook, config, findings)", () => {
   it("returns a warning for a resource that a newer Kubernetes can have", () => {
     const { mistakes, warnings } = resolveOn({ "v1/podclones": ["CREATE"] });
     expect(mistakes).to.deep.equal([]);
-    expect(warnings).to.deep.equal([
-      'validate.on["v1/podclones"]: the API group "" has no resource "podclones"',
-    ]);
+    expect(warnings).to.deep.equal(['validate.on["v1/podclones"]: the API group "" has no resource "podclones"']);
   });
 
-  const noKeys =
-    'validate.on: must have operations for at least one resource: { "v1/pods": ["CREATE", "UPDATE"] }';
+  const noKeys = 'validate.on: must have operations for at least one resource: { "v1/pods": ["CREATE", "UPDATE"] }';
   const wrong: Record<string, [on: unknown, ...messages: string[]]> = {
     "no resource": [{}, noKeys],
     "a function that throws": [
@@ -87,9 +79,7 @@ describe("resolveHook(path, hook, config, findings)", () => {
     const findings = { mistakes: [], warnings: [] };
     const hook = { on: { "v1/pods": ["*"] }, handle() {}, exemptUsernames: () => "alice" };
     resolveHook("validate", hook as never, undefined, findings);
-    expect(findings.mistakes).to.deep.equal([
-      "validate.exemptUsernames: must be array, not string",
-    ]);
+    expect(findings.mistakes).to.deep.equal(["validate.exemptUsernames: must be array, not string"]);
   });
 });
 
@@ -235,9 +225,7 @@ describe("resolvePolicyRules(definition, config, mistakes)", () => {
   });
 
   it("rejects rules for several resources or for all names", () => {
-    expect(
-      resolve([{ ...bind, verb: 1, verbs: [], apiGroups: ["a", "b"], resourceNames: [] }]),
-    ).to.deep.equal([
+    expect(resolve([{ ...bind, verb: 1, verbs: [], apiGroups: ["a", "b"], resourceNames: [] }])).to.deep.equal([
       'policyRules[0].verb: unknown key "verb" (did you mean "verbs"?); known keys: apiGroups, resources, verbs, resourceNames',
       "policyRules[0].apiGroups: must have exactly one item",
       "policyRules[0].verbs: must have at least one item",
@@ -276,9 +264,7 @@ describe("resolveConnections(definition, config, mistakes)", () => {
     expect(resolve(wrong)).to.deep.equal(
       wrong.map((url, index) => `connects[${index}]: "${url}" must be a URL, such as ${example}`),
     );
-    expect(resolve(() => [undefined])).to.deep.equal([
-      "connects[0]: must be string, not undefined",
-    ]);
+    expect(resolve(() => [undefined])).to.deep.equal(["connects[0]: must be string, not undefined"]);
     expect(resolve("https://a")).to.deep.equal(["connects: must be array, not string"]);
   });
 });

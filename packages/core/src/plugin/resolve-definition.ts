@@ -18,14 +18,7 @@ import {
   type ResourceParts,
 } from "../k8s/resource.ts";
 import { type Rule, toRules } from "../k8s/rule.ts";
-import type {
-  AnyHook,
-  AnyPluginDefinition,
-  AnyReads,
-  MustReceive,
-  ReadSelection,
-  Writes,
-} from "./define-plugin.ts";
+import type { AnyHook, AnyPluginDefinition, AnyReads, MustReceive, ReadSelection, Writes } from "./define-plugin.ts";
 import { callback, closed, text, validateSchema } from "./validate-schema.ts";
 
 const operations = {
@@ -39,8 +32,7 @@ const onSchema = {
   type: "object",
   minProperties: 1,
   additionalProperties: operations,
-  errorMessage:
-    'must have operations for at least one resource: { "v1/pods": ["CREATE", "UPDATE"] }',
+  errorMessage: 'must have operations for at least one resource: { "v1/pods": ["CREATE", "UPDATE"] }',
 };
 
 const names = {
@@ -103,8 +95,7 @@ const readsSchema = {
 
 const writesSchema = {
   type: "object",
-  errorMessage:
-    'must have a list of verbs for each resource: { "v1/configmaps": ["create", "delete"] }',
+  errorMessage: 'must have a list of verbs for each resource: { "v1/configmaps": ["create", "delete"] }',
   additionalProperties: {
     type: "array",
     minItems: 1,
@@ -178,12 +169,7 @@ export function describeMistakes(schema: object, value: unknown, path: string): 
 }
 
 /** Returns the rules of a hook, and its other parts that can depend on the plugin's configuration. */
-export function resolveHook(
-  path: string,
-  hook: AnyHook,
-  config: unknown,
-  { mistakes, warnings }: Findings,
-) {
+export function resolveHook(path: string, hook: AnyHook, config: unknown, { mistakes, warnings }: Findings) {
   const on = evaluate(`${path}.on`, hook.on, config, onSchema, mistakes) ?? {};
   const deletes = path.startsWith("mutate") ? ["DELETE", "*"] : [];
   for (const [key, operations = []] of Object.entries(on)) {
@@ -214,21 +200,9 @@ export function resolveHook(
     }
   }
   const { exemptUsernames = [], mustReceive = {} } = hook;
-  const exempt = evaluate(
-    `${path}.exemptUsernames`,
-    exemptUsernames,
-    config,
-    usernamesSchema,
-    mistakes,
-  );
+  const exempt = evaluate(`${path}.exemptUsernames`, exemptUsernames, config, usernamesSchema, mistakes);
   const { resources = [], namespaces = [] } =
-    evaluate<MustReceive>(
-      `${path}.mustReceive`,
-      mustReceive,
-      config,
-      mustReceiveSchema,
-      mistakes,
-    ) ?? {};
+    evaluate<MustReceive>(`${path}.mustReceive`, mustReceive, config, mustReceiveSchema, mistakes) ?? {};
   // Copied, so that the plugin cannot change the rules after the registration.
   const copy = structuredClone(on) as Record<string, Rule["operations"]>;
   return {
@@ -291,9 +265,7 @@ export function resolveAccess(
     const mistake = findAccessMistake(key);
     if (mistake !== undefined) mistakes.push(`writes["${key}"]: ${mistake}`);
   }
-  for (const key of reconcile
-    ? [reconcile.resource, ...Object.keys(reconcile.watches ?? {})]
-    : []) {
+  for (const key of reconcile ? [reconcile.resource, ...Object.keys(reconcile.watches ?? {})] : []) {
     if (Object.hasOwn(read, key)) continue;
     mistakes.push(`reconcile needs ${key} in reads: add ${formatReadExample(key)}`);
   }
@@ -304,10 +276,7 @@ export function resolveAccess(
   };
 }
 
-function* findReadMistakes(
-  resource: string,
-  read: ReadSelection<string, unknown>,
-): Generator<string> {
+function* findReadMistakes(resource: string, read: ReadSelection<string, unknown>): Generator<string> {
   const mistake = findAccessMistake(resource);
   if (mistake !== undefined) yield mistake;
   const whole = getWholeResource(resource);
@@ -341,9 +310,7 @@ export function resolvePolicyRules(
   config: unknown,
   mistakes: string[],
 ): readonly PolicyRule[] {
-  return structuredClone(
-    evaluate("policyRules", policyRules, config, policyRulesSchema, mistakes) ?? [],
-  );
+  return structuredClone(evaluate("policyRules", policyRules, config, policyRulesSchema, mistakes) ?? []);
 }
 
 const DEFAULT_PORTS: Readonly<Record<string, number>> = { "http:": 80, "https:": 443 };

@@ -68,11 +68,7 @@ describe("validateConfig(schema, input, pointer)", () => {
       "must be string, not number: write it in quotes",
     ],
     "a missing configuration": [undefined, "/at", '"mode" is missing'],
-    "a function": [
-      { mode: () => "strict" },
-      "/at",
-      "must be plain data, without functions and class instances",
-    ],
+    "a function": [{ mode: () => "strict" }, "/at", "must be plain data, without functions and class instances"],
   };
   for (const [what, [input, pointer, message]] of Object.entries(misfits)) {
     it(`reports ${what}`, () => {
@@ -82,9 +78,7 @@ describe("validateConfig(schema, input, pointer)", () => {
 
   it("reports all mistakes of a configuration", () => {
     const issues = getIssues({ uid: "1", extra: 1, names: [2] });
-    expect(issues.map(({ pointer }) => pointer)).to.have.members([
-      ...["/at", "/at/uid", "/at/extra", "/at/names/0"],
-    ]);
+    expect(issues.map(({ pointer }) => pointer)).to.have.members(["/at", "/at/uid", "/at/extra", "/at/names/0"]);
   });
 
   it("uses the errorMessage of the schema for values and keys", () => {

@@ -39,7 +39,6 @@ function copyData(value: unknown): unknown {
   if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value)) return value.map(copyData);
   const prototype: unknown = Object.getPrototypeOf(value);
-  if (prototype !== null && Object.getPrototypeOf(prototype) !== null)
-    throw new TypeError("no data");
+  if (prototype !== null && Object.getPrototypeOf(prototype) !== null) throw new TypeError("no data");
   return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, copyData(member)]));
 }

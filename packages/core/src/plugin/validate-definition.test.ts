@@ -7,8 +7,7 @@ const hook = { on: { "v1/pods": ["CREATE"] }, handle() {} };
 const reconcile = { resource: "v1/namespaces", handle() {} };
 
 /** Returns the mistakes in a definition that may not fit the types. */
-const findMistakes = (definition: unknown): string[] =>
-  findPluginMistakes(definePlugin(definition as never)());
+const findMistakes = (definition: unknown): string[] => findPluginMistakes(definePlugin(definition as never)());
 
 describe("findPluginMistakes(plugin)", () => {
   it("accepts all documented fields, also in frozen objects", () => {
@@ -19,12 +18,12 @@ describe("findPluginMistakes(plugin)", () => {
       writes: {},
       policyRules: [],
       connects: [],
-      ...{ checkConfig() {}, setup() {}, ready: () => true, close() {} },
+      checkConfig() {},
+      setup() {},
+      ready: () => true,
+      close() {},
       mutate: Object.freeze({ ...hook, sideEffects: "NoneOnDryRun", scope: "Namespaced" }),
-      validate: [
-        hook,
-        { ...hook, mustReceive: { resources: ["leases"] }, exemptUsernames: () => [] },
-      ],
+      validate: [hook, { ...hook, mustReceive: { resources: ["leases"] }, exemptUsernames: () => [] }],
       reconcile: { ...reconcile, watches: { "v1/pods": () => undefined } },
     };
     expect(findMistakes(Object.freeze(definition))).to.deep.equal([]);
@@ -55,8 +54,7 @@ describe("findPluginMistakes(plugin)", () => {
   }
 
   const dnsLabel = 'name: must be a DNS label of at most 63 characters, such as "no-host-network"';
-  const noObject =
-    "a plugin: definePlugin() needs an object: definePlugin({ name, validate: { on, handle } })";
+  const noObject = "a plugin: definePlugin() needs an object: definePlugin({ name, validate: { on, handle } })";
   const noHook = "validate: must be { on, handle }, or a list of them";
   const definitions: Record<string, [definition: unknown, ...messages: string[]]> = {
     "null instead of a definition": [null, noObject],
@@ -74,10 +72,7 @@ describe("findPluginMistakes(plugin)", () => {
       "setup: must be a function",
       "close: must be a function",
     ],
-    "a plugin without hooks": [
-      {},
-      "needs mutate, validate or reconcile: add validate: { on, handle }",
-    ],
+    "a plugin without hooks": [{}, "needs mutate, validate or reconcile: add validate: { on, handle }"],
     "a configuration that is no object": [
       { config: { type: "string", additionalProperties: false }, validate: hook },
       'config.type: must be "object"',
@@ -111,10 +106,7 @@ describe("findPluginMistakes(plugin)", () => {
     ],
   };
   for (const [title, [part, ...messages]] of Object.entries(parts)) {
-    definitions[title] = [
-      { name: "x", ...part },
-      ...messages.map((message) => `plugin "x": ${message}`),
-    ];
+    definitions[title] = [{ name: "x", ...part }, ...messages.map((message) => `plugin "x": ${message}`)];
   }
   for (const [title, [definition, ...messages]] of Object.entries(definitions)) {
     it(`rejects ${title}`, () => {

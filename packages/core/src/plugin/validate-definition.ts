@@ -19,7 +19,10 @@ const hook = {
 };
 
 const hooks = {
-  ...{ ...hook, type: ["object", "array"], minItems: 1, items: hook },
+  ...hook,
+  type: ["object", "array"],
+  minItems: 1,
+  items: hook,
   errorMessage: "must be { on, handle }, or a list of them",
 };
 
@@ -51,7 +54,10 @@ const definitionSchema = {
       properties: { type: { enum: ["object"] } },
     },
     // `resolve-definition.ts` checks these parts, because they can depend on the configuration.
-    ...{ reads: {}, writes: {}, policyRules: {}, connects: {} },
+    reads: {},
+    writes: {},
+    policyRules: {},
+    connects: {},
     checkConfig: callback,
     checkConflicts: callback,
     setup: callback,

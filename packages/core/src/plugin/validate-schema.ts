@@ -25,7 +25,10 @@ export function createValidator(
   options: Options,
 ): (schema: object, value: unknown, pointer: string) => ConfigurationIssue[] {
   const ajv = new Ajv({
-    ...{ allErrors: true, verbose: true, formats: { date: isDate }, ...options },
+    allErrors: true,
+    verbose: true,
+    formats: { date: isDate },
+    ...options,
     keywords: [
       "errorMessage",
       {
@@ -35,7 +38,9 @@ export function createValidator(
       },
     ],
     // The meta-schema and optimized code would slow down each start. ajv still rejects unknown and malformed keywords.
-    ...{ meta: false, validateSchema: false, code: { optimize: false } },
+    meta: false,
+    validateSchema: false,
+    code: { optimize: false },
   });
   const compiled = new WeakMap<object, ValidateFunction>();
   return (schema, value, pointer) => {

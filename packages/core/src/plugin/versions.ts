@@ -1,10 +1,7 @@
 import type { AnyPluginDefinition, Plugin } from "./define-plugin.ts";
 
 /** The versions of the plugin interface, each with a function that converts a definition to the next version. */
-export type InterfaceVersions = ReadonlyMap<
-  number,
-  (definition: AnyPluginDefinition) => AnyPluginDefinition
->;
+export type InterfaceVersions = ReadonlyMap<number, (definition: AnyPluginDefinition) => AnyPluginDefinition>;
 
 /**
  * The versions that this server runs, the oldest first. A published plugin has its own copy of `@gatewright/core`, so a

@@ -15,11 +15,9 @@ export function wrapReads(
     get(target, key) {
       const member: unknown = Reflect.get(target, key, target);
       if (key !== "get" && key !== "list" && key !== "username") return member;
-      return (...args: unknown[]) =>
-        around(key, args, () => Reflect.apply(member as () => never, target, args));
+      return (...args: unknown[]) => around(key, args, () => Reflect.apply(member as () => never, target, args));
     },
   });
-  const can: ReviewContext["can"] = (action) =>
-    around("can", [action], () => context.can(action)) as Promise<boolean>;
+  const can: ReviewContext["can"] = (action) => around("can", [action], () => context.can(action)) as Promise<boolean>;
   return { ...context, cluster, can };
 }

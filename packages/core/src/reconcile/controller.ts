@@ -21,16 +21,22 @@ export function createReconcileMetrics(registry: Registry, plugins: readonly str
   const registers = [registry];
   const metrics = {
     total: new Counter({
-      ...{ name: name("total"), help: "Calls of reconcile.handle, by result", registers },
+      name: name("total"),
+      help: "Calls of reconcile.handle, by result",
+      registers,
       labelNames: ["plugin", "result"],
     }),
     seconds: new Counter({
-      ...{ name: name("seconds_total"), help: "Duration of all calls of reconcile.handle" },
-      ...{ labelNames: ["plugin"], registers },
+      name: name("seconds_total"),
+      help: "Duration of all calls of reconcile.handle",
+      labelNames: ["plugin"],
+      registers,
     }),
     active: new Gauge({
-      ...{ name: name("active"), help: "Running calls of reconcile.handle" },
-      ...{ labelNames: ["plugin"], registers },
+      name: name("active"),
+      help: "Running calls of reconcile.handle",
+      labelNames: ["plugin"],
+      registers,
     }),
   };
   for (const plugin of plugins) {
@@ -160,9 +166,7 @@ export async function handleObject(
   const context = { config, state, cluster, log: lines, signal: term.signal };
   const object = getKept(caches.map((cache) => cache.get(name, namespace)).find(Boolean)) as never;
   try {
-    const result = await plugin.run(() =>
-      plugin.reconcile.handle({ name, namespace, object }, context),
-    );
+    const result = await plugin.run(() => plugin.reconcile.handle({ name, namespace, object }, context));
     if (misused !== undefined) throw misused;
     return toSeconds(result);
   } finally {
@@ -183,9 +187,7 @@ export function leadershipLostError(pluginCall: string): GatewrightError {
 function toSeconds(result: void | ReconcileResult): number {
   const strange = Object.keys(result ?? {}).find((key) => key !== "requeueAfterSeconds");
   if (strange !== undefined) {
-    throw new TypeError(
-      `reconcile.handle returned ${strange}: return { requeueAfterSeconds } or nothing`,
-    );
+    throw new TypeError(`reconcile.handle returned ${strange}: return { requeueAfterSeconds } or nothing`);
   }
   const seconds: unknown = result?.requeueAfterSeconds ?? 0;
   if (typeof seconds === "number" && seconds >= 0 && seconds < Number.POSITIVE_INFINITY) {
@@ -225,38 +227,32 @@ export function createConcernedKeys(plugin: ReconcilingPlugin, getCaches: GetCac
   const broken = new Set<string>();
   type KeysOf = (object: KubernetesObject) => string[];
   const own: KeysOf = (object) => (isIgnored(object) ? [] : keysIn(object.metadata as ObjectKey));
-  const watched = Object.entries(reconcile.watches ?? {}).map(
-    ([resource, concerned]): [string, KeysOf] => [
-      resource,
-      (object) => {
-        try {
-          const kept = getKept(object) as object | undefined;
-          if (kept === undefined) return [];
-          const { name = "", namespace } = object.metadata ?? {};
-          const keys = run(() =>
-            concerned({ name, namespace: namespace || undefined, object: kept }),
-          );
-          return [keys ?? []].flat().flatMap((key) => keysIn(key));
-        } catch (err) {
-          // The cache must not get this error. It would treat the error as its own and list all objects again.
-          const level = broken.has(resource) ? "debug" : "error";
-          broken.add(resource);
-          log[level](
-            { err, resource },
-            "reconcile.watches threw an error; objects that depend on this one are not reconciled",
-          );
-          return [];
-        }
-      },
-    ],
-  );
+  const watched = Object.entries(reconcile.watches ?? {}).map(([resource, concerned]): [string, KeysOf] => [
+    resource,
+    (object) => {
+      try {
+        const kept = getKept(object) as object | undefined;
+        if (kept === undefined) return [];
+        const { name = "", namespace } = object.metadata ?? {};
+        const keys = run(() => concerned({ name, namespace: namespace || undefined, object: kept }));
+        return [keys ?? []].flat().flatMap((key) => keysIn(key));
+      } catch (err) {
+        // The cache must not get this error. It would treat the error as its own and list all objects again.
+        const level = broken.has(resource) ? "debug" : "error";
+        broken.add(resource);
+        log[level](
+          { err, resource },
+          "reconcile.watches threw an error; objects that depend on this one are not reconciled",
+        );
+        return [];
+      }
+    },
+  ]);
   const sources = [[reconcile.resource, own] as const, ...watched];
   return {
     all: () => [
       ...new Set(
-        sources.flatMap(([resource, getKeys]) =>
-          getCaches(resource).flatMap((cache) => cache.list().flatMap(getKeys)),
-        ),
+        sources.flatMap(([resource, getKeys]) => getCaches(resource).flatMap((cache) => cache.list().flatMap(getKeys))),
       ),
     ],
     follow(concern) {

@@ -71,10 +71,7 @@ export function startLeaderElection(options: ElectionOptions): HeldLease {
     try {
       await lock.release({ timeoutMs: RELEASE_MS });
     } catch (err) {
-      log.warn(
-        { err },
-        "cannot release the Lease; another server becomes the leader when the Lease expires",
-      );
+      log.warn({ err }, "cannot release the Lease; another server becomes the leader when the Lease expires");
     }
   };
   const run = async (): Promise<void> => {

@@ -2,14 +2,7 @@ import { createFakeCluster } from "@gatewright/testing";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { settled } from "../../test/fake-clock.ts";
-import {
-  asTest,
-  configMap,
-  namespace,
-  noting,
-  reconciling,
-  SECOND,
-} from "../../test/reconcile-fixture.ts";
+import { asTest, configMap, namespace, noting, reconciling, SECOND } from "../../test/reconcile-fixture.ts";
 import type { ClusterConnection } from "../cluster/connection.ts";
 import type { ReconcileContext } from "../plugin/reconcile-types.ts";
 import type { KubernetesObject } from "../k8s/object.ts";
@@ -21,11 +14,7 @@ describe("startControllers(plugins, behind, options): the leader", () => {
         namespace: "default",
       });
       const spec = { ...(lease?.spec as object), holderIdentity: "two" };
-      await connection.update(
-        "coordination.k8s.io/v1/leases",
-        { ...lease, spec } as KubernetesObject,
-        asTest,
-      );
+      await connection.update("coordination.k8s.io/v1/leases", { ...lease, spec } as KubernetesObject, asTest);
       await clock.advance(3 * SECOND);
     },
     "the server is closed": async ({ reconcilers }: Awaited<ReturnType<typeof reconciling>>) => {
@@ -37,10 +26,7 @@ describe("startControllers(plugins, behind, options): the leader", () => {
       const over: string[] = [];
       let calls = 0;
       const parts = await reconciling({
-        async handle(
-          { name },
-          { signal, cluster }: ReconcileContext<unknown, unknown, Record<string, unknown>>,
-        ) {
+        async handle({ name }, { signal, cluster }: ReconcileContext<unknown, unknown, Record<string, unknown>>) {
           calls++;
           await new Promise((resolve) => signal.addEventListener("abort", resolve));
           for (const verb of [

@@ -60,9 +60,7 @@ describe("createPipeline({ reconcile, leaderElection })", () => {
       .to.have.property("holderIdentity")
       .that.matches(/_[0-9a-f-]{36}$/);
     await pipeline.close();
-    expect(life).to.deep.equal([
-      ...["setup", "reconcile default: state", "reconcile hangs: state", "aborted", "close"],
-    ]);
+    expect(life).to.deep.equal(["setup", "reconcile default: state", "reconcile hangs: state", "aborted", "close"]);
     expect((await leases())[0]?.spec).to.not.have.property("holderIdentity");
   });
 
@@ -94,7 +92,8 @@ describe("createPipeline({ reconcile, leaderElection })", () => {
   it("logs the writes of a plugin with enforcement warn or audit, and does not send them", async () => {
     const quotas = "v1/resourcequotas";
     const old = {
-      ...({ apiVersion: "v1", kind: "ResourceQuota" } as const),
+      apiVersion: "v1",
+      kind: "ResourceQuota",
       metadata: { name: "old", namespace: "a" },
     };
     const plugin = definePlugin({
@@ -117,16 +116,16 @@ describe("createPipeline({ reconcile, leaderElection })", () => {
       const cluster = createFakeCluster({ objects: [a, old] });
       const pipeline = await createPipeline({
         webhooks: { "a.example.com": { plugins: [{ plugin, enforcement }] } },
-        ...{ cluster, log, reconcile: false },
+        cluster,
+        log,
+        reconcile: false,
       });
       await pipeline.reconcile();
       await pipeline.close();
       const { items } = await cluster.list(quotas);
       expect(items.map(({ metadata }) => metadata?.name)).to.deep.equal(["old"]);
       const lines = log.written().filter(({ message }) => message === "would write, not enforced");
-      expect(
-        lines.map(({ verb, resource, namespace, name }) => [verb, resource, namespace, name]),
-      ).to.deep.equal([
+      expect(lines.map(({ verb, resource, namespace, name }) => [verb, resource, namespace, name])).to.deep.equal([
         ["apply", quotas, "a", "new"],
         ["delete", quotas, "a", "old"],
       ]);
@@ -145,7 +144,10 @@ describe("createServer({ plugins that reconcile })", () => {
     expect(body).to.include('gatewright_reconcile_total{plugin="reconciler",result="success"} 1\n');
     expect(body).to.include('gatewright_reconcile_leader{plugin="reconciler"} 1\n');
     expect(server.policyRules.map(({ resources }) => resources[0])).to.deep.equal([
-      ...["namespaces", "subjectaccessreviews", "leases", "leases"],
+      "namespaces",
+      "subjectaccessreviews",
+      "leases",
+      "leases",
     ]);
     await server.close();
     expect(life.at(-1)).to.equal("close");
@@ -157,9 +159,7 @@ describe("createServer({ plugins that reconcile })", () => {
       await settled();
       throw new Error("no certificate");
     };
-    const error = await start([reconciler().plugin], { cluster, tls }).catch(
-      (reason: Error) => reason,
-    );
+    const error = await start([reconciler().plugin], { cluster, tls }).catch((reason: Error) => reason);
     expect(error).to.have.property("message", "no certificate");
     expect((await cluster.list(LEASES)).items).to.deep.equal([]);
   });

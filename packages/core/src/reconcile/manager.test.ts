@@ -2,14 +2,7 @@ import { createFakeCluster } from "@gatewright/testing";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { settled } from "../../test/fake-clock.ts";
-import {
-  asTest,
-  configMap,
-  namespace,
-  noting,
-  reconciling,
-  SECOND,
-} from "../../test/reconcile-fixture.ts";
+import { asTest, configMap, namespace, noting, reconciling, SECOND } from "../../test/reconcile-fixture.ts";
 
 describe("startControllers(plugins, behind, options): ControllerManager", () => {
   it("reconciles all objects at the start, and then each changed object", async () => {
@@ -38,9 +31,7 @@ describe("startControllers(plugins, behind, options): ControllerManager", () => 
       },
     });
     expect(given).to.deep.equal([true, true, undefined, undefined, "gatewright", false]);
-    expect(await connection.get("v1/configmaps", "made", { namespace: "shop" })).to.not.equal(
-      undefined,
-    );
+    expect(await connection.get("v1/configmaps", "made", { namespace: "shop" })).to.not.equal(undefined);
     await close();
   });
 

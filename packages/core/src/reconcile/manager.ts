@@ -3,11 +3,7 @@ import { hostname } from "node:os";
 import { Gauge, type Registry } from "prom-client";
 import { type Clock, systemClock } from "../cluster/clock.ts";
 import type { ClusterBackend } from "../cluster/scoped-cluster.ts";
-import {
-  type HeldLease,
-  type LeaderElectionOptions,
-  startLeaderElection,
-} from "./leader-election.ts";
+import { type HeldLease, type LeaderElectionOptions, startLeaderElection } from "./leader-election.ts";
 import type { LoadedPlugin } from "../webhook/loaded-plugin.ts";
 import {
   createConcernedKeys,
@@ -49,9 +45,7 @@ export function startControllers(
   { reconcile = true, started, leaderElection = {}, registry }: ControllerManagerOptions,
   clock: Clock = systemClock,
 ): ControllerManager {
-  const reconciling = plugins.filter(
-    (plugin): plugin is ReconcilingPlugin => plugin.reconcile !== undefined,
-  );
+  const reconciling = plugins.filter((plugin): plugin is ReconcilingPlugin => plugin.reconcile !== undefined);
   if (behind === undefined || reconciling.length === 0 || !reconcile) {
     return {
       async reconcile() {
@@ -68,12 +62,12 @@ export function startControllers(
     registry,
     reconciling.map(({ name }) => name),
   );
-  const all = reconciling.map((plugin) =>
-    startReconciler(plugin, behind, election, clock, started, metrics),
-  );
+  const all = reconciling.map((plugin) => startReconciler(plugin, behind, election, clock, started, metrics));
   const gauge = (name: string, help: string, getValue: (one: Reconciler) => number) =>
     new Gauge({
-      ...{ name: `gatewright_reconcile_${name}`, help, labelNames: ["plugin"] },
+      name: `gatewright_reconcile_${name}`,
+      help,
+      labelNames: ["plugin"],
       registers: [registry],
       collect() {
         for (const one of all) this.set({ plugin: one.plugin }, getValue(one));
@@ -83,9 +77,7 @@ export function startControllers(
   gauge("leader", "1 if this server holds the plugin's Lease", (one) => Number(one.isHeld()));
   return {
     reconcile: () =>
-      Promise.reject(
-        new Error("reconcile() is not available, because the controllers run in the background"),
-      ),
+      Promise.reject(new Error("reconcile() is not available, because the controllers run in the background")),
     async close() {
       await Promise.all(all.map((one) => one.close()));
     },

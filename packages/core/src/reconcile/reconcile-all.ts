@@ -1,13 +1,7 @@
 import { setImmediate } from "node:timers/promises";
 import type { ClusterBackend } from "../cluster/scoped-cluster.ts";
 import type { KubernetesObject } from "../k8s/object.ts";
-import {
-  createConcernedKeys,
-  createGetCaches,
-  type ReconcilingPlugin,
-  formatKey,
-  handleObject,
-} from "./controller.ts";
+import { createConcernedKeys, createGetCaches, type ReconcilingPlugin, formatKey, handleObject } from "./controller.ts";
 
 /**
  * Maximum number of times that a plugin can reconcile one object in a test. After that, the test fails, because the
@@ -21,10 +15,7 @@ const MOST_HANDLES = 100;
  *
  * @throws the first error of a handler, or Error if a plugin reconciles one object more than 100 times
  */
-export async function reconcileAll(
-  plugins: readonly ReconcilingPlugin[],
-  behind: ClusterBackend,
-): Promise<void> {
+export async function reconcileAll(plugins: readonly ReconcilingPlugin[], behind: ClusterBackend): Promise<void> {
   const caches = plugins.flatMap((plugin) => {
     const { resource, watches = {} } = plugin.reconcile;
     return [resource, ...Object.keys(watches)].flatMap(createGetCaches(plugin, behind));
@@ -35,10 +26,7 @@ export async function reconcileAll(
       cache.isSynced() &&
       items.length === cache.size() &&
       items.every(({ metadata }) => {
-        const known: KubernetesObject | undefined = cache.get(
-          metadata?.name ?? "",
-          metadata?.namespace,
-        );
+        const known: KubernetesObject | undefined = cache.get(metadata?.name ?? "", metadata?.namespace);
         return known?.metadata?.resourceVersion === metadata?.resourceVersion;
       })
     );

@@ -10,11 +10,7 @@ async function written(level: LogLevel, lines: string): Promise<Record<string, u
   const script = `import { createLogger } from ${JSON.stringify(new URL("./create-logger.ts", import.meta.url).href)};
     const log = createLogger(${JSON.stringify(level)});
     ${lines}`;
-  const { stdout } = await promisify(execFile)(process.execPath, [
-    "--input-type=module",
-    "-e",
-    script,
-  ]);
+  const { stdout } = await promisify(execFile)(process.execPath, ["--input-type=module", "-e", script]);
   const texts = stdout.split("\n").filter((line) => line !== "");
   return texts.map((line) => JSON.parse(line) as Record<string, unknown>);
 }
@@ -27,17 +23,13 @@ describe("createLogger(level): Logger", () => {
     expect(lines[0]?.["msg"]).to.equal("line");
     expect(new Date(lines[0]?.["time"] as string).getTime()).to.be.above(Date.now() - 600_000);
     const methods = ["debug", "info", "warn", "error"] as const;
-    const enabled = (level: LogLevel) =>
-      methods.filter((method) => createLogger(level).isLevelEnabled?.(method));
+    const enabled = (level: LogLevel) => methods.filter((method) => createLogger(level).isLevelEnabled?.(method));
     expect(enabled("warn")).to.deep.equal(["warn", "error"]);
     expect(enabled("silent")).to.deep.equal([]);
   });
 
   it("writes any value of the field err", async () => {
-    const lines = await written(
-      "info",
-      'for (const err of ["text", null, 1]) log.info({ err }, "");',
-    );
+    const lines = await written("info", 'for (const err of ["text", null, 1]) log.info({ err }, "");');
     expect(lines.map(({ err }) => err)).to.deep.equal(["text", null, 1]);
   });
 
@@ -76,9 +68,7 @@ describe("formatLine(json): string", () => {
     expect(format({ msg: "denied", user: "alice", ms: 1.5, reason: "not here", denials })).to.match(
       /^\d\d:04:05 info {2}denied user=alice ms=1.5 reason="not here" denials=\[\{"plugin":"a","message":"no"\}\]\n$/,
     );
-    expect(format({ msg: "broken", err: { stack: "Error: x\n    at y" } })).to.match(
-      /broken\nError: x\n {4}at y\n$/,
-    );
+    expect(format({ msg: "broken", err: { stack: "Error: x\n    at y" } })).to.match(/broken\nError: x\n {4}at y\n$/);
     expect(format({ msg: "error", errors: [{ cause: "Error: x\n    at y" }] })).to.match(
       /error errors=\[\{"cause":"Error: x\n {4}at y"\}\]\n$/,
     );

@@ -136,15 +136,11 @@ describe("createServer({ registration, tls }): Promise<Server>", () => {
     const tls = async () => ({ ...sourceOf(certificate), caBundle: () => bundle });
     const { call, server } = await start([deny], { tls }, authority.cert);
     const { status, body: why } = await call("/readyz");
-    expect([status, why.slice(0, 40)]).to.deep.equal([
-      503,
-      "not ready: the certificate is issued by ",
-    ]);
+    expect([status, why.slice(0, 40)]).to.deep.equal([503, "not ready: the certificate is issued by "]);
     bundle += authority.cert;
     expect((await call("/readyz")).status).to.equal(200);
     const { body } = await getPlain(`http://127.0.0.1:${server.metricsPort}/metrics`);
-    const days = (which: string) =>
-      Number(new RegExp(`days_left\\{certificate="${which}"\\} (\\S+)`).exec(body)?.[1]);
+    const days = (which: string) => Number(new RegExp(`days_left\\{certificate="${which}"\\} (\\S+)`).exec(body)?.[1]);
     expect(days("leaf")).to.be.closeTo(90, 0.1);
     expect(days("ca")).to.be.closeTo(400, 0.1);
   });

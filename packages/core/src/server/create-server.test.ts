@@ -29,8 +29,7 @@ async function getRefusal(options: Partial<ServerOptions>): Promise<Error & { co
   throw new Error("it started");
 }
 
-const countListeners = () =>
-  process.getActiveResourcesInfo().filter((type) => type === "TCPServerWrap").length;
+const countListeners = () => process.getActiveResourcesInfo().filter((type) => type === "TCPServerWrap").length;
 
 describe("createServer(options): Promise<Server>", () => {
   const start = servers();
@@ -45,8 +44,7 @@ describe("createServer(options): Promise<Server>", () => {
   });
 
   it("has a URL that clients can call, for any host", async () => {
-    const shown = async (host: string | undefined) =>
-      (await start([allow], { host } as never)).server.url;
+    const shown = async (host: string | undefined) => (await start([allow], { host } as never)).server.url;
     expect(await shown("0.0.0.0")).to.match(/^https:\/\/127\.0\.0\.1:\d+$/);
     expect(await shown("::1")).to.match(/^https:\/\/\[::1\]:\d+$/);
   });
@@ -93,9 +91,7 @@ describe("createServer(options): Promise<Server>", () => {
     for (const [what, [options, pointers]] of Object.entries(wrong)) {
       const error = await getRefusal(options);
       expect(error, what).to.be.instanceOf(ConfigurationError);
-      expect((error as ConfigurationError).issues.map(({ pointer }) => pointer)).to.deep.equal(
-        pointers,
-      );
+      expect((error as ConfigurationError).issues.map(({ pointer }) => pointer)).to.deep.equal(pointers);
     }
   });
 

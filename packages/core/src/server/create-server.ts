@@ -71,8 +71,7 @@ export async function createServer(options: ServerOptions): Promise<Server> {
       connection: cluster.connection,
       log,
       onError: onCertificateError,
-      onReload: ({ notAfter, fingerprint256 }) =>
-        log.info({ notAfter, fingerprint256 }, "certificate reloaded"),
+      onReload: ({ notAfter, fingerprint256 }) => log.info({ notAfter, fingerprint256 }, "certificate reloaded"),
     });
     opened.push(() => source.close());
     addCertificateMetrics(metrics.registry, source);
@@ -187,10 +186,7 @@ export async function createServer(options: ServerOptions): Promise<Server> {
   }
 }
 
-async function closeInReverse(
-  opened: readonly (() => Promise<void>)[],
-  log: Logger,
-): Promise<void> {
+async function closeInReverse(opened: readonly (() => Promise<void>)[], log: Logger): Promise<void> {
   for (const close of opened.toReversed()) {
     try {
       await close();

@@ -60,10 +60,7 @@ describe("createWebhooks(options): Promise<Webhooks>", () => {
     for (const one of opened.splice(0).toReversed()) await one.close();
   });
 
-  async function open(
-    plugins: readonly Plugin[] = [deny],
-    options: Partial<WebhooksOptions> = {},
-  ): Promise<Webhooks> {
+  async function open(plugins: readonly Plugin[] = [deny], options: Partial<WebhooksOptions> = {}): Promise<Webhooks> {
     const log = createRecordingLogger();
     const webhooks = await createWebhooks({
       webhooks: { [WEBHOOK]: { plugins } },

@@ -7,15 +7,7 @@ import type { WebhookEndpoint } from "../webhook/endpoint.ts";
 import type { ServerOptions } from "./options.ts";
 import { openMetrics, startWebhooks } from "./start-webhooks.ts";
 
-const SERVER_OPTIONS = [
-  "port",
-  "host",
-  "tls",
-  "clientCertificates",
-  "registration",
-  "shutdown",
-  "middleware",
-] as const;
+const SERVER_OPTIONS = ["port", "host", "tls", "clientCertificates", "registration", "shutdown", "middleware"] as const;
 
 /**
  * Options of `createWebhooks`: the options of `createServer`, except those for the HTTPS server and for the
@@ -59,9 +51,7 @@ export interface Webhooks extends HttpHandler {
 export async function createWebhooks(options: WebhooksOptions): Promise<Webhooks> {
   // An ignored `clientCertificates` would suggest a protection that does not exist.
   const message = "is only an option of createServer(); configure the application's own server";
-  const issues = SERVER_OPTIONS.filter((key) => key in options).map((key) =>
-    createIssue(`/${key}`, message),
-  );
+  const issues = SERVER_OPTIONS.filter((key) => key in options).map((key) => createIssue(`/${key}`, message));
   if (issues.length > 0) throw new ConfigurationError(issues);
   const webhooks = await startWebhooks(options);
   const { log, metrics, pipeline, findHandler, unready } = webhooks;

@@ -16,8 +16,7 @@ describe("sampleRequests", () => {
     it(`have a valid ${kind.kind} ${kind.version} with the defaults of kube-apiserver`, async () => {
       const { group, version } = resource;
       const api = group === "" ? `/api/${version}` : `/apis/${group}/${version}`;
-      const place =
-        kind.kind === "Namespace" || namespace === undefined ? "" : `/namespaces/${namespace}`;
+      const place = kind.kind === "Namespace" || namespace === undefined ? "" : `/namespaces/${namespace}`;
       const path = `${api}${place}/${resource.resource}?dryRun=All`;
       const { status, text } = await plane.request(path, { method: "POST", body: object });
       expect(status, text).to.equal(201);

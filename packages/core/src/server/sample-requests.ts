@@ -22,8 +22,11 @@ const podSpec = {
       terminationMessagePolicy: "File",
     },
   ],
-  ...{ restartPolicy: "Always", dnsPolicy: "ClusterFirst", schedulerName: "default-scheduler" },
-  ...{ terminationGracePeriodSeconds: 30, securityContext: {} },
+  restartPolicy: "Always",
+  dnsPolicy: "ClusterFirst",
+  schedulerName: "default-scheduler",
+  terminationGracePeriodSeconds: 30,
+  securityContext: {},
 };
 
 const selector = { matchLabels: labels };
@@ -54,7 +57,9 @@ const objects: Readonly<Record<string, AdmissionObject>> = {
   "v1/services": {
     kind: "Service",
     spec: {
-      ...{ type: "ClusterIP", selector: labels, sessionAffinity: "None" },
+      type: "ClusterIP",
+      selector: labels,
+      sessionAffinity: "None",
       ports: [{ name: "http", port: 80, targetPort: 8080, protocol: "TCP" }],
     },
     status: { loadBalancer: {} },
@@ -62,7 +67,9 @@ const objects: Readonly<Record<string, AdmissionObject>> = {
   "apps/v1/deployments": {
     kind: "Deployment",
     spec: {
-      ...{ replicas: 2, selector: { matchLabels: labels }, revisionHistoryLimit: 10 },
+      replicas: 2,
+      selector: { matchLabels: labels },
+      revisionHistoryLimit: 10,
       strategy: { type: "RollingUpdate", rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } },
       template: { metadata: { labels }, spec: podSpec },
     },
@@ -77,7 +84,8 @@ const objects: Readonly<Record<string, AdmissionObject>> = {
           http: {
             paths: [
               {
-                ...{ path: "/", pathType: "Prefix" },
+                path: "/",
+                pathType: "Prefix",
                 backend: { service: { name: "app", port: { number: 80 } } },
               },
             ],
@@ -199,21 +207,24 @@ export const sampleRequests: readonly AdmissionRequest[] = Object.entries(object
   ([key, { kind = "", ...fields }]) => {
     const { group = "", version = "", resource = "" } = parseResourcePattern(key) ?? {};
     const isNamespace = kind === "Namespace";
-    const isNamespaced = builtinResources.some(
-      (builtin) => builtin.resource === resource && builtin.namespaced,
-    );
+    const isNamespaced = builtinResources.some((builtin) => builtin.resource === resource && builtin.namespaced);
     const name = labels.app;
     const object: AdmissionObject = {
-      ...{ apiVersion: group === "" ? version : `${group}/${version}`, kind },
+      apiVersion: group === "" ? version : `${group}/${version}`,
+      kind,
       metadata: {
-        ...{ name, uid: randomUUID(), labels, creationTimestamp: new Date().toISOString() },
+        name,
+        uid: randomUUID(),
+        labels,
+        creationTimestamp: new Date().toISOString(),
         ...(isNamespaced && { namespace: "default" }),
       },
       ...fields,
     };
     return (["CREATE", "UPDATE", "DELETE"] as const).map((operation: Operation) => ({
       uid: randomUUID(),
-      ...{ kind: { group, version, kind }, resource: { group, version, resource } },
+      kind: { group, version, kind },
+      resource: { group, version, resource },
       name,
       ...((isNamespace || isNamespaced) && { namespace: isNamespace ? name : "default" }),
       operation,

@@ -59,8 +59,7 @@ function canRequireContent({ expression }: MatchCondition): boolean {
     .replaceAll(/"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'/g, "''")
     .replaceAll(/\bobject\.metadata\.(?:name|namespace)\b/g, "name");
   if (/\brequest\.(?!userInfo|name|dryRun)/.test(code)) return true;
-  const onlyExcludes =
-    /^\s*!/.test(code) && !/&&\s*(?![\s!])/.test(code.replace(/^\s*!\(.*\)\s*$/s, ""));
+  const onlyExcludes = /^\s*!/.test(code) && !/&&\s*(?![\s!])/.test(code.replace(/^\s*!\(.*\)\s*$/s, ""));
   return /\b(?:object|oldObject)\b/.test(code) && !onlyExcludes;
 }
 
@@ -71,16 +70,12 @@ export function listUntested(webhook: LoadedWebhook): UntestedPlugin[] {
   return webhook.plugins.flatMap((plugin) => {
     const hooks = [...listHooks(plugin.mutate), ...listHooks(plugin.validate)];
     if (plugin.enforcement !== "enforce" || hooks.length === 0) return [];
-    const enforced = samples.filter(
-      (request) => applyExceptions([plugin], request, Date.now())[0] === plugin,
-    );
+    const enforced = samples.filter((request) => applyExceptions([plugin], request, Date.now())[0] === plugin);
     const resources = hooks
       .filter(({ rules }) => !enforced.some((request) => matches(rules, request)))
       .flatMap(({ rules }) => rules)
       .flatMap(({ apiGroups: [group = ""], apiVersions: [version = ""], resources: names }) =>
-        names.map((resource) =>
-          formatResourceKey({ group, version, resource, subresource: undefined }),
-        ),
+        names.map((resource) => formatResourceKey({ group, version, resource, subresource: undefined })),
       );
     if (setting === undefined && resources.length === 0) return [];
     const reason =

@@ -75,8 +75,10 @@ describe("the self-test of a new server", () => {
     const errors = log.lines.filter(({ level }) => level === "error");
     expect(errors).to.have.length(1);
     expect(errors[0]).to.include({
-      ...{ message: "the scanner failed", selfTest: true },
-      ...{ plugin: "catches", image: "a:1" },
+      message: "the scanner failed",
+      selfTest: true,
+      plugin: "catches",
+      image: "a:1",
     });
   });
 
@@ -142,19 +144,13 @@ describe("the self-test of a new server", () => {
 
   for (const [key, options, reason] of [
     ["example.com/v1/widgets", {}, "it has no sample for example.com/v1/widgets"],
-    [
-      "v1/pods",
-      when("has(object.spec.volumes)"),
-      "its samples possibly do not match the match condition mine",
-    ],
+    ["v1/pods", when("has(object.spec.volumes)"), "its samples possibly do not match the match condition mine"],
   ] as const) {
     it(`passes, and describeServer names the plugin, if ${reason}`, async () => {
       const webhooks = throwing(key, options);
       const { call } = await start(webhooks, { registration: registration(true) });
       expect(await call("/readyz")).to.include({ status: 200 });
-      expect((await describeServer({ webhooks })).untested).to.deep.equal([
-        { plugin: "broken", reason },
-      ]);
+      expect((await describeServer({ webhooks })).untested).to.deep.equal([{ plugin: "broken", reason }]);
     });
   }
 

@@ -58,10 +58,11 @@ export function limitSelfTestLog(log: Logger, plugin = ""): Logger {
       (target[level] as (...given: unknown[]) => void)(...line);
     };
   return {
-    ...{ debug: method("debug"), info: method("info"), warn: method("warn") },
+    debug: method("debug"),
+    info: method("info"),
+    warn: method("warn"),
     error: method("error"),
-    child: (fields) =>
-      limitSelfTestLog(log.child(fields), "plugin" in fields ? String(fields.plugin) : plugin),
+    child: (fields) => limitSelfTestLog(log.child(fields), "plugin" in fields ? String(fields.plugin) : plugin),
     isLevelEnabled: (level) => log.isLevelEnabled?.(level) ?? true,
   };
 }

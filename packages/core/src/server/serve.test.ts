@@ -48,16 +48,13 @@ async function child(options: string, plugin = "", before = ""): Promise<Child> 
   const texts = { out: "", err: "" };
   process_.stdout.on("data", (chunk: Buffer) => (texts.out += chunk.toString()));
   process_.stderr.on("data", (chunk: Buffer) => (texts.err += chunk.toString()));
-  const ended = once(process_, "close").then(
-    ([code, signal]) => (code ?? signal) as number | string,
-  );
+  const ended = once(process_, "close").then(([code, signal]) => (code ?? signal) as number | string);
   const made = { process: process_, out: () => texts.out, err: () => texts.err, ended };
   started.push(made);
   return made;
 }
 
-const isStarted = ({ out }: Child) =>
-  until("the server has started", () => out().includes("started\n"));
+const isStarted = ({ out }: Child) => until("the server has started", () => out().includes("started\n"));
 
 /** Calls `/readyz` of a server, which calls the plugin's `ready`. */
 async function callReadyz({ out }: Child): Promise<void> {
@@ -100,11 +97,7 @@ describe("serve(options): Promise<Server | undefined>", () => {
     const own = `
       import { connect } from "node:net";
       process.on("SIGUSR2", () => { throw new Error("own"); });`;
-    const one = await child(
-      "shutdown: { gracePeriodSeconds: 0 }, metrics: { port: 0 }",
-      mistakes,
-      own,
-    );
+    const one = await child("shutdown: { gracePeriodSeconds: 0 }, metrics: { port: 0 }", mistakes, own);
     await isStarted(one);
     await callReadyz(one);
     one.process.kill("SIGUSR2");
@@ -118,9 +111,7 @@ describe("serve(options): Promise<Server | undefined>", () => {
       const line = JSON.parse(lines().find((text) => text.includes(cause)) ?? "{}") as object;
       expect(line).to.include({ plugin: "one", code: "GW_PLUGIN_UNCAUGHT" });
     }
-    expect(JSON.parse(lines().find((text) => text.includes("own")) ?? "{}")).not.to.have.property(
-      "plugin",
-    );
+    expect(JSON.parse(lines().find((text) => text.includes("own")) ?? "{}")).not.to.have.property("plugin");
     one.process.kill("SIGTERM");
     expect(await one.ended).to.equal(0);
   });
@@ -141,8 +132,7 @@ describe("serve(options): Promise<Server | undefined>", () => {
   });
 
   it("exits with 0 on SIGTERM before the server has started", async () => {
-    const slow =
-      'setup() { console.log("setup"); return new Promise((resolve) => setTimeout(resolve, 3_600_000)); },';
+    const slow = 'setup() { console.log("setup"); return new Promise((resolve) => setTimeout(resolve, 3_600_000)); },';
     const one = await child("", slow);
     await until("the plugin's setup() runs", () => one.out().includes("setup\n"));
     one.process.kill("SIGTERM");
@@ -153,10 +143,7 @@ describe("serve(options): Promise<Server | undefined>", () => {
   });
 
   it("exits with 0 and logs a warning if a plugin has left a timer open", async () => {
-    const one = await child(
-      "shutdown: { gracePeriodSeconds: 0 }",
-      "setup() { setInterval(() => {}, 3_600_000); },",
-    );
+    const one = await child("shutdown: { gracePeriodSeconds: 0 }", "setup() { setInterval(() => {}, 3_600_000); },");
     await isStarted(one);
     one.process.kill("SIGTERM");
     expect(await one.ended).to.equal(0);
@@ -184,8 +171,6 @@ describe("serve(options): Promise<Server | undefined>", () => {
   it("exits with 1 and the line of the plugin if its setup() throws", async () => {
     const one = await child("", 'setup() { throw new Error("no database"); },');
     expect(await one.ended).to.equal(1);
-    expect(one.err()).to.match(
-      /^plugin "one" failed in setup\(\): no database \(.+:\d+:\d+\) \[GW_PLUGIN_SETUP\]\n$/,
-    );
+    expect(one.err()).to.match(/^plugin "one" failed in setup\(\): no database \(.+:\d+:\d+\) \[GW_PLUGIN_SETUP\]\n$/);
   });
 });

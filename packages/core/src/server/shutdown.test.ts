@@ -92,9 +92,7 @@ describe("server.close()", () => {
     const server = await start([stuck], {
       shutdown: { gracePeriodSeconds: 0, drainSeconds: 0.05 },
     });
-    const review = server
-      .review(PATH, createReview())
-      .catch((error: { code?: string }) => error.code);
+    const review = server.review(PATH, createReview()).catch((error: { code?: string }) => error.code);
     await entered.passed;
     await server.server.close();
     expect(await review).to.equal("ECONNRESET");

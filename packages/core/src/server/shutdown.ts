@@ -27,10 +27,7 @@ export interface Shutdown {
  * @param whileServing - the server answers requests until this function has ended, and at least for the grace period
  */
 export function createShutdown(
-  {
-    gracePeriodSeconds = DEFAULT_GRACE_SECONDS,
-    drainSeconds = 30,
-  }: NonNullable<ServerOptions["shutdown"]> = {},
+  { gracePeriodSeconds = DEFAULT_GRACE_SECONDS, drainSeconds = 30 }: NonNullable<ServerOptions["shutdown"]> = {},
   whileServing: () => Promise<void> = async () => {},
 ): Shutdown {
   // TCP connections and TLS connections. During a TLS handshake, a connection is only in the first set.
@@ -87,14 +84,11 @@ function keep(open: Set<Socket>, socket: Socket): void {
 }
 
 function destroy(sockets: Iterable<Socket>): void {
-  for (const socket of [...sockets]) socket.destroy();
+  for (const socket of sockets) socket.destroy();
 }
 
 /** Closes a server and all its connections immediately. */
-export function closeNow(server: {
-  close(done: () => void): unknown;
-  closeAllConnections(): void;
-}): Promise<void> {
+export function closeNow(server: { close(done: () => void): unknown; closeAllConnections(): void }): Promise<void> {
   return new Promise((resolve) => {
     server.close(() => resolve());
     server.closeAllConnections();

@@ -51,9 +51,7 @@ export async function startWebhooks(
     observer: { ...createHandlerObserver(metrics), aroundHandler: options.aroundHandler },
     registry: metrics.registry,
   });
-  const around = options.events
-    ? recordDenials(cluster.connection, log, aroundReview)
-    : aroundReview;
+  const around = options.events ? recordDenials(cluster.connection, log, aroundReview) : aroundReview;
   const handlers = new Map<string, ReviewHandler>([[REACHABILITY_PATH, answerReachabilityCheck]]);
   for (const [path, reviewer] of pipeline.reviewers) {
     handlers.set(path, withMetricsAndLog(reviewer, metrics, log, around));

@@ -62,16 +62,17 @@ describe("validateOptions(options)", () => {
       shutdown: { gracePeriodSeconds: -1, drainSeconds: Number.NaN },
     });
     expect(found.map((line) => line.split(":", 1)[0])).to.have.members([
-      ...["/port", "/metrics/port", "/maxRequestBytes"],
-      ...["/shutdown/gracePeriodSeconds", "/shutdown/drainSeconds"],
+      "/port",
+      "/metrics/port",
+      "/maxRequestBytes",
+      "/shutdown/gracePeriodSeconds",
+      "/shutdown/drainSeconds",
     ]);
   });
 
   it("rejects a `log` that is neither a logger nor a level", () => {
     const levels = 'must be one of "debug", "info", "warn", "error", "silent"';
-    expect(mistakes({ log: "inf" })).to.deep.equal([
-      `/log: ${levels} (did you mean "info"?) [GW_CONFIG_INVALID]`,
-    ]);
+    expect(mistakes({ log: "inf" })).to.deep.equal([`/log: ${levels} (did you mean "info"?) [GW_CONFIG_INVALID]`]);
     for (const log of [null, console]) {
       expect(mistakes({ log })).to.deep.equal([`/log: ${levels} [GW_CONFIG_INVALID]`]);
     }

@@ -118,9 +118,7 @@ export function validateOptions(options: ServerOptions): void {
     issues.push(createIssue("/cluster", message));
   }
   if (options.events && cluster === undefined) {
-    issues.push(
-      createIssue("/events", "needs a cluster: add cluster: {} to the configuration file"),
-    );
+    issues.push(createIssue("/events", "needs a cluster: add cluster: {} to the configuration file"));
   }
   if (issues.length > 0) throw new ConfigurationError(issues);
   if (clientCertificates !== undefined) parseChain(clientCertificates.ca, "clientCertificates.ca");

@@ -5,14 +5,7 @@ import { catchError } from "../../test/test-authority.ts";
 
 describe("canonicalHosts(hosts)", () => {
   it("returns the standard form of each host", () => {
-    const hosts = [
-      "LocalHost",
-      "0:0:0:0:0:0:0:1",
-      "FE80::A",
-      "10.0.0.1",
-      "*.Example.com",
-      "my_box",
-    ];
+    const hosts = ["LocalHost", "0:0:0:0:0:0:0:1", "FE80::A", "10.0.0.1", "*.Example.com", "my_box"];
     const expected = ["localhost", "::1", "fe80::a", "10.0.0.1", "*.example.com", "my_box"];
     expect(canonicalHosts(hosts)).to.deep.equal(expected);
   });

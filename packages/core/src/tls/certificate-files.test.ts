@@ -88,17 +88,13 @@ describe("watchCertificateFiles(files, options)", () => {
     const files = await filesIn(await folder(), a);
     const { source, errors } = await follow(files);
     await write(files, await authority.issue({ notAfter: daysFromNow(-0.5) }));
-    await until("the expired certificate is reported", () =>
-      errors.some((message) => message.includes("expired on")),
-    );
+    await until("the expired certificate is reported", () => errors.some((message) => message.includes("expired on")));
     await write(files, await authority.issue({ notBefore: daysFromNow(1) }));
     await until("the future certificate is reported", () =>
       errors.some((message) => message.includes("not valid before")),
     );
     await write(files, await authority.issue({ usage: "clientAuth" }));
-    await until("the usage is reported", () =>
-      errors.some((message) => message.includes("without serverAuth")),
-    );
+    await until("the usage is reported", () => errors.some((message) => message.includes("without serverAuth")));
     expect(source.current().cert).to.equal(a.cert);
   });
 

@@ -30,7 +30,8 @@ export function addCertificateMetrics(registry: Registry, source: CertificateSou
   new Gauge({
     name: "gatewright_certificate_days_left",
     help: "Days until the serving certificate and the CAs in caBundle expire",
-    ...{ labelNames: ["certificate"], registers },
+    labelNames: ["certificate"],
+    registers,
     collect() {
       const left = (until: Date) => (until.getTime() - Date.now()) / DAY_MS;
       this.reset();

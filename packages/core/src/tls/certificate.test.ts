@@ -2,12 +2,7 @@ import { createPrivateKey, webcrypto } from "node:crypto";
 import { expect } from "chai";
 import { before, describe, it } from "mocha";
 import { type CertificatePem, parseSubjectAltNames, verifyCertificate } from "./certificate.ts";
-import {
-  type Authority,
-  createAuthority,
-  daysFromNow,
-  catchError,
-} from "../../test/test-authority.ts";
+import { type Authority, createAuthority, daysFromNow, catchError } from "../../test/test-authority.ts";
 
 const names = { cert: "a/tls.crt", key: "a/tls.key", ca: "a/ca.crt" };
 
@@ -39,8 +34,7 @@ describe("verifyCertificate(pem, names)", () => {
 
   it("accepts EC keys in PKCS#8 and SEC1 format", () => {
     const sec1 = createPrivateKey(pair.key).export({ type: "sec1", format: "pem" }) as string;
-    const parameters =
-      "-----BEGIN EC PARAMETERS-----\nBggqhkjOPQMBBw==\n-----END EC PARAMETERS-----\n";
+    const parameters = "-----BEGIN EC PARAMETERS-----\nBggqhkjOPQMBBw==\n-----END EC PARAMETERS-----\n";
     for (const key of [pair.key, sec1, parameters + sec1]) {
       expect(() => verifyCertificate({ cert: pair.cert, key })).not.to.throw();
     }
@@ -51,9 +45,7 @@ describe("verifyCertificate(pem, names)", () => {
     const pkcs1 = createPrivateKey(rsa.key).export({ type: "pkcs1", format: "pem" }) as string;
     expect(() => verifyCertificate(rsa)).not.to.throw();
     expect(() => verifyCertificate({ ...rsa, key: pkcs1 })).not.to.throw();
-    expect(await refusal(await selfSignedRsa(512))).to.match(
-      /OpenSSL refuses a\/tls\.crt: .*too small/,
-    );
+    expect(await refusal(await selfSignedRsa(512))).to.match(/OpenSSL refuses a\/tls\.crt: .*too small/);
   });
 
   it("throws an error with the file and its mistake", async () => {
@@ -73,19 +65,13 @@ describe("verifyCertificate(pem, names)", () => {
       [{ ...pair, cert: pair.cert + damaged }, badCert],
       [{ ...pair, key: pair.key.slice(0, 100) }, badKey],
       [{ ...pair, key: encrypted }, badKey],
-      [
-        { ...pair, key: other.key },
-        /^a\/tls\.key is not the key of the certificate in a\/tls\.crt$/,
-      ],
+      [{ ...pair, key: other.key }, /^a\/tls\.key is not the key of the certificate in a\/tls\.crt$/],
       [
         { ...pair, cert: authority.cert + pair.cert },
         /^a\/tls\.crt has .* in the wrong order: .* of a\/tls\.key must be first/,
       ],
       [{ ...pair, ca: "" }, /^a\/ca\.crt has no PEM certificate$/],
-      [
-        { ...pair, ca: authority.cert.slice(0, 99) },
-        /^a\/ca\.crt has a damaged or incomplete certificate$/,
-      ],
+      [{ ...pair, ca: authority.cert.slice(0, 99) }, /^a\/ca\.crt has a damaged or incomplete certificate$/],
     ];
     for (const [pem, message] of cases) expect(await refusal(pem)).to.match(message);
   });
@@ -93,8 +79,7 @@ describe("verifyCertificate(pem, names)", () => {
 
 describe("parseSubjectAltNames(text)", () => {
   it("returns each name, even if a name contains a separator", () => {
-    const text =
-      'DNS:a.example, IP Address:0:0:0:0:0:0:0:1, DNS:"b, DNS:c \\"d\\"", URI:spiffe://x/y';
+    const text = 'DNS:a.example, IP Address:0:0:0:0:0:0:0:1, DNS:"b, DNS:c \\"d\\"", URI:spiffe://x/y';
     const values = ["a.example", "0:0:0:0:0:0:0:1", 'b, DNS:c "d"', "spiffe://x/y"];
     expect(parseSubjectAltNames(text)).to.deep.equal(values);
     expect(parseSubjectAltNames(undefined)).to.deep.equal([]);

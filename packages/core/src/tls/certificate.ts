@@ -78,9 +78,7 @@ export function readCertificates(pem: string): {
 } {
   const begun = pem.match(/-----BEGIN CERTIFICATE-----/g)?.length ?? 0;
   // As in Go, each marker must be on its own line.
-  const blocks = pem.matchAll(
-    /^-----BEGIN CERTIFICATE-----\s([^-]*)^-----END CERTIFICATE-----\s*$/gm,
-  );
+  const blocks = pem.matchAll(/^-----BEGIN CERTIFICATE-----\s([^-]*)^-----END CERTIFICATE-----\s*$/gm);
   const certificates = Array.from(blocks).flatMap(([, base64 = ""]) => {
     try {
       return [new X509Certificate(Buffer.from(base64, "base64"))];
@@ -112,9 +110,7 @@ export function parseKey(pem: string, name: string): KeyObject {
 /** Parses Node's text of a certificate's alternative names, such as `DNS:a.example.com, DNS:b.example.com`. */
 export function parseSubjectAltNames(text: string | undefined): string[] {
   const names: string[] = [];
-  for (const [, quoted, plain] of (text ?? "").matchAll(
-    /(?:^|, )[^:,"]+:(?:("(?:[^"\\]|\\.)*")|([^,]*))/g,
-  )) {
+  for (const [, quoted, plain] of (text ?? "").matchAll(/(?:^|, )[^:,"]+:(?:("(?:[^"\\]|\\.)*")|([^,]*))/g)) {
     // Node writes ambiguous names as JSON strings (CVE-2021-44532).
     names.push(quoted === undefined ? (plain ?? "") : (JSON.parse(quoted) as string));
   }

@@ -28,10 +28,7 @@ describe("clientIsAuthorized(socket, clients)", () => {
   });
 
   /** Starts a server that requires client certificates with one of `names`, or with any name. */
-  async function withServer(
-    names: readonly string[] | undefined,
-    use: (server: TestServer) => Promise<void>,
-  ) {
+  async function withServer(names: readonly string[] | undefined, use: (server: TestServer) => Promise<void>) {
     const server = await serve(pair, { ca: clients.cert, ...(names && { names }) });
     try {
       await use(server);
@@ -40,11 +37,8 @@ describe("clientIsAuthorized(socket, clients)", () => {
     }
   }
 
-  const status = async (
-    server: TestServer,
-    client: Partial<CertificatePem>,
-    path = "/validate/x",
-  ) => (await get(server, { ca, path, ...client })).status;
+  const status = async (server: TestServer, client: Partial<CertificatePem>, path = "/validate/x") =>
+    (await get(server, { ca, path, ...client })).status;
 
   it("allows only clients with a valid certificate of the CA, and probes without a certificate", async () => {
     const usage = "clientAuth";

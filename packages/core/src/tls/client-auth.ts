@@ -25,29 +25,20 @@ export interface ClientCertificateOptions {
  * Returns whether a client may call the webhooks, by its TLS certificate. Do not call this function for health probes,
  * because the kubelet sends no certificate.
  */
-export function clientIsAuthorized(
-  socket: Socket,
-  clients: ClientCertificateOptions | undefined,
-): boolean {
+export function clientIsAuthorized(socket: Socket, clients: ClientCertificateOptions | undefined): boolean {
   if (clients === undefined) return true;
   if (!(socket instanceof TLSSocket) || !socket.authorized) return false;
   if (clients.names === undefined) return true;
   // After the client has closed the connection, Node returns an empty object or null, which its type does not show.
   const peer = socket.getPeerCertificate() as Partial<PeerCertificate> | null;
-  const found = [
-    ...[peer?.subject?.CN ?? []].flat(),
-    ...parseSubjectAltNames(peer?.subjectaltname),
-  ];
+  const found = [...[peer?.subject?.CN ?? []].flat(), ...parseSubjectAltNames(peer?.subjectaltname)];
   return found.some((name) => clients.names?.includes(name));
 }
 
 type Pair = Pick<Certificate, "cert" | "key">;
 
 /** Returns the TLS options of the webhook server. */
-export function tlsOptions(
-  certificate: Pair,
-  clients: ClientCertificateOptions | undefined,
-): NodeTlsOptions {
+export function tlsOptions(certificate: Pair, clients: ClientCertificateOptions | undefined): NodeTlsOptions {
   return {
     ...contextOptions(certificate, clients),
     // API servers call a Service only over HTTP/1.1, and HTTP/2 would complicate the shutdown.
@@ -72,10 +63,7 @@ export function applyCertificate(
   server.setSecureContext(contextOptions(certificate, clients));
 }
 
-function contextOptions(
-  { cert, key }: Pair,
-  clients: ClientCertificateOptions | undefined,
-): SecureContextOptions {
+function contextOptions({ cert, key }: Pair, clients: ClientCertificateOptions | undefined): SecureContextOptions {
   return {
     cert,
     key,

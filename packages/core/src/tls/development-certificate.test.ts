@@ -20,8 +20,7 @@ describe("developmentCertificate(options)", () => {
   const newFolder = async () => join(await temporaryFolder(), ".gatewright", "tls");
   const read = (file: string) => readFile(file, "utf8");
   const write = async (folder: string, files: Readonly<Record<string, string>>) => {
-    for (const [name, content] of Object.entries(files))
-      await writeFile(join(folder, name), content);
+    for (const [name, content] of Object.entries(files)) await writeFile(join(folder, name), content);
   };
 
   it("creates a certificate for localhost and its IP addresses by default", async () => {
@@ -146,9 +145,7 @@ describe("developmentCertificate(options)", () => {
       const folder = await newFolder();
       if (damaged.length > 0) await developmentCertificate({ folder });
       await write(folder, Object.fromEntries(damaged.map((name) => [name, "damaged"])));
-      const calls = Array.from({ length: 5 }, async () =>
-        readMatchingFiles(await developmentCertificate({ folder })),
-      );
+      const calls = Array.from({ length: 5 }, async () => readMatchingFiles(await developmentCertificate({ folder })));
       expect(new Set(await Promise.all(calls)).size).to.equal(1);
       expect(await readdir(folder)).not.to.include("lock");
     }

@@ -26,11 +26,7 @@ export async function generateKey(): Promise<KeyObject> {
  * Creates the certificate of a CA, in PEM format. This CA cannot sign other CAs. To renew a CA, pass the same `key` and
  * `name`, so that its existing certificates stay valid.
  */
-export async function issueCa(
-  key: KeyObject,
-  name: string,
-  dates: ValidityPeriod,
-): Promise<string> {
+export async function issueCa(key: KeyObject, name: string, dates: ValidityPeriod): Promise<string> {
   const { x509, privateKey, publicKey } = await signer(key);
   const { keyCertSign, cRLSign } = x509.KeyUsageFlags;
   // The digest distinguishes the CAs of several folders in a trust store.

@@ -1,9 +1,5 @@
 import { type CertificateFiles, watchCertificateFiles } from "./certificate-files.ts";
-import type {
-  CertificateContext,
-  CertificateProvider,
-  CertificateSource,
-} from "./certificate-source.ts";
+import type { CertificateContext, CertificateProvider, CertificateSource } from "./certificate-source.ts";
 
 export interface OpenedCertificates {
   readonly source: CertificateSource;

@@ -47,11 +47,7 @@ export async function createCa(days = 3650): Promise<SigningCa> {
 }
 
 /** Creates a server certificate, which is not valid for longer than its CA. */
-export async function createCertificate(
-  ca: SigningCa,
-  hosts: readonly string[],
-  days = 90,
-): Promise<CertificateData> {
+export async function createCertificate(ca: SigningCa, hosts: readonly string[], days = 90): Promise<CertificateData> {
   const { notBefore, notAfter } = getDates(days);
   const key = await generateKey();
   const cert = await issueLeaf(key, ca, {
@@ -89,10 +85,7 @@ export function joinCas(...bundles: readonly (string | undefined)[]): string {
  *
  * @param hosts - in the form that `canonicalHosts` returns
  */
-export async function renewCertificate(
-  data: CertificateData,
-  hosts: readonly string[],
-): Promise<CertificateData> {
+export async function renewCertificate(data: CertificateData, hosts: readonly string[]): Promise<CertificateData> {
   const certificate = readCertificate(data);
   const ca = readSigningCa(data);
   const names = (certificate?.subjectAltNames ?? []).map(canonicalHost);

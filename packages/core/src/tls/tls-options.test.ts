@@ -29,9 +29,7 @@ describe("tlsOptions(certificate, clients)", () => {
   it("selects HTTP/1.1 if the client prefers HTTP/2", async () => {
     const offer = { ca: authority.cert, ALPNProtocols: ["h2", "http/1.1"] };
     expect(await get(server, offer)).to.include({ status: 200, alpn: "http/1.1" });
-    const error = await catchError(() =>
-      get(server, { ca: authority.cert, ALPNProtocols: ["h2"] }),
-    );
+    const error = await catchError(() => get(server, { ca: authority.cert, ALPNProtocols: ["h2"] }));
     expect(error.message).to.include("no application protocol");
   });
 });
@@ -66,9 +64,7 @@ describe("applyCertificate(server, certificate, clients)", () => {
   it("throws an error and keeps the old certificate if the key does not match", async () => {
     const server = await serve(a);
     const bad = { ...verifyCertificate(b), key: a.key };
-    expect(() => applyCertificate(server.server, bad, server.clients)).to.throw(
-      "key values mismatch",
-    );
+    expect(() => applyCertificate(server.server, bad, server.clients)).to.throw("key values mismatch");
     expect(await get(server, { ca })).to.include({ status: 200, fingerprint: fingerprint(a) });
     await server.close();
   });

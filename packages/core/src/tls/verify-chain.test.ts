@@ -23,7 +23,8 @@ describe("findRefusal(chain, caller)", () => {
     }
     const answers = JSON.parse(await readFile(RECORDED, "utf8")) as Record<string, string>;
     const isAccepted = webhooks.map(({ name, pem, caBundle, host }) => [
-      ...[name, findRefusal(pem, { caBundle, host }) === undefined],
+      name,
+      findRefusal(pem, { caBundle, host }) === undefined,
     ]);
     const expected = Object.entries(answers).map(([name, refusal]) => [name, refusal === ""]);
     expect(Object.fromEntries(isAccepted), ADVICE).to.deep.equal(Object.fromEntries(expected));
@@ -32,16 +33,14 @@ describe("findRefusal(chain, caller)", () => {
   for (const [name, message] of Object.entries({
     "only a Common Name":
       "the certificate has no subject alternative name, and Go ignores the Common Name: add hook.shop.svc",
-    "another name":
-      "the certificate is valid for DNS:hook.other.svc, but not for hook.shop.svc: add this name",
+    "another name": "the certificate is valid for DNS:hook.other.svc, but not for hook.shop.svc: add this name",
     "certificate for clients": "the certificate has an extendedKeyUsage without serverAuth: add it",
     "signature with ECDSA SHA-1": "the certificate is signed with SHA-1: sign it with SHA-256",
     "intermediate CA that is not served":
       'the certificate is issued by "CN=CA 1", and the caBundle does not have this CA: add the CA, or serve the missing intermediate certificates',
     "another CA with the same name":
       'the certificate is issued by "CN=root", and the caBundle has a different CA with this name: add the CA, or serve the missing intermediate certificates',
-    "CA:FALSE":
-      'the CA "CN=root" cannot sign certificates: add CA:TRUE, and keyCertSign if the CA has a keyUsage',
+    "CA:FALSE": 'the CA "CN=root" cannot sign certificates: add CA:TRUE, and keyCertSign if the CA has a keyUsage',
   })) {
     it(`returns the reason and what to do for the case: ${name}`, () => {
       expect(refusalOf(name)?.message).to.equal(message);

@@ -28,9 +28,7 @@ export interface Refusal {
 const SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
 const ANY_USAGE = "2.5.29.37.0";
 /** The algorithms RSA with SHA-1 and ECDSA with SHA-1, as a certificate contains them. */
-const SHA1_SIGNATURES = ["06092a864886f70d010105", "06072a8648ce3d0401"].map((hex) =>
-  Buffer.from(hex, "hex"),
-);
+const SHA1_SIGNATURES = ["06092a864886f70d010105", "06072a8648ce3d0401"].map((hex) => Buffer.from(hex, "hex"));
 
 /**
  * Returns the reason why an API server does not trust the certificate of a webhook server. Returns undefined if the API
@@ -38,20 +36,13 @@ const SHA1_SIGNATURES = ["06092a864886f70d010105", "06072a8648ce3d0401"].map((he
  *
  * @param chain - PEM as it is served: the certificate, then the CAs between it and a trusted one
  */
-export function findRefusal(
-  chain: string,
-  { caBundle, host, at = new Date() }: Caller = {},
-): Refusal | undefined {
+export function findRefusal(chain: string, { caBundle, host, at = new Date() }: Caller = {}): Refusal | undefined {
   const { certificates: served, damaged } = readCertificates(chain);
   const [leaf] = served;
   if (leaf === undefined || damaged > 0) {
     return refuse("the served chain has no certificate, or a damaged one: replace it");
   }
-  return (
-    checkCertificate(leaf, "the certificate", at) ??
-    checkIssuers(served, caBundle, at) ??
-    checkNames(leaf, host)
-  );
+  return checkCertificate(leaf, "the certificate", at) ?? checkIssuers(served, caBundle, at) ?? checkNames(leaf, host);
 }
 
 /** Returns whether a certificate belongs to a CA that can sign other certificates. */
@@ -124,9 +115,7 @@ function checkSignature({ raw }: X509Certificate, title: string): Refusal | unde
 
 function checkCa(ca: X509Certificate, title: string, at: Date | null): Refusal | undefined {
   if (canIssue(ca)) return checkCertificate(ca, title, at);
-  return refuse(
-    `${title} cannot sign certificates: add CA:TRUE, and keyCertSign if the CA has a keyUsage`,
-  );
+  return refuse(`${title} cannot sign certificates: add CA:TRUE, and keyCertSign if the CA has a keyUsage`);
 }
 
 function checkNames(certificate: X509Certificate, host: string | undefined): Refusal | undefined {

@@ -52,14 +52,11 @@ export function listEndpoints(webhook: LoadedWebhook): WebhookEndpoint[] {
 export function toEndpoint(webhook: LoadedWebhook, phase: Phase): WebhookEndpoint {
   const { name, failurePolicy, timeoutSeconds, registration, plugins } = webhook;
   const hooks = plugins.flatMap((plugin) => plugin[phase] ?? []);
-  const notEnforced = plugins
-    .filter(({ enforcement }) => enforcement !== "enforce")
-    .map((plugin) => plugin.name);
+  const notEnforced = plugins.filter(({ enforcement }) => enforcement !== "enforce").map((plugin) => plugin.name);
   const isEnforced = notEnforced.length < plugins.length;
   const mustReceive = joinMustReceive(hooks);
   const { reinvocationPolicy, ...both } = registration;
-  const reviewsTemplates =
-    phase === "validate" && plugins.some(({ podTemplates }) => podTemplates !== "off");
+  const reviewsTemplates = phase === "validate" && plugins.some(({ podTemplates }) => podTemplates !== "off");
   const templateRules = reviewsTemplates ? workloadRules : [];
   const exempt = findExempt([
     ...hooks.flatMap(({ exemptions }) => exemptions),
@@ -85,9 +82,7 @@ export function toEndpoint(webhook: LoadedWebhook, phase: Phase): WebhookEndpoin
 
 /** Returns the users whom all hooks with `exemptUsernames` name, and the rules of the other hooks. */
 function findExempt(hooks: LoadedHook["exemptions"]): NonNullable<WebhookEndpoint["exempt"]> {
-  const [first = [], ...others] = hooks
-    .map(({ usernames }) => usernames)
-    .filter(({ length }) => length > 0);
+  const [first = [], ...others] = hooks.map(({ usernames }) => usernames).filter(({ length }) => length > 0);
   return {
     usernames: first.filter((name) => others.every((names) => names.includes(name))),
     except: hooks.flatMap(({ rules, usernames }) => (usernames.length === 0 ? rules : [])),

@@ -38,8 +38,11 @@ describe("the exceptions of a plugin", () => {
     expect(outcome).to.deep.include({ kind: "allow", warnings: [] });
     expect(outcome.unenforced).to.deep.equal([
       {
-        ...{ plugin: "nonroot", enforcement: "audit", kind: "denial" },
-        ...{ message: "would deny: runs as root", exception: { until, reason } },
+        plugin: "nonroot",
+        enforcement: "audit",
+        kind: "denial",
+        message: "would deny: runs as root",
+        exception: { until, reason },
       },
     ]);
   });
@@ -90,7 +93,9 @@ describe("the exceptions of a plugin", () => {
 
   it("apply in addition to the exceptions of the webhook", async () => {
     const [shop, lab] = ["shop", "lab"].map((namespace) => ({
-      ...{ namespace, reason, until: inDays(60) },
+      namespace,
+      reason,
+      until: inDays(60),
     })) as [PluginException, PluginException];
     const other = { plugin: plugin("other", { validate }), exceptions: [lab] };
     const options = { exceptions: [shop], plugins: [nonroot, other] };

@@ -20,10 +20,7 @@ export function getEnd(day: string): number {
  * Parses the dates in a plugin's `exceptions`, the list of objects that the plugin cannot deny. Logs a warning for each
  * exception that has expired.
  */
-export function loadExceptions(
-  exceptions: readonly PluginException[],
-  log: Logger,
-): LoadedException[] {
+export function loadExceptions(exceptions: readonly PluginException[], log: Logger): LoadedException[] {
   for (const exception of exceptions) {
     if (getEnd(exception.until) > Date.now()) continue;
     log.warn(
@@ -55,12 +52,10 @@ export async function findCronJob(
   const workload = findWorkload(request);
   if (connection === undefined || workload?.kind !== "Job") return undefined;
   const plugin = plugins.find(
-    (one) =>
-      readsJobs(one) && one.exceptions.some((each) => matchesGlob(each.namespace, namespace)),
+    (one) => readsJobs(one) && one.exceptions.some((each) => matchesGlob(each.namespace, namespace)),
   );
   try {
-    const job =
-      plugin && (await connection.get(JOBS, workload.name, { namespace, timeoutMs: 2_000 }));
+    const job = plugin && (await connection.get(JOBS, workload.name, { namespace, timeoutMs: 2_000 }));
     const owner = job && findWorkload({ object: job as AdmissionObject, oldObject: null });
     return owner?.kind === "CronJob" ? owner.name : undefined;
   } catch (error) {
@@ -84,9 +79,7 @@ export function applyExceptions(
   cronJob = "",
 ): readonly LoadedPlugin[] {
   return plugins.map((plugin) => {
-    const exception = plugin.exceptions.find(
-      (one) => now < one.endsAt && covers(one, request, cronJob),
-    );
+    const exception = plugin.exceptions.find((one) => now < one.endsAt && covers(one, request, cronJob));
     if (exception === undefined) return plugin;
     if (mustReceive(plugin, request)) return plugin;
     // In the last 14 days of the exception, the user gets the plugin's denials as warnings.
@@ -102,9 +95,7 @@ export function applyExceptions(
  */
 function mustReceive({ mutate, validate }: LoadedPlugin, { resource }: AdmissionRequest): boolean {
   // Without requests for Namespaces, a plugin such as namespace-tenancy protects nothing.
-  const resources: readonly string[] = [mutate, validate].flatMap(
-    (hook) => hook?.mustReceive.resources ?? [],
-  );
+  const resources: readonly string[] = [mutate, validate].flatMap((hook) => hook?.mustReceive.resources ?? []);
   return resources.includes(resource.resource);
 }
 

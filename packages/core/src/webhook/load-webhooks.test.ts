@@ -11,9 +11,7 @@ import { loadWebhooks } from "./load-webhooks.ts";
 const NAME = "pods.example.com";
 const one = plugin("one", { validate() {} });
 const on = { "v1/pods": ["CREATE"] } as const;
-const rules = [
-  { apiGroups: [""], apiVersions: ["v1"], resources: ["pods"], operations: ["CREATE"] },
-];
+const rules = [{ apiGroups: [""], apiVersions: ["v1"], resources: ["pods"], operations: ["CREATE"] }];
 const schema = {
   type: "object",
   additionalProperties: false,
@@ -26,8 +24,7 @@ const configurable = definePlugin({
   validate: hook,
 } as never) as (config?: unknown) => typeof one;
 
-const withRules = (made: () => ReviewedResources) =>
-  definePlugin({ name: "x", validate: { ...hook, on: made } })();
+const withRules = (made: () => ReviewedResources) => definePlugin({ name: "x", validate: { ...hook, on: made } })();
 
 /** Returns the mistakes as `pointer: message`. The webhooks may not fit the types. */
 async function wrong(webhooks: unknown): Promise<string[]> {
@@ -36,9 +33,7 @@ async function wrong(webhooks: unknown): Promise<string[]> {
     return [];
   } catch (error) {
     expect(error).to.be.instanceOf(ConfigurationError);
-    return (error as ConfigurationError).issues.map(
-      ({ pointer, message }) => `${pointer}: ${message}`,
-    );
+    return (error as ConfigurationError).issues.map(({ pointer, message }) => `${pointer}: ${message}`);
   }
 }
 
@@ -66,10 +61,7 @@ describe("loadWebhooks(webhooks, log)", () => {
 
   it("uses the webhook's enforcement for plugins without their own", async () => {
     const plugins = [one, { plugin: configurable({ level: 5 }), enforcement: "enforce" }] as const;
-    const [webhook] = await loadWebhooks(
-      { [NAME]: { enforcement: "warn", plugins } },
-      silentLogger,
-    );
+    const [webhook] = await loadWebhooks({ [NAME]: { enforcement: "warn", plugins } }, silentLogger);
     const enforcements = webhook?.plugins.map(({ enforcement }) => enforcement);
     expect(enforcements).to.deep.equal(["warn", "enforce"]);
   });
@@ -81,10 +73,7 @@ describe("loadWebhooks(webhooks, log)", () => {
       timeoutSeconds: 0.5,
     } as const;
     const policy = { failurePolicy: "Ignore", timeoutSeconds: 30 } as const;
-    const [webhook] = await loadWebhooks(
-      { [NAME]: { ...policy, plugins: [entry, one] } },
-      silentLogger,
-    );
+    const [webhook] = await loadWebhooks({ [NAME]: { ...policy, plugins: [entry, one] } }, silentLogger);
     expect(webhook).to.deep.include(policy);
     expect(webhook?.plugins.map(({ name }) => name)).to.deep.equal(["configurable", "one"]);
     expect(webhook?.plugins[0]).to.deep.include({
@@ -96,10 +85,7 @@ describe("loadWebhooks(webhooks, log)", () => {
 
   it("returns a frozen copy of the plugin's configuration", async () => {
     const given = { names: ["a"] };
-    const [webhook] = await loadWebhooks(
-      { [NAME]: { plugins: [configurable(given)] } },
-      silentLogger,
-    );
+    const [webhook] = await loadWebhooks({ [NAME]: { plugins: [configurable(given)] } }, silentLogger);
     const config = webhook?.plugins[0]?.config as { level: number; names: string[] };
     expect(() => (config.level = 1)).to.throw(TypeError);
     expect(() => config.names.push("b")).to.throw(TypeError);
@@ -129,18 +115,11 @@ describe("loadWebhooks(webhooks, log)", () => {
 
   const at = `/webhooks/${NAME}`;
   const name = "a webhook's name must be a domain name with at least three parts: pods.example.com";
-  const none =
-    '/webhooks: must have at least one webhook: { "pods.example.com": { plugins: [ … ] } }';
+  const none = '/webhooks: must have at least one webhook: { "pods.example.com": { plugins: [ … ] } }';
   const cases: Record<string, [webhooks: unknown, messages: string[]]> = {
     "no webhooks": [undefined, [none]],
-    "a name of two parts": [
-      { "example.com": { plugins: [one] } },
-      [`/webhooks/example.com: ${name}`],
-    ],
-    "an empty list of plugins": [
-      { [NAME]: { plugins: [] } },
-      [`${at}/plugins: must list at least one plugin`],
-    ],
+    "a name of two parts": [{ "example.com": { plugins: [one] } }, [`/webhooks/example.com: ${name}`]],
+    "an empty list of plugins": [{ [NAME]: { plugins: [] } }, [`${at}/plugins: must list at least one plugin`]],
     "a timeout of 31 s": [
       { [NAME]: { plugins: [one], timeoutSeconds: 31 } },
       [`${at}/timeoutSeconds: must be whole seconds from 1 to 30`],
@@ -151,9 +130,7 @@ describe("loadWebhooks(webhooks, log)", () => {
     ],
     "a plugin that is listed twice": [
       { [NAME]: { plugins: [one, { plugin: plugin("one", { mutate() {} }) }] } },
-      [
-        `${at}/plugins/1: this webhook already has a plugin named "one": list the second one in another webhook`,
-      ],
+      [`${at}/plugins/1: this webhook already has a plugin named "one": list the second one in another webhook`],
     ],
     "a configuration for a plugin without one": [
       {
@@ -179,9 +156,7 @@ describe("loadWebhooks(webhooks, log)", () => {
           ],
         },
       },
-      [
-        `${at}/plugins/0: plugin "x": config is not a valid JSON Schema: required value must be ["array"]`,
-      ],
+      [`${at}/plugins/0: plugin "x": config is not a valid JSON Schema: required value must be ["array"]`],
     ],
   };
   for (const [what, [webhooks, messages]] of Object.entries(cases)) {
@@ -232,8 +207,7 @@ describe("loadWebhooks(webhooks, log)", () => {
       reconcile: { resource: "v1/pods", handle() {} },
     });
     const other = { plugins: [one, quota()] };
-    expect(await wrong({ "a.b.c": { plugins: [quota()] }, [NAME]: { plugins: [one] } })).to.be
-      .empty;
+    expect(await wrong({ "a.b.c": { plugins: [quota()] }, [NAME]: { plugins: [one] } })).to.be.empty;
     expect(await wrong({ "a.b.c": { plugins: [quota()] }, [NAME]: other })).to.deep.equal([
       `${at}/plugins/1: plugin "quota" is already listed in a.b.c: a plugin that reconciles can be listed only once`,
     ]);

@@ -1,10 +1,5 @@
 import { createScopedCluster } from "../cluster/scoped-cluster.ts";
-import {
-  ConfigurationError,
-  type ConfigurationIssue,
-  createIssue,
-  toJsonPointer,
-} from "../errors.ts";
+import { ConfigurationError, type ConfigurationIssue, createIssue, toJsonPointer } from "../errors.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { isRecord, toFrozenData } from "../k8s/object.ts";
 import { POD_CREATION } from "../k8s/pod-template.ts";
@@ -122,10 +117,7 @@ function findConflicts(pointers: ReadonlyMap<LoadedPlugin, string>): Configurati
 }
 
 /** Returns the names of the webhooks that are registered in addition to `configured`, each with its first plugin. */
-function listAddedNames(
-  webhook: LoadedWebhook,
-  configured: string,
-): Map<string, string | undefined> {
+function listAddedNames(webhook: LoadedWebhook, configured: string): Map<string, string | undefined> {
   const added = listEndpoints(webhook).filter(({ name }) => name !== configured);
   return new Map(added.map(({ name, plugins }) => [name, plugins[0]]));
 }
@@ -143,8 +135,7 @@ function loadPlugin(
   const { plugin, timeoutSeconds = Infinity, exceptions = [] } = entry;
   const { enforcement = webhook.enforcement ?? "enforce" } = entry;
   const { podTemplates = webhook.podTemplates ?? "off" } = entry;
-  const invalidPlugin = (message: string) =>
-    ({ code: "GW_PLUGIN_INVALID", pointer: at, message }) as const;
+  const invalidPlugin = (message: string) => ({ code: "GW_PLUGIN_INVALID", pointer: at, message }) as const;
   const wrong = findPluginMistakes(plugin);
   if (wrong.length > 0) return wrong.map(invalidPlugin);
   const { name } = plugin;
@@ -157,12 +148,7 @@ function loadPlugin(
     const declared = definition[phase];
     const hooks = [declared ?? []].flat().map((hook, index) => {
       const path = Array.isArray(declared) ? `${phase}[${index}]` : phase;
-      const { exemptUsernames: usernames, ...resolved } = resolveHook(
-        path,
-        hook,
-        config.value,
-        findings,
-      );
+      const { exemptUsernames: usernames, ...resolved } = resolveHook(path, hook, config.value, findings);
       const handle: LoadedHook["handle"] = (request, context) =>
         usernames.includes((request as AdmissionRequest).userInfo.username ?? "")
           ? undefined

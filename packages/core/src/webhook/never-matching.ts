@@ -14,10 +14,7 @@ import type { LoadedPlugin } from "./loaded-plugin.ts";
 import type { PluginEntry, PluginException, WebhookOptions } from "./options.ts";
 
 /** Finds selectors, conditions and exceptions of a webhook that can never match. */
-export function* findWebhookIssues(
-  options: WebhookOptions,
-  at: string,
-): Generator<ConfigurationIssue> {
+export function* findWebhookIssues(options: WebhookOptions, at: string): Generator<ConfigurationIssue> {
   for (const key of ["namespaceSelector", "objectSelector"] as const) {
     const mistake = findSelectorMistake(listRequirements(options[key]));
     if (mistake !== undefined) yield createIssue(`${at}/${key}`, mistake);
@@ -80,8 +77,7 @@ function* findExceptionIssues(
     if (!NAMESPACE_NAME.test(namespace.replaceAll("*", "x"))) {
       yield createIssue(`${where}/namespace`, "no namespace can have such a name");
     } else if (!namespace.includes("*") && !matchesLabels(byName, { [NAME_LABEL]: namespace })) {
-      const message =
-        "the webhook's namespaceSelector excludes this namespace: remove the exception";
+      const message = "the webhook's namespaceSelector excludes this namespace: remove the exception";
       yield createIssue(`${where}/namespace`, message);
     }
     if (/[?[\]{}()|^$,\\%]/.test(name)) {
@@ -96,8 +92,7 @@ function isClusterScoped({ apiGroups, resources, scope }: Rule): boolean {
     scope === "Cluster" ||
     resources.every((key) =>
       builtinResources.some(
-        ({ group, resource, namespaced }) =>
-          !namespaced && apiGroups.includes(group) && key.split("/")[0] === resource,
+        ({ group, resource, namespaced }) => !namespaced && apiGroups.includes(group) && key.split("/")[0] === resource,
       ),
     )
   );

@@ -170,14 +170,12 @@ export const pluginSettings = {
         namespace: {
           type: "string",
           pattern: "^[a-z0-9*-]+$",
-          errorMessage:
-            "must be the name of a namespace, in which a * matches any characters: legacy-*",
+          errorMessage: "must be the name of a namespace, in which a * matches any characters: legacy-*",
         },
         name: {
           type: "string",
           pattern: "^[^/\\s]+$",
-          errorMessage:
-            "must be the name of an object or its workload, in which a * matches any characters: batch-*",
+          errorMessage: "must be the name of an object or its workload, in which a * matches any characters: batch-*",
           default: "*",
         },
         reason: text,
@@ -237,8 +235,7 @@ export const webhookSchema = {
           name: {
             type: "string",
             pattern: "^(?!gatewright-)[A-Za-z0-9](?:[-\\w.]{0,61}[A-Za-z0-9])?$",
-            errorMessage:
-              "must be a name of letters, digits, -, _ and ., which does not start with gatewright-",
+            errorMessage: "must be a name of letters, digits, -, _ and ., which does not start with gatewright-",
           },
           expression: {
             type: "string",
@@ -252,10 +249,7 @@ export const webhookSchema = {
     disableDefaultExclusions: {
       type: "array",
       items: {
-        enum: [
-          ...(["own-namespace", "kube-system", "nodes", "certificatesigningrequests"] as const),
-          ...(["leases", "reviews"] as const),
-        ],
+        enum: ["own-namespace", "kube-system", "nodes", "certificatesigningrequests", "leases", "reviews"],
       },
     },
     allowExclusions: { type: "boolean", default: false },
@@ -269,25 +263,31 @@ export const webhooksSchema = {
   errorMessage: 'must have at least one webhook: { "pods.example.com": { plugins: [ … ] } }',
   propertyNames: {
     // admissionregistration.k8s.io/v1 requires three parts (pkg/apis/admissionregistration/validation).
-    pattern:
-      "^[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?(?:\\.[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?){2,}$",
-    errorMessage:
-      "a webhook's name must be a domain name with at least three parts: pods.example.com",
+    pattern: "^[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?(?:\\.[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?){2,}$",
+    errorMessage: "a webhook's name must be a domain name with at least three parts: pods.example.com",
   },
   additionalProperties: webhookSchema,
 } as const;
 
 // Fields of `request` in CEL. `object`, `oldObject` and `authorizer` are separate variables.
 const REQUEST_FIELDS = [
-  ...["kind", "resource", "subResource", "requestKind", "requestResource", "requestSubResource"],
-  ...["name", "namespace", "operation", "userInfo", "uid", "dryRun", "options"],
+  "kind",
+  "resource",
+  "subResource",
+  "requestKind",
+  "requestResource",
+  "requestSubResource",
+  "name",
+  "namespace",
+  "operation",
+  "userInfo",
+  "uid",
+  "dryRun",
+  "options",
 ];
 
 /** Finds mistakes in a webhook's selectors and conditions that JSON Schema cannot express. */
-export function* validateConditions(
-  options: RegistrationOptions,
-  at: string,
-): Generator<ConfigurationIssue> {
+export function* validateConditions(options: RegistrationOptions, at: string): Generator<ConfigurationIssue> {
   for (const key of ["namespaceSelector", "objectSelector"] as const) {
     for (const [index, one] of (options[key]?.matchExpressions ?? []).entries()) {
       const needsValues = one.operator.endsWith("In");

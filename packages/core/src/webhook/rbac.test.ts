@@ -87,10 +87,7 @@ describe("policyRules(plugins): PolicyRule[]", () => {
 
   it("allows only the names that plugins read, unless another plugin reads all", () => {
     const named = { ...access([]).access, reads: new Map([read("v1/secrets", ["a", "b", "a"])]) };
-    const rules = policyRules([
-      { ...access([], { "v1/secrets": ["create"] }) },
-      { ...access([]), access: named },
-    ]);
+    const rules = policyRules([{ ...access([], { "v1/secrets": ["create"] }) }, { ...access([]), access: named }]);
     const secrets = { apiGroups: [""], resources: ["secrets"] };
     expect(rules).to.deep.equal([
       { ...secrets, verbs: ["create"] },

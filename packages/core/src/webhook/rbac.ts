@@ -27,8 +27,7 @@ export function policyRules(
     const parts = parseResourceKey(key);
     if (parts === undefined) return;
     const { group, subresource } = parts;
-    const resource =
-      subresource === undefined ? parts.resource : `${parts.resource}/${subresource}`;
+    const resource = subresource === undefined ? parts.resource : `${parts.resource}/${subresource}`;
     // RBAC rules have no versions.
     const id = JSON.stringify([group, resource, resourceNames]);
     const rule = rules.get(id) ?? {
@@ -56,9 +55,7 @@ export function policyRules(
   if (hasCluster) allow(ACCESS_REVIEWS, ["create"]);
   if (hasCluster && plugins.some(readsJobs)) allow("batch/v1/jobs", ["get"]);
   if (hasCluster && readsNamespaces) allow("v1/namespaces", ["get"]);
-  const leases = plugins.flatMap(({ name, reconcile }) =>
-    reconcile === undefined ? [] : [`gatewright-${name}`],
-  );
+  const leases = plugins.flatMap(({ name, reconcile }) => (reconcile === undefined ? [] : [`gatewright-${name}`]));
   const others = plugins.flatMap((plugin) => plugin.policyRules);
   return [...rules.values(), ...others, ...leaseRules(leases)];
 }

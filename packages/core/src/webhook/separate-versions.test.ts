@@ -19,9 +19,7 @@ async function load(lists: readonly object[], options?: Partial<WebhookOptions>)
     return definePlugin({ name, validate: { on: on as ReviewedResources, handle() {} } })();
   });
   const webhooks = await loadWebhooks({ [NAME]: { plugins, ...options } }, log);
-  return Object.fromEntries(
-    webhooks.map((webhook) => [webhook.name, webhook.plugins.map(({ name }) => name).join()]),
-  );
+  return Object.fromEntries(webhooks.map((webhook) => [webhook.name, webhook.plugins.map(({ name }) => name).join()]));
 }
 
 const all = { "*/*/*": ["*"] };

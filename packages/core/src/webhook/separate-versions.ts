@@ -42,10 +42,7 @@ export function separateVersions(webhook: LoadedWebhook, log: Logger): LoadedWeb
  *
  * The result has copies of such a plugin, which share the `state` that it has at the time of the call.
  */
-export function separateHooks(
-  webhook: LoadedWebhook,
-  phase: "mutate" | "validate",
-): LoadedWebhook[] {
+export function separateHooks(webhook: LoadedWebhook, phase: "mutate" | "validate"): LoadedWebhook[] {
   const active = webhook.plugins.filter((plugin) => plugin[phase] !== undefined);
   if (active.length === 0) return [];
   if (webhook.registration.matchPolicy === "Exact") return [{ ...webhook, plugins: active }];
@@ -70,9 +67,7 @@ export function separateHooks(
 /** Returns one joined hook for each webhook that the hooks of a plugin need. */
 function splitHook(plugin: LoadedPlugin, phase: "mutate" | "validate"): LoadedHook[] {
   const mustFollow = phase === "mutate" ? selectSameRequests : () => false;
-  return group(listHooks(plugin[phase]), differInVersions, mustFollow).flatMap(
-    (hooks) => joinHooks(hooks) ?? [],
-  );
+  return group(listHooks(plugin[phase]), differInVersions, mustFollow).flatMap((hooks) => joinHooks(hooks) ?? []);
 }
 
 /** Puts each item into the first group without a conflict, but not into a group before an item that it must follow. */
@@ -84,9 +79,7 @@ function group<T>(
   const groups: T[][] = [];
   for (const item of items) {
     const first = groups.findLastIndex((others) => others.some((other) => mustFollow(other, item)));
-    const found = groups.find(
-      (others, index) => index >= first && !others.some((other) => conflict(other, item)),
-    );
+    const found = groups.find((others, index) => index >= first && !others.some((other) => conflict(other, item)));
     if (found === undefined) groups.push([item]);
     else found.push(item);
   }
@@ -100,8 +93,7 @@ function selectSameRequests(a: LoadedHook | undefined, b: LoadedHook | undefined
 function differInVersions(a: LoadedHook | undefined, b: LoadedHook | undefined): boolean {
   return listOverlaps(a, b).some(
     ([rule, other]) =>
-      (String(rule.apiVersions) !== String(other.apiVersions) &&
-        [rule, other].every(canHaveOtherVersions)) ||
+      (String(rule.apiVersions) !== String(other.apiVersions) && [rule, other].every(canHaveOtherVersions)) ||
       (String(rule.apiGroups) !== String(other.apiGroups) && [rule, other].every(selectsEvents)),
   );
 }
@@ -137,10 +129,7 @@ function selectSame(a: string, b: string): boolean {
 
 /** Returns whether a rule selects Events. The API server converts them between two API groups. */
 function selectsEvents({ apiGroups, resources }: Rule): boolean {
-  return (
-    ["", "events.k8s.io"].some((name) => includesValue(apiGroups, name)) &&
-    overlap(resources, ["events"])
-  );
+  return ["", "events.k8s.io"].some((name) => includesValue(apiGroups, name)) && overlap(resources, ["events"]);
 }
 
 /** Returns false for resources such as Pods, which Kubernetes serves in one version. */

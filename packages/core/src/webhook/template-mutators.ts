@@ -1,9 +1,4 @@
-import {
-  type LabelRequirement,
-  listRequirements,
-  matchesLabels,
-  NAME_LABEL,
-} from "../k8s/label-selector.ts";
+import { type LabelRequirement, listRequirements, matchesLabels, NAME_LABEL } from "../k8s/label-selector.ts";
 import { isEqualData } from "../k8s/object.ts";
 import { POD_CREATION } from "../k8s/pod-template.ts";
 import { matchesRule } from "../k8s/rule.ts";
@@ -52,10 +47,7 @@ export function getsPods(
 }
 
 /** Returns the requirements for a namespace that the API server has not already checked for `validating`. */
-function listOpenRequirements(
-  mutating: LoadedWebhook,
-  validating: LoadedWebhook,
-): LabelRequirement[] {
+function listOpenRequirements(mutating: LoadedWebhook, validating: LoadedWebhook): LabelRequirement[] {
   const met = listRequirements(validating.registration.namespaceSelector);
   return listRequirements(mutating.registration.namespaceSelector).filter(
     (requirement) => !met.some((other) => isEqualData(requirement, other)),

@@ -3,13 +3,7 @@ import type { Deployment, StatefulSet } from "@gatewright/kubernetes-types/apps/
 import type { Scale } from "@gatewright/kubernetes-types/autoscaling/v1";
 import type { HorizontalPodAutoscaler as HpaV1 } from "@gatewright/kubernetes-types/autoscaling/v1";
 import type { HorizontalPodAutoscaler as HpaV2 } from "@gatewright/kubernetes-types/autoscaling/v2";
-import type {
-  Container,
-  Namespace,
-  Pod,
-  PodExecOptions,
-  Service,
-} from "@gatewright/kubernetes-types/core/v1";
+import type { Container, Namespace, Pod, PodExecOptions, Service } from "@gatewright/kubernetes-types/core/v1";
 import type { DeleteOptions } from "@gatewright/kubernetes-types/meta/v1";
 import type { Eviction } from "@gatewright/kubernetes-types/policy/v1";
 import type { Operation } from "../../src/k8s/admission-review.ts";

@@ -1,11 +1,5 @@
 /** `get`, `list` and `reconcile` have the types that the functions in `reads` return. */
-import {
-  type Cluster,
-  type DeepReadonly,
-  definePlugin,
-  type KeptOf,
-  type Kinds,
-} from "../../src/index.ts";
+import { type Cluster, type DeepReadonly, definePlugin, type KeptOf, type Kinds } from "../../src/index.ts";
 
 definePlugin({
   name: "functions",

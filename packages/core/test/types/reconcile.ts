@@ -17,8 +17,7 @@ definePlugin({
   reconcile: {
     resource: "v1/namespaces",
     watches: {
-      "v1/resourcequotas": ({ namespace, object }) =>
-        object["pods"] === undefined ? undefined : { name: namespace },
+      "v1/resourcequotas": ({ namespace, object }) => (object["pods"] === undefined ? undefined : { name: namespace }),
       "example.com/v1/widgets": ({ name, object }) => [{ name, namespace: object }],
     },
     maxConcurrentReconciles: 2,

@@ -14,8 +14,7 @@ export const SOON_DAYS = 30;
 export const daysLeft = (certificate: X509Certificate, now: Date): number =>
   Math.floor((certificate.validToDate.getTime() - now.getTime()) / DAY_MS);
 
-export const getDate = (certificate: X509Certificate): string =>
-  certificate.validToDate.toISOString().slice(0, 10);
+export const getDate = (certificate: X509Certificate): string => certificate.validToDate.toISOString().slice(0, 10);
 
 function* bundles({ webhooks }: CheckContext): Iterable<{ webhook: Webhook; bundle: CaBundle }> {
   for (const webhook of webhooks) {
@@ -48,8 +47,7 @@ export const caBundleChecks: readonly Check[] = [
         const injector = getInjector(webhook);
         // In a file, the `caBundle` has not been injected yet.
         if (injector !== undefined && !snapshot.complete) continue;
-        const who =
-          injector === undefined ? "" : `: ${injector} requests it, but it was not written`;
+        const who = injector === undefined ? "" : `: ${injector} requests it, but it was not written`;
         // The server or a Job can write the `caBundle` later.
         const severity = snapshot.complete ? "error" : "warning";
         yield createProblem(webhook, "/clientConfig", `has no caBundle${who}`, { severity });

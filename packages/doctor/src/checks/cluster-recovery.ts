@@ -2,18 +2,13 @@ import { type Check, type CheckContext, createProblem, type Problem } from "../c
 import { joinExamples } from "../finding.ts";
 import type { Selector } from "../match/label-selector.ts";
 import type { Request } from "../match/request.ts";
-import {
-  type AdmissionHook,
-  createLocation,
-  type MatchCondition,
-} from "../model/admission-hooks.ts";
+import { type AdmissionHook, createLocation, type MatchCondition } from "../model/admission-hooks.ts";
 import { findBackend, NAME_LABEL } from "../model/cluster-objects.ts";
 import { findBlockedRequests, placedText, type Refusal } from "../outage/outage-report.ts";
 import { demandingQuotas } from "../outage/refused-pods.ts";
 import { controlPlaneRequests, getEssentialRequests, podRequests } from "../outage/scenarios.ts";
 
-export const GOOD_PRACTICES =
-  "kubernetes.io/docs/concepts/cluster-administration/admission-webhooks-good-practices/";
+export const GOOD_PRACTICES = "kubernetes.io/docs/concepts/cluster-administration/admission-webhooks-good-practices/";
 
 /** Returns the namespaceSelector of a webhook in YAML, for the `fix` of a finding. */
 export function selectorYaml(selector: Selector): string {
@@ -34,9 +29,7 @@ export function excludeNamespaces(selector: Selector, names: readonly string[]):
 }
 
 /** Returns the matchConditions of a webhook in YAML, for the `fix` of a finding. */
-export function conditionsYaml(
-  conditions: readonly Pick<MatchCondition, "name" | "expression">[],
-): string {
+export function conditionsYaml(conditions: readonly Pick<MatchCondition, "name" | "expression">[]): string {
   const lines = conditions.map(
     ({ name, expression }) => `
   - name: ${name}
@@ -56,9 +49,7 @@ export function exceptRequests(hook: AdmissionHook, requests: readonly Request[]
     expression: `!(request.resource.resource in [${names}] && request.userInfo.username.startsWith("system:"))`,
   };
   return [
-    ...(namespaces.length > 0
-      ? [selectorYaml(excludeNamespaces(hook.namespaceSelector, namespaces))]
-      : []),
+    ...(namespaces.length > 0 ? [selectorYaml(excludeNamespaces(hook.namespaceSelector, namespaces))] : []),
     ...(resources.length > 0 ? [conditionsYaml([...hook.matchConditions, condition])] : []),
   ].join("\n");
 }
@@ -99,8 +90,7 @@ export const recoveryChecks: readonly Check[] = [
     title: "a webhook outage blocks the webhook's own pods",
     why: "After an outage, the webhook's own pods cannot start until you delete the webhook configuration.",
     source: GOOD_PRACTICES,
-    find: (context) =>
-      findOwnBlocks(context, (request) => !isOfEndpoints(request), "its own pods cannot start"),
+    find: (context) => findOwnBlocks(context, (request) => !isOfEndpoints(request), "its own pods cannot start"),
   },
   {
     id: "GWD202-cluster-recovery",

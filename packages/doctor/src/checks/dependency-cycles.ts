@@ -27,12 +27,7 @@ function findAllDependences(context: CheckContext): Dependence[] {
 }
 
 /** Returns whether the server `from` needs the server `to` before it can start, also through other servers. */
-function needs(
-  edges: readonly Dependence[],
-  from: string,
-  to: string,
-  seen = new Set<string>(),
-): boolean {
+function needs(edges: readonly Dependence[], from: string, to: string, seen = new Set<string>()): boolean {
   if (seen.has(from)) return false;
   seen.add(from);
   const direct = edges.filter(({ of }) => getServer(of) === from).map(({ by }) => getServer(by));

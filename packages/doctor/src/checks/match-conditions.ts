@@ -40,8 +40,7 @@ function describe(request: Request): string {
 
 const OF_USERS = /(?<!\w)(?:object|namespaceObject)\.\??metadata\.\??(?:labels|annotations)\b/;
 /** Matches `namespaceObject.metadata.labels["kubernetes.io/metadata.name"]` in a CEL expression. */
-const NAMESPACE_NAME =
-  /namespaceObject\.metadata\.labels\[(["'])kubernetes\.io\/metadata\.name\1\]/g;
+const NAMESPACE_NAME = /namespaceObject\.metadata\.labels\[(["'])kubernetes\.io\/metadata\.name\1\]/g;
 
 /** Returns a match condition that selects namespaces by their names, which users cannot change. */
 function selectByNamespace(name: string, isOptIn: boolean, essential: readonly string[]) {
@@ -66,9 +65,7 @@ export const conditionChecks: readonly Check[] = [
           const predicate = `has the match condition ${name}, which uses labels or annotations that users can set`;
           const isOptIn = evaluateMatchConditions([condition], requestFor("v1/pods")) !== "yes";
           const other = selectByNamespace(name, isOptIn, getEssentialNamespaces(scenarios));
-          const fix = conditionsYaml(
-            hook.matchConditions.map((one) => (one === condition ? other : one)),
-          );
+          const fix = conditionsYaml(hook.matchConditions.map((one) => (one === condition ? other : one)));
           yield createProblem(hook, pointer, predicate, { fix });
         }
       }

@@ -6,8 +6,7 @@ import { requestFor } from "../match/request.ts";
 const REINVOCATION =
   "kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#reinvocation-policy";
 
-const findMutators = ({ webhooks }: CheckContext) =>
-  webhooks.filter((webhook) => !isValidating(webhook));
+const findMutators = ({ webhooks }: CheckContext) => webhooks.filter((webhook) => !isValidating(webhook));
 
 export const orderingChecks: readonly Check[] = [
   {
@@ -22,9 +21,7 @@ export const orderingChecks: readonly Check[] = [
       const mutators = findMutators(context).filter((webhook) => ruleFor([webhook], pods, context));
       for (const [index, webhook] of mutators.entries()) {
         if (webhook.reinvocationPolicy === "IfNeeded") continue;
-        const later = mutators
-          .slice(index + 1)
-          .find((other) => getServer(other) !== getServer(webhook));
+        const later = mutators.slice(index + 1).find((other) => getServer(other) !== getServer(webhook));
         if (later === undefined) continue;
         const predicate = `changes pods, but is not called again after ${getDisplayName(later)}`;
         yield createProblem(webhook, "/reinvocationPolicy", predicate);

@@ -69,17 +69,12 @@ export const coverageChecks: readonly Check[] = [
     fix: "failurePolicy: Fail",
     *find(context) {
       const ofServers = context.scenarios.filter(({ id }) => id.startsWith("serving-pods:"));
-      const essential = [
-        ...getEssentialRequests(context.scenarios),
-        ...ofServers.flatMap(({ requests }) => requests),
-      ];
+      const essential = [...getEssentialRequests(context.scenarios), ...ofServers.flatMap(({ requests }) => requests)];
       for (const hook of context.hooks.filter(isValidating)) {
         if (hook.failurePolicy !== "Ignore" || isNotEnforced(hook)) continue;
         const then = hook.client === undefined ? "its expressions fail" : "it does not answer";
         const strict = isWebhook(hook) ? [{ ...hook, failurePolicy: "Fail" }] : [];
-        const refused = findBlockedRequests(strict, essential, context).flatMap(
-          (one) => one.refused,
-        );
+        const refused = findBlockedRequests(strict, essential, context).flatMap((one) => one.refused);
         const fix = ["failurePolicy: Fail", exceptRequests(hook, refused)].join("\n").trimEnd();
         yield createProblem(hook, "/failurePolicy", `denies nothing while ${then}`, { fix });
       }
@@ -100,9 +95,7 @@ spec:
     *find({ hooks, objects }) {
       const kind = "ValidatingAdmissionPolicyBinding";
       if (objects.unread.has(kind)) return;
-      const bound = new Set(
-        objects.all(kind).map(({ object }) => getPath(object, "spec", "policyName")),
-      );
+      const bound = new Set(objects.all(kind).map(({ object }) => getPath(object, "spec", "policyName")));
       for (const hook of hooks) {
         if (hook.client !== undefined || bound.has(hook.name)) continue;
         // The binding can be in another file.

@@ -32,12 +32,8 @@ export function findRuleMistakes(rule: AnyRule, served: readonly ServedResource[
     mistakes.push({ field: "operations", problem, instead: { operations }, severity: "error" });
   }
   const scopes = matched.flatMap(({ group, resource }) => {
-    const found = served.filter(
-      (one) => one.group === group && (resource === "*" || one.resource === resource),
-    );
-    return found.length === 0
-      ? ["*"]
-      : found.map(({ namespaced }) => (namespaced ? "Namespaced" : "Cluster"));
+    const found = served.filter((one) => one.group === group && (resource === "*" || one.resource === resource));
+    return found.length === 0 ? ["*"] : found.map(({ namespaced }) => (namespaced ? "Namespaced" : "Cluster"));
   });
   const { scope = "*" } = rule;
   if (scope !== "*" && !scopes.includes("*") && !scopes.includes(scope)) {
@@ -64,13 +60,12 @@ function checkResource(
   if (correct.length > 0 || found?.mistake === undefined) return correct.map(({ parts }) => parts);
   const { problem, severity, instead } = found.mistake;
   const { group, version } = instead;
-  const name = [instead.resource ?? resource, instead.subresource ?? subresource]
-    .filter(Boolean)
-    .join("/");
-  const field =
-    version !== undefined ? "apiVersions" : group !== undefined ? "apiGroups" : "resources";
+  const name = [instead.resource ?? resource, instead.subresource ?? subresource].filter(Boolean).join("/");
+  const field = version !== undefined ? "apiVersions" : group !== undefined ? "apiGroups" : "resources";
   return {
-    ...{ field, problem, severity },
+    field,
+    problem,
+    severity,
     instead: {
       ...(group !== undefined && { apiGroups: [group] }),
       ...(version !== undefined && { apiVersions: [version] }),

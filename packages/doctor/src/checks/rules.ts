@@ -8,8 +8,7 @@ import type { ClusterObjects } from "../model/cluster-objects.ts";
 import { GOOD_PRACTICES } from "./cluster-recovery.ts";
 import { findRuleMistakes, type RuleMistake } from "./rule-mistakes.ts";
 
-const API_RULES =
-  "kubernetes.io/docs/reference/kubernetes-api/extend-resources/validating-webhook-configuration-v1/";
+const API_RULES = "kubernetes.io/docs/reference/kubernetes-api/extend-resources/validating-webhook-configuration-v1/";
 
 /** Finds the resources in the rules of webhooks and policies, except wildcards such as `*`. */
 export function* namedResources(hooks: readonly AdmissionHook[], objects: ClusterObjects) {
@@ -29,18 +28,12 @@ export function* namedResources(hooks: readonly AdmissionHook[], objects: Cluste
   }
 }
 
-function* getRules(
-  hooks: readonly AdmissionHook[],
-): Iterable<{ hook: AdmissionHook; rule: HookRule }> {
+function* getRules(hooks: readonly AdmissionHook[]): Iterable<{ hook: AdmissionHook; rule: HookRule }> {
   for (const hook of hooks) for (const rule of hook.rules) yield { hook, rule };
 }
 
 /** Returns the stable API versions of a resource, such as `v1`. If no version is stable, returns all versions. */
-function stableVersions(
-  objects: ClusterObjects,
-  group: string,
-  resource: string,
-): readonly string[] {
+function stableVersions(objects: ClusterObjects, group: string, resource: string): readonly string[] {
   const versions = objects.resource(group, resource)?.versions ?? [];
   // Kubernetes disables beta versions by default.
   const stable = versions.filter((version) => /^v\d+$/.test(version));
@@ -67,14 +60,11 @@ export const ruleChecks: readonly Check[] = [
         if (hook.matchPolicy !== "Exact") continue;
         const any = { ...rule, operations: ["*"] };
         const missed = requests.filter(
-          (one) =>
-            matchesHookRule(any, one, objects, "Equivalent") &&
-            !matchesHookRule(any, one, objects, "Exact"),
+          (one) => matchesHookRule(any, one, objects, "Equivalent") && !matchesHookRule(any, one, objects, "Exact"),
         );
         if (missed.length === 0) continue;
         const texts = missed.map(
-          ({ group, version, resource }) =>
-            `${resource} of ${group === "" ? "" : `${group}/`}${version}`,
+          ({ group, version, resource }) => `${resource} of ${group === "" ? "" : `${group}/`}${version}`,
         );
         const predicate = `does not receive ${joinExamples([...new Set(texts)])}`;
         yield createProblem(hook, rule.pointer, predicate);
@@ -128,14 +118,11 @@ function mistakeCheck(fields: readonly RuleMistake["field"][], check: Omit<Check
       for (const { hook, rule } of getRules(hooks)) {
         const { apiGroups, apiVersions, resources, operations } = rule;
         // The API server refuses empty lists.
-        if ([apiGroups, apiVersions, resources, operations].some((list) => list.length === 0))
-          continue;
+        if ([apiGroups, apiVersions, resources, operations].some((list) => list.length === 0)) continue;
         const mistakes = findRuleMistakes(rule, objects.resources);
         for (const { field, problem, instead, severity } of mistakes) {
           if (!fields.includes(field)) continue;
-          const fix = Object.entries(instead).map(
-            ([key, value]) => `${key}: ${JSON.stringify(value)}`,
-          );
+          const fix = Object.entries(instead).map(([key, value]) => `${key}: ${JSON.stringify(value)}`);
           const pointer = `${rule.pointer}/${field}`;
           const changes = { severity, ...(fix.length > 0 && { fix: fix.join("\n") }) };
           yield createProblem(hook, pointer, `has a wrong rule: ${problem}`, changes);
@@ -160,8 +147,7 @@ export const wildcardChecks: readonly Check[] = [
     *find({ webhooks }) {
       for (const webhook of webhooks) {
         const rule = webhook.rules.find(
-          ({ apiGroups, resources }) =>
-            apiGroups.includes("*") && matchesResource(resources, "*", ""),
+          ({ apiGroups, resources }) => apiGroups.includes("*") && matchesResource(resources, "*", ""),
         );
         if (rule === undefined || webhook.failurePolicy === "Ignore") continue;
         const predicate = "receives all resources, and blocks them during an outage";

@@ -17,8 +17,7 @@ import { NAME_LABEL, type NamedObject } from "../model/cluster-objects.ts";
 import { getEssentialNamespaces } from "../outage/scenarios.ts";
 import { conditionsYaml, excludeNamespaces, selectorYaml } from "./cluster-recovery.ts";
 
-const MATCHING =
-  "kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/";
+const MATCHING = "kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/";
 
 /** Requests for a pod, such as evictions, that do not contain the labels of the pod. */
 const labelless: readonly Request[] = [
@@ -48,14 +47,11 @@ function* findOpenSelectors(context: CheckContext, field: SelectorField): Iterab
     const fix = selectByNames(hook, context);
     yield* describeSelector(field, hook[field], where, title, fix);
     if (hook.client !== undefined) continue;
-    const bindings = objects
-      .all(BINDING)
-      .filter(({ object }) => getPath(object, "spec", "policyName") === hook.name);
+    const bindings = objects.all(BINDING).filter(({ object }) => getPath(object, "spec", "policyName") === hook.name);
     const getSelector = ({ object }: NamedObject, one: SelectorField) =>
       toSelector(getPath(object, "spec", "matchResources", one));
     const isForAll = (one: NamedObject) =>
-      getSelector(one, "namespaceSelector").length + getSelector(one, "objectSelector").length ===
-      0;
+      getSelector(one, "namespaceSelector").length + getSelector(one, "objectSelector").length === 0;
     // A binding without selectors covers everything that the other bindings leave out.
     if (bindings.some(isForAll)) continue;
     for (const binding of bindings) {
@@ -111,9 +107,7 @@ function selectByNames(hook: AdmissionHook, { objects, scenarios }: CheckContext
   const isClusterScoped = scenarios
     .flatMap(({ requests }) => requests)
     .filter(({ namespace, resource }) => namespace === "" && resource !== "namespaces")
-    .some((one) =>
-      hook.rules.some((rule) => matchesHookRule(rule, one, objects, hook.matchPolicy)),
-    );
+    .some((one) => hook.rules.some((rule) => matchesHookRule(rule, one, objects, hook.matchPolicy)));
   if (isOptIn && objectSelector.length > 0 && isClusterScoped) {
     const expression = 'has(request.namespace) || has(request.name) && request.name in ["my-name"]';
     lines.push(conditionsYaml([...hook.matchConditions, { name: "by-name", expression }]));
@@ -169,14 +163,9 @@ export const selectorChecks: readonly Check[] = [
     source: "k8s.io/apiserver/pkg/admission/plugin/webhook/predicates/namespace/matcher.go",
     *find(context) {
       for (const hook of context.hooks) {
-        const keys = hook.namespaceSelector
-          .map(({ key }) => key)
-          .filter((key) => key !== NAME_LABEL);
+        const keys = hook.namespaceSelector.map(({ key }) => key).filter((key) => key !== NAME_LABEL);
         if (!isValidating(hook) || keys.length === 0) continue;
-        const writes = [
-          requestFor("v1/namespaces"),
-          requestFor("v1/namespaces", { operation: "UPDATE" }),
-        ];
+        const writes = [requestFor("v1/namespaces"), requestFor("v1/namespaces", { operation: "UPDATE" })];
         if (!writes.some((request) => ruleFor([hook], request, context))) continue;
         yield createProblem(
           hook,

@@ -42,9 +42,7 @@ function* findRefusedCertificates(
 ): Iterable<Problem> {
   for (const { webhook, chain } of served) {
     const { caBundle } = webhook.client;
-    const isUsable = parseCaBundle(caBundle).certificates.some(
-      ({ validToDate }) => validToDate > at,
-    );
+    const isUsable = parseCaBundle(caBundle).certificates.some(({ validToDate }) => validToDate > at);
     const trusted = isUsable ? decode(caBundle) : undefined;
     const refusal = findRefusal(chain, {
       caBundle: trusted,
@@ -65,8 +63,7 @@ export const servedCertificateChecks: readonly Check[] = [
     why: "All webhook calls fail with an x509 error.",
     source: "k8s.io/apiserver/pkg/util/webhook/client.go; Go's crypto/x509 (Certificate.Verify)",
     fix: "caBundle: LS0tLS1CRUdJTi…   # the CA that issued the server's certificate",
-    find: (context) =>
-      findRefusedCertificates(findServings(context), context.now, ["issuer", "content"]),
+    find: (context) => findRefusedCertificates(findServings(context), context.now, ["issuer", "content"]),
   },
   {
     id: "GWD407-wrong-name",

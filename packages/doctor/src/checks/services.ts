@@ -45,11 +45,7 @@ function neededWorkloads(context: CheckContext): Map<Workload, Webhook> {
 const objectName = ({ kind, namespace, name }: NamedObject) => `${kind}/${namespace}/${name}`;
 
 /** Returns the problem of a Service port for a message, such as `does not have the port 8443`. */
-function portProblem(
-  service: NamedObject,
-  port: number,
-  workloads: readonly Workload[],
-): string | undefined {
+function portProblem(service: NamedObject, port: number, workloads: readonly Workload[]): string | undefined {
   const ports = asArray(getPath(service.object, "spec", "ports"));
   const found = ports.find((item) => asNumber(getPath(item, "port")) === port);
   const numbers = ports.flatMap((item) => asNumber(getPath(item, "port")) ?? []);
@@ -58,12 +54,8 @@ function portProblem(
   const target = asString(getPath(found, "targetPort"));
   if (target === undefined || workloads.length === 0) return undefined;
   const named = workloads.flatMap(({ podSpec }) => {
-    const containers = ["containers", "initContainers"].flatMap((key) =>
-      asArray(getPath(podSpec, key)),
-    );
-    return containers.flatMap((one) =>
-      asArray(getPath(one, "ports")).map((each) => asString(getPath(each, "name"))),
-    );
+    const containers = ["containers", "initContainers"].flatMap((key) => asArray(getPath(podSpec, key)));
+    return containers.flatMap((one) => asArray(getPath(one, "ports")).map((each) => asString(getPath(each, "name"))));
   });
   return named.includes(target)
     ? undefined
@@ -82,8 +74,7 @@ function isGuarded({ labels, namespace }: Workload, objects: ClusterObjects): bo
     .all("PodDisruptionBudget")
     .some(
       (budget) =>
-        budget.namespace === namespace &&
-        matchesLabels(toSelector(getPath(budget.object, "spec", "selector")), labels),
+        budget.namespace === namespace && matchesLabels(toSelector(getPath(budget.object, "spec", "selector")), labels),
     );
 }
 
@@ -133,11 +124,7 @@ ports:
       for (const { webhook, service, title } of servedWebhooks(context)) {
         if (service === undefined) continue;
         if (countReady(service, context.objects) !== 0) continue;
-        yield createProblem(
-          webhook,
-          SERVICE_POINTER,
-          `needs ${title}, which has no ready endpoint`,
-        );
+        yield createProblem(webhook, SERVICE_POINTER, `needs ${title}, which has no ready endpoint`);
       }
     },
   },
@@ -154,9 +141,7 @@ selector:
       for (const { service, workloads, title } of servedWebhooks(context)) {
         if (service === undefined || workloads.length > 0) continue;
         const selector = asObject(getPath(service.object, "spec", "selector"));
-        const isKnown = context.objects.workloads.some(
-          ({ namespace }) => namespace === service.namespace,
-        );
+        const isKnown = context.objects.workloads.some(({ namespace }) => namespace === service.namespace);
         // A Service without a selector has endpoints from another source. In a cluster, ready endpoints show that
         // another kind of workload has such pods.
         if (Object.keys(selector).length === 0 || !isKnown) continue;

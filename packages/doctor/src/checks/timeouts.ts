@@ -56,9 +56,7 @@ export const timeoutChecks: readonly Check[] = [
     fix: "timeoutSeconds: 5   # of each webhook",
     *find(context) {
       const requests = getRequests(context).map((request) => {
-        const called = context.webhooks.filter(
-          (webhook) => matchesRequest(webhook, request, context.objects) !== "no",
-        );
+        const called = context.webhooks.filter((webhook) => matchesRequest(webhook, request, context.objects) !== "no");
         return { request, called, seconds: worstSeconds(called) };
       });
       const [most] = requests.sort((a, b) => b.seconds - a.seconds);
@@ -101,16 +99,13 @@ export const trafficChecks: readonly Check[] = [
     severity: "warning",
     title: "the webhook receives heartbeats and events",
     why: "Leases, EndpointSlices and events are the most frequent writes, and each write waits for the webhook.",
-    source:
-      "kubernetes.io/docs/concepts/cluster-administration/admission-webhooks-good-practices/; KEP-589",
+    source: "kubernetes.io/docs/concepts/cluster-administration/admission-webhooks-good-practices/; KEP-589",
     fix: `matchConditions:
   - name: not-heartbeats
     expression: '!(request.resource.resource in ["leases", "events", "endpointslices"])'`,
     *find({ webhooks, objects }) {
       for (const webhook of webhooks) {
-        const asked = heavy.filter(
-          (request) => matchesRequest(webhook, request, objects) === "yes",
-        );
+        const asked = heavy.filter((request) => matchesRequest(webhook, request, objects) === "yes");
         if (asked.length === 0) continue;
         const texts = [...new Set(asked.map(requestText))];
         const isHeavy = asked.includes(heartbeat) || asked.some((each) => isNamed(webhook, each));

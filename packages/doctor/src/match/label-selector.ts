@@ -20,9 +20,7 @@ export function toSelector(value: unknown): Selector {
   const expressions = asArray(getPath(value, "matchExpressions")).flatMap((item) => {
     const { key, operator, values } = asObject(item);
     const name = asString(key);
-    return name === undefined
-      ? []
-      : [{ key: name, operator: asString(operator) ?? "", values: asStrings(values) }];
+    return name === undefined ? [] : [{ key: name, operator: asString(operator) ?? "", values: asStrings(values) }];
   });
   return [...equal, ...expressions];
 }

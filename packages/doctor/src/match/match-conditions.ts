@@ -36,8 +36,7 @@ environment.registerFunction("Authorizer.allowed(): bool", ({ isAuthorized }: Au
 });
 
 /** Matches the parts of a CEL expression that read only known data of an object, such as `object.metadata.name`. */
-const KNOWN_OF_OBJECTS =
-  /\b(?:object|oldObject)(?:\.metadata(?:\.(?:name|namespace|labels)\b|\s*\))|\s*[!=]= *null)/g;
+const KNOWN_OF_OBJECTS = /\b(?:object|oldObject)(?:\.metadata(?:\.(?:name|namespace|labels)\b|\s*\))|\s*[!=]= *null)/g;
 const OBJECT = /\b(?:object|oldObject)\b/g;
 const OF_OBJECTS = /\b(?:object|oldObject|namespaceObject|params|variables)\b/;
 
@@ -57,10 +56,7 @@ function compiled(expression: string): ReturnType<Environment["parse"]> {
 const SOMETIMES = ["subResource", "requestSubResource", "namespace", "name"];
 
 /** Returns `yes` if all match conditions are true for a request, `no` if one is false, and otherwise `maybe`. */
-export function evaluateMatchConditions(
-  conditions: readonly MatchCondition[],
-  request: Request,
-): TriState {
+export function evaluateMatchConditions(conditions: readonly MatchCondition[], request: Request): TriState {
   let answer: TriState = "yes";
   for (const { expression } of conditions) {
     const held = holds(expression, request);
@@ -78,9 +74,7 @@ export function missingField(expression: string, request: Request): string | und
     return undefined;
   } catch (error) {
     const key = /^No such key: (\w+)/.exec(error instanceof Error ? error.message : "")?.[1];
-    return key !== undefined && SOMETIMES.includes(key) && expression.includes(`request.${key}`)
-      ? key
-      : undefined;
+    return key !== undefined && SOMETIMES.includes(key) && expression.includes(`request.${key}`) ? key : undefined;
   }
 }
 

@@ -1,24 +1,12 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import {
-  allPods,
-  condition,
-  notIn,
-  rule,
-  createSnapshot,
-  validating,
-  webhook,
-} from "../../test/cluster.ts";
+import { allPods, condition, notIn, rule, createSnapshot, validating, webhook } from "../../test/cluster.ts";
 import { createCheckContext } from "../check.ts";
 import { requestFor } from "./request.ts";
 import { matchesRequest } from "./matches-request.ts";
 
 /** Returns whether the API server would call a webhook with these changes. */
-function asked(
-  changes: Record<string, unknown>,
-  request: ReturnType<typeof requestFor>,
-  ...others: unknown[]
-) {
+function asked(changes: Record<string, unknown>, request: ReturnType<typeof requestFor>, ...others: unknown[]) {
   const context = createCheckContext(
     createSnapshot([validating(webhook({ namespaceSelector: {}, ...changes })), ...others]),
   );
@@ -61,9 +49,7 @@ describe("matchesRequest(hook, request, objects)", () => {
     expect(asked({ rules: [scaler], matchPolicy: "Exact" }, request)).to.equal("no");
     const events = { rules: [rule(["events"], ["CREATE"])] };
     expect(asked(events, requestFor("events.k8s.io/v1/events"))).to.equal("yes");
-    expect(
-      asked({ ...events, matchPolicy: "Exact" }, requestFor("events.k8s.io/v1/events")),
-    ).to.equal("no");
+    expect(asked({ ...events, matchPolicy: "Exact" }, requestFor("events.k8s.io/v1/events"))).to.equal("no");
   });
 
   it("compares the namespaceSelector with the labels and the name of the namespace", () => {
@@ -85,9 +71,7 @@ describe("matchesRequest(hook, request, objects)", () => {
     const all = { rules: [rule(["*/*"], ["*"], "*", "*")], namespaceSelector: optIn };
     expect(asked(all, requestFor("v1/nodes"))).to.equal("yes");
     expect(asked(all, requestFor("v1/namespaces", { name: "a" }))).to.equal("no");
-    expect(
-      asked(all, requestFor("v1/namespaces", { name: "a", labels: { judged: "yes" } })),
-    ).to.equal("yes");
+    expect(asked(all, requestFor("v1/namespaces", { name: "a", labels: { judged: "yes" } }))).to.equal("yes");
     // For an update of the status, the labels of the stored object are used.
     const status = { name: "a", labels: { judged: "yes" }, operation: "UPDATE" } as const;
     expect(asked(all, requestFor("v1/namespaces/status", status))).to.equal("no");
@@ -103,8 +87,7 @@ describe("matchesRequest(hook, request, objects)", () => {
   });
 
   it("evaluates match conditions, and returns maybe for unknown data", () => {
-    const when = (expression: string, request = podIn("a")) =>
-      asked({ ...pods, ...condition(expression) }, request);
+    const when = (expression: string, request = podIn("a")) => asked({ ...pods, ...condition(expression) }, request);
     expect(when('request.resource.resource != "pods"')).to.equal("no");
     expect(when('!("system:nodes" in request.userInfo.groups)')).to.equal("yes");
     expect(when("!has(object.metadata.labels.free)", podIn("a", { free: "" }))).to.equal("no");
@@ -125,10 +108,7 @@ describe("matchesRequest(hook, request, objects)", () => {
   it("never matches webhook configurations and admission policies", () => {
     const all = { rules: [rule(["*/*"], ["*"], "*", "*")] };
     for (const resource of ["validatingwebhookconfigurations", "mutatingadmissionpolicybindings"]) {
-      expect(
-        asked(all, requestFor(`admissionregistration.k8s.io/v1/${resource}`)),
-        resource,
-      ).to.equal("no");
+      expect(asked(all, requestFor(`admissionregistration.k8s.io/v1/${resource}`)), resource).to.equal("no");
     }
   });
 });

@@ -1,11 +1,6 @@
 import { isExempt, matchesLabels, matchesRule } from "@gatewright/core/internal";
 import type { CheckContext } from "../check.ts";
-import {
-  getServer,
-  type AdmissionHook,
-  type HookRule,
-  isValidating,
-} from "../model/admission-hooks.ts";
+import { getServer, type AdmissionHook, type HookRule, isValidating } from "../model/admission-hooks.ts";
 import type { ClusterObjects } from "../model/cluster-objects.ts";
 import { type TriState, evaluateMatchConditions } from "./match-conditions.ts";
 import type { Request } from "./request.ts";
@@ -14,21 +9,15 @@ import type { Request } from "./request.ts";
 const twins: readonly (readonly [string, string])[] = [["/events", "events.k8s.io/events"]];
 
 /** Returns whether the rules, selectors and match conditions of a webhook or policy match a request. */
-export function matchesRequest(
-  hook: AdmissionHook,
-  request: Request,
-  objects: ClusterObjects,
-): TriState {
+export function matchesRequest(hook: AdmissionHook, request: Request, objects: ClusterObjects): TriState {
   if (isExempt(request)) return "no";
   // The order does not change the result. The rules are cheap to check, and exclude most requests.
-  if (!hook.rules.some((rule) => matchesHookRule(rule, request, objects, hook.matchPolicy)))
-    return "no";
+  if (!hook.rules.some((rule) => matchesHookRule(rule, request, objects, hook.matchPolicy))) return "no";
   const labels = namespaceLabels(request, objects);
   if (labels !== undefined && !matchesLabels(hook.namespaceSelector, labels)) return "no";
   if (hook.objectSelector.length > 0) {
     // No selector matches an object without metadata, not even `NotIn` (predicates/object/matcher.go).
-    if (request.labels === undefined || !matchesLabels(hook.objectSelector, request.labels))
-      return "no";
+    if (request.labels === undefined || !matchesLabels(hook.objectSelector, request.labels)) return "no";
   }
   return evaluateMatchConditions(hook.matchConditions, request);
 }
@@ -58,9 +47,7 @@ export function matchesHookRule(
   const { operation, subresource } = request;
   const isNamespaced = request.namespace !== "";
   const exact = (group: string, resource: string, versions: readonly string[]) =>
-    versions.some((version) =>
-      matchesRule(rule, { operation, group, version, resource, subresource, isNamespaced }),
-    );
+    versions.some((version) => matchesRule(rule, { operation, group, version, resource, subresource, isNamespaced }));
   if (exact(request.group, request.resource, [request.version])) return true;
   if (matchPolicy === "Exact") return false;
   if (rule.apiVersions.includes("*") && rule.apiGroups.includes("*")) return false;
@@ -80,8 +67,7 @@ export function matchesHookRule(
 export function groupByServer({ hooks }: CheckContext): AdmissionHook[][] {
   // A request bypasses a server only if it matches no webhook of the server.
   // The policies from one configuration file of Gatewright also complete each other.
-  const getGroup = (hook: AdmissionHook) =>
-    hook.annotations["gatewright.dev/policy-of"] ?? getServer(hook);
+  const getGroup = (hook: AdmissionHook) => hook.annotations["gatewright.dev/policy-of"] ?? getServer(hook);
   return [...Map.groupBy(hooks.filter(isValidating), getGroup).values()];
 }
 
@@ -92,9 +78,7 @@ export function ruleFor(
   { objects }: CheckContext,
 ): { hook: AdmissionHook; rule: HookRule } | undefined {
   for (const hook of hooks) {
-    const rule = hook.rules.find((rule) =>
-      matchesHookRule(rule, request, objects, hook.matchPolicy),
-    );
+    const rule = hook.rules.find((rule) => matchesHookRule(rule, request, objects, hook.matchPolicy));
     if (rule !== undefined) return { hook, rule };
   }
   return undefined;

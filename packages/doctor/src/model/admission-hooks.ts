@@ -35,10 +35,7 @@ const LOOPBACK = /^(?:localhost|.*\.localhost|127(?:\.\d+){3}|\[?::1\]?|0\.0\.0\
 export const isLoopback = (hostname: string): boolean => LOOPBACK.test(hostname);
 
 /** The kind of the object that declares an admission hook. */
-export type HookKind =
-  | "MutatingWebhookConfiguration"
-  | "ValidatingWebhookConfiguration"
-  | "ValidatingAdmissionPolicy";
+export type HookKind = "MutatingWebhookConfiguration" | "ValidatingWebhookConfiguration" | "ValidatingAdmissionPolicy";
 
 /** A webhook from a webhook configuration, or a ValidatingAdmissionPolicy, with its parsed fields. */
 export interface AdmissionHook {
@@ -102,9 +99,7 @@ export function parseHooks(objects: readonly SourceObject[]): AdmissionHook[] {
   // The sort is stable, so the webhooks of one configuration stay in their order.
   return hooks
     .filter(({ name }) => name !== REACHABILITY_WEBHOOK)
-    .toSorted((a, b) =>
-      a.kind === b.kind ? order(a.configuration, b.configuration) : order(a.kind, b.kind),
-    );
+    .toSorted((a, b) => (a.kind === b.kind ? order(a.configuration, b.configuration) : order(a.kind, b.kind)));
 }
 
 /** Compares two names by their character codes, as the API server does. */
@@ -124,7 +119,11 @@ function parseHook(
   const isPolicy = kind === "ValidatingAdmissionPolicy";
   const constraints = isPolicy ? asObject(fields["matchConstraints"]) : fields;
   return {
-    ...{ kind, configuration, pointer, placed, fields },
+    kind,
+    configuration,
+    pointer,
+    placed,
+    fields,
     name: isPolicy ? configuration : (asString(fields["name"]) ?? ""),
     annotations: getLabels(metadata["annotations"]),
     rules: isPolicy
@@ -192,9 +191,7 @@ export function getServer({ client, kind, configuration }: AdmissionHook): strin
  * (ValidatingWebhookConfiguration/pods)`.
  */
 export function getDisplayName({ kind, configuration, name, client }: AdmissionHook): string {
-  return client === undefined
-    ? `${kind}/${configuration}`
-    : `webhook ${name} (${kind}/${configuration})`;
+  return client === undefined ? `${kind}/${configuration}` : `webhook ${name} (${kind}/${configuration})`;
 }
 
 /**

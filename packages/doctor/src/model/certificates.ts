@@ -26,8 +26,7 @@ export interface CaBundle {
  * a `problem`.
  */
 export function parseCaBundle(base64: string): CaBundle {
-  if (!/^[A-Za-z0-9+/\s]*={0,2}\s*$/.test(base64))
-    return { certificates: [], problem: "is not base64" };
+  if (!/^[A-Za-z0-9+/\s]*={0,2}\s*$/.test(base64)) return { certificates: [], problem: "is not base64" };
   const text = Buffer.from(base64, "base64").toString("utf8");
   const { certificates, damaged } = readCertificates(text);
   if (hasPrivateKey(text)) {
@@ -59,17 +58,12 @@ export function servedKey({ client: { service, url } }: Webhook): string {
 }
 
 /** Returns the PEM chains of webhook servers by `servedKey`, from the Secrets that the servers' Pods mount. */
-export function findMountedCertificates(
-  webhooks: readonly Webhook[],
-  objects: ClusterObjects,
-): Map<string, string> {
+export function findMountedCertificates(webhooks: readonly Webhook[], objects: ClusterObjects): Map<string, string> {
   const served = new Map<string, string>();
   for (const webhook of webhooks) {
     const serving = findBackend(webhook, objects);
     if (serving === undefined) continue;
-    const names = serving.workloads.flatMap(({ podSpec }) =>
-      asArray(getPath(podSpec, "volumes")).flatMap(secretNames),
-    );
+    const names = serving.workloads.flatMap(({ podSpec }) => asArray(getPath(podSpec, "volumes")).flatMap(secretNames));
     const chains = [...new Set(names)].flatMap((name) => {
       const secret = objects.get("Secret", serving.namespace, name)?.object;
       const data = asString(getPath(secret, "data", "tls.crt")) ?? "";

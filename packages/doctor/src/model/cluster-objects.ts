@@ -55,11 +55,7 @@ export interface ClusterObjects {
   resource(group: string, resource: string): ServedResource | undefined;
 }
 
-export function indexClusterObjects({
-  objects,
-  complete,
-  unread = new Set(),
-}: Snapshot): ClusterObjects {
+export function indexClusterObjects({ objects, complete, unread = new Set() }: Snapshot): ClusterObjects {
   const named = objects.flatMap((placed): NamedObject[] => {
     const object = asObject(placed.object);
     const [kind, name] = [asString(object["kind"]), asString(getPath(object, "metadata", "name"))];
@@ -68,13 +64,9 @@ export function indexClusterObjects({
     return [{ kind, namespace, name, placed, object }];
   });
   const byKind = Map.groupBy(named, ({ kind }) => kind);
-  const byName = new Map(
-    named.map((item) => [`${item.kind} ${item.namespace}/${item.name}`, item]),
-  );
+  const byName = new Map(named.map((item) => [`${item.kind} ${item.namespace}/${item.name}`, item]));
   const namespaces = new Set(
-    named
-      .filter(({ kind }) => kind === "Service" || workloadKinds.includes(kind))
-      .map((item) => item.namespace),
+    named.filter(({ kind }) => kind === "Service" || workloadKinds.includes(kind)).map((item) => item.namespace),
   );
   const all = (kind: string) => byKind.get(kind) ?? [];
   const workloads = workloadKinds.flatMap((kind) => all(kind).map(getWorkload));
@@ -130,9 +122,7 @@ function customResources(definitions: readonly NamedObject[]): ServedResource[] 
   return definitions.map(({ object }) => {
     const spec = asObject(object["spec"]);
     const versions = asArray(spec["versions"]).filter((one) => getPath(one, "served") === true);
-    const subresources = versions.flatMap((one) =>
-      Object.keys(asObject(getPath(one, "subresources"))),
-    );
+    const subresources = versions.flatMap((one) => Object.keys(asObject(getPath(one, "subresources"))));
     return {
       group: asString(spec["group"]) ?? "",
       resource: asString(getPath(spec, "names", "plural")) ?? "",

@@ -1,29 +1,17 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import {
-  condition,
-  notIn,
-  rule,
-  server,
-  createSnapshot,
-  validating,
-  webhook,
-  widgets,
-} from "../../test/cluster.ts";
+import { condition, notIn, rule, server, createSnapshot, validating, webhook, widgets } from "../../test/cluster.ts";
 import { quota } from "../../test/servers.ts";
 import { inspectWebhooks } from "../run-checks.ts";
 
-const simulateOutage = (...of: Parameters<typeof createSnapshot>) =>
-  inspectWebhooks(createSnapshot(...of)).outage;
+const simulateOutage = (...of: Parameters<typeof createSnapshot>) => inspectWebhooks(createSnapshot(...of)).outage;
 
 const everything = { rules: [rule(["*/*"], ["*"], "*", "*")], namespaceSelector: {} };
 
 /** Returns which operations would work, by id. */
 const after = (changes: Record<string, unknown>) =>
   Object.fromEntries(
-    simulateOutage([...Object.values(server()), validating(webhook(changes))]).map(
-      ({ id, works }) => [id, works],
-    ),
+    simulateOutage([...Object.values(server()), validating(webhook(changes))]).map(({ id, works }) => [id, works]),
   );
 
 const rows = [
@@ -56,9 +44,7 @@ describe("outage table", () => {
 
   it("allows only changes of webhook configurations if a webhook receives all resources", () => {
     const all = after(everything);
-    expect(Object.keys(all).filter((id) => all[id] === "yes")).to.deep.equal([
-      "webhook-configurations",
-    ]);
+    expect(Object.keys(all).filter((id) => all[id] === "yes")).to.deep.equal(["webhook-configurations"]);
   });
 
   it("allows all operations if the webhook has failurePolicy Ignore", () => {
@@ -95,16 +81,11 @@ describe("outage table", () => {
 
   it('says "unless" if a webhook blocks only custom resources', () => {
     const works = (changes: Record<string, unknown>, ...others: object[]) =>
-      simulateOutage([...others, validating(webhook(changes))]).find(
-        ({ id }) => id === "namespace-deletion",
-      );
+      simulateOutage([...others, validating(webhook(changes))]).find(({ id }) => id === "namespace-deletion");
     const own = { rules: [rule(["widgets"], ["DELETE"], "example.com", "*")] };
     const custom = condition('request.resource.group.endsWith(".com")');
     const crd = widgets({ name: "v1", served: true });
-    for (const row of [
-      works(own, crd),
-      works({ rules: [rule(["*/*"], ["*"], "*", "*")], ...custom }),
-    ]) {
+    for (const row of [works(own, crd), works({ rules: [rule(["*/*"], ["*"], "*", "*")], ...custom })]) {
       expect(row?.works).to.equal("unless");
       expect(row?.blockedBy[0]?.requests.join()).to.match(/DELETE \w+\.example\.com/);
     }
@@ -162,9 +143,7 @@ describe("outage table", () => {
     const row = simulateOutage(objects).find(({ id }) => id.startsWith("serving-pods:"));
     expect(row).to.deep.include({
       works: "no",
-      blockedBy: [
-        { by: "ResourceQuota/webhook-system/cpu", requests: ["CREATE pods in webhook-system"] },
-      ],
+      blockedBy: [{ by: "ResourceQuota/webhook-system/cpu", requests: ["CREATE pods in webhook-system"] }],
     });
   });
 });

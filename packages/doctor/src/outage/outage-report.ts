@@ -84,9 +84,7 @@ function ignoreLabels(webhook: Webhook, varying: keyof typeof VARYING): Webhook 
     ...webhook,
     objectSelector: [],
     namespaceSelector: varying === "namespaces" ? [] : webhook.namespaceSelector,
-    matchConditions: webhook.matchConditions.filter(
-      (one) => !VARYING[varying].test(one.expression),
-    ),
+    matchConditions: webhook.matchConditions.filter((one) => !VARYING[varying].test(one.expression)),
   };
 }
 
@@ -143,7 +141,5 @@ export function createOutageRow(scenario: Scenario, context: CheckContext): Outa
 
 /** Formats a request and its namespace for messages, such as `CREATE pods in kube-system`. */
 export function placedText(request: Request): string {
-  return request.namespace === ""
-    ? requestText(request)
-    : `${requestText(request)} in ${request.namespace}`;
+  return request.namespace === "" ? requestText(request) : `${requestText(request)} in ${request.namespace}`;
 }

@@ -12,8 +12,7 @@ export const recordedWrites = {
     "CREATE coordination.k8s.io/v1/leases in kube-node-lease": "kubelet",
     "CREATE coordination.k8s.io/v1/leases in kube-system": "system:kube-controller-manager",
     "UPDATE coordination.k8s.io/v1/leases in kube-node-lease": "kubelet",
-    "UPDATE coordination.k8s.io/v1/leases in kube-system":
-      "system:apiserver, system:kube-controller-manager",
+    "UPDATE coordination.k8s.io/v1/leases in kube-system": "system:apiserver, system:kube-controller-manager",
   },
   "csrs-signed": {
     "CREATE certificates.k8s.io/v1/certificatesigningrequests": "kubelet, system:bootstrap:abcdef",
@@ -27,8 +26,7 @@ export const recordedWrites = {
     "CREATE v1/endpoints": "endpoint-controller",
     "CREATE v1/pods": "daemon-set-controller, replicaset-controller, statefulset-controller",
     "CREATE v1/pods/binding": "system:kube-scheduler",
-    "DELETE v1/pods":
-      "daemon-set-controller, kubelet, replicaset-controller, statefulset-controller",
+    "DELETE v1/pods": "daemon-set-controller, kubelet, replicaset-controller, statefulset-controller",
     "UPDATE apps/v1/daemonsets/status": "daemon-set-controller",
     "UPDATE apps/v1/deployments/status": "deployment-controller",
     "UPDATE apps/v1/replicasets": "deployment-controller",
@@ -108,8 +106,7 @@ export const recordedWrites = {
     "DELETE rbac.authorization.k8s.io/v1/clusterroles": "kubernetes-admin",
     "DELETE rbac.authorization.k8s.io/v1/rolebindings in kube-system": "kubernetes-admin",
     "UPDATE rbac.authorization.k8s.io/v1/clusterrolebindings": "kubernetes-admin",
-    "UPDATE rbac.authorization.k8s.io/v1/clusterroles":
-      "clusterrole-aggregation-controller, kubernetes-admin",
+    "UPDATE rbac.authorization.k8s.io/v1/clusterroles": "clusterrole-aggregation-controller, kubernetes-admin",
     "UPDATE rbac.authorization.k8s.io/v1/rolebindings in kube-system": "kubernetes-admin",
   },
   extensions: {
@@ -144,8 +141,7 @@ export const recordedWrites = {
     "CREATE discovery.k8s.io/v1/endpointslices": "endpointslice-controller",
     "CREATE networking.k8s.io/v1/ipaddresses": "system:apiserver",
     "CREATE v1/endpoints": "endpoint-controller",
-    "CREATE v1/pods":
-      "daemon-set-controller, job-controller, replicaset-controller, statefulset-controller",
+    "CREATE v1/pods": "daemon-set-controller, job-controller, replicaset-controller, statefulset-controller",
     "CREATE v1/services": "kubernetes-admin",
     "DELETE apps/v1/controllerrevisions": "generic-garbage-collector",
     "DELETE apps/v1/daemonsets": "kubernetes-admin",

@@ -64,9 +64,7 @@ function specifies(podSpec: unknown, key: string): boolean {
     getPath(owner, "resources", kind, resource) !== undefined ||
     // If a container has a limit but no request, the request is equal to the limit.
     getPath(owner, "resources", "limits", resource) !== undefined;
-  const containers = ["initContainers", "containers"].flatMap((list) =>
-    asArray(getPath(podSpec, list)),
-  );
+  const containers = ["initContainers", "containers"].flatMap((list) => asArray(getPath(podSpec, list)));
   return isGiven(podSpec) || containers.every(isGiven);
 }
 

@@ -44,11 +44,7 @@ const CNI_NAMESPACES = [
   "openshift-multus",
 ];
 
-function recordedRequests(
-  row: keyof typeof recordedWrites,
-  namespace = "default",
-  labels: Labels = {},
-): Request[] {
+function recordedRequests(row: keyof typeof recordedWrites, namespace = "default", labels: Labels = {}): Request[] {
   return Object.entries<string>(recordedWrites[row]).flatMap(([write, users]) => {
     const [operation, resource = "", , place = namespace] = write.split(" ");
     return users.split(", ").map((user) =>
@@ -91,10 +87,7 @@ function getUser(name: string): Pick<Request, "username" | "groups"> {
  *
  * @param workloads - the workloads of the Pods. Without workloads, the Pods have no labels
  */
-export function podRequests(
-  namespace: string,
-  workloads: readonly Pick<Workload, "labels">[] = [],
-): Request[] {
+export function podRequests(namespace: string, workloads: readonly Pick<Workload, "labels">[] = []): Request[] {
   const pods = workloads.length === 0 ? [{ labels: {} }] : workloads;
   return pods.flatMap(({ labels }) => recordedRequests("pods", namespace, labels));
 }
@@ -253,11 +246,7 @@ export function createScenarios(webhooks: readonly Webhook[], objects: ClusterOb
 }
 
 /** Returns the row of the outage table that shows whether the webhook servers in a namespace can start. */
-function servingScenario(
-  namespace: string,
-  webhooks: readonly Webhook[],
-  objects: ClusterObjects,
-): Scenario {
+function servingScenario(namespace: string, webhooks: readonly Webhook[], objects: ClusterObjects): Scenario {
   const found = webhooks.flatMap((webhook) => {
     const serving = findBackend(webhook, objects);
     return serving?.namespace === namespace ? serving.workloads : [];

@@ -32,9 +32,7 @@ export async function registeredBundles(
   connection: Pick<ClusterConnection, "list">,
   hosts: readonly string[],
 ): Promise<RegisteredBundle[]> {
-  const lists = await Promise.all(
-    Object.values(CONFIGURATIONS).map((resource) => connection.list(resource)),
-  );
+  const lists = await Promise.all(Object.values(CONFIGURATIONS).map((resource) => connection.list(resource)));
   const configurations: readonly Configuration[] = lists.flatMap(({ items }) => items);
   return configurations.flatMap(({ kind, metadata, webhooks = [] }) =>
     webhooks

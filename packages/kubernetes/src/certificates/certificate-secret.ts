@@ -5,7 +5,7 @@ import { type CertificateData, readCertificate, readSigningCa } from "@gatewrigh
 export const SECRETS = "v1/secrets";
 
 /** A Secret. The values of `data` are in base64. */
-export type Secret = KubernetesObject & { readonly data?: CertificateData };
+export type Secret = KubernetesObject & { readonly type?: string; readonly data?: CertificateData };
 
 /** Name of the label on Secrets that Gatewright manages. */
 export const MANAGED_BY = "app.kubernetes.io/managed-by";
@@ -27,7 +27,9 @@ export function encodeSecret(
 ): Secret {
   const labels = { ...found?.metadata?.labels, [MANAGED_BY]: "gatewright" };
   return {
-    ...{ apiVersion: "v1", kind: "Secret", type: "kubernetes.io/tls" },
+    apiVersion: "v1",
+    kind: "Secret",
+    type: "kubernetes.io/tls",
     // The type of an existing Secret cannot be changed.
     ...found,
     metadata: { ...found?.metadata, name, namespace, labels },

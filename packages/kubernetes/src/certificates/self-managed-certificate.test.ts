@@ -9,8 +9,7 @@ import { SECRETS } from "./certificate-secret.ts";
 const HOSTS = ["hook.default.svc", "hook.default", "hook.default.svc.cluster.local"];
 
 /** Creates the data of a Secret with a new CA. */
-const createData = async (days?: number, caDays?: number) =>
-  createCertificate(await createCa(caDays), HOSTS, days);
+const createData = async (days?: number, caDays?: number) => createCertificate(await createCa(caDays), HOSTS, days);
 
 describe("selfManagedCertificate(options)", () => {
   it("creates one CA and one certificate for all servers that start at the same time", async () => {
@@ -78,8 +77,7 @@ describe("selfManagedCertificate(options)", () => {
       await servers.register(expected["ca.crt"]);
       await servers.write(next);
       const isDone = async () =>
-        source.current().cert === expected["tls.crt"] &&
-        (await servers.data())["tls.crt"] === expected["tls.crt"];
+        source.current().cert === expected["tls.crt"] && (await servers.data())["tls.crt"] === expected["tls.crt"];
       await waitUntil(isDone, { what: "the certificate" });
     });
   }
@@ -129,8 +127,6 @@ describe("selfManagedCertificate(options)", () => {
       hosts: ["Hook.example.com", "FD00:0::1", "*.example.com"],
     });
     await waitUntil(() => old.current().cert === next.current().cert, { what: "one certificate" });
-    expect(next.current().subjectAltNames).to.include.members([
-      ...["old.example.com", "hook.example.com", "*.example.com"],
-    ]);
+    expect(next.current().subjectAltNames).to.include.members(["old.example.com", "hook.example.com", "*.example.com"]);
   });
 });

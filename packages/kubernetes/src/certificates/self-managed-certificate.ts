@@ -15,9 +15,7 @@ import type { SelfManagedCertificateOptions } from "./open-certificate.ts";
  *   cluster: () => connectCluster(),
  * });
  */
-export function selfManagedCertificate(
-  options: SelfManagedCertificateOptions = {},
-): CertificateProvider {
+export function selfManagedCertificate(options: SelfManagedCertificateOptions = {}): CertificateProvider {
   return async (context) => {
     // Servers that only use `connectCluster` do not load this code.
     const { createProvider } = await import("./open-certificate.ts");

@@ -15,7 +15,5 @@ export function toApplyPatch(object: object): string {
   return JSON.stringify(object)
     .replace(/\\(?:ud[89a-f]..|\\)/g, (escape) => (escape === "\\\\" ? escape : "\ufffd"))
     .replace(SPECIAL, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`)
-    .replace(STRING, (text) =>
-      text.endsWith(":") && text.length > MAX_KEY_LENGTH ? `? ${text}` : text,
-    );
+    .replace(STRING, (text) => (text.endsWith(":") && text.length > MAX_KEY_LENGTH ? `? ${text}` : text));
 }

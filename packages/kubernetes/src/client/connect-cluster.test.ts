@@ -48,11 +48,7 @@ describe("connectCluster({ kubeconfig })", () => {
   for (const [what, user, header] of [
     ["a token", { token: "abc" }, "Bearer abc"],
     ["a password", { username: "a", password: "b" }, "Basic YTpi"],
-    [
-      "OpenID Connect",
-      { "auth-provider": { name: "oidc", config: { "id-token": idToken } } },
-      `Bearer ${idToken}`,
-    ],
+    ["OpenID Connect", { "auth-provider": { name: "oidc", config: { "id-token": idToken } } }, `Bearer ${idToken}`],
   ] as const) {
     it(`authenticates with ${what}`, async () => {
       const kubeconfig = await writeKubeconfig(folder, { cluster: clusterEntry(), user });

@@ -13,9 +13,7 @@ import type { ConnectClusterOptions } from "./open-connection.ts";
  * const cluster = await connectCluster({ kubeconfig: "dev.yaml", context: "dev" });
  * const server = await createServer({ cluster, webhooks });
  */
-export async function connectCluster(
-  options: ConnectClusterOptions = {},
-): Promise<ClusterConnection> {
+export async function connectCluster(options: ConnectClusterOptions = {}): Promise<ClusterConnection> {
   // Servers that do not connect to a cluster do not load undici, yaml and `@kubernetes/client-node`.
   const { connect } = await import("./open-connection.ts");
   return connect(options);

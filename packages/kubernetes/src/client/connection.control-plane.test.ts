@@ -37,8 +37,20 @@ describe("a connection to a real API server", () => {
     const units = Array.from({ length: 0x10000 }, (_, code) => String.fromCharCode(code));
     const texts = [
       units.filter((unit) => unit.isWellFormed()).join(" "),
-      ...["a\u0085b", "\u007f", " \u2028 ", "\ufeff", "\u{1f600}\u{10ffff}", "\\ud800", '":', "<<"],
-      ...["a\ud800", "b\\\udc00", "null", "~", "1e3", "\u0085".repeat(200)],
+      "a\u0085b",
+      "\u007f",
+      " \u2028 ",
+      "\ufeff",
+      "\u{1f600}\u{10ffff}",
+      "\\ud800",
+      '":',
+      "<<",
+      "a\ud800",
+      "b\\\udc00",
+      "null",
+      "~",
+      "1e3",
+      "\u0085".repeat(200),
       ...[1_021, 1_022, 1_023].map((length) => "k".repeat(length)),
     ];
     // A ControllerRevision stores any data.
@@ -59,9 +71,7 @@ describe("a connection to a real API server", () => {
     try {
       const applied = await write("apply");
       const wellFormed = texts.map((text) => text.toWellFormed());
-      expect(applied.keys).to.deep.equal(
-        Object.fromEntries(wellFormed.map((text) => [text, text])),
-      );
+      expect(applied.keys).to.deep.equal(Object.fromEntries(wellFormed.map((text) => [text, text])));
       expect(applied.n).to.deep.equal((await write("create")).n);
     } finally {
       await cluster.close();
@@ -72,9 +82,7 @@ describe("a connection to a real API server", () => {
     const cluster = await connectCluster({ kubeconfig: shared.plane.kubeconfig });
     const { resourceVersion } = await cluster.list(configMaps);
     const options = { resourceVersion, timeoutSeconds: 60, signal: new AbortController().signal };
-    const watches = await Promise.all(
-      Array.from({ length: 20 }, () => cluster.watch(configMaps, options)),
-    );
+    const watches = await Promise.all(Array.from({ length: 20 }, () => cluster.watch(configMaps, options)));
     await cluster.list(configMaps);
     await cluster.close();
     for (const watch of watches) {
@@ -88,9 +96,7 @@ describe("a connection to a real API server", () => {
     const cluster = await connectCluster({ kubeconfig: await kubeconfigBy(proxy.port) });
     await proxy.blackHole();
     const options = { timeoutMs: 200 };
-    const errors = await Promise.all(
-      Array.from({ length: 20 }, () => rejection(cluster.list(configMaps, options))),
-    );
+    const errors = await Promise.all(Array.from({ length: 20 }, () => rejection(cluster.list(configMaps, options))));
     for (const error of errors) expect(error).to.include({ status: 0, reason: "Timeout" });
     await proxy.forward();
     expect((await cluster.list("v1/namespaces")).items).not.to.deep.equal([]);

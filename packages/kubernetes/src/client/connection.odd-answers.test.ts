@@ -27,12 +27,9 @@ describe("calls to a faulty API server", () => {
   it("use the path of the server's URL as a prefix", async () => {
     const asked: (string | undefined)[] = [];
     const prefix = "/k8s/clusters/c-1";
-    const odd = await startOddServer(
-      ({ url }, response) => (asked.push(url), send(response, 200, pod)),
-      {
-        prefix,
-      },
-    );
+    const odd = await startOddServer(({ url }, response) => (asked.push(url), send(response, 200, pod)), {
+      prefix,
+    });
     await odd.cluster.get("v1/pods", "web", inTeamA);
     expect(asked).to.deep.equal([prefix + path]);
   });
@@ -74,9 +71,7 @@ describe("calls to a faulty API server", () => {
       else send(response, 200, pod);
     });
     const call =
-      method === "get"
-        ? odd.cluster.get("v1/pods", "web", inTeamA)
-        : odd.cluster.create("v1/pods", pod, asTest);
+      method === "get" ? odd.cluster.get("v1/pods", "web", inTeamA) : odd.cluster.create("v1/pods", pod, asTest);
     const error = await call.then(
       () => undefined,
       (reason: unknown) => reason,
@@ -171,7 +166,8 @@ describe("list(resource, options)", () => {
     const object = { apiVersion: "v1", kind: "Pod" };
     expect(await odd.cluster.list("v1/pods", { labelSelector: "a=b" })).to.deep.equal({
       items: ["b", "c"].map((name) => ({ ...object, metadata: { name } })),
-      ...{ kind: "Pod", resourceVersion: "2" },
+      kind: "Pod",
+      resourceVersion: "2",
     });
     const first = "?labelSelector=a%3Db&limit=500";
     expect(asked).to.deep.equal([first, `${first}&continue=c`, first]);

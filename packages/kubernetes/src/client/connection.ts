@@ -29,9 +29,7 @@ export function createConnection(parts: ConnectionParts): ClusterConnection {
     closing,
   });
   const send = (request: ApiRequest, options: CallOptions): Promise<unknown> =>
-    withTimeout(httpClient.describe(request), getLimits(options), (running) =>
-      call(httpClient, request, running),
-    );
+    withTimeout(httpClient.describe(request), getLimits(options), (running) => call(httpClient, request, running));
   const sendTo = async (
     resource: string,
     namespace: string | undefined,
@@ -107,8 +105,7 @@ export function createConnection(parts: ConnectionParts): ClusterConnection {
       }
     },
     list: (resource, options = {}) => listAll(httpClient, resource, options, getLimits),
-    watch: (resource, options) =>
-      watch(httpClient, resource, options, { closing, timeoutMs: parts.timeoutMs }),
+    watch: (resource, options) => watch(httpClient, resource, options, { closing, timeoutMs: parts.timeoutMs }),
     create: (resource, object, options) => write("POST", resource, object, options),
     update: (resource, object, options) => write("PUT", resource, object, options),
     apply: (resource, object, options) => write("PATCH", resource, object, options),

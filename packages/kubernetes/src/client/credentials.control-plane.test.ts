@@ -66,8 +66,7 @@ describe("connectCluster(options) with changing credential files", () => {
   });
 
   it("uses a new client certificate as soon as the new key matches", async () => {
-    const issue = (commonName: string) =>
-      shared.authority.issue({ commonName, usage: "clientAuth" });
+    const issue = (commonName: string) => shared.authority.issue({ commonName, usage: "clientAuth" });
     const [carol, dave] = [await issue("carol"), await issue("dave")];
     await write("tls.crt", carol.cert);
     await write("tls.key", carol.key);
@@ -77,10 +76,9 @@ describe("connectCluster(options) with changing credential files", () => {
     cluster = await connectCluster({ kubeconfig, log });
     expect(await cluster.username()).to.equal("carol");
     await write("tls.crt", dave.cert);
-    await waitUntil(
-      async () => (await (cluster as ClusterConnection).username()) && warnings.length > 0,
-      { what: "the warning" },
-    );
+    await waitUntil(async () => (await (cluster as ClusterConnection).username()) && warnings.length > 0, {
+      what: "the warning",
+    });
     expect(await cluster.username()).to.equal("carol");
     expect(warnings[0]).to.match(/cannot renew the login of .*key values mismatch/);
     await write("tls.key", dave.key);

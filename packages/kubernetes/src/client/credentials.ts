@@ -31,9 +31,7 @@ export interface CredentialProvider {
  *
  * @throws GatewrightError `GW_CLUSTER_CONFIG` if the Pod has no token
  */
-export async function openServiceAccount(
-  folder = "/var/run/secrets/kubernetes.io/serviceaccount",
-): Promise<Login> {
+export async function openServiceAccount(folder = "/var/run/secrets/kubernetes.io/serviceaccount"): Promise<Login> {
   const { KUBERNETES_SERVICE_HOST: host = "", KUBERNETES_SERVICE_PORT: port } = process.env;
   const tokenFile = join(folder, "token");
   if (!existsSync(tokenFile)) {

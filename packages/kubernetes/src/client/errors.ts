@@ -32,12 +32,7 @@ export function parseJson(text: string): unknown {
  * @param what - the call, such as `GET https://…/api/v1/pods`
  * @param code - the HTTP status, or the code of the Status in an ERROR event
  */
-export function toClusterError(
-  what: string,
-  code: number,
-  text: string,
-  retryAfter?: string,
-): ClusterError {
+export function toClusterError(what: string, code: number, text: string, retryAfter?: string): ClusterError {
   const body = parseJson(text);
   const status: Partial<Status> = isStatus(body) ? body : {};
   // A proxy sends no reason. For most codes, Kubernetes' reason is the HTTP status text without spaces.
@@ -75,10 +70,12 @@ export function explainNotFound(error: unknown, resource: string, namespace?: st
       ? "the resource is namespaced, but no namespace was given"
       : `the resource is cluster-scoped, but the namespace "${namespace}" was given`;
   const { message, status, reason, retryAfterSeconds, cause } = error;
-  return new ClusterError(
-    `${message} (either the API server does not have ${resource}, or ${likely})`,
-    { status, reason, retryAfterSeconds, cause },
-  );
+  return new ClusterError(`${message} (either the API server does not have ${resource}, or ${likely})`, {
+    status,
+    reason,
+    retryAfterSeconds,
+    cause,
+  });
 }
 
 function firstLine(text: string): string {
@@ -113,8 +110,7 @@ export function closedError(what: string): ClusterError {
 /** Returns the message of an error. For an `AggregateError`, returns the message of the first error in it. */
 export function getErrorMessage(error: unknown): string {
   // Node throws an AggregateError after failed attempts to connect to several addresses.
-  if (error instanceof AggregateError && error.errors.length > 0)
-    return getErrorMessage(error.errors[0]);
+  if (error instanceof AggregateError && error.errors.length > 0) return getErrorMessage(error.errors[0]);
   if (!(error instanceof Error)) return String(error);
   const { code } = error as NodeJS.ErrnoException;
   return error.message || code || error.name;
@@ -136,12 +132,10 @@ const IN_ROLE = /^(?:deployments|namespaces|pods|secrets)$/;
  * @param message - the message in the API server's Status
  */
 export function missingRight(what: string, message: string): ClusterError | undefined {
-  const [found, home = "", name = "", verb = "", resource = "", namespace] =
-    FORBIDDEN_MESSAGE.exec(message) ?? [];
+  const [found, home = "", name = "", verb = "", resource = "", namespace] = FORBIDDEN_MESSAGE.exec(message) ?? [];
   if (found === undefined) return undefined;
   const isInRole = resource === "leases" || (namespace === home && IN_ROLE.test(resource));
-  const role =
-    namespace !== undefined && isInRole ? `Role ${namespace}/${name}` : `ClusterRole ${name}`;
+  const role = namespace !== undefined && isInRole ? `Role ${namespace}/${name}` : `ClusterRole ${name}`;
   const where = namespace === undefined ? "" : ` in namespace ${namespace}`;
   const error = new ClusterError(
     `${what}: 403 Forbidden: ServiceAccount ${home}/${name} may not ${verb} ${resource}${where}. Add this right to ${role}, or apply the output of gatewright manifests again.`,

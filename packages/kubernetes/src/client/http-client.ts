@@ -38,11 +38,7 @@ const GIVEN_UP = new Set(["UND_ERR_SOCKET", "ECONNRESET", "EPIPE"]);
  * Creates the client for HTTP requests to the API server. After a 401, the client renews its credentials and sends the
  * request again. If a connection breaks before the response, the client repeats a GET once.
  */
-export function createHttpClient(
-  url: string,
-  credentials: CredentialProvider,
-  pools: ConnectionPools,
-): HttpClient {
+export function createHttpClient(url: string, credentials: CredentialProvider, pools: ConnectionPools): HttpClient {
   // The query is left out, because the token for the next page of a list is long.
   const describe = ({ method, path }: ApiRequest) => `${method} ${url}${path.split("?")[0]}`;
   const sendOnce = async (access: Credentials, request: ApiRequest, signal: AbortSignal) => {

@@ -64,10 +64,7 @@ interface Kubeconfig {
  * @param kubeconfig - by default the files in `KUBECONFIG`, else `~/.kube/config`
  * @throws GatewrightError `GW_CLUSTER_CONFIG`
  */
-export async function openKubeconfig(
-  kubeconfig?: string | LoadedKubeconfig,
-  context?: string,
-): Promise<Login> {
+export async function openKubeconfig(kubeconfig?: string | LoadedKubeconfig, context?: string): Promise<Login> {
   const isLoaded = typeof kubeconfig === "object";
   const files = isLoaded ? [] : findFiles(kubeconfig);
   const where = isLoaded ? "the KubeConfig" : files.join(" and ");
@@ -101,8 +98,7 @@ export async function openKubeconfig(
     const value = JSON.stringify({ apiVersion: exec.apiVersion, kind: "ExecCredential", spec });
     exec.env = [...(exec.env ?? []), { name: "KUBERNETES_EXEC_INFO", value }];
   }
-  const { tokenFile, ...ignored } =
-    content.users?.find((one) => one.name === user.name)?.user ?? {};
+  const { tokenFile, ...ignored } = content.users?.find((one) => one.name === user.name)?.user ?? {};
   const extra = Object.entries(ignored["as-user-extra"] ?? {});
   return {
     what: `context "${name}" of ${where}`,
@@ -115,9 +111,7 @@ export async function openKubeconfig(
       const headers = {
         "impersonate-uid": ignored["as-uid"],
         "impersonate-group": ignored["as-groups"],
-        ...Object.fromEntries(
-          extra.map(([key, values]) => [`impersonate-extra-${encodeURIComponent(key)}`, values]),
-        ),
+        ...Object.fromEntries(extra.map(([key, values]) => [`impersonate-extra-${encodeURIComponent(key)}`, values])),
       };
       const options: RequestOptions = { headers };
       await config.applyToHTTPSOptions(options).catch((error: NodeJS.ErrnoException) => {
@@ -147,8 +141,7 @@ const PATHS = /^(certificate-authority|client-certificate|client-key|tokenFile)$
 
 async function readKubeconfig(file: string): Promise<Kubeconfig> {
   // `KubeConfig` does this only for certificates. A program without a separator is searched in the PATH.
-  const isPath = (key: unknown, value: string) =>
-    key === "command" ? value.includes(sep) : PATHS.test(String(key));
+  const isPath = (key: unknown, value: string) => (key === "command" ? value.includes(sep) : PATHS.test(String(key)));
   const toAbsolute = (key: unknown, value: unknown) =>
     typeof value === "string" && isPath(key, value) ? resolve(dirname(file), value) : value;
   try {

@@ -144,12 +144,7 @@ export async function watch(
     aborter.abortAfter(timeoutMs, timedOut(apiCall, timeoutMs));
     const { statusCode, headers, body } = await httpClient.send(request, aborter.signal);
     if (statusCode !== 200) {
-      throw toClusterError(
-        apiCall,
-        statusCode,
-        await body.text(),
-        headers["retry-after"]?.toString(),
-      );
+      throw toClusterError(apiCall, statusCode, await body.text(), headers["retry-after"]?.toString());
     }
     // Without a listener, an error before the first read would be an uncaught exception.
     body.on("error", () => {});
@@ -190,10 +185,10 @@ function parseEvent(apiCall: string, line: string): WatchEvent {
     case "ERROR":
       throw toClusterError(apiCall, getCode(object), JSON.stringify(object ?? {}));
   }
-  throw new ClusterError(
-    `${apiCall}: the watch sent a line that is not an event: ${line.slice(0, 200)}`,
-    { status: 200, reason: "InternalError" },
-  );
+  throw new ClusterError(`${apiCall}: the watch sent a line that is not an event: ${line.slice(0, 200)}`, {
+    status: 200,
+    reason: "InternalError",
+  });
 }
 
 /** Returns the HTTP status code in a watch's ERROR event, or 500 if the event has no code. */
@@ -206,9 +201,7 @@ function getCode(object: unknown): number {
  *
  * @throws Error if the stream ends in the middle of a line
  */
-export async function* readLines(
-  chunks: AsyncIterable<Uint8Array>,
-): AsyncGenerator<string, void, undefined> {
+export async function* readLines(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<string, void, undefined> {
   // A chunk can end in the middle of a character, and a line can have many chunks.
   const decoder = new TextDecoder();
   let begun: string[] = [];
@@ -222,6 +215,5 @@ export async function* readLines(
     }
     if (rest !== "") begun.push(rest);
   }
-  if (begun.length > 0)
-    throw new Error("the API server closed the connection in the middle of a watch event");
+  if (begun.length > 0) throw new Error("the API server closed the connection in the middle of a watch event");
 }

@@ -112,8 +112,7 @@ describe("findLogin(options)", () => {
   });
 
   it("lists the searched files if there is no kubeconfig", async () => {
-    const advice =
-      "Use --kubeconfig FILE, set KUBECONFIG, or set cluster.kubeconfig in the configuration file";
+    const advice = "Use --kubeconfig FILE, set KUBECONFIG, or set cluster.kubeconfig in the configuration file";
     expect(await errorOf()).to.equal(`the kubeconfig /home/.kube/config does not exist. ${advice}`);
     process.env["KUBECONFIG"] = [join(folder, "gone"), join(folder, "lost")].join(":");
     expect(await errorOf()).to.equal(`the kubeconfig /gone or /lost does not exist. ${advice}`);

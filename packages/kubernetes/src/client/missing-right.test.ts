@@ -5,11 +5,7 @@ import { toClusterError } from "./errors.ts";
 describe("toClusterError(what, code, text) for a missing right", () => {
   const refused = (cannot: string) => {
     const message = `x is forbidden: User "system:serviceaccount:gates:hook" cannot ${cannot}`;
-    return toClusterError(
-      "GET https://a",
-      403,
-      JSON.stringify({ kind: "Status", code: 403, message }),
-    );
+    return toClusterError("GET https://a", 403, JSON.stringify({ kind: "Status", code: 403, message }));
   };
   const rows: [cannot: string, said: string][] = [
     [
@@ -38,11 +34,7 @@ describe("toClusterError(what, code, text) for a missing right", () => {
 
   it("keeps the API server's message of a 403 that is not about RBAC", () => {
     const message = 'pods "a" is forbidden: exceeded quota';
-    const error = toClusterError(
-      "POST https://a",
-      403,
-      JSON.stringify({ kind: "Status", message }),
-    );
+    const error = toClusterError("POST https://a", 403, JSON.stringify({ kind: "Status", message }));
     expect(error.message).to.equal(`POST https://a: 403 Forbidden: ${message}`);
   });
 });

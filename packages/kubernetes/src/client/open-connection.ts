@@ -38,9 +38,7 @@ export function findLogin(
 ): Promise<Login> {
   const { KUBECONFIG, KUBERNETES_SERVICE_HOST } = process.env;
   const isInPod = KUBERNETES_SERVICE_HOST && !(kubeconfig ?? context ?? KUBECONFIG);
-  return (inCluster ?? isInPod)
-    ? openServiceAccount(serviceAccountFolder)
-    : openKubeconfig(kubeconfig, context);
+  return (inCluster ?? isInPod) ? openServiceAccount(serviceAccountFolder) : openKubeconfig(kubeconfig, context);
 }
 
 /** Implements `connectCluster`: connects to a cluster and checks the credentials. */

@@ -6,9 +6,7 @@ import { creationPath, objectPath, resourcePath } from "./resource-path.ts";
 describe("resourcePath(resource, { namespace, name })", () => {
   it("returns the path of a collection, an object or a subresource", () => {
     expect(resourcePath("v1/namespaces", {})).to.equal("/api/v1/namespaces");
-    expect(resourcePath("v1/pods", { namespace: "a", name: "b" })).to.equal(
-      "/api/v1/namespaces/a/pods/b",
-    );
+    expect(resourcePath("v1/pods", { namespace: "a", name: "b" })).to.equal("/api/v1/namespaces/a/pods/b");
     expect(resourcePath("apps/v1/deployments/scale", { namespace: "a", name: "b" })).to.equal(
       "/apis/apps/v1/namespaces/a/deployments/b/scale",
     );
@@ -34,8 +32,6 @@ describe("creationPath(resource, object)", () => {
   const object = { apiVersion: "v1", kind: "Pod", metadata: { name: "b", namespace: "a" } };
   it("returns the path of the collection, or for a subresource the path of its object", () => {
     expect(creationPath("v1/pods", object)).to.equal("/api/v1/namespaces/a/pods");
-    expect(creationPath("v1/pods/eviction", object)).to.equal(
-      "/api/v1/namespaces/a/pods/b/eviction",
-    );
+    expect(creationPath("v1/pods/eviction", object)).to.equal("/api/v1/namespaces/a/pods/b/eviction");
   });
 });

@@ -22,8 +22,7 @@ export function resourcePath(resource: string, { namespace, name }: ObjectLocati
   }
   const { group, version, resource: plural, subresource } = parts;
   const segments = group === "" ? ["api", version] : ["apis", group, version];
-  if (namespace !== undefined)
-    segments.push("namespaces", segment(resource, namespace, "namespace"));
+  if (namespace !== undefined) segments.push("namespaces", segment(resource, namespace, "namespace"));
   segments.push(plural);
   if (name !== undefined) segments.push(segment(resource, name, "name"));
   if (subresource !== undefined) segments.push(subresource);

@@ -60,10 +60,7 @@ export interface Aborter {
 }
 
 /** Creates an `Aborter`. The request is also aborted if the caller's signal aborts, or if the connection is closed. */
-export function createAborter(
-  what: string,
-  { signal, closing }: Omit<AbortOptions, "timeoutMs">,
-): Aborter {
+export function createAborter(what: string, { signal, closing }: Omit<AbortOptions, "timeoutMs">): Aborter {
   // `AbortSignal.any` would leak memory, because a long-lived signal would refer to each call.
   const over = new AbortController();
   let timer: NodeJS.Timeout | undefined;

@@ -16,18 +16,12 @@ const status = {
 
 /** Answers of an API server, and the error that the caller of a watch gets. */
 const answers: Record<string, [respond: (to: ServerResponse) => void, error: object]> = {
-  "an incomplete event": [
-    (to) => to.end(line(added) + line(added).slice(0, 20)),
-    { status: 0, reason: "Unreachable" },
-  ],
+  "an incomplete event": [(to) => to.end(line(added) + line(added).slice(0, 20)), { status: 0, reason: "Unreachable" }],
   "an event of the type ERROR": [
     (to) => to.end(line(added) + line({ type: "ERROR", object: status })),
     { status: 410, reason: "Expired" },
   ],
-  "a line that is no event": [
-    (to) => to.end(`${line(added)}<html>\n`),
-    { reason: "InternalError" },
-  ],
+  "a line that is no event": [(to) => to.end(`${line(added)}<html>\n`), { reason: "InternalError" }],
 };
 
 describe("watch(resource, options)", () => {

@@ -22,12 +22,8 @@ export const OVERLAP_MS = 600_000;
 const ADDED = "gatewright.dev/ca-added";
 
 /** Returns whether a registered webhook calls the server with the given Service or URL. */
-export function isCallTo(
-  { clientConfig }: Partial<RegisteredWebhook>,
-  { service, url }: WebhookClient,
-): boolean {
-  if (url !== undefined)
-    return clientConfig?.url?.startsWith(`${url.replace(/\/+$/, "")}/`) ?? false;
+export function isCallTo({ clientConfig }: Partial<RegisteredWebhook>, { service, url }: WebhookClient): boolean {
+  if (url !== undefined) return clientConfig?.url?.startsWith(`${url.replace(/\/+$/, "")}/`) ?? false;
   const called = clientConfig?.service;
   return called?.name === service.name && called.namespace === service.namespace;
 }
@@ -69,9 +65,7 @@ export function getCaBundle(
     .flatMap(({ clientConfig }) => parseCas(decodeCaBundle(clientConfig?.caBundle)));
   const owned = parseCas(own);
   const others = new Set(registered.filter((ca) => !owned.includes(ca)));
-  const valid = [...others].filter(
-    (ca) => Date.parse(new X509Certificate(ca).validTo) > Date.now(),
-  );
+  const valid = [...others].filter((ca) => Date.parse(new X509Certificate(ca).validTo) > Date.now());
   return valid.length === 0 ? own : `${own.trimEnd()}\n${valid.join("")}`;
 }
 

@@ -10,7 +10,9 @@ async function getWarnings(...keys: string[]): Promise<unknown[]> {
   const rules = keys.map((key) => {
     const [group = "", version = "", ...resource] = key.split("/");
     return {
-      ...{ apiGroups: [group], apiVersions: [version], resources: [resource.join("/")] },
+      apiGroups: [group],
+      apiVersions: [version],
+      resources: [resource.join("/")],
       operations: ["CREATE" as const],
     };
   });
@@ -31,7 +33,6 @@ describe("checkCustomResources(endpoints, connection, log)", () => {
 
   it("does not warn about existing resources, wildcards and groups that are not installed", async () => {
     const keys = ["example.com/v1/widgets", "example.com/v1/widgets/status", "example.com/v1/*"];
-    expect(await getWarnings(...keys, "other.example.com/v1/things", "apps/v1/deployments")).to.be
-      .empty;
+    expect(await getWarnings(...keys, "other.example.com/v1/things", "apps/v1/deployments")).to.be.empty;
   });
 });

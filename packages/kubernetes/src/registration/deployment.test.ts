@@ -24,8 +24,10 @@ const all = (count: number) => ({
   availableReplicas: count,
 });
 const settings = {
-  ...{ deployment: "gatewright", namespace: "a" },
-  ...{ isDeploymentOptional: false, settleMs: 0 },
+  deployment: "gatewright",
+  namespace: "a",
+  isDeploymentOptional: false,
+  settleMs: 0,
 };
 const of = (object: KubernetesObject | undefined) => createRolloutCheck(settings)(object);
 
@@ -48,9 +50,7 @@ describe("createRolloutCheck(settings)", () => {
   }
 
   it("returns complete after ProgressDeadlineExceeded if a new replica runs, and no old replica", () => {
-    const conditions = [
-      { type: "Progressing", status: "False", reason: "ProgressDeadlineExceeded" },
-    ];
+    const conditions = [{ type: "Progressing", status: "False", reason: "ProgressDeadlineExceeded" }];
     const stuck = { ...all(2), availableReplicas: 1, conditions };
     expect(of(deployment(2, stuck)).state).to.equal("complete");
     expect(of(deployment(2, { ...stuck, availableReplicas: 0 })).state).to.equal("waiting");
@@ -59,11 +59,7 @@ describe("createRolloutCheck(settings)", () => {
 
   it("returns leaving if the Deployment is missing, being deleted or scaled to 0", () => {
     const deletionTimestamp = "2026-01-01T00:00:00Z";
-    for (const object of [
-      undefined,
-      deployment(0, all(0)),
-      deployment(2, all(2), { deletionTimestamp }),
-    ]) {
+    for (const object of [undefined, deployment(0, all(0)), deployment(2, all(2), { deletionTimestamp })]) {
       expect(of(object).state).to.equal("leaving");
     }
   });
@@ -157,9 +153,7 @@ describe("podName(tokenFile, host)", () => {
 
   it("returns the name in the token, because the kubelet shortens long host names", async () => {
     const name = `${"a".repeat(60)}-5d9c7b8f6d-x2x4z`;
-    expect(await named({ "kubernetes.io": { namespace: "a", pod: { name, uid: "1" } } })).to.equal(
-      name,
-    );
+    expect(await named({ "kubernetes.io": { namespace: "a", pod: { name, uid: "1" } } })).to.equal(name);
   });
 
   it("returns the host name if there is no token of a pod", async () => {

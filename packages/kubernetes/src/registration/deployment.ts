@@ -41,10 +41,7 @@ interface Deployment extends KubernetesObject {
  * @param now - returns milliseconds of a clock that never goes back
  */
 export function createRolloutCheck(
-  settings: Pick<
-    RegistrationSettings,
-    "deployment" | "namespace" | "isDeploymentOptional" | "settleMs"
-  >,
+  settings: Pick<RegistrationSettings, "deployment" | "namespace" | "isDeploymentOptional" | "settleMs">,
   now: () => number = () => performance.now(),
 ): (found: KubernetesObject | undefined) => Rollout {
   const label = `${settings.namespace}/${settings.deployment}`;
@@ -61,8 +58,7 @@ export function createRolloutCheck(
     const id = `${uid} ${generation}`;
     if (complete?.id !== id) complete = { id, since: now() };
     if (now() - complete.since >= settings.settleMs) return rollout;
-    const reason =
-      "the rollout is complete; waiting for settleSeconds, until kube-proxy stops calls to old replicas";
+    const reason = "the rollout is complete; waiting for settleSeconds, until kube-proxy stops calls to old replicas";
     return { state: "waiting", reason };
   };
 }
@@ -73,8 +69,7 @@ function getRolloutStatus(object: KubernetesObject | undefined, label: string): 
   const waiting = (reason: string): Rollout => ({ state: "waiting", reason });
   if (object === undefined) return leaving(`Deployment ${label} does not exist`);
   const { metadata, spec, status = {} } = object as Deployment;
-  if (metadata?.deletionTimestamp !== undefined)
-    return leaving(`Deployment ${label} is being deleted`);
+  if (metadata?.deletionTimestamp !== undefined) return leaving(`Deployment ${label} is being deleted`);
   const desired = spec?.replicas ?? 1;
   if (desired === 0) return leaving(`Deployment ${label} is scaled to 0`);
   const { replicas = 0, updatedReplicas = 0, availableReplicas = 0 } = status;
@@ -82,16 +77,12 @@ function getRolloutStatus(object: KubernetesObject | undefined, label: string): 
     return waiting(`Deployment ${label} was changed, and the rollout has not started yet`);
   }
   if (replicas > updatedReplicas) {
-    return waiting(
-      `${replicas - updatedReplicas} old replicas of Deployment ${label} are still running`,
-    );
+    return waiting(`${replicas - updatedReplicas} old replicas of Deployment ${label} are still running`);
   }
   if (availableReplicas >= desired && updatedReplicas >= desired) return { state: "complete" };
   const hasGivenUp = status.conditions?.some(({ reason }) => reason === "ProgressDeadlineExceeded");
   if (availableReplicas > 0 && hasGivenUp === true) return { state: "complete" };
-  return waiting(
-    `${availableReplicas} of ${desired} replicas of Deployment ${label} are available`,
-  );
+  return waiting(`${availableReplicas} of ${desired} replicas of Deployment ${label} are available`);
 }
 
 /** Returns whether a pod belongs to a rollout that has never ended, so that old replicas still serve. */

@@ -36,9 +36,7 @@ describe("forbiddenExclusions(endpoints, ownNamespace)", () => {
     expect(messages({ ...selector, mustReceive: { resources: ["namespaces"] } })).to.deep.equal([
       `/webhooks/a.example.com: a-plugin must receive all requests of its rules, but namespaceSelector excludes some of them: remove namespaceSelector, ${ACCEPT}`,
     ]);
-    expect(
-      messages({ ...selector, mustReceive: { resources: ["namespaces"] }, allowExclusions: true }),
-    ).to.be.empty;
+    expect(messages({ ...selector, mustReceive: { resources: ["namespaces"] }, allowExclusions: true })).to.be.empty;
     expect(messages({ mustReceive: { resources: ["namespaces"] } })).to.deep.equal([]);
   });
 
@@ -49,9 +47,7 @@ describe("forbiddenExclusions(endpoints, ownNamespace)", () => {
     expect(messages({ namespaceSelector, mustReceive: { namespaces: ["etcd"] } })).to.match(
       /namespace etcd, but namespaceSelector/,
     );
-    expect(messages({ rules: [rule("", "nodes")] })).to.match(
-      /disableDefaultExclusions: \[nodes\]/,
-    );
+    expect(messages({ rules: [rule("", "nodes")] })).to.match(/disableDefaultExclusions: \[nodes\]/);
     expect(messages({ rules: [rule("", "nodes"), pods] })).to.be.empty;
   });
 
@@ -61,8 +57,6 @@ describe("forbiddenExclusions(endpoints, ownNamespace)", () => {
       `/webhooks/a.example.com: a-plugin must protect objects in namespace kube-system, but the registration excludes this namespace by default: set disableDefaultExclusions: [kube-system], ${ACCEPT}`,
     ]);
     expect(messages({ ...protects, disableDefaultExclusions: ["kube-system"] })).to.deep.equal([]);
-    expect(messages({ ...protects, disableDefaultExclusions: ["kube-system"] }, "shop")).to.match(
-      /own-namespace/,
-    );
+    expect(messages({ ...protects, disableDefaultExclusions: ["kube-system"] }, "shop")).to.match(/own-namespace/);
   });
 });

@@ -5,12 +5,7 @@ import {
   matchesLabelSelector,
   type WebhookEndpoint,
 } from "@gatewright/core";
-import type {
-  ConfigurationIssue,
-  DefaultExclusion,
-  MatchCondition,
-  Rule,
-} from "@gatewright/core/internal";
+import type { ConfigurationIssue, DefaultExclusion, MatchCondition, Rule } from "@gatewright/core/internal";
 import { getReportsName, getRolloutRoleName, RBAC, REPORT_APIS } from "../rbac.ts";
 
 /** The names by which match conditions recognize an installation of Gatewright. */
@@ -60,9 +55,7 @@ const EXCLUSIONS: readonly Exclusion[] = [
   },
   {
     name: "certificatesigningrequests",
-    resources: [
-      { group: "certificates.k8s.io", resource: "certificatesigningrequests", scope: "Cluster" },
-    ],
+    resources: [{ group: "certificates.k8s.io", resource: "certificatesigningrequests", scope: "Cluster" }],
   },
   {
     name: "leases",
@@ -106,8 +99,7 @@ const mayUnregister = (name: string) =>
   `.name(${quoted(name)}).check("delete").allowed()`;
 
 // Matches service accounts of the object's own namespace. Controllers must renew their Leases while no replica answers.
-const IS_OWN_ACCOUNT =
-  'request.userInfo.username.startsWith("system:serviceaccount:" + request.namespace + ":")';
+const IS_OWN_ACCOUNT = 'request.userInfo.username.startsWith("system:serviceaccount:" + request.namespace + ":")';
 
 const NAME_LABEL = "kubernetes.io/metadata.name";
 const SYSTEM = ["kube-system", "kube-node-lease"];
@@ -126,8 +118,7 @@ export function excludingSelector(
   const values = excludedNamespaces(disableDefaultExclusions, environment);
   // If rules match Namespaces, a match condition excludes these namespaces instead. With `generateName`, a Namespace
   // has no name yet when mutating webhooks are selected. So users could choose the label and bypass the webhooks.
-  if (values.length === 0 || rules.some((rule) => matchesResource(rule, NAMESPACES)))
-    return given ?? {};
+  if (values.length === 0 || rules.some((rule) => matchesResource(rule, NAMESPACES))) return given ?? {};
   // The API server sets this label on each Namespace (pkg/apis/core/v1/defaults.go).
   const others = { key: NAME_LABEL, operator: "NotIn", values } as const;
   return { ...given, matchExpressions: [...(given?.matchExpressions ?? []), others] };
@@ -230,15 +221,12 @@ export function excludingConditions(
 function excludingUsers(exempt: WebhookEndpoint["exempt"]): MatchCondition[] {
   if (exempt === undefined) return [];
   // Without API groups, because the API server also converts requests between groups, for example for Events.
-  const needed = new Set(
-    exempt.except.flatMap(({ resources }) => resources.map((one) => one.replace(/\/.*/, ""))),
-  );
+  const needed = new Set(exempt.except.flatMap(({ resources }) => resources.map((one) => one.replace(/\/.*/, ""))));
   if (needed.has("*")) return [];
   const isIn = (field: string, values: Iterable<string>) =>
     `request.${field} in [${[...values].map(quoted).join(", ")}]`;
   const isOther = `!(${isIn("userInfo.username", exempt.usernames)})`;
-  const expression =
-    needed.size === 0 ? isOther : `${isIn("resource.resource", needed)} || ${isOther}`;
+  const expression = needed.size === 0 ? isOther : `${isIn("resource.resource", needed)} || ${isOther}`;
   return [{ name: "gatewright-not-exempt-users", expression }];
 }
 
@@ -251,9 +239,7 @@ export function excludedByName(
     rules.some(
       (rule) =>
         matchesResource(rule, reached) &&
-        (reached.resource === "*"
-          ? rule.apiGroups.includes(reached.group)
-          : listsResource(rule, reached.resource)),
+        (reached.resource === "*" ? rule.apiGroups.includes(reached.group) : listsResource(rule, reached.resource)),
     );
   return EXCLUSIONS.filter(
     ({ name, resources }) => !disableDefaultExclusions.includes(name) && resources.some(isNamed),
@@ -322,10 +308,7 @@ function listsResource({ resources }: Rule, name: string): boolean {
  * @param ownNamespace - the server's namespace
  * @returns each conflict that the operator has not accepted by `allowExclusions`
  */
-export function forbiddenExclusions(
-  endpoints: readonly WebhookEndpoint[],
-  ownNamespace: string,
-): ConfigurationIssue[] {
+export function forbiddenExclusions(endpoints: readonly WebhookEndpoint[], ownNamespace: string): ConfigurationIssue[] {
   const found = new Map<string, ConfigurationIssue>();
   for (const endpoint of endpoints) {
     if (endpoint.allowExclusions === true) continue;
@@ -350,11 +333,7 @@ function findNamespaceConflicts(endpoint: WebhookEndpoint, ownNamespace: string)
   const { disableDefaultExclusions: include = [], mustReceive } = endpoint;
   return (mustReceive?.namespaces ?? []).flatMap((namespace) => {
     const excluded =
-      namespace === ownNamespace
-        ? "own-namespace"
-        : SYSTEM.includes(namespace)
-          ? "kube-system"
-          : undefined;
+      namespace === ownNamespace ? "own-namespace" : SYSTEM.includes(namespace) ? "kube-system" : undefined;
     if (excluded === undefined || include.includes(excluded)) return [];
     return `must protect objects in namespace ${namespace}, but the registration excludes this namespace by default: set disableDefaultExclusions: [${excluded}]`;
   });
@@ -362,18 +341,12 @@ function findNamespaceConflicts(endpoint: WebhookEndpoint, ownNamespace: string)
 
 /** Finds namespaces and resources that a webhook selects by name, but never receives. */
 function findEmptySelections(endpoint: WebhookEndpoint, ownNamespace: string): string[] {
-  const {
-    rules,
-    namespaceSelector,
-    mustReceive,
-    disableDefaultExclusions: include = [],
-  } = endpoint;
+  const { rules, namespaceSelector, mustReceive, disableDefaultExclusions: include = [] } = endpoint;
   const { matchLabels = {}, matchExpressions = [] } = namespaceSelector ?? {};
   const byName = matchExpressions.filter(({ key }) => key === NAME_LABEL);
   const onlyName = matchLabels[NAME_LABEL];
   if (onlyName !== undefined) byName.push({ key: NAME_LABEL, operator: "In", values: [onlyName] });
-  const isSelected = (name: string) =>
-    matchesLabelSelector({ matchExpressions: byName }, { [NAME_LABEL]: name });
+  const isSelected = (name: string) => matchesLabelSelector({ matchExpressions: byName }, { [NAME_LABEL]: name });
   const conflicts = (mustReceive?.namespaces ?? [])
     .filter((name) => !isSelected(name))
     .map(
@@ -382,17 +355,14 @@ function findEmptySelections(endpoint: WebhookEndpoint, ownNamespace: string): s
     );
   const named = byName.flatMap(({ operator, values = [] }) => (operator === "In" ? values : []));
   for (const name of new Set(named.filter(isSelected))) {
-    const exclusion =
-      name === ownNamespace ? "own-namespace" : SYSTEM.includes(name) && "kube-system";
+    const exclusion = name === ownNamespace ? "own-namespace" : SYSTEM.includes(name) && "kube-system";
     if (!exclusion || include.includes(exclusion)) continue;
     conflicts.push(
       `would get no requests from namespace ${name}, which namespaceSelector names, but the registration excludes by default: set disableDefaultExclusions: [${exclusion}]`,
     );
   }
   const getsNothing = rules.every((rule) =>
-    rule.resources.every(
-      (name) => excludedByName([{ ...rule, resources: [name] }], include).length > 0,
-    ),
+    rule.resources.every((name) => excludedByName([{ ...rule, resources: [name] }], include).length > 0),
   );
   if (rules.length > 0 && getsNothing && !mustReceive?.resources?.includes("leases")) {
     conflicts.push(
@@ -406,10 +376,7 @@ function findRequestConflicts(endpoint: WebhookEndpoint): string[] {
   if ((endpoint.mustReceive?.resources ?? []).length === 0) return [];
   return (["namespaceSelector", "objectSelector", "matchConditions"] as const)
     .filter((key) => endpoint[key] !== undefined)
-    .map(
-      (key) =>
-        `must receive all requests of its rules, but ${key} excludes some of them: remove ${key}`,
-    );
+    .map((key) => `must receive all requests of its rules, but ${key} excludes some of them: remove ${key}`);
 }
 
 /**
@@ -418,11 +385,7 @@ function findRequestConflicts(endpoint: WebhookEndpoint): string[] {
  * @param ownNamespace - the server's namespace
  * @throws ConfigurationError if a plugin must receive some of these requests
  */
-export function checkExclusions(
-  endpoints: readonly WebhookEndpoint[],
-  ownNamespace: string,
-  log: Logger,
-): void {
+export function checkExclusions(endpoints: readonly WebhookEndpoint[], ownNamespace: string, log: Logger): void {
   const forbidden = forbiddenExclusions(endpoints, ownNamespace);
   if (forbidden.length > 0) throw new ConfigurationError(forbidden);
   for (const { name: webhook, phase, rules, disableDefaultExclusions: include = [] } of endpoints) {
@@ -433,9 +396,7 @@ export function checkExclusions(
       "the API server does not send some resources to this webhook, so that the cluster can recover from an outage. To review these resources too, set disableDefaultExclusions",
     );
   }
-  const isExcluded = endpoints.some(
-    ({ disableDefaultExclusions: include = [] }) => !include.includes("own-namespace"),
-  );
+  const isExcluded = endpoints.some(({ disableDefaultExclusions: include = [] }) => !include.includes("own-namespace"));
   if (ownNamespace === "default" && isExcluded) {
     log.warn(
       'the API server does not call the webhooks for the namespace "default", because this server runs there; ' +

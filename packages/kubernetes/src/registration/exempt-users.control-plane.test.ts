@@ -32,8 +32,7 @@ describe("exemptUsernames, while no replica answers", () => {
     const create = async (user: string, resource: string) => {
       const headers = { "Impersonate-User": user, "Impersonate-Group": "system:masters" };
       const body = { metadata: { generateName: "a-" } };
-      return (await plane.request(`/api/v1/namespaces/default/${resource}`, { body, headers }))
-        .status;
+      return (await plane.request(`/api/v1/namespaces/default/${resource}`, { body, headers })).status;
     };
     await waitUntil(async () => (await create("jane", "configmaps")) === 500, {
       what: "the webhook to be in effect",

@@ -70,9 +70,7 @@ async function getNamespace(connection: Connection, { namespace }: Names): Promi
 function checkOwners({ kind, metadata }: KubernetesObject, { namespace }: Names): void {
   const { name, deletionTimestamp, ownerReferences = [] } = metadata ?? {};
   if (deletionTimestamp !== undefined) throw new Error(`${kind} ${name} is being deleted`);
-  const other = ownerReferences.find(
-    (owner) => owner.kind === "Namespace" && owner.name !== namespace,
-  );
+  const other = ownerReferences.find((owner) => owner.kind === "Namespace" && owner.name !== namespace);
   if (other !== undefined) {
     throw new Error(
       `${kind} ${name} belongs to another Gatewright installation, in Namespace ${other.name}. Choose another deployment.name, or delete the other installation and apply the manifests again`,

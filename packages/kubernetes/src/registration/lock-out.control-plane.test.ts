@@ -58,15 +58,11 @@ describe("webhookConfigurations(...) with failurePolicy Fail and rules for all r
   }
 
   let count = 0;
-  const create = async (
-    path: string,
-    body: { metadata?: object; [field: string]: unknown } = {},
-  ) => {
+  const create = async (path: string, body: { metadata?: object; [field: string]: unknown } = {}) => {
     const metadata = { name: `o${count++}`, ...body.metadata };
     return (await plane.request(path, { body: { ...body, metadata } })).status;
   };
-  const change = async (path: string, body: object) =>
-    (await plane.request(path, { method: "PATCH", body })).status;
+  const change = async (path: string, body: object) => (await plane.request(path, { method: "PATCH", body })).status;
   const remove = async (path: string) => (await plane.request(path, { method: "DELETE" })).status;
 
   it("block requests that are not excluded", async () => {
@@ -95,9 +91,7 @@ describe("webhookConfigurations(...) with failurePolicy Fail and rules for all r
     const status = { conditions: [{ type: "Ready", status: "True" }] };
     expect(await change(`${nodes}/n1/status`, { status })).to.equal(200);
     const driver = { name: "csi.example.com", nodeID: "n1" };
-    expect(
-      await create("/apis/storage.k8s.io/v1/csinodes", { metadata, spec: { drivers: [driver] } }),
-    ).to.equal(201);
+    expect(await create("/apis/storage.k8s.io/v1/csinodes", { metadata, spec: { drivers: [driver] } })).to.equal(201);
     expect(await remove(`${nodes}/n1`)).to.equal(200);
   });
 
@@ -154,10 +148,9 @@ describe("webhookConfigurations(...) with failurePolicy Fail and rules for all r
       const core = `/api/v1/namespaces/${namespace}`;
       const apps = `/apis/apps/v1/namespaces/${namespace}`;
       // The controller manager creates the service account, so its calls pass, too.
-      await waitUntil(
-        async () => (await plane.request(`${core}/serviceaccounts/default`)).status === 200,
-        { what: "the service account" },
-      );
+      await waitUntil(async () => (await plane.request(`${core}/serviceaccounts/default`)).status === 200, {
+        what: "the service account",
+      });
       expect(await create(`${core}/secrets`)).to.equal(201);
       const ports = [{ port: 443 }];
       // For a Service, the API server itself creates an IPAddress, which is cluster-scoped.
@@ -172,9 +165,7 @@ describe("webhookConfigurations(...) with failurePolicy Fail and rules for all r
       );
       // The Namespace exists already. A 409 shows that the webhooks did not block the request.
       expect(await create("/api/v1/namespaces", { metadata: { name: namespace } })).to.equal(409);
-      expect(
-        await change(`/api/v1/namespaces/${namespace}`, { metadata: { labels: { a: "b" } } }),
-      ).to.equal(200);
+      expect(await change(`/api/v1/namespaces/${namespace}`, { metadata: { labels: { a: "b" } } })).to.equal(200);
     });
   }
 

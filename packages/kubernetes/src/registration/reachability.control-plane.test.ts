@@ -44,7 +44,9 @@ describe("findReachabilityError(connection, name, webhooks)", () => {
 
   const startServer = async (): Promise<string> => {
     const server = await createServer({
-      ...{ port: 0, log: silentLogger, shutdown: { gracePeriodSeconds: 0 } },
+      port: 0,
+      log: silentLogger,
+      shutdown: { gracePeriodSeconds: 0 },
       tls: { files: { cert: join(folder, "tls.crt"), key: join(folder, "tls.key") } },
       webhooks: { "pods.example.com": { plugins: [plugin()] } },
     });
@@ -60,9 +62,7 @@ describe("findReachabilityError(connection, name, webhooks)", () => {
     await admin.close();
   };
   const check = () =>
-    findReachabilityError(connection, { name: NAME, namespace: "default" }, [
-      reachabilityEndpoint(NAME),
-    ]);
+    findReachabilityError(connection, { name: NAME, namespace: "default" }, [reachabilityEndpoint(NAME)]);
   const untilResult = (expected: RegExp) =>
     waitUntil(async () => expected.test(String(await check())), { what: String(expected) });
 
@@ -87,7 +87,8 @@ describe("findReachabilityError(connection, name, webhooks)", () => {
       expect(await check()).to.match(/^failed calling webhook "reachable.gatewright.dev"/);
       const lease = {
         ...metadata("other"),
-        ...{ apiVersion: "coordination.k8s.io/v1", kind: "Lease" },
+        apiVersion: "coordination.k8s.io/v1",
+        kind: "Lease",
       };
       await connection.create("coordination.k8s.io/v1/leases", lease, { ...AS_TEST, dryRun: true });
     }

@@ -9,8 +9,7 @@ const WEBHOOK = "reachable.gatewright.dev";
 const LABEL = "gatewright.dev/reachability-check";
 
 /** What to do if the API server cannot call the webhooks. */
-export const REACHABILITY_ADVICE =
-  "Check the server's Service, its EndpointSlices, NetworkPolicies and firewalls";
+export const REACHABILITY_ADVICE = "Check the server's Service, its EndpointSlices, NetworkPolicies and firewalls";
 
 /**
  * Returns a webhook that receives only the requests of `getReachabilityError`. Register this webhook together with the
@@ -59,7 +58,8 @@ export async function getReachabilityError(
   };
   try {
     await connection.create("coordination.k8s.io/v1/leases", lease, {
-      ...{ fieldManager: "gatewright", dryRun: true },
+      fieldManager: "gatewright",
+      dryRun: true,
       // Longer than the timeouts of webhooks.
       timeoutMs: 35_000,
       signal,

@@ -11,8 +11,7 @@ import { createAuthority } from "../../../core/test/test-authority.ts";
 import { connectCluster } from "../client/connect-cluster.ts";
 import { registerWebhooks } from "./register-webhooks.ts";
 
-const CONFIGURATION =
-  "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations/gatewright";
+const CONFIGURATION = "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations/gatewright";
 
 const noForbidden = definePlugin({
   name: "no-forbidden",

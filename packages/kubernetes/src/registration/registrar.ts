@@ -168,9 +168,7 @@ export class Registrar {
     const { connection, settings, endpoints, certificate, times } = this.#task;
     const { isRolledOut } = this;
     const own = certificate.caBundle?.();
-    const caBundle =
-      own &&
-      getCaBundle(own, live, settings.clientConfig, { isRolledOut, overlapMs: times.overlapMs });
+    const caBundle = own && getCaBundle(own, live, settings.clientConfig, { isRolledOut, overlapMs: times.overlapMs });
     return webhookConfigurations(endpoints, {
       ...settings,
       ownerReferences: [await findRegistrationOwner(connection, settings, deployment)],
@@ -191,8 +189,7 @@ export class Registrar {
     const configuration = settings.name;
     if (isChanged && this.#written === before) {
       this.#drifts.inc();
-      const message =
-        "another client had changed the webhook configurations, which are now restored";
+      const message = "another client had changed the webhook configurations, which are now restored";
       log.warn({ configuration }, message);
       await systemClock.delay(times.repairMs, signal);
     } else if (isChanged) {

@@ -80,8 +80,7 @@ export function registrationSettings(
     deployment,
     isDeploymentOptional: options.deployment === undefined,
     installation: `${namespace}/${deployment}`,
-    certManager:
-      certManagerCertificate === undefined ? undefined : `${namespace}/${certManagerCertificate}`,
+    certManager: certManagerCertificate === undefined ? undefined : `${namespace}/${certManagerCertificate}`,
     settleMs: (options.settleSeconds ?? 10) * 1_000,
   };
 }

@@ -2,14 +2,7 @@ import type { ClusterConnection, KubernetesObject, PolicyRule } from "@gatewrigh
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import {
-  AS_TEST,
-  DEPLOYMENTS,
-  installation,
-  NAMESPACE,
-  roll,
-  useServers,
-} from "../../test/installation.ts";
+import { AS_TEST, DEPLOYMENTS, installation, NAMESPACE, roll, useServers } from "../../test/installation.ts";
 import { recordCalls } from "../../test/record-calls.ts";
 import { edit } from "../../test/registering.ts";
 import { RULES_ANNOTATION } from "./rollout-roles.ts";

@@ -26,11 +26,7 @@ export function createRoleUpdate(
   let done: string | undefined;
   let reported: string | undefined;
   /** Returns false if the role is still that of another version. */
-  const copyRules = async (
-    hash: string,
-    kind: string,
-    scope: { namespace?: string } = {},
-  ): Promise<boolean> => {
+  const copyRules = async (hash: string, kind: string, scope: { namespace?: string } = {}): Promise<boolean> => {
     const apiVersion = `${RBAC}/v1`;
     const resource = `${apiVersion}/${kind.toLowerCase()}s`;
     const role: Role | undefined = await connection.get(resource, name, scope);
@@ -39,9 +35,7 @@ export function createRoleUpdate(
     // The binding owns the ClusterRole. With the same owner, Kubernetes would delete the copy before `kubectl delete`,
     // which then fails.
     const binding =
-      kind === "ClusterRole"
-        ? await connection.get(`${apiVersion}/clusterrolebindings`, name)
-        : undefined;
+      kind === "ClusterRole" ? await connection.get(`${apiVersion}/clusterrolebindings`, name) : undefined;
     const { ownerReferences = [] } = binding?.metadata ?? role.metadata;
     const metadata = { name: getRolloutRoleName(name), ...scope, ownerReferences };
     const copy: Role = { apiVersion, kind, metadata, rules: role.rules ?? [] };

@@ -2,14 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { endpoint } from "../../test/endpoints.ts";
-import {
-  installation,
-  NAMESPACE,
-  roll,
-  getTimeout,
-  useServers,
-  untilCurrent,
-} from "../../test/installation.ts";
+import { installation, NAMESPACE, roll, getTimeout, useServers, untilCurrent } from "../../test/installation.ts";
 import { issueFor, type registered, untilRegistered } from "../../test/registering.ts";
 
 const HOST = `gatewright.${NAMESPACE}.svc`;
@@ -46,11 +39,7 @@ describe("startRegistration(options, context): replicas with different CAs", () 
     await untilRegistered(connection, "both CAs", has(a.ca, b.ca));
 
     await old.registration.close();
-    await untilRegistered(
-      connection,
-      "the next to lead",
-      async () => (await next.metric("leader")) === 1,
-    );
+    await untilRegistered(connection, "the next to lead", async () => (await next.metric("leader")) === 1);
     await next.says("2 old replicas of Deployment");
     await untilRegistered(connection, "both CAs", has(b.ca, a.ca));
     await roll(connection, {});

@@ -3,11 +3,7 @@ import { expect } from "chai";
 import { after, afterEach, before, describe, it } from "mocha";
 import { endpoint } from "../../test/endpoints.ts";
 import { untilCurrent } from "../../test/installation.ts";
-import {
-  NAMESPACE,
-  type RealInstallation,
-  startRealInstallation,
-} from "../../test/real-installation.ts";
+import { NAMESPACE, type RealInstallation, startRealInstallation } from "../../test/real-installation.ts";
 import { type Registering, registered, untilRegistered } from "../../test/registering.ts";
 
 const PATH = "/apis/admissionregistration.k8s.io/v1";
@@ -21,15 +17,12 @@ describe("startRegistration(options, context), on a real API server, while no we
   after(() => cluster?.stop());
   afterEach(() => server?.registration.close());
 
-  const isThere = () =>
-    untilRegistered(cluster.connection(), "both", ({ mutate, validate }) => mutate && validate);
+  const isThere = () => untilRegistered(cluster.connection(), "both", ({ mutate, validate }) => mutate && validate);
   const untilGone = async () => {
     await waitUntil(
       async () => {
         for (const kind of ["mutating", "validating"]) {
-          const { status } = await cluster.plane.request(
-            `${PATH}/${kind}webhookconfigurations/gatewright`,
-          );
+          const { status } = await cluster.plane.request(`${PATH}/${kind}webhookconfigurations/gatewright`);
           if (status !== 404) return false;
         }
         return true;
@@ -65,10 +58,7 @@ describe("startRegistration(options, context), on a real API server, while no we
       server = await cluster.start(configured.map((name) => endpoint(name, "validate")));
       await untilCurrent(server);
       const { validate } = await registered(cluster.connection());
-      expect(validate?.webhooks?.map(({ name }) => name)).to.deep.equal([
-        ...configured,
-        "reachable.gatewright.dev",
-      ]);
+      expect(validate?.webhooks?.map(({ name }) => name)).to.deep.equal([...configured, "reachable.gatewright.dev"]);
     }
   });
 
@@ -81,17 +71,11 @@ describe("startRegistration(options, context), on a real API server, while no we
     await server.registration.close();
     const theirs = [{ name: "theirs", expression: "true" }];
     const patch = [{ op: "add", path: "/webhooks/1/matchConditions", value: theirs }];
-    await kubectl(
-      ...["patch", "validatingwebhookconfiguration", "gatewright", "--type=json"],
-      ...["-p", JSON.stringify(patch)],
-    );
+    await kubectl("patch", "validatingwebhookconfiguration", "gatewright", "--type=json", "-p", JSON.stringify(patch));
     server = await cluster.start([a]);
     await untilCurrent(server);
     const { validate } = await registered(cluster.connection());
-    expect(validate?.webhooks?.map(({ name }) => name)).to.deep.equal([
-      "a.example.com",
-      "reachable.gatewright.dev",
-    ]);
+    expect(validate?.webhooks?.map(({ name }) => name)).to.deep.equal(["a.example.com", "reachable.gatewright.dev"]);
     await kubectl("delete", "validatingwebhookconfiguration", "gatewright");
   });
 
@@ -124,9 +108,7 @@ describe("startRegistration(options, context), on a real API server, while no we
       await isThere();
       await kubectl("delete", "namespace", NAMESPACE, "--timeout=60s");
       await untilGone();
-      const { status } = await cluster.plane.request(
-        "/apis/rbac.authorization.k8s.io/v1/clusterroles/gatewright",
-      );
+      const { status } = await cluster.plane.request("/apis/rbac.authorization.k8s.io/v1/clusterroles/gatewright");
       if (!alive) expect(status).to.equal(404);
     });
   }

@@ -3,14 +3,7 @@ import type { LabelSelector } from "@gatewright/core";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { endpoint } from "../../test/endpoints.ts";
-import {
-  change,
-  installation,
-  there,
-  getTimeout,
-  useServers,
-  untilCurrent,
-} from "../../test/installation.ts";
+import { change, installation, there, getTimeout, useServers, untilCurrent } from "../../test/installation.ts";
 import { registered, untilRegistered } from "../../test/registering.ts";
 import { CONFIGURATIONS, type LiveConfiguration } from "./webhook-configurations.ts";
 
@@ -74,10 +67,7 @@ describe("startRegistration(options, context): changes by other clients", () => 
       (await registered(connection)).validate?.webhooks?.map(({ namespaceSelector }) =>
         namespaceSelector?.matchExpressions?.map(({ key }) => key),
       );
-    expect(await keys()).to.deep.equal([
-      ["control-plane", "kubernetes.io/metadata.name"],
-      ["control-plane"],
-    ]);
+    expect(await keys()).to.deep.equal([["control-plane", "kubernetes.io/metadata.name"], ["control-plane"]]);
   });
 
   it("removes the exclusions that a new version of the configuration no longer has", async () => {
@@ -99,9 +89,7 @@ describe("startRegistration(options, context): changes by other clients", () => 
 
   it("removes exclusions by labels from webhooks that must receive all requests", async () => {
     const connection = installation();
-    const endpoints = [
-      endpoint("a.example.com", "validate", { mustReceive: { resources: ["namespaces"] } }),
-    ];
+    const endpoints = [endpoint("a.example.com", "validate", { mustReceive: { resources: ["namespaces"] } })];
     await servers.start(connection, { endpoints });
     await untilRegistered(connection, "the webhooks", there);
     const getKeys = ({ validate }: Awaited<ReturnType<typeof registered>>) =>

@@ -2,14 +2,7 @@ import type { ClusterConnection } from "@gatewright/core";
 import { createFakeCluster } from "@gatewright/testing";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import {
-  AS_TEST,
-  installation,
-  NAMESPACE,
-  scale,
-  there,
-  useServers,
-} from "../../test/installation.ts";
+import { AS_TEST, installation, NAMESPACE, scale, there, useServers } from "../../test/installation.ts";
 import { edit, issueFor, registered, untilRegistered } from "../../test/registering.ts";
 import { CONFIGURATIONS } from "./webhook-configurations.ts";
 import { setUnregistered } from "./deployment.ts";

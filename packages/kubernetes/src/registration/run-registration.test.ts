@@ -40,12 +40,8 @@ describe("startRegistration(options, context)", () => {
     const role = await connection.get("rbac.authorization.k8s.io/v1/clusterroles", "gatewright");
     const home = await connection.get("v1/namespaces", NAMESPACE);
     const { validate } = await registered(connection);
-    expect(validate?.metadata?.ownerReferences?.map(({ uid }) => uid)).to.deep.equal([
-      role?.metadata?.uid,
-    ]);
-    expect(role?.metadata?.ownerReferences?.map(({ uid }) => uid)).to.deep.equal([
-      home?.metadata?.uid,
-    ]);
+    expect(validate?.metadata?.ownerReferences?.map(({ uid }) => uid)).to.deep.equal([role?.metadata?.uid]);
+    expect(role?.metadata?.ownerReferences?.map(({ uid }) => uid)).to.deep.equal([home?.metadata?.uid]);
   });
 
   it("adds the CA of a renewed certificate immediately, also to the webhooks of an earlier version", async () => {
@@ -59,9 +55,7 @@ describe("startRegistration(options, context)", () => {
       certificate,
       endpoints: [endpoint("a.example.com", "validate", { timeoutSeconds: 3 })],
     });
-    await server.says(
-      "1 old replicas of Deployment gatewright-system/gatewright are still running",
-    );
+    await server.says("1 old replicas of Deployment gatewright-system/gatewright are still running");
     const renewed = await issueFor(`gatewright.${NAMESPACE}.svc`);
     certificate.cert = renewed.cert;
     server.trust(renewed.ca);
@@ -96,11 +90,7 @@ describe("startRegistration(options, context)", () => {
     expect(await one.metric("leader")).to.equal(1);
     expect(await two.metric("leader")).to.equal(0);
     await one.registration.close();
-    await untilRegistered(
-      connection,
-      "the second server to lead",
-      async () => (await two.metric("leader")) === 1,
-    );
+    await untilRegistered(connection, "the second server to lead", async () => (await two.metric("leader")) === 1);
     await untilCurrent(two);
     expect(there(await registered(connection))).to.equal(true);
     expect(two.lines.join("\n")).to.not.include("registered the webhooks");
@@ -156,9 +146,7 @@ describe("startRegistration(options, context)", () => {
     const { apply } = connection;
     // Kubernetes 1.27 removes this field without an error.
     connection.apply = (resource, object, options) => {
-      const text = JSON.stringify(object, (key, value: unknown) =>
-        key === "matchConditions" ? undefined : value,
-      );
+      const text = JSON.stringify(object, (key, value: unknown) => (key === "matchConditions" ? undefined : value));
       return apply(resource, JSON.parse(text) as typeof object, options);
     };
     const matchConditions = [{ name: "not-mine", expression: "request.name != 'mine'" }];

@@ -101,7 +101,11 @@ class ReplicaRegistration implements Registration {
     }
     this.#forgetCertificate = certificate.onChange(wake);
     this.#lease = runWithLease({
-      ...{ connection, name: getLeaseName(name), namespace, log, task: "registering webhooks" },
+      connection,
+      name: getLeaseName(name),
+      namespace,
+      log,
+      task: "registering webhooks",
       lead: () => {
         wake();
         return {
@@ -117,11 +121,7 @@ class ReplicaRegistration implements Registration {
     void watchReachability(this.#task, () => this.#isCurrent);
   }
 
-  #watchNeeded(
-    kind: string,
-    resource: string,
-    { name, namespace }: { name: string; namespace: string },
-  ): void {
+  #watchNeeded(kind: string, resource: string, { name, namespace }: { name: string; namespace: string }): void {
     const { connection, log } = this.#task;
     const object = `${kind} ${namespace}/${name}`;
     const cache = startCache({ connection, resource, selection: { name, namespace }, log });
@@ -144,8 +144,7 @@ class ReplicaRegistration implements Registration {
       this.#updating = this.#tryToUpdate(reason);
       reason = await this.#updating;
       // The end of a rollout must be seen soon, because the next version can need fewer rights than this one.
-      const ms =
-        reason === undefined && this.#registrar.isRolledOut ? times.checkMs : times.retryMs;
+      const ms = reason === undefined && this.#registrar.isRolledOut ? times.checkMs : times.retryMs;
       await systemClock.delay(ms, this.#changed.signal);
     }
   }
@@ -179,8 +178,7 @@ class ReplicaRegistration implements Registration {
       const reason = await this.#update();
       if (this.#error !== undefined) log.info("the registration has recovered");
       this.#error = undefined;
-      if (reason !== undefined && reason !== lastReason)
-        log.info({ reason }, "waiting to register the webhooks");
+      if (reason !== undefined && reason !== lastReason) log.info({ reason }, "waiting to register the webhooks");
       return reason;
     } catch (err) {
       this.#isCurrent = false;
@@ -188,8 +186,7 @@ class ReplicaRegistration implements Registration {
       // This happens after `kubectl apply` of a second installation with the same name.
       const advice = `add the ServiceAccount of namespace ${settings.namespace} to ClusterRoleBinding ${settings.deployment}, or rename the installation if another namespace has one with the same name`;
       const now = performance.now();
-      const isLogged =
-        this.#error?.message === message && now - this.#error.loggedAt < times.repeatMs;
+      const isLogged = this.#error?.message === message && now - this.#error.loggedAt < times.repeatMs;
       // 409 means that another client has written at the same time.
       const isExpected = signal.aborted || status === 409 || isLogged;
       if (!isExpected) this.#error = { message, loggedAt: now };
@@ -203,7 +200,9 @@ class ReplicaRegistration implements Registration {
     const registers = [this.#task.registry];
     const add = (name: string, help: string, isTrue: () => boolean) =>
       new Gauge({
-        ...{ name: `gatewright_registration_${name}`, help, registers },
+        name: `gatewright_registration_${name}`,
+        help,
+        registers,
         collect() {
           this.set(Number(isTrue()));
         },
@@ -232,9 +231,7 @@ class ReplicaRegistration implements Registration {
 
   #isTrusted(): boolean {
     const { settings, certificate } = this.#task;
-    return this.#getRegistered().every(
-      (live) => findUntrusting(live, settings, certificate).length === 0,
-    );
+    return this.#getRegistered().every((live) => findUntrusting(live, settings, certificate).length === 0);
   }
 
   /** Resolves when the registered webhooks were read. */
@@ -247,8 +244,7 @@ class ReplicaRegistration implements Registration {
   }
 
   unready(): string[] {
-    if (!this.#caches.every((cache) => cache.isSynced()))
-      return ["the webhook configurations were not read yet"];
+    if (!this.#caches.every((cache) => cache.isSynced())) return ["the webhook configurations were not read yet"];
     this.#isStarted ||= this.#isTrusted();
     return this.#isStarted ? [] : ["the registered webhooks do not trust this server's CA yet"];
   }
@@ -284,8 +280,7 @@ class ReplicaRegistration implements Registration {
     const caches = [...this.#caches, ...this.#needed];
     await Promise.all([this.#lease.close(), ...caches.map((cache) => cache.close())]);
     await this.#registrar.leave(wasLeader).catch((err: unknown) => {
-      const message =
-        "cannot tell whether the server is being uninstalled; keeping the webhook configurations";
+      const message = "cannot tell whether the server is being uninstalled; keeping the webhook configurations";
       log.warn({ err }, message);
     });
     await waitForOtherReplica(connection, settings, pod).catch((err: unknown) => {

@@ -1,15 +1,7 @@
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import {
-  AS_TEST,
-  installation,
-  NAMESPACE,
-  service,
-  there,
-  untilCurrent,
-  useServers,
-} from "../../test/installation.ts";
+import { AS_TEST, installation, NAMESPACE, service, there, untilCurrent, useServers } from "../../test/installation.ts";
 import { issueFor, registered, untilRegistered } from "../../test/registering.ts";
 
 const ERROR = "error: cannot register the webhooks";

@@ -2,11 +2,7 @@ import type { Rule } from "@gatewright/core/internal";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { endpoint, everything, pods } from "../../test/endpoints.ts";
-import {
-  CONTENT_ANNOTATION,
-  NOT_ENFORCED_ANNOTATION,
-  webhookConfigurations,
-} from "./webhook-configurations.ts";
+import { CONTENT_ANNOTATION, NOT_ENFORCED_ANNOTATION, webhookConfigurations } from "./webhook-configurations.ts";
 
 const service = { name: "hook", namespace: "gatewright-system" };
 const options = {
@@ -16,8 +12,7 @@ const options = {
   namespace: "gatewright-system",
 };
 const getWebhook = (more: Parameters<typeof endpoint>[2], given: object = {}) =>
-  webhookConfigurations([endpoint("a.example.com", "validate", more)], { ...options, ...given })[0]
-    ?.webhooks[0];
+  webhookConfigurations([endpoint("a.example.com", "validate", more)], { ...options, ...given })[0]?.webhooks[0];
 const namesOf = (rules: Rule[], more: object = {}) =>
   (getWebhook({ rules, ...more })?.matchConditions ?? []).map(({ name }) => name);
 const rule = (group: string, resource: string, scope?: "Cluster" | "Namespaced"): Rule => ({
@@ -83,9 +78,7 @@ describe("webhookConfigurations(endpoints, options)", () => {
       ],
       options,
     );
-    expect(one?.metadata.annotations?.[NOT_ENFORCED_ANNOTATION]).to.equal(
-      "a.example.com,c.example.com",
-    );
+    expect(one?.metadata.annotations?.[NOT_ENFORCED_ANNOTATION]).to.equal("a.example.com,c.example.com");
   });
 
   it("uses the settings of an endpoint, and extends its namespaceSelector", () => {
@@ -106,10 +99,7 @@ describe("webhookConfigurations(endpoints, options)", () => {
     expect(one?.webhooks[0]).to.deep.include(given);
     const selector = one?.webhooks[0]?.namespaceSelector;
     expect(selector?.matchLabels).to.deep.equal({ team: "a" });
-    expect(selector?.matchExpressions?.map(({ key }) => key)).to.deep.equal([
-      "env",
-      "kubernetes.io/metadata.name",
-    ]);
+    expect(selector?.matchExpressions?.map(({ key }) => key)).to.deep.equal(["env", "kubernetes.io/metadata.name"]);
   });
 
   it("adds match conditions for the default exclusions that the rules match, before the given ones", () => {
@@ -159,8 +149,7 @@ describe("webhookConfigurations(endpoints, options)", () => {
       "gatewright-not-own-reports",
       "gatewright-not-apiserver",
     ]);
-    const { matchExpressions } =
-      getWebhook({ disableDefaultExclusions: ["own-namespace"] })?.namespaceSelector ?? {};
+    const { matchExpressions } = getWebhook({ disableDefaultExclusions: ["own-namespace"] })?.namespaceSelector ?? {};
     expect(matchExpressions?.[0]?.values).to.deep.equal(["kube-system", "kube-node-lease"]);
   });
 

@@ -133,9 +133,7 @@ export function webhookConfigurations(
       phase,
       webhooks: ofPhase.map((endpoint) => toRegisteredWebhook(endpoint, options, environment)),
       notEnforced: ofPhase
-        .filter(
-          ({ plugins, notEnforced: { length } = [] }) => length > 0 && length === plugins.length,
-        )
+        .filter(({ plugins, notEnforced: { length } = [] }) => length > 0 && length === plugins.length)
         .map((one) => one.name),
     };
   });
@@ -194,9 +192,7 @@ export function toRegisteredWebhook(
     })),
     failurePolicy: endpoint.failurePolicy,
     matchPolicy: endpoint.matchPolicy ?? "Equivalent",
-    namespaceSelector: asStored(
-      excludingSelector(rules, endpoint.namespaceSelector, include, environment),
-    ),
+    namespaceSelector: asStored(excludingSelector(rules, endpoint.namespaceSelector, include, environment)),
     objectSelector: asStored(endpoint.objectSelector ?? {}),
     ...(matchConditions.length > 0 && { matchConditions }),
     sideEffects: endpoint.sideEffects,
@@ -215,7 +211,8 @@ function asStored({ matchLabels = {}, matchExpressions = [] }: LabelSelector): L
     ...(Object.keys(matchLabels).length > 0 && { matchLabels }),
     ...(matchExpressions.length > 0 && {
       matchExpressions: matchExpressions.map(({ key, operator, values = [] }) => ({
-        ...{ key, operator },
+        key,
+        operator,
         ...(values.length > 0 && { values }),
       })),
     }),
@@ -233,10 +230,7 @@ export function isOurs({ metadata }: KubernetesObject, installation: string | un
 }
 
 /** Returns whether a registered configuration was written for the same webhooks, even if other clients have changed it. */
-export function isSameVersion(
-  live: LiveConfiguration | undefined,
-  desired: WebhookConfiguration,
-): boolean {
+export function isSameVersion(live: LiveConfiguration | undefined, desired: WebhookConfiguration): boolean {
   const content = live?.metadata?.annotations?.[CONTENT_ANNOTATION];
   return content === desired.metadata.annotations?.[CONTENT_ANNOTATION];
 }
@@ -249,8 +243,6 @@ export const CONFIGURATIONS: Readonly<Record<Phase, string>> = {
 
 /** Returns a hash of all webhooks of a server, without their `caBundle`. */
 function getContent(phases: readonly (readonly RegisteredWebhook[])[]): string {
-  const content = JSON.stringify(phases, (key, value: unknown) =>
-    key === "caBundle" ? undefined : value,
-  );
+  const content = JSON.stringify(phases, (key, value: unknown) => (key === "caBundle" ? undefined : value));
   return createHash("sha256").update(content).digest("hex").slice(0, 16);
 }

@@ -1,9 +1,4 @@
-import {
-  type ClusterConnection,
-  GatewrightError,
-  type KubernetesObject,
-  type LabelSelector,
-} from "@gatewright/core";
+import { type ClusterConnection, GatewrightError, type KubernetesObject, type LabelSelector } from "@gatewright/core";
 import { isEqualData, type Phase } from "@gatewright/core/internal";
 import {
   CONFIGURATIONS,
@@ -25,9 +20,7 @@ export async function readConfigurations(
   connection: Pick<ClusterConnection, "get">,
   name: string,
 ): Promise<LiveConfigurations> {
-  const [mutate, validate] = await Promise.all(
-    PHASES.map((phase) => connection.get(CONFIGURATIONS[phase], name)),
-  );
+  const [mutate, validate] = await Promise.all(PHASES.map((phase) => connection.get(CONFIGURATIONS[phase], name)));
   return { mutate, validate };
 }
 
@@ -42,16 +35,11 @@ export function findOtherOwner(live: LiveConfigurations, installation: string): 
 }
 
 /** Returns whether other webhooks are registered than the desired ones, or none. Ignores changes by other clients. */
-export function hasOtherContent(
-  desired: readonly WebhookConfiguration[],
-  live: LiveConfigurations,
-): boolean {
+export function hasOtherContent(desired: readonly WebhookConfiguration[], live: LiveConfigurations): boolean {
   const contentOf = ({ metadata }: KubernetesObject) => metadata?.annotations?.[CONTENT_ANNOTATION];
   const all = [live.mutate, live.validate].filter((one) => one !== undefined);
   // After an interrupted change, only one configuration has the new content.
-  return !desired.some(
-    (one) => all.length > 0 && all.every((is) => contentOf(is) === contentOf(one)),
-  );
+  return !desired.some((one) => all.length > 0 && all.every((is) => contentOf(is) === contentOf(one)));
 }
 
 /**
@@ -72,8 +60,7 @@ export async function writeConfigurations(
   for (const phase of PHASES) {
     const before = live[phase];
     const { name = "", uid, resourceVersion } = before?.metadata ?? {};
-    const kind =
-      phase === "mutate" ? "MutatingWebhookConfiguration" : "ValidatingWebhookConfiguration";
+    const kind = phase === "mutate" ? "MutatingWebhookConfiguration" : "ValidatingWebhookConfiguration";
     const wanted = desired.find((one) => one.kind === kind);
     if (wanted !== undefined) {
       // Another version can have exclusions that the operator has removed from the configuration file.
@@ -107,16 +94,12 @@ type Requirement = NonNullable<LabelSelector["matchExpressions"]>[number];
  * Returns a configuration with the namespace exclusions that clouds, such as AKS and GKE Autopilot, have added to the
  * registered one. They would add them again after each removal.
  */
-function keepExclusions(
-  desired: WebhookConfiguration,
-  live: LiveConfiguration | undefined,
-): WebhookConfiguration {
+function keepExclusions(desired: WebhookConfiguration, live: LiveConfiguration | undefined): WebhookConfiguration {
   // Users cannot choose the label with the name of a Namespace. Exclusions by other labels let users bypass a webhook,
   // so this annotation forbids them.
   const byNameOnly = desired.metadata.annotations?.[NO_CLOUD_EXCLUSIONS_ANNOTATION] === "true";
   const isExclusion = ({ key, operator }: Requirement) =>
-    (operator === "NotIn" || operator === "DoesNotExist") &&
-    (!byNameOnly || key === "kubernetes.io/metadata.name");
+    (operator === "NotIn" || operator === "DoesNotExist") && (!byNameOnly || key === "kubernetes.io/metadata.name");
   const webhooks = desired.webhooks.map((webhook) => {
     const { matchExpressions: ours = [] } = webhook.namespaceSelector;
     const there = live?.webhooks?.find(({ name }) => name === webhook.name)?.namespaceSelector;

@@ -106,7 +106,10 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
   const editor = (source: keyof typeof marks, label: string) => (
     <TextEditor
       key={source === "code" ? codeKey : source}
-      {...{ label, text: state[source], marks: marks[source], mayLoad: hasWorker }}
+      label={label}
+      text={state[source]}
+      marks={marks[source]}
+      mayLoad={hasWorker}
       language={source === "code" ? "typescript" : "yaml"}
       target={target?.source === source ? target : undefined}
       onChange={(text) => change({ [source]: text, ...(source === "code" && { runsCode: true }) })}
@@ -119,13 +122,8 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
       "aria-labelledby": `tab-${name}`,
       hidden: tab !== name,
     }) as const;
-  const active = [
-    ...Object.keys(state.policies),
-    ...(runsCode ? [plugin?.name ?? "your plugin"] : []),
-  ];
-  const examples = (
-    <Examples entries={Object.values(entries).flat()} selected={example} onSelect={openExample} />
-  );
+  const active = [...Object.keys(state.policies), ...(runsCode ? [plugin?.name ?? "your plugin"] : [])];
+  const examples = <Examples entries={Object.values(entries).flat()} selected={example} onSelect={openExample} />;
   const tabs = (Object.keys(TABS) as Tab[]).filter((one) => !isEmbedded || one !== "take");
   const privacy = "Runs in your browser. Nothing is sent anywhere.";
 
@@ -148,10 +146,7 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
           <div {...panel("code")}>
             {isForeign ? (
               <div class="notice">
-                <p>
-                  This plugin comes from the link, and does not run yet. Read it first. It cannot
-                  use the network.
-                </p>
+                <p>This plugin comes from the link, and does not run yet. Read it first. It cannot use the network.</p>
                 <button
                   type="button"
                   class="primary"
@@ -166,11 +161,7 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
               </div>
             ) : (
               <label class="switch">
-                <input
-                  type="checkbox"
-                  checked={runsCode}
-                  onChange={() => change({ runsCode: !runsCode })}
-                />
+                <input type="checkbox" checked={runsCode} onChange={() => change({ runsCode: !runsCode })} />
                 Run this plugin as I type <small>The page does not check types.</small>
               </label>
             )}
@@ -178,20 +169,15 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
             <small>
               <DocsLink page="packages/core/index.html#a-plugin">The plugin interface</DocsLink>
             </small>
-            <ConfigForm
-              schema={plugin?.schema}
-              texts={state.config}
-              onChange={(config) => change({ config })}
-            />
+            <ConfigForm schema={plugin?.schema} texts={state.config} onChange={(config) => change({ config })} />
           </div>
           <div {...panel("config")}>
-            <Policies {...{ state, change }} catalog={entries.policies} />
+            <Policies state={state} change={change} catalog={entries.policies} />
           </div>
           <div {...panel("existing")}>
-            <RequestForm {...{ state, change }} />
+            <RequestForm state={state} change={change} />
             <p>
-              Existing objects{" "}
-              <small>Plugins can read them. To apply one of them again is an update.</small>
+              Existing objects <small>Plugins can read them. To apply one of them again is an update.</small>
             </p>
             {editor("existing", "Existing objects as YAML")}
           </div>
@@ -204,9 +190,7 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
                 </button>
               </p>
             )}
-            {tab === "take" && answer && (
-              <LateTakeAway {...{ state, answer }} link={getLink(state)} />
-            )}
+            {tab === "take" && answer && <LateTakeAway state={state} answer={answer} link={getLink(state)} />}
           </div>
         </section>
         <section class="output" aria-label="Result" aria-busy={reviewed !== state} tabIndex={0}>
@@ -215,24 +199,17 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
               {answer && <SummaryIcon answer={answer} />}
               <span role="status">{answer ? summarize(answer) : "Reviewing…"}</span>
             </h2>
-            <small>
-              {active.length === 0 ? "No policy is selected." : `Policies: ${active.join(", ")}`}
-            </small>
+            <small>{active.length === 0 ? "No policy is selected." : `Policies: ${active.join(", ")}`}</small>
           </header>
           {opened.problem && state === opened.state && <p class="notice">{opened.problem}</p>}
-          {isForeign && state.runsCode && (
-            <p class="notice">This result is without the plugin from the link.</p>
-          )}
-          {answer && <Results {...{ answer, state, goTo }} />}
+          {isForeign && state.runsCode && <p class="notice">This result is without the plugin from the link.</p>}
+          {answer && <Results answer={answer} state={state} goTo={goTo} />}
         </section>
       </main>
       {isEmbedded && (
         <footer>
           <small>{privacy}</small>
-          <a
-            href={state === opened.state ? location.pathname + location.hash : getLink(state)}
-            target="_blank"
-          >
+          <a href={state === opened.state ? location.pathname + location.hash : getLink(state)} target="_blank">
             Open the full playground
           </a>
         </footer>

@@ -45,10 +45,7 @@ const theme = EditorView.theme({
   ".denial": { background: "rgb(255 60 80 / 0.1)", boxShadow: "inset 3px 0 var(--denied)" },
 });
 
-export function createEditor(
-  parent: HTMLElement,
-  { text, label, language, onChange }: EditorOptions,
-) {
+export function createEditor(parent: HTMLElement, { text, label, language, onChange }: EditorOptions) {
   const view = createView(parent, text, label, [
     [language === "yaml" ? yaml() : javascript({ typescript: true }), lineNumbers(), marks, theme],
     EditorView.contentAttributes.of({ tabindex: "0" }),

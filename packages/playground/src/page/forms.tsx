@@ -5,8 +5,7 @@ import type { ConfigTexts, State } from "../state.ts";
 import { DocsLink } from "./navigation.tsx";
 
 /** Shows `code` in a description as code. */
-const formatCode = (text = "") =>
-  text.split("`").map((part, index) => (index % 2 === 1 ? <code>{part}</code> : part));
+const formatCode = (text = "") => text.split("`").map((part, index) => (index % 2 === 1 ? <code>{part}</code> : part));
 
 interface FieldProps {
   name: string;
@@ -29,7 +28,10 @@ export function Field({ name, schema, isRequired, text, onChange }: FieldProps) 
   const example = examples && `For example: ${format(examples[0])}`;
   const placeholder = schema.default === undefined ? example : format(schema.default);
   const common = {
-    ...{ id, value: text, "aria-describedby": `${id}-help`, spellcheck: false },
+    id,
+    value: text,
+    "aria-describedby": `${id}-help`,
+    spellcheck: false,
     onInput: (event: Event) => onChange((event.target as HTMLInputElement).value),
   };
   const hints = [isRequired && "required", isYaml ? "YAML" : type === "array" && "with commas"];
@@ -46,11 +48,7 @@ export function Field({ name, schema, isRequired, text, onChange }: FieldProps) 
           ))}
         </select>
       ) : isYaml ? (
-        <textarea
-          {...common}
-          placeholder={placeholder}
-          rows={Math.min(12, text.split("\n").length + 1)}
-        />
+        <textarea {...common} placeholder={placeholder} rows={Math.min(12, text.split("\n").length + 1)} />
       ) : (
         <input {...common} placeholder={placeholder} autocapitalize="off" />
       )}
@@ -72,7 +70,9 @@ export function ConfigForm({ schema, texts, onChange }: ConfigFormProps) {
       {Object.entries(schema?.properties ?? {}).map(([name, property]) => (
         <Field
           key={name}
-          {...{ name, schema: property, isRequired: schema?.required?.includes(name) }}
+          name={name}
+          schema={property}
+          isRequired={schema?.required?.includes(name)}
           text={Object.hasOwn(texts, name) ? (texts[name] ?? "") : ""}
           onChange={(text) => onChange({ ...texts, [name]: text })}
         />
@@ -97,8 +97,7 @@ export function Policies({
       <ul class="policies">
         {catalog.map(({ name, description, schema, state: example }) => {
           const { [name]: texts, ...others } = policies;
-          const toggle = () =>
-            change({ policies: texts ? others : { ...others, ...example.policies } });
+          const toggle = () => change({ policies: texts ? others : { ...others, ...example.policies } });
           return (
             <li>
               <label>
@@ -110,7 +109,8 @@ export function Policies({
               </label>
               {texts && (
                 <ConfigForm
-                  {...{ schema, texts }}
+                  schema={schema}
+                  texts={texts}
                   onChange={(changed) => change({ policies: { ...policies, [name]: changed } })}
                 />
               )}
@@ -146,20 +146,14 @@ export function RequestForm({ state, change }: StateProps) {
         Command
         <select
           value={state.command}
-          onInput={({ currentTarget }) =>
-            change({ command: currentTarget.value as State["command"] })
-          }
+          onInput={({ currentTarget }) => change({ command: currentTarget.value as State["command"] })}
         >
           <option value="apply">kubectl apply</option>
           <option value="delete">kubectl delete</option>
         </select>
       </label>
       {REQUEST_FIELDS.map(([key, name, schema]) => (
-        <Field
-          {...{ name, schema }}
-          text={state[key]}
-          onChange={(text) => change({ [key]: text })}
-        />
+        <Field name={name} schema={schema} text={state[key]} onChange={(text) => change({ [key]: text })} />
       ))}
       <label class="switch">
         <input type="checkbox" checked={state.can} onChange={() => change({ can: !state.can })} />

@@ -10,8 +10,7 @@ function followParentTheme(): void {
   // `frameElement` is null for a parent with another origin.
   const root = frameElement?.ownerDocument.documentElement;
   if (root === undefined) return;
-  const update = () =>
-    document.documentElement.classList.toggle("dark", root.classList.contains("dark"));
+  const update = () => document.documentElement.classList.toggle("dark", root.classList.contains("dark"));
   new MutationObserver(update).observe(root, { attributeFilter: ["class"] });
   update();
 }
@@ -25,7 +24,7 @@ async function show(): Promise<void> {
   if (hash !== location.hash) return;
   sandbox.reset();
   // With a new key, nothing remains of the previous link, such as the user's consent.
-  render(<App key={++shown} {...{ opened, sandbox, isEmbedded }} />, document.body);
+  render(<App key={++shown} opened={opened} sandbox={sandbox} isEmbedded={isEmbedded} />, document.body);
 }
 
 if (isEmbedded) followParentTheme();

@@ -27,9 +27,7 @@ interface TabsProps {
 export function Tabs({ tabs, selected, onSelect }: TabsProps) {
   const onKeyDown = ({ key }: KeyboardEvent) => {
     const index = tabs.indexOf(selected);
-    const next = { ArrowLeft: index - 1, ArrowRight: (index + 1) % tabs.length, Home: 0, End: -1 }[
-      key
-    ];
+    const next = { ArrowLeft: index - 1, ArrowRight: (index + 1) % tabs.length, Home: 0, End: -1 }[key];
     const tab = next === undefined ? undefined : tabs.at(next);
     if (tab === undefined) return;
     onSelect(tab);
@@ -39,7 +37,10 @@ export function Tabs({ tabs, selected, onSelect }: TabsProps) {
     <div class="tabs" role="tablist" aria-label="Input" onKeyDown={onKeyDown}>
       {tabs.map((tab) => (
         <button
-          {...{ type: "button", role: "tab", id: `tab-${tab}`, "aria-controls": `panel-${tab}` }}
+          type={"button"}
+          role={"tab"}
+          id={`tab-${tab}`}
+          aria-controls={`panel-${tab}`}
           aria-selected={tab === selected}
           tabIndex={tab === selected ? 0 : -1}
           onClick={() => onSelect(tab)}
@@ -64,11 +65,7 @@ export function Examples({ entries, selected, onSelect }: ExamplesProps) {
     if (entry !== undefined) onSelect(key, getExample(entry, Number(index)));
   };
   return (
-    <select
-      aria-label="Example"
-      value={selected}
-      onInput={(event) => select(event.currentTarget.value)}
-    >
+    <select aria-label="Example" value={selected} onInput={(event) => select(event.currentTarget.value)}>
       <option value="" disabled>
         Open an example…
       </option>

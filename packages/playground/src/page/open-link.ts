@@ -27,8 +27,7 @@ async function loadAnswer(policy: string): Promise<Answer | undefined> {
 const loadRecipes = async () => (await loadExamples()).recipes;
 
 /** Returns a link to the full page with this state. */
-export const getLink = (state: State) =>
-  `${location.origin}${location.pathname}#${toFragment(state)}`;
+export const getLink = (state: State) => `${location.origin}${location.pathname}#${toFragment(state)}`;
 
 /**
  * Writes the state into the address bar, so that a reload and "Back" restore it. The history entry also records the
@@ -55,9 +54,7 @@ export async function openLink(hash: string): Promise<Opened> {
         (await loadRecipes()).some((recipe) => recipe.state.code === state.code);
       return { state, isForeign: !isTrusted };
     }
-    const entry = (key === "policy" ? catalog : await loadRecipes()).find(
-      ({ name }) => name === value,
-    );
+    const entry = (key === "policy" ? catalog : await loadRecipes()).find(({ name }) => name === value);
     if (entry === undefined) {
       return {
         ...initial,

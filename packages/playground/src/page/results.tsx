@@ -1,10 +1,5 @@
 import { Diff, MarkedYaml } from "../../../inspector/page/marked-yaml.tsx";
-import {
-  Findings,
-  ResultIcon,
-  resultNames,
-  shorten,
-} from "../../../inspector/page/review-parts.tsx";
+import { Findings, ResultIcon, resultNames, shorten } from "../../../inspector/page/review-parts.tsx";
 import type { Answer, Mistake, ObjectResult } from "../messages.ts";
 import type { State } from "../state.ts";
 import { DocsLink } from "./navigation.tsx";
@@ -22,12 +17,10 @@ const SOURCES = {
 
 /** Counts warnings, and findings that are not enforced. */
 const countWarnings = (objects: readonly ObjectResult[]) =>
-  objects
-    .flatMap(({ findings }) => findings)
-    .filter(({ kind, enforcement }) => kind === "warning" || enforcement).length;
+  objects.flatMap(({ findings }) => findings).filter(({ kind, enforcement }) => kind === "warning" || enforcement)
+    .length;
 
-const getName = ({ result, unchecked }: ObjectResult) =>
-  unchecked ? "Not checked" : resultNames[result];
+const getName = ({ result, unchecked }: ObjectResult) => (unchecked ? "Not checked" : resultNames[result]);
 
 /** Returns the result in a few words, such as `2 denied, 1 allowed`. */
 export function summarize({ mistakes: [mistake], objects }: Answer): string {
@@ -45,11 +38,7 @@ export function summarize({ mistakes: [mistake], objects }: Answer): string {
  * The symbol for the worst result. An object without a policy does not count beside an allowed object.
  * An excluded object counts, because the user can expect that its policy applies.
  */
-export function SummaryIcon({
-  answer: { mistakes, objects },
-}: {
-  answer: Pick<Answer, "mistakes" | "objects">;
-}) {
+export function SummaryIcon({ answer: { mistakes, objects } }: { answer: Pick<Answer, "mistakes" | "objects"> }) {
   const has = (one: string) => objects.some(({ result }) => result === one);
   if (has("denied")) return <ResultIcon result="denied" />;
   if (has("error") || mistakes.length > 0) return <ResultIcon result="error" />;
@@ -75,9 +64,7 @@ export function SummaryIcon({
 const linkCodes = (text: string) =>
   text
     .split(/\b(GW_[A-Z_]+)/)
-    .map((part, index) =>
-      index % 2 === 1 ? <DocsLink page={`errors/${part}.html`}>{part}</DocsLink> : part,
-    );
+    .map((part, index) => (index % 2 === 1 ? <DocsLink page={`errors/${part}.html`}>{part}</DocsLink> : part));
 
 function Logs({ answer: { logs = [] } }: { answer: Answer }) {
   return logs.length === 0 ? null : (
@@ -103,7 +90,8 @@ function Details({ object, goTo }: { object: ObjectResult; goTo: GoTo }) {
       )}
       {lines.length > 0 && (
         <MarkedYaml
-          {...{ lines, findings }}
+          lines={lines}
+          findings={findings}
           lineOf={(field) => find(field)?.lineIndex ?? 0}
           onEdit={(field) => goTo("manifest", find(field)?.manifestLine ?? 1)}
         />
@@ -130,8 +118,7 @@ export function Results({ answer, state, goTo }: { answer: Answer; state: State;
               <p class="message">{shorten(message)}</p>
               {line && (
                 <button type="button" class="field" onClick={() => goTo(source, line)}>
-                  Line {line} of the{" "}
-                  {{ code: "plugin", existing: "existing objects" }[source as string] ?? source}
+                  Line {line} of the {{ code: "plugin", existing: "existing objects" }[source as string] ?? source}
                 </button>
               )}
             </li>
@@ -141,8 +128,7 @@ export function Results({ answer, state, goTo }: { answer: Answer; state: State;
       </>
     );
   }
-  if (objects.length === 0)
-    return <p>Paste a Pod, a Deployment or other objects into the manifest.</p>;
+  if (objects.length === 0) return <p>Paste a Pod, a Deployment or other objects into the manifest.</p>;
   return (
     <>
       <pre class="terminal">
@@ -150,9 +136,7 @@ export function Results({ answer, state, goTo }: { answer: Answer; state: State;
         {objects
           .flatMap(({ output }) => output)
           .map((line) => (
-            <div class={/^(?:Error|Warning)/i.exec(line)?.[0].toLowerCase()}>
-              {linkCodes(shorten(line))}
-            </div>
+            <div class={/^(?:Error|Warning)/i.exec(line)?.[0].toLowerCase()}>{linkCodes(shorten(line))}</div>
           ))}
       </pre>
       {objects.map((object) => (
@@ -162,7 +146,7 @@ export function Results({ answer, state, goTo }: { answer: Answer; state: State;
               <SummaryIcon answer={{ mistakes, objects: [object] }} /> {shorten(object.title)}
             </h3>
           )}
-          <Details {...{ object, goTo }} />
+          <Details object={object} goTo={goTo} />
         </section>
       ))}
       <Logs answer={answer} />
@@ -172,9 +156,7 @@ export function Results({ answer, state, goTo }: { answer: Answer; state: State;
           {notes.map((note) => (
             <li>{shorten(note)}</li>
           ))}
-          <li>
-            Your cluster also checks schemas, permissions and quotas, and can have other webhooks.
-          </li>
+          <li>Your cluster also checks schemas, permissions and quotas, and can have other webhooks.</li>
         </ul>
       </section>
     </>

@@ -62,9 +62,7 @@ export function createSandbox(): Sandbox {
     if (first !== NEEDS_LIBRARIES) return first;
     const libraries = await import("bundled:libraries").catch(() => undefined);
     if (libraries === undefined) {
-      return toFailure(
-        "Cannot load a part of the page. Check the connection, and load the page again.",
-      );
+      return toFailure("Cannot load a part of the page. Check the connection, and load the page again.");
     }
     if (next !== undefined) return undefined;
     const second = await ask({ state, libraries: libraries.default });

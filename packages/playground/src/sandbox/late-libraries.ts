@@ -22,8 +22,5 @@ export function getLibraries(): typeof Libraries {
 }
 
 /** Replaces the doctor's function in the bundle, so that only webhooks with match conditions need CEL. */
-export const evaluateMatchConditions: typeof Libraries.evaluateMatchConditions = (
-  conditions,
-  request,
-) =>
+export const evaluateMatchConditions: typeof Libraries.evaluateMatchConditions = (conditions, request) =>
   conditions.length === 0 ? "yes" : getLibraries().evaluateMatchConditions(conditions, request);

@@ -23,8 +23,7 @@ function findQuotedLine(message: string, code: string): number | undefined {
     .find((line) => line > 0);
 }
 
-export const getMessage = (error: unknown) =>
-  error instanceof Error ? error.message : String(error);
+export const getMessage = (error: unknown) => (error instanceof Error ? error.message : String(error));
 
 /** The input that the worker reads when an error occurs. */
 export interface Input {
@@ -46,14 +45,12 @@ export function toMistakes(
       if (errorCode === "GW_PLUGIN_INVALID") {
         return { source: "code", message, line: findQuotedLine(message, code) };
       }
-      const [, index, path] =
-        /^\/webhooks\/[^/]+(?:\/plugins\/(\d+)\/config)?\/?(.*)/.exec(pointer) ?? [];
+      const [, index, path] = /^\/webhooks\/[^/]+(?:\/plugins\/(\d+)\/config)?\/?(.*)/.exec(pointer) ?? [];
       const place = [names[Number(index)] ?? "the webhook", path].filter(Boolean).join(": ");
       return { source: "config", message: `${place}: ${message}` };
     });
   }
-  const line =
-    findCodeLine(error) ?? (source === "code" ? findQuotedLine(message, code) : undefined);
+  const line = findCodeLine(error) ?? (source === "code" ? findQuotedLine(message, code) : undefined);
   if (line === undefined) return [{ source, message }];
   return [{ source: "code", message: message.replace(/ \(\d+:\d+\)$/, ""), line }];
 }

@@ -1,18 +1,8 @@
 /** Reviews the manifest of the page with the code of `gatewright review --new-cluster`. */
 import policies from "bundled:policies";
 import type { AdmissionRequest, ClusterConnection, Plugin, UserInfo } from "@gatewright/core";
-import {
-  ACCESS_REVIEWS,
-  includesValue,
-  isRecord,
-  matchesResource,
-} from "@gatewright/core/internal";
-import {
-  type AdmissionHook,
-  getPath,
-  indexClusterObjects,
-  type SourceObject,
-} from "@gatewright/doctor/model";
+import { ACCESS_REVIEWS, includesValue, isRecord, matchesResource } from "@gatewright/core/internal";
+import { type AdmissionHook, getPath, indexClusterObjects, type SourceObject } from "@gatewright/doctor/model";
 import { ManifestError, parseManifests } from "../../../cli/src/files/parse-manifests.ts";
 import { createSubjects } from "../../../cli/src/review/create-subjects.ts";
 import { createGivenCluster } from "../../../cli/src/review/given-cluster.ts";
@@ -70,8 +60,12 @@ export async function reviewState(state: State): Promise<Answer> {
     names.push(...plugins.map(({ name }) => name));
     const listed = entries.map(({ module, config }) => ({ plugin: module, config }));
     const configFile = toYaml({
-      ...{ apiVersion: "gatewright.dev/v1", kind: "Configuration", cluster: {} },
-      ...{ metrics: { port: 9090 }, tls: { secret: {} }, registration: {} },
+      apiVersion: "gatewright.dev/v1",
+      kind: "Configuration",
+      cluster: {},
+      metrics: { port: 9090 },
+      tls: { secret: {} },
+      registration: {},
       webhooks: { [WEBHOOK]: { ...settings, plugins: listed } },
     });
     return { configFile, ...(await startPlugins({ ...settings, plugins }, connection)) };
@@ -83,9 +77,7 @@ export async function reviewState(state: State): Promise<Answer> {
 
   const { plugins, reviewers, hooks, configFile } = started;
   if (sources.length > MAX_OBJECTS) {
-    notes.add(
-      `The page reviews only the first ${MAX_OBJECTS} objects. Use gatewright review for more.`,
-    );
+    notes.add(`The page reviews only the first ${MAX_OBJECTS} objects. Use gatewright review for more.`);
   }
   const shown = sources.slice(0, MAX_OBJECTS);
   const namespace = state.namespace.trim() || "default";
@@ -116,12 +108,9 @@ export async function reviewState(state: State): Promise<Answer> {
   for (const { name, access, connections, reconcile } of plugins) {
     if (access.reads.size > 0) {
       const resources = [...access.reads.keys()].map((key) => key.split("/").at(-1)).join(", ");
-      notes.add(
-        `${name} reads ${resources}. It sees only the manifest and the existing objects on this page.`,
-      );
+      notes.add(`${name} reads ${resources}. It sees only the manifest and the existing objects on this page.`);
     }
-    if (connections.length > 0)
-      notes.add(`${name} calls a service. On this page, each call fails.`);
+    if (connections.length > 0) notes.add(`${name} calls a service. On this page, each call fails.`);
     if (reconcile) notes.add(`${name} has a controller, which does not run on this page.`);
   }
   return { ...common, objects: results, notes: [...notes], configFile };
@@ -146,9 +135,7 @@ function explainUnchecked(
   if (!hasRule(request) && !(ofPods && hasRule(ofPods))) {
     return { unchecked: `No selected policy is for ${operation} of ${resource.resource}.` };
   }
-  const unchecked = ["kube-system", "kube-node-lease", INSTALLATION.namespace].includes(
-    namespace ?? "",
-  )
+  const unchecked = ["kube-system", "kube-node-lease", INSTALLATION.namespace].includes(namespace ?? "")
     ? `By default, the webhook excludes the namespace ${namespace}.`
     : "The webhook excludes this request, by a selector, a match condition or a default exclusion.";
   return { unchecked, isExcluded: true };
@@ -181,8 +168,7 @@ function parseObjects(text: string): SourceObject[] {
 /** Returns the default namespace as an object, unless a document defines it. In a cluster, it would exist. */
 function addNamespace(name: string, sources: readonly SourceObject[]): SourceObject[] {
   const isDefined = sources.some(
-    ({ object }) =>
-      getPath(object, "kind") === "Namespace" && getPath(object, "metadata", "name") === name,
+    ({ object }) => getPath(object, "kind") === "Namespace" && getPath(object, "metadata", "name") === name,
   );
   return isDefined ? [] : [{ object: { apiVersion: "v1", kind: "Namespace", metadata: { name } } }];
 }

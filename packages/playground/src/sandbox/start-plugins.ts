@@ -51,12 +51,8 @@ const metrics = { counter: createMetric, gauge: createMetric, histogram: createM
  *
  * @returns the plugins, their reviewers, and the entries that a server would register in the cluster
  */
-export async function startPlugins(
-  options: core.WebhookOptions,
-  connection: core.ClusterConnection,
-) {
-  const webhooks =
-    options.plugins.length === 0 ? [] : await loadWebhooks({ [WEBHOOK]: options }, logger);
+export async function startPlugins(options: core.WebhookOptions, connection: core.ClusterConnection) {
+  const webhooks = options.plugins.length === 0 ? [] : await loadWebhooks({ [WEBHOOK]: options }, logger);
   const plugins = webhooks.flatMap((webhook) => webhook.plugins);
   const { namespaceSelector } = options;
   const namespaceSelectors = namespaceSelector ? { [WEBHOOK]: namespaceSelector } : {};

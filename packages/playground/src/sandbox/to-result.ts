@@ -27,8 +27,7 @@ export function toResult(
 ): ObjectResult {
   const calls = listCertain(review);
   const rejection = calls.find(
-    ({ outcome: { kind }, endpoint }) =>
-      kind === "deny" || (kind === "error" && endpoint.failurePolicy === "Fail"),
+    ({ outcome: { kind }, endpoint }) => kind === "deny" || (kind === "error" && endpoint.failurePolicy === "Fail"),
   );
   const own: Finding[] = refusal
     ? [{ plugin: refusal.plugin, kind: "denial", message: refusal.message, field: refusedField }]
@@ -51,15 +50,17 @@ export function toResult(
     .map(({ title, before, after }) => ({ title, hunks: diffYaml(before, after?.object) }));
 
   const name = request.name ?? request.object?.metadata?.generateName ?? "";
-  const responses = calls.map(({ outcome }) =>
-    toAdmissionResponse(request, { ...outcome, patch: [] }),
-  );
+  const responses = calls.map(({ outcome }) => toAdmissionResponse(request, { ...outcome, patch: [] }));
   const warnings = new Set(responses.flatMap(({ warnings = [] }) => warnings));
   const last = refusal ? `error: ${refusal.message}` : formatAnswer(request, name, rejection);
   let result: ObjectResult["result"] = review?.patch.length ? "changed" : "allowed";
   if (refusal || rejection) result = rejection?.outcome.kind === "error" ? "error" : "denied";
   return {
-    ...{ title: `${request.kind.kind} ${name}`, result, findings, diffs, lines: yaml?.lines ?? [] },
+    title: `${request.kind.kind} ${name}`,
+    result,
+    findings,
+    diffs,
+    lines: yaml?.lines ?? [],
     output: [...[...warnings].map((warning) => `Warning: ${warning}`), last],
   };
 }
@@ -88,7 +89,9 @@ function toPodFindings(review: SubjectReview | undefined, own: readonly Finding[
     .flatMap(toFindings)
     .filter(({ plugin }) => !own.some((one) => one.plugin === plugin))
     .map(({ kind, message, field, ...finding }) => ({
-      ...{ ...finding, kind: "warning", ...(field && { field: `${review?.pods?.path}.${field}` }) },
+      ...finding,
+      kind: "warning",
+      ...(field && { field: `${review?.pods?.path}.${field}` }),
       message: `${kind === "denial" && !finding.enforcement ? "the Pods will be denied" : "for the Pods"}: ${message}`,
     }));
 }

@@ -7,9 +7,7 @@ import { reviewState } from "./review-state.ts";
 
 // Browsers have this function only for secure origins, and the sandbox has no origin.
 crypto.randomUUID ??= () =>
-  "xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx".replaceAll("x", () =>
-    Math.floor(Math.random() * 16).toString(16),
-  ) as never;
+  "xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx".replaceAll("x", () => Math.floor(Math.random() * 16).toString(16)) as never;
 
 captureConsole();
 

@@ -19,9 +19,7 @@ const bind = (name: string, to: string, ...subjects: string[]) => ({
   subjects: subjects.map((text) => {
     const [kind = "", rest = ""] = text.split(/ (.*)/s);
     const [within, account] = rest.split("/");
-    return account === undefined
-      ? { kind, name: rest }
-      : { kind, name: account, namespace: within as string };
+    return account === undefined ? { kind, name: rest } : { kind, name: account, namespace: within as string };
   }),
 });
 const account = (text: string) => {
@@ -81,10 +79,7 @@ const cluster: ClusterObjects = {
     namespace("team-o", belongsTo(["olga"])),
     // Each namespace is owned by a service account of the other. alice can use one of these accounts.
     namespace("team-x", belongsTo(["system:serviceaccount:team-y:operator"])),
-    namespace(
-      "team-y",
-      belongsTo(["system:serviceaccount:team-x:operator", "system:serviceaccount:team-a:operator"]),
-    ),
+    namespace("team-y", belongsTo(["system:serviceaccount:team-x:operator", "system:serviceaccount:team-a:operator"])),
   ],
   serviceAccounts: [
     "argocd/application-controller",
@@ -107,12 +102,7 @@ describe("findClusterWriters(objects)", () => {
   it("prints a valid configuration with a reason for each entry, and comments for entries with a problem", () => {
     const text = formatClusterWriters(findClusterWriters(cluster));
     expect(parse(text)).to.deep.equal({
-      administrators: [
-        'a "b" # c: \n- d',
-        "group:kubeadm:cluster-admins",
-        "group:system:masters",
-        "olga",
-      ],
+      administrators: ['a "b" # c: \n- d', "group:kubeadm:cluster-admins", "group:system:masters", "olga"],
       controllers: [
         "system:controller:glbc",
         "system:serviceaccount:argocd:application-controller",

@@ -1,9 +1,4 @@
-import {
-  type DeepReadonly,
-  type KubernetesObject,
-  type Kinds,
-  SYSTEM_CONTROLLERS,
-} from "@gatewright/core";
+import { type DeepReadonly, type KubernetesObject, type Kinds, SYSTEM_CONTROLLERS } from "@gatewright/core";
 import { builtinResources } from "@gatewright/core/internal";
 import { getOwnership } from "../ownership.ts";
 import { toName } from "../role-bindings.ts";
@@ -44,12 +39,7 @@ interface Found {
 
 const EVERYTHING = "everything";
 const ACCOUNTS = "group:system:serviceaccounts";
-const EVERYBODY = [
-  "system:anonymous",
-  "group:system:authenticated",
-  "group:system:unauthenticated",
-  ACCOUNTS,
-];
+const EVERYBODY = ["system:anonymous", "group:system:authenticated", "group:system:unauthenticated", ACCOUNTS];
 
 /**
  * Finds the users and groups that can write in all namespaces because of ClusterRoleBindings. Sorts them into
@@ -58,9 +48,7 @@ const EVERYBODY = [
 export function findClusterWriters(objects: ClusterObjects): ClusterWriters {
   const found = findWriters(objects);
   // Users and groups that can write only some resources are omitted, because namespace tenancy limits their rights.
-  const administrators = found.filter(
-    ({ name, writes }) => writes.has(EVERYTHING) && !isController(name),
-  );
+  const administrators = found.filter(({ name, writes }) => writes.has(EVERYTHING) && !isController(name));
   const controllers = found.filter(({ name }) => isController(name));
   const trusted = new Set([...administrators, ...controllers].map(({ name }) => name));
   const toWriters = (list: Found[]) =>
@@ -75,15 +63,9 @@ export function findClusterWriters(objects: ClusterObjects): ClusterWriters {
   return { administrators: toWriters(administrators), controllers: toWriters(controllers) };
 }
 
-function findWriters({
-  clusterRoles,
-  clusterRoleBindings,
-  serviceAccounts,
-}: ClusterObjects): Found[] {
+function findWriters({ clusterRoles, clusterRoleBindings, serviceAccounts }: ClusterObjects): Found[] {
   const roles = new Map(clusterRoles.map((role) => [role.metadata.name, role]));
-  const accounts = new Set(
-    serviceAccounts.map(({ metadata }) => `${metadata?.namespace}:${metadata?.name}`),
-  );
+  const accounts = new Set(serviceAccounts.map(({ metadata }) => `${metadata?.namespace}:${metadata?.name}`));
   const found = new Map<string, Found>();
   for (const { metadata, roleRef, subjects } of clusterRoleBindings) {
     // The server's own account needs no configuration.
@@ -111,9 +93,12 @@ const WRITE_VERBS = ["*", "create", "update", "patch", "delete", "deletecollecti
 const IGNORED: ReadonlySet<string> = new Set([
   ...builtinResources.filter(({ namespaced }) => !namespaced).map(({ resource }) => resource),
   // These resources have only alpha or old beta versions.
-  ...["clustertrustbundles", "storageversionmigrations", "storageversions"],
+  "clustertrustbundles",
+  "storageversionmigrations",
+  "storageversions",
   // Nearly every controller writes events and leases, but seldom in the namespaces of users.
-  ...["events", "leases"],
+  "events",
+  "leases",
 ]);
 
 /** Returns the names of the namespaced resources that a user with these RBAC rules can write, or `everything`. */
@@ -133,19 +118,14 @@ function findWrites(rules: NonNullable<ClusterRole["rules"]>): string[] {
 
 /** Returns the namespace and the name of a service account, or undefined for other users and groups. */
 function getAccount(name: string): [namespace: string, name: string] | undefined {
-  const [, namespace = "", account = ""] =
-    /^system:serviceaccount:([^:]+):([^:]+)$/.exec(name) ?? [];
+  const [, namespace = "", account = ""] = /^system:serviceaccount:([^:]+):([^:]+)$/.exec(name) ?? [];
   return account === "" ? undefined : [namespace, account];
 }
 
 /** Returns whether a user is probably a controller, and not a person. Some clouds run controllers as `system:` users. */
 const isController = (name: string) => name.startsWith("system:") && name !== "system:anonymous";
 
-function findProblem(
-  name: string,
-  trusted: ReadonlySet<string>,
-  namespaces: readonly Namespace[],
-): string | undefined {
+function findProblem(name: string, trusted: ReadonlySet<string>, namespaces: readonly Namespace[]): string | undefined {
   if (EVERYBODY.includes(name)) return "it includes all users: delete the ClusterRoleBinding";
   if (name.startsWith(`${ACCOUNTS}:`)) {
     return "it includes all service accounts of a namespace: add only the accounts that need these rights to controllers";

@@ -18,9 +18,7 @@ function formatList(key: string, writers: readonly ClusterWriter[]): string {
   const lines = writers.map(({ name, reason, problem }) => {
     // A JSON string is a YAML string. In a comment, a line break would end the comment.
     const line = `- ${JSON.stringify(name)} # ${reason.replaceAll(/[^ -~]/g, "?")}`;
-    return problem === undefined
-      ? `  ${line}\n`
-      : `  # ${line}, but ${problem.replaceAll(/[^ -~]/g, "?")}\n`;
+    return problem === undefined ? `  ${line}\n` : `  # ${line}, but ${problem.replaceAll(/[^ -~]/g, "?")}\n`;
   });
   return `${key}:${isEmpty ? " []" : ""}\n${lines.join("")}`;
 }

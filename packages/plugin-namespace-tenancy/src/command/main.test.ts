@@ -7,14 +7,19 @@ import { belongsTo, namespace } from "../../test/objects.ts";
 const items = [
   { kind: "ServiceAccount", metadata: { name: "default", namespace: "shop" } },
   {
-    ...{ kind: "ClusterRole", metadata: { name: "all" } },
+    kind: "ClusterRole",
+    metadata: { name: "all" },
     rules: [{ apiGroups: ["*"], resources: ["*"], verbs: ["*"] }],
   },
   {
-    ...{ kind: "ClusterRoleBinding", metadata: { name: "ops" } },
-    ...{ roleRef: { name: "all" }, subjects: [{ kind: "User", name: "olga" }] },
+    kind: "ClusterRoleBinding",
+    metadata: { name: "ops" },
+    roleRef: { name: "all" },
+    subjects: [{ kind: "User", name: "olga" }],
   },
-  ...[namespace("shop"), namespace("kube-public"), namespace("team-a", belongsTo(["alice"]))],
+  namespace("shop"),
+  namespace("kube-public"),
+  namespace("team-a", belongsTo(["alice"])),
 ];
 
 const run = (input: string) =>

@@ -27,8 +27,7 @@ allowed:
   - apiVersion: v1
     kind: Pod
     metadata: { name: web }
-    spec:
-      { containers: [{ name: web, image: "nginx:1.29" }, { name: cache, image: docker.io/redis }] }
+    spec: { containers: [{ name: web, image: "nginx:1.29" }, { name: cache, image: docker.io/redis }] }
   - apiVersion: apps/v1
     kind: Deployment
     metadata: { name: istio-gateway }

@@ -41,10 +41,7 @@ PluginTester.run(plugin, {
       name: "a debug container",
       request: updates(
         allowed,
-        pod(
-          { image: "registry.example.com/web" },
-          { ephemeralContainers: [{ name: "debug", image: "evil.com/a" }] },
-        ),
+        pod({ image: "registry.example.com/web" }, { ephemeralContainers: [{ name: "debug", image: "evil.com/a" }] }),
         { subResource: "ephemeralcontainers" },
       ),
       field: "spec.ephemeralContainers[0].image",
@@ -64,18 +61,13 @@ PluginTester.run(plugin, {
       message: /^must be a registry, or a path in it, such as docker.io\/library/,
       pointer: "/registries/0",
     },
-    ...[
-      "*.example.com",
-      "nginx:1.29",
-      "redis:8",
-      "quay.io:443",
-      "registry-1.docker.io/a",
-      "a.io/..",
-    ].map((registry) => ({
-      name: registry,
-      config: { registries: [registry] },
-      message: /must be a registry/,
-    })),
+    ...["*.example.com", "nginx:1.29", "redis:8", "quay.io:443", "registry-1.docker.io/a", "a.io/.."].map(
+      (registry) => ({
+        name: registry,
+        config: { registries: [registry] },
+        message: /must be a registry/,
+      }),
+    ),
   ],
 });
 
@@ -83,9 +75,7 @@ describe("allowed-registries with Istio's image auto", () => {
   it("denies a Pod that would run it, but allows a dry run, as for a template", async () => {
     const webhooks = { "a.example.com": { plugins: [plugin({ registries: ["quay.io"] })] } };
     const request = creates(pod({ image: "auto" }));
-    expect((await admit(webhooks, request)).status?.message).to.contain(
-      "docker.io/library/auto is not allowed",
-    );
+    expect((await admit(webhooks, request)).status?.message).to.contain("docker.io/library/auto is not allowed");
     expect((await admit(webhooks, { ...request, dryRun: true })).allowed).to.equal(true);
   });
 });

@@ -2,14 +2,7 @@ config:
   mirrors: { docker.io: mirror.example.com/docker }
 otherConfigs:
   - { mirrors: { docker.io/nginx: mirror.example.com/web, docker.io/library: quay.io/hub } }
-  - {
-      mirrors:
-        {
-          docker.io: quay.io/hub,
-          docker.io/library: mirror.example.com,
-          registry.example.com: quay.io/own,
-        },
-    }
+  - { mirrors: { docker.io: quay.io/hub, docker.io/library: mirror.example.com, registry.example.com: quay.io/own } }
 note: >
   [allowed-registries](allowed-registries.md) reviews the changed image. If you use both policies, also allow the
   mirror. If users must use the mirror, allow only the mirror: this policy cannot know all names of a registry, such

@@ -22,9 +22,7 @@ export default definePlugin({
   checkConfig({ mirrors }) {
     const mistakes = Object.keys(mirrors).flatMap((registry) => {
       const mirror = Object.values(mirrors).find((path) => `${registry}/`.startsWith(`${path}/`));
-      return mirror
-        ? `/mirrors: ${registry} never applies, because it is in the mirror ${mirror}`
-        : [];
+      return mirror ? `/mirrors: ${registry} never applies, because it is in the mirror ${mirror}` : [];
     });
     if (mistakes.length > 0) throw new Error(mistakes.join("\n"));
   },
@@ -36,9 +34,7 @@ export default definePlugin({
         const { repository, tag, digest } = reference;
         const isIn = (registry: string) => isBelow(reference, registry);
         if (Object.values(mirrors).some(isIn)) continue;
-        const exact = [repository, getShortName(reference)].find((name) =>
-          Object.hasOwn(mirrors, name),
-        );
+        const exact = [repository, getShortName(reference)].find((name) => Object.hasOwn(mirrors, name));
         const registry = exact ?? Object.keys(mirrors).filter(isIn).toSorted().at(-1);
         if (registry === undefined) continue;
         const path = exact ? "" : repository.slice(registry.length);

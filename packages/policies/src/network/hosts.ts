@@ -14,14 +14,11 @@ export function listHosts(ingress: Ingress | null): string[] {
  * Returns a function that takes other hosts, and finds one of these hosts that overlaps with them. In an Ingress,
  * `*.example.com` includes `a.example.com`, but not `a.b.example.com`.
  */
-export function createOverlapFinder(
-  hosts: readonly string[],
-): (others: readonly string[]) => string | undefined {
+export function createOverlapFinder(hosts: readonly string[]): (others: readonly string[]) => string | undefined {
   // Comparing each host with each other one would block the server for thousands of hosts.
   const toWildcard = (host: string) => host.replace(/^[^.]+/, "*");
   const all = new Set(hosts);
   const byWildcard = new Map(hosts.map((host) => [toWildcard(host), host]));
-  const find = (other: string) =>
-    [other, toWildcard(other)].find((one) => all.has(one)) ?? byWildcard.get(other);
+  const find = (other: string) => [other, toWildcard(other)].find((one) => all.has(one)) ?? byWildcard.get(other);
   return (others) => others.map(find).find((host) => host !== undefined);
 }

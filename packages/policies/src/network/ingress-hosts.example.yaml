@@ -26,14 +26,7 @@ existing:
       rules:
         - host: shop.example.com
           http: &http
-            paths:
-              [
-                {
-                  path: /,
-                  pathType: Prefix,
-                  backend: { service: { name: web, port: { number: 80 } } },
-                },
-              ]
+            paths: [{ path: /, pathType: Prefix, backend: { service: { name: web, port: { number: 80 } } } }]
 allowed:
   - apiVersion: networking.k8s.io/v1
     kind: Ingress

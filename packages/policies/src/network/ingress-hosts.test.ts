@@ -2,7 +2,9 @@ import { createFakeCluster, creates, PluginTester, updates } from "@gatewright/t
 import plugin from "./ingress-hosts.ts";
 
 const namespaces = ["shop", "search"].map((name) => ({
-  ...{ apiVersion: "v1", kind: "Namespace", metadata: { name } },
+  apiVersion: "v1",
+  kind: "Namespace",
+  metadata: { name },
 }));
 const ingress = (namespace: string, ...hosts: (string | undefined)[]) => ({
   apiVersion: "networking.k8s.io/v1",

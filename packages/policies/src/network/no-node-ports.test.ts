@@ -30,7 +30,10 @@ PluginTester.run(plugin, {
     },
     {
       name: "a load balancer with node ports",
-      ...{ config, request: creates(loadBalancer), field, message },
+      config,
+      request: creates(loadBalancer),
+      field,
+      message,
     },
     {
       name: "a load balancer with a chosen node port",
@@ -41,7 +44,9 @@ PluginTester.run(plugin, {
           ports: [{ port: 80, nodePort: 30080 }],
         }),
       ),
-      ...{ config, field, message },
+      config,
+      field,
+      message,
     },
   ],
 });

@@ -5,9 +5,7 @@ type Service = DeepReadonly<Kinds["v1/services"]>;
 function hasNodePorts({ spec }: Service, allowLoadBalancers: boolean): boolean {
   if (spec?.type !== "LoadBalancer") return spec?.type === "NodePort";
   const isAllocated = spec.allocateLoadBalancerNodePorts !== false;
-  return (
-    !allowLoadBalancers && (isAllocated || (spec.ports ?? []).some(({ nodePort }) => nodePort))
-  );
+  return !allowLoadBalancers && (isAllocated || (spec.ports ?? []).some(({ nodePort }) => nodePort));
 }
 
 export default definePlugin({

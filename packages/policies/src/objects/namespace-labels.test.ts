@@ -3,7 +3,9 @@ import { pod } from "../../test/pod.ts";
 import plugin from "./namespace-labels.ts";
 
 const namespace = (name: string, labels: Record<string, string>) => ({
-  ...{ apiVersion: "v1", kind: "Namespace", metadata: { name, labels } },
+  apiVersion: "v1",
+  kind: "Namespace",
+  metadata: { name, labels },
 });
 
 PluginTester.run(plugin, {
@@ -16,10 +18,7 @@ PluginTester.run(plugin, {
   patches: [
     {
       name: "a Pod with a team of its own",
-      request: creates(
-        { ...pod(), metadata: { name: "web", labels: { team: "search" } } },
-        { namespace: "shop" },
-      ),
+      request: creates({ ...pod(), metadata: { name: "web", labels: { team: "search" } } }, { namespace: "shop" }),
       patch: [{ op: "add", path: "/metadata/labels/cost-center", value: "4711" }],
     },
   ],

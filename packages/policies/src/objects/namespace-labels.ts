@@ -19,8 +19,7 @@ export default definePlugin({
     },
   },
   reads: ({ labels }) => ({
-    "v1/namespaces": ({ metadata }) =>
-      Object.entries(metadata.labels ?? {}).filter(([key]) => labels.includes(key)),
+    "v1/namespaces": ({ metadata }) => Object.entries(metadata.labels ?? {}).filter(([key]) => labels.includes(key)),
   }),
   mutate: {
     on: { "v1/pods": ["CREATE"] },

@@ -6,11 +6,14 @@ const owner = { apiVersion: "apps/v1", kind: "ReplicaSet", name: "web", uid: "1"
 const event = { apiVersion: "v1", kind: "Event", metadata: { name: "node-1.1" } };
 const lease = { apiVersion: "coordination.k8s.io/v1", kind: "Lease", metadata: { name: "web" } };
 const review = {
-  ...{ apiVersion: "authorization.k8s.io/v1", kind: "LocalSubjectAccessReview" },
+  apiVersion: "authorization.k8s.io/v1",
+  kind: "LocalSubjectAccessReview",
   metadata: { name: "alice" },
 };
 const release = (version: number) => ({
-  ...{ apiVersion: "v1", kind: "Secret", metadata: { name: `sh.helm.release.v1.web.v${version}` } },
+  apiVersion: "v1",
+  kind: "Secret",
+  metadata: { name: `sh.helm.release.v1.web.v${version}` },
 });
 const endpoints = { apiVersion: "v1", kind: "Endpoints", metadata: { name: "kubernetes" } };
 

@@ -24,9 +24,7 @@ export default definePlugin({
       // Objects that are older than the policy still need their Pods, certificates and the like.
       if (object.metadata?.ownerReferences?.length) return;
       if (object.kind === "Secret" && HELM_UPGRADE.test(object.metadata?.name ?? "")) return;
-      deny(
-        "no objects are allowed in the namespace default: set another metadata.namespace, or use --namespace",
-      );
+      deny("no objects are allowed in the namespace default: set another metadata.namespace, or use --namespace");
     },
   },
 });

@@ -33,11 +33,9 @@ export default definePlugin({
       },
     },
   },
-  reads: ({ resources }) =>
-    Object.fromEntries(resources.map((one) => [one, { keep, labelSelector }])),
+  reads: ({ resources }) => Object.fromEntries(resources.map((one) => [one, { keep, labelSelector }])),
   validate: {
-    on: ({ resources }) =>
-      Object.fromEntries([...resources, "v1/namespaces"].map((one) => [one, ["DELETE"] as const])),
+    on: ({ resources }) => Object.fromEntries([...resources, "v1/namespaces"].map((one) => [one, ["DELETE"] as const])),
     async handle({ oldObject, resource }, { config, cluster, deny }) {
       const { name, namespace, labels } = oldObject.metadata ?? {};
       if (!NO.includes(labels?.[LABEL] ?? "no")) {

@@ -20,7 +20,9 @@ PluginTester.run(plugin, {
       name: "a ConfigMap that Kubernetes creates in each namespace",
       config: { labels: { team: ["*"] }, resources: ["v1/configmaps"] },
       request: creates({
-        ...{ apiVersion: "v1", kind: "ConfigMap", metadata: { name: "kube-root-ca.crt" } },
+        apiVersion: "v1",
+        kind: "ConfigMap",
+        metadata: { name: "kube-root-ca.crt" },
       }),
     },
   ],
@@ -57,8 +59,7 @@ PluginTester.run(plugin, {
     { config: { labels: { "cost center": ["*"] } }, message: "must be the name of a label" },
     {
       config: { labels: { team: ["*"] }, resources: ["*/*/*"] },
-      message:
-        "must be a resource such as apps/v1/deployments, with no wildcard and no subresource",
+      message: "must be a resource such as apps/v1/deployments, with no wildcard and no subresource",
     },
     {
       config: { labels: { team: ["*"] }, resources: ["v1/pod"] },

@@ -10,6 +10,5 @@ export const LABEL_NAME = {
 export const LABELLED_RESOURCE = {
   type: "string",
   pattern: "^(v1/[^*/]+|(?!v1/)[^*/]+/[^*/]+/[^*/]+)$",
-  errorMessage:
-    "must be a resource such as apps/v1/deployments, with no wildcard and no subresource",
+  errorMessage: "must be a resource such as apps/v1/deployments, with no wildcard and no subresource",
 } as const;

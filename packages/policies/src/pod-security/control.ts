@@ -24,7 +24,8 @@ export function listSecurityContexts(pod: Pod) {
   return [
     { path: "spec.securityContext", own: pod.spec.securityContext ?? {} },
     ...listContainers(pod).map(({ path, container }) => ({
-      ...{ path: `${path}.securityContext`, own: container.securityContext ?? {} },
+      path: `${path}.securityContext`,
+      own: container.securityContext ?? {},
     })),
   ];
 }
@@ -35,11 +36,7 @@ export function forbid(field: string, value: unknown): Violation[] {
 }
 
 /** Returns a violation if a field is set to another value than these. */
-export function allowOnly(
-  field: string,
-  value: string | undefined,
-  allowed: readonly string[],
-): Violation[] {
+export function allowOnly(field: string, value: string | undefined, allowed: readonly string[]): Violation[] {
   if (!value || allowed.includes(value)) return [];
   return [{ field, message: `does not allow ${value}, only ${allowed.join(", ")}` }];
 }

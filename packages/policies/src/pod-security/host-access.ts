@@ -2,15 +2,11 @@ import { listContainers } from "../containers.ts";
 import { allowOnly, type Control, forbid, listSecurityContexts } from "./control.ts";
 
 export const hostNamespaces: Control = ({ spec }) =>
-  (["hostNetwork", "hostPID", "hostIPC"] as const).flatMap((key) =>
-    forbid(`spec.${key}`, spec[key]),
-  );
+  (["hostNetwork", "hostPID", "hostIPC"] as const).flatMap((key) => forbid(`spec.${key}`, spec[key]));
 
 export const hostPorts: Control = (pod) =>
   listContainers(pod).flatMap(({ path, container }) =>
-    (container.ports ?? []).flatMap(({ hostPort }, index) =>
-      forbid(`${path}.ports[${index}].hostPort`, hostPort),
-    ),
+    (container.ports ?? []).flatMap(({ hostPort }, index) => forbid(`${path}.ports[${index}].hostPort`, hostPort)),
   );
 
 /** With another host than the Pod, the kubelet would send requests from the node's network. */
@@ -18,7 +14,9 @@ export const probeHosts: Control = (pod) =>
   listContainers(pod).flatMap(({ path, container }) => {
     const { livenessProbe, readinessProbe, startupProbe, lifecycle } = container;
     const handlers = {
-      ...{ livenessProbe, readinessProbe, startupProbe },
+      livenessProbe,
+      readinessProbe,
+      startupProbe,
       "lifecycle.postStart": lifecycle?.postStart,
       "lifecycle.preStop": lifecycle?.preStop,
     };
@@ -34,13 +32,18 @@ export const hostProcesses: Control = (pod) =>
   );
 
 export const hostPathVolumes: Control = ({ spec }) =>
-  (spec.volumes ?? []).flatMap(({ hostPath }, index) =>
-    forbid(`spec.volumes[${index}].hostPath`, hostPath),
-  );
+  (spec.volumes ?? []).flatMap(({ hostPath }, index) => forbid(`spec.volumes[${index}].hostPath`, hostPath));
 
 const VOLUMES = [
-  ...["configMap", "csi", "downwardAPI", "emptyDir", "ephemeral", "image"],
-  ...["persistentVolumeClaim", "projected", "secret"],
+  "configMap",
+  "csi",
+  "downwardAPI",
+  "emptyDir",
+  "ephemeral",
+  "image",
+  "persistentVolumeClaim",
+  "projected",
+  "secret",
 ];
 
 export const volumeTypes: Control = ({ spec }) =>

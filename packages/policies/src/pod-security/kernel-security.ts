@@ -60,9 +60,7 @@ export const procMounts: Control = (pod, version) =>
 
 export const maskedProcMounts: Control = (pod) =>
   listContainers(pod).flatMap(({ path, container }) =>
-    allowOnly(`${path}.securityContext.procMount`, container.securityContext?.procMount, [
-      "Default",
-    ]),
+    allowOnly(`${path}.securityContext.procMount`, container.securityContext?.procMount, ["Default"]),
   );
 
 /** The sysctls that affect only the Pod, with the version of the standard that first allows them. */

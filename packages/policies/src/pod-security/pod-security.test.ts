@@ -57,9 +57,7 @@ PluginTester.run("pod-security: baseline", podSecurity, {
         pod(
           {},
           {
-            initContainers: [
-              { name: "log", restartPolicy: "Always", securityContext: { privileged: true } },
-            ],
+            initContainers: [{ name: "log", restartPolicy: "Always", securityContext: { privileged: true } }],
           },
         ),
       ),
@@ -103,9 +101,7 @@ PluginTester.run("pod-security: restricted", podSecurity, {
     creates(context(safe)),
     {
       name: "a Windows Pod without settings that Windows does not have",
-      request: creates(
-        pod({}, { os: { name: "windows" }, securityContext: { runAsNonRoot: true } }),
-      ),
+      request: creates(pod({}, { os: { name: "windows" }, securityContext: { runAsNonRoot: true } })),
     },
     {
       name: "root in a user namespace",
@@ -124,7 +120,8 @@ PluginTester.run("pod-security: restricted", podSecurity, {
         spec: { template: pod() },
       }),
       messages: missing.map(({ field, message }) => ({
-        ...{ field: field.replace("spec.", "spec.template.spec."), message },
+        field: field.replace("spec.", "spec.template.spec."),
+        message,
       })),
     },
     {
@@ -135,7 +132,8 @@ PluginTester.run("pod-security: restricted", podSecurity, {
         { subResource: "ephemeralcontainers" },
       ),
       messages: missing.map(({ field, message }) => ({
-        ...{ field: field.replace("containers", "ephemeralContainers"), message },
+        field: field.replace("containers", "ephemeralContainers"),
+        message,
       })),
     },
     {
@@ -146,9 +144,7 @@ PluginTester.run("pod-security: restricted", podSecurity, {
     },
     {
       name: "a volume of the node",
-      request: creates(
-        pod({ securityContext: safe }, { volumes: [{ name: "logs", hostPath: { path: "/var" } }] }),
-      ),
+      request: creates(pod({ securityContext: safe }, { volumes: [{ name: "logs", hostPath: { path: "/var" } }] })),
       field: "spec.volumes[0].hostPath",
       message: /does not allow hostPath, only configMap, csi,/,
     },

@@ -1,12 +1,5 @@
 import { type Control, MAX_VIOLATIONS, type Pod, type Violation } from "./control.ts";
-import {
-  hostNamespaces,
-  hostPathVolumes,
-  hostPorts,
-  hostProcesses,
-  probeHosts,
-  volumeTypes,
-} from "./host-access.ts";
+import { hostNamespaces, hostPathVolumes, hostPorts, hostProcesses, probeHosts, volumeTypes } from "./host-access.ts";
 import {
   appArmorProfiles,
   maskedProcMounts,
@@ -58,11 +51,7 @@ const RESTRICTED: typeof BASELINE = [
  *
  * @param version - such as `v1.34`. Versions after the last one that is known here are the same as `latest`.
  */
-export function findViolations(
-  pod: Pod,
-  level: "baseline" | "restricted",
-  version: string,
-): Violation[] {
+export function findViolations(pod: Pod, level: "baseline" | "restricted", version: string): Violation[] {
   const minor = version === "latest" ? Infinity : Number(version.slice("v1.".length));
   const controls = level === "baseline" ? BASELINE : [...BASELINE, ...RESTRICTED];
   const violations = controls

@@ -1,10 +1,4 @@
-import {
-  type Cluster,
-  type DeepReadonly,
-  type KeptOf,
-  type Kinds,
-  matchesLabelSelector,
-} from "@gatewright/core";
+import { type Cluster, type DeepReadonly, type KeptOf, type Kinds, matchesLabelSelector } from "@gatewright/core";
 
 export const BUDGETS = "policy/v1/poddisruptionbudgets";
 export const WORKLOADS = ["apps/v1/deployments", "apps/v1/statefulsets"] as const;
@@ -15,11 +9,7 @@ export function toBudget({ metadata, spec, status }: DeepReadonly<Kinds[typeof B
   return { name: metadata.name, selector, minAvailable, maxUnavailable, currentHealthy };
 }
 
-export function toWorkload({
-  kind,
-  metadata,
-  spec,
-}: DeepReadonly<Kinds[(typeof WORKLOADS)[number]]>) {
+export function toWorkload({ kind, metadata, spec }: DeepReadonly<Kinds[(typeof WORKLOADS)[number]]>) {
   const { name, namespace, creationTimestamp } = metadata;
   const { replicas = 1, template } = spec ?? {};
   return { kind, name, namespace, creationTimestamp, replicas, labels: template?.metadata?.labels };
@@ -38,10 +28,7 @@ type Kept = KeptOf<typeof reads>;
 /** Comparing a selector of 1 MB with thousands of workloads would block the server. Longer selectors are ignored. */
 const MAX_SELECTOR_LENGTH = 10_000;
 
-export async function listWorkloads(
-  cluster: Cluster<Kept>,
-  namespace?: string,
-): Promise<Workload[]> {
+export async function listWorkloads(cluster: Cluster<Kept>, namespace?: string): Promise<Workload[]> {
   const lists = await Promise.all(WORKLOADS.map((one) => cluster.list(one, { namespace })));
   return lists.flat();
 }
@@ -76,15 +63,13 @@ export function createProtection(
   // Kubernetes rounds percentages up.
   const toNumber = (limit: number | string) =>
     typeof limit === "number" ? limit : Math.ceil((parseInt(limit) * pods) / 100);
-  const allowed =
-    maxUnavailable === undefined ? pods - toNumber(minAvailable) : toNumber(maxUnavailable);
+  const allowed = maxUnavailable === undefined ? pods - toNumber(minAvailable) : toNumber(maxUnavailable);
   return allowed > 0 ? () => false : isSelected;
 }
 
 /** Returns what a user can do about a budget that blocks node drains. */
 export function getAdvice({ minAvailable, maxUnavailable }: Budget): string {
-  const blocksAll =
-    maxUnavailable === undefined ? minAvailable === "100%" : parseInt(`${maxUnavailable}`) === 0;
+  const blocksAll = maxUnavailable === undefined ? minAvailable === "100%" : parseInt(`${maxUnavailable}`) === 0;
   return blocksAll ? "set its maxUnavailable to 1" : "use 2";
 }
 

@@ -9,12 +9,16 @@ const workload = (name: string, replicas: number, kind = "Deployment", metadata:
   spec: { replicas, template: { metadata: { labels: { app: name } } } },
 });
 const scale = (name: string, replicas: number) => ({
-  ...{ apiVersion: "autoscaling/v1", kind: "Scale", metadata: { name, namespace: "shop" } },
+  apiVersion: "autoscaling/v1",
+  kind: "Scale",
+  metadata: { name, namespace: "shop" },
   spec: { replicas },
 });
 const ofDeployments = { resource: "apps/v1/deployments", subResource: "scale" };
 const budget = (app: string, namespace = "shop", limit: object = { minAvailable: 1 }) => ({
-  ...{ apiVersion: "policy/v1", kind: "PodDisruptionBudget", metadata: { name: app, namespace } },
+  apiVersion: "policy/v1",
+  kind: "PodDisruptionBudget",
+  metadata: { name: app, namespace },
   spec: { selector: { matchLabels: { app } }, ...limit },
 });
 /** Returns the cluster of the Deployments blue and green, which share a budget. */
@@ -23,8 +27,10 @@ const shared = (blue: number, limit: object, status: object = {}) => ({
   cluster: () =>
     createFakeCluster({
       objects: [
-        ...[namespace("shop"), { ...budget("one", "shop", limit), status }],
-        ...[ofBoth("blue", blue), ofBoth("green", 2)],
+        namespace("shop"),
+        { ...budget("one", "shop", limit), status },
+        ofBoth("blue", blue),
+        ofBoth("green", 2),
       ],
     }),
   request: updates(scale("green", 2), scale("green", 1), ofDeployments),
@@ -40,9 +46,14 @@ PluginTester.run(plugin, {
   cluster: () =>
     createFakeCluster({
       objects: [
-        ...[namespace("shop"), namespace("lab")],
-        ...[budget("web"), budget("cache"), budget("search", "lab")],
-        ...[workload("web", 2), workload("new", 1), workload("db", 2, "StatefulSet")],
+        namespace("shop"),
+        namespace("lab"),
+        budget("web"),
+        budget("cache"),
+        budget("search", "lab"),
+        workload("web", 2),
+        workload("new", 1),
+        workload("db", 2, "StatefulSet"),
         workload("search", 1, "Deployment", { creationTimestamp: "2026-01-01T00:00:00Z" }),
       ],
     }),
@@ -82,23 +93,20 @@ PluginTester.run(plugin, {
     {
       name: "kubectl scale --replicas=1",
       request: updates(scale("web", 2), scale("web", 1), ofDeployments),
-      ...{ field, message },
+      field,
+      message,
     },
-    ...[
-      shared(0, { minAvailable: 1 }),
-      shared(1, { minAvailable: 2 }),
-      shared(2, { minAvailable: "70%" }),
-    ].map((one) => ({ ...one, message: message.replace("web", "one") })),
+    ...[shared(0, { minAvailable: 1 }), shared(1, { minAvailable: 2 }), shared(2, { minAvailable: "70%" })].map(
+      (one) => ({ ...one, message: message.replace("web", "one") }),
+    ),
     ...[{ maxUnavailable: 0 }, { maxUnavailable: "0%" }, { minAvailable: "100%" }].map((limit) => ({
       ...shared(9, limit),
-      message:
-        "the PodDisruptionBudget one blocks node drains with 1 replica: set its maxUnavailable to 1",
+      message: "the PodDisruptionBudget one blocks node drains with 1 replica: set its maxUnavailable to 1",
     })),
     {
       name: "a budget for a single replica that blocks all evictions",
       request: creates(budget("search", "shop", { maxUnavailable: 0 })),
-      message:
-        "this budget blocks node drains while Deployment search has 1 replica: set its maxUnavailable to 1",
+      message: "this budget blocks node drains while Deployment search has 1 replica: set its maxUnavailable to 1",
     },
     ...[{ minAvailable: 1 }, { minAvailable: "50%" }].map((limit) => ({
       name: `a budget for a single replica with ${JSON.stringify(limit)}`,

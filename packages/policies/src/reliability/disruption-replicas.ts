@@ -27,10 +27,7 @@ export default definePlugin({
         if (object.spec?.replicas !== 1 || oldObject?.spec?.replicas === 1) return;
         const key = `apps/v1/${resource.resource as "deployments" | "statefulsets"}` as const;
         const { name = "" } = object.metadata;
-        const workload =
-          object.kind === "Scale"
-            ? await cluster.get(key, name, { namespace })
-            : toWorkload(object);
+        const workload = object.kind === "Scale" ? await cluster.get(key, name, { namespace }) : toWorkload(object);
         const budget = await findBlockingBudget(cluster, workload, oldObject?.spec?.replicas);
         if (budget === undefined) return;
         const text = `the PodDisruptionBudget ${budget.name} blocks node drains with 1 replica: ${getAdvice(budget)}`;

@@ -36,9 +36,7 @@ PluginTester.run(plugin, {
     },
     {
       name: "a container beside one that sleeps for the same time by itself",
-      request: creates(
-        pod({}, { ...spec, containers: [{ ...own, lifecycle: sleep(5) }, sidecar] }),
-      ),
+      request: creates(pod({}, { ...spec, containers: [{ ...own, lifecycle: sleep(5) }, sidecar] })),
       object: pod({}, { ...spec, terminationGracePeriodSeconds: 65, containers }, annotations),
     },
     {
@@ -52,9 +50,7 @@ PluginTester.run(plugin, {
     },
     {
       name: "a sidecar that another webhook added after the first call",
-      request: creates(
-        pod({}, { ...spec, containers: [{ ...own, lifecycle: sleep(5) }, sidecar] }, annotations),
-      ),
+      request: creates(pod({}, { ...spec, containers: [{ ...own, lifecycle: sleep(5) }, sidecar] }, annotations)),
       object: pod({}, { ...spec, containers }, annotations),
     },
   ],

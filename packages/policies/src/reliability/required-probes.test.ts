@@ -19,9 +19,7 @@ PluginTester.run(plugin, {
     {
       name: "a container without probes beside a container with a probe",
       config: { probes: ["readinessProbe", "livenessProbe"] },
-      request: creates(
-        pod({}, { restartPolicy, containers: [{ ...sidecar, readinessProbe: probe }, sidecar] }),
-      ),
+      request: creates(pod({}, { restartPolicy, containers: [{ ...sidecar, readinessProbe: probe }, sidecar] })),
       messages: [
         { field: "spec.containers[0].livenessProbe", message: /^the container proxy needs/ },
         { field: "spec.containers[1].readinessProbe", message: /^the container proxy needs/ },

@@ -15,14 +15,12 @@ export default definePlugin({
         default: ["readinessProbe"],
       },
       ignoredContainers: {
-        description:
-          "Containers that need no probes, such as `istio-*`. A `*` matches any characters.",
+        description: "Containers that need no probes, such as `istio-*`. A `*` matches any characters.",
         type: "array",
         items: {
           type: "string",
           pattern: "^[a-z0-9*-]+$",
-          errorMessage:
-            "must be the name of a container, in which a * matches any characters: istio-*",
+          errorMessage: "must be the name of a container, in which a * matches any characters: istio-*",
         },
         default: [],
       },

@@ -5,11 +5,7 @@ config:
 otherConfigs:
   - {
       namespaces:
-        {
-          "*": { limits: { cpu: 50m } },
-          "case-*": { requests: { cpu: 200m } },
-          other: { limits: { cpu: "9" } },
-        },
+        { "*": { limits: { cpu: 50m } }, "case-*": { requests: { cpu: 200m } }, other: { limits: { cpu: "9" } } },
     }
   - { namespaces: { other: { requests: { cpu: "1" } } } }
 note: >

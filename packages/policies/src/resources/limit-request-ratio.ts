@@ -10,8 +10,7 @@ export default definePlugin({
     required: ["maxLimitRequestRatio"],
     properties: {
       maxLimitRequestRatio: {
-        description:
-          "The highest limit divided by the request, for each resource. Both are required.",
+        description: "The highest limit divided by the request, for each resource. Both are required.",
         type: "object",
         minProperties: 1,
         propertyNames: RESOURCE,

@@ -2,10 +2,16 @@ import { creates, PluginTester, updates } from "@gatewright/testing";
 import plugin from "./replica-quota.ts";
 
 const deployment = (replicas: number) => ({
-  ...{ apiVersion: "apps/v1", kind: "Deployment", metadata: { name: "web" }, spec: { replicas } },
+  apiVersion: "apps/v1",
+  kind: "Deployment",
+  metadata: { name: "web" },
+  spec: { replicas },
 });
 const scale = (replicas: number) => ({
-  ...{ apiVersion: "autoscaling/v1", kind: "Scale", metadata: { name: "web" }, spec: { replicas } },
+  apiVersion: "autoscaling/v1",
+  kind: "Scale",
+  metadata: { name: "web" },
+  spec: { replicas },
 });
 const surging = (maxSurge: number | string) => ({
   ...deployment(2),
@@ -48,15 +54,19 @@ PluginTester.run(plugin, {
     {
       name: "kubectl scale with too many replicas",
       request: updates(scale(1), scale(21), toScale),
-      ...{ field: "spec.replicas", message },
+      field: "spec.replicas",
+      message,
     },
     {
       name: "an autoscaler with too many replicas",
       request: creates({
-        ...{ apiVersion: "autoscaling/v2", kind: "HorizontalPodAutoscaler" },
-        ...{ metadata: { name: "web" }, spec: { maxReplicas: 21 } },
+        apiVersion: "autoscaling/v2",
+        kind: "HorizontalPodAutoscaler",
+        metadata: { name: "web" },
+        spec: { maxReplicas: 21 },
       }),
-      ...{ field: "spec.maxReplicas", message },
+      field: "spec.maxReplicas",
+      message,
     },
   ],
 });

@@ -1,9 +1,4 @@
-import {
-  type DeepReadonly,
-  definePlugin,
-  type Kinds,
-  type KubernetesObject,
-} from "@gatewright/core";
+import { type DeepReadonly, definePlugin, type Kinds, type KubernetesObject } from "@gatewright/core";
 
 /** These controllers follow Deployments and autoscalers, which can be older than the policy. */
 const controllers = [

@@ -29,20 +29,20 @@ PluginTester.run(plugin, {
       request: creates(pod({}, { initContainers: [{ name: "setup" }] })),
       messages: ["initContainers", "containers"]
         .flatMap((key) => [`spec.${key}[0].resources.requests.cpu`])
-        .concat(
-          ["initContainers", "containers"].map((key) => `spec.${key}[0].resources.limits.memory`),
-        )
+        .concat(["initContainers", "containers"].map((key) => `spec.${key}[0].resources.limits.memory`))
         .map((one) => ({ field: one, message })),
     },
     {
       name: "the limit 0, which means no limit",
       request: creates(withLimit("0")),
-      ...{ field, message },
+      field,
+      message,
     },
     {
       name: "the limit 0 for a running container",
       request: updates(withLimit("64Mi"), withLimit("0"), { subResource: "resize" }),
-      ...{ field, message },
+      field,
+      message,
     },
   ],
 });

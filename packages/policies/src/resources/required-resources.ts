@@ -41,8 +41,7 @@ export default definePlugin({
 function listMissing(pod: DeepReadonly<Kinds["v1/pods"]>, config: Config): string[] {
   return (["requests", "limits"] as const).flatMap((kind) =>
     config[kind].flatMap((name) => {
-      const has = ({ resources }: Pick<Container, "resources">) =>
-        (parseQuantity(resources?.[kind]?.[name]) ?? 0) > 0;
+      const has = ({ resources }: Pick<Container, "resources">) => (parseQuantity(resources?.[kind]?.[name]) ?? 0) > 0;
       // A Pod can also have resources for all its containers together.
       if (has(pod.spec)) return [];
       const missing = listContainers(pod).filter(({ container }) => !has(container));

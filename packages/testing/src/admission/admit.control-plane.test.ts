@@ -64,8 +64,7 @@ describe("admit(webhooks, request), compared with a real API server", () => {
       expect(result.warnings.map((text) => `299 - ${JSON.stringify(text)}`).join(", ")).to.equal(
         [headers["warning"] ?? []].flat().join(", "),
       );
-      if (status === 201)
-        expect(result.object?.metadata?.labels).to.deep.equal(body.metadata.labels);
+      if (status === 201) expect(result.object?.metadata?.labels).to.deep.equal(body.metadata.labels);
       else expect(toComparable(body)).to.deep.include(toComparable(result.status));
     });
   }

@@ -63,14 +63,16 @@ describe("admit(webhooks, request, options)", () => {
     expect({ allowed, status }).to.deep.equal({
       allowed: false,
       status: {
-        ...{ status: "Failure", reason: "Forbidden", code: 422 },
-        message:
-          'admission webhook "pods.example.com" denied the request: spec: a says no; spec: b says no',
+        status: "Failure",
+        reason: "Forbidden",
+        code: 422,
+        message: 'admission webhook "pods.example.com" denied the request: spec: a says no; spec: b says no',
         details: { causes: [getCause("a says no"), getCause("b says no")] },
       },
     });
     expect(auditAnnotations).to.deep.equal({
-      ...{ "pods.example.com/why": "a", "pods.example.com/b.why": "b" },
+      "pods.example.com/why": "a",
+      "pods.example.com/b.why": "b",
     });
   });
 
@@ -142,7 +144,7 @@ describe("admit(webhooks, request, options)", () => {
 
   it("returns a denial instead of another webhook's error", async () => {
     const webhooks = {
-      ...{ "a.example.com": { plugins: [breaking] } },
+      "a.example.com": { plugins: [breaking] },
       "b.example.com": { plugins: [refusing("b", 403)] },
     };
     expect((await admit(webhooks, creates(pod("web")))).status?.message).to.include("b says no");

@@ -29,10 +29,7 @@ export interface AdmissionResult extends AdmissionRecord {
  * - plugins, which run in one webhook with the name `plugins.gatewright.dev`
  * - a pipeline from `createPipeline`, which `admit` does not close
  */
-export type Webhooks =
-  | Readonly<Record<string, WebhookOptions>>
-  | readonly (Plugin | PluginEntry)[]
-  | Pipeline;
+export type Webhooks = Readonly<Record<string, WebhookOptions>> | readonly (Plugin | PluginEntry)[] | Pipeline;
 
 /** Options of `admit`, which sends a request through webhooks in a test. */
 export interface AdmitOptions {
@@ -88,17 +85,12 @@ function isList(webhooks: Webhooks): webhooks is readonly (Plugin | PluginEntry)
   return Array.isArray(webhooks);
 }
 
-async function admitThrough(
-  pipeline: Pipeline,
-  request: AdmissionRequest,
-): Promise<AdmissionResult> {
+async function admitThrough(pipeline: Pipeline, request: AdmissionRequest): Promise<AdmissionResult> {
   const { calls, object } = await callMutators(pipeline, request);
   let status = calls.map(getRejection).find((one) => one !== undefined);
   if (status === undefined) {
     const validated = toValidatingRequest({ ...request, object });
-    const validators = [...pipeline.reviewers.values()].filter(
-      ({ endpoint }) => endpoint.phase === "validate",
-    );
+    const validators = [...pipeline.reviewers.values()].filter(({ endpoint }) => endpoint.phase === "validate");
     const answers = await Promise.all(validators.map((one) => callWebhook(one, validated)));
     calls.push(...answers);
     // kube-apiserver returns the rejection that arrives first. Here, denials come before errors.

@@ -31,12 +31,8 @@ export interface WebhookCall {
  *
  * @throws BadRequestError if a server would not accept the request
  */
-export async function callWebhook(
-  { endpoint, review }: Reviewer,
-  about: AdmissionRequest,
-): Promise<WebhookCall> {
-  const selected =
-    endpoint.matchPolicy === "Exact" ? about : toSelectedVersion(endpoint.rules, about);
+export async function callWebhook({ endpoint, review }: Reviewer, about: AdmissionRequest): Promise<WebhookCall> {
+  const selected = endpoint.matchPolicy === "Exact" ? about : toSelectedVersion(endpoint.rules, about);
   // The API server creates a new uid for each call: `uuid.NewUUID()` in apiserver/pkg/admission/plugin/webhook/request.
   const sent = { ...selected, uid: randomUUID() };
   const envelope = { apiVersion: "admission.k8s.io/v1", kind: "AdmissionReview", request: sent };

@@ -70,8 +70,7 @@ describe("reconcile(plugin, { cluster }): Promise<void>", () => {
     await reconcile(keeper(), { cluster });
     const values = async () =>
       (await cluster.list("v1/configmaps")).items.map(
-        (item) =>
-          `${item.metadata?.namespace} ${(item as { data?: { value?: string } }).data?.value}`,
+        (item) => `${item.metadata?.namespace} ${(item as { data?: { value?: string } }).data?.value}`,
       );
     expect(await values()).to.deep.equal(["shop a"]);
     await cluster.update("v1/namespaces", namespace("shop", { kept: "c" }), {

@@ -14,7 +14,10 @@ const groups = ["system:masters", "system:authenticated"];
 const user = { username: "admin", uid: "uid-admin", groups };
 const spec = { containers: [{ name: "web", image: "nginx" }] };
 const pod = (name: string, more: object = {}) => ({
-  ...{ apiVersion: "v1", kind: "Pod", metadata: { name, ...more }, spec },
+  apiVersion: "v1",
+  kind: "Pod",
+  metadata: { name, ...more },
+  spec,
 });
 const metadata = { name: "a" };
 const namespace = { apiVersion: "v1", kind: "Namespace", metadata };
@@ -26,7 +29,9 @@ const binding = {
 };
 const labels = { app: "web" };
 const deployment = {
-  ...{ apiVersion: "apps/v1", kind: "Deployment", metadata },
+  apiVersion: "apps/v1",
+  kind: "Deployment",
+  metadata,
   spec: { selector: { matchLabels: labels }, template: { metadata: { labels }, spec } },
 };
 const scale = { apiVersion: "autoscaling/v1", kind: "Scale", metadata, spec: { replicas: 2 } };
@@ -54,12 +59,7 @@ const cases: Record<string, [AdmissionRequest, method: string, path: string, bod
   "creates(deployment)": [creates(deployment, { user }), "POST", deployments, deployment],
   "creates(binding, options)": [creates(binding, asBinding), "POST", `${pods}/a/binding`, binding],
   "updates(pod, pod)": [updates(pod("a"), pod("a"), { user }), "PUT", `${pods}/a`, pod("a")],
-  "updates(scale, scale, options)": [
-    updates(scale, scale, asScale),
-    "PUT",
-    `${deployments}/a/scale`,
-    scale,
-  ],
+  "updates(scale, scale, options)": [updates(scale, scale, asScale), "PUT", `${deployments}/a/scale`, scale],
   "evicts(pod, { deleteOptions })": [
     evicts(pod("a"), { user, deleteOptions }),
     "POST",
@@ -108,9 +108,7 @@ describe("requests for tests, compared with a real API server", () => {
       seen.length = 0;
       await served.plane.request(path, { method, ...(body && { body }) });
       const [first] = seen;
-      expect(getKnown(request)).to.deep.equal(
-        getKnown(first ?? expect.fail("no webhook was called")),
-      );
+      expect(getKnown(request)).to.deep.equal(getKnown(first ?? expect.fail("no webhook was called")));
     });
   }
 });

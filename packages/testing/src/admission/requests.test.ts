@@ -15,10 +15,17 @@ describe("requests for tests", () => {
     const { uid, ...request } = creates(given);
     expect(uid).to.match(/^[0-9a-f]{8}-/);
     expect(request).to.deep.equal({
-      ...{ kind, resource, requestKind: kind, requestResource: resource },
-      ...{ name: "web", namespace: "shop", operation: "CREATE", dryRun: false },
+      kind,
+      resource,
+      requestKind: kind,
+      requestResource: resource,
+      name: "web",
+      namespace: "shop",
+      operation: "CREATE",
+      dryRun: false,
       userInfo: { username: "alice", groups: ["system:authenticated"] },
-      ...{ object: pod("web"), oldObject: null },
+      object: pod("web"),
+      oldObject: null,
       options: { kind: "CreateOptions", apiVersion: "meta.k8s.io/v1" },
     });
     expect(request.object).not.to.equal(given);
@@ -41,10 +48,7 @@ describe("requests for tests", () => {
   const scale = { apiVersion: "autoscaling/v1", kind: "Scale", metadata };
   const node = { apiVersion: "v1", kind: "Node", metadata };
   const mistakes: Record<string, [create: () => unknown, message: string]> = {
-    "an object without a name": [
-      () => creates({ ...pod("x"), metadata: {} }),
-      "needs metadata.nam",
-    ],
+    "an object without a name": [() => creates({ ...pod("x"), metadata: {} }), "needs metadata.nam"],
     "an object without apiVersion": [() => creates({ kind: "Pod", metadata }), "needs apiVersion"],
     "an object of another namespace": [
       () => creates(pod("a"), { namespace: "x" }),
@@ -91,8 +95,6 @@ describe("requests for tests", () => {
       await pipeline.reviewers.get("/validate/a.example.com")?.review(request);
     }
     await pipeline.close();
-    expect(seen).to.deep.equal([
-      ...["CREATE ", "UPDATE ", "DELETE ", "CREATE eviction", "CONNECT exec"],
-    ]);
+    expect(seen).to.deep.equal(["CREATE ", "UPDATE ", "DELETE ", "CREATE eviction", "CONNECT exec"]);
   });
 });

@@ -61,10 +61,7 @@ export interface EvictionOptions extends Omit<RequestOptions, "subResource" | "r
  * creates(pod, { user: "bob", groups: ["developers"], dryRun: true })
  * creates(binding, { resource: "v1/pods", subResource: "binding" })
  */
-export function creates<T extends AnyObject>(
-  object: T,
-  facts: RequestOptions = {},
-): AdmissionRequest {
+export function creates<T extends AnyObject>(object: T, facts: RequestOptions = {}): AdmissionRequest {
   return build("CREATE", object, { object }, "CreateOptions", facts);
 }
 
@@ -90,10 +87,7 @@ export function updates<T extends AnyObject, U extends AnyObject>(
  * deletes(pod, { options: { gracePeriodSeconds: 0 } })   // by force
  * deletes(pod, { name: "" })                             // as an item of a deletecollection
  */
-export function deletes<T extends AnyObject>(
-  oldObject: T,
-  facts: RequestOptions = {},
-): AdmissionRequest {
+export function deletes<T extends AnyObject>(oldObject: T, facts: RequestOptions = {}): AdmissionRequest {
   return build("DELETE", oldObject, { oldObject }, "DeleteOptions", facts);
 }
 
@@ -174,8 +168,7 @@ function build(
     throw new Error(`CREATE: the ${kind} needs metadata.name or metadata.generateName`);
   }
   const own = group === "" && kind === "Namespace";
-  const inNamespace =
-    own || namespaced === false ? "" : (facts.namespace ?? metadata.namespace ?? "default");
+  const inNamespace = own || namespaced === false ? "" : (facts.namespace ?? metadata.namespace ?? "default");
   const namespace = own ? name : inNamespace;
   const place = (object: AnyObject | undefined): AdmissionObject | null =>
     object === undefined ? null : withNamespace(object, inNamespace);
@@ -215,9 +208,7 @@ export function withNamespace(object: AnyObject, namespace: string): AdmissionOb
   const own = copy.metadata?.namespace;
   if (own && own !== namespace) {
     // kube-apiserver answers 400 and calls no webhook.
-    throw new Error(
-      `the ${copy.kind} is in namespace "${own}", but the request is in "${namespace}"`,
-    );
+    throw new Error(`the ${copy.kind} is in namespace "${own}", but the request is in "${namespace}"`);
   }
   copy.metadata = { ...copy.metadata, namespace };
   return copy;
@@ -244,9 +235,7 @@ export interface UserOptions {
 export function createUserInfo({ user, groups = [], serviceAccount }: UserOptions): UserInfo {
   if (typeof user === "object") {
     if (groups.length > 0 || serviceAccount !== undefined) {
-      throw new Error(
-        "userInfo already contains the groups of the user: remove the options groups and serviceAccount",
-      );
+      throw new Error("userInfo already contains the groups of the user: remove the options groups and serviceAccount");
     }
     return copyJson(user);
   }
@@ -256,8 +245,7 @@ export function createUserInfo({ user, groups = [], serviceAccount }: UserOption
       throw new Error(`serviceAccount must be "namespace:name", not "${serviceAccount}"`);
     }
   }
-  const username =
-    serviceAccount === undefined ? (user ?? "alice") : `system:serviceaccount:${serviceAccount}`;
+  const username = serviceAccount === undefined ? (user ?? "alice") : `system:serviceaccount:${serviceAccount}`;
   return { username, groups: [...new Set([...groups, ...groupsOfName(username)])] };
 }
 
@@ -269,11 +257,7 @@ function groupsOfName(username: string): string[] {
   if (username === "system:anonymous") return ["system:unauthenticated"];
   const [, namespace] = /^system:serviceaccount:([^:]+):/.exec(username) ?? [];
   if (namespace !== undefined) {
-    return [
-      "system:serviceaccounts",
-      `system:serviceaccounts:${namespace}`,
-      "system:authenticated",
-    ];
+    return ["system:serviceaccounts", `system:serviceaccounts:${namespace}`, "system:authenticated"];
   }
   if (username.startsWith("system:node:")) return ["system:nodes", "system:authenticated"];
   return ["system:authenticated"];

@@ -10,11 +10,7 @@ export interface ResourceOfKind {
 }
 
 /** Kinds of objects that clients send to a subresource, such as an Eviction to `pods/eviction`. */
-const ofSubresources = new Set([
-  "autoscaling/Scale",
-  "policy/Eviction",
-  "authentication.k8s.io/TokenRequest",
-]);
+const ofSubresources = new Set(["autoscaling/Scale", "policy/Eviction", "authentication.k8s.io/TokenRequest"]);
 
 /**
  * Returns the API resource of a kind, such as `pods` for `Pod`.
@@ -56,13 +52,10 @@ export function parseResource(
 /** Splits an apiVersion such as `apps/v1` into group and version. For `v1`, the group is empty. */
 export function splitApiVersion(apiVersion: string): [group: string, version: string] {
   const slash = apiVersion.indexOf("/");
-  return slash === -1
-    ? ["", apiVersion]
-    : [apiVersion.slice(0, slash), apiVersion.slice(slash + 1)];
+  return slash === -1 ? ["", apiVersion] : [apiVersion.slice(0, slash), apiVersion.slice(slash + 1)];
 }
 
 /** Returns whether the objects of a built-in resource are in namespaces. Returns undefined for a custom resource. */
 export function isNamespaced(group: string, resource: string): boolean | undefined {
-  return builtinResources.find((one) => one.group === group && one.resource === resource)
-    ?.namespaced;
+  return builtinResources.find((one) => one.group === group && one.resource === resource)?.namespaced;
 }

@@ -36,10 +36,7 @@ export interface AdmissionRecord {
 /** Combines the results of all webhook calls for one request, as the API server does. */
 export function toRecord(calls: readonly WebhookCall[]): AdmissionRecord {
   const annotations = calls.flatMap(({ endpoint, response }) =>
-    Object.entries(response?.auditAnnotations ?? {}).map(([key, value]) => [
-      `${endpoint.name}/${key}`,
-      value,
-    ]),
+    Object.entries(response?.auditAnnotations ?? {}).map(([key, value]) => [`${endpoint.name}/${key}`, value]),
   );
   return {
     // The API server sends each warning text once (apiserver/pkg/endpoints/filters/warning.go).
@@ -49,11 +46,11 @@ export function toRecord(calls: readonly WebhookCall[]): AdmissionRecord {
     patches: calls
       .filter(({ patch }) => patch.length > 0)
       .map(({ endpoint, patch, reinvocation }) => ({
-        ...{ webhook: endpoint.name, patch, reinvocation },
+        webhook: endpoint.name,
+        patch,
+        reinvocation,
       })),
-    errors: calls.flatMap(({ errors }) =>
-      errors.map((one) => ({ ...one, message: toText(one.cause) })),
-    ),
+    errors: calls.flatMap(({ errors }) => errors.map((one) => ({ ...one, message: toText(one.cause) }))),
   };
 }
 

@@ -18,9 +18,7 @@ describe("createUserInfo({ user, groups, serviceAccount })", () => {
     const builder = { username, groups: [...groups, "system:authenticated"] };
     expect(createUserInfo({ serviceAccount: "shop:builder" })).to.deep.equal(builder);
     expect(createUserInfo({ user: username })).to.deep.equal(builder);
-    expect(() => createUserInfo({ serviceAccount: "builder" })).to.throw(
-      'must be "namespace:name"',
-    );
+    expect(() => createUserInfo({ serviceAccount: "builder" })).to.throw('must be "namespace:name"');
     expect(() => createUserInfo({ serviceAccount: "a:b", user: "c" })).to.throw("not both");
   });
 

@@ -2,12 +2,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type ApiClient, createApiClient } from "./kubectl.ts";
 import type { Child } from "./child-process.ts";
-import {
-  type ComponentContext,
-  retryOnPortConflict,
-  startComponent,
-  untilComponentReady,
-} from "./components.ts";
+import { type ComponentContext, retryOnPortConflict, startComponent, untilComponentReady } from "./components.ts";
 import type { Users } from "./users.ts";
 
 export interface ApiServerSettings {
@@ -42,18 +37,11 @@ export interface ApiServer {
 const graceMs = 2_000;
 
 /** Starts kube-apiserver, and waits until `/readyz` answers 200. */
-export function startApiServer(
-  context: ComponentContext,
-  settings: ApiServerSettings,
-): Promise<ApiServer> {
+export function startApiServer(context: ComponentContext, settings: ApiServerSettings): Promise<ApiServer> {
   return retryOnPortConflict(1, ([port]) => startOnPorts(context, settings, port as number));
 }
 
-async function startOnPorts(
-  context: ComponentContext,
-  settings: ApiServerSettings,
-  port: number,
-): Promise<ApiServer> {
+async function startOnPorts(context: ComponentContext, settings: ApiServerSettings, port: number): Promise<ApiServer> {
   const { binaries, dir } = context;
   const url = `https://127.0.0.1:${port}`;
   const caFile = join(dir, "certs", "apiserver.crt");
@@ -64,16 +52,18 @@ async function startOnPorts(
     const args = [...flags(dir, port, settings), ...settings.args];
     const started = await startComponent(context, "kube-apiserver", binaries.kubeApiserver, args);
     child = started;
-    await untilComponentReady(started, context, (signal) =>
-      isReady(url, caFile, settings.users, signal),
-    );
+    await untilComponentReady(started, context, (signal) => isReady(url, caFile, settings.users, signal));
   };
   await start();
 
   const ca = await readFile(caFile, "utf8");
   const client = createApiClient(url, ca, settings.users.token);
   return {
-    ...{ url, caFile, ca, client, start },
+    url,
+    caFile,
+    ca,
+    client,
+    start,
     pid: () => (child?.ending() === undefined ? child?.pid : undefined),
     async stop() {
       client.close();
@@ -82,12 +72,7 @@ async function startOnPorts(
   };
 }
 
-async function isReady(
-  url: string,
-  caFile: string,
-  users: Users,
-  signal: AbortSignal,
-): Promise<boolean> {
+async function isReady(url: string, caFile: string, users: Users, signal: AbortSignal): Promise<boolean> {
   // Each call creates a new client, because the certificate file can be incomplete at first.
   const client = createApiClient(url, await readFile(caFile, "utf8"), users.token);
   try {
@@ -102,21 +87,34 @@ async function isReady(
 function flags(dir: string, port: number, settings: ApiServerSettings): string[] {
   const { etcdSocket, users, serviceAccounts, admissionControlConfigFile } = settings;
   return [
-    ...["--etcd-servers", `unix://${etcdSocket}`, "--secure-port", String(port)],
-    ...["--bind-address", "127.0.0.1", "--advertise-address", "127.0.0.1"],
-    ...["--cert-dir", join(dir, "certs"), "--token-auth-file", users.tokensFile],
-    ...["--service-account-issuer", "https://kubernetes.default.svc.cluster.local"],
-    ...["--service-account-key-file", join(dir, "sa.pub")],
-    ...["--service-account-signing-key-file", join(dir, "sa.key")],
-    ...["--authorization-mode", "Node,RBAC", "--service-cluster-ip-range", "10.0.0.0/24"],
+    "--etcd-servers",
+    `unix://${etcdSocket}`,
+    "--secure-port",
+    String(port),
+    "--bind-address",
+    "127.0.0.1",
+    "--advertise-address",
+    "127.0.0.1",
+    "--cert-dir",
+    join(dir, "certs"),
+    "--token-auth-file",
+    users.tokensFile,
+    "--service-account-issuer",
+    "https://kubernetes.default.svc.cluster.local",
+    "--service-account-key-file",
+    join(dir, "sa.pub"),
+    "--service-account-signing-key-file",
+    join(dir, "sa.key"),
+    "--authorization-mode",
+    "Node,RBAC",
+    "--service-cluster-ip-range",
+    "10.0.0.0/24",
     "--allow-privileged=true",
     // From 1.37 on, Endpoints of the Service `kubernetes` cannot have a loopback address.
     "--endpoint-reconciler-type=none",
     // Tests need no fairness between clients, which costs a tenth of the CPU time of a start.
     "--enable-priority-and-fairness=false",
     ...(serviceAccounts ? [] : ["--disable-admission-plugins=ServiceAccount"]),
-    ...(admissionControlConfigFile
-      ? ["--admission-control-config-file", admissionControlConfigFile]
-      : []),
+    ...(admissionControlConfigFile ? ["--admission-control-config-file", admissionControlConfigFile] : []),
   ];
 }

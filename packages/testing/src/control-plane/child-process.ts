@@ -66,8 +66,10 @@ export async function startChild(options: ChildOptions): Promise<Child> {
   let ending: string | undefined;
   let stopped = false;
   const child = spawn(file, args, {
-    ...{ env, cwd },
-    ...{ detached: true, stdio: ["ignore", log, log] },
+    env,
+    cwd,
+    detached: true,
+    stdio: ["ignore", log, log],
   });
   closeSync(log);
   const exited = new Promise<void>((resolve) => {

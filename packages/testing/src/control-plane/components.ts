@@ -1,13 +1,7 @@
 import { once } from "node:events";
 import { type IncomingMessage, request } from "node:http";
 import { join, resolve } from "node:path";
-import {
-  type Child,
-  freePorts,
-  type OrphanGuard,
-  startChild,
-  untilReady,
-} from "./child-process.ts";
+import { type Child, freePorts, type OrphanGuard, startChild, untilReady } from "./child-process.ts";
 import type { ControlPlaneBinaries } from "./binaries.ts";
 import type { ApiClient } from "./kubectl.ts";
 
@@ -121,12 +115,21 @@ export async function startControllerManager(
 ): Promise<Child> {
   const { dir } = context;
   const child = await startComponent(context, "kube-controller-manager", file, [
-    ...["--kubeconfig", kubeconfig, "--root-ca-file", caFile],
-    ...["--service-account-private-key-file", join(dir, "sa.key")],
-    ...["--use-service-account-credentials", "--leader-elect=false"],
-    ...["--bind-address", "127.0.0.1", "--secure-port", "0"],
+    "--kubeconfig",
+    kubeconfig,
+    "--root-ca-file",
+    caFile,
+    "--service-account-private-key-file",
+    join(dir, "sa.key"),
+    "--use-service-account-credentials",
+    "--leader-elect=false",
+    "--bind-address",
+    "127.0.0.1",
+    "--secure-port",
+    "0",
     // The default folder is below /usr, where not every user may write.
-    ...["--flex-volume-plugin-dir", join(dir, "flex")],
+    "--flex-volume-plugin-dir",
+    join(dir, "flex"),
     ...args,
   ]);
   await untilComponentReady(child, context, async (signal) => {

@@ -46,10 +46,7 @@ const sha256 = (content: string | Buffer) => createHash("sha256").update(content
     folder.executable(`${release}/etcdctl`);
     const tar = execFileSync("tar", ["-czf", "-", "-C", folder.path, release]);
     files.set(`/etcd/v${etcd}/${release}.tar.gz`, tar);
-    files.set(
-      `/etcd/v${etcd}/SHA256SUMS`,
-      `${sha256("other")}  other.tar.gz\n${sha256(tar)}  ${release}.tar.gz\n`,
-    );
+    files.set(`/etcd/v${etcd}/SHA256SUMS`, `${sha256("other")}  other.tar.gz\n${sha256(tar)}  ${release}.tar.gz\n`);
     server = createServer((request, response) => {
       const content = files.get(request.url ?? "");
       response.statusCode = content === undefined ? 404 : 200;

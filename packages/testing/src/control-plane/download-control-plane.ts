@@ -59,12 +59,7 @@ async function readText(url: string): Promise<string> {
   return response.text().finally(alive.end);
 }
 
-async function download(
-  url: string,
-  checksum: string,
-  file: string,
-  log: (line: string) => void,
-): Promise<void> {
+async function download(url: string, checksum: string, file: string, log: (line: string) => void): Promise<void> {
   const { response, alive } = await open(url);
   const total = Number(response.headers.get("content-length"));
   const hash = createHash("sha256");
@@ -87,9 +82,7 @@ async function download(
   const actual = hash.digest("hex");
   if (actual !== checksum) {
     const published = checksum || "missing";
-    throw new Error(
-      `${url} has the SHA-256 checksum ${actual}, but the published checksum is ${published}`,
-    );
+    throw new Error(`${url} has the SHA-256 checksum ${actual}, but the published checksum is ${published}`);
   }
 }
 

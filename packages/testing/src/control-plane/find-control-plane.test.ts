@@ -64,8 +64,10 @@ describe("findControlPlane({ env, log })", () => {
     expect(found).to.deep.equal({
       source: "KUBEBUILDER_ASSETS",
       versions: { kubernetes: "1.33.2", etcd: "3.4.23" },
-      ...{ folder: KUBEBUILDER_ASSETS, kubeApiserver: join(KUBEBUILDER_ASSETS, "kube-apiserver") },
-      ...{ etcd: join(KUBEBUILDER_ASSETS, "etcd"), kubectl: join(KUBEBUILDER_ASSETS, "kubectl") },
+      folder: KUBEBUILDER_ASSETS,
+      kubeApiserver: join(KUBEBUILDER_ASSETS, "kube-apiserver"),
+      etcd: join(KUBEBUILDER_ASSETS, "etcd"),
+      kubectl: join(KUBEBUILDER_ASSETS, "kubectl"),
     });
     expect(lines).to.have.length(1);
     expect(lines[0]).to.include("no kube-controller-manager");
@@ -114,9 +116,7 @@ describe("findControlPlane({ env, log })", () => {
   it("accepts no other release from any source if `versions` is set", async () => {
     const other = create("other");
     create(`home/.cache/gatewright/control-plane/conda-forge-1.34.3-etcd-3.4.16-${os}-${arch}`);
-    expect((await failure(find({ PATH: other }, controlPlaneVersions))).code).to.equal(
-      "NOTHING_FOUND",
-    );
+    expect((await failure(find({ PATH: other }, controlPlaneVersions))).code).to.equal("NOTHING_FOUND");
     const assets = await failure(find({ KUBEBUILDER_ASSETS: other }, controlPlaneVersions));
     expect(assets.code).to.equal("ASSETS_VERSION_MISMATCH");
     const same = await find({ PATH: other }, { kubernetes: "1.33.2", etcd: "3.4.23" });

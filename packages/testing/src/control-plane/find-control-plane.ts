@@ -2,12 +2,7 @@ import { join, resolve } from "node:path";
 import type { ControlPlaneBinaries, ControlPlaneVersions, FoundControlPlane } from "./binaries.ts";
 import { downloadControlPlane } from "./download-control-plane.ts";
 import { findCondaInstaller, installFromConda, NO_INSTALLER } from "./install-from-conda.ts";
-import {
-  type CachedPrograms,
-  cachePrograms,
-  findMissingPrograms,
-  getCacheFolder,
-} from "./program-cache.ts";
+import { type CachedPrograms, cachePrograms, findMissingPrograms, getCacheFolder } from "./program-cache.ts";
 import { findControlPlaneInPath, readVersion } from "./programs-in-path.ts";
 import { openRecentFailures } from "./recent-failures.ts";
 
@@ -76,9 +71,7 @@ export class ControlPlaneUnavailable extends Error {
  * @throws {ControlPlaneUnavailable} if none of these works, or if `KUBEBUILDER_ASSETS` is incomplete or has other
  * releases than `versions`
  */
-export async function findControlPlane(
-  options: FindControlPlaneOptions = {},
-): Promise<FoundControlPlane> {
+export async function findControlPlane(options: FindControlPlaneOptions = {}): Promise<FoundControlPlane> {
   const { log = console.error, env = process.env } = options;
   if (env.KUBEBUILDER_ASSETS) {
     return findAssets(resolve(env.KUBEBUILDER_ASSETS), options.versions, log);
@@ -150,11 +143,7 @@ function getCondaSource(
 ): CachedSource {
   const { kubernetes, etcd } = versions;
   const version = `conda-forge-${kubernetes}-etcd-${etcd}`;
-  const packages = [
-    `kubernetes-server=${kubernetes}`,
-    `kubernetes-client=${kubernetes}`,
-    `etcd=${etcd}`,
-  ];
+  const packages = [`kubernetes-server=${kubernetes}`, `kubernetes-client=${kubernetes}`, `etcd=${etcd}`];
   const create: CachedPrograms["create"] = (workspace, guard) =>
     installFromConda({ packages, programs, workspace, guard, log, env });
   return {
@@ -221,10 +210,7 @@ async function findAssets(
   const [noManager] = await findMissingPrograms(folder, ["kube-controller-manager"]);
   if (noManager) log(`KUBEBUILDER_ASSETS (${folder}) has no kube-controller-manager`);
   const binaries = getBinaries(folder, noManager === undefined);
-  const [kubernetes, etcd] = await Promise.all([
-    readVersion(binaries.kubeApiserver),
-    readVersion(binaries.etcd),
-  ]);
+  const [kubernetes, etcd] = await Promise.all([readVersion(binaries.kubeApiserver), readVersion(binaries.etcd)]);
   if (required && (kubernetes !== required.kubernetes || etcd !== required.etcd)) {
     throw new ControlPlaneUnavailable(
       "ASSETS_VERSION_MISMATCH",
@@ -263,9 +249,7 @@ export type ControlPlaneAvailability =
  * const controlPlane = await controlPlaneAvailable();
  * (controlPlane.available ? describe : describe.skip)("with kubectl", () => {});
  */
-export async function controlPlaneAvailable(
-  options: FindControlPlaneOptions = {},
-): Promise<ControlPlaneAvailability> {
+export async function controlPlaneAvailable(options: FindControlPlaneOptions = {}): Promise<ControlPlaneAvailability> {
   try {
     return { available: true, binaries: await findControlPlane(options) };
   } catch (error) {

@@ -120,8 +120,6 @@ async function runInstaller(
 /** Returns the bytes in a folder whose files can vanish at any time. */
 async function getSize(folder: string): Promise<number> {
   const names = await readdir(folder, { recursive: true }).catch(() => []);
-  const files = await Promise.all(
-    names.map((name) => lstat(join(folder, name)).catch(() => undefined)),
-  );
+  const files = await Promise.all(names.map((name) => lstat(join(folder, name)).catch(() => undefined)));
   return files.reduce((sum, file) => sum + (file?.size ?? 0), 0);
 }

@@ -28,11 +28,7 @@ export interface KubectlRunner {
 }
 
 /** Creates a runner for kubectl commands. If a command fails, the runner returns its exit code and throws no error. */
-export function createKubectl(
-  file: string,
-  env: NodeJS.ProcessEnv,
-  guard: OrphanGuard,
-): KubectlRunner {
+export function createKubectl(file: string, env: NodeJS.ProcessEnv, guard: OrphanGuard): KubectlRunner {
   const running = new Map<Promise<unknown>, () => void>();
 
   return {
@@ -51,11 +47,7 @@ export function createKubectl(
       // kubectl can end with an error before it has read all of its input.
       child.stdin.on("error", () => {});
       child.stdin.end(typeof input === "object" ? JSON.stringify(input) : input);
-      const [stdout, stderr, [exitCode]] = await Promise.all([
-        text(child.stdout),
-        text(child.stderr),
-        closed,
-      ]);
+      const [stdout, stderr, [exitCode]] = await Promise.all([text(child.stdout), text(child.stderr), closed]);
       return { stdout, stderr, exitCode: (exitCode as number | null) ?? 137 };
     },
     async stop() {
@@ -100,11 +92,7 @@ export interface ApiClient {
 }
 
 /** Creates an HTTP client for one API server. The client reuses its connections. */
-export function createApiClient(
-  url: string,
-  ca: string,
-  token: (user: string) => string,
-): ApiClient {
+export function createApiClient(url: string, ca: string, token: (user: string) => string): ApiClient {
   let agent: Agent | undefined;
 
   return {

@@ -24,7 +24,10 @@ describe("cachePrograms({ name, version, programs, create, log, env })", () => {
   /** Finds or creates the programs "a" and "b". */
   const cache = (create = createBoth) =>
     cachePrograms({
-      ...{ name: "tools", version: "1.2", programs: ["a", "b"], create },
+      name: "tools",
+      version: "1.2",
+      programs: ["a", "b"],
+      create,
       log: (line) => void lines.push(line),
       env: { XDG_CACHE_HOME: folder.path },
     });
@@ -53,9 +56,7 @@ describe("cachePrograms({ name, version, programs, create, log, env })", () => {
         () => "no error",
         (error: Error) => error.message,
       );
-    expect(await getError(() => Promise.reject(new Error("no disk space")))).to.equal(
-      "no disk space",
-    );
+    expect(await getError(() => Promise.reject(new Error("no disk space")))).to.equal("no disk space");
     const incomplete = folder.executable("other/a");
     expect(await getError(async () => dirname(incomplete))).to.equal("b was not created");
     expectOnly([]);

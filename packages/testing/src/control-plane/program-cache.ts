@@ -40,9 +40,7 @@ export async function cachePrograms(options: CachedPrograms): Promise<string> {
   if (await isComplete()) return folder;
 
   await mkdir(parent, { recursive: true });
-  const lock = await takeLock(folder, () =>
-    log(`Waiting for another process, which creates ${folder}`),
-  );
+  const lock = await takeLock(folder, () => log(`Waiting for another process, which creates ${folder}`));
   const prefix = `.${basename(folder)}-${hostname()}-`;
   const workspace = join(parent, `${prefix}${randomUUID()}`);
   const guard = killOnParentExit(workspace);
@@ -69,11 +67,7 @@ export async function cachePrograms(options: CachedPrograms): Promise<string> {
 }
 
 /** Returns the folder of programs in the user's cache. The folder need not exist. */
-export function getCacheFolder({
-  name,
-  version,
-  env,
-}: Pick<CachedPrograms, "name" | "version" | "env">): string {
+export function getCacheFolder({ name, version, env }: Pick<CachedPrograms, "name" | "version" | "env">): string {
   const { os, arch } = getPlatform();
   return join(getUserCache(env), "gatewright", name, `${version}-${os}-${arch}`);
 }
@@ -87,10 +81,7 @@ export async function findInPath(name: string, env: NodeJS.ProcessEnv): Promise<
 }
 
 /** Returns the names of the programs that are missing in a folder, or that this user cannot execute. */
-export async function findMissingPrograms(
-  folder: string,
-  programs: readonly string[],
-): Promise<string[]> {
+export async function findMissingPrograms(folder: string, programs: readonly string[]): Promise<string[]> {
   const found = await Promise.all(programs.map((name) => isExecutable(join(folder, name))));
   return programs.filter((_, index) => !found[index]);
 }

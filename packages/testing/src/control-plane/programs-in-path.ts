@@ -40,9 +40,7 @@ export async function findControlPlaneInPath(
   };
   if ((await findInPath("kube-apiserver", env)).length === 0) return {};
   const server = await find("kube-apiserver", (version) =>
-    required
-      ? version === required.kubernetes
-      : getMinor(version, 1) >= OLDEST && getMinor(version, 1) <= NEWEST,
+    required ? version === required.kubernetes : getMinor(version, 1) >= OLDEST && getMinor(version, 1) <= NEWEST,
   );
   if (!server) {
     const wanted = required?.kubernetes ?? `1.${OLDEST} to 1.${NEWEST}`;

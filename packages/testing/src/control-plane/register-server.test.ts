@@ -10,8 +10,6 @@ describe("registerServer(plane, server, options)", () => {
       () => expect.fail("it registered"),
       (reason: Error) => reason,
     );
-    expect(error.message).to.equal(
-      "the server has its own certificate: set caBundle to the CA of this certificate",
-    );
+    expect(error.message).to.equal("the server has its own certificate: set caBundle to the CA of this certificate");
   });
 });

@@ -2,15 +2,10 @@ import { useControlPlane } from "@gatewright/test-infra/shared-control-plane";
 import type { WebhookEndpoint } from "@gatewright/core";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
-import {
-  createWebhookServer,
-  type WebhookServer,
-} from "../../test/control-plane/webhook-server.ts";
+import { createWebhookServer, type WebhookServer } from "../../test/control-plane/webhook-server.ts";
 import { type ControlPlane, registerServer, registerWebhooks } from "./index.ts";
 
-const rules = [
-  { apiGroups: [""], apiVersions: ["v1"], resources: ["configmaps"], operations: ["CREATE"] },
-] as const;
+const rules = [{ apiGroups: [""], apiVersions: ["v1"], resources: ["configmaps"], operations: ["CREATE"] }] as const;
 const webhook = { name: "configs.example.com", rules };
 
 describe("registerWebhooks(plane, { name, webhooks, clientConfig, caBundle })", () => {
@@ -31,14 +26,11 @@ describe("registerWebhooks(plane, { name, webhooks, clientConfig, caBundle })", 
   /** Creates a ConfigMap, and returns kubectl's error. */
   const create = async (namespace = "default") =>
     (await plane.kubectl(["create", "configmap", `c${count++}`, "-n", namespace])).stderr;
-  const register = (
-    { url, ca }: WebhookServer,
-    phases: readonly ("mutate" | "validate")[],
-    more: object = {},
-  ) =>
+  const register = ({ url, ca }: WebhookServer, phases: readonly ("mutate" | "validate")[], more: object = {}) =>
     registerWebhooks(plane, {
       webhooks: phases.map((phase) => ({ ...webhook, phase, ...more })),
-      ...{ clientConfig: { url }, caBundle: ca },
+      clientConfig: { url },
+      caBundle: ca,
     });
 
   it("resolves when the API server calls the webhooks, and unregister() when it does not", async () => {
@@ -54,8 +46,13 @@ describe("registerWebhooks(plane, { name, webhooks, clientConfig, caBundle })", 
 
   it("uses the selectors of a server's endpoint", async () => {
     const endpoint = {
-      ...{ ...webhook, phase: "validate", path: `/validate/${webhook.name}`, plugins: [] },
-      ...{ sideEffects: "None", failurePolicy: "Fail", timeoutSeconds: 5 },
+      ...webhook,
+      phase: "validate",
+      path: `/validate/${webhook.name}`,
+      plugins: [],
+      sideEffects: "None",
+      failurePolicy: "Fail",
+      timeoutSeconds: 5,
       objectSelector: { matchLabels: { reviewed: "yes" } },
     } as unknown as WebhookEndpoint;
     const server = { url: first.url, port: 0, caFile: undefined, endpoints: [endpoint] };
@@ -66,8 +63,10 @@ describe("registerWebhooks(plane, { name, webhooks, clientConfig, caBundle })", 
 
   it("excludes kube-system and the server's namespace, as in production", async () => {
     const { unregister } = await registerWebhooks(plane, {
-      ...{ namespace: "kube-public", webhooks: [{ ...webhook, phase: "validate" }] },
-      ...{ clientConfig: { url: first.url }, caBundle: first.ca },
+      namespace: "kube-public",
+      webhooks: [{ ...webhook, phase: "validate" }],
+      clientConfig: { url: first.url },
+      caBundle: first.ca,
     });
     expect(await create()).to.include("denied by the first server");
     expect(await create("kube-system")).to.equal("");

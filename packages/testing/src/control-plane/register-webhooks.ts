@@ -32,10 +32,7 @@ const phases: readonly Phase[] = ["mutate", "validate"];
  * @throws Error with the API server's message if it rejects a configuration
  * @throws Error with the API server's last answer if a configuration is not in effect after `timeoutMs`
  */
-export async function registerWebhooks(
-  plane: Plane,
-  registration: WebhookRegistration,
-): Promise<RegisteredWebhooks> {
+export async function registerWebhooks(plane: Plane, registration: WebhookRegistration): Promise<RegisteredWebhooks> {
   const { name = "gatewright", clientConfig, timeoutMs = 30_000 } = registration;
   const token = randomUUID();
   if (clientConfig.service) await applyExternalName(plane, clientConfig.service);
@@ -73,12 +70,7 @@ interface Change {
 }
 
 /** Waits until changed webhook configurations take effect in the API server, or lose their effect. */
-async function untilChanged(
-  plane: Plane,
-  name: string,
-  changes: Change[],
-  timeoutMs: number,
-): Promise<void> {
+async function untilChanged(plane: Plane, name: string, changes: Change[], timeoutMs: number): Promise<void> {
   // Each change needs its own check, because the API server has one informer for each phase.
   for (const { phase, token, inEffect } of changes) {
     const change = inEffect ? "take effect" : "lose their effect";
@@ -123,10 +115,7 @@ async function removeConfiguration(
 async function applyObject(plane: Plane, path: string, object: KubernetesObject): Promise<void> {
   const own = `${path}/${object.metadata.name}?fieldManager=gatewright-testing&force=true`;
   const contentType = "application/apply-patch+yaml";
-  succeeded(
-    await plane.request(own, { method: "PATCH", contentType, body: toApplyPatch(object) }),
-    own,
-  );
+  succeeded(await plane.request(own, { method: "PATCH", contentType, body: toApplyPatch(object) }), own);
 }
 
 async function applyExternalName(
@@ -147,8 +136,7 @@ function succeeded(response: ApiResponse, path: string): ApiResponse["body"] {
 }
 
 /** Options of `registerServer`, which registers the webhooks of a running server. */
-export interface ServerRegistration
-  extends Omit<WebhookRegistration, "webhooks" | "clientConfig" | "caBundle"> {
+export interface ServerRegistration extends Omit<WebhookRegistration, "webhooks" | "clientConfig" | "caBundle"> {
   /**
    * The Service by which the API server calls the webhooks, as in a cluster. The namespace must exist.
    * The certificate must be for `<name>.<namespace>.svc`.
@@ -178,8 +166,7 @@ export async function registerServer(
   return registerWebhooks(plane, {
     ...others,
     webhooks: server.endpoints,
-    clientConfig:
-      service === undefined ? { url: server.url } : { service: { ...service, port: server.port } },
+    clientConfig: service === undefined ? { url: server.url } : { service: { ...service, port: server.port } },
     caBundle,
   });
 }

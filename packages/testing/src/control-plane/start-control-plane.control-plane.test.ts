@@ -32,14 +32,12 @@ describe("startControlPlane({ users, apiServerArgs, … })", () => {
     const user = 'o"hara, system:x';
     const { stdout } = await plane.kubectl(["auth", "whoami", "-o", "json"], { user });
     expect(JSON.parse(stdout).status.userInfo).to.deep.include({
-      ...{ username: user, groups: ["a", "b", "system:authenticated"] },
+      username: user,
+      groups: ["a", "b", "system:authenticated"],
     });
     expect((await plane.request(configMaps, { user })).status).to.equal(403);
-    await plane.kubectl([
-      ...["create", "rolebinding", "developers", "--clusterrole=edit", "--group=developers"],
-    ]);
-    const isAllowed = async () =>
-      (await plane.request(configMaps, { user: "alice" })).status === 200;
+    await plane.kubectl(["create", "rolebinding", "developers", "--clusterrole=edit", "--group=developers"]);
+    const isAllowed = async () => (await plane.request(configMaps, { user: "alice" })).status === 200;
     await waitUntil(isAllowed, { what: "the rights of alice" });
     expect(() => plane.token("carol")).to.throw('no user "carol"');
   });
@@ -93,8 +91,7 @@ describe("startControlPlane({ users, apiServerArgs, … })", () => {
   });
 
   it("fails with the end of the component's log if a component does not start", async () => {
-    const findFolders = () =>
-      readdirSync(tmpdir()).filter((name) => name.startsWith("gatewright-control-plane-"));
+    const findFolders = () => readdirSync(tmpdir()).filter((name) => name.startsWith("gatewright-control-plane-"));
     const found = findFolders();
     const error = await startControlPlane({ apiServerArgs: ["--no-such-flag"] }).then(
       () => expect.fail("the control plane started"),
@@ -107,9 +104,7 @@ describe("startControlPlane({ users, apiServerArgs, … })", () => {
   });
 
   it("ends all components after a SIGKILL of the process that started the control plane", async () => {
-    const script = fileURLToPath(
-      new URL("../../test/control-plane/start-and-end.ts", import.meta.url),
-    );
+    const script = fileURLToPath(new URL("../../test/control-plane/start-and-end.ts", import.meta.url));
     const child = spawn(process.execPath, [script], { stdio: ["ignore", "pipe", "inherit"] });
     const [line] = (await once(createInterface({ input: child.stdout }), "line")) as [string];
     const { pids, dir } = JSON.parse(line) as { pids: Record<string, number>; dir: string };

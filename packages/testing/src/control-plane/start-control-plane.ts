@@ -81,7 +81,13 @@ export async function startControlPlane(options: ControlPlaneOptions = {}): Prom
     const version: string = (await client.request("/version")).body.gitVersion;
 
     return {
-      ...{ url, ca, caFile, version, dir, stop, [Symbol.asyncDispose]: stop },
+      url,
+      ca,
+      caFile,
+      version,
+      dir,
+      stop,
+      [Symbol.asyncDispose]: stop,
       etcdSocket: etcd.socket,
       kubeconfig: users.kubeconfig("admin"),
       kubeconfigFor: users.kubeconfig,
@@ -89,8 +95,7 @@ export async function startControlPlane(options: ControlPlaneOptions = {}): Prom
       get pids() {
         return getPids([etcd?.child, manager], server);
       },
-      kubectl: async (args, { user = "admin", input } = {}) =>
-        kubectl.run(args, users.kubeconfig(user), input),
+      kubectl: async (args, { user = "admin", input } = {}) => kubectl.run(args, users.kubeconfig(user), input),
       request: client.request,
       apiServer: {
         stop: server.stop,
@@ -106,10 +111,7 @@ export async function startControlPlane(options: ControlPlaneOptions = {}): Prom
   }
 }
 
-function getControllerManager(
-  binaries: ControlPlaneBinaries,
-  desired?: boolean,
-): string | undefined {
+function getControllerManager(binaries: ControlPlaneBinaries, desired?: boolean): string | undefined {
   if (desired && !binaries.kubeControllerManager) {
     throw new ControlPlaneUnavailable(
       "ASSETS_INCOMPLETE",

@@ -28,9 +28,7 @@ export async function createUsers(dir: string, groups: Record<string, string[]>)
   const tokensFile = join(dir, "tokens.csv");
   // A user without groups has no column for groups. An empty column would be a group with the name "".
   const lines = Object.entries(all).map(([name, of]) =>
-    [tokens.get(name), name, `uid-${name}`, ...(of.length > 0 ? [of.join(",")] : [])]
-      .map(quoted)
-      .join(","),
+    [tokens.get(name), name, `uid-${name}`, ...(of.length > 0 ? [of.join(",")] : [])].map(quoted).join(","),
   );
   await writeFile(tokensFile, `${lines.join("\n")}\n`, { mode: 0o600 });
 
@@ -54,11 +52,7 @@ export async function createUsers(dir: string, groups: Record<string, string[]>)
       await mkdir(kubeconfigs, { recursive: true });
       for (const [user, secret] of tokens) {
         // JSON is valid YAML.
-        const kubeconfig = JSON.stringify(
-          createKubeconfig(user, secret, url, caFile),
-          undefined,
-          2,
-        );
+        const kubeconfig = JSON.stringify(createKubeconfig(user, secret, url, caFile), undefined, 2);
         await writeFile(getPath(user), kubeconfig, { mode: 0o600 });
       }
     },

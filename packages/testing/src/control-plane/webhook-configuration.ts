@@ -5,8 +5,7 @@ import { webhookConfigurations } from "@gatewright/kubernetes/registration";
 import type { ControlPlane } from "./control-plane.ts";
 
 /** One webhook to register in the API server. Missing settings have the defaults of a Gatewright server. */
-export type WebhookEntry = Pick<WebhookEndpoint, "name" | "phase" | "rules"> &
-  Partial<WebhookEndpoint>;
+export type WebhookEntry = Pick<WebhookEndpoint, "name" | "phase" | "rules"> & Partial<WebhookEndpoint>;
 
 /** The address at which the API server calls the webhooks: a URL or a Service. */
 export type WebhookClientConfig =
@@ -72,12 +71,7 @@ export function webhookConfiguration(
   token: string,
   registration: WebhookRegistration,
 ): KubernetesObject | undefined {
-  const {
-    namespace = "gatewright-system",
-    admissionReviewVersions,
-    clientConfig,
-    caBundle,
-  } = registration;
+  const { namespace = "gatewright-system", admissionReviewVersions, clientConfig, caBundle } = registration;
   const endpoints = registration.webhooks.filter((entry) => entry.phase === phase).map(toEndpoint);
   const options = { name, namespace, clientConfig, caBundle };
   const [configuration] = webhookConfigurations(endpoints, options);
@@ -101,8 +95,11 @@ export function webhookConfiguration(
 
 function toEndpoint(entry: WebhookEntry): WebhookEndpoint {
   return {
-    ...{ path: `/${entry.phase}/${entry.name}`, plugins: [] },
-    ...{ failurePolicy: "Fail", sideEffects: "None", timeoutSeconds: 10 },
+    path: `/${entry.phase}/${entry.name}`,
+    plugins: [],
+    failurePolicy: "Fail",
+    sideEffects: "None",
+    timeoutSeconds: 10,
     ...excludeProbe(entry),
   };
 }
@@ -114,7 +111,11 @@ const group = "networking.k8s.io";
 // `probe` creates IngressClasses, because they have no namespace, no defaults, and rarely a webhook.
 const resource = "ingressclasses";
 const creation = {
-  ...{ operation: "CREATE", group, version: "v1", resource, subresource: "" },
+  operation: "CREATE",
+  group,
+  version: "v1",
+  resource,
+  subresource: "",
   isNamespaced: false,
 };
 

@@ -14,18 +14,12 @@ const namespace = (name: string, labels = {}) => ({
 
 describe("createFakeCluster({ objects, customResources })", () => {
   it("starts with the namespace default and the given objects", async () => {
-    const objects = [
-      configMap("shop", "a"),
-      namespace("shop"),
-      namespace("default", { team: "a" }),
-    ];
+    const objects = [configMap("shop", "a"), namespace("shop"), namespace("default", { team: "a" })];
     const cluster = createFakeCluster({ objects });
     const { items } = await cluster.list("v1/namespaces");
     expect(items.map(({ metadata }) => metadata?.name)).to.deep.equal(["default", "shop"]);
     expect(items[0]?.metadata?.labels).to.include({ team: "a" });
-    expect((await cluster.get("v1/configmaps", "a", { namespace: "shop" }))?.kind).to.equal(
-      "ConfigMap",
-    );
+    expect((await cluster.get("v1/configmaps", "a", { namespace: "shop" }))?.kind).to.equal("ConfigMap");
     expect(() => createFakeCluster({ objects: [configMap("shop", "a")] })).to.throw(
       'namespaces "shop" not found (add the Namespace to objects: createFakeCluster({ objects }))',
     );
@@ -37,9 +31,7 @@ describe("createFakeCluster({ objects, customResources })", () => {
       metadata: { name: "shop", deletionTimestamp: "2026-01-01T00:00:00Z", finalizers },
     });
     const cluster = createFakeCluster({ objects: [ending(["example.com/held"])] });
-    expect((await cluster.get("v1/namespaces", "shop"))?.metadata).to.have.property(
-      "deletionTimestamp",
-    );
+    expect((await cluster.get("v1/namespaces", "shop"))?.metadata).to.have.property("deletionTimestamp");
     expect(() => createFakeCluster({ objects: [ending([])] })).to.throw("add metadata.finalizers");
   });
 
@@ -69,9 +61,7 @@ describe("createFakeCluster({ objects, customResources })", () => {
     expect((await cluster.get("example.com/v1/clouds", "c"))?.kind).to.equal("Cloud");
     const metadata = { name: "w", namespace: "default" };
     const widget = { apiVersion: "example.com/v1", kind: "Widget", metadata };
-    expect((await cluster.create("example.com/v1/widgets", widget, writer)).kind).to.equal(
-      "Widget",
-    );
+    expect((await cluster.create("example.com/v1/widgets", widget, writer)).kind).to.equal("Widget");
   });
 
   it("deletes a namespace and the namespace's objects when their finalizers are gone", async () => {

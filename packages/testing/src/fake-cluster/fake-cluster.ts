@@ -1,24 +1,10 @@
-import type {
-  ClusterConnection,
-  KubernetesObject,
-  ResourceAttributes,
-  UserInfo,
-} from "@gatewright/core";
-import {
-  ACCESS_REVIEWS,
-  type CallOptions,
-  parseLabelSelector,
-  type WatchEvent,
-} from "@gatewright/core/internal";
+import type { ClusterConnection, KubernetesObject, ResourceAttributes, UserInfo } from "@gatewright/core";
+import { ACCESS_REVIEWS, type CallOptions, parseLabelSelector, type WatchEvent } from "@gatewright/core/internal";
 import { applied } from "./server-side-apply.ts";
 import { createEventLog } from "./watch-log.ts";
 import { createObjects, type StoredObject } from "./objects.ts";
 import { closed, conflict, notAllowed, notServed } from "./errors.ts";
-import {
-  createDirectory,
-  type FakeCustomResource,
-  type ServedResource,
-} from "./served-resources.ts";
+import { createDirectory, type FakeCustomResource, type ServedResource } from "./served-resources.ts";
 import { copyJson } from "../admission/json.ts";
 
 /** Options of `createFakeCluster`, which creates a Kubernetes cluster in memory for tests. */
@@ -137,8 +123,7 @@ export function createFakeCluster(options: FakeClusterOptions = {}): ClusterConn
         if (wrong !== undefined) throw served.namespaced ? notAllowed(wrong) : notServed(wrong);
         return dryRun ? object : objects.create(served, object);
       }),
-    update: (resource, object, limits) =>
-      call(limits, () => objects.update(findServed(resource, object), object)),
+    update: (resource, object, limits) => call(limits, () => objects.update(findServed(resource, object), object)),
     apply: (resource, object, { fieldManager, ...limits }) =>
       call(limits, () => {
         const served = findServed(resource, object);
@@ -161,19 +146,14 @@ export function createFakeCluster(options: FakeClusterOptions = {}): ClusterConn
         return after;
       }),
     delete: (resource, name, { namespace, signal, ...which } = {}) =>
-      call({ signal }, () =>
-        objects.delete(find(resource, namespace), name, { namespace, ...which }),
-      ),
+      call({ signal }, () => objects.delete(find(resource, namespace), name, { namespace, ...which })),
     async close() {
       closing.abort(closed());
     },
   };
   const first = { apiVersion: "v1", kind: "Namespace", metadata: { name: "default" } };
   const isNamespace = ({ kind }: KubernetesObject) => kind === "Namespace";
-  const [namespaces, others] = [
-    given.filter(isNamespace),
-    given.filter((one) => !isNamespace(one)),
-  ];
+  const [namespaces, others] = [given.filter(isNamespace), given.filter((one) => !isNamespace(one))];
   for (const object of [first, ...namespaces, ...others] as KubernetesObject[]) {
     const key = directory.keyOf(object);
     const isDefault = key === "v1/namespaces" && object.metadata?.name === "default";
@@ -195,10 +175,7 @@ export function createFakeCluster(options: FakeClusterOptions = {}): ClusterConn
   return connection;
 }
 
-function answerAccessReview(
-  review: KubernetesObject,
-  can: NonNullable<FakeClusterOptions["can"]>,
-): KubernetesObject {
+function answerAccessReview(review: KubernetesObject, can: NonNullable<FakeClusterOptions["can"]>): KubernetesObject {
   const { user, resourceAttributes, ...others } = review.spec as {
     user: string;
     resourceAttributes: Record<string, string>;
@@ -221,9 +198,6 @@ function findProblem(
     : `${resource} is cluster-scoped, but the namespace "${namespace}" was given`;
 }
 
-async function* versioned(
-  events: AsyncIterable<WatchEvent>,
-  apiVersion: string,
-): AsyncIterable<WatchEvent> {
+async function* versioned(events: AsyncIterable<WatchEvent>, apiVersion: string): AsyncIterable<WatchEvent> {
   for await (const event of events) yield { ...event, object: { ...event.object, apiVersion } };
 }

@@ -2,15 +2,7 @@ import { randomUUID } from "node:crypto";
 import type { KubernetesObject } from "@gatewright/core";
 import type { DeletionOptions } from "@gatewright/core/internal";
 import type { EventLog } from "./watch-log.ts";
-import {
-  alreadyExists,
-  conflict,
-  invalid,
-  noNamespace,
-  notAllowed,
-  notFound,
-  terminating,
-} from "./errors.ts";
+import { alreadyExists, conflict, invalid, noNamespace, notAllowed, notFound, terminating } from "./errors.ts";
 import type { ServedResource } from "./served-resources.ts";
 import { copyJson, isEqualJson } from "../admission/json.ts";
 
@@ -20,11 +12,7 @@ export type StoredObject = KubernetesObject & {
 
 /** Stores the objects of a fake Kubernetes cluster. Changes follow the rules of the API server. */
 export interface Objects {
-  get(
-    served: ServedResource,
-    name: string,
-    namespace: string | undefined,
-  ): StoredObject | undefined;
+  get(served: ServedResource, name: string, namespace: string | undefined): StoredObject | undefined;
   all(served: ServedResource): StoredObject[];
   /** @param created - the creationTimestamp, by default now */
   create(served: ServedResource, object: KubernetesObject, created?: string): StoredObject;
@@ -49,14 +37,9 @@ export function createObjects(events: EventLog): Objects {
   };
   const find = (served: ServedResource, name: string | undefined, namespace: string | undefined) =>
     objectsOf(served).get(getKey(name, namespace));
-  const getNamespace = (name: string) =>
-    stored.get(NAMESPACES)?.objects.get(getKey(name, undefined));
+  const getNamespace = (name: string) => stored.get(NAMESPACES)?.objects.get(getKey(name, undefined));
 
-  const put = (
-    served: ServedResource,
-    type: "ADDED" | "MODIFIED",
-    object: StoredObject,
-  ): StoredObject => {
+  const put = (served: ServedResource, type: "ADDED" | "MODIFIED", object: StoredObject): StoredObject => {
     const { name, namespace } = object.metadata;
     events.append(served.id, (resourceVersion) => {
       object.metadata.resourceVersion = resourceVersion;
@@ -127,8 +110,7 @@ export function createObjects(events: EventLog): Objects {
           throw terminating(served.groupResource, name, namespace ?? "");
         }
       }
-      if (find(served, name, namespace) !== undefined)
-        throw alreadyExists(served.groupResource, name);
+      if (find(served, name, namespace) !== undefined) throw alreadyExists(served.groupResource, name);
       delete metadata.deletionTimestamp;
       object.metadata = { ...metadata, uid: randomUUID(), creationTimestamp: created };
       if (served.id === NAMESPACES) {
@@ -148,8 +130,7 @@ export function createObjects(events: EventLog): Objects {
         throw conflict(served.groupResource, name, `the UID in the precondition is ${uid}`);
       }
       if (resourceVersion !== undefined && resourceVersion !== before.metadata.resourceVersion) {
-        const why =
-          "the object has been modified; please apply your changes to the latest version and try again";
+        const why = "the object has been modified; please apply your changes to the latest version and try again";
         throw conflict(served.groupResource, name, why);
       }
       const after = inPlaceOf(before, object, served);
@@ -183,11 +164,7 @@ export function createObjects(events: EventLog): Objects {
  * Returns the object that a fake cluster stores after an update.
  * Fields that users cannot change, such as `uid`, are from `before`.
  */
-function inPlaceOf(
-  before: StoredObject,
-  object: StoredObject,
-  { subresource, id }: ServedResource,
-): StoredObject {
+function inPlaceOf(before: StoredObject, object: StoredObject, { subresource, id }: ServedResource): StoredObject {
   const { uid, creationTimestamp, deletionTimestamp, resourceVersion } = before.metadata;
   const kept = { uid, creationTimestamp, deletionTimestamp, resourceVersion };
   const metadata = copyJson({ ...object.metadata, ...kept }) as StoredObject["metadata"];
@@ -199,10 +176,7 @@ function inPlaceOf(
 }
 
 /** Copies an object before the fake cluster stores it, so that the caller cannot change the stored object. */
-function copyObject(
-  given: KubernetesObject,
-  { apiVersion, namespaced }: ServedResource,
-): StoredObject {
+function copyObject(given: KubernetesObject, { apiVersion, namespaced }: ServedResource): StoredObject {
   const object = copyJson(given) as StoredObject;
   const metadata = { ...object.metadata };
   delete metadata.managedFields;

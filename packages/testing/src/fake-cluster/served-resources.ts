@@ -30,8 +30,7 @@ export function createDirectory(custom: Readonly<Record<string, FakeCustomResour
     /** @throws ClusterError 404 for a resource that is not served */
     find(key: string): ServedResource {
       const parts = parseResourceKey(key);
-      if (parts === undefined)
-        throw new TypeError(`"${key}" is not a resource: write it like "v1/configmaps"`);
+      if (parts === undefined) throw new TypeError(`"${key}" is not a resource: write it like "v1/configmaps"`);
       const { group, version, resource, subresource } = parts;
       const apiVersion = group === "" ? version : `${group}/${version}`;
       const own = custom[`${apiVersion}/${resource}`];
@@ -53,10 +52,7 @@ export function createDirectory(custom: Readonly<Record<string, FakeCustomResour
         .filter(({ group, versions }) =>
           versions.some((version) => [group, version].filter(Boolean).join("/") === apiVersion),
         )
-        .flatMap(({ resource, subresources }) => [
-          resource,
-          ...subresources.map((one) => `${resource}/${one}`),
-        ]);
+        .flatMap(({ resource, subresources }) => [resource, ...subresources.map((one) => `${resource}/${one}`)]);
       const prefix = `${apiVersion}/`;
       const own = Object.keys(custom).filter((key) => key.startsWith(prefix));
       return [...builtin, ...own.map((key) => key.slice(prefix.length))];
@@ -66,9 +62,7 @@ export function createDirectory(custom: Readonly<Record<string, FakeCustomResour
       if (apiVersion === undefined || kind === undefined) {
         throw badRequest("an object needs apiVersion and kind");
       }
-      const own = Object.entries(custom).find(
-        ([key, one]) => one.kind === kind && key.startsWith(`${apiVersion}/`),
-      );
+      const own = Object.entries(custom).find(([key, one]) => one.kind === kind && key.startsWith(`${apiVersion}/`));
       return own?.[0] ?? `${apiVersion}/${resourceOfKind(apiVersion, kind).resource}`;
     },
   };

@@ -68,9 +68,7 @@ export function createEventLog(): EventLog {
         if (left > 0) {
           const timer = setTimeout(() => changes.emit("change"), Math.min(left, BOOKMARK_MS));
           // The next lines throw the reason of an aborted signal.
-          await once(changes, "change", { signal: AbortSignal.any([signal, closing]) }).catch(
-            () => {},
-          );
+          await once(changes, "change", { signal: AbortSignal.any([signal, closing]) }).catch(() => {});
           clearTimeout(timer);
         }
         if (signal.aborted) throw signal.reason;

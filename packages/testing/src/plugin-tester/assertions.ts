@@ -42,10 +42,7 @@ function getOutcome({ status, errors: pluginErrors, patches, ...admission }: Adm
     patch: patches.flatMap(({ patch }) => patch),
     warnings: admission.warnings,
     auditAnnotations: Object.fromEntries(
-      Object.entries(admission.auditAnnotations).map(([key, value]) => [
-        key.slice(PLUGINS_WEBHOOK.length + 1),
-        value,
-      ]),
+      Object.entries(admission.auditAnnotations).map(([key, value]) => [key.slice(PLUGINS_WEBHOOK.length + 1), value]),
     ),
   };
 }
@@ -54,8 +51,12 @@ function getOutcome({ status, errors: pluginErrors, patches, ...admission }: Adm
 function getExpected(testCase: ListedCase): Record<string, unknown> {
   const { list, warnings = [], auditAnnotations = {} } = testCase;
   const any = {
-    ...{ errors: [], denials: [], code: undefined, patch: undefined },
-    ...{ warnings, auditAnnotations },
+    errors: [],
+    denials: [],
+    code: undefined,
+    patch: undefined,
+    warnings,
+    auditAnnotations,
   };
   if (list === "allows") return { ...any, patch: [] };
   if (list === "patches") return { ...any, patch: testCase.patch };

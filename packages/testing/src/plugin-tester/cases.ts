@@ -130,8 +130,7 @@ export type ListedCase =
  * A case without its own configuration or cluster uses the suite's configuration or cluster.
  */
 export function listCases(suite: PluginSuite): ListedCase[] {
-  const bare = (item: AdmissionRequest | AllowCase): AllowCase =>
-    "operation" in item ? { request: item } : item;
+  const bare = (item: AdmissionRequest | AllowCase): AllowCase => ("operation" in item ? { request: item } : item);
   const cases: ListedCase[] = [
     ...(suite.allows ?? []).map((item) => ({ list: "allows" as const, ...bare(item) })),
     ...(suite.denies ?? []).map((item) => ({ list: "denies" as const, ...item })),
@@ -144,9 +143,7 @@ export function listCases(suite: PluginSuite): ListedCase[] {
 
 const suiteKeys = ["config", "cluster", "allows", "denies", "patches", "errors", "rejectsConfig"];
 const requestKeys =
-  "list name request config cluster recordedReads warnings auditAnnotations timeoutSeconds podTemplates".split(
-    " ",
-  );
+  "list name request config cluster recordedReads warnings auditAnnotations timeoutSeconds podTemplates".split(" ");
 const ownKeys: Readonly<Record<ListedCase["list"], readonly string[]>> = {
   allows: [],
   denies: ["message", "field", "reason", "messages", "code"],

@@ -24,7 +24,9 @@ function listControllerUpdates(request: AdmissionRequest): Record<string, Admiss
   const deleted = object.kind === "Pod" ? {} : { deletionTimestamp: "2026-01-01T00:00:00Z" };
   const [finalizers, status] = [["example.com/finalizer"], { observedGeneration: 2 }];
   const facts = {
-    ...{ namespace, resource: resource.resource, dryRun: true },
+    namespace,
+    resource: resource.resource,
+    dryRun: true,
     user: "system:kube-controller-manager",
   };
   const isWorkload = object.kind === "Pod" || ["apps", "batch"].includes(resource.group);
@@ -34,11 +36,7 @@ function listControllerUpdates(request: AdmissionRequest): Record<string, Admiss
       withMetadata({ ...deleted, finalizers: [] }),
       facts,
     ),
-    "changes the status": updates(
-      stored,
-      { ...stored, status },
-      { ...facts, subResource: "status" },
-    ),
+    "changes the status": updates(stored, { ...stored, status }, { ...facts, subResource: "status" }),
     ...(isWorkload && {
       "adds an annotation": updates(
         stored,

@@ -16,16 +16,14 @@ export const immutableFields: Readonly<Record<string, RegExp>> = {
   "apps/daemonsets": /^\/spec\/selector\b/,
   "apps/deployments": /^\/spec\/selector\b/,
   "apps/replicasets": /^\/spec\/selector\b/,
-  "apps/statefulsets":
-    /^\/spec\/(?:selector|serviceName|podManagementPolicy|volumeClaimTemplates)\b/,
+  "apps/statefulsets": /^\/spec\/(?:selector|serviceName|podManagementPolicy|volumeClaimTemplates)\b/,
   "batch/jobs": /^\/spec\/(?:selector|template|completions|completionMode|podFailurePolicy)\b/,
   "networking.k8s.io/ingressclasses": /^\/spec\/controller$/,
   "node.k8s.io/runtimeclasses": /^\/handler$/,
   "rbac.authorization.k8s.io/clusterrolebindings": /^\/roleRef\b/,
   "rbac.authorization.k8s.io/rolebindings": /^\/roleRef\b/,
   "scheduling.k8s.io/priorityclasses": /^\/(?:value|preemptionPolicy)$/,
-  "storage.k8s.io/storageclasses":
-    /^\/(?:provisioner|parameters|reclaimPolicy|volumeBindingMode)\b/,
+  "storage.k8s.io/storageclasses": /^\/(?:provisioner|parameters|reclaimPolicy|volumeBindingMode)\b/,
 };
 
 /**
@@ -38,8 +36,7 @@ export function findImmutableChange(
 ): string | undefined {
   const fields = immutableFields[`${resource.group}/${resource.resource}`];
   if (operation !== "UPDATE" || subResource !== undefined || fields === undefined) return undefined;
-  const get = (document: unknown, path: string): unknown =>
-    jsonPatch.getValueByPointer(document, path);
+  const get = (document: unknown, path: string): unknown => jsonPatch.getValueByPointer(document, path);
   return patches
     .flatMap(({ patch }) => patch.map(({ path }) => path))
     .find((path) => fields.test(path) && !isEqualJson(get(object, path), get(oldObject, path)));

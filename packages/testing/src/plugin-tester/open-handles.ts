@@ -53,10 +53,7 @@ export function trackSetup(): SetupResources {
  *
  * @param needsError - returns whether an error is still missing that could explain a wrong result
  */
-export async function waitForLateWork(
-  before: readonly string[],
-  needsError: () => boolean,
-): Promise<void> {
+export async function waitForLateWork(before: readonly string[], needsError: () => boolean): Promise<void> {
   await setImmediate();
   await setImmediate();
   // Something else in the process can end meanwhile, so the number alone does not show that the plugin's work has ended.

@@ -99,9 +99,7 @@ describe("PluginTester.run(plugin, { allows, denies, patches, errors, rejectsCon
       denies: [{ request: creates(pod("c", { hostPID: true })), message: "no" }],
     });
     expect(Object.values(results).filter(Boolean)).to.deep.equal([]);
-    expect(events).to.deep.equal(
-      Array.from({ length: 3 }, () => ["setup", "close after 1"]).flat(),
-    );
+    expect(events).to.deep.equal(Array.from({ length: 3 }, () => ["setup", "close after 1"]).flat());
   });
 
   it("compares objects correctly in Jest, where structuredClone returns objects of another realm", async () => {
@@ -205,9 +203,7 @@ describe("PluginTester.run(plugin, { allows, denies, patches, errors, rejectsCon
 
   it("reports a configuration that is accepted, or rejected with another message", async () => {
     const accepted = { config: { class: "gold" }, message: "no" };
-    expect((await onlyFailure(wellBehaved, { rejectsConfig: [accepted] })).message).to.include(
-      "was accepted",
-    );
+    expect((await onlyFailure(wellBehaved, { rejectsConfig: [accepted] })).message).to.include("was accepted");
     const rejected = { config: { class: "x" }, message: "no" };
     const failure = await onlyFailure(wellBehaved, { rejectsConfig: [rejected] });
     expect(failure.message).to.include("error of the configuration is different");
@@ -239,8 +235,6 @@ describe("PluginTester.run(plugin, { allows, denies, patches, errors, rejectsCon
     });
     const failed = Object.entries(results).filter(([, error]) => error !== undefined);
     expect(failed.map(([name]) => name)).to.deep.equal(["denies: again", "rejectsConfig: again"]);
-    expect(failed[0]?.[1]?.message).to.include(
-      'have the same request and configuration: allows "one"',
-    );
+    expect(failed[0]?.[1]?.message).to.include('have the same request and configuration: allows "one"');
   });
 });

@@ -116,17 +116,12 @@ function requestTests(factory: AnyFactory, suite: PluginSuite): Declared[] {
   }));
 }
 
-function configTests(
-  factory: AnyFactory,
-  { rejectsConfig = [], cluster }: PluginSuite,
-): Declared[] {
+function configTests(factory: AnyFactory, { rejectsConfig = [], cluster }: PluginSuite): Declared[] {
   return rejectsConfig.map((testCase: RejectedConfigCase, index) => ({
     list: "rejectsConfig",
     title: testCase.name ?? JSON.stringify(testCase.config),
     run: async () => {
-      const twin = rejectsConfig
-        .slice(0, index)
-        .find(({ config }) => isEqualJson(config, testCase.config));
+      const twin = rejectsConfig.slice(0, index).find(({ config }) => isEqualJson(config, testCase.config));
       if (twin !== undefined) return [{ message: "two cases have the same configuration" }];
       return runRejectedConfig(factory, testCase, cluster);
     },
@@ -158,11 +153,7 @@ function balance(suite: PluginSuite): Problem[] {
     (testCase.warnings ?? []).length > 0 ||
     Object.keys(testCase.auditAnnotations ?? {}).length > 0;
   return [
-    ...(cases.some(({ list }) => list === "allows")
-      ? []
-      : [{ message: "no case is allowed: add a case to allows" }]),
-    ...(cases.some(does)
-      ? []
-      : [{ message: "no case is denied or changed: add a case to denies or patches" }]),
+    ...(cases.some(({ list }) => list === "allows") ? [] : [{ message: "no case is allowed: add a case to allows" }]),
+    ...(cases.some(does) ? [] : [{ message: "no case is denied or changed: add a case to denies or patches" }]),
   ];
 }

@@ -9,10 +9,7 @@ import { changedPods, pod, pods, wellBehaved } from "../../test/pods.ts";
 import { onlyFailure, runSuite } from "../../test/run-suite.ts";
 import { creates, deletes, updates } from "../admission/requests.ts";
 
-type Handle = (
-  request: { dryRun?: boolean },
-  context: { deny(message: string): void },
-) => void | Promise<void>;
+type Handle = (request: { dryRun?: boolean }, context: { deny(message: string): void }) => void | Promise<void>;
 
 /** Mistakes in a validator that should deny a request, and the texts that the tester shows. */
 const mistakes: Record<string, [handle: Handle, ...texts: string[]]> = {
@@ -82,9 +79,7 @@ describe("PluginTester.run(plugin, suite)", () => {
     const patches = [{ request: creates(pod("a")), object: () => {} }];
     const { message, actual } = await onlyFailure(numbering, { patches });
     expect(message).to.include("a second call of mutate changed the object again");
-    expect(actual).to.deep.equal([
-      { op: "add", path: "/spec/containers/2", value: { name: "sidecar-2" } },
-    ]);
+    expect(actual).to.deep.equal([{ op: "add", path: "/spec/containers/2", value: { name: "sidecar-2" } }]);
   });
 
   type Compare = (object: KubernetesObject, oldObject: KubernetesObject) => boolean;
@@ -129,7 +124,9 @@ describe("PluginTester.run(plugin, suite)", () => {
       },
     });
     const claim = {
-      ...{ apiVersion: "v1", kind: "PersistentVolumeClaim", metadata: { name: "a" } },
+      apiVersion: "v1",
+      kind: "PersistentVolumeClaim",
+      metadata: { name: "a" },
       spec: { storageClassName: "gp2" },
     };
     for (const [request, expected] of [

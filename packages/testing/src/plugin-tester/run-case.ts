@@ -85,9 +85,7 @@ export async function runRejectedConfig(
   // `checkConfig` can throw a message with several lines, which are several errors.
   const thrown = refusals.map(({ pointer: at, message: text }) => (at ? `${at}: ${text}` : text));
   const found = [...refusals, { pointer: "", message: thrown.join("\n") }].some(
-    (refusal) =>
-      matchesText(message, refusal.message) &&
-      (pointer === undefined || pointer === refusal.pointer),
+    (refusal) => matchesText(message, refusal.message) && (pointer === undefined || pointer === refusal.pointer),
   );
   if (found) return [];
   const expected = pointer === undefined ? { message } : { pointer, message };

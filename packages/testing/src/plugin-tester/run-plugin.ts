@@ -1,11 +1,6 @@
 import { setImmediate } from "node:timers/promises";
 import { definePlugin, type Plugin } from "@gatewright/core";
-import {
-  createPipeline,
-  type PipelineOptions,
-  toFrozenData,
-  wrapReads,
-} from "@gatewright/core/internal";
+import { createPipeline, type PipelineOptions, toFrozenData, wrapReads } from "@gatewright/core/internal";
 import { type AdmissionResult, admit, callMutators, PLUGINS_WEBHOOK } from "../admission/admit.ts";
 import { toDryRun } from "../admission/requests.ts";
 import { createFakeCluster } from "../fake-cluster/fake-cluster.ts";
@@ -78,7 +73,9 @@ export async function runPlugin(
   const entry = { plugin, ...(timeoutSeconds !== undefined && { timeoutSeconds }) };
   const pipeline = await createPipeline({
     webhooks: { [PLUGINS_WEBHOOK]: { podTemplates, plugins: [entry] } },
-    ...{ cluster, observer, reconcile: false },
+    cluster,
+    observer,
+    reconcile: false,
   }).catch(async (error: unknown) => {
     await resources.listOpen();
     throw error;
@@ -102,8 +99,7 @@ export async function runPlugin(
       others.push(...(await checkUpdates(pipeline, request, real)));
     }
     // Late calls can be the reason of a wrong result. Further runs need not find them again.
-    const isWrong =
-      isFirstRun && real.errors.length === 0 && findProblem(testCase, real) !== undefined;
+    const isWrong = isFirstRun && real.errors.length === 0 && findProblem(testCase, real) !== undefined;
     await waitForLateWork(active, () => isWrong && uncaught.size === 0);
   } finally {
     await pipeline.close();
@@ -136,11 +132,7 @@ export function getMessage(error: unknown): string {
 }
 
 /** Returns a plugin that records the resources of its `setup`, and reports the errors of its `close`. */
-function observePlugin(
-  plugin: Plugin,
-  resources: SetupResources,
-  onCloseError: (error: unknown) => void,
-): Plugin {
+function observePlugin(plugin: Plugin, resources: SetupResources, onCloseError: (error: unknown) => void): Plugin {
   // The definition of a plugin can be invalid.
   const { setup, close } = plugin.definition ?? {};
   const observed = definePlugin({

@@ -26,24 +26,18 @@ async function run(prepare: (template: Container, namespace: string) => Containe
   const request = creates({ apiVersion: "v1", kind: "Pod", metadata, spec: {} });
   const testCase = { list: "patches", request } as unknown as ListedCase;
   const { real, others } = await runPlugin(factory, testCase, { dryRunFirst: true });
-  return [
-    ...real.errors.map(({ cause }) => String(cause)),
-    ...others.map(({ message }) => message),
-  ].join();
+  return [...real.errors.map(({ cause }) => String(cause)), ...others.map(({ message }) => message)].join();
 }
 
 function setRole(container: Container, namespace: string): Container {
-  if (container.env.length === 0)
-    container.env.push({ name: "ROLE", value: `role-of-${namespace}` });
+  if (container.env.length === 0) container.env.push({ name: "ROLE", value: `role-of-${namespace}` });
   return container;
 }
 
 describe("PluginTester with a template that reviews share", () => {
   it("fails if the template has data of the request", async () => {
     const problems = await run((template, namespace) => setRole({ ...template }, namespace));
-    expect(problems).to.include(
-      '/spec/initContainers/0/env in each review, and the value contains "blue"',
-    );
+    expect(problems).to.include('/spec/initContainers/0/env in each review, and the value contains "blue"');
   });
 
   it("passes for a copy, and for a template that is never changed", async () => {

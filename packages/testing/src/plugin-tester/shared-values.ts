@@ -11,12 +11,7 @@ export function checkSharedValue(
   value: object,
 ): Problem | undefined {
   const { name, labels, annotations } = object?.metadata ?? {};
-  const texts = [
-    namespace,
-    name,
-    userInfo.username,
-    ...Object.values({ ...labels, ...annotations }),
-  ];
+  const texts = [namespace, name, userInfo.username, ...Object.values({ ...labels, ...annotations })];
   const toWords = (text: string) => ` ${text.split(/[^A-Za-z0-9]+/).join(" ")} `;
   const strings: string[] = [];
   JSON.stringify(value, (_key, member: unknown) => {
@@ -24,10 +19,7 @@ export function checkSharedValue(
     return member;
   });
   const found = texts.find(
-    (text) =>
-      text &&
-      !/^(?:true|false|\d)$/.test(text) &&
-      strings.some((words) => words.includes(toWords(text))),
+    (text) => text && !/^(?:true|false|\d)$/.test(text) && strings.some((words) => words.includes(toWords(text))),
   );
   if (found === undefined) return undefined;
   return {

@@ -14,10 +14,7 @@ export interface TestFramework {
  *
  * @throws Error in vitest without globals, because vitest ignores tests of `node:test`
  */
-export function findTestFramework(set: {
-  describe: Describe | undefined;
-  it: It | undefined;
-}): TestFramework {
+export function findTestFramework(set: { describe: Describe | undefined; it: It | undefined }): TestFramework {
   if (set.describe !== undefined && set.it !== undefined) {
     return { describe: set.describe, it: set.it };
   }

@@ -48,8 +48,7 @@ export async function createWebhookServer(message?: string): Promise<WebhookServ
   };
   const server = createServer({ cert, key }, (incoming, outgoing) => {
     answer(incoming).then(
-      (review) =>
-        outgoing.setHeader("content-type", "application/json").end(JSON.stringify(review)),
+      (review) => outgoing.setHeader("content-type", "application/json").end(JSON.stringify(review)),
       (error: unknown) => outgoing.writeHead(500).end(String(error)),
     );
   });
@@ -57,7 +56,10 @@ export async function createWebhookServer(message?: string): Promise<WebhookServ
   await once(server, "listening");
   const { port } = server.address() as AddressInfo;
   return {
-    ...{ url: `https://127.0.0.1:${port}`, port, ca: cert, calls },
+    url: `https://127.0.0.1:${port}`,
+    port,
+    ca: cert,
+    calls,
     async close() {
       server.close();
       server.closeAllConnections();

@@ -27,9 +27,7 @@ export function declareSuite(): void {
       creates(pod("plain", ready)),
       { name: "fails: it is denied", request: creates(pod("host", { ...ready, hostPID: true })) },
     ],
-    denies: [
-      { request: creates(pod("host", { ...ready, hostNetwork: true })), message: /network/ },
-    ],
+    denies: [{ request: creates(pod("host", { ...ready, hostNetwork: true })), message: /network/ }],
     patches: [
       {
         request: creates(pod("web")),
@@ -43,9 +41,7 @@ export function declareSuite(): void {
         auditAnnotations: { class: "standard" },
       },
     ],
-    rejectsConfig: [
-      { config: { class: 1 }, message: "must be string, not number: write it in quotes" },
-    ],
+    rejectsConfig: [{ config: { class: 1 }, message: "must be string, not number: write it in quotes" }],
   });
   PluginTester.run(careless, {
     allows: [creates(pod("plain"))],

@@ -8,10 +8,7 @@ import { readCluster } from "./read-cluster.ts";
 
 const nobody = (): void => {};
 
-async function read(
-  objects: readonly unknown[],
-  around?: (cluster: ClusterConnection) => ClusterConnection,
-) {
+async function read(objects: readonly unknown[], around?: (cluster: ClusterConnection) => ClusterConnection) {
   const cluster = createFakeCluster({ objects: objects as KubernetesObject[] });
   try {
     return await readCluster(around?.(cluster) ?? cluster, nobody);
@@ -28,27 +25,18 @@ describe("readCluster(connection, say)", () => {
       ...cluster,
       list: (resource, options) =>
         refused.includes(resource)
-          ? Promise.reject(
-              new ClusterError(`${resource} is forbidden`, { status: 403, reason: "Forbidden" }),
-            )
+          ? Promise.reject(new ClusterError(`${resource} is forbidden`, { status: 403, reason: "Forbidden" }))
           : cluster.list(resource, options),
     }));
     expect(notes).to.have.lengthOf(3);
-    expect(notes.join("\n")).to.match(
-      /cannot read v1\/services, so they were not checked: .*forbidden/,
-    );
+    expect(notes.join("\n")).to.match(/cannot read v1\/services, so they were not checked: .*forbidden/);
     expect(inspectWebhooks(snapshot).findings).to.be.empty;
   });
 
   it("reads the Services and EndpointSlices of webhook servers", async () => {
     const { namespace, service, deployment, budget } = server();
-    const ids = async (...objects: unknown[]) =>
-      getIds(inspectWebhooks((await read(objects)).snapshot).findings);
-    expect(await ids(namespace, deployment, budget, validating(webhook()))).to.deep.equal([
-      "GWD601",
-    ]);
-    expect(await ids(namespace, service, deployment, budget, validating(webhook()))).to.deep.equal([
-      "GWD603",
-    ]);
+    const ids = async (...objects: unknown[]) => getIds(inspectWebhooks((await read(objects)).snapshot).findings);
+    expect(await ids(namespace, deployment, budget, validating(webhook()))).to.deep.equal(["GWD601"]);
+    expect(await ids(namespace, service, deployment, budget, validating(webhook()))).to.deep.equal(["GWD603"]);
   });
 });

@@ -16,8 +16,7 @@ const needed = [
 /** Cluster-scoped resources that `gatewright doctor` reads if the user has permission. */
 const welcome: Readonly<Record<string, string>> = {
   ValidatingAdmissionPolicy: "admissionregistration.k8s.io/v1/validatingadmissionpolicies",
-  ValidatingAdmissionPolicyBinding:
-    "admissionregistration.k8s.io/v1/validatingadmissionpolicybindings",
+  ValidatingAdmissionPolicyBinding: "admissionregistration.k8s.io/v1/validatingadmissionpolicybindings",
   CustomResourceDefinition: "apiextensions.k8s.io/v1/customresourcedefinitions",
   Namespace: "v1/namespaces",
 };
@@ -69,13 +68,9 @@ export async function readCluster(connection: ClusterConnection, say: Print): Pr
   await Promise.all(Object.entries(welcome).map(([kind, resource]) => tryList(kind, resource)));
   const webhooks = parseHooks(objects).filter(isWebhook);
   const namespaces = new Set(webhooks.flatMap(({ client }) => client.service?.namespace ?? []));
-  say(
-    `reading the webhook servers in ${namespaces.size} ${namespaces.size === 1 ? "namespace" : "namespaces"}`,
-  );
+  say(`reading the webhook servers in ${namespaces.size} ${namespaces.size === 1 ? "namespace" : "namespaces"}`);
   for (const namespace of namespaces) {
-    await Promise.all(
-      Object.entries(ofServers).map(([kind, resource]) => tryList(kind, resource, namespace)),
-    );
+    await Promise.all(Object.entries(ofServers).map(([kind, resource]) => tryList(kind, resource, namespace)));
   }
   return { snapshot: { objects, complete: true, unread }, notes };
 }

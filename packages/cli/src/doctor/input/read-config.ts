@@ -31,21 +31,16 @@ export async function readConfig(
   const inspected = await inspectConfigFile(resolve(terminal.cwd, path), {
     importPlugin: (name) => import(name),
   });
-  const installed =
-    inspected.file.deployment === undefined ? [] : await installedObjects(terminal, path);
+  const installed = inspected.file.deployment === undefined ? [] : await installedObjects(terminal, path);
   // The configurations have no `caBundle`, because the server writes this field itself.
   const { server } = inspected;
-  const registered = server
-    ? await registeredConfigurations({ ...inspected, options: server })
-    : [];
+  const registered = server ? await registeredConfigurations({ ...inspected, options: server }) : [];
   const { objects: policies } = await createAdmissionPolicies(inspected);
   const movable = await listMovable(inspected.entries);
   return {
     objects: [...registered, ...policies, ...installed].map((object) => ({ object, file: path })),
     notes:
-      movable.length === 0
-        ? []
-        : [`these policies need no webhook if you add runs: api-server: ${movable.join(", ")}`],
+      movable.length === 0 ? [] : [`these policies need no webhook if you add runs: api-server: ${movable.join(", ")}`],
   };
 }
 
@@ -53,9 +48,7 @@ export async function readConfig(
  * Returns the webhook configurations that a server with this configuration file registers, without the field
  * `caBundle`.
  */
-export async function registeredConfigurations(
-  config: InspectedConfigFile,
-): Promise<WebhookConfiguration[]> {
+export async function registeredConfigurations(config: InspectedConfigFile): Promise<WebhookConfiguration[]> {
   const { registration, options } = config;
   // With `--skip`, no plugin can remain.
   if (Object.keys(options.webhooks).length === 0) return [];

@@ -14,8 +14,7 @@ import { manifests } from "../manifests.ts";
 describe("Helm chart, rendered by helm", () => {
   const { helm, write, render, refusal } = useChartRenderer();
 
-  const id = ({ kind, metadata }: ManifestObject) =>
-    `${kind} ${metadata.namespace ?? ""}/${metadata.name}`;
+  const id = ({ kind, metadata }: ManifestObject) => `${kind} ${metadata.namespace ?? ""}/${metadata.name}`;
   const byId = (objects: readonly ManifestObject[]) =>
     // JSON removes fields that are undefined.
     JSON.parse(JSON.stringify(Object.fromEntries(objects.map((object) => [id(object), object]))));
@@ -71,7 +70,10 @@ describe("Helm chart, rendered by helm", () => {
     // Helm merges maps, and null removes an entry.
     const resources = { ...values.resources, requests: { cpu: 1, memory: null } };
     const objects = await render(plainInstallation, {
-      ...{ ...values, resources, patches, createNamespace: true },
+      ...values,
+      resources,
+      patches,
+      createNamespace: true,
     });
     expect(byId(objects)).to.deep.equal(expected);
   });
@@ -81,8 +83,7 @@ describe("Helm chart, rendered by helm", () => {
       const resources = { requests: {}, limits: { memory } };
       const objects = await render(bareInstallation, { resources });
       const expected = manifests({ ...bareInstallation, resources });
-      const env = (list: ManifestObject[]) =>
-        JSON.stringify(byId(list)).match(/max-old-space-size=\d+/g);
+      const env = (list: ManifestObject[]) => JSON.stringify(byId(list)).match(/max-old-space-size=\d+/g);
       expect(env(objects), String(memory)).to.deep.equal(env(expected));
     }
   });
@@ -124,9 +125,7 @@ describe("Helm chart, rendered by helm", () => {
     expect(await refusal({ ...plainInstallation, configText: moved }, {})).to.include(
       "a chart has no admission policies",
     );
-    expect(await refusal(plainInstallation, { config: "a: [" })).to.include(
-      "config is not valid YAML",
-    );
+    expect(await refusal(plainInstallation, { config: "a: [" })).to.include("config is not valid YAML");
     const namespaced = {
       ...plainInstallation,
       configText: `${configText}deployment: { namespace: other }\n`,

@@ -11,11 +11,7 @@ const CONFIGURATIONS = fileURLToPath(new URL("../../../test/configurations/", im
 describe("helmChart(heading, installation, version)", () => {
   it("returns the files in snapshots/everything.txt for a configuration with all settings", async () => {
     const terminal = createTestTerminal({ cwd: CONFIGURATIONS });
-    const { installation, heading } = await planInstallation(
-      terminal,
-      "everything.yaml",
-      undefined,
-    );
+    const { installation, heading } = await planInstallation(terminal, "everything.yaml", undefined);
     const text = [...helmChart(heading, installation ?? expect.fail(), "1.2.3")].map(
       ([path, content]) => `==> ${path}\n${content}`,
     );

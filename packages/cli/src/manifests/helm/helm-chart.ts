@@ -39,17 +39,12 @@ export function helmChart(
   return new Map([
     ["Chart.yaml", comment(heading) + yamlText(chart(installation, version))],
     ["values.yaml", valuesText(installation)],
-    [
-      "values.schema.json",
-      `${JSON.stringify(valuesSchema([...named.keys()], hasConfig), null, 2)}\n`,
-    ],
+    ["values.schema.json", `${JSON.stringify(valuesSchema([...named.keys()], hasConfig), null, 2)}\n`],
     ...(hasConfig ? [[CONFIG_FILE, configText] as const] : []),
     ...[...named].map(([file, object]) => [`objects/${file}`, yamlText(object)] as const),
     [
       "templates/_helpers.tpl",
-      hasConfig
-        ? helpersTemplate(CONFIG_FILE, policies)
-        : moduleHelpersTemplate(installation.fixedNamespace),
+      hasConfig ? helpersTemplate(CONFIG_FILE, policies) : moduleHelpersTemplate(installation.fixedNamespace),
     ],
     ["templates/objects.yaml", objectsTemplate(configMapPrefix(installation.name), paths)],
     ["templates/NOTES.txt", notesTemplate(installation)],

@@ -2,13 +2,7 @@ import type { Installation } from "../installation.ts";
 import { getPodSecurityLevel } from "../objects/namespace.ts";
 
 /** Returns the file `templates/NOTES.txt` of the Helm chart, which Helm prints after an installation. */
-export function notesTemplate({
-  name,
-  registers,
-  hostNetwork,
-  issuerRef,
-  configText,
-}: Installation): string {
+export function notesTemplate({ name, registers, hostNetwork, issuerRef, configText }: Installation): string {
   const file = configText === undefined ? "gatewright.config.ts" : "gatewright.yaml";
   const level = getPodSecurityLevel({ hostNetwork });
   const parts = [
@@ -23,9 +17,7 @@ export function notesTemplate({
 
     gatewright register --config ${file}
     gatewright unregister --config ${file}`,
-    ...(issuerRef === undefined
-      ? []
-      : ["The cluster needs cert-manager and the issuer of the configuration."]),
+    ...(issuerRef === undefined ? [] : ["The cluster needs cert-manager and the issuer of the configuration."]),
     `Set the Pod Security level of the namespace to ${level}:
 
     kubectl label namespace {{ .Release.Namespace }} pod-security.kubernetes.io/enforce=${level}`,

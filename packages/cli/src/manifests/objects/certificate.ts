@@ -5,10 +5,7 @@ import type { Installation } from "../installation.ts";
  * Returns the object from which cert-manager creates the server's certificate. The certificate is valid for 90 days and
  * renewed after 60 days, which are cert-manager's defaults.
  */
-export function certificateObject(
-  installation: Installation,
-  issuerRef: NonNullable<Installation["issuerRef"]>,
-) {
+export function certificateObject(installation: Installation, issuerRef: NonNullable<Installation["issuerRef"]>) {
   const { name, namespace } = installation;
   return {
     apiVersion: "cert-manager.io/v1",
@@ -17,11 +14,7 @@ export function certificateObject(
     spec: {
       secretName: `${name}-tls`,
       // The API server uses the first name. The other names are for people and their probes.
-      dnsNames: [
-        `${name}.${namespace}.svc`,
-        `${name}.${namespace}`,
-        `${name}.${namespace}.svc.cluster.local`,
-      ],
+      dnsNames: [`${name}.${namespace}.svc`, `${name}.${namespace}`, `${name}.${namespace}.svc.cluster.local`],
       duration: "2160h",
       renewBefore: "720h",
       privateKey: { algorithm: "ECDSA", size: 256, rotationPolicy: "Always" },

@@ -52,8 +52,7 @@ function podSpec(installation: Installation) {
     priorityClassName: installation.priorityClassName,
     // No preStop hook: after SIGTERM, the server continues to serve for its grace period, until no API server sends new
     // calls. A hook that sleeps would only delay the shutdown.
-    terminationGracePeriodSeconds:
-      Math.ceil(installation.shutdownSeconds) + REPLACEMENT_SECONDS + CLOSING_SECONDS,
+    terminationGracePeriodSeconds: Math.ceil(installation.shutdownSeconds) + REPLACEMENT_SECONDS + CLOSING_SECONDS,
     securityContext: { runAsNonRoot: true, seccompProfile: { type: "RuntimeDefault" as const } },
     ...(imagePullSecrets.length > 0 && {
       imagePullSecrets: imagePullSecrets.map((name) => ({ name })),
@@ -115,7 +114,9 @@ function createContainer(installation: Installation) {
     // Only a server that hangs is restarted: a busy server would have the same work again after a restart.
     // Such a server ignores SIGTERM, so the kubelet does not wait for it.
     livenessProbe: probe("/healthz", {
-      ...{ periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6 },
+      periodSeconds: 10,
+      timeoutSeconds: 5,
+      failureThreshold: 6,
       terminationGracePeriodSeconds: 10,
     }),
     resources,
@@ -127,7 +128,9 @@ function createContainer(installation: Installation) {
       capabilities: { drop: ["ALL"] },
     },
     volumeMounts: getVolumes(installation).map(({ name, mountPath }) => ({
-      ...{ name, mountPath, readOnly: true },
+      name,
+      mountPath,
+      readOnly: true,
     })),
   };
 }
@@ -169,10 +172,7 @@ function getVolumes({ name, configText, configMapName, issuerRef, volumes }: Ins
     ...volumes.map(({ secret, configMap, path }, index) => ({
       name: `files-${index}`,
       mountPath: path,
-      source:
-        secret === undefined
-          ? { configMap: { name: configMap } }
-          : { secret: { secretName: secret } },
+      source: secret === undefined ? { configMap: { name: configMap } } : { secret: { secretName: secret } },
     })),
   ];
 }

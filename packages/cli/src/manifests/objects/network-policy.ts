@@ -22,16 +22,12 @@ export function networkPolicyObject(
       ...(addresses !== undefined && { from: addresses }),
       ports: [{ port: "https", ...TCP }],
     },
-    ...(metricsPort === undefined
-      ? []
-      : [{ from: [MONITORING], ports: [{ port: "metrics", ...TCP }] }]),
+    ...(metricsPort === undefined ? [] : [{ from: [MONITORING], ports: [{ port: "metrics", ...TCP }] }]),
     ...more,
   ];
   const dns = (["UDP", "TCP"] as const).map((protocol) => ({ port: 53, protocol }));
   const toApiServer =
-    addresses === undefined
-      ? { ports: API_SERVER_PORTS.map((port) => ({ port, ...TCP })) }
-      : { to: addresses };
+    addresses === undefined ? { ports: API_SERVER_PORTS.map((port) => ({ port, ...TCP })) } : { to: addresses };
   return {
     apiVersion: "networking.k8s.io/v1",
     kind: "NetworkPolicy",

@@ -111,9 +111,7 @@ describe("alerts, tested with promtool", () => {
   ];
 
   it("all have samples in this file", () => {
-    expect(rows.map(([name]) => `Gatewright${name}`)).to.deep.equal(
-      alerts.map(({ alert }) => alert),
-    );
+    expect(rows.map(([name]) => `Gatewright${name}`)).to.deep.equal(alerts.map(({ alert }) => alert));
   });
 
   it("fire for samples of their problem, and not for healthy samples", async () => {
@@ -136,8 +134,8 @@ describe("alerts, tested with promtool", () => {
     );
     const file = join(folder, "tests.yaml");
     await writeFile(file, yamlText({ rule_files: ["rules.yaml"], tests }));
-    const { stdout } = await run(promtool, ["test", "rules", file]).catch(
-      (error: { stdout: string; stderr: string }) => expect.fail(error.stdout + error.stderr),
+    const { stdout } = await run(promtool, ["test", "rules", file]).catch((error: { stdout: string; stderr: string }) =>
+      expect.fail(error.stdout + error.stderr),
     );
     expect(stdout).to.include("SUCCESS");
   });

@@ -9,13 +9,7 @@ export function prometheusRuleObject(
 ) {
   const metadata = namespaced(installation);
   const queries = monitoringQueries(installation);
-  const alert = (
-    name: string,
-    expr: string,
-    minutes: number,
-    severity: "critical" | "warning",
-    summary: string,
-  ) => ({
+  const alert = (name: string, expr: string, minutes: number, severity: "critical" | "warning", summary: string) => ({
     alert: `Gatewright${name}`,
     expr,
     for: `${minutes}m`,

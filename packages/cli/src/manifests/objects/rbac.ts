@@ -1,10 +1,6 @@
 import { createHash } from "node:crypto";
 import type { ObjectToWrite } from "@gatewright/core/internal";
-import {
-  getReportsName,
-  getRolloutRoleName,
-  RULES_ANNOTATION,
-} from "@gatewright/kubernetes/registration";
+import { getReportsName, getRolloutRoleName, RULES_ANNOTATION } from "@gatewright/kubernetes/registration";
 import type { Installation } from "../installation.ts";
 import { clusterScoped, type ManifestObject, namespaced } from "../manifest.ts";
 
@@ -36,9 +32,7 @@ export function rbacObjects(installation: Installation): ManifestObject[] {
       const kind = namespace === undefined ? "ClusterRole" : "Role";
       const pair = (role: string, more: object, content: object) => {
         const metadata =
-          namespace === undefined
-            ? clusterScoped(installation, role)
-            : namespaced({ name, namespace }, role);
+          namespace === undefined ? clusterScoped(installation, role) : namespaced({ name, namespace }, role);
         const roleRef = { apiGroup: API, kind, name: role };
         return [
           { apiVersion: `${API}/v1`, kind, metadata: { ...metadata, ...more }, ...content },
@@ -56,11 +50,7 @@ export function rbacObjects(installation: Installation): ManifestObject[] {
 }
 
 /** Returns the annotation by which the server finds out whether the roles belong to the running pods. */
-export function rulesAnnotation({
-  registers,
-  clusterRules,
-  namespacedRules,
-}: Installation): Record<string, string> {
+export function rulesAnnotation({ registers, clusterRules, namespacedRules }: Installation): Record<string, string> {
   if (!registers) return {};
   // Without the namespaces, which kustomize and Helm can change.
   const rules = JSON.stringify([clusterRules, namespacedRules.map((one) => one.rules)]);

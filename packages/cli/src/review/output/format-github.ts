@@ -10,7 +10,9 @@ export function formatGithub(report: Omit<ReviewReport, "notes">): string {
   );
   const problems = listProblems(report).map(({ level, plugin, object, text, place }) => {
     const properties = Object.entries({
-      ...{ file: place.file, line: place.line, col: place.column },
+      file: place.file,
+      line: place.line,
+      col: place.column,
       title: plugin,
     }).map(([key, value]) => `${key}=${escapeProperty(String(value))}`);
     return `::${commands[level]} ${properties.join(",")}::${escapeData(`${object}: ${text}`)}\n`;

@@ -7,8 +7,7 @@ import type { ObjectReview, ReviewReport } from "../report.ts";
  */
 export function formatJunit(report: Omit<ReviewReport, "notes">): string {
   const { objects, skippedPlugins = [], errors } = report;
-  const count = (result: ObjectReview["result"]) =>
-    objects.filter((one) => one.result === result).length;
+  const count = (result: ObjectReview["result"]) => objects.filter((one) => one.result === result).length;
   const all = objects.length + errors.length + skippedPlugins.length;
   const counts = `tests="${all}" failures="${count("denied")}" errors="${count("unknown") + errors.length}"`;
   const unread = errors.map((error) => {
@@ -38,12 +37,7 @@ export function formatJunit(report: Omit<ReviewReport, "notes">): string {
   ].join("\n");
 }
 
-function formatTestCase(
-  path: string,
-  name: string,
-  tag: "failure" | "error",
-  problems: readonly Problem[],
-): string {
+function formatTestCase(path: string, name: string, tag: "failure" | "error", problems: readonly Problem[]): string {
   const errors = problems.filter(({ level }) => level === "error");
   const others = problems.filter(({ level }) => level !== "error");
   const file = escapeXml(path);
@@ -65,8 +59,13 @@ function formatLines(problems: readonly Problem[]): string {
 }
 
 const ENTITIES: Readonly<Record<string, string>> = {
-  ...{ "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;" },
-  ...{ "\n": "&#10;", "\r": "&#13;", "\t": "&#9;" },
+  "&": "&amp;",
+  "<": "&lt;",
+  ">": "&gt;",
+  '"': "&quot;",
+  "\n": "&#10;",
+  "\r": "&#13;",
+  "\t": "&#9;",
 };
 
 /**

@@ -44,12 +44,9 @@ export function formatText(report: ReviewReport, paint: Paint): string {
   for (const { place, message } of errors) {
     lines.push(`${paint("error", "?")} ${formatPlace(place)}  ${oneLine(message)}`);
   }
-  if (errors.length > 0)
-    lines.push(`${paint("faint", "note")}  --exclude skips what is not applied: --exclude PATH`);
-  for (const plugin of skippedPlugins)
-    lines.push(`${paint("faint", "note")}  ${plugin} was skipped (--skip)`);
-  for (const note of notes.slice(0, MAX_NOTES))
-    lines.push(`${paint("faint", "note")}  ${oneLine(note)}`);
+  if (errors.length > 0) lines.push(`${paint("faint", "note")}  --exclude skips what is not applied: --exclude PATH`);
+  for (const plugin of skippedPlugins) lines.push(`${paint("faint", "note")}  ${plugin} was skipped (--skip)`);
+  for (const note of notes.slice(0, MAX_NOTES)) lines.push(`${paint("faint", "note")}  ${oneLine(note)}`);
   if (notes.length > MAX_NOTES) lines.push(`      and ${notes.length - MAX_NOTES} more notes`);
   return [...lines, formatSummary(objects, errors.length, paint), ""].join("\n");
 }
@@ -73,8 +70,7 @@ function formatMessage(
 
 function formatSummary(objects: readonly ObjectReview[], errors: number, paint: Paint): string {
   if (objects.length + errors === 0) return "0 objects: nothing was reviewed";
-  const count = (result: ObjectReview["result"]) =>
-    objects.filter((one) => one.result === result).length;
+  const count = (result: ObjectReview["result"]) => objects.filter((one) => one.result === result).length;
   const warnings = objects.flatMap(({ messages }) => messages).filter(isWarning).length;
   const withChangedPods = objects.filter(({ messages }) =>
     messages.some(({ kind, ofPods }) => kind === "change" && ofPods),

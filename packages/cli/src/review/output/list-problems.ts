@@ -15,10 +15,7 @@ export interface Problem {
 }
 
 /** Returns the messages of a review report for a CI system, and the files that cannot be read. */
-export function listProblems({
-  objects,
-  errors,
-}: Pick<ReviewReport, "objects" | "errors">): Problem[] {
+export function listProblems({ objects, errors }: Pick<ReviewReport, "objects" | "errors">): Problem[] {
   const unread = errors.map(({ message, place }): Problem => {
     return { level: "error", plugin: "gatewright", object: place.file, text: message, place };
   });
@@ -38,11 +35,7 @@ export function listProblems({
 }
 
 /** Formats the kind, namespace and name of an object for people: `Deployment team-a/api`. */
-export function formatName({
-  kind,
-  namespace,
-  name,
-}: Pick<ObjectReview, "kind" | "namespace" | "name">): string {
+export function formatName({ kind, namespace, name }: Pick<ObjectReview, "kind" | "namespace" | "name">): string {
   return `${kind} ${namespace === "" ? "" : `${namespace}/`}${name}`;
 }
 
@@ -54,8 +47,6 @@ function getLevel({ kind, enforcement }: ReviewMessage): Problem["level"] {
 function getText({ kind, plugin, enforcement, message, field }: ReviewMessage): string {
   // The plugin is the subject of these messages.
   const isSentence = kind === "change" || kind === "unknown";
-  const text = isSentence
-    ? `${plugin} ${message}`
-    : formatDenial({ message, ...(field !== undefined && { field }) });
+  const text = isSentence ? `${plugin} ${message}` : formatDenial({ message, ...(field !== undefined && { field }) });
   return enforcement === "enforce" ? text : `${text} (enforcement: ${enforcement})`;
 }

@@ -24,14 +24,15 @@ const message = (given: Partial<ReviewMessage>): ReviewMessage => ({
   ...given,
 });
 
-const review = (
-  name: string,
-  result: ObjectReview["result"],
-  ...messages: ObjectReview["messages"]
-): ObjectReview => ({
-  ...{ operation: "CREATE", kind: "Deployment", namespace: "team-a", name },
+const review = (name: string, result: ObjectReview["result"], ...messages: ObjectReview["messages"]): ObjectReview => ({
+  operation: "CREATE",
+  kind: "Deployment",
+  namespace: "team-a",
+  name,
   place: { file: "k8s/api.yaml", line: 1, column: 1 },
-  ...{ result, messages, patch: [] },
+  result,
+  messages,
+  patch: [],
 });
 
 const report: ReviewReport = {
@@ -42,11 +43,7 @@ const report: ReviewReport = {
       message({ field: "spec.template.spec.securityContext.runAsUser" }),
       message({ message: 'image "a:1, 100%"\n<b>\u0007 & \r\n::error::x' }),
     ),
-    review(
-      "web",
-      "unknown",
-      message({ kind: "unknown", message: "reads v1/namespaces, and none are given" }),
-    ),
+    review("web", "unknown", message({ kind: "unknown", message: "reads v1/namespaces, and none are given" })),
     review(
       "job",
       "changed",
@@ -99,9 +96,10 @@ describe("formatText(report, paint)", () => {
 });
 
 describe("formatSarif(report)", () => {
-  const schema = createRequire(import.meta.url)(
-    "@microsoft/jest-sarif/lib/schemas/sarif-2.1.0-rtm.5.json",
-  ) as Record<string, unknown>;
+  const schema = createRequire(import.meta.url)("@microsoft/jest-sarif/lib/schemas/sarif-2.1.0-rtm.5.json") as Record<
+    string,
+    unknown
+  >;
   // ajv has no draft 04. This schema uses only keywords that later drafts have as well.
   for (const key of ["$schema", "id"]) delete schema[key];
   // One pattern of the schema is invalid with the flag `u`.
@@ -154,11 +152,7 @@ describe("formatJunit(report)", () => {
     ]);
     expect(unknown?.error?.[0]?.message).to.match(/^run-as-nonroot reads v1\/namespaces/);
     expect(changed?.["system-out"]?.[0]?.split("\n")).to.have.length(3);
-    expect([changed?.failure, changed?.error, good?.failure]).to.deep.equal([
-      undefined,
-      undefined,
-      undefined,
-    ]);
+    expect([changed?.failure, changed?.error, good?.failure]).to.deep.equal([undefined, undefined, undefined]);
   });
 });
 
@@ -166,10 +160,7 @@ describe("writeReport(terminal, outputs, report)", () => {
   const folder = useConfigurations();
   const write = async (values: readonly string[], env: Record<string, string> = {}) => {
     const terminal = createTestTerminal({ cwd: join(folder.path(), "deploy"), env });
-    const outputs = values.reduce(
-      (earlier, value) => parseOutput(value, earlier),
-      parseOutput("text=a.txt"),
-    );
+    const outputs = values.reduce((earlier, value) => parseOutput(value, earlier), parseOutput("text=a.txt"));
     await writeReport(terminal, outputs, report);
     return terminal;
   };

@@ -48,11 +48,7 @@ export function parseOutput(value: string, earlier: readonly Output[] = []): Out
  *
  * @throws CommandError if a file cannot be written
  */
-export async function writeReport(
-  terminal: Terminal,
-  outputs: readonly Output[],
-  report: ReviewReport,
-): Promise<void> {
+export async function writeReport(terminal: Terminal, outputs: readonly Output[], report: ReviewReport): Promise<void> {
   await writeOutputs(terminal, outputs, (format) => formats[format](report, terminal));
   const isAnnotated = outputs.some(({ format }) => format === "github");
   // The runner of GitHub Actions also reads annotations from standard error.

@@ -92,19 +92,13 @@ webhooks:
   - name: check-ignore-label.gatekeeper.sh
     admissionReviewVersions: [v1, v1beta1]
     clientConfig:
-      service:
-        { name: gatekeeper-webhook-service, namespace: gatekeeper-system, path: /v1/admitlabel }
+      service: { name: gatekeeper-webhook-service, namespace: gatekeeper-system, path: /v1/admitlabel }
     failurePolicy: Fail
     matchPolicy: Exact
     namespaceSelector:
       matchExpressions:
         - { key: kubernetes.io/metadata.name, operator: NotIn, values: [gatekeeper-system] }
     rules:
-      - {
-          apiGroups: [""],
-          apiVersions: ["*"],
-          operations: [CREATE, UPDATE],
-          resources: [namespaces],
-        }
+      - { apiGroups: [""], apiVersions: ["*"], operations: [CREATE, UPDATE], resources: [namespaces] }
     sideEffects: None
     timeoutSeconds: 3
