@@ -58,14 +58,6 @@ describe("npm start", () => {
     expect(printed).to.include("denied: spec.securityContext.runAsUser").and.not.include('"level"');
   });
 
-  it("replaces a deleted follower, so that the next one can be deleted", async () => {
-    const leader = find(/pod (etcd-\d) is the leader/);
-    const deleted = find(/pod "(etcd-\d)" deleted/);
-    const next = ["etcd-0", "etcd-1", "etcd-2"].find((name) => name !== leader && name !== deleted);
-    const isDeleted = async () => (await sh(`kubectl delete pod ${next} -n etcd`)).startsWith("pod ");
-    await until(isDeleted, "the deletion of the second follower");
-  });
-
   it("prints a command that moves the leadership", async () => {
     const url = find(/curl (\S+transfer-leadership)/);
     const body = find(/transfer-leadership -d '(.*)'/);
@@ -74,6 +66,12 @@ describe("npm start", () => {
       await fetch(url, { method: "POST", body });
       return (await sh(`kubectl delete pod ${next} -n etcd --dry-run=server`)).includes("is the leader");
     }, "the new leader");
+  });
+
+  it("replaces a deleted follower, so that the former leader can be deleted", async () => {
+    const former = find(/pod (etcd-\d) is the leader/);
+    const isDeleted = async () => (await sh(`kubectl delete pod ${former} -n etcd`)).startsWith("pod ");
+    await until(isDeleted, "the deletion of a second Pod");
   });
 
   it("prints the URL of a page that has each review", async () => {

@@ -210,7 +210,8 @@ describe("RoleBindings and approvals of namespace-tenancy", () => {
   it("ignore a Role without the rule that users cannot write, and deny the label", async () => {
     await own("team-a", ["eve"]);
     const [approval] = (await approvals()) as [KubernetesObject];
-    await cluster.update(ROLES, { ...approval, rules: [] }, { fieldManager });
+    const withoutRule = { ...approval, rules: [] };
+    await cluster.update(ROLES, withoutRule, { fieldManager });
     await run();
     expect(await bindings()).to.deep.equal({});
     const metadata = { name: "large", namespace: "team-a", labels: { [APPROVAL_LABEL]: "a" } };

@@ -68,7 +68,7 @@ describe("podTemplates of a webhook", () => {
       "ReplicationController",
       "Job",
       "CronJob",
-    ]) {
+    ] as const) {
       const path = kind === "CronJob" ? "spec.jobTemplate.spec.template" : "spec.template";
       const request = createWorkloadRequest(kind);
       const sent = structuredClone(request);

@@ -95,7 +95,7 @@ describe("recordDenials(connect, log, around): AroundReview", () => {
       namespace,
     });
     const node = {
-      operation: "UPDATE",
+      operation: "UPDATE" as const,
       name: "node-1",
       namespace: "",
       oldObject: stored,

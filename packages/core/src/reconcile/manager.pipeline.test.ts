@@ -95,7 +95,7 @@ describe("createPipeline({ reconcile, leaderElection })", () => {
       apiVersion: "v1",
       kind: "ResourceQuota",
       metadata: { name: "old", namespace: "a" },
-    };
+    } as const;
     const plugin = definePlugin({
       name: "quota",
       reads: { "v1/namespaces": () => true, [quotas]: () => true },

@@ -122,7 +122,7 @@ describe("the self-test of a new server", () => {
     const handle = () => expect.fail("broken");
     const broken = definePlugin({
       name: "broken",
-      validate: { on: { [key]: ["CREATE"] }, handle },
+      validate: { on: { [key]: ["CREATE"] } as never, handle },
     });
     return { "pods.example.com": { plugins: [broken()], ...options } };
   };

@@ -66,7 +66,7 @@ describe("a connection to a real API server", () => {
       };
       const options = { fieldManager: "test" };
       const stored = await cluster[verb]("apps/v1/controllerrevisions", object, options);
-      return stored["data"] as typeof data;
+      return (stored as typeof object).data;
     };
     try {
       const applied = await write("apply");
