@@ -165,7 +165,7 @@ describe("the option podTemplates, compared with the Pods of controllers", () =>
       const [ofTemplate, ofPod] = reviewed().map(({ user, spec: found }) => {
         const { containers = [], ...others } = found as Record<string, object[]>;
         const same = Object.entries(others).filter(([key]) => !added.includes(key));
-        const [first] = containers.map((one) => ({ ...one, volumeMounts: [] }));
+        const [first] = containers.map((original) => ({ ...original, volumeMounts: [] }));
         return { user, spec: Object.fromEntries(same), first };
       });
       expect(ofTemplate).to.deep.equal(ofPod);

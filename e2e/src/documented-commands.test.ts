@@ -207,7 +207,7 @@ describe("the commands in Markdown files", () => {
 
   const isExample = (page: string) => page.startsWith("examples/custom-webhook/");
   const commands = Map.groupBy(
-    found.filter((one) => !isName(one) && !isRepositoryScript(one)),
+    found.filter((command) => !isName(command) && !isRepositoryScript(command)),
     ({ page, command }) => (isExample(page) ? "cd ../custom-webhook; INIT_CWD=$PWD; " : "") + toLocal(command),
   );
   // Other commands need the installation.

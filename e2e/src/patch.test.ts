@@ -31,8 +31,8 @@ const small = fc.oneof(
 const int64 = fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }).filter((n) => !Number.isSafeInteger(Number(n)));
 
 function cases(leaves: fc.Arbitrary<unknown>, prefix: string): Case[] {
-  const one = fc.tuple(objects(leaves), edits(fc.oneof(small, objects(small))));
-  return fc.sample(one, { seed, numRuns: count }).map(([sent, script], index) => ({
+  const editedObject = fc.tuple(objects(leaves), edits(fc.oneof(small, objects(small))));
+  return fc.sample(editedObject, { seed, numRuns: count }).map(([sent, script], index) => ({
     name: `${prefix}-${index}`,
     sent: sortKeys(sent as Case["sent"]),
     script,
@@ -93,11 +93,11 @@ describe("a custom resource that a plugin changes", () => {
   it(`${count} random changes are stored exactly as the plugin made them`, async () => {
     const all = cases(small, "tree");
     const { answers, stored } = await create(all);
-    for (const one of all) {
-      const built = structuredClone(one.sent);
-      edit(built, one.script);
-      expect(answers.get(one.name)?.status, told(one, answers)).to.equal(201);
-      expect(stored.get(one.name), told(one, answers)).to.deep.equal(built);
+    for (const sample of all) {
+      const built = structuredClone(sample.sent);
+      edit(built, sample.script);
+      expect(answers.get(sample.name)?.status, told(sample, answers)).to.equal(201);
+      expect(stored.get(sample.name), told(sample, answers)).to.deep.equal(built);
     }
     const changed = all.filter(({ name, sent }) => !isDeepStrictEqual(stored.get(name), sent));
     expect(changed.length, "scripts that change something").to.be.above(count / 2);
@@ -107,12 +107,12 @@ describe("a custom resource that a plugin changes", () => {
     const all = cases(fc.oneof(small, int64), "exact");
     const { answers, stored } = await create(all);
     let changed = 0;
-    for (const one of all) {
-      const built = structuredClone(one.sent);
-      edit(built, one.script);
-      expect(answers.get(one.name)?.status, told(one, answers)).to.equal(201);
-      expect(stored.get(one.name), told(one, answers)).to.deep.equal(built);
-      const were = new Set(bigintsOf(one.sent));
+    for (const sample of all) {
+      const built = structuredClone(sample.sent);
+      edit(built, sample.script);
+      expect(answers.get(sample.name)?.status, told(sample, answers)).to.equal(201);
+      expect(stored.get(sample.name), told(sample, answers)).to.deep.equal(built);
+      const were = new Set(bigintsOf(sample.sent));
       if (bigintsOf(built).some((placed) => !were.has(placed))) changed++;
     }
     expect(changed, "trees in which an int64 was copied or moved").to.be.above(count / 20);

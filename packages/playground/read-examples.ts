@@ -82,11 +82,11 @@ function listExamples({ denied = [], changed = [], allowed = [] }: ExampleFile):
     const action = command === "delete" ? "delete " : "";
     const label = `${result}: ${action}${object?.kind} ${object?.metadata?.name}`;
     labels.push(label);
-    const count = labels.filter((one) => one === label).length;
+    const count = labels.filter((other) => other === label).length;
     return { label: count > 1 ? `${label} (${count})` : label, command, manifest: toYaml(object) };
   };
   return [
-    ...denied.map((one) => toExample("denied", one.apply ?? one.delete, one.delete && "delete")),
+    ...denied.map((testCase) => toExample("denied", testCase.apply ?? testCase.delete, testCase.delete && "delete")),
     ...changed.map(({ apply, to }) => toExample(contains(apply, to) ? "allowed" : "changed", apply)),
     ...allowed.map((object) => toExample("allowed", object)),
   ];

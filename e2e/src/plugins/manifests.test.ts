@@ -67,7 +67,7 @@ describe("the output of gatewright manifests, applied with kubectl", () => {
     const mapsOf = async () => {
       const items = await list(`/api/v1/namespaces/${namespace}/configmaps`);
       const names = items.map(({ metadata }: { metadata: { name: string } }) => metadata.name);
-      return names.filter((one: string) => one.includes("-config-")) as string[];
+      return names.filter((objectName: string) => objectName.includes("-config-")) as string[];
     };
     const replicaSets = `/apis/apps/v1/namespaces/${namespace}/replicasets`;
     const [old] = await list(replicaSets);
@@ -119,7 +119,7 @@ function listRights(rules: readonly PolicyRule[]): string[] {
   const rights = rules.flatMap(({ apiGroups, resources, verbs, resourceNames = [""] }) =>
     apiGroups.flatMap((group) =>
       resources.flatMap((resource) =>
-        verbs.flatMap((verb) => resourceNames.map((one) => `${verb} ${resource}.${group} ${one}`)),
+        verbs.flatMap((verb) => resourceNames.map((resourceName) => `${verb} ${resource}.${group} ${resourceName}`)),
       ),
     ),
   );

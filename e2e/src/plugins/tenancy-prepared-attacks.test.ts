@@ -48,7 +48,7 @@ describe("namespace-tenancy, after attacks while it was not enforced", () => {
     (await tenancy.plane.request(`${NAMESPACES}/${name}`)).body.metadata.annotations ?? {};
   const getSubjects = async (name: string): Promise<string[]> =>
     (await tenancy.plane.request(bindings(name))).body.items.flatMap(
-      ({ subjects = [] }: { subjects?: { name: string }[] }) => subjects.map((one) => one.name),
+      ({ subjects = [] }: { subjects?: { name: string }[] }) => subjects.map((subject) => subject.name),
     );
   const until = (what: string, condition: () => Promise<boolean>) => waitUntil(condition, { what, timeoutMs: 10_000 });
 

@@ -24,7 +24,7 @@ export default definePlugin({
       for (const host of getHosts(oldObject)) added.delete(host);
       if (added.size === 0) return;
       for (const { owner, hosts } of await cluster.list("v1/services")) {
-        const host = hosts.find((one) => added.has(one));
+        const host = hosts.find((candidate) => added.has(candidate));
         if (host === undefined || owner === `${namespace}/${object.metadata.name}`) continue;
         deny(`${host} belongs to the Service ${owner}`, { field: "metadata.annotations" });
       }

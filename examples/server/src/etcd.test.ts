@@ -25,7 +25,7 @@ describe("configurations with etcd-leader-guard", () => {
     expect(
       await runGatewright(["manifests", "-c", file, "--image", "registry.example.com/gatewright:1"], terminal),
     ).to.equal(0);
-    const names = parseAllDocuments(text).map((one) => one.getIn(["metadata", "name"]));
+    const names = parseAllDocuments(text).map((document) => document.getIn(["metadata", "name"]));
     expect(names).to.include("etcd-guard");
     expect(names.filter((name) => !String(name).includes("etcd"))).to.deep.equal([]);
   });

@@ -14,8 +14,8 @@ describe("gatewright policies", () => {
     const all = await run();
     expect(all.code).to.equal(0);
     expect(all.out).to.match(/^allowed-registries +Images come from allowed registries$/m);
-    const one = await run("@gatewright/policies/allowed-registries");
-    expect(one.out).to.match(/^# allowed-registries\n[^]*registries:/);
+    const result = await run("@gatewright/policies/allowed-registries");
+    expect(result.out).to.match(/^# allowed-registries\n[^]*registries:/);
   });
 
   it("rejects an unknown policy", async () => {

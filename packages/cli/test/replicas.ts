@@ -78,7 +78,7 @@ export async function startReplicas(
   // A server outside of a Pod has the namespace of its context.
   const text = await readFile(plane.kubeconfig, "utf8");
   const kubeconfig = parse(text) as { contexts: { context: object }[] };
-  for (const one of kubeconfig.contexts) one.context = { ...one.context, namespace: NAMESPACE };
+  for (const entry of kubeconfig.contexts) entry.context = { ...entry.context, namespace: NAMESPACE };
   await folder.write("kubeconfig", JSON.stringify(kubeconfig));
   const logs = new Map<string, () => string>();
   const kubelet = createServer({ cert: files["tls.crt"], key: files["tls.key"] }, (request, response) => {

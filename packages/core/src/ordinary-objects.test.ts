@@ -129,7 +129,7 @@ describe("the patch of a mutator", () => {
       lodash.merge(object, { metadata: { labels: { a: "1" } } });
       const container: Record<string, unknown> = { name: "late" };
       object.spec.containers.push(container);
-      for (const one of object.spec.containers) one["tty"] ??= false;
+      for (const item of object.spec.containers) item["tty"] ??= false;
       container["image"] = "late";
       assert.equal(object.spec.containers[1], container);
     });

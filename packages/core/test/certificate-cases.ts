@@ -53,9 +53,9 @@ function webhook(spec: WebhookSpec = {}): Webhook {
   const { root = {}, intermediates = [], leaf = {}, host = HOST } = spec;
   const { serves = (all) => all.slice(1).reverse(), trusts = (all) => all.slice(0, 1) } = spec;
   const all = [build({ subject: commonName("root"), extensions: [isCa], ...root })];
-  intermediates.forEach((one, index) => {
+  intermediates.forEach((intermediate, index) => {
     const subject = commonName(`CA ${index + 1}`);
-    all.push(build({ subject, extensions: [isCa], ...one }, all.at(-1)));
+    all.push(build({ subject, extensions: [isCa], ...intermediate }, all.at(-1)));
   });
   all.push(build({ extensions: [named], ...leaf }, all.at(-1)));
   const caBundle = trusts(all).map(({ pem }) => pem);
@@ -67,9 +67,9 @@ function webhook(spec: WebhookSpec = {}): Webhook {
  * not trust this certificate.
  */
 function selfSigned(spec: CertificateSpec = {}, trusts: "itself" | "another" = "itself"): Webhook {
-  const one = build({ extensions: [named], ...spec });
-  const other = trusts === "itself" ? one : build({ extensions: [named], ...spec });
-  return { chain: [one], caBundle: other.pem, host: HOST };
+  const certificate = build({ extensions: [named], ...spec });
+  const other = trusts === "itself" ? certificate : build({ extensions: [named], ...spec });
+  return { chain: [certificate], caBundle: other.pem, host: HOST };
 }
 
 const leafWith = (...extensions: Buffer[]) => webhook({ leaf: { extensions: [named, ...extensions] } });
@@ -156,8 +156,8 @@ export const cases: Readonly<Record<string, () => Webhook>> = {
   "CA without a subject": () => webhook({ root: { subject: sequence() } }),
   "another CA with the same name": () => ({ ...webhook(), caBundle: webhook().caBundle }),
   "caBundle with two CAs of the same name": () => {
-    const one = webhook();
-    return { ...one, caBundle: webhook().caBundle + one.caBundle };
+    const testCase = webhook();
+    return { ...testCase, caBundle: webhook().caBundle + testCase.caBundle };
   },
   "expired CA that was renewed with the same key": () => {
     const old = build({ subject: commonName("root"), extensions: [isCa], days: [-9, -1] });

@@ -174,11 +174,11 @@ function holds(part: unknown, container: Container): boolean {
 function swap(container: Container, a: number, b: number): void {
   const names = Object.keys(container);
   if (names.length < 2) return;
-  const [one, two] = [names[a % names.length] as string, names[b % names.length] as string];
+  const [firstName, secondName] = [names[a % names.length] as string, names[b % names.length] as string];
   const members = container as Record<string, unknown>;
-  const kept = members[one];
-  put(container, one, members[two]);
-  put(container, two, kept);
+  const kept = members[firstName];
+  put(container, firstName, members[secondName]);
+  put(container, secondName, kept);
 }
 
 /** Replaces a nested object by a changed copy, as in `spec.x = { ...spec.x, key: value }`. */

@@ -53,9 +53,9 @@ export async function reconciling(
   const reads = [...loaded.access.reads.values()];
   const registry = new Registry();
   const caches = startCaches({ connection, reads, log, clock, registry });
-  const behind = { connection, getCaches: caches.of, username: async () => "gatewright" };
-  loaded.openCluster = createScopedCluster(loaded.name, loaded.access, behind);
-  const reconcilers = startControllers([loaded], behind, { leaderElection: { identity }, registry }, clock);
+  const backend = { connection, getCaches: caches.of, username: async () => "gatewright" };
+  loaded.openCluster = createScopedCluster(loaded.name, loaded.access, backend);
+  const reconcilers = startControllers([loaded], backend, { leaderElection: { identity }, registry }, clock);
   const metric = async (name: string) => {
     const found = await registry.getSingleMetric(`gatewright_reconcile_${name}`)?.get();
     return found?.values.map(({ value }) => value);

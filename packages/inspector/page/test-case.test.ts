@@ -199,7 +199,7 @@ for (const [phase, request, webhook = "pods"] of [
 await webhooks.close();
 
 for (const [name, plugin] of Object.entries(all)) {
-  const cases = recorded.flatMap((review) => evaluate(review)).filter((one) => one.plugin === name);
+  const cases = recorded.flatMap((review) => evaluate(review)).filter((testCase) => testCase.plugin === name);
   const suite: Record<string, object[]> = {};
   for (const { list, testCase } of cases) (suite[list] ??= []).push(testCase);
   PluginTester.run(`copied test cases of ${name}`, plugin as never, suite as never);

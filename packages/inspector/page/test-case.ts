@@ -57,7 +57,7 @@ function getPlainMessage({ kind, message, field, enforcement }: RecordedFinding)
 function toExpectation(findings: readonly RecordedFinding[], patch: RecordedPlugin["patch"] = []) {
   const denials = findings
     .filter(({ kind }) => kind === "denial")
-    .map((one) => ({ message: getPlainMessage(one), ...(one.field && { field: one.field }) }));
+    .map((finding) => ({ message: getPlainMessage(finding), ...(finding.field && { field: finding.field }) }));
   if (denials.length > 1) return { list: "denies", expected: { messages: denials } };
   if (denials.length === 1) return { list: "denies", expected: { ...denials[0] } };
   const error = findings.find(({ kind }) => kind === "error");
@@ -74,7 +74,7 @@ function toPluginCase(
   const own = findings.filter(({ plugin }) => plugin === name);
   const { list, expected } = toExpectation(own, patch);
   const warnings = own.filter(({ kind }) => kind === "warning").map(getPlainMessage);
-  const recordedReads = [...new Map(reads.map((one) => [JSON.stringify([one.method, one.args]), one])).values()];
+  const recordedReads = [...new Map(reads.map((read) => [JSON.stringify([read.method, read.args]), read])).values()];
   const values = {
     ...(config !== undefined && { config }),
     ...(isPodTemplate && { podTemplates: "deny" }),

@@ -97,7 +97,7 @@ export function recordReviews<Options extends Pick<ServerOptions, "webhooks" | "
     if (review === undefined) return aroundInner(call, next);
     const { config } = context;
     const isPodTemplate = request.kind.kind !== review.kind;
-    const one = {
+    const pluginCall = {
       name,
       config,
       isPodTemplate,
@@ -106,18 +106,18 @@ export function recordReviews<Options extends Pick<ServerOptions, "webhooks" | "
       log: [],
       reads: [] as RecordedRead[],
     };
-    review.plugins.push(one);
+    review.plugins.push(pluginCall);
     review.showRunning();
     const startedAt = performance.now();
-    const logging = { ...context, log: recordLog(context.log, one.log) };
+    const logging = { ...context, log: recordLog(context.log, pluginCall.log) };
     const recorded = wrapReads(logging, async (method, args, read) => {
       const result = await read();
-      one.reads.push({ method, args, result });
+      pluginCall.reads.push({ method, args, result });
       return result;
     });
     const end = (): void => {
-      one.milliseconds = performance.now() - startedAt;
-      one.isRunning = false;
+      pluginCall.milliseconds = performance.now() - startedAt;
+      pluginCall.isRunning = false;
       // Other plugins can still run.
       review.showRunning();
     };
@@ -203,7 +203,7 @@ function toRecordedReview(
   const changes = new Map(outcome.changes?.map(({ plugin, patch }) => [plugin, patch]));
   try {
     collect(facts);
-    for (const one of [object, oldObject]) collect(one, isSecret);
+    for (const candidate of [object, oldObject]) collect(candidate, isSecret);
     for (const { config } of plugins) collect(config);
     for (const read of plugins.flatMap(({ reads }) => reads)) {
       // A plugin can keep any part of a Secret under any name, so all values count as the Secret's data.
@@ -297,9 +297,9 @@ function toShortReview(
     },
     findings: findings.slice(0, 20).map((finding) => ({ ...finding, message: finding.message.slice(0, 1_000) })),
     patch: [],
-    plugins: plugins.map((one) => ({
-      name: one.name,
-      milliseconds: one.milliseconds,
+    plugins: plugins.map((plugin) => ({
+      name: plugin.name,
+      milliseconds: plugin.milliseconds,
       log: [],
       reads: [],
     })),

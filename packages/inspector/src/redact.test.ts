@@ -120,7 +120,7 @@ describe("createRedactor()", () => {
       "2",
     ];
     expect(redact({ args })).to.deep.equal({
-      args: args.map((one) => (one.startsWith("x") ? "(removed)" : one)),
+      args: args.map((arg) => (arg.startsWith("x") ? "(removed)" : arg)),
     });
     for (const option of [
       "--api-key=",

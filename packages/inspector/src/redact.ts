@@ -61,8 +61,8 @@ export function createRedactor(): Redactor {
     // The data of a Secret is in Base64, and a message can have the decoded text.
     for (const plain of [text, Buffer.from(text, "base64").toString()]) {
       // Texts such as annotations often contain the object as JSON.
-      for (const one of [plain, JSON.stringify(plain).slice(1, -1)]) {
-        if (one.length >= MIN_LENGTH && text !== REMOVED && !known.has(one)) secrets.add(one);
+      for (const spelling of [plain, JSON.stringify(plain).slice(1, -1)]) {
+        if (spelling.length >= MIN_LENGTH && text !== REMOVED && !known.has(spelling)) secrets.add(spelling);
       }
     }
     return REMOVED;
@@ -120,7 +120,7 @@ export function createRedactor(): Redactor {
       isCollecting = true;
       visit(value, isSecretObject, []);
       isCollecting = false;
-      for (const one of known) secrets.delete(one);
+      for (const knownText of known) secrets.delete(knownText);
     },
     redact: <T>(value: T, isSecretObject = false, at: readonly string[] = []) => visit(value, isSecretObject, at) as T,
   };

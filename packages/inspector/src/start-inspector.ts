@@ -84,7 +84,7 @@ export async function startInspector(options: InspectorOptions): Promise<Inspect
   const send = (page: PassThrough, event: InspectorEvent): void => {
     if (page.destroyed) return;
     page.write(`${JSON.stringify(event)}\n`);
-    const waiting = [...pages].map((one) => one.writableLength + one.readableLength);
+    const waiting = [...pages].map((stream) => stream.writableLength + stream.readableLength);
     if (waiting.reduce((sum, bytes) => sum + bytes, 0) <= MAX_WAITING) return;
     [...pages][waiting.indexOf(Math.max(...waiting))]?.destroy();
   };

@@ -16,7 +16,7 @@ export function withInspector<Options extends ServerOptions>(options: Options, p
   const store = new ReviewStore();
   const replays = new Map<string, (review: RecordedReview) => void>();
   const recorded = recordReviews(options, (review) => {
-    const end = replays.get(review.id) ?? ((one) => store.add(one));
+    const end = replays.get(review.id) ?? ((replayed) => store.add(replayed));
     end(review);
   });
   const onStart: ServerOptions["onStart"] = async (started) => {

@@ -81,12 +81,12 @@ describe("reconcile of a plugin, on a real API server", () => {
     waitUntil(async () => (await getHolder()) === name, { what: `${name} to lead` });
 
   it("runs only on the leader, which releases the Lease when its server is closed", async () => {
-    const one = await startServer("one");
+    const server = await startServer("one");
     await untilHolder("one");
     const two = await startServer("two");
     await write("web", "1");
     await untilCopied("web", "1");
-    await one.close();
+    await server.close();
     await write("web", "2");
     await untilCopied("web", "2");
     expect(await getHolder()).to.equal("two");
@@ -100,7 +100,7 @@ describe("reconcile of a plugin, on a real API server", () => {
     const kubeconfig = join(plane.dir, "through-proxy.yaml");
     const text = await readFile(plane.kubeconfigFor("alice"), "utf8");
     await writeFile(kubeconfig, text.replaceAll(plane.url, `https://127.0.0.1:${proxy.port}`));
-    const one = await startServer("one", kubeconfig);
+    const server = await startServer("one", kubeconfig);
     await untilHolder("one");
     const two = await startServer("two");
     await write("hangs", "1");
@@ -112,6 +112,6 @@ describe("reconcile of a plugin, on a real API server", () => {
     expect(order.slice(2)).to.have.members(["two handles hangs", "two handles missed"]);
     await proxy.forward();
     await two.close();
-    await one.close();
+    await server.close();
   });
 });

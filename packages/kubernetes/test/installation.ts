@@ -78,7 +78,7 @@ export function change(connection: ClusterConnection, by: (object: LiveConfigura
 }
 
 type Registered = Awaited<ReturnType<typeof registered>>;
-export const there = ({ validate }: Registered): boolean => validate !== undefined;
+export const isRegistered = ({ validate }: Registered): boolean => validate !== undefined;
 export const getTimeout = ({ validate }: Registered): number | undefined => validate?.webhooks?.[0]?.timeoutSeconds;
 
 /** Resolves when the server is the leader, and the registered webhooks are up to date. */

@@ -80,7 +80,7 @@ export async function startRealInstallation(): Promise<RealInstallation> {
       return (await plane.request(path, { body })).status === 201;
     },
     async stop() {
-      for (const one of connections) await one.close();
+      for (const opened of connections) await opened.close();
       await plane.stop();
     },
   };

@@ -132,16 +132,16 @@ describe("playground, compared with a real API server", () => {
       });
       try {
         const { unregister } = await registerServer(plane, server);
-        for (const [index, one] of examples.entries()) {
-          const [plain = expect.fail(), answer] = [withoutPolicy[index], await dryRun(one)];
+        for (const [index, testCase] of examples.entries()) {
+          const [plain = expect.fail(), answer] = [withoutPolicy[index], await dryRun(testCase)];
           const isDenied = answer.status >= 400;
           const expected: Result = {
             denial: isDenied ? `(${answer.body.reason}): ${answer.body.message}` : undefined,
             warnings: getWarnings(answer).filter((text) => !getWarnings(plain).includes(text)),
             changes: isDenied ? {} : countChanges(toLines(plain), toLines(answer)),
           };
-          expect(await askPage(page, `${name}/${index}`), one.label).to.deep.equal(expected);
-          expectLabel(one, expected);
+          expect(await askPage(page, `${name}/${index}`), testCase.label).to.deep.equal(expected);
+          expectLabel(testCase, expected);
           compared++;
         }
         await unregister();
@@ -153,8 +153,8 @@ describe("playground, compared with a real API server", () => {
 
   for (const { name, examples } of readRecipes()) {
     it(`gives the answers in the example of the recipe ${name}`, async () => {
-      for (const [index, one] of examples.entries()) {
-        expectLabel(one, await askPage(page, `${name}/${index}`));
+      for (const [index, example] of examples.entries()) {
+        expectLabel(example, await askPage(page, `${name}/${index}`));
       }
     });
   }

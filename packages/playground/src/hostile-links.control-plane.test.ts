@@ -107,7 +107,7 @@ describe("playground with a hostile link", () => {
           importScripts: () => importScripts(url),
           WebSocket: () => opened(new WebSocket(url.replace("http", "ws"))),
           EventSource: () => opened(new EventSource(url)),
-          XMLHttpRequest: () => { const one = new XMLHttpRequest(); one.open("GET", url, false); one.send(); },
+          XMLHttpRequest: () => { const request = new XMLHttpRequest(); request.open("GET", url, false); request.send(); },
           FontFace: () => new FontFace("a", "url(" + url + ")").load(),
           Worker: () => opened(new Worker(url)),
           nested: () => inWorker("importScripts('" + url + "'); postMessage(1)"),

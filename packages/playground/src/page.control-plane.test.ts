@@ -323,14 +323,14 @@ describe("page of the playground", () => {
     ] as const) {
       await page.setViewportSize({ width, height: 800 });
       await page.emulateMedia({ colorScheme });
-      for (const one of await page.getByRole("tab").all()) {
-        await one.click();
-        const name = `${await one.textContent()} at ${width}`;
+      for (const tabButton of await page.getByRole("tab").all()) {
+        await tabButton.click();
+        const name = `${await tabButton.textContent()} at ${width}`;
         if (name.startsWith("Take")) await editor("Link").waitFor();
         const { violations } = await page.evaluate<{ violations: object[] }>("axe.run({ iframes: false })");
         expect(violations, `${name}: ${JSON.stringify(violations)}`).to.be.empty;
         const overflow = `Math.max(...[...document.querySelectorAll("html, .tabs, .output, [role=tabpanel]")]
-          .map((one) => one.scrollWidth - one.clientWidth))`;
+          .map((element) => element.scrollWidth - element.clientWidth))`;
         expect(await page.evaluate(overflow), `overflow of ${name}`).to.equal(0);
       }
     }

@@ -85,7 +85,7 @@ export function toFragment(state: State): string {
 
 const isObject = (value: unknown): value is Record<string, unknown> => typeof value === "object" && value !== null;
 
-const isTexts = (value: unknown) => isObject(value) && Object.values(value).every((one) => typeof one === "string");
+const isTexts = (value: unknown) => isObject(value) && Object.values(value).every((item) => typeof item === "string");
 
 /**
  * Parses the value of `state` in a link. Anybody can have written it.

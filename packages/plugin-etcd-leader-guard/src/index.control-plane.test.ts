@@ -57,32 +57,32 @@ describe("etcd-leader-guard with three members", () => {
   });
 
   it("denies the deletion of a second Pod while the first Pod is being deleted", async () => {
-    const [, one, other] = await getRoles();
+    const [, follower, otherFollower] = await getRoles();
     const guard = openGuard(etcd, pods);
-    expect(await guard.evicts(one.name)).to.include({ allowed: true });
-    await remove(one.name);
-    const { status } = await guard.deletes(other.name);
+    expect(await guard.evicts(follower.name)).to.include({ allowed: true });
+    await remove(follower.name);
+    const { status } = await guard.deletes(otherFollower.name);
     expect(status?.message).to.include(
-      `2 of 3 voters are healthy. Without it, 1 would be left, and the quorum is 2. Pod ${one.name} is being deleted. `,
+      `2 of 3 voters are healthy. Without it, 1 would be left, and the quorum is 2. Pod ${follower.name} is being deleted. `,
     );
   });
 
   it("denies the deletion if a member's URL in the configuration leads to another member", async () => {
-    const [leader, one, other] = await getRoles();
+    const [leader, follower, otherFollower] = await getRoles();
     const members = {
-      [leader.name]: one.endpoint,
-      [one.name]: leader.endpoint,
-      [other.name]: other.endpoint,
+      [leader.name]: follower.endpoint,
+      [follower.name]: leader.endpoint,
+      [otherFollower.name]: otherFollower.endpoint,
     };
     const guard = openGuard(etcd, pods, { members });
     const { status } = await guard.evicts(leader.name);
-    expect(status?.message).to.include(`Pod ${leader.name} has the URL of ${one.name} in the option "members".`);
+    expect(status?.message).to.include(`Pod ${leader.name} has the URL of ${follower.name} in the option "members".`);
   });
 
   it("does not change etcd in a dry run", async () => {
-    const [leader, one, other] = await getRoles();
+    const [leader, follower, otherFollower] = await getRoles();
     const guard = openGuard(etcd, pods, { leader: "transfer" });
-    for (const { name } of [leader, one, other]) {
+    for (const { name } of [leader, follower, otherFollower]) {
       expect(await guard.deletes(name, { dryRun: true })).to.include({ allowed: true });
       const deleteOptions = { dryRun: ["All"] };
       expect(await guard.evicts(name, { deleteOptions })).to.include({ allowed: true });
@@ -120,15 +120,15 @@ describe("etcd-leader-guard with three members", () => {
   });
 
   it("allows only the deletion of Pods that have ended while etcd has no quorum", async () => {
-    const [leader, one, other] = await getRoles();
-    await one.stop();
-    await other.stop();
+    const [leader, follower, otherFollower] = await getRoles();
+    await follower.stop();
+    await otherFollower.stop();
     const guard = openGuard(etcd, pods);
-    const { status } = await guard.deletes(one.name);
-    expect(status?.message).to.include(`pod ${one.name} may be needed, because no member answers reads. `);
-    const ended = createPods([leader.name, one.name], { phase: "Failed" });
+    const { status } = await guard.deletes(follower.name);
+    expect(status?.message).to.include(`pod ${follower.name} may be needed, because no member answers reads. `);
+    const ended = createPods([leader.name, follower.name], { phase: "Failed" });
     const guardOfEnded = openGuard(etcd, ended);
-    expect(await guardOfEnded.deletes(one.name)).to.include({ allowed: true });
+    expect(await guardOfEnded.deletes(follower.name)).to.include({ allowed: true });
     // The status says "Failed", but the member answers.
     expect(await guardOfEnded.deletes(leader.name)).to.include({ allowed: false });
     await ended.close();

@@ -41,14 +41,16 @@ export default definePlugin({
       const { operation, namespace = "", userInfo, object, oldObject } = request;
       // An item of a deletecollection has its name only in the object.
       const name = request.name || (oldObject?.metadata.name ?? "");
-      const guarded = config.clusters.find((one) => one.namespace === namespace && hasMember(one, name));
+      const guarded = config.clusters.find(
+        (candidate) => candidate.namespace === namespace && hasMember(candidate, name),
+      );
       if (guarded === undefined || CONTROLLERS.includes(userInfo.username ?? "")) return;
       // The kubelet's last DELETE must be allowed, or the Pod stays Terminating.
       if (oldObject?.metadata.deletionTimestamp) return;
       const pod = await cluster.get("v1/pods", name, { namespace });
       if (pod === undefined) return;
 
-      const group = userInfo.groups?.find((each) => config.breakGlass.includes(each));
+      const group = userInfo.groups?.find((userGroup) => config.breakGlass.includes(userGroup));
       // The cache may not have an annotation that was just added.
       const reason = (oldObject ? toPod(oldObject) : pod).breakGlass;
       const isReason = !/^(false|no|0|)$/i.test(reason);

@@ -26,7 +26,7 @@ function healthy(pod: string, more: Partial<AnsweringMember> = {}): AnsweringMem
 /** Returns the reason why a Pod cannot be deleted, or undefined. */
 async function getDenial(name: string, members: readonly Member[], isDryRun = true) {
   const pods = members.map(({ pod }) => toPod(createPod(pod, { uid: pod, creationTimestamp }) as never));
-  const pod = pods.find((one) => one.name === name) as ReturnType<typeof toPod>;
+  const pod = pods.find((candidate) => candidate.name === name) as ReturnType<typeof toPod>;
   const config = { name: "main", namespace: "etcd", members: {}, leader: "transfer" } as const;
   return (await reviewDeletion({ pod, pods, members, config, isDryRun })).denial;
 }
@@ -37,7 +37,7 @@ function withRecord(name: string, age: number, more: object = {}, client: object
   const record = { value, mod_revision: "5", lease: "9" } as unknown as IKeyValue;
   const leaseClient = { leaseTimeToLive: async () => ({ TTL: String(30 - age) }) };
   const connected = { leaseClient, ...client } as unknown as Etcd3;
-  return getNames(3).map((each) => healthy(each, { record, client: connected }));
+  return getNames(3).map((podName) => healthy(podName, { record, client: connected }));
 }
 
 describe("reviewDeletion({ pod, pods, members, config, isDryRun })", () => {

@@ -61,14 +61,14 @@ export async function reviewDeletion(deletion: Deletion): Promise<Result> {
   const { name, namespace, uid, creationTimestamp } = pod;
   const target = members.find((member) => member.pod === name);
   const answers = members.filter((member) => "term" in member);
-  const [latest] = answers.toSorted((one, other) => other.term - one.term);
-  const problems = new Map(members.map((each) => [each.pod, findProblem(each, pods, latest)]));
+  const [latest] = answers.toSorted((a, b) => b.term - a.term);
+  const problems = new Map(members.map((member) => [member.pod, findProblem(member, pods, latest)]));
   const [first] = problems.values();
-  const isSame = members.length > 1 && [...problems.values()].every((each) => each === first);
+  const isSame = members.length > 1 && [...problems.values()].every((problem) => problem === first);
   const advice = [
     ...(isSame && first !== undefined
       ? [`Each member ${first}.`]
-      : [...problems].flatMap(([each, problem]) => (problem ? [`Pod ${each} ${problem}.`] : []))),
+      : [...problems].flatMap(([podName, problem]) => (problem ? [`Pod ${podName} ${problem}.`] : []))),
     ...(latest && latest.voters.length > members.length
       ? [`List all ${latest.voters.length} voters in the option "members", or remove old members from etcd.`]
       : []),

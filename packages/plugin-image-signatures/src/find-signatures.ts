@@ -66,8 +66,8 @@ function listDescriptors(text: Buffer | undefined, key: "manifests" | "layers"):
   const list = parseJson<Record<string, unknown>>(text)?.[key];
   const keep = (value: unknown) => (typeof value === "string" && value.length <= MAX_FIELD_LENGTH ? value : "");
   return (Array.isArray(list) ? list : [])
-    .filter((one) => DIGEST.test(keep(one?.digest)))
-    .filter((one) => (one.annotations?.[PREDICATE] ?? SIGNATURE_PREDICATE) === SIGNATURE_PREDICATE)
+    .filter((descriptor) => DIGEST.test(keep(descriptor?.digest)))
+    .filter((descriptor) => (descriptor.annotations?.[PREDICATE] ?? SIGNATURE_PREDICATE) === SIGNATURE_PREDICATE)
     .slice(-MAX_SIGNATURES)
     .reverse()
     .map(({ digest, mediaType, annotations }) => ({

@@ -89,6 +89,6 @@ export function listImages({ spec }: Pod): ImageField[] {
 
 /** Lists the images that a request sets, so that Pods from before the plugin can still get other changes. */
 export function listNewImages(pod: Pod, oldPod: Pod | null): ImageField[] {
-  const old = new Map((oldPod ? listImages(oldPod) : []).map((one) => [one.field, one.reference]));
+  const old = new Map((oldPod ? listImages(oldPod) : []).map((image) => [image.field, image.reference]));
   return listImages(pod).filter(({ field, reference }) => old.get(field) !== reference);
 }

@@ -60,7 +60,7 @@ describe("image-signatures with cosign and a registry", () => {
     return describeResult(object, status?.message);
   };
   const crane = (...args: string[]) =>
-    registry.run("crane", ...args.map((one) => one.replace(/^web/, `${registry.direct}/shop/web`)));
+    registry.run("crane", ...args.map((arg) => arg.replace(/^web/, `${registry.direct}/shop/web`)));
   const stopRegistry = () => {
     registry.intercept = (_, response) => response.destroy();
   };

@@ -4,7 +4,7 @@ import { type Config, getRequiredLimits } from "./config.ts";
 
 describe("getRequiredLimits(config)", () => {
   const required = (quota: object, ...limits: object[]) => {
-    const limitRange = { limits: limits.map((one) => ({ type: "Container", ...one })) };
+    const limitRange = { limits: limits.map((limit) => ({ type: "Container", ...limit })) };
     return getRequiredLimits({ rules: [{ match: {}, quota, limitRange }] } as unknown as Config);
   };
 

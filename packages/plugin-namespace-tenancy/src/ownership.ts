@@ -100,7 +100,9 @@ export async function isReserved(
     name.startsWith("kube-") ||
     name === cluster.namespace ||
     trusted.some((user) => isAccountsOf(user, name)) ||
-    reservedNames.some((one) => (one.endsWith("*") ? name.startsWith(one.slice(0, -1)) : name === one)) ||
+    reservedNames.some((pattern) =>
+      pattern.endsWith("*") ? name.startsWith(pattern.slice(0, -1)) : name === pattern,
+    ) ||
     isAccountOf(await cluster.username().catch(() => ""), name) ||
     // The API server does not send changes of such a Namespace, so every user who may patch it can write its owners.
     state.excluded.includes(name)

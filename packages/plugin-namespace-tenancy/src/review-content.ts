@@ -77,7 +77,7 @@ function findBindingProblems(
   const had = (before?.subjects ?? []).map(toName);
   const added = subjects.map(toName).filter((name) => !had.includes(name));
   const tenants = [...owners, ...members];
-  const foreign = added.filter((one) => !tenants.includes(one) && !isAccountsOf(one, namespace));
+  const foreign = added.filter((subject) => !tenants.includes(subject) && !isAccountsOf(subject, namespace));
   if (subjects.length > 100 && added.length > 0) {
     say(`may have at most 100 subjects, not ${subjects.length}`, "subjects");
   } else if (foreign.length > 0) {

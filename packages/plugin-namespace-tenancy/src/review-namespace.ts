@@ -155,17 +155,17 @@ async function findCreationProblems(
 
   const all = await cluster.list("v1/namespaces");
   const names = new Set<string>();
-  for (const one of all.filter(({ metadata }) => metadata.annotations[CREATOR] === username)) {
+  for (const owned of all.filter(({ metadata }) => metadata.annotations[CREATOR] === username)) {
     // While the webhooks are not registered, somebody else can write this user's name into the annotation.
-    const annotations = (await findApproved(one, context)) ?? one.metadata.annotations;
-    const isOwned = getOwnership({ metadata: { ...one.metadata, annotations } }).state === "owned";
-    if (isOwned && annotations[CREATOR] === username) names.add(one.metadata.name);
+    const annotations = (await findApproved(owned, context)) ?? owned.metadata.annotations;
+    const isOwned = getOwnership({ metadata: { ...owned.metadata, annotations } }).state === "owned";
+    if (isOwned && annotations[CREATOR] === username) names.add(owned.metadata.name);
   }
   const now = Date.now();
-  for (const [one, { creator: by, at }] of state.recent) {
+  for (const [recentName, { creator: by, at }] of state.recent) {
     // The cache has the namespace after a moment. Forged reviews could otherwise fill the memory.
-    if (at < now - 5_000 || state.recent.size > 10_000) state.recent.delete(one);
-    else if (by === username) names.add(one);
+    if (at < now - 5_000 || state.recent.size > 10_000) state.recent.delete(recentName);
+    else if (by === username) names.add(recentName);
   }
   names.delete(name);
   if (names.size >= limit) {
@@ -263,7 +263,11 @@ function findChanges(before: Namespace, after: Namespace, protectedKeys: readonl
     for (const key of new Set([...Object.keys(old ?? {}), ...Object.keys(now ?? {})])) {
       if (old?.[key] === now?.[key]) continue;
       if (key.startsWith(PREFIX)) ownership.push(`metadata.${map}[${key}]`);
-      else if (protectedKeys.some((one) => (one.endsWith("/") ? key.startsWith(one) : key === one)))
+      else if (
+        protectedKeys.some((protectedKey) =>
+          protectedKey.endsWith("/") ? key.startsWith(protectedKey) : key === protectedKey,
+        )
+      )
         guarded.push(`metadata.${map}[${key}]`);
     }
   }
@@ -280,7 +284,8 @@ function findChanges(before: Namespace, after: Namespace, protectedKeys: readonl
   }
   // The API server adds its own finalizer to a new Namespace. Later, only `namespaces/finalize` changes the spec.
   const finalizers = (after.spec as { finalizers?: string[] } | undefined)?.finalizers ?? [];
-  const isChanged = before === null ? finalizers.some((one) => one !== "kubernetes") : !isSame(before.spec, after.spec);
+  const isChanged =
+    before === null ? finalizers.some((finalizer) => finalizer !== "kubernetes") : !isSame(before.spec, after.spec);
   if (isChanged) guarded.push("spec.finalizers");
   return { ownership, guarded };
 }

@@ -35,14 +35,14 @@ export async function reconcileRoleBindings(
   const found = await cluster.list(ROLE_BINDINGS, { namespace: name });
   const held = found.filter(({ finalizers }) => finalizers.includes(FINALIZER));
   const write = async (who: keyof typeof MANAGED): Promise<void> => {
-    const before = found.find((one) => one.name === MANAGED[who]);
+    const before = found.find((binding) => binding.name === MANAGED[who]);
     const names = isOwned ? ownership[who] : [];
     const isRole = before !== undefined && isManaged(before, who, config);
     const isSame = hasSubjects(before, names);
     const isHeld = isEnding && names.length > 0 && mayNeedTenants(namespace, held.length);
     const wasHeld = before !== undefined && held.includes(before);
     // A deleted RoleBinding gives access until its last finalizer is gone, and users could add finalizers.
-    const finalizers = before?.finalizers.filter((one) => one === FINALIZER && isHeld && isRole);
+    const finalizers = before?.finalizers.filter((finalizer) => finalizer === FINALIZER && isHeld && isRole);
     if (before?.terminating !== undefined && finalizers?.length !== before.finalizers.length) {
       const metadata = { ...before.terminating.metadata, finalizers };
       await cluster.update(ROLE_BINDINGS, { ...before.terminating, metadata });
@@ -73,7 +73,7 @@ export async function reconcileRoleBindings(
     });
     await written.catch(async (error: { status?: number }) => {
       // Users could make a RoleBinding too large for a change, to keep their access. The next call creates a new one.
-      const hasRemoved = before?.subjects.some((one) => !names.includes(toName(one)));
+      const hasRemoved = before?.subjects.some((subject) => !names.includes(toName(subject)));
       if (hasRemoved && !isEnding && [403, 413, 422, 500].includes(error.status ?? 0)) {
         await cluster.delete(ROLE_BINDINGS, MANAGED[who], { namespace: name });
       }

@@ -102,9 +102,9 @@ function setUser(pod: PodSpec, containers: NonNullable<PodSpec["containers"]>, r
   const withoutUser = containers.filter(({ securityContext }) => typeof securityContext?.runAsUser !== "number");
   // With `runAsNonRoot: true`, a container keeps the user of its image, who possibly owns files in the image.
   const open = withoutUser.filter(({ securityContext }) => securityContext?.runAsNonRoot !== true);
-  for (const each of open.length === withoutUser.length ? [pod] : open) {
-    each.securityContext ??= {};
-    each.securityContext.runAsUser = runAsUser;
+  for (const target of open.length === withoutUser.length ? [pod] : open) {
+    target.securityContext ??= {};
+    target.securityContext.runAsUser = runAsUser;
   }
 }
 

@@ -84,9 +84,9 @@ describe("run-as-nonroot, for any Pod", () => {
     it(name, () => fc.assert(fc.asyncProperty(pods, check)));
 
   test("gives the same answer in a second review, without another change", async (pod) => {
-    for (const each of [lenient, strict]) {
-      const first = await create(each, pod);
-      const second = await create(each, first.spec);
+    for (const webhooks of [lenient, strict]) {
+      const first = await create(webhooks, pod);
+      const second = await create(webhooks, first.spec);
       expect(second.patches).to.deep.equal([]);
       expect(second.denials).to.deep.equal(first.denials);
     }
@@ -94,7 +94,7 @@ describe("run-as-nonroot, for any Pod", () => {
 
   test("never changes a field that the Pod or a container sets", async (pod) => {
     const { spec } = await create(lenient, pod);
-    const [before, after] = [pod, spec].map((one) => [one, ...all(one)]);
+    const [before, after] = [pod, spec].map((podSpec) => [podSpec, ...all(podSpec)]);
     expect(after).to.have.length(before?.length ?? 0);
     for (const [index, { securityContext }] of (before ?? []).entries()) {
       expect(after?.[index]?.securityContext ?? {}).to.include(withoutNulls(securityContext));

@@ -30,7 +30,8 @@ const podWith = (image: string, metadata?: object) => pod({ containers: [{ name:
 
 /** Returns the objects in the examples of a policy and its neighbors, and the edge cases. */
 function listObjects({ area, example: own, celText = "" }: Policy): KubernetesObject[] {
-  const examples = area === "objects" ? [own] : policies.filter((one) => one.area === area).map((one) => one.example);
+  const examples =
+    area === "objects" ? [own] : policies.filter((policy) => policy.area === area).map((policy) => policy.example);
   const objects = [
     ...examples.flatMap(({ allowed = [], denied = [], changed = [] }) => [
       ...allowed,
@@ -56,7 +57,7 @@ function listObjects({ area, example: own, celText = "" }: Policy): KubernetesOb
       spec: { ports: [{ port: 80 }], ...spec },
     })),
   ];
-  const unique = [...new Map(objects.map((one) => [JSON.stringify(one), one])).values()];
+  const unique = [...new Map(objects.map((object) => [JSON.stringify(object), object])).values()];
   return celText.includes("\npatch:") ? unique : unique.flatMap(withDeployment);
 }
 
@@ -76,7 +77,7 @@ describe("policies with runs: api-server, on a real API server", () => {
     for (const policy of policies) {
       const { config, otherConfigs = [] } = policy.example;
       const own: Case[] = [];
-      for (const one of [config, ...otherConfigs]) own.push(await install(policy, { config: one }));
+      for (const candidate of [config, ...otherConfigs]) own.push(await install(policy, { config: candidate }));
       cases.set(policy, own);
     }
     await waitForPolicies();
@@ -85,8 +86,8 @@ describe("policies with runs: api-server, on a real API server", () => {
   for (const policy of policies) {
     it(`${policy.name} gives the answers of its plugin, with each configuration`, async () => {
       const outcomes = new Set<string>();
-      for (const one of cases.get(policy) ?? []) {
-        for (const object of listObjects(policy)) outcomes.add(await compare(one, object));
+      for (const testCase of cases.get(policy) ?? []) {
+        for (const object of listObjects(policy)) outcomes.add(await compare(testCase, object));
       }
       expect([...outcomes]).to.include.oneOf(["denied", "changed"]);
       const [first = expect.fail()] = cases.get(policy) ?? [];
@@ -100,10 +101,10 @@ describe("policies with runs: api-server, on a real API server", () => {
     });
   }
 
-  const named = (name: string) => policies.find((one) => one.name === name) ?? expect.fail();
-  const compareAll = async (one: Case, objects: KubernetesObject[]) => {
+  const named = (name: string) => policies.find((policy) => policy.name === name) ?? expect.fail();
+  const compareAll = async (testCase: Case, objects: KubernetesObject[]) => {
     const outcomes = [];
-    for (const object of objects) outcomes.push(await compare(one, object));
+    for (const object of objects) outcomes.push(await compare(testCase, object));
     return outcomes.join(" ");
   };
 
@@ -118,11 +119,11 @@ describe("policies with runs: api-server, on a real API server", () => {
     ];
     const all = [];
     for (const [entry, expected] of settings) {
-      all.push({ one: await install(named("no-latest-tag"), entry), expected });
+      all.push({ testCase: await install(named("no-latest-tag"), entry), expected });
     }
     const { config } = named("registry-mirror").example;
     all.push({
-      one: await install(named("registry-mirror"), { config, exceptions: [exception] }),
+      testCase: await install(named("registry-mirror"), { config, exceptions: [exception] }),
       expected: "changed allowed changed allowed changed",
     });
     await waitForPolicies();
@@ -137,7 +138,7 @@ describe("policies with runs: api-server, on a real API server", () => {
       ...["web", "old"].flatMap((name) => withDeployment(podWith("nginx", { name }))),
       podWith("nginx", { labels: { "pod-template-hash": "5d4" }, ownerReferences: [owner] }),
     ];
-    for (const { one, expected } of all) expect(await compareAll(one, objects)).to.equal(expected);
+    for (const { testCase, expected } of all) expect(await compareAll(testCase, objects)).to.equal(expected);
   });
 
   it("reviews CronJobs, ephemeral containers and resized Pods, and lets old Pods change", async () => {

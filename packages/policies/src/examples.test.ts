@@ -30,7 +30,7 @@ function open({ plugin, example }: Policy) {
   return async (object: KubernetesObject, isDeletion = false) => {
     const completed = complete(object);
     const { kind, metadata } = completed;
-    const old = before.find((one) => one.kind === kind && one.metadata?.name === metadata?.name);
+    const old = before.find((candidate) => candidate.kind === kind && candidate.metadata?.name === metadata?.name);
     const request = isDeletion ? deletes(completed) : old === undefined ? creates(completed) : updates(old, completed);
     const cluster = createFakeCluster({ objects: [own, ...before] });
     return admit({ "a.example.com": { podTemplates: "deny", plugins } }, request, { cluster });

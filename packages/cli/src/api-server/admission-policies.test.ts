@@ -35,7 +35,7 @@ describe("runs: api-server", () => {
     const code = await runGatewright(command.split(" "), terminal);
     return { code, cwd, out: terminal.out(), err: terminal.err() };
   }
-  const listKinds = (text: string) => parseAllDocuments(text).map((one) => one.get("kind"));
+  const listKinds = (text: string) => parseAllDocuments(text).map((document) => document.get("kind"));
 
   it("writes no server if the API server runs all plugins", async () => {
     const { out, err } = await run("manifests", [moved("no-latest-tag"), moved("zone-spread")]);
@@ -73,7 +73,7 @@ describe("runs: api-server", () => {
     const plugins = [moved("namespace-labels", { config: { labels: ["a"] } }), policy("no-node-ports")];
     const { out } = await run("manifests", plugins, { ...SERVER, reports: {} });
     const { rules } = parseAllDocuments(out)
-      .map((one) => one.toJS())
+      .map((document) => document.toJS())
       .find(({ kind, metadata }) => kind === "ClusterRole" && metadata.name === "gatewright-reports");
     expect(rules).to.deep.include.members([
       { apiGroups: [""], resources: ["pods"], verbs: ["list"] },

@@ -98,11 +98,11 @@ async function toObjects(
       matchConditions: [
         ...selectConditions(config, matchConditions),
         ...(isForWorkloads ? [NEW_TEMPLATE, ...selectTemplates(objectSelector)] : [NOT_MIRROR_POD]),
-        ...(cel.matchConditions ?? []).map((one) => ({ ...one, name: `gatewright-${one.name}` })),
+        ...(cel.matchConditions ?? []).map((condition) => ({ ...condition, name: `gatewright-${condition.name}` })),
       ],
       variables: [...listVariables(plugin.config, cel, isForWorkloads), ...(cel.variables ?? [])],
       ...(cel.patch === undefined
-        ? { validations: cel.validations?.map((one) => ({ ...one, reason: "Forbidden" })) }
+        ? { validations: cel.validations?.map((validation) => ({ ...validation, reason: "Forbidden" })) }
         : {
             reinvocationPolicy: webhook.reinvocationPolicy,
             mutations: [{ patchType: "JSONPatch", jsonPatch: { expression: cel.patch } }],

@@ -49,10 +49,10 @@ export function readCelSource(specifier: string): CelSource | undefined {
 /** Returns JSON data as a CEL literal. */
 export function toLiteral(value: unknown): string {
   // The API server accepts only lists and maps whose values have one type.
-  const toDynamic = (one: unknown) => `dyn(${toLiteral(one)})`;
+  const toDynamic = (item: unknown) => `dyn(${toLiteral(item)})`;
   if (Array.isArray(value)) return `[${value.map(toDynamic).join(", ")}]`;
   if (typeof value === "object" && value !== null) {
-    const entries = Object.entries(value).map(([key, one]) => `${toLiteral(key)}: ${toDynamic(one)}`);
+    const entries = Object.entries(value).map(([key, item]) => `${toLiteral(key)}: ${toDynamic(item)}`);
     return `{${entries.join(", ")}}`;
   }
   if (typeof value === "number" && !Number.isSafeInteger(value)) return value.toExponential();

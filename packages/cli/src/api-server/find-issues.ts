@@ -16,7 +16,7 @@ export async function findApiServerIssues(entries: readonly FileEntry[]): Promis
   const podMutators = all.filter(
     ({ plugin: { enforcement, mutate } }) =>
       enforcement === "enforce" &&
-      mutate?.rules.some(({ resources }) => resources.some((one) => /^(?:pods$|\*)/.test(one))),
+      mutate?.rules.some(({ resources }) => resources.some((resource) => /^(?:pods$|\*)/.test(resource))),
   );
   const issues: ConfigurationIssue[] = [];
   for (const { pointer, specifier, inApiServer, alone, cel, plugin } of all) {
@@ -37,9 +37,9 @@ export async function findApiServerIssues(entries: readonly FileEntry[]): Promis
     if (inApiServer) for (const message of findDifferences(plugin, alone)) add(message);
     // The server runs the mutators on a Pod template before it validates the template.
     const mutator = podMutators.find(
-      (one) =>
-        (inApiServer || one.inApiServer) &&
-        (one.cel === undefined || !isPolicy(specifier) || one.cel.affects?.includes(name)),
+      (candidate) =>
+        (inApiServer || candidate.inApiServer) &&
+        (candidate.cel === undefined || !isPolicy(specifier) || candidate.cel.affects?.includes(name)),
     );
     if (podTemplates !== "off" && mutator !== undefined) {
       add(
@@ -77,7 +77,7 @@ export async function listMovable(entries: readonly FileEntry[]): Promise<string
   const names = new Set<string>();
   for (const entry of entries) {
     if (entry.inApiServer || !isPolicy(entry.specifier)) continue;
-    const moved = entries.map((one) => (one === entry ? { ...one, inApiServer: true } : one));
+    const moved = entries.map((candidate) => (candidate === entry ? { ...candidate, inApiServer: true } : candidate));
     if ((await findApiServerIssues(moved)).length === 0) names.add(entry.specifier);
   }
   return [...names];

@@ -59,7 +59,7 @@ export async function loadFileWebhooks(
   const skipped = new Set<string>();
   const known = new Set<string>();
   const isSkipped = (...names: string[]) => {
-    const name = names.find((one) => skip.includes(one));
+    const name = names.find((candidate) => skip.includes(candidate));
     if (name !== undefined) skipped.add(name);
     return name !== undefined;
   };
@@ -121,7 +121,7 @@ export async function loadFileWebhooks(
       }
     }
   }
-  for (const name of skip.filter((one) => !skipped.has(one))) {
+  for (const name of skip.filter((skipName) => !skipped.has(skipName))) {
     issues.push(
       createIssue(
         "/webhooks",
@@ -135,8 +135,8 @@ export async function loadFileWebhooks(
 /** Returns the webhooks with only these plugins. */
 export function joinEntries(entries: readonly FileEntry[]): ServerOptions["webhooks"] {
   const webhooks: Record<string, WebhookOptions> = {};
-  for (const [name, one] of entries.flatMap(({ alone }) => Object.entries(alone))) {
-    webhooks[name] = { ...one, plugins: [...(webhooks[name]?.plugins ?? []), ...one.plugins] };
+  for (const [name, webhook] of entries.flatMap(({ alone }) => Object.entries(alone))) {
+    webhooks[name] = { ...webhook, plugins: [...(webhooks[name]?.plugins ?? []), ...webhook.plugins] };
   }
   return webhooks;
 }

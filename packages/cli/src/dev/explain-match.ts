@@ -23,7 +23,7 @@ export async function explainMatch(
   return hooks.map((hook) => {
     const phase = hook.kind === "MutatingWebhookConfiguration" ? "mutate" : "validate";
     const path = `/${phase}/${hook.name}`;
-    const matches = (one: AdmissionHook) => matchesRequest(one, toRequest(request), objects) !== "no";
+    const matches = (candidate: AdmissionHook) => matchesRequest(candidate, toRequest(request), objects) !== "no";
     if (matches(hook)) return { path, isCalled: true };
     const [rules, ofNamespace, ofObject] = [
       { ...hook, namespaceSelector: [], objectSelector: [], matchConditions: [] },
@@ -43,7 +43,7 @@ export async function explainMatch(
       const reason = "the objectSelector excludes the labels of the object";
       return { path, isCalled: false, reason };
     }
-    const condition = hook.matchConditions.find((one) => !matches({ ...hook, matchConditions: [one] }));
+    const condition = hook.matchConditions.find((candidate) => !matches({ ...hook, matchConditions: [candidate] }));
     const reason = `the matchCondition ${condition?.name ?? ""} excludes the request: ${condition?.expression ?? ""}`;
     return { path, isCalled: false, reason };
   });

@@ -37,5 +37,5 @@ export function formatReview(review: RecordedReview, colours: boolean): string {
   const head = `${operation} ${what} ${named} by ${userInfo.username}`;
   const [first = "", ...more] = [...told, ...log].map(oneLine);
   const line = [`${style(colour, text)} ${oneLine(head)}`, first, time].filter(Boolean).join("   ");
-  return [line, ...more.map((one) => `    ${one}`), ""].join("\n");
+  return [line, ...more.map((detail) => `    ${detail}`), ""].join("\n");
 }

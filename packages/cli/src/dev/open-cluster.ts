@@ -142,7 +142,7 @@ export async function openUserCluster(terminal: Terminal, folder: string, option
         timeoutSeconds: Math.min(endpoint.timeoutSeconds, 5),
         // A selector for namespaces does not exclude cluster-scoped objects.
         rules: endpoint.rules.map((rule) =>
-          rule.resources.every((one) => one === "namespaces") ? rule : { ...rule, scope: "Namespaced" },
+          rule.resources.every((resource) => resource === "namespaces") ? rule : { ...rule, scope: "Namespaced" },
         ),
         namespaceSelector: {
           ...endpoint.namespaceSelector,

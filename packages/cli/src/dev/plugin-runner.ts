@@ -148,17 +148,17 @@ export class PluginRunner {
       await loaded(answer.endpoints, saved);
     } catch (error) {
       // For example, the API server refuses a match condition.
-      this.#workers = this.#workers.filter((one) => one !== worker);
+      this.#workers = this.#workers.filter((other) => other !== worker);
       this.#spare = this.#fork();
       failed((error as Error).message);
       return stop(worker);
     }
     if (debugPort !== undefined) {
       // Only one process can have the port.
-      await Promise.all(previous.map((one) => stop(one)));
+      await Promise.all(previous.map((oldWorker) => stop(oldWorker)));
       worker.send({ type: "debug", port: debugPort });
     } else void delay(RETIRE_MS, undefined, { ref: false }).then(() => previous.map(stop));
-    this.#workers = this.#workers.filter((one) => one.child.exitCode === null);
+    this.#workers = this.#workers.filter((candidate) => candidate.child.exitCode === null);
     this.#spare = this.#fork();
   }
 
@@ -185,7 +185,7 @@ export class PluginRunner {
         this.#options.crashed(signal ?? `exit code ${code}`);
         void this.load();
       }
-      this.#workers = this.#workers.filter((one) => one.child !== child);
+      this.#workers = this.#workers.filter((worker) => worker.child !== child);
     });
     // Unlike `exit`, this event comes after the last message.
     child.once("close", (code, signal) => {

@@ -135,7 +135,7 @@ async function start(
     started(review) {
       clearTimeout(running.get(review.id));
       const message = `still running after ${SLOW_HANDLER_MS / 1_000} s`;
-      const findings = review.findings.map((one) => ({ ...one, message }));
+      const findings = review.findings.map((finding) => ({ ...finding, message }));
       const slow = { ...review, findings, milliseconds: SLOW_HANDLER_MS };
       running.set(review.id, setTimeout(show, SLOW_HANDLER_MS, slow).unref());
     },

@@ -70,8 +70,8 @@ async function readKustomization(
       const documents = isInline
         ? parseInline(own, text, getPlace(file, source, isNested ? [...keys, "patch"] : keys))
         : await readPatch(patchFile, parse);
-      for (const one of documents) {
-        finders.unshift((field) => findInPatch(isInline ? file : patchFile, one, target, field));
+      for (const document of documents) {
+        finders.unshift((field) => findInPatch(isInline ? file : patchFile, document, target, field));
       }
     }
     finders.unshift((field) => {
@@ -100,10 +100,10 @@ function parseInline(patch: string, text: string, start: Place): SourceObject[] 
   const lines = text.split("\n");
   const isBlock = /^[|>]/.test((lines[start.line - 1] ?? "").slice(start.column - 1));
   const indentation = Math.max((lines[start.line] ?? "").search(/\S/), 0);
-  return parseManifests(start.file, patch).map((one) => ({
-    ...one,
+  return parseManifests(start.file, patch).map((document) => ({
+    ...document,
     placeOf(pointer) {
-      const { line, column } = one.placeOf?.(pointer) ?? { line: 1, column: 1 };
+      const { line, column } = document.placeOf?.(pointer) ?? { line: 1, column: 1 };
       return isBlock ? { line: start.line + line, column: indentation + column } : start;
     },
   }));
@@ -201,7 +201,7 @@ function findReplacement(
   /** Returns whether a path such as `spec.containers.[name=web].image` can be the one of the field. */
   const isSame = (path: unknown) => {
     const parts = String(path).match(/\[[^\]]*\]|[^.]+/g) ?? [];
-    return parts.length === keys.length && parts.every((one, at) => /^[[*]/.test(one) || one === keys[at]);
+    return parts.length === keys.length && parts.every((segment, at) => /^[[*]/.test(segment) || segment === keys[at]);
   };
   const index = asArray(kustomization["replacements"]).findLastIndex((entry) =>
     asArray(getPath(entry, "targets")).some((target) => {
@@ -219,8 +219,8 @@ function toOwnKeys(part: unknown, built: unknown, [key, ...rest]: readonly strin
   let own = key;
   if (Array.isArray(part)) {
     const name = getPath(element, "name");
-    const index = part.findIndex((one) =>
-      name === undefined ? isDeepStrictEqual(one, element) : getPath(one, "name") === name,
+    const index = part.findIndex((item) =>
+      name === undefined ? isDeepStrictEqual(item, element) : getPath(item, "name") === name,
     );
     // Without an element of this name, the place is that of the list.
     if (index !== -1 || name !== undefined) own = String(index);

@@ -122,8 +122,8 @@ export async function buildKustomization(
     const findPlace = await createPlaceFinder(bases, parse);
     const texts = new Map<string, string>();
     const objects: SourceObject[] = [];
-    for (const one of built) {
-      const { object, origin } = splitOrigin(one.object as KubernetesObject);
+    for (const builtObject of built) {
+      const { object, origin } = splitOrigin(builtObject.object as KubernetesObject);
       const absolute = origin === undefined ? file : resolve(wrapper, origin);
       const found = copy?.toOriginal(absolute) ?? absolute;
       // A patch can change the annotation.
@@ -135,8 +135,8 @@ export async function buildKustomization(
     }
     // kustomize sorts the objects by their kinds.
     const getLine = ({ placeOf }: SourceObject) => placeOf?.("")?.line ?? 0;
-    const sorted = [...Map.groupBy(objects, (one) => one.file).values()].flatMap((ofFile) =>
-      ofFile.toSorted((one, other) => getLine(one) - getLine(other)),
+    const sorted = [...Map.groupBy(objects, (object) => object.file).values()].flatMap((ofFile) =>
+      ofFile.toSorted((a, b) => getLine(a) - getLine(b)),
     );
     return { objects: sorted, errors };
   } catch (error) {
@@ -181,7 +181,7 @@ async function findBases(
     if (found === undefined && FOLDERS.includes(field)) missing.push(reference);
     else if (isUrl) throw new ManifestError(toError(reference).message, place);
     else if (found?.isDirectory() && FOLDERS.includes(field)) {
-      const name = (await readdir(absolutePath)).find((one) => KUSTOMIZATION.test(one));
+      const name = (await readdir(absolutePath)).find((fileName) => KUSTOMIZATION.test(fileName));
       if (name !== undefined) await findBases(join(absolutePath, name), bases);
     } else if (found?.isFile() && CONFIGURATIONS.includes(field)) {
       await findBases(absolutePath, bases, folder);
@@ -195,12 +195,12 @@ async function copyLocalPart(bases: ReadonlyMap<string, Base>, target: string) {
   const folders = await Promise.all([...bases.keys()].map((file) => realpath(dirname(file))));
   let root = folders[0] ?? "";
   // The root of the file system already ends with a separator.
-  while (!folders.every((one) => join(one, sep).startsWith(join(root, sep)))) root = dirname(root);
+  while (!folders.every((folder) => join(folder, sep).startsWith(join(root, sep)))) root = dirname(root);
   const copy = join(target, "copy");
   const toCopy = (path: string) => join(copy, relative(root, path));
   // The copy of a folder contains the folders in it.
-  const isInAnother = (folder: string) => folders.some((one) => folder.startsWith(`${one}${sep}`));
-  for (const folder of new Set(folders.filter((one) => !isInAnother(one)))) {
+  const isInAnother = (folder: string) => folders.some((parent) => folder.startsWith(`${parent}${sep}`));
+  for (const folder of new Set(folders.filter((candidate) => !isInAnother(candidate)))) {
     const filter = (path: string) => !/^(?:\.git|node_modules)$/.test(basename(path));
     await cp(folder, toCopy(folder), { recursive: true, filter });
   }
@@ -209,7 +209,7 @@ async function copyLocalPart(bases: ReadonlyMap<string, Base>, target: string) {
     const [content] = parseManifests(file, await readFile(file, "utf8"));
     const entries = Object.entries(asObject(content?.object)).map(([field, value]) => [
       field,
-      FOLDERS.includes(toField(field)) ? asArray(value).filter((one) => !names.includes(String(one))) : value,
+      FOLDERS.includes(toField(field)) ? asArray(value).filter((item) => !names.includes(String(item))) : value,
     ]);
     const path = join(toCopy(await realpath(dirname(file))), basename(file));
     if (names.length === 0) continue;
@@ -274,8 +274,8 @@ function findSource(
   const getName = ({ object }: SourceObject) => asString(getPath(object, "metadata", "name")) ?? "";
   const sameKind = documents.filter(({ object }) => getPath(object, "kind") === kind);
   return (
-    sameKind.find((one) => getName(one) === metadata?.name) ??
-    sameKind.find((one) => metadata?.name?.includes(getName(one))) ??
+    sameKind.find((candidate) => getName(candidate) === metadata?.name) ??
+    sameKind.find((candidate) => metadata?.name?.includes(getName(candidate))) ??
     documents[0]
   );
 }

@@ -81,8 +81,8 @@ describe("parseManifests(file, text)", () => {
   }).timeout(5000);
 
   it("returns the items of Lists, and an empty list of one kind", () => {
-    const one = (name: string) => `{kind: A, metadata: {name: ${name}}}`;
-    const list = `kind: List\nitems:\n- ${one("a")}\n- {kind: AList, items: [${one("b")}]}`;
+    const manifest = (name: string) => `{kind: A, metadata: {name: ${name}}}`;
+    const list = `kind: List\nitems:\n- ${manifest("a")}\n- {kind: AList, items: [${manifest("b")}]}`;
     expect(getNames(list)).to.deep.equal(["a", "b"]);
     expect(parse("kind: AList\nitems: []")).to.deep.equal([{ kind: "AList", items: [] }]);
   });

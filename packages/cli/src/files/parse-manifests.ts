@@ -60,10 +60,10 @@ interface ParsedDocument {
  * @throws ManifestError
  */
 export function parseManifests(file: string, text: string): SourceObject[] {
-  return (splitJson(file, text) ?? splitYaml(file, text)).flatMap((one) => {
-    const document = parseDocument(one);
+  return (splitJson(file, text) ?? splitYaml(file, text)).flatMap((source) => {
+    const document = parseDocument(source);
     // For the output of `helm template`, the position is the path of the template, without a line.
-    const template = file === "-" ? findTemplate(one.text) : undefined;
+    const template = file === "-" ? findTemplate(source.text) : undefined;
     return expand({
       object: toValue(document),
       file: template ?? file,
@@ -233,7 +233,7 @@ function toValue({ root, anchors, toPlace }: ParsedDocument): unknown {
       if (isScalar(key) && key.source === "<<" && key.type === "PLAIN") {
         // The first maps of a list have priority.
         const merged = isSeq(value) ? value.items.toReversed() : [value];
-        for (const one of merged) addEntries(entries, one);
+        for (const source of merged) addEntries(entries, source);
       } else entries.set(convertKey(key), convert(value));
     }
     return entries;

@@ -88,17 +88,17 @@ export async function readManifests(
     const addError = ({ message, place }: FileError) => {
       // Several kustomizations can have the same base.
       const error = { message, place: { ...place, file: show(place.file) } };
-      if (!errors.some((one) => isDeepStrictEqual(one, error))) errors.push(error);
+      if (!errors.some((known) => isDeepStrictEqual(known, error))) errors.push(error);
     };
     const build = async (file: string) => {
       try {
         const built = await buildKustomization(file, env, { isExcluded, parse });
         built.errors.forEach(addError);
-        return built.objects.map((one) => ({
-          ...one,
-          file: show(one.file ?? file),
+        return built.objects.map((object) => ({
+          ...object,
+          file: show(object.file ?? file),
           placeOf(pointer: string) {
-            const place = one.placeOf?.(pointer);
+            const place = object.placeOf?.(pointer);
             return place && { ...place, file: show(place.file ?? file) };
           },
         }));
@@ -117,7 +117,7 @@ export async function readManifests(
       const builds = listed.kustomizations.slice(index, index + BUILDS).map(build);
       objects.push(...(await Promise.all(builds)).flat());
     }
-    if (objects.some((one) => one.file === path && isConfiguration(one))) {
+    if (objects.some((object) => object.file === path && isConfiguration(object))) {
       const name = oneLine(path);
       const message = `${name} is a Gatewright configuration file: use -c ${shellQuote(name)}`;
       throw new CommandError(message, exitCodes.wrongUsage);
@@ -129,7 +129,7 @@ export async function readManifests(
 /** Returns whether a document is a Gatewright configuration file, which has `webhooks` with `plugins`. */
 function isConfiguration({ object }: SourceObject): boolean {
   const webhooks = Object.values(asObject(getPath(object, "webhooks")));
-  return webhooks.some((one) => Array.isArray(getPath(one, "plugins")));
+  return webhooks.some((webhook) => Array.isArray(getPath(webhook, "plugins")));
 }
 
 /** Decodes UTF-8, or UTF-16 with a byte order mark, which older versions of PowerShell write. */

@@ -66,7 +66,7 @@ describe("gatewright inspect", () => {
       shown += text;
       const lines = shown.split("\n").slice(0, -1);
       const reviews = lines.map((line) => (JSON.parse(line) as { review?: RecordedReview }).review);
-      review = reviews.find((one) => one?.result === "denied");
+      review = reviews.find((candidate) => candidate?.result === "denied");
       if (review !== undefined) break;
     }
     expect(review?.replica).to.match(/^gatewright-[01]$/);

@@ -38,7 +38,7 @@ export async function runInspect(terminal: Terminal, options: InspectOptions): P
     const store = new ReviewStore();
     let waiting: RecordedReview[] = [];
     const flush = (): void => {
-      for (const one of waiting.toSorted((a, b) => a.time.localeCompare(b.time))) store.add(one);
+      for (const review of waiting.toSorted((a, b) => a.time.localeCompare(b.time))) store.add(review);
       waiting = [];
     };
     let inspector: Inspector | undefined;

@@ -179,7 +179,7 @@ export default definePlugin({ name: "local", validate: { on: { "v1/pods": ["CREA
       for (const text of [source, `${source}// changed`]) {
         const { code, out, err } = await runWith("./local.ts", text);
         expect(code, err).to.equal(0);
-        const objects = parseAllDocuments(out).map((one) => one.toJS());
+        const objects = parseAllDocuments(out).map((document) => document.toJS());
         const { data, metadata } = objects.find(({ kind }) => kind === "ConfigMap");
         expect(data["local.ts"]).to.equal(text);
         names.add(metadata.name);

@@ -214,7 +214,7 @@ function checkDeployment(
       error(pointer, `${path} is already in use: choose another path`);
     }
   }
-  const names = (deployment.env ?? []).map((one) => asString(asObject(one)["name"]));
+  const names = (deployment.env ?? []).map((variable) => asString(asObject(variable)["name"]));
   for (const [index, name] of names.entries()) {
     const pointer = `/deployment/env/${index}/name`;
     if (name === "NODE_OPTIONS") {

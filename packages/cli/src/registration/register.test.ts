@@ -77,8 +77,8 @@ describe("registration of the webhooks", () => {
     );
     const certificate = await testCertificate();
     await connection.create("v1/secrets", secretOf(certificate), AS_TEST);
-    const [one] = await register(connection, await plan(text), options);
-    expect(atob(one?.webhooks[0]?.clientConfig.caBundle ?? "")).to.equal(certificate["ca.crt"]);
+    const [result] = await register(connection, await plan(text), options);
+    expect(atob(result?.webhooks[0]?.clientConfig.caBundle ?? "")).to.equal(certificate["ca.crt"]);
     const named = text.replace("secret: {}", "secret: { name: gatewright-tls }");
     const other = await plan(named.replace("Seconds: 0", "Seconds: 0, service: { name: other }"));
     expect(await refusal(register(connection, other, options))).to.match(
@@ -101,11 +101,11 @@ describe("registration of the webhooks", () => {
 
   it("has no caBundle if cert-manager writes the CA later", async () => {
     const text = FILE.replace(/tls: .*/, "tls: { certManager: { issuerRef: { name: a } } }");
-    const [one] = await register(cluster(), await plan(text), options);
-    expect(one?.metadata.annotations).to.include({
+    const [result] = await register(cluster(), await plan(text), options);
+    expect(result?.metadata.annotations).to.include({
       "cert-manager.io/inject-ca-from": "gatewright-system/gatewright",
     });
-    expect(one?.webhooks[0]?.clientConfig).to.not.have.property("caBundle");
+    expect(result?.webhooks[0]?.clientConfig).to.not.have.property("caBundle");
   });
 
   it("does not change webhook configurations of another client or another installation", async () => {

@@ -31,18 +31,18 @@ async function findRegistered(
 ): Promise<KubernetesObject[]> {
   const found: KubernetesObject[] = [];
   for (const resource of Object.values(CONFIGURATIONS)) {
-    const one = await connection.get(resource, name);
-    if (one === undefined) continue;
-    if (!isOurs(one, undefined)) {
-      const message = `${one.kind} ${name} was not created by Gatewright and was not deleted\nto delete it, run kubectl delete ${one.kind.toLowerCase()} ${name}`;
+    const configuration = await connection.get(resource, name);
+    if (configuration === undefined) continue;
+    if (!isOurs(configuration, undefined)) {
+      const message = `${configuration.kind} ${name} was not created by Gatewright and was not deleted\nto delete it, run kubectl delete ${configuration.kind.toLowerCase()} ${name}`;
       throw new CommandError(message, exitCodes.refused);
     }
-    if (!isOurs(one, installation)) {
-      const owner = one.metadata?.annotations?.[INSTALLATION_ANNOTATION];
-      const message = `${one.kind} ${name} belongs to the installation ${owner}, not to ${installation}, and was not deleted\nto delete it, run gatewright unregister --name ${name}, or correct deployment.namespace and deployment.name in the file`;
+    if (!isOurs(configuration, installation)) {
+      const owner = configuration.metadata?.annotations?.[INSTALLATION_ANNOTATION];
+      const message = `${configuration.kind} ${name} belongs to the installation ${owner}, not to ${installation}, and was not deleted\nto delete it, run gatewright unregister --name ${name}, or correct deployment.namespace and deployment.name in the file`;
       throw new CommandError(message, exitCodes.refused);
     }
-    found.push(one);
+    found.push(configuration);
   }
   return found;
 }

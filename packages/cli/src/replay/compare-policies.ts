@@ -74,7 +74,7 @@ function findDifference(
   isChanged: (plugin: string) => boolean,
 ): Difference | undefined {
   const ofKind = ({ messages }: PolicyResult, kind: string) =>
-    messages.filter((one) => one.kind === kind && one.enforcement === "enforce");
+    messages.filter((message) => message.kind === kind && message.enforcement === "enforce");
   if (before.result !== after.result) {
     if (before.result === "unknown" || after.result === "unknown") {
       return toUnknown(before, after);
@@ -86,8 +86,8 @@ function findDifference(
   if (after.result === "unknown") return toUnknown(before, after);
   if (after.result === "denied") return undefined;
   const messages = [
-    ...without(before.messages, after.messages).map((one) => describe(one, "no longer")),
-    ...without(after.messages, before.messages).map((one) => describe(one, "now")),
+    ...without(before.messages, after.messages).map((message) => describe(message, "no longer")),
+    ...without(after.messages, before.messages).map((message) => describe(message, "now")),
   ];
   const lost = without(before.patch, after.patch);
   const added = without(after.patch, before.patch);
@@ -108,13 +108,13 @@ function findDifference(
 
 function toUnknown(before: PolicyResult, after: PolicyResult): Difference {
   const unknown = [...before.messages, ...after.messages].filter(({ kind }) => kind === "unknown");
-  const unique = new Map(unknown.map((one) => [`${one.plugin} ${one.message}`, one]));
+  const unique = new Map(unknown.map((message) => [`${message.plugin} ${message.message}`, message]));
   return { effect: "unknown", messages: [...unique.values()] };
 }
 
 /** Returns the items of a list that another list does not have. */
 function without<T>(list: readonly T[], others: readonly T[]): T[] {
-  return list.filter((one) => !others.some((other) => isEqualData(one, other)));
+  return list.filter((item) => !others.some((other) => isEqualData(item, other)));
 }
 
 const withField = ({ plugin, message, field }: PolicyMessage) => {

@@ -15,7 +15,7 @@ export function formatReport(report: ReplayReport, paint: ReturnType<typeof crea
   for (const [effect, [title, style]] of effects) {
     if (report[effect] === 0) continue;
     lines.push(paint(style, `${title}: ${count(report[effect])}`));
-    for (const group of report.groups.filter((one) => one.effect === effect)) {
+    for (const group of report.groups.filter((candidate) => candidate.effect === effect)) {
       const { plugin, namespace, requests, examples } = group;
       const where = namespace === "" ? "" : ` in namespace ${namespace}`;
       lines.push(`  ${paint("heading", plugin)}${oneLine(where)}: ${count(requests)}`);

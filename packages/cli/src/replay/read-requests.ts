@@ -88,8 +88,8 @@ function isRecordedReview(value: unknown): value is RecordedReview {
   if (!isRecord(value)) return false;
   const { id, time, path, request, findings, patch, plugins } = value;
   return (
-    [id, time, path].every((one) => typeof one === "string") &&
-    [findings, patch, plugins].every((one) => Array.isArray(one) && one.every(isRecord)) &&
+    [id, time, path].every((field) => typeof field === "string") &&
+    [findings, patch, plugins].every((list) => Array.isArray(list) && list.every(isRecord)) &&
     (plugins as Record<string, unknown>[]).every(({ reads }) => Array.isArray(reads)) &&
     isRecord(request) &&
     isRecord(request["kind"]) &&
@@ -130,7 +130,7 @@ function groupReviews(lines: readonly Line[]): RecordedRequest[] {
   // A busy server leaves out reviews. After a denial by a mutating webhook, the others are not called.
   return requests.map((request) => {
     const { reviews } = request;
-    const isDenied = reviews.some((one) => isMutating(one) && one.result === "denied");
+    const isDenied = reviews.some((review) => isMutating(review) && review.result === "denied");
     const usual = paths.get(getKind(reviews[0]))?.size ?? 0;
     return { ...request, isIncomplete: !isDenied && reviews.length < usual };
   });
@@ -142,7 +142,7 @@ function getKind({ request }: RecordedReview): string {
   return JSON.stringify([operation, resource.group, resource.resource, subResource, namespace]);
 }
 
-const compare = (one: string, other: string) => (one < other ? -1 : one > other ? 1 : 0);
+const compare = (a: string, b: string) => (a < b ? -1 : a > b ? 1 : 0);
 
 function getRequestKey({ request }: RecordedReview): string {
   const { operation, namespace, name, userInfo, object, oldObject, dryRun = false } = request;
@@ -168,8 +168,9 @@ function canFollow(earlier: readonly RecordedReview[], review: RecordedReview): 
   // The API server can call a webhook twice for one deletion.
   const isDeletion = review.request.operation === "DELETE";
   return earlier.every(
-    (one) =>
-      (isDeletion || one.path !== review.path) && (isMutating(one) ? one.result !== "denied" : !isMutating(review)),
+    (previous) =>
+      (isDeletion || previous.path !== review.path) &&
+      (isMutating(previous) ? previous.result !== "denied" : !isMutating(review)),
   );
 }
 

@@ -143,7 +143,7 @@ export function getRecordedResult({ reviews }: RecordedRequest): PolicyResult {
 
 function toOutcome({ result, findings, patch, plugins }: RecordedReview): Outcome {
   const enforced = findings.filter(({ enforcement }) => enforcement === undefined);
-  const ofKind = (kind: string) => enforced.filter((one) => one.kind === kind);
+  const ofKind = (kind: string) => enforced.filter((message) => message.kind === kind);
   return {
     kind: result === "denied" ? "deny" : result === "error" ? "error" : "allow",
     denials: ofKind("denial"),

@@ -69,7 +69,7 @@ describe("gatewright review reviews.jsonl, with reviews of a real API server", (
       tls: { development: { folder: tls } },
       shutdown: { gracePeriodSeconds: 0 },
     };
-    const server = await createServer(recordReviews(options, (one) => reviews.push(one)));
+    const server = await createServer(recordReviews(options, (review) => reviews.push(review)));
     const { unregister } = await registerServer(plane, server, { name: "replay" });
     const path = "/api/v1/namespaces/default/pods";
     const create = async (container: string, metadata: object) => {
@@ -88,7 +88,7 @@ describe("gatewright review reviews.jsonl, with reviews of a real API server", (
     const { status } = await plane.request(`${path}/one`, { method: "DELETE" });
     expect(status).to.equal(200);
     // The API server has called the first webhook again, because the second one has changed the Pod.
-    expect(reviews.filter((one) => one.path === "/mutate/a.example.com")).to.have.length(14);
+    expect(reviews.filter((review) => review.path === "/mutate/a.example.com")).to.have.length(14);
     await unregister();
     await server.close();
     await rm(tls, { recursive: true });

@@ -128,7 +128,8 @@ describe("gatewright review reviews.jsonl", () => {
       objects: [toNamespace("prod", { labels }), toNamespace("test")],
     });
     const reviews: RecordedReview[] = [];
-    const start = () => createWebhooks(recordReviews({ webhooks, cluster, log: "silent" }, (one) => reviews.push(one)));
+    const start = () =>
+      createWebhooks(recordReviews({ webhooks, cluster, log: "silent" }, (review) => reviews.push(review)));
     let server = await start();
     for (const request of requests) {
       let { object } = request;
@@ -367,7 +368,7 @@ other changes: 1 request
         plugins: [],
       };
     });
-    await folder.write("versions.jsonl", reviews.map((one) => JSON.stringify(one)).join("\n"));
+    await folder.write("versions.jsonl", reviews.map((review) => JSON.stringify(review)).join("\n"));
     const terminal = createTestTerminal({ cwd: folder.path() });
     const args = ["review", "versions.jsonl", "-c", "versions.yaml"];
     expect(await runGatewright(args, terminal), terminal.out() + terminal.err()).to.equal(0);

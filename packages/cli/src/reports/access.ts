@@ -43,16 +43,16 @@ function getListed(description: Endpoints): { group: string; resource: string }[
   const isWorkload = ({ group, resource }: { group: string; resource: string }) =>
     WORKLOADS.map(parseResourceKey).some((key) => key?.group === group && key.resource === resource);
   const builtin = builtinResources
-    .filter((one) => isStored(one) && !isExempt(one) && !NEVER_LISTED.includes(one.resource))
+    .filter((resource) => isStored(resource) && !isExempt(resource) && !NEVER_LISTED.includes(resource.resource))
     .filter((served) => isReviewed(served) || (reviewsPods && isWorkload(served)));
   const custom = rules.flatMap(({ apiGroups, resources }) =>
     apiGroups
       .filter((group) => isCustomGroup(group) && !REPORT_APIS.some((api) => api.group === group))
-      .flatMap((group) => resources.map((one) => ({ group, resource: one.replace(/\/\*$/, "") })))
+      .flatMap((group) => resources.map((name) => ({ group, resource: name.replace(/\/\*$/, "") })))
       .filter(({ resource }) => !resource.includes("/")),
   );
   const all = [...builtin, ...custom];
-  return [...new Map(all.map((one) => [`${one.group}/${one.resource}`, one])).values()];
+  return [...new Map(all.map((resource) => [`${resource.group}/${resource.resource}`, resource])).values()];
 }
 
 /** Returns a function that tells whether the server reviews a resource, such as `v1/pods`, for its reports. */
@@ -60,7 +60,7 @@ export function createResourceCheck(description: Endpoints): (resource: string) 
   const listed = getListed(description);
   return (key) => {
     const { group = "", resource = "" } = parseResourceKey(key) ?? {};
-    return listed.some((one) => one.group === group && includesValue([one.resource], resource));
+    return listed.some((entry) => entry.group === group && includesValue([entry.resource], resource));
   };
 }
 
@@ -101,8 +101,8 @@ export async function getReportAccess(
       ...reads,
       // With server-side apply, `resourceNames` also restricts `create`.
       ...REPORT_APIS.flatMap(({ group, resource }) =>
-        [resource, `cluster${resource}`].map((one) => ({
-          ...list(group, one),
+        [resource, `cluster${resource}`].map((plural) => ({
+          ...list(group, plural),
           verbs: ["list", "create", "patch", "delete"],
           resourceNames: [name],
         })),

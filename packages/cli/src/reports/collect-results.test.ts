@@ -41,7 +41,7 @@ describe("createResultCollector(webhooks)", () => {
   it("gives equal results of two namespaces different ids", () => {
     const collector = createResultCollector({});
     for (const namespace of ["a", "b"]) collector.add(pod("p", namespace), denied("no"));
-    const ids = [...collector.results().values()].flat().map((one) => one.properties.resultID);
+    const ids = [...collector.results().values()].flat().map((result) => result.properties.resultID);
     expect(new Set(ids).size).to.equal(2);
   });
 
@@ -50,7 +50,7 @@ describe("createResultCollector(webhooks)", () => {
     const denials = [499, 500].map((code) => ({ plugin: `${code}`, message: "no", code }));
     collector.add(pod("p"), calls({ denials }));
     const results = collector.results().get("shop") ?? [];
-    expect(results.map((one) => `${one.policy} ${one.result}`)).to.have.members(["499 fail", "500 error"]);
+    expect(results.map((result) => `${result.policy} ${result.result}`)).to.have.members(["499 fail", "500 error"]);
   });
 
   it("leaves out the cause of an error", () => {

@@ -77,12 +77,12 @@ export function createResultCollector(webhooks: Readonly<Record<string, WebhookO
             { policy, result, message: shorten(message, MAX_MESSAGE_BYTES), resources: [resource] },
             { enforcement: getEnforcement(webhooks, endpoint.name, policy) },
           );
-        for (const one of outcome.denials) {
-          if (isUndecided(one)) add(one.plugin, "error", FAILED);
-          else add(one.plugin, "fail", redact(formatDenial(one)));
+        for (const denial of outcome.denials) {
+          if (isUndecided(denial)) add(denial.plugin, "error", FAILED);
+          else add(denial.plugin, "fail", redact(formatDenial(denial)));
         }
-        for (const one of outcome.errors) add(one.plugin, "error", FAILED);
-        for (const one of outcome.warnedBy ?? []) add(one.plugin, "warn", redact(one.message));
+        for (const error of outcome.errors) add(error.plugin, "error", FAILED);
+        for (const warning of outcome.warnedBy ?? []) add(warning.plugin, "warn", redact(warning.message));
       }
     },
     /** Adds an error to the cluster's report. Otherwise, the objects of the resource would seem to have no problems. */

@@ -205,7 +205,7 @@ describe("the option reports, with the rights from gatewright manifests", () => 
       rounds()
         .slice(count)
         .map(({ changed }) => changed),
-    ).to.satisfy((all: number[]) => all.every((one) => one === 0));
+    ).to.satisfy((all: number[]) => all.every((value) => value === 0));
   });
 
   it("has no effect on the server's metrics and log, on Events, and on other objects", async () => {

@@ -92,7 +92,7 @@ function createReport(
   existing: Report | undefined,
 ): Report {
   // A result keeps the time at which it was first found. Other clients can write results without properties.
-  const times = new Map(existing?.results?.map((one) => [one.properties?.resultID, one.timestamp]));
+  const times = new Map(existing?.results?.map((result) => [result.properties?.resultID, result.timestamp]));
   const now = { seconds: Math.floor(Date.now() / 1000), nanos: 0 };
   const count = (wanted: string) => results.filter(({ result }) => result === wanted).length;
   return {
@@ -105,9 +105,9 @@ function createReport(
       ownerReferences: [owner],
     },
     summary: { pass: 0, fail: count("fail"), warn: count("warn"), error: count("error"), skip: 0 },
-    results: results.map((one) => ({
-      ...one,
-      timestamp: times.get(one.properties.resultID) ?? now,
+    results: results.map((result) => ({
+      ...result,
+      timestamp: times.get(result.properties.resultID) ?? now,
     })),
   };
 }

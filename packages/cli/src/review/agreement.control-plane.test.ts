@@ -45,8 +45,8 @@ async function readRepository(): Promise<KubernetesObject[]> {
 const READ = [
   "api/v1/pods",
   "api/v1/replicationcontrollers",
-  ...["replicasets", "deployments", "statefulsets", "daemonsets"].map((one) => `apis/apps/v1/${one}`),
-  ...["jobs", "cronjobs"].map((one) => `apis/batch/v1/${one}`),
+  ...["replicasets", "deployments", "statefulsets", "daemonsets"].map((resource) => `apis/apps/v1/${resource}`),
+  ...["jobs", "cronjobs"].map((resource) => `apis/batch/v1/${resource}`),
   "api/v1/namespaces",
   "api/v1/resourcequotas",
   "api/v1/limitranges",
@@ -194,7 +194,7 @@ function getResult(applied: AppliedObject): Result {
 function toResult({ result, messages, patch }: ObjectReview, message: string): Result {
   // `review` also tells what will happen to the Pods of workloads.
   const own = messages.filter(({ ofPods }) => !ofPods);
-  const enforced = own.filter((one) => one.enforcement === "enforce");
+  const enforced = own.filter((ownMessage) => ownMessage.enforcement === "enforce");
   const denials = enforced.filter(({ kind }) => kind === "denial" || kind === "unknown");
   const texts = [...Map.groupBy(denials, ({ plugin }) => plugin).values()].map((ofPlugin) =>
     ofPlugin.map(formatDenial).join("; "),

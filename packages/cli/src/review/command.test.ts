@@ -374,7 +374,7 @@ spec: { group: example.com, scope: Cluster, names: { kind: Zone, plural: zones }
 `;
     const kinds = [custom("Widget"), custom("ClusterIssuer"), custom("Zone"), definition];
     const found = await reviewJson(runAsNonRoot, ["-"], kinds.join("---"));
-    expect(found.map((one) => one.namespace)).to.deep.equal(["default", "", "", ""]);
+    expect(found.map((object) => object.namespace)).to.deep.equal(["default", "", "", ""]);
   });
 
   it("converts objects to the version of a plugin, as the API server does", async () => {

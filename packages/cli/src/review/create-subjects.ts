@@ -184,7 +184,7 @@ function merge(stored: unknown, applied: unknown, before: unknown): unknown {
   if (Array.isArray(stored) && Array.isArray(applied)) {
     return applied.map((item) => {
       const name = getPath(item, "name");
-      const find = (list: unknown) => asArray(list).find((one) => getPath(one, "name") === name);
+      const find = (list: unknown) => asArray(list).find((candidate) => getPath(candidate, "name") === name);
       return name === undefined ? item : merge(find(stored), item, find(before));
     });
   }

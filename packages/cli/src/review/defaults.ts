@@ -126,12 +126,12 @@ const getContainers = (spec: Fields): Fields[] => [
 
 /** Sets the default values that Pods and Pod templates have in common. */
 function setPodSpecDefaults(spec: Fields): void {
-  for (const one of getContainers(spec)) {
-    one["imagePullPolicy"] ??= getPullPolicy(one["image"]);
-    for (const variable of listFields(one["env"])) {
+  for (const container of getContainers(spec)) {
+    container["imagePullPolicy"] ??= getPullPolicy(container["image"]);
+    for (const variable of listFields(container["env"])) {
       if (variable["value"] === "") delete variable["value"];
     }
-    setDefaults(one, CONTAINER);
+    setDefaults(container, CONTAINER);
   }
   for (const volume of listFields(spec["volumes"])) {
     if (Object.keys(volume).length === 1) volume["emptyDir"] = {};

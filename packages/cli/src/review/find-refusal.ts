@@ -15,7 +15,7 @@ export function findRefusal(object: KubernetesObject): Refusal | undefined {
   const removal = findRemoval(object);
   if (removal !== undefined) return { field: "apiVersion", message: removal };
   const type = `${apiVersion} ${kind}`;
-  const known = Object.keys(OBJECTS).find((one) => one.toLowerCase() === type.toLowerCase());
+  const known = Object.keys(OBJECTS).find((knownType) => knownType.toLowerCase() === type.toLowerCase());
   if (known === undefined) return undefined;
   if (known !== type) {
     return {
@@ -58,13 +58,13 @@ function findPodSpecRefusal(spec: Record<string, unknown>, path: string): Refusa
  */
 function findRemoval({ apiVersion, kind }: KubernetesObject): string | undefined {
   const [version = "", group = ""] = apiVersion.split("/").toReversed();
-  const isBuiltin = builtinResources.some((one) => one.group === group);
+  const isBuiltin = builtinResources.some((resource) => resource.group === group);
   if (!isBuiltin && group !== "extensions") return undefined;
   const plural = getPlural(kind);
   const served = builtinResources
     .filter(({ resource }) => resource === plural)
     .toSorted((a, b) => Number(b.group === group) - Number(a.group === group));
-  if (served.some((one) => one.group === group && one.versions.includes(version))) return undefined;
+  if (served.some((resource) => resource.group === group && resource.versions.includes(version))) return undefined;
   const [next] = served;
   // Some distributions serve more resources, such as `v1/templates`.
   if (next === undefined && !version.includes("beta")) return undefined;

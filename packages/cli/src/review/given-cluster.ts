@@ -37,7 +37,7 @@ export function createResourceLookup(objects: readonly SourceObject[], ruled: Re
     // Some kinds have the name of their resource, such as `Redis`.
     const name = kind.toLowerCase();
     const plural = defined?.plural ?? (ruled.has(name) ? name : getPlural(kind));
-    const builtin = builtinResources.find((one) => one.group === group && one.resource === plural);
+    const builtin = builtinResources.find((resource) => resource.group === group && resource.resource === plural);
     // An unknown kind is namespaced, unless its name is like `ClusterIssuer`.
     const isUsual = metadata?.namespace !== undefined || !/^Cluster[A-Z]/.test(kind);
     const isNamespaced = defined?.isNamespaced ?? builtin?.namespaced ?? isUsual;

@@ -49,18 +49,18 @@ export async function readChanges(
       const oldPaths = paths.map((path) => relative(cwd, resolve(cwd, path)) || ".");
       old = await readEach({ ...terminal, cwd: root }, oldPaths, options);
       // A folder such as `old` for `new`, and not another version of the working directory.
-      hasOtherPaths = !source.startsWith("git:") && old.every(isError) && !current.some((one) => isError(one));
+      hasOtherPaths = !source.startsWith("git:") && old.every(isError) && !current.some((result) => isError(result));
       if (hasOtherPaths) old = await readEach(terminal, [source], options);
     }
   } finally {
     await rm(temporary, { recursive: true });
   }
   // A path can be new, or all of its files can be deleted.
-  const missing = current.find((one, index) => isError(one) && isError(old[index] ?? one));
+  const missing = current.find((result, index) => isError(result) && isError(old[index] ?? result));
   if (missing instanceof CommandError) throw missing;
-  const found = current.flatMap((one) => (isError(one) ? [] : one));
+  const found = current.flatMap((result) => (isError(result) ? [] : result));
   const before = old
-    .flatMap((one) => (isError(one) ? [] : one.objects))
+    .flatMap((result) => (isError(result) ? [] : result.objects))
     // An API server does not store AdmissionReviews.
     .filter(({ object }) => getPath(object, "kind") !== "AdmissionReview");
   const { changed, deleted, ...others } = findChanges(
@@ -137,7 +137,7 @@ function findChanges(
     isDeepStrictEqual(source.object, found.get(source)?.object) ? "unchanged" : "changed",
   );
   for (const source of unchanged) found.delete(source);
-  const deleted = [...remaining.values()].flat().filter((one) => getName(one) !== undefined);
+  const deleted = [...remaining.values()].flat().filter((object) => getName(object) !== undefined);
   return { changed, unchanged, deleted, old: found };
 }
 
@@ -157,7 +157,7 @@ async function checkOut(cwd: string, ref: string, paths: readonly string[], fold
   // A kustomization can use files of any type.
   const folders = files.filter((file) => KUSTOMIZATION.test(basename(file))).map((file) => dirname(file));
   const needed = files.filter(
-    (file) => isManifest(file) || folders.some((one) => one === "." || file.startsWith(`${one}/`)),
+    (file) => isManifest(file) || folders.some((parent) => parent === "." || file.startsWith(`${parent}/`)),
   );
   // git does not change its own index, and downloads no large files.
   const env = { GIT_INDEX_FILE: join(folder, "index"), GIT_LFS_SKIP_SMUDGE: "1" };

@@ -55,7 +55,7 @@ export async function reviewObjects(options: ReviewOptions): Promise<ObjectRevie
   const getEnforcement = (name: string) => {
     const own = entries.filter(({ plugin }) => plugin.name === name);
     const levels = own.map(({ enforcement }) => enforcement);
-    return (["enforce", "warn", "audit"] as const).find((one) => levels.includes(one)) ?? "enforce";
+    return (["enforce", "warn", "audit"] as const).find((level) => levels.includes(level)) ?? "enforce";
   };
   const hasWebhooks = Object.keys(webhooks).length > 0;
   const { log } = options;
@@ -97,7 +97,7 @@ export async function reviewObjects(options: ReviewOptions): Promise<ObjectRevie
       // A plugin stops at its first missing object. The user gets all missing resources at once.
       const missing = new Map(
         [...result.missing].map(([plugin, found]) => {
-          const others = (reads.get(plugin) ?? []).filter((one) => !cluster.isComplete(one));
+          const others = (reads.get(plugin) ?? []).filter((resource) => !cluster.isComplete(resource));
           return [plugin, new Set([...found, ...others])];
         }),
       );
@@ -112,13 +112,13 @@ export async function reviewObjects(options: ReviewOptions): Promise<ObjectRevie
           ),
         );
       }
-      const advised = messages.map((one) =>
-        one.message.startsWith("failed: ") && withServices.has(one.plugin)
+      const advised = messages.map((message) =>
+        message.message.startsWith("failed: ") && withServices.has(message.plugin)
           ? {
-              ...one,
-              message: `${one.message}; to review without its service: --skip ${one.plugin}`,
+              ...message,
+              message: `${message.message}; to review without its service: --skip ${message.plugin}`,
             }
-          : one,
+          : message,
       );
       results.set(subject, toObjectReview(subject, result, advised, options));
     }
@@ -136,7 +136,8 @@ function toObjectReview(
 ): ObjectReview {
   const { operation, kind, resource, object, oldObject } = request;
   const { metadata = {} } = object ?? oldObject ?? {};
-  const has = (wanted: string) => messages.some((one) => one.kind === wanted && one.enforcement === "enforce");
+  const has = (wanted: string) =>
+    messages.some((message) => message.kind === wanted && message.enforcement === "enforce");
   const isNamespace = resource.group === "" && resource.resource === "namespaces";
   return {
     operation,

@@ -60,7 +60,7 @@ export function createRequestReview({
   const webhooks = reviewers.flatMap((reviewer) => {
     const { name, phase } = reviewer.endpoint;
     const kind = phase === "mutate" ? "MutatingWebhookConfiguration" : "ValidatingWebhookConfiguration";
-    const hook = hooks.find((one) => one.kind === kind && one.name === name);
+    const hook = hooks.find((candidate) => candidate.kind === kind && candidate.name === name);
     return hook === undefined ? [] : [{ ...reviewer, hook }];
   });
   const validating = webhooks.filter(({ endpoint }) => endpoint.phase === "validate");
@@ -106,7 +106,7 @@ function matchHook(
     : hook;
   // An objectSelector matches if it matches the new or the stored object (predicates/object/matcher.go).
   const answers = [request.object, request.oldObject]
-    .filter((one) => one !== null)
+    .filter((object) => object !== null)
     .map(({ metadata }) => {
       const labels = metadata === undefined ? undefined : (metadata.labels ?? {});
       return matchesRequest(known, { ...toMatchRequest(request), namespace, labels }, objects);

@@ -48,10 +48,10 @@ export function toMessages(
     // If a plugin could not read a resource, the plugin's error contains no further information.
     .filter(({ kind, plugin }) => kind !== "unknown" || !missing.has(plugin));
   // A webhook that is called a second time repeats its messages.
-  const unique = new Map([...contents, ...reads].map((one) => [JSON.stringify(one), one]));
-  return [...unique.values()].map((one) => ({
-    ...one,
-    place: placeOf(toPointer(one.field ?? "")),
+  const unique = new Map([...contents, ...reads].map((message) => [JSON.stringify(message), message]));
+  return [...unique.values()].map((message) => ({
+    ...message,
+    place: placeOf(toPointer(message.field ?? "")),
   }));
 }
 
@@ -142,7 +142,7 @@ export function toPodMessages(
           .map(({ plugin, cause }) => {
             return { plugin, message: `the Pods cannot be reviewed: ${describeError(cause)}` };
           }),
-      ].map((one): ReviewMessage => ({ ...common, kind: "warning", ...one, place: placeOf("spec") })),
+      ].map((warning): ReviewMessage => ({ ...common, kind: "warning", ...warning, place: placeOf("spec") })),
       ...(patch.length === 0 ? [] : [formatPatch(patch)]).map((changes): ReviewMessage => {
         const message = `will change the Pods: ${changes}`;
         const place = placeOf("spec");

@@ -59,7 +59,7 @@ function reportText(report: ScanReport & { skippedPlugins?: readonly string[] })
     ]),
   };
   const listObjects = (some: readonly Violation[]) =>
-    new Set(some.flatMap(({ namespace, objects }) => objects.map((one) => `${namespace}/${one}`)));
+    new Set(some.flatMap(({ namespace, objects }) => objects.map((object) => `${namespace}/${object}`)));
   const all = listObjects(violations);
   const denied = listObjects(violations.filter(({ enforcement }) => enforcement === "enforce"));
   const more = all.size - denied.size;
@@ -72,7 +72,7 @@ function reportText(report: ScanReport & { skippedPlugins?: readonly string[] })
     ...(violations.length > 0 ? [formatTable(table)] : []),
     ...podChanges.map(
       ({ plugin, change, workloads }) =>
-        `${plugin} would change new Pods: ${oneLine(change)}\n${workloads.map((one) => `  ${one}\n`).join("")}`,
+        `${plugin} would change new Pods: ${oneLine(change)}\n${workloads.map((workload) => `  ${workload}\n`).join("")}`,
     ),
     ...errors.map(
       ({ plugin, message, objects }) =>

@@ -84,8 +84,8 @@ describe("scanCluster(connection, options)", () => {
     const all = await scan(objects, [{ plugin: needsTeam(), enforcement: "warn" }]);
     expect(all.checked).to.equal(3);
     expect(all.violations.map(({ owner }) => owner)).to.deep.equal(["ConfigMap/a", "ConfigMap/c"]);
-    const one = await scan(objects, [needsTeam()], { within: "web" });
-    expect([one.checked, one.violations.length]).to.deep.equal([1, 1]);
+    const report = await scan(objects, [needsTeam()], { within: "web" });
+    expect([report.checked, report.violations.length]).to.deep.equal([1, 1]);
     const selector = { matchLabels: { "kubernetes.io/metadata.name": "shop" } };
     const selected = await scan(objects, [needsTeam()], { namespaceSelector: selector });
     expect(selected.checked).to.equal(2);
@@ -138,15 +138,15 @@ describe("scanCluster(connection, options)", () => {
       },
     });
     await scan([shop], plugins, { within: "shop", around });
-    expect(read.filter((one) => one.startsWith("autoscaling/"))).to.deep.equal([
+    expect(read.filter((resource) => resource.startsWith("autoscaling/"))).to.deep.equal([
       "autoscaling/v2/horizontalpodautoscalers",
     ]);
   });
 
   it("reads only the namespace that the user names, which must exist", async () => {
-    const error = await scan(objects, [needsTeam()], { within: "shpo" }).catch((one: Error) => one);
+    const error = await scan(objects, [needsTeam()], { within: "shpo" }).catch((thrown: Error) => thrown);
     expect(error).to.include({ message: 'the namespace "shpo" does not exist', exitCode: 2 });
-    const one = await scan(objects, [needsTeam()], {
+    const report = await scan(objects, [needsTeam()], {
       within: "shop",
       around: (cluster) => ({
         ...cluster,
@@ -154,7 +154,7 @@ describe("scanCluster(connection, options)", () => {
           options?.namespace === "shop" ? cluster.list(resource, options) : Promise.reject(new Error("forbidden")),
       }),
     });
-    expect(one.checked).to.equal(2);
+    expect(report.checked).to.equal(2);
   });
 
   it("skips and names a plugin with a controller", async () => {
@@ -165,7 +165,7 @@ describe("scanCluster(connection, options)", () => {
       reconcile: { resource: "v1/namespaces", handle() {} },
     });
     const { violations, pluginsWithController } = await scan(objects, [plugin(), needsTeam()]);
-    expect(violations.map((one) => one.plugin)).to.deep.equal(["needs-team", "needs-team"]);
+    expect(violations.map((violation) => violation.plugin)).to.deep.equal(["needs-team", "needs-team"]);
     expect(pluginsWithController).to.deep.equal(["with-controller"]);
   });
 

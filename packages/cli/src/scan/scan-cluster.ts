@@ -146,7 +146,7 @@ export async function scanObjects(
     namespace === undefined
       ? await collectWithoutDetails(list("v1/namespaces"))
       : [await existingNamespace(connection, namespace)];
-  const hasCustom = rules.some((rule) => rule.apiGroups.some((one) => one === "*" || isCustomGroup(one)));
+  const hasCustom = rules.some((rule) => rule.apiGroups.some((group) => group === "*" || isCustomGroup(group)));
   const definitions = hasCustom
     ? await collectWithoutDetails(read("apiextensions.k8s.io/v1/customresourcedefinitions"))
     : [];
@@ -325,7 +325,7 @@ function createFindings(webhooks: ScanOptions["webhooks"]) {
       const { name = "", namespace = "" } = object.metadata ?? {};
       const label = `${object.kind}/${name}`;
       const owner = formatOwner(object);
-      const place = (one: string) => (namespace === "" ? one : `${namespace}/${one}`);
+      const place = (objectName: string) => (namespace === "" ? objectName : `${namespace}/${objectName}`);
       for (const { outcome, endpoint } of calls) {
         for (const denial of outcome.denials) {
           const { plugin } = denial;
@@ -353,7 +353,7 @@ function createFindings(webhooks: ScanOptions["webhooks"]) {
     },
     report: () => ({
       checked,
-      violations: [...violations].toSorted(([a], [b]) => (a < b ? -1 : 1)).map(([, one]) => one),
+      violations: [...violations].toSorted(([a], [b]) => (a < b ? -1 : 1)).map(([, violation]) => violation),
       podChanges: [...podChanges.values()],
       errors: [...errors.values()],
       warnings: [...warnings.values()],

@@ -55,7 +55,7 @@ export function getEnforcement(webhooks: Webhooks, registered: string, plugin: s
   // A plugin whose hooks select different versions also has names such as `my-plugin-2.my-plugin.a.example.com`.
   for (const added of [0, 1, 2]) {
     const webhook = webhooks[registered.split(".").slice(added).join(".")];
-    const entry = webhook?.plugins.map(getEntry).find((one) => one.plugin.name === plugin);
+    const entry = webhook?.plugins.map(getEntry).find((candidate) => candidate.plugin.name === plugin);
     if (entry !== undefined) return entry.enforcement ?? webhook?.enforcement ?? "enforce";
   }
   return "enforce";
@@ -95,8 +95,8 @@ export function createReceiverCheck(
 ): (description: ServerDescription) => boolean {
   const received = new Map(
     requests.map(({ operation, resource, subResource = "" }) => {
-      const one = { operation: operation as string, resource: resource.resource, subResource };
-      return [JSON.stringify(one), one];
+      const request = { operation: operation as string, resource: resource.resource, subResource };
+      return [JSON.stringify(request), request];
     }),
   );
   // The plugins for Pods also review the Pods that workloads will create.
@@ -121,8 +121,8 @@ export function creationRules({ endpoints }: Pick<ServerDescription, "endpoints"
   return endpoints.flatMap(({ rules }) =>
     rules.filter(
       ({ operations, resources }) =>
-        operations.some((one) => one === "*" || one === "CREATE") &&
-        resources.some((one) => !one.includes("/") || one.endsWith("/*")),
+        operations.some((operation) => operation === "*" || operation === "CREATE") &&
+        resources.some((resource) => !resource.includes("/") || resource.endsWith("/*")),
     ),
   );
 }
@@ -152,7 +152,7 @@ export function getResources(
     const selected = rules.filter((rule) => selectsResource(rule, served)).flatMap(({ apiVersions }) => apiVersions);
     // A plugin for all versions also accepts the version that another plugin selects.
     const version =
-      versions.find((one) => selected.includes(one)) ?? (selected.includes("*") ? versions[0] : undefined);
+      versions.find((candidate) => selected.includes(candidate)) ?? (selected.includes("*") ? versions[0] : undefined);
     if (version !== undefined) found.add(resourceKey(served, version));
   }
   return found;

@@ -151,11 +151,11 @@ function getReplicas(
 async function getPodProblem(pod: V1Pod, podClient: PodClient): Promise<StatusRow[]> {
   const subject = `pod ${pod.metadata?.name}`;
   const { conditions = [] } = pod.status ?? {};
-  const isReady = conditions.some((one) => one.type === "Ready" && one.status === "True");
+  const isReady = conditions.some((condition) => condition.type === "Ready" && condition.status === "True");
   const { restartCount = 0, state } = getContainer(pod);
   const restarts = restartCount === 0 ? [] : [`${restartCount} restarts${getLastEnd(pod)}`];
   if (isReady) return restarts.map((details) => ({ subject, status: "warning", details }));
-  const waiting = state?.waiting ?? conditions.find((one) => one.status === "False");
+  const waiting = state?.waiting ?? conditions.find((condition) => condition.status === "False");
   const reason = isStarted(pod)
     ? await podClient.get(pod, "https", "readyz").catch((error: Error) => error.message)
     : [waiting?.reason, waiting?.message].filter(Boolean).join(": ");
@@ -198,7 +198,7 @@ export async function listConfigurations(
   );
   return lists
     .flatMap(({ items }) => items as (KubernetesObject & WebhookConfiguration)[])
-    .filter((one) => isOurs(one, installation));
+    .filter((configuration) => isOurs(configuration, installation));
 }
 
 /** Returns the state of the webhook configurations. Undefined if there are none, although the server should register. */
@@ -215,7 +215,7 @@ async function getRegistration(
     const details = "gatewright unregister was run: to register the webhooks, run gatewright register";
     return { subject, status: "error", details };
   }
-  const webhooks = found.flatMap((one) => one.webhooks);
+  const webhooks = found.flatMap((configuration) => configuration.webhooks);
   const namespace = deployment.metadata?.namespace ?? "";
   const registered = { name: first.metadata.name, namespace };
   const reason = await getReachabilityError(connection, registered, webhooks);
@@ -313,11 +313,14 @@ function getHealth(samples: readonly Sample[]): StatusRow[] {
       ([subject, same]) => [subject, Math.min(...same.map(({ value }) => value))] as const,
     );
   };
-  const certificates = lowest("gatewright_certificate_days_left", (one) => `${one["certificate"]}`);
+  const certificates = lowest("gatewright_certificate_days_left", (labels) => `${labels["certificate"]}`);
   const days = certificates.map(([which, left]) => `${which}: ${Math.floor(left)} days left`);
-  const stale = samples.filter((one) => one.metric === "gatewright_cluster_cache_stale" && one.value > 0);
+  const stale = samples.filter((sample) => sample.metric === "gatewright_cluster_cache_stale" && sample.value > 0);
   const resources = [...new Set(stale.map(({ labels }) => labels["resource"]))];
-  const exceptions = lowest("gatewright_exception_days_left", (one) => `${one["plugin"]}: ${one["exception"]}`);
+  const exceptions = lowest(
+    "gatewright_exception_days_left",
+    (labels) => `${labels["plugin"]}: ${labels["exception"]}`,
+  );
   const listActive = (name: string) => samples.filter(({ metric, value }) => metric === name && value > 0);
   const unlisted = new Set(listActive("gatewright_reports_unlisted").map(({ labels }) => labels["resource"]));
   const reportProblems = [
@@ -371,7 +374,7 @@ function countOutcomes(logs: readonly string[]): StatusRow[] {
       { plugin: string }[] | undefined
     >;
     for (const [kind, list] of Object.entries({ denials, errors })) {
-      for (const plugin of new Set(list.map((one) => one.plugin))) {
+      for (const plugin of new Set(list.map((entry) => entry.plugin))) {
         const count = counts.get(plugin) ?? { denials: 0, errors: 0 };
         count[kind as keyof typeof count]++;
         counts.set(plugin, count);

@@ -131,7 +131,7 @@ describe("gatewright status", () => {
       ["registration", "(mutating|validating)webhookconfigurations"],
       ["log of gatewright-0", "pods/log"],
     ]) {
-      const line = lines.find((one) => one.startsWith(`${part}: unknown: `));
+      const line = lines.find((candidate) => candidate.startsWith(`${part}: unknown: `));
       expect(line, part).to.match(new RegExp(`cannot .*resource "${resource}"`));
     }
     expect(lines).to.include(

@@ -35,7 +35,7 @@ export function createProgram(terminal: Terminal, groups: CommandGroups): Comman
       program.addCommand(create(terminal).copyInheritedSettings(program).helpGroup(`${heading}:`));
     }
   }
-  for (const each of [program, ...descendants(program)]) prepare(each, terminal);
+  for (const command of [program, ...descendants(program)]) prepare(command, terminal);
   // The help must fit on one screen. Subcommands would inherit an earlier setting.
   return program.configureHelp({
     visibleOptions: () => [],

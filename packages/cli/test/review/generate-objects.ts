@@ -66,7 +66,7 @@ const workloads: Readonly<Record<string, (template: object, number: number) => o
 };
 
 /** Returns sample Pods with all combinations of security contexts, and several workloads of each kind. */
-export function generateObjects(each: number): KubernetesObject[] {
+export function generateObjects(countPerKind: number): KubernetesObject[] {
   const pods = Array.from({ length: securityContexts.length ** 2 }, (_, number) => ({
     apiVersion: "v1",
     kind: "Pod",
@@ -74,7 +74,7 @@ export function generateObjects(each: number): KubernetesObject[] {
     spec: createPodSpec(number),
   }));
   const others = Object.entries(workloads).flatMap(([type, createSpec], offset) =>
-    Array.from({ length: each }, (_, index) => {
+    Array.from({ length: countPerKind }, (_, index) => {
       const number = index * 5 + offset;
       const [apiVersion = "", kind = ""] = type.split(" ");
       const restartPolicy = type.startsWith("batch/") ? { restartPolicy: "Never" } : {};

@@ -127,7 +127,7 @@ export async function openReviewPlane(config: InspectedConfigFile): Promise<Revi
           });
         }
         // Controllers write at the same time, as other users.
-        const calls = recorded.filter((one) => one.request.userInfo.username === username);
+        const calls = recorded.filter((call) => call.request.userInfo.username === username);
         const mutating = calls.filter(({ endpoint }) => endpoint.phase === "mutate");
         const validating = calls.filter(({ endpoint }) => endpoint.phase === "validate");
         // Validating webhooks run in parallel.
@@ -146,8 +146,8 @@ export function createPathLookup({ request }: Pick<ControlPlane, "request">, def
     const key = `${apiVersion} ${kind}`;
     if (!known.has(key)) {
       const { body } = await request(root);
-      for (const one of body?.resources ?? []) {
-        if (!one.name.includes("/")) known.set(`${apiVersion} ${one.kind}`, one);
+      for (const served of body?.resources ?? []) {
+        if (!served.name.includes("/")) known.set(`${apiVersion} ${served.kind}`, served);
       }
     }
     const resource = known.get(key);
@@ -165,7 +165,7 @@ export function createPathLookup({ request }: Pick<ControlPlane, "request">, def
 async function grantAccess(plane: ControlPlane): Promise<void> {
   const { body } = await plane.request("/apis");
   // Users with permission to delete webhook configurations bypass some webhooks.
-  const apiGroups = ["", ...body.groups.map((one: { name: string }) => one.name)].filter(
+  const apiGroups = ["", ...body.groups.map((group: { name: string }) => group.name)].filter(
     (group) => group !== "admissionregistration.k8s.io",
   );
   const verbs = ["get", "list", "create", "update", "patch", "delete", "bind", "escalate"];

@@ -52,7 +52,9 @@ describe("combineResults(results): Outcome", () => {
         expect(outcome.patch).to.deep.equal(patch);
         const told = results
           .filter(({ plugin }) => plugin.enforcement !== "enforce")
-          .map((one) => one.denials.length + one.changes.length + (one.error ? 1 : 0));
+          .map(
+            (pluginResult) => pluginResult.denials.length + pluginResult.changes.length + (pluginResult.error ? 1 : 0),
+          );
         expect(outcome.unenforced).to.have.length(told.reduce((sum, n) => sum + n, 0));
       }),
     );
@@ -73,7 +75,7 @@ describe("combineResults(results): Outcome", () => {
   });
 
   it("returns a warning for each denial, change and error of a plugin in warn", () => {
-    const one = result(
+    const first = result(
       "one",
       { denials: [{ message: "no" }, { message: "nor that" }] },
       {
@@ -82,7 +84,7 @@ describe("combineResults(results): Outcome", () => {
       },
     );
     const changes = [operation, { op: "remove" as const, path: "/metadata" }];
-    const outcome = combine({ ...one, changes });
+    const outcome = combine({ ...first, changes });
     expect(outcome.kind).to.equal("allow");
     expect(outcome.warnings).to.deep.equal([
       "one (not enforced) would deny: no",
@@ -105,7 +107,7 @@ describe("combineResults(results): Outcome", () => {
         enforcement: "warn",
         kind: "error",
         message: "failed; the plugin is not enforced, so its error is ignored",
-        error: one.error,
+        error: first.error,
       },
     ]);
     expect([...outcome.auditAnnotations]).to.deep.equal([
@@ -114,9 +116,9 @@ describe("combineResults(results): Outcome", () => {
   });
 
   it("shortens long values in the warnings", () => {
-    const one = result("one", {}, { enforcement: "warn" });
+    const first = result("one", {}, { enforcement: "warn" });
     const long: PatchOperation = { op: "replace", path: "/data", value: "x".repeat(10_000) };
-    const { warnings } = combine({ ...one, changes: [long] });
+    const { warnings } = combine({ ...first, changes: [long] });
     expect(warnings[0]).to.match(/^one \(not enforced\) would change: replace \/data "x{118}…$/);
   });
 

@@ -94,7 +94,7 @@ export function combineResults(results: readonly PluginResult[]): Outcome {
     }
   }
   if (unenforced.length > 0) {
-    for (const [plugin, own] of Map.groupBy(unenforced, (one) => one.plugin)) {
+    for (const [plugin, own] of Map.groupBy(unenforced, (finding) => finding.plugin)) {
       annotate(auditAnnotations, plugin, plugin, own.map(({ message }) => message).join("; "));
     }
   }

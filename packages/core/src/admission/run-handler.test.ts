@@ -10,8 +10,10 @@ const LONG = 60_000;
 
 async function run(handle: Handler, timeoutMs = LONG, ownSeconds?: number) {
   const watch = observed();
-  const one = plugin("one", { validate: handle });
-  const [step] = await loaded([ownSeconds === undefined ? one : { plugin: one, timeoutSeconds: ownSeconds }]);
+  const testPlugin = plugin("one", { validate: handle });
+  const [step] = await loaded([
+    ownSeconds === undefined ? testPlugin : { plugin: testPlugin, timeoutSeconds: ownSeconds },
+  ]);
   if (step === undefined) throw new Error("not loaded");
   const request = podRequest();
   const deadline = performance.now() + timeoutMs;

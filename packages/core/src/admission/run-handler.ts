@@ -148,7 +148,7 @@ function expectNoResult(returned: unknown, request: AdmissionRequest, phase: Pha
 
 /** Returns whether a mutator returned a changed copy of its object, or a JSON Patch. */
 function isChange(returned: unknown, { object }: AdmissionRequest): boolean {
-  if (Array.isArray(returned)) return returned.some((one) => isRecord(one) && "op" in one);
+  if (Array.isArray(returned)) return returned.some((item) => isRecord(item) && "op" in item);
   const isObject = isRecord(returned) && "kind" in returned && "metadata" in returned;
   return isObject && returned !== object;
 }

@@ -32,7 +32,7 @@ describe("a function in reads", () => {
       lists = {};
       expect(await pipeline.unready()).to.deep.equal([]);
       const outcome = await pipeline.reviewers.get("/validate/a.example.com")?.review(podRequest());
-      const errors = outcome?.errors.map((one) => `${one.plugin}: ${JSON.stringify(formatCause(one.cause))}`);
+      const errors = outcome?.errors.map((error) => `${error.plugin}: ${JSON.stringify(formatCause(error.cause))}`);
       return { lists, errors: errors ?? [] };
     };
     return { cluster, review };

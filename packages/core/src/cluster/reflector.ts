@@ -110,7 +110,7 @@ export function startReflector(options: ReflectorOptions): Reflector {
     }
   };
 
-  const heard = (): void => {
+  const onEvent = (): void => {
     if (failures > 0) log.info({ resource, failures }, "watching the resource again");
     failures = 0;
     backoff = 0;
@@ -164,7 +164,7 @@ export function startReflector(options: ReflectorOptions): Reflector {
         store.apply(event);
         version = resourceVersion ?? version;
         extend();
-        heard();
+        onEvent();
       }
       // A stream may end without an error when its signal aborts.
       if (watch.signal.aborted) throw watch.signal.reason;
@@ -173,14 +173,14 @@ export function startReflector(options: ReflectorOptions): Reflector {
       }
     } catch (error) {
       // The watch worked before it broke, so this is the first failure of a new series.
-      if (openedAt !== undefined && clock.now() - openedAt >= SOUND_MS) heard();
+      if (openedAt !== undefined && clock.now() - openedAt >= SOUND_MS) onEvent();
       if (error !== SILENT) throw error;
     } finally {
       stopping.signal.removeEventListener("abort", stop);
       watch.abort();
       await guarded;
     }
-    heard();
+    onEvent();
     lostTouch();
   };
 

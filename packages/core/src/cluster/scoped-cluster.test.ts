@@ -52,7 +52,7 @@ function open(
     reads: new Map([["v1/namespaces", read]]),
     writes: new Map([[resource, new Set(verbs)]]),
   };
-  const behind = {
+  const backend = {
     connection,
     getCaches: () => [cache],
     username: () => connection.username(),
@@ -68,7 +68,7 @@ function open(
     deadline: Date.now() + 60_000,
     ...facts,
   };
-  const cluster = createScopedCluster("tenancy", access, behind)(use);
+  const cluster = createScopedCluster("tenancy", access, backend)(use);
   return { cluster, connection, misused, signal };
 }
 
@@ -78,7 +78,7 @@ const QUOTAS = "v1/resourcequotas";
 const expectRefusal = (call: () => unknown, message: string, code = "GW_UNDECLARED_ACCESS") =>
   expect(call).to.throw(GatewrightError, message).with.property("code", code);
 
-describe("createScopedCluster(plugin, access, behind): (scope) => Cluster", () => {
+describe("createScopedCluster(plugin, access, backend): (scope) => Cluster", () => {
   it("returns the objects of the cache, the username and the namespace, also in a dry run", async () => {
     const { cluster, connection } = open({ dryRun: true });
     const kept = { name: "a", resourceVersion: "1" };

@@ -42,10 +42,10 @@ const CALL_MS = 5_000;
 export function createScopedCluster(
   plugin: string,
   access: ClusterAccess,
-  behind: ClusterBackend | undefined,
+  backend: ClusterBackend | undefined,
 ): ScopedClusterFactory {
   const running: RunningLists = new Map();
-  return (scope) => new ScopedCluster(plugin, access, behind, scope, running) as unknown as AnyCluster;
+  return (scope) => new ScopedCluster(plugin, access, backend, scope, running) as unknown as AnyCluster;
 }
 
 /** The lists that a plugin currently reads from the API server. */
@@ -55,20 +55,20 @@ type RunningLists = Map<string, Promise<readonly KubernetesObject[]>>;
 class ScopedCluster {
   readonly #plugin: string;
   readonly #access: ClusterAccess;
-  readonly #behind: ClusterBackend | undefined;
+  readonly #backend: ClusterBackend | undefined;
   readonly #scope: HandlerScope;
   readonly #running: RunningLists;
 
   constructor(
     plugin: string,
     access: ClusterAccess,
-    behind: ClusterBackend | undefined,
+    backend: ClusterBackend | undefined,
     scope: HandlerScope,
     running: RunningLists,
   ) {
     this.#plugin = plugin;
     this.#access = access;
-    this.#behind = behind;
+    this.#backend = backend;
     this.#scope = scope;
     this.#running = running;
   }
@@ -195,19 +195,19 @@ class ScopedCluster {
 
   #open(verb: string): ClusterBackend {
     this.#scope.assertActive(`cluster.${verb}`);
-    return this.#behind as ClusterBackend;
+    return this.#backend as ClusterBackend;
   }
 
   #openDeclared(member: "namespace" | "username"): ClusterBackend {
-    const there = this.#open(member);
+    const backend = this.#open(member);
     if (this.#access.reads.size === 0 && this.#access.writes.size === 0) {
       this.#refuse("GW_UNDECLARED_ACCESS", `may not use cluster.${member}: the plugin must declare reads or writes`);
     }
-    return there;
+    return backend;
   }
 
   #openForReading(verb: "get" | "list", resource: string) {
-    const there = this.#open(verb);
+    const backend = this.#open(verb);
     const read = this.#access.reads.get(resource);
     if (read === undefined) {
       this.#expectResource(verb, resource, correctResourceKey(getWholeResource(resource)));
@@ -216,13 +216,13 @@ class ScopedCluster {
         `may not ${verb} ${resource}: add ${formatReadExample(resource)} to the plugin`,
       );
     }
-    return { connection: there.connection, caches: there.getCaches(read) };
+    return { connection: backend.connection, caches: backend.getCaches(read) };
   }
 
   /** Refuses to change objects that `reads` excludes by their names. */
   #expectName(verb: string, resource: string, name: string | undefined): void {
     const { selections = [{}] } = this.#access.reads.get(getWholeResource(resource)) ?? {};
-    if (selections.some((one) => (one.name ?? name) === name)) return;
+    if (selections.some((selection) => (selection.name ?? name) === name)) return;
     this.#refuseOutside(verb, resource, "name", name);
   }
 
@@ -235,11 +235,11 @@ class ScopedCluster {
   }
 
   #openForWriting(verb: string, resource: string, needed: readonly WriteVerb[]): ClusterBackend {
-    const there = this.#open(verb);
+    const backend = this.#open(verb);
     const declared = this.#access.writes.get(resource);
-    if (needed.some((one) => declared?.has(one) !== true)) {
+    if (needed.some((access) => declared?.has(access) !== true)) {
       this.#expectResource(verb, resource, correctResourceKey(resource));
-      const all = [...new Set([...(declared ?? []), ...needed])].map((one) => `"${one}"`);
+      const all = [...new Set([...(declared ?? []), ...needed])].map((access) => `"${access}"`);
       this.#refuse(
         "GW_UNDECLARED_ACCESS",
         `may not ${verb} ${resource}: add writes: { "${resource}": [${all.join(", ")}] } to the plugin`,
@@ -257,7 +257,7 @@ class ScopedCluster {
         `may not ${verb} ${resource} in a dry run: do not write if request.dryRun is true`,
       );
     }
-    return there;
+    return backend;
   }
 
   /** Refuses a resource with a wrong name, which the plugin could not declare either. */

@@ -33,7 +33,8 @@ type Namespaces = Map<string, Map<string, KubernetesObject>>;
 export function createStore(transform: Transform = freezeShared): Store {
   let namespaces: Namespaces = new Map();
   let everything: readonly KubernetesObject[] | undefined;
-  const all = () => (everything ??= Object.freeze([...namespaces.values()].flatMap((one) => [...one.values()])));
+  const all = () =>
+    (everything ??= Object.freeze([...namespaces.values()].flatMap((objects) => [...objects.values()])));
   const subscribers = new Set<OnObjectChanged>();
   const tell: OnObjectChanged = (before, after) => {
     // Most objects of a new list have not changed. After a restore of etcd, a resourceVersion can have another content.

@@ -14,16 +14,16 @@ describe("Buffers", () => {
       connect(port, "127.0.0.1").on("error", () => {});
       await once(server, "connection");
     }
-    const [one, two, three] = accepted as [Socket, Socket, Socket];
+    const [first, second, three] = accepted as [Socket, Socket, Socket];
     let closed = 0;
     const buffers = new Buffers(10, () => closed++);
-    buffers.take(one, 2);
-    buffers.take(two, 3);
-    buffers.take(two, 3);
+    buffers.take(first, 2);
+    buffers.take(second, 3);
+    buffers.take(second, 3);
     buffers.take(three, 3);
     expect(accepted.map(({ destroyed }) => destroyed)).to.deep.equal([false, true, false]);
     expect(closed).to.equal(1);
-    buffers.release(one);
+    buffers.release(first);
     buffers.take(three, 7);
     expect(three.destroyed).to.equal(false);
     for (const socket of accepted) socket.destroy();

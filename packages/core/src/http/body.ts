@@ -35,7 +35,7 @@ export class Buffers {
     this.#free -= bytes;
     this.#taken.set(socket, (this.#taken.get(socket) ?? 0) + bytes);
     while (this.#free < 0) {
-      const [largest] = [...this.#taken].reduce((one, other) => (other[1] > one[1] ? other : one));
+      const [largest] = [...this.#taken].reduce((a, b) => (b[1] > a[1] ? b : a));
       this.release(largest);
       largest.destroy();
       this.#onClosed();

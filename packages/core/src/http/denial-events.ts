@@ -30,7 +30,7 @@ export function recordDenials(
     const event = createEvent(request, denial);
     const key = `${event.metadata.namespace}/${event.metadata.name}`;
     const now = Date.now();
-    for (const [one, at] of written) if (at < now - WINDOW_MS) written.delete(one);
+    for (const [writtenKey, at] of written) if (at < now - WINDOW_MS) written.delete(writtenKey);
     if (written.has(key) || written.size >= MAX_EVENTS) return outcome;
     written.set(key, now);
     // The user need not wait for the Event.

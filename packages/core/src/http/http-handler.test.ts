@@ -250,9 +250,9 @@ describe("createHttpHandler(options): HttpHandler", () => {
 
   it("answers 503 to /readyz, with the plugins that are not ready, and 200 to /healthz", async () => {
     let isReady = false;
-    const one = plugin("one", { validate() {}, ready: () => isReady });
+    const testPlugin = plugin("one", { validate() {}, ready: () => isReady });
     const hangs = plugin("hangs", { validate() {}, ready: () => isReady || new Promise(() => {}) });
-    const server = await start([one, hangs]);
+    const server = await start([testPlugin, hangs]);
     const body = "not ready: plugin one, plugin hangs";
     expect(await server.call("/readyz")).to.include({ status: 503, body });
     expect((await server.call("/healthz")).status).to.equal(200);

@@ -152,8 +152,8 @@ function getLevel({ kind, unenforced }: Outcome): "debug" | "info" | "error" {
 
 function logOutcome(log: Logger, request: AdmissionRequest, outcome: Outcome, milliseconds: number): void {
   const fields = { ...describeRequest(request), ms: Math.round(milliseconds * 100) / 100 };
-  const told = outcome.unenforced.map(({ error: pluginError, ...one }) =>
-    pluginError === undefined ? one : { ...one, ...getLine(pluginError) },
+  const told = outcome.unenforced.map(({ error: pluginError, ...finding }) =>
+    pluginError === undefined ? finding : { ...finding, ...getLine(pluginError) },
   );
   const unenforced = told.length > 0 ? told : undefined;
   const denials = outcome.denials.map(({ plugin, message, field }) => ({ plugin, message, field }));

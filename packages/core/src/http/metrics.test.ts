@@ -10,7 +10,7 @@ describe("the metrics of a server", () => {
   const start = servers();
 
   it("count reviews, errors and denials, with no label from a request", async () => {
-    const one = plugin("one", {
+    const testPlugin = plugin("one", {
       setup: (context) => (context as SetupContext<never>).metrics.counter({ name: "calls_total", help: "Calls" }),
       mutate: ({ object, name }) => {
         if (name === "patched") object.metadata.labels["x"] = "1";
@@ -27,7 +27,7 @@ describe("the metrics of a server", () => {
     const server = await start({
       [WEBHOOK]: {
         plugins: [
-          { plugin: one, timeoutSeconds: 0.5 },
+          { plugin: testPlugin, timeoutSeconds: 0.5 },
           { plugin: two, enforcement: "audit" },
         ],
       },

@@ -148,10 +148,10 @@ function parseRequirement(text: string, selector: string): LabelRequirement {
   const [, not, absent = "", key = "", operator, value = "", word, list = ""] = found;
   if (not !== undefined) return { key: absent, operator: "DoesNotExist" };
   if (word !== undefined) {
-    const values = list.split(",").map((one) => one.trim());
-    for (const one of values) {
-      if (!VALUE.test(one))
-        throw new TypeError(`"${selector}" is not a label selector: "${one}" is not a valid label value`);
+    const values = list.split(",").map((item) => item.trim());
+    for (const item of values) {
+      if (!VALUE.test(item))
+        throw new TypeError(`"${selector}" is not a label selector: "${item}" is not a valid label value`);
     }
     return { key, operator: word === "in" ? "In" : "NotIn", values };
   }

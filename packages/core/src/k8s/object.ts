@@ -35,8 +35,8 @@ export function toFrozenData<T>(value: T): T {
 }
 
 /** Returns whether two JSON values are equal. Uses no recursion, because an API server accepts 10,000 levels. */
-export function isEqualData(one: unknown, other: unknown): boolean {
-  const pairs: [unknown, unknown][] = [[one, other]];
+export function isEqualData(left: unknown, right: unknown): boolean {
+  const pairs: [unknown, unknown][] = [[left, right]];
   // The loop also visits the pairs that it adds.
   for (const [a, b] of pairs) {
     if (a === b) continue;

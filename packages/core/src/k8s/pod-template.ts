@@ -184,7 +184,7 @@ function addRequests(resources: unknown, defaults: Record<string, unknown> = {})
 /** Returns the sum of the containers' requests (component-helpers/resource/helpers.go, AggregateContainerRequests). */
 function sumRequests(spec: Record<string, unknown>, name: string): unknown {
   const getRequest = ({ resources }: Record<string, unknown>) => asRecord(asRecord(resources)["requests"])[name];
-  const [first, ...others] = listContainers(spec).flatMap((one) => getRequest(one) ?? []);
+  const [first, ...others] = listContainers(spec).flatMap((container) => getRequest(container) ?? []);
   if (others.length === 0) return first;
   let sidecars = 0;
   let starting = 0;

@@ -57,8 +57,8 @@ export function findResourceMistake(
   { group, version, resource, subresource = "" }: ResourceParts,
   served: readonly ServedResource[] = builtinResources,
 ): ResourceMistake | undefined {
-  const inGroup = served.filter((one) => group === "*" || one.group === group);
-  const named = inGroup.filter((one) => resource === "*" || one.resource === resource);
+  const inGroup = served.filter((entry) => group === "*" || entry.group === group);
+  const named = inGroup.filter((entry) => resource === "*" || entry.resource === resource);
   if (named.length === 0) {
     const instead = findSimilar(group, resource, served);
     const isSimilar = Object.keys(instead).length > 0;
@@ -71,7 +71,7 @@ export function findResourceMistake(
     return { problem, instead, severity: isSimilar || inGroup.length === 0 ? "error" : "warning" };
   }
   if (resource === "*" && (group === "*" || isCustomGroup(group))) return undefined;
-  const versions = [...new Set(named.flatMap((one) => one.versions))];
+  const versions = [...new Set(named.flatMap((entry) => entry.versions))];
   if (version !== "*" && !versions.includes(version)) {
     // Kubernetes removes betas after a stable version. Any other unknown version may be newer than this table.
     const isOld = versions.includes("v1") && version.includes("beta");
@@ -80,7 +80,7 @@ export function findResourceMistake(
     const problem = `${resource} do not have the version ${version}`;
     return { problem, instead, severity: isOld || !isVersion ? "error" : "warning" };
   }
-  const subresources = named.flatMap((one) => one.subresources);
+  const subresources = named.flatMap((entry) => entry.subresources);
   if (["", "*", ...subresources].includes(subresource)) return undefined;
   const meant = closestMatch(subresource, subresources, 3);
   const problem = `${resource} have no subresource "${subresource}"`;
@@ -98,25 +98,25 @@ function findSimilar(group: string, resource: string, served: readonly ServedRes
   if (bare !== group && isCustomGroup(bare)) return { group: bare };
   const [word = ""] = resource.toLowerCase().split(".");
   const spellings = [word, `${word}s`, `${word}es`, word.replace(/y$/, "ies"), SHORT_NAMES[word]];
-  const found = served.filter((one) => spellings.includes(one.resource));
-  const same = found.find((one) => group === "*" || one.group === group);
+  const found = served.filter((entry) => spellings.includes(entry.resource));
+  const same = found.find((entry) => group === "*" || entry.group === group);
   if (same !== undefined) return { resource: same.resource };
   if (isCustomGroup(group)) {
-    const groups = found.map((one) => one.group);
-    const meant = groups.find((one) => `${one}.k8s.io` === group) ?? closestMatch(group, groups, 2);
+    const groups = found.map((entry) => entry.group);
+    const meant = groups.find((candidate) => `${candidate}.k8s.io` === group) ?? closestMatch(group, groups, 2);
     if (meant !== undefined) return { group: meant };
     if (word === resource) return {};
     return { resource: word.endsWith("s") ? word : getPlural(word) };
   }
   const [first] = found;
   if (first !== undefined) return { group: first.group, resource: first.resource };
-  const inGroup = served.filter((one) => one.group === group).map((one) => one.resource);
+  const inGroup = served.filter((entry) => entry.group === group).map((entry) => entry.resource);
   if (inGroup.length > 0) {
     const meant = closestMatch(word, inGroup, 2);
     return meant === undefined ? {} : { resource: meant };
   }
   const short = bare.replace(/^core$/, "");
-  const meant = [...builtinGroups].find((one) => one === short || one.startsWith(`${short}.`));
+  const meant = [...builtinGroups].find((candidate) => candidate === short || candidate.startsWith(`${short}.`));
   return meant === undefined ? {} : { group: meant };
 }
 
@@ -132,8 +132,8 @@ export function correctResourceKey(key: string): string | undefined {
   }
   const [name = "", group] = key.split("/").toReversed();
   const { resource } = findSimilar("*", name, builtinResources);
-  const found = builtinResources.filter((one) => one.resource === resource);
-  const meant = found.find((one) => one.group === group) ?? found[0];
+  const found = builtinResources.filter((entry) => entry.resource === resource);
+  const meant = found.find((entry) => entry.group === group) ?? found[0];
   return meant && resourceKey(meant, meant.versions[0] ?? "v1");
 }
 
@@ -142,7 +142,7 @@ export function listOperations(
   { group, resource, subresource = "" }: ResourceParts,
   served: readonly ServedResource[] = builtinResources,
 ): string[] {
-  const found = served.filter((one) => one.group === group && one.resource === resource);
+  const found = served.filter((entry) => entry.group === group && entry.resource === resource);
   if (found.length > 0 && found.every(isExempt)) return [];
   // Custom resources can have any subresource, and the pattern `pods/*` also selects the pods themselves.
   if (subresource === "*" || (found.length === 0 && subresource !== "")) {

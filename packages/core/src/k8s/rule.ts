@@ -38,7 +38,7 @@ function matchesScope(scope = "*", isNamespaced: boolean): boolean {
 
 /** Returns whether a list in a webhook rule contains the value or the wildcard `*`. */
 export function includesValue(values: readonly string[], value: string): boolean {
-  return values.some((one) => one === "*" || one === value);
+  return values.some((candidate) => candidate === "*" || candidate === value);
 }
 
 /**

@@ -42,9 +42,9 @@ describe("Draft.finish(): object", () => {
     expect(after.metadata).to.equal(base.metadata);
     expect(after.spec.extra).to.equal(base.spec.extra);
     expect(after.spec.containers[1]).to.equal(base.spec.containers[1]);
-    const [one, other] = [after, base].map(({ spec }) => spec.containers[0] as { env: object });
-    expect(one).not.to.equal(other);
-    expect(one?.env).to.equal(other?.env);
+    const [changedContainer, baseContainer] = [after, base].map(({ spec }) => spec.containers[0] as { env: object });
+    expect(changedContainer).not.to.equal(baseContainer);
+    expect(changedContainer?.env).to.equal(baseContainer?.env);
   });
 
   it("returns copies of the added values, and freezes these values", () => {

@@ -40,10 +40,10 @@ export function describeError(error: unknown): string {
     return scheme === undefined ? path : unescape(path);
   });
   // The plugin's frames are between those of functions that it has called, and those of its caller.
-  const start = places.findIndex((one) => !OURS.test(one));
-  const end = places.findIndex((one, index) => index > start && OURS.test(one));
+  const start = places.findIndex((frame) => !OURS.test(frame));
+  const end = places.findIndex((frame, index) => index > start && OURS.test(frame));
   const own = places.slice(start, end === -1 ? undefined : end);
-  const place = own.find((one) => !one.includes("/node_modules/")) ?? (start === 0 ? own[0] : undefined);
+  const place = own.find((frame) => !frame.includes("/node_modules/")) ?? (start === 0 ? own[0] : undefined);
   if (place === undefined) return message;
   const inFolder = relative(process.cwd(), place);
   return `${message} (${inFolder.startsWith("..") ? place : inFolder})`;

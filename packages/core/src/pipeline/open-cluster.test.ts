@@ -25,8 +25,8 @@ async function reviewWith(handle: Handler) {
   cluster.objects["a"] = namespace("a", "1");
   const writes = { "v1/configmaps": ["create"] };
   const sideEffects = "NoneOnDryRun";
-  const one = plugin("one", { validate: handle, reads, writes, sideEffects });
-  const pipeline = await pipelineOf([one], cluster);
+  const testPlugin = plugin("one", { validate: handle, reads, writes, sideEffects });
+  const pipeline = await pipelineOf([testPlugin], cluster);
   await settled();
   const reviewer = pipeline.reviewers.get("/validate/pods.example.com");
   const outcome = await reviewer?.review(podRequest());
@@ -97,13 +97,13 @@ describe("createPipeline({ webhooks, cluster })", () => {
   });
 
   it("throws GW_CLUSTER_CONFIG with the reason if it cannot connect", async () => {
-    const one = plugin("one", { validate, reads });
+    const testPlugin = plugin("one", { validate, reads });
     const own = new GatewrightError("GW_CLUSTER_CONFIG", "there is no context b");
     for (const [cause, message] of [
       [own, "there is no context b"],
       [new Error("broken"), "cannot connect to the cluster: broken"],
     ] as const) {
-      const error = await pipelineOf([one], () => Promise.reject(cause)).catch((e: unknown) => e);
+      const error = await pipelineOf([testPlugin], () => Promise.reject(cause)).catch((e: unknown) => e);
       expect(error).to.include({ code: "GW_CLUSTER_CONFIG", message });
     }
   });

@@ -20,14 +20,14 @@ export type ClusterSource = ClusterConnection | (() => ClusterConnection | Promi
 
 export interface OpenCluster {
   /** Connection and caches for all plugins; undefined without a cluster. */
-  readonly behind: ClusterBackend | undefined;
+  readonly backend: ClusterBackend | undefined;
   /** Returns the resources in a plugin's `reads` whose cache is stale. */
   staleReads(access: ClusterAccess): string[];
   close(): Promise<void>;
 }
 
 const NO_CLUSTER: OpenCluster = {
-  behind: undefined,
+  backend: undefined,
   staleReads: () => [],
   close: async () => {},
 };
@@ -80,12 +80,12 @@ export async function openCluster(
   const connection = await open();
   const reads = plugins.flatMap(({ access }) => [...access.reads.values()]);
   const caches = startCaches({ connection, reads, log, clock, registry });
-  const behind = { connection, getCaches: caches.of, username: createUsername(connection) };
+  const backend = { connection, getCaches: caches.of, username: createUsername(connection) };
   for (const plugin of plugins) {
-    plugin.openCluster = createScopedCluster(plugin.name, plugin.access, behind);
+    plugin.openCluster = createScopedCluster(plugin.name, plugin.access, backend);
   }
   return {
-    behind,
+    backend,
     staleReads: (access) =>
       [...access.reads.values()]
         .filter((read) => caches.of(read).some((cache) => cache.isStale()))

@@ -199,30 +199,30 @@ describe("createPipeline(options): Promise<Pipeline>", () => {
   describe("the review of an object that is too complex", () => {
     const tooComplex = { reason: "it has more than 1000 levels", onlyRemovesFinalizers: false };
     const message = `the object is too complex to review: ${tooComplex.reason}`;
-    const one = plugin("one", { mutate() {}, validate: () => expect.fail("was called") });
+    const testPlugin = plugin("one", { mutate() {}, validate: () => expect.fail("was called") });
     const two = plugin("two", { validate: () => expect.fail("was called") });
     const request = { object: null };
 
     it("is denied once if a plugin is enforced", async () => {
       for (const phase of ["mutate", "validate"] as const) {
-        const { denials } = await reviewWith(phase, [one, two], request, { tooComplex });
+        const { denials } = await reviewWith(phase, [testPlugin, two], request, { tooComplex });
         expect(denials).to.deep.equal([{ plugin: "one", message }]);
       }
-      const plugins = [{ plugin: one, enforcement: "warn" } as const, two];
+      const plugins = [{ plugin: testPlugin, enforcement: "warn" } as const, two];
       const { denials } = await reviewWith("validate", plugins, request, { tooComplex });
       expect(denials).to.deep.equal([{ plugin: "two", message }]);
     });
 
     it("is allowed with a warning if the request only removes the object or its finalizers", async () => {
       const context = { tooComplex: { ...tooComplex, onlyRemovesFinalizers: true } };
-      const outcome = await reviewWith("validate", [one, two], request, context);
+      const outcome = await reviewWith("validate", [testPlugin, two], request, context);
       expect(outcome.kind).to.equal("allow");
       expect(outcome.warnings).to.deep.equal([`one (not enforced) would deny: ${message}`]);
       expect(outcome.unenforced).to.have.length(1);
     });
 
     it("is allowed if no enforced plugin reviews such objects", async () => {
-      const plugins = [{ plugin: one, enforcement: "audit" } as const];
+      const plugins = [{ plugin: testPlugin, enforcement: "audit" } as const];
       const audited = await reviewWith("validate", plugins, request, { tooComplex });
       expect(audited).to.deep.include({ kind: "allow", warnings: [] });
       expect([...audited.auditAnnotations]).to.deep.equal([["one", `would deny: ${message}`]]);

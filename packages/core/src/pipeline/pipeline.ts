@@ -108,7 +108,7 @@ export async function createPipeline(options: PipelineOptions): Promise<Pipeline
     throw error;
   }
   addExceptionMetrics(registry, plugins);
-  const reconciling = startControllers(plugins, cluster.behind, { ...options, registry });
+  const reconciling = startControllers(plugins, cluster.backend, { ...options, registry });
   const close = async (): Promise<void> => {
     await reconciling.close();
     await closeAll(plugins);
@@ -116,7 +116,7 @@ export async function createPipeline(options: PipelineOptions): Promise<Pipeline
   };
   let closing: Promise<void> | undefined;
   return {
-    reviewers: createReviewers(webhooks, observer, cluster.behind?.connection),
+    reviewers: createReviewers(webhooks, observer, cluster.backend?.connection),
     registry,
     policyRules: policyRules(plugins, options.cluster !== undefined, readsNamespaces(webhooks)),
     unready: createReadiness(plugins, cluster.staleReads),

@@ -246,7 +246,7 @@ describe("resolveConnections(definition, config, mistakes)", () => {
 
   it("returns the host and the port of each URL, also if the URLs depend on the configuration", () => {
     const url = "https://Scanner.security.svc./v1?x=1";
-    expect(resolve(({ url: one }: { url: string }) => [one], { url })).to.deep.equal([
+    expect(resolve(({ url: address }: { url: string }) => [address], { url })).to.deep.equal([
       { host: "scanner.security.svc", port: 443 },
     ]);
     const urls = ["http://a", "http://[fd00::1]:8080", "postgres://u:p@DB.shop.svc:5432/x"];

@@ -177,12 +177,12 @@ export function resolveHook(path: string, hook: AnyHook, config: unknown, { mist
     const { problem, severity } = findKeyMistake(key) ?? {};
     const parts = parseResourcePattern(key);
     const served = parts === undefined ? [] : listOperations(parts);
-    const isServed = (one: string) => served.includes(one) || (one === "*" && served.length > 0);
+    const isServed = (operation: string) => served.includes(operation) || (operation === "*" && served.length > 0);
     if (severity === "warning") warnings.push(`${at}: ${problem}`);
     if (severity === "error") mistakes.push(`${at}: ${problem}`);
     else if (operations.length > 1 && operations.includes("*")) {
       mistakes.push(`${at}: "*" must be the only item`);
-    } else if (operations.some((one) => deletes.includes(one))) {
+    } else if (operations.some((operation) => deletes.includes(operation))) {
       const advice = 'write ["CREATE", "UPDATE"], or use validate';
       mistakes.push(`${at}: a DELETE cannot be mutated, because its object is null: ${advice}`);
     } else if (!operations.some(isServed)) {
@@ -282,7 +282,7 @@ function* findReadMistakes(resource: string, read: ReadSelection<string, unknown
   const whole = getWholeResource(resource);
   if (whole !== resource) yield `a subresource cannot be read: use "${whole}"`;
   const { group, resource: name } = parseResourceKey(resource) ?? {};
-  const found = builtinResources.find((one) => one.group === group && one.resource === name);
+  const found = builtinResources.find((builtin) => builtin.group === group && builtin.resource === name);
   if (read.namespaces !== undefined && found?.namespaced === false) {
     yield `${name} have no namespaces`;
   }

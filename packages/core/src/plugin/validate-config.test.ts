@@ -36,8 +36,8 @@ describe("validateConfig(schema, input, pointer)", () => {
   it("returns a new copy of the defaults each time", () => {
     const optional = { type: "object", properties: { names: schema.properties.names } };
     for (const input of [undefined, {}]) {
-      const one = validateConfig(optional, input, "") as { value: { names: string[] } };
-      one.value.names.push("changed");
+      const result = validateConfig(optional, input, "") as { value: { names: string[] } };
+      result.value.names.push("changed");
       expect(validateConfig(optional, input, "")).to.deep.equal({
         value: { names: ["kube-system"] },
       });

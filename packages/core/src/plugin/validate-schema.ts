@@ -34,7 +34,7 @@ export function createValidator(
       {
         keyword: "isFunction",
         schema: false,
-        validate: (one: unknown) => typeof one === "function",
+        validate: (value: unknown) => typeof value === "function",
       },
     ],
     // The meta-schema and optimized code would slow down each start. ajv still rejects unknown and malformed keywords.

@@ -204,9 +204,9 @@ type WatchedCache = Omit<Cache, "close">;
 type GetCaches = (resource: string) => readonly WatchedCache[];
 
 /** Returns a function that finds the caches for the resources of a plugin's `reconcile` hook. */
-export function createGetCaches(plugin: ReconcilingPlugin, behind: ClusterBackend): GetCaches {
+export function createGetCaches(plugin: ReconcilingPlugin, backend: ClusterBackend): GetCaches {
   // These resources are always in the plugin's `reads`.
-  return (resource) => behind.getCaches(plugin.access.reads.get(resource) as DeclaredRead);
+  return (resource) => backend.getCaches(plugin.access.reads.get(resource) as DeclaredRead);
 }
 
 /** Finds the objects that a plugin must reconcile, and returns their names as `namespace/name`. */

@@ -25,7 +25,7 @@ function wanted() {
     (await connection.get(LEASES, "gatewright-quota", { namespace: "default" })) as
       | (KubernetesObject & { spec: Record<string, unknown> })
       | undefined;
-  return { clock, connection, one: lockOf("one"), two: lockOf("two"), stored };
+  return { clock, connection, first: lockOf("one"), second: lockOf("two"), stored };
 }
 
 /** The Lease contains real times, which the fake clock does not change. */
@@ -36,8 +36,8 @@ function untilNextMillisecond(): void {
 
 describe("createLeaseLock(options): LeaseLock", () => {
   it("creates and renews the Lease like client-go", async () => {
-    const { one, stored } = wanted();
-    expect(await one.hold(limits)).to.equal(true);
+    const { first, stored } = wanted();
+    expect(await first.hold(limits)).to.equal(true);
     const made = await stored();
     expect(made?.metadata).to.include({ name: "gatewright-quota", namespace: "default" });
     const { acquireTime, renewTime, ...rest } = made?.spec ?? {};
@@ -48,33 +48,33 @@ describe("createLeaseLock(options): LeaseLock", () => {
     });
     expect(acquireTime).to.match(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{6}Z$/);
     untilNextMillisecond();
-    expect(await one.hold(limits)).to.equal(true);
+    expect(await first.hold(limits)).to.equal(true);
     const renewed = await stored();
     expect(renewed?.spec["renewTime"]).to.not.equal(renewTime);
     expect(renewed?.spec).to.include({ acquireTime, leaseTransitions: 0, holderIdentity: "one" });
   });
 
   it("takes the Lease of another server only after it has expired", async () => {
-    const { clock, one, two, stored } = wanted();
-    await one.hold(limits);
-    expect(await two.hold(limits)).to.equal(false);
+    const { clock, first, second, stored } = wanted();
+    await first.hold(limits);
+    expect(await second.hold(limits)).to.equal(false);
     await clock.advance(14 * SECOND);
     untilNextMillisecond();
-    await one.hold(limits);
+    await first.hold(limits);
     await clock.advance(14 * SECOND);
     // The second server sees the renewal only now. The times in the Lease do not matter.
-    expect(await two.hold(limits)).to.equal(false);
+    expect(await second.hold(limits)).to.equal(false);
     await clock.advance(14 * SECOND);
-    expect(await two.hold(limits)).to.equal(false);
+    expect(await second.hold(limits)).to.equal(false);
     await clock.advance(SECOND);
-    expect(await two.hold(limits)).to.equal(true);
+    expect(await second.hold(limits)).to.equal(true);
     expect((await stored())?.spec).to.include({ holderIdentity: "two", leaseTransitions: 1 });
-    expect(await one.hold(limits)).to.equal(false);
+    expect(await first.hold(limits)).to.equal(false);
   });
 
   it("gives the Lease to one of two servers that request it at the same time", async () => {
-    const { clock, one, two } = wanted();
-    const both = () => Promise.all([one, two].map((lock) => lock.hold(limits).catch(() => false)));
+    const { clock, first, second } = wanted();
+    const both = () => Promise.all([first, second].map((lock) => lock.hold(limits).catch(() => false)));
     expect((await both()).filter(Boolean)).to.have.length(1);
     await both();
     await clock.advance(20 * SECOND);
@@ -83,36 +83,36 @@ describe("createLeaseLock(options): LeaseLock", () => {
   });
 
   it("takes a released Lease immediately", async () => {
-    const { one, two, stored } = wanted();
-    await one.hold(limits);
-    await two.hold(limits);
-    await two.release(limits);
+    const { first, second, stored } = wanted();
+    await first.hold(limits);
+    await second.hold(limits);
+    await second.release(limits);
     expect((await stored())?.spec).to.include({ holderIdentity: "one" });
-    await one.release(limits);
+    await first.release(limits);
     expect((await stored())?.spec).to.not.have.property("holderIdentity");
-    expect(await two.hold(limits)).to.equal(true);
+    expect(await second.hold(limits)).to.equal(true);
     expect((await stored())?.spec).to.include({ holderIdentity: "two", leaseTransitions: 1 });
-    await one.release(limits);
+    await first.release(limits);
     expect((await stored())?.spec).to.include({ holderIdentity: "two" });
   });
 
   it("renews the Lease after users have changed or deleted it", async () => {
-    const { connection, one, stored } = wanted();
-    await one.hold(limits);
+    const { connection, first, stored } = wanted();
+    await first.hold(limits);
     const lease = await stored();
     const labels = { team: "a" };
     const labelled = { ...lease, metadata: { ...lease?.metadata, labels } } as KubernetesObject;
     await connection.update(LEASES, labelled, { fieldManager: "test" });
-    expect(await one.hold(limits)).to.equal(true);
+    expect(await first.hold(limits)).to.equal(true);
     expect((await stored())?.metadata?.labels).to.deep.equal(labels);
     await connection.delete(LEASES, "gatewright-quota", { namespace: "default" });
-    expect(await one.hold(limits)).to.equal(true);
+    expect(await first.hold(limits)).to.equal(true);
     expect((await stored())?.spec).to.include({ holderIdentity: "one" });
   });
 
   it("sends no request to release another server's Lease", async () => {
-    const { connection, one } = wanted();
+    const { connection, first } = wanted();
     await connection.close();
-    await one.release(limits);
+    await first.release(limits);
   });
 });

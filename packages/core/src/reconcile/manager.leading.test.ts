@@ -7,7 +7,7 @@ import type { ClusterConnection } from "../cluster/connection.ts";
 import type { ReconcileContext } from "../plugin/reconcile-types.ts";
 import type { KubernetesObject } from "../k8s/object.ts";
 
-describe("startControllers(plugins, behind, options): the leader", () => {
+describe("startControllers(plugins, backend, options): the leader", () => {
   for (const [how, end] of Object.entries({
     "the Lease is lost": async ({ connection, clock }: Awaited<ReturnType<typeof reconciling>>) => {
       const lease = await connection.get("coordination.k8s.io/v1/leases", "gatewright-quota", {
@@ -66,18 +66,18 @@ describe("startControllers(plugins, behind, options): the leader", () => {
   });
 
   it("reconciles objects only on the server with the Lease, and all of them on the next leader", async () => {
-    const [one, two] = [noting(), noting()];
-    const first = await reconciling({ handle: one.handle });
+    const [firstLog, secondLog] = [noting(), noting()];
+    const first = await reconciling({ handle: firstLog.handle });
     const { connection } = first;
-    const second = await reconciling({ handle: two.handle }, { connection, identity: "two" });
+    const second = await reconciling({ handle: secondLog.handle }, { connection, identity: "two" });
     await connection.create("v1/namespaces", namespace("ice"), asTest);
     await settled();
-    expect(one.since()).to.have.members(["default", "shop", "ice"]);
-    expect(two.since()).to.deep.equal([]);
+    expect(firstLog.since()).to.have.members(["default", "shop", "ice"]);
+    expect(secondLog.since()).to.deep.equal([]);
     expect([await first.metric("leader"), await second.metric("leader")]).to.deep.equal([[1], [0]]);
     await first.close();
     await second.clock.advance(5 * SECOND);
-    expect(two.since()).to.have.members(["default", "shop", "ice"]);
+    expect(secondLog.since()).to.have.members(["default", "shop", "ice"]);
     await second.close();
   });
 

@@ -4,7 +4,7 @@ import { describe, it } from "mocha";
 import { settled } from "../../test/fake-clock.ts";
 import { asTest, configMap, namespace, noting, reconciling, SECOND } from "../../test/reconcile-fixture.ts";
 
-describe("startControllers(plugins, behind, options): ControllerManager", () => {
+describe("startControllers(plugins, backend, options): ControllerManager", () => {
   it("reconciles all objects at the start, and then each changed object", async () => {
     const { handle, since } = noting();
     const { connection, close } = await reconciling({ handle });
@@ -15,7 +15,7 @@ describe("startControllers(plugins, behind, options): ControllerManager", () => 
     await settled();
     await connection.delete("v1/namespaces", "ice");
     await settled();
-    expect(since().filter((one) => one !== "ice")).to.deep.equal(["shop", "ice is gone"]);
+    expect(since().filter((name) => name !== "ice")).to.deep.equal(["shop", "ice is gone"]);
     await close();
   });
 

@@ -41,17 +41,17 @@ export interface ControllerManagerOptions {
  */
 export function startControllers(
   plugins: readonly LoadedPlugin[],
-  behind: ClusterBackend | undefined,
+  backend: ClusterBackend | undefined,
   { reconcile = true, started, leaderElection = {}, registry }: ControllerManagerOptions,
   clock: Clock = systemClock,
 ): ControllerManager {
   const reconciling = plugins.filter((plugin): plugin is ReconcilingPlugin => plugin.reconcile !== undefined);
-  if (behind === undefined || reconciling.length === 0 || !reconcile) {
+  if (backend === undefined || reconciling.length === 0 || !reconcile) {
     return {
       async reconcile() {
-        if (behind === undefined || reconciling.length === 0) return;
+        if (backend === undefined || reconciling.length === 0) return;
         const { reconcileAll } = await import("./reconcile-all.ts");
-        await reconcileAll(reconciling, behind);
+        await reconcileAll(reconciling, backend);
       },
       close: async () => {},
     };
@@ -62,24 +62,24 @@ export function startControllers(
     registry,
     reconciling.map(({ name }) => name),
   );
-  const all = reconciling.map((plugin) => startReconciler(plugin, behind, election, clock, started, metrics));
-  const gauge = (name: string, help: string, getValue: (one: Reconciler) => number) =>
+  const all = reconciling.map((plugin) => startReconciler(plugin, backend, election, clock, started, metrics));
+  const gauge = (name: string, help: string, getValue: (reconciler: Reconciler) => number) =>
     new Gauge({
       name: `gatewright_reconcile_${name}`,
       help,
       labelNames: ["plugin"],
       registers: [registry],
       collect() {
-        for (const one of all) this.set({ plugin: one.plugin }, getValue(one));
+        for (const reconciler of all) this.set({ plugin: reconciler.plugin }, getValue(reconciler));
       },
     });
-  gauge("queue_depth", "Objects in the queue", (one) => one.depth());
-  gauge("leader", "1 if this server holds the plugin's Lease", (one) => Number(one.isHeld()));
+  gauge("queue_depth", "Objects in the queue", (reconciler) => reconciler.depth());
+  gauge("leader", "1 if this server holds the plugin's Lease", (reconciler) => Number(reconciler.isHeld()));
   return {
     reconcile: () =>
       Promise.reject(new Error("reconcile() is not available, because the controllers run in the background")),
     async close() {
-      await Promise.all(all.map((one) => one.close()));
+      await Promise.all(all.map((reconciler) => reconciler.close()));
     },
   };
 }
@@ -93,14 +93,14 @@ interface Reconciler {
 
 function startReconciler(
   plugin: ReconcilingPlugin,
-  behind: ClusterBackend,
+  backend: ClusterBackend,
   leaderElection: LeaderElectionOptions & { identity: string },
   clock: Clock,
   started: Promise<void> | undefined,
   metrics: ReconcileMetrics,
 ): Reconciler {
-  const { connection } = behind;
-  const getCaches = createGetCaches(plugin, behind);
+  const { connection } = backend;
+  const getCaches = createGetCaches(plugin, backend);
   const { resource, watches = {} } = plugin.reconcile;
   const name = `gatewright-${plugin.name}`;
   const { identity, namespace = connection.namespace } = leaderElection;
@@ -109,7 +109,7 @@ function startReconciler(
   let term: Controller | undefined;
   let election: HeldLease | undefined;
   const begin = async (): Promise<void> => {
-    const synced = [resource, ...Object.keys(watches)].flatMap(getCaches).map((one) => one.synced);
+    const synced = [resource, ...Object.keys(watches)].flatMap(getCaches).map((cache) => cache.synced);
     const ready = Promise.all([started, ...synced]);
     if ((await Promise.race([ready, closing.promise])) === "closed") return;
     election = startLeaderElection({

@@ -15,13 +15,13 @@ const MOST_HANDLES = 100;
  *
  * @throws the first error of a handler, or Error if a plugin reconciles one object more than 100 times
  */
-export async function reconcileAll(plugins: readonly ReconcilingPlugin[], behind: ClusterBackend): Promise<void> {
+export async function reconcileAll(plugins: readonly ReconcilingPlugin[], backend: ClusterBackend): Promise<void> {
   const caches = plugins.flatMap((plugin) => {
     const { resource, watches = {} } = plugin.reconcile;
-    return [resource, ...Object.keys(watches)].flatMap(createGetCaches(plugin, behind));
+    return [resource, ...Object.keys(watches)].flatMap(createGetCaches(plugin, backend));
   });
   const isInStep = async (cache: (typeof caches)[number]): Promise<boolean> => {
-    const { items } = await behind.connection.list(cache.resource, cache.selection);
+    const { items } = await backend.connection.list(cache.resource, cache.selection);
     return (
       cache.isSynced() &&
       items.length === cache.size() &&
@@ -38,7 +38,7 @@ export async function reconcileAll(plugins: readonly ReconcilingPlugin[], behind
   const term = { signal: new AbortController().signal, isHeld: () => true };
   await catchUp();
   const queues = plugins.map((plugin) => {
-    const keys = createConcernedKeys(plugin, createGetCaches(plugin, behind));
+    const keys = createConcernedKeys(plugin, createGetCaches(plugin, backend));
     const queue = new Set<string>(keys.all());
     return {
       plugin,
@@ -49,8 +49,8 @@ export async function reconcileAll(plugins: readonly ReconcilingPlugin[], behind
   });
   const next = () => queues.find(({ queue }) => queue.size > 0);
   try {
-    for (let one = next(); one !== undefined; one = next()) {
-      const { plugin, queue, handles } = one;
+    for (let reconciler = next(); reconciler !== undefined; reconciler = next()) {
+      const { plugin, queue, handles } = reconciler;
       const [key = ""] = queue;
       queue.delete(key);
       const count = (handles.get(key) ?? 0) + 1;
@@ -61,7 +61,7 @@ export async function reconcileAll(plugins: readonly ReconcilingPlugin[], behind
             "write only if the object differs from the desired state",
         );
       }
-      const own = createGetCaches(plugin, behind)(plugin.reconcile.resource);
+      const own = createGetCaches(plugin, backend)(plugin.reconcile.resource);
       await handleObject(plugin, key, own, term);
       if (next() === undefined) await catchUp();
     }

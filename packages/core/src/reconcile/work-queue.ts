@@ -84,11 +84,11 @@ export function startWorkQueue({ work, concurrency, clock, signal }: WorkQueueOp
   const fill = (): void => {
     // Each running worker has a key, or is about to take one.
     while (running.size < concurrency && running.size - active.size < depth() && !signal.aborted) {
-      const one = run().finally(() => {
-        running.delete(one);
+      const task = run().finally(() => {
+        running.delete(task);
         fill();
       });
-      running.add(one);
+      running.add(task);
     }
   };
   const add = (key: string): void => {

@@ -48,13 +48,13 @@ describe("createLogger(level): Logger", () => {
   });
 
   it("logs the name, the message and the stack of a DOMException, without its constants", async () => {
-    const [one, all] = await written(
+    const [firstLine, all] = await written(
       "info",
       `const err = new DOMException("too late", "TimeoutError");
        log.error({ err }, "one");
        log.error({ err: new AggregateError([err]) }, "all");`,
     );
-    expect(one?.["err"]).to.have.all.keys("type", "name", "message", "stack");
+    expect(firstLine?.["err"]).to.have.all.keys("type", "name", "message", "stack");
     expect(JSON.stringify(all)).to.include("too late").and.not.include("ABORT_ERR");
   });
 });

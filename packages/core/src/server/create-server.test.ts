@@ -103,14 +103,14 @@ describe("createServer(options): Promise<Server>", () => {
     const before = countListeners();
     for (const taken of [{ port }, { metrics: { port, host: "127.0.0.1" } }]) {
       const life: string[] = [];
-      const one = plugin("one", {
+      const testPlugin = plugin("one", {
         validate() {},
         setup: () => life.push("set up"),
         close: () => life.push("closed"),
       });
       const error = await getRefusal({
         tls,
-        webhooks: { [WEBHOOK]: { plugins: [one] } },
+        webhooks: { [WEBHOOK]: { plugins: [testPlugin] } },
         ...taken,
       });
       expect(error.code).to.equal("GW_LISTEN");
@@ -122,9 +122,9 @@ describe("createServer(options): Promise<Server>", () => {
 
   it("closes the plugins if there is no certificate", async () => {
     const life: string[] = [];
-    const one = plugin("one", { validate() {}, close: () => life.push("closed") });
+    const testPlugin = plugin("one", { validate() {}, close: () => life.push("closed") });
     const error = await getRefusal({
-      webhooks: { [WEBHOOK]: { plugins: [one] } },
+      webhooks: { [WEBHOOK]: { plugins: [testPlugin] } },
       tls: { files: { cert: "/no/such/tls.crt", key: "/no/such/tls.key" } },
     });
     expect(error.code).to.equal("GW_CERTIFICATE");

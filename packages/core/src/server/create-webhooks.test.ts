@@ -57,7 +57,7 @@ const hosts: Record<string, Host> = {
 describe("createWebhooks(options): Promise<Webhooks>", () => {
   const opened: { close(): unknown }[] = [];
   afterEach(async () => {
-    for (const one of opened.splice(0).toReversed()) await one.close();
+    for (const resource of opened.splice(0).toReversed()) await resource.close();
   });
 
   async function open(plugins: readonly Plugin[] = [deny], options: Partial<WebhooksOptions> = {}): Promise<Webhooks> {
@@ -134,8 +134,8 @@ describe("createWebhooks(options): Promise<Webhooks>", () => {
 
   it("calls onStart after the plugins' setup(), and the returned function before their close()", async () => {
     const life: string[] = [];
-    const one = plugin("one", { validate() {}, close: () => life.push("plugin closed") });
-    const webhooks = await open([one], {
+    const testPlugin = plugin("one", { validate() {}, close: () => life.push("plugin closed") });
+    const webhooks = await open([testPlugin], {
       async onStart({ endpoints }) {
         life.push(...endpoints.map(({ path }) => path));
         return async () => void life.push("stopped");

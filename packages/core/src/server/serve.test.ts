@@ -24,7 +24,7 @@ async function child(options: string, plugin = "", before = ""): Promise<Child> 
   const script = `
     import { definePlugin } from ${url("../plugin/define-plugin.ts")};
     import { serve } from ${url("./serve.ts")};
-    const one = definePlugin({
+    const testPlugin = definePlugin({
       name: "one",
       validate: {
         on: { "v1/pods": ["CREATE"] },
@@ -35,7 +35,7 @@ async function child(options: string, plugin = "", before = ""): Promise<Child> 
     });
     ${before}
     const server = await serve({
-      webhooks: { "pods.example.com": { plugins: [one()] } },
+      webhooks: { "pods.example.com": { plugins: [testPlugin()] } },
       port: 0,
       host: "127.0.0.1",
       tls: { development: { folder: ${JSON.stringify(await certificateFolder())} } },
@@ -65,21 +65,21 @@ async function callReadyz({ out }: Child): Promise<void> {
 
 describe("serve(options): Promise<Server | undefined>", () => {
   afterEach(async () => {
-    for (const { process: one, ended } of started.splice(0)) {
-      one.kill("SIGKILL");
+    for (const { process: childProcess, ended } of started.splice(0)) {
+      childProcess.kill("SIGKILL");
       await ended;
     }
   });
 
   it("ends the grace period on a second signal", async () => {
-    const one = await child("shutdown: { gracePeriodSeconds: 3600 }");
-    await isStarted(one);
-    one.process.kill("SIGINT");
-    await until("the server is closing", () => one.out().includes("closing"));
-    expect(one.out()).not.to.include("plugin closed");
-    one.process.kill("SIGTERM");
-    expect(await one.ended).to.equal(0);
-    expect(one.out()).to.include("plugin closed");
+    const server = await child("shutdown: { gracePeriodSeconds: 3600 }");
+    await isStarted(server);
+    server.process.kill("SIGINT");
+    await until("the server is closing", () => server.out().includes("closing"));
+    expect(server.out()).not.to.include("plugin closed");
+    server.process.kill("SIGTERM");
+    expect(await server.ended).to.equal(0);
+    expect(server.out()).to.include("plugin closed");
   });
 
   it("logs uncaught errors with the plugin that caused them, and continues", async () => {
@@ -97,12 +97,12 @@ describe("serve(options): Promise<Server | undefined>", () => {
     const own = `
       import { connect } from "node:net";
       process.on("SIGUSR2", () => { throw new Error("own"); });`;
-    const one = await child("shutdown: { gracePeriodSeconds: 0 }, metrics: { port: 0 }", mistakes, own);
-    await isStarted(one);
-    await callReadyz(one);
-    one.process.kill("SIGUSR2");
+    const server = await child("shutdown: { gracePeriodSeconds: 0 }, metrics: { port: 0 }", mistakes, own);
+    await isStarted(server);
+    await callReadyz(server);
+    server.process.kill("SIGUSR2");
     const lines = () =>
-      one
+      server
         .out()
         .split("\n")
         .filter((line) => line.includes('"cause"'));
@@ -112,8 +112,8 @@ describe("serve(options): Promise<Server | undefined>", () => {
       expect(line).to.include({ plugin: "one", code: "GW_PLUGIN_UNCAUGHT" });
     }
     expect(JSON.parse(lines().find((text) => text.includes("own")) ?? "{}")).not.to.have.property("plugin");
-    one.process.kill("SIGTERM");
-    expect(await one.ended).to.equal(0);
+    server.process.kill("SIGTERM");
+    expect(await server.ended).to.equal(0);
   });
 
   it("leaves the built-ins of JavaScript as they are", async () => {
@@ -133,44 +133,46 @@ describe("serve(options): Promise<Server | undefined>", () => {
 
   it("exits with 0 on SIGTERM before the server has started", async () => {
     const slow = 'setup() { console.log("setup"); return new Promise((resolve) => setTimeout(resolve, 3_600_000)); },';
-    const one = await child("", slow);
-    await until("the plugin's setup() runs", () => one.out().includes("setup\n"));
-    one.process.kill("SIGTERM");
+    const server = await child("", slow);
+    await until("the plugin's setup() runs", () => server.out().includes("setup\n"));
+    server.process.kill("SIGTERM");
     // Without a listener, Node would end with the signal, and would ignore it as process 1 of a container.
-    expect(await one.ended).to.equal(0);
-    expect(one.out()).to.equal("setup\n");
-    expect(one.err()).to.equal("the process received SIGTERM before the server had started\n");
+    expect(await server.ended).to.equal(0);
+    expect(server.out()).to.equal("setup\n");
+    expect(server.err()).to.equal("the process received SIGTERM before the server had started\n");
   });
 
   it("exits with 0 and logs a warning if a plugin has left a timer open", async () => {
-    const one = await child("shutdown: { gracePeriodSeconds: 0 }", "setup() { setInterval(() => {}, 3_600_000); },");
-    await isStarted(one);
-    one.process.kill("SIGTERM");
-    expect(await one.ended).to.equal(0);
-    expect(one.out()).to.match(/"open":\["Timeout"\],"msg":"the process cannot end/);
+    const server = await child("shutdown: { gracePeriodSeconds: 0 }", "setup() { setInterval(() => {}, 3_600_000); },");
+    await isStarted(server);
+    server.process.kill("SIGTERM");
+    expect(await server.ended).to.equal(0);
+    expect(server.out()).to.match(/"open":\["Timeout"\],"msg":"the process cannot end/);
   });
 
   it("exits with 1 and an error in one line if the port is in use", async () => {
     const other = createServer().listen(0, "127.0.0.1");
     await once(other, "listening");
     const { port } = other.address() as AddressInfo;
-    const one = await child(`port: ${port},`);
-    expect(await one.ended).to.equal(1);
+    const server = await child(`port: ${port},`);
+    expect(await server.ended).to.equal(1);
     other.close();
-    expect(one.err()).to.match(/^cannot listen: .*EADDRINUSE.* another port: .*\[GW_LISTEN\]\n$/);
-    expect(one.out()).to.equal("plugin closed\nnot started\n");
+    expect(server.err()).to.match(/^cannot listen: .*EADDRINUSE.* another port: .*\[GW_LISTEN\]\n$/);
+    expect(server.out()).to.equal("plugin closed\nnot started\n");
   });
 
   it("exits with 1 and an error in one line for an invalid option", async () => {
-    const one = await child("prot: 8443");
-    expect(await one.ended).to.equal(1);
-    expect(one.err()).to.match(/^\/prot: unknown key "prot" [^[]+ \[GW_CONFIG_INVALID\]\n$/);
-    expect(one.out()).to.equal("not started\n");
+    const server = await child("prot: 8443");
+    expect(await server.ended).to.equal(1);
+    expect(server.err()).to.match(/^\/prot: unknown key "prot" [^[]+ \[GW_CONFIG_INVALID\]\n$/);
+    expect(server.out()).to.equal("not started\n");
   });
 
   it("exits with 1 and the line of the plugin if its setup() throws", async () => {
-    const one = await child("", 'setup() { throw new Error("no database"); },');
-    expect(await one.ended).to.equal(1);
-    expect(one.err()).to.match(/^plugin "one" failed in setup\(\): no database \(.+:\d+:\d+\) \[GW_PLUGIN_SETUP\]\n$/);
+    const server = await child("", 'setup() { throw new Error("no database"); },');
+    expect(await server.ended).to.equal(1);
+    expect(server.err()).to.match(
+      /^plugin "one" failed in setup\(\): no database \(.+:\d+:\d+\) \[GW_PLUGIN_SETUP\]\n$/,
+    );
   });
 });

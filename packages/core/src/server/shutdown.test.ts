@@ -19,9 +19,9 @@ describe("server.close()", () => {
 
   it("answers in the grace period, stays ready, and closes connections", async () => {
     const life: string[] = [];
-    const one = plugin("one", { validate() {}, close: () => life.push("plugin closed") });
+    const testPlugin = plugin("one", { validate() {}, close: () => life.push("plugin closed") });
     const shutdown = { gracePeriodSeconds: HOUR };
-    const server = await start([one], { shutdown });
+    const server = await start([testPlugin], { shutdown });
     const agent = new Agent({ keepAlive: true });
     try {
       const ready = await server.call("/readyz", { agent });

@@ -30,7 +30,7 @@ export function readSigningCa(data: CertificateData): SigningCa | undefined {
   try {
     const key = parseKey(data["ca.key"] ?? "", "ca.key");
     const ca = readCertificates(data["ca.crt"] ?? "").certificates.find(
-      (one) => one.validToDate > new Date() && one.checkPrivateKey(key),
+      (certificate) => certificate.validToDate > new Date() && certificate.checkPrivateKey(key),
     );
     // `issueLeaf` signs only with keys of this type.
     const canSign = key.asymmetricKeyDetails?.namedCurve === "prime256v1";
@@ -58,7 +58,7 @@ export async function createCertificate(ca: SigningCa, hosts: readonly string[],
     hosts: [...new Set(hosts)],
     usage: "serverAuth",
   });
-  const toPem = (one: KeyObject) => one.export({ type: "pkcs8", format: "pem" }) as string;
+  const toPem = (keyObject: KeyObject) => keyObject.export({ type: "pkcs8", format: "pem" }) as string;
   return { "tls.crt": cert, "tls.key": toPem(key), "ca.crt": ca.cert, "ca.key": toPem(ca.key) };
 }
 

@@ -14,7 +14,7 @@ const ADVICE = "run: UPDATE_SNAPSHOTS=1 mocha packages/core/src/tls/verify-chain
 describe("findRefusal(chain, caller)", () => {
   const webhooks = Object.entries(cases).map(([name, build]) => {
     const { chain, caBundle, host } = build();
-    return { name, chain, pem: chain.map((one) => one.pem).join(""), caBundle, host };
+    return { name, chain, pem: chain.map((certificate) => certificate.pem).join(""), caBundle, host };
   });
 
   it("accepts the same certificates as Go", async () => {
@@ -68,7 +68,7 @@ describe("findRefusal(chain, caller)", () => {
   });
 
   function refusalOf(name: string, caller: Caller = {}): Refusal | undefined {
-    const { pem = "", caBundle, host } = webhooks.find((one) => one.name === name) ?? {};
+    const { pem = "", caBundle, host } = webhooks.find((webhook) => webhook.name === name) ?? {};
     return findRefusal(pem, { caBundle, host, ...caller });
   }
 

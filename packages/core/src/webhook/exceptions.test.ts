@@ -23,10 +23,10 @@ const nonroot = plugin("nonroot", { validate });
 async function enforcementOf(
   exceptions: readonly Partial<PluginException>[],
   facts: Partial<AdmissionRequest>,
-  one = nonroot,
+  testPlugin = nonroot,
 ) {
-  const all = exceptions.map((each) => ({ namespace: "*", reason, until: inDays(60), ...each }));
-  const plugins = await loaded([{ plugin: one, exceptions: all }]);
+  const all = exceptions.map((exception) => ({ namespace: "*", reason, until: inDays(60), ...exception }));
+  const plugins = await loaded([{ plugin: testPlugin, exceptions: all }]);
   return applyExceptions(plugins, podRequest(facts), Date.now())[0]?.enforcement;
 }
 
@@ -81,7 +81,7 @@ describe("the exceptions of a plugin", () => {
   it("return warnings to users in the last 14 days, and end after their last day", async () => {
     const endingIn = (...days: number[]) =>
       enforcementOf(
-        days.map((each) => ({ until: inDays(each) })),
+        days.map((count) => ({ until: inDays(count) })),
         {},
       );
     expect(await endingIn(14)).to.equal("audit");

@@ -52,7 +52,8 @@ export async function findCronJob(
   const workload = findWorkload(request);
   if (connection === undefined || workload?.kind !== "Job") return undefined;
   const plugin = plugins.find(
-    (one) => readsJobs(one) && one.exceptions.some((each) => matchesGlob(each.namespace, namespace)),
+    (candidate) =>
+      readsJobs(candidate) && candidate.exceptions.some((exception) => matchesGlob(exception.namespace, namespace)),
   );
   try {
     const job = plugin && (await connection.get(JOBS, workload.name, { namespace, timeoutMs: 2_000 }));
@@ -79,7 +80,9 @@ export function applyExceptions(
   cronJob = "",
 ): readonly LoadedPlugin[] {
   return plugins.map((plugin) => {
-    const exception = plugin.exceptions.find((one) => now < one.endsAt && covers(one, request, cronJob));
+    const exception = plugin.exceptions.find(
+      (candidate) => now < candidate.endsAt && covers(candidate, request, cronJob),
+    );
     if (exception === undefined) return plugin;
     if (mustReceive(plugin, request)) return plugin;
     // In the last 14 days of the exception, the user gets the plugin's denials as warnings.

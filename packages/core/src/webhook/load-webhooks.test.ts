@@ -9,7 +9,7 @@ import { definePlugin } from "../plugin/define-plugin.ts";
 import { loadWebhooks } from "./load-webhooks.ts";
 
 const NAME = "pods.example.com";
-const one = plugin("one", { validate() {} });
+const testPlugin = plugin("one", { validate() {} });
 const on = { "v1/pods": ["CREATE"] } as const;
 const rules = [{ apiGroups: [""], apiVersions: ["v1"], resources: ["pods"], operations: ["CREATE"] }];
 const schema = {
@@ -22,7 +22,7 @@ const configurable = definePlugin({
   name: "configurable",
   config: schema,
   validate: hook,
-} as never) as (config?: unknown) => typeof one;
+} as never) as (config?: unknown) => typeof testPlugin;
 
 const withRules = (made: () => ReviewedResources) => definePlugin({ name: "x", validate: { ...hook, on: made } })();
 
@@ -39,7 +39,7 @@ async function wrong(webhooks: unknown): Promise<string[]> {
 
 describe("loadWebhooks(webhooks, log)", () => {
   it("returns the default settings of webhook and plugin", async () => {
-    const [webhook] = await loadWebhooks({ [NAME]: { plugins: [one] } }, silentLogger);
+    const [webhook] = await loadWebhooks({ [NAME]: { plugins: [testPlugin] } }, silentLogger);
     expect(webhook).to.deep.include({ name: NAME, timeoutSeconds: 10 });
     expect(webhook?.plugins[0]).to.include({
       name: "one",
@@ -60,7 +60,7 @@ describe("loadWebhooks(webhooks, log)", () => {
   });
 
   it("uses the webhook's enforcement for plugins without their own", async () => {
-    const plugins = [one, { plugin: configurable({ level: 5 }), enforcement: "enforce" }] as const;
+    const plugins = [testPlugin, { plugin: configurable({ level: 5 }), enforcement: "enforce" }] as const;
     const [webhook] = await loadWebhooks({ [NAME]: { enforcement: "warn", plugins } }, silentLogger);
     const enforcements = webhook?.plugins.map(({ enforcement }) => enforcement);
     expect(enforcements).to.deep.equal(["warn", "enforce"]);
@@ -73,7 +73,7 @@ describe("loadWebhooks(webhooks, log)", () => {
       timeoutSeconds: 0.5,
     } as const;
     const policy = { failurePolicy: "Ignore", timeoutSeconds: 30 } as const;
-    const [webhook] = await loadWebhooks({ [NAME]: { ...policy, plugins: [entry, one] } }, silentLogger);
+    const [webhook] = await loadWebhooks({ [NAME]: { ...policy, plugins: [entry, testPlugin] } }, silentLogger);
     expect(webhook).to.deep.include(policy);
     expect(webhook?.plugins.map(({ name }) => name)).to.deep.equal(["configurable", "one"]);
     expect(webhook?.plugins[0]).to.deep.include({
@@ -118,18 +118,18 @@ describe("loadWebhooks(webhooks, log)", () => {
   const none = '/webhooks: must have at least one webhook: { "pods.example.com": { plugins: [ … ] } }';
   const cases: Record<string, [webhooks: unknown, messages: string[]]> = {
     "no webhooks": [undefined, [none]],
-    "a name of two parts": [{ "example.com": { plugins: [one] } }, [`/webhooks/example.com: ${name}`]],
+    "a name of two parts": [{ "example.com": { plugins: [testPlugin] } }, [`/webhooks/example.com: ${name}`]],
     "an empty list of plugins": [{ [NAME]: { plugins: [] } }, [`${at}/plugins: must list at least one plugin`]],
     "a timeout of 31 s": [
-      { [NAME]: { plugins: [one], timeoutSeconds: 31 } },
+      { [NAME]: { plugins: [testPlugin], timeoutSeconds: 31 } },
       [`${at}/timeoutSeconds: must be whole seconds from 1 to 30`],
     ],
     "a timeout of 0 s": [
-      { [NAME]: { plugins: [{ plugin: one, timeoutSeconds: 0 }] } },
+      { [NAME]: { plugins: [{ plugin: testPlugin, timeoutSeconds: 0 }] } },
       [`${at}/plugins/0/timeoutSeconds: must be a number of seconds above 0`],
     ],
     "a plugin that is listed twice": [
-      { [NAME]: { plugins: [one, { plugin: plugin("one", { mutate() {} }) }] } },
+      { [NAME]: { plugins: [testPlugin, { plugin: plugin("one", { mutate() {} }) }] } },
       [`${at}/plugins/1: this webhook already has a plugin named "one": list the second one in another webhook`],
     ],
     "a configuration for a plugin without one": [
@@ -177,7 +177,7 @@ describe("loadWebhooks(webhooks, log)", () => {
         ],
       },
     };
-    expect(await wrong({ [NAME]: { plugins: [one], ...conditions } })).to.deep.equal([
+    expect(await wrong({ [NAME]: { plugins: [testPlugin], ...conditions } })).to.deep.equal([
       `${at}/objectSelector/matchExpressions/0/values: In needs values`,
       `${at}/objectSelector/matchExpressions/1/values: Exists must have no values`,
       `${at}/matchConditions/1/name: "a" is used twice`,
@@ -189,7 +189,7 @@ describe("loadWebhooks(webhooks, log)", () => {
       matchConditions: [{ name: "gatewright-mine", expression: " " }],
       disableDefaultExclusions: ["node"],
     };
-    expect(await wrong({ [NAME]: { plugins: [one], ...invalid } })).to.deep.equal([
+    expect(await wrong({ [NAME]: { plugins: [testPlugin], ...invalid } })).to.deep.equal([
       `${at}/namespaceSelector/matchLabel: unknown key "matchLabel" (did you mean "matchLabels"?); known keys: matchLabels, matchExpressions`,
       `${at}/objectSelector/matchLabels/a: must be string, not number: write it in quotes`,
       `${at}/objectSelector/matchExpressions/0/key: must not be empty`,
@@ -206,8 +206,8 @@ describe("loadWebhooks(webhooks, log)", () => {
       reads: { "v1/pods": () => true },
       reconcile: { resource: "v1/pods", handle() {} },
     });
-    const other = { plugins: [one, quota()] };
-    expect(await wrong({ "a.b.c": { plugins: [quota()] }, [NAME]: { plugins: [one] } })).to.be.empty;
+    const other = { plugins: [testPlugin, quota()] };
+    expect(await wrong({ "a.b.c": { plugins: [quota()] }, [NAME]: { plugins: [testPlugin] } })).to.be.empty;
     expect(await wrong({ "a.b.c": { plugins: [quota()] }, [NAME]: other })).to.deep.equal([
       `${at}/plugins/1: plugin "quota" is already listed in a.b.c: a plugin that reconciles can be listed only once`,
     ]);

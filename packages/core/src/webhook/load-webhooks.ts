@@ -58,9 +58,9 @@ export async function loadWebhooks(
     }
     const { plugins: listed, enforcement, podTemplates, exceptions = [], ...others } = options;
     const plugins: LoadedPlugin[] = [];
-    for (const [index, one] of listed.entries()) {
+    for (const [index, item] of listed.entries()) {
       const pointer = `${at}/plugins/${index}`;
-      const entry = "plugin" in Object(one) ? (one as PluginEntry) : { plugin: one as Plugin };
+      const entry = "plugin" in Object(item) ? (item as PluginEntry) : { plugin: item as Plugin };
       const webhook = { name, enforcement, podTemplates, exceptions: isValid ? exceptions : [] };
       const result = watchPluginCode(entry.plugin?.name, () =>
         loadPlugin(entry, webhook, pointer, log.child({ webhook: name })),

@@ -289,10 +289,10 @@ const REQUEST_FIELDS = [
 /** Finds mistakes in a webhook's selectors and conditions that JSON Schema cannot express. */
 export function* validateConditions(options: RegistrationOptions, at: string): Generator<ConfigurationIssue> {
   for (const key of ["namespaceSelector", "objectSelector"] as const) {
-    for (const [index, one] of (options[key]?.matchExpressions ?? []).entries()) {
-      const needsValues = one.operator.endsWith("In");
-      if (needsValues === (one.values ?? []).length > 0) continue;
-      const message = `${one.operator} ${needsValues ? "needs" : "must have no"} values`;
+    for (const [index, expression] of (options[key]?.matchExpressions ?? []).entries()) {
+      const needsValues = expression.operator.endsWith("In");
+      if (needsValues === (expression.values ?? []).length > 0) continue;
+      const message = `${expression.operator} ${needsValues ? "needs" : "must have no"} values`;
       yield createIssue(`${at}/${key}/matchExpressions/${index}/values`, message);
     }
   }

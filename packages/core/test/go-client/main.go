@@ -25,9 +25,9 @@ func main() {
 		panic(err)
 	}
 	answers := map[string]string{}
-	for name, one := range servers {
+	for name, target := range servers {
 		answers[name] = ""
-		if err := connect(one); err != nil {
+		if err := connect(target); err != nil {
 			answers[name], _, _ = strings.Cut(err.Error(), ": current time")
 		}
 	}

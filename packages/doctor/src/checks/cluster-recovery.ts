@@ -22,9 +22,11 @@ export function selectorYaml(selector: Selector): string {
 /** Extends a namespaceSelector to exclude namespaces by their names. */
 export function excludeNamespaces(selector: Selector, names: readonly string[]): Selector {
   const [excluded = [], others = []] = [true, false].map((isExcluding) =>
-    selector.filter((one) => (one.key === NAME_LABEL && one.operator === "NotIn") === isExcluding),
+    selector.filter(
+      (requirement) => (requirement.key === NAME_LABEL && requirement.operator === "NotIn") === isExcluding,
+    ),
   );
-  const values = [...new Set([...excluded.flatMap((one) => one.values), ...names])];
+  const values = [...new Set([...excluded.flatMap((requirement) => requirement.values), ...names])];
   return [...others, { key: NAME_LABEL, operator: "NotIn", values }];
 }
 
@@ -41,7 +43,7 @@ export function conditionsYaml(conditions: readonly Pick<MatchCondition, "name" 
 /** Returns fields of a webhook in YAML with which the API server no longer calls the webhook for these requests. */
 export function exceptRequests(hook: AdmissionHook, requests: readonly Request[]): string {
   const namespaces = requests.flatMap(({ namespace }) => namespace || []);
-  const resources = requests.filter(({ namespace }) => namespace === "").map((one) => one.resource);
+  const resources = requests.filter(({ namespace }) => namespace === "").map((request) => request.resource);
   const names = [...new Set(resources)].map((resource) => `"${resource}"`).join(", ");
   // Other users are still reviewed. To write these objects, a service account needs the rights of an administrator.
   const condition = {

@@ -65,7 +65,9 @@ export const conditionChecks: readonly Check[] = [
           const predicate = `has the match condition ${name}, which uses labels or annotations that users can set`;
           const isOptIn = evaluateMatchConditions([condition], requestFor("v1/pods")) !== "yes";
           const other = selectByNamespace(name, isOptIn, getEssentialNamespaces(scenarios));
-          const fix = conditionsYaml(hook.matchConditions.map((one) => (one === condition ? other : one)));
+          const fix = conditionsYaml(
+            hook.matchConditions.map((candidate) => (candidate === condition ? other : candidate)),
+          );
           yield createProblem(hook, pointer, predicate, { fix });
         }
       }
@@ -85,7 +87,7 @@ export const conditionChecks: readonly Check[] = [
       for (const hook of context.hooks) {
         const requests = exampleRequests(hook, context);
         for (const { name, expression, pointer } of hook.matchConditions) {
-          const request = requests.find((one) => missingField(expression, one) !== undefined);
+          const request = requests.find((candidate) => missingField(expression, candidate) !== undefined);
           if (request === undefined) continue;
           const field = missingField(expression, request);
           const predicate = `has the match condition ${name}, which reads request.${field}, but ${describe(request)} has no such field`;

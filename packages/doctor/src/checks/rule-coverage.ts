@@ -74,7 +74,7 @@ export const coverageChecks: readonly Check[] = [
         if (hook.failurePolicy !== "Ignore" || isNotEnforced(hook)) continue;
         const then = hook.client === undefined ? "its expressions fail" : "it does not answer";
         const strict = isWebhook(hook) ? [{ ...hook, failurePolicy: "Fail" }] : [];
-        const refused = findBlockedRequests(strict, essential, context).flatMap((one) => one.refused);
+        const refused = findBlockedRequests(strict, essential, context).flatMap((blocked) => blocked.refused);
         const fix = ["failurePolicy: Fail", exceptRequests(hook, refused)].join("\n").trimEnd();
         yield createProblem(hook, "/failurePolicy", `denies nothing while ${then}`, { fix });
       }

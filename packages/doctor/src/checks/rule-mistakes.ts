@@ -19,20 +19,20 @@ export interface RuleMistake {
 /** Finds the parts of a webhook rule that match no request, such as the resource `pod` or CREATE for `pods/exec`. */
 export function findRuleMistakes(rule: AnyRule, served: readonly ServedResource[]): RuleMistake[] {
   const resources = rule.resources.map((pattern) => checkResource(rule, pattern, served));
-  const mistakes = resources.flatMap((one) => ("problem" in one ? [one] : []));
+  const mistakes = resources.flatMap((result) => ("problem" in result ? [result] : []));
   if (mistakes.length > 0) return mistakes;
-  const matched = resources.flatMap((one) => ("problem" in one ? [] : one));
+  const matched = resources.flatMap((result) => ("problem" in result ? [] : result));
   const names = rule.resources.join(", ");
   const operations = [...new Set(matched.flatMap((parts) => listOperations(parts, served)))];
   if (operations.length === 0) {
     const problem = `the API server calls no webhook for ${names}`;
     mistakes.push({ field: "resources", problem, instead: {}, severity: "error" });
-  } else if (rule.operations.every((one) => one !== "*" && !operations.includes(one))) {
+  } else if (rule.operations.every((operation) => operation !== "*" && !operations.includes(operation))) {
     const problem = `requests for ${names} are never ${rule.operations.join(" or ")}`;
     mistakes.push({ field: "operations", problem, instead: { operations }, severity: "error" });
   }
   const scopes = matched.flatMap(({ group, resource }) => {
-    const found = served.filter((one) => one.group === group && (resource === "*" || one.resource === resource));
+    const found = served.filter((entry) => entry.group === group && (resource === "*" || entry.resource === resource));
     return found.length === 0 ? ["*"] : found.map(({ namespaced }) => (namespaced ? "Namespaced" : "Cluster"));
   });
   const { scope = "*" } = rule;

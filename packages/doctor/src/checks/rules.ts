@@ -18,7 +18,7 @@ export function* namedResources(hooks: readonly AdmissionHook[], objects: Cluste
         const [resource = "", subresource = ""] = pattern.split("/");
         if (group === "*" || resource === "*" || resource === "") continue;
         const [version = "v1"] = [
-          ...rule.apiVersions.filter((one) => one !== "*"),
+          ...rule.apiVersions.filter((apiVersion) => apiVersion !== "*"),
           ...stableVersions(objects, group, resource),
         ];
         const key = resourceKey({ group, resource }, version);
@@ -60,7 +60,8 @@ export const ruleChecks: readonly Check[] = [
         if (hook.matchPolicy !== "Exact") continue;
         const any = { ...rule, operations: ["*"] };
         const missed = requests.filter(
-          (one) => matchesHookRule(any, one, objects, "Equivalent") && !matchesHookRule(any, one, objects, "Exact"),
+          (request) =>
+            matchesHookRule(any, request, objects, "Equivalent") && !matchesHookRule(any, request, objects, "Exact"),
         );
         if (missed.length === 0) continue;
         const texts = missed.map(

@@ -48,10 +48,10 @@ function* findOpenSelectors(context: CheckContext, field: SelectorField): Iterab
     yield* describeSelector(field, hook[field], where, title, fix);
     if (hook.client !== undefined) continue;
     const bindings = objects.all(BINDING).filter(({ object }) => getPath(object, "spec", "policyName") === hook.name);
-    const getSelector = ({ object }: NamedObject, one: SelectorField) =>
-      toSelector(getPath(object, "spec", "matchResources", one));
-    const isForAll = (one: NamedObject) =>
-      getSelector(one, "namespaceSelector").length + getSelector(one, "objectSelector").length === 0;
+    const getSelector = ({ object }: NamedObject, selectorField: SelectorField) =>
+      toSelector(getPath(object, "spec", "matchResources", selectorField));
+    const isForAll = (object: NamedObject) =>
+      getSelector(object, "namespaceSelector").length + getSelector(object, "objectSelector").length === 0;
     // A binding without selectors covers everything that the other bindings leave out.
     if (bindings.some(isForAll)) continue;
     for (const binding of bindings) {
@@ -107,7 +107,7 @@ function selectByNames(hook: AdmissionHook, { objects, scenarios }: CheckContext
   const isClusterScoped = scenarios
     .flatMap(({ requests }) => requests)
     .filter(({ namespace, resource }) => namespace === "" && resource !== "namespaces")
-    .some((one) => hook.rules.some((rule) => matchesHookRule(rule, one, objects, hook.matchPolicy)));
+    .some((request) => hook.rules.some((rule) => matchesHookRule(rule, request, objects, hook.matchPolicy)));
   if (isOptIn && objectSelector.length > 0 && isClusterScoped) {
     const expression = 'has(request.namespace) || has(request.name) && request.name in ["my-name"]';
     lines.push(conditionsYaml([...hook.matchConditions, { name: "by-name", expression }]));

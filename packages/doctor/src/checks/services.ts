@@ -55,7 +55,9 @@ function portProblem(service: NamedObject, port: number, workloads: readonly Wor
   if (target === undefined || workloads.length === 0) return undefined;
   const named = workloads.flatMap(({ podSpec }) => {
     const containers = ["containers", "initContainers"].flatMap((key) => asArray(getPath(podSpec, key)));
-    return containers.flatMap((one) => asArray(getPath(one, "ports")).map((each) => asString(getPath(each, "name"))));
+    return containers.flatMap((container) =>
+      asArray(getPath(container, "ports")).map((containerPort) => asString(getPath(containerPort, "name"))),
+    );
   });
   return named.includes(target)
     ? undefined

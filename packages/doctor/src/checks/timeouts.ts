@@ -108,7 +108,7 @@ export const trafficChecks: readonly Check[] = [
         const asked = heavy.filter((request) => matchesRequest(webhook, request, objects) === "yes");
         if (asked.length === 0) continue;
         const texts = [...new Set(asked.map(requestText))];
-        const isHeavy = asked.includes(heartbeat) || asked.some((each) => isNamed(webhook, each));
+        const isHeavy = asked.includes(heartbeat) || asked.some((request) => isNamed(webhook, request));
         const severity = isHeavy ? "warning" : "info";
         yield createProblem(webhook, "/rules", `receives ${texts.join(", ")}`, { severity });
       }

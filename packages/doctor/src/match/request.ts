@@ -38,7 +38,7 @@ export function requestFor(resource: string, given: Partial<Request> = {}): Requ
   const group = /^v\d/.test(parts[0] ?? "") ? "" : (parts.shift() ?? "");
   const [version = "", plural = "", subresource = ""] = parts;
   const operation = given.operation ?? "CREATE";
-  const served = builtinResources.find((one) => one.group === group && one.resource === plural);
+  const served = builtinResources.find((builtin) => builtin.group === group && builtin.resource === plural);
   const namespace = given.namespace ?? (served === undefined ? "" : "default");
   return {
     operation,

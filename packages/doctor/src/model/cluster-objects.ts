@@ -72,7 +72,7 @@ export function indexClusterObjects({ objects, complete, unread = new Set() }: S
   const workloads = workloadKinds.flatMap((kind) => all(kind).map(getWorkload));
   const custom = customResources(all("CustomResourceDefinition"));
   const resources = [...custom, ...builtinResources];
-  const served = new Map(resources.map((one) => [`${one.group}/${one.resource}`, one]));
+  const served = new Map(resources.map((resource) => [`${resource.group}/${resource.resource}`, resource]));
   return {
     complete,
     get: (kind, namespace, name) => byName.get(`${kind} ${namespace}/${name}`),
@@ -121,8 +121,8 @@ function getWorkload(item: NamedObject): Workload {
 function customResources(definitions: readonly NamedObject[]): ServedResource[] {
   return definitions.map(({ object }) => {
     const spec = asObject(object["spec"]);
-    const versions = asArray(spec["versions"]).filter((one) => getPath(one, "served") === true);
-    const subresources = versions.flatMap((one) => Object.keys(asObject(getPath(one, "subresources"))));
+    const versions = asArray(spec["versions"]).filter((version) => getPath(version, "served") === true);
+    const subresources = versions.flatMap((version) => Object.keys(asObject(getPath(version, "subresources"))));
     return {
       group: asString(spec["group"]) ?? "",
       resource: asString(getPath(spec, "names", "plural")) ?? "",
@@ -147,7 +147,7 @@ export function findBackend({ client }: Webhook, objects: ClusterObjects): Servi
   const selector = getPath(service?.object, "spec", "selector");
   const requirements = toSelector({ matchLabels: selector });
   const workloads = objects.workloads.filter(
-    (one) => one.namespace === namespace && matchesLabels(requirements, one.labels),
+    (workload) => workload.namespace === namespace && matchesLabels(requirements, workload.labels),
   );
   // A Service without a selector selects no pods.
   return { namespace, service, workloads: requirements.length === 0 ? [] : workloads };

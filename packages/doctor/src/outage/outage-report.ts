@@ -65,7 +65,7 @@ export function findBlockedRequests(
 /** Returns the ResourceQuotas that refuse the Pods of at least one of these workloads. */
 function quotaBlocks(workloads: readonly Workload[], { objects }: CheckContext): BlockedBy[] {
   return demandingQuotas(objects)
-    .filter(({ refused }) => refused.some((one) => workloads.includes(one)))
+    .filter(({ refused }) => refused.some((workload) => workloads.includes(workload)))
     .map(({ quota: { namespace, name } }) => ({
       by: `ResourceQuota/${namespace}/${name}`,
       requests: [`CREATE pods in ${namespace}`],
@@ -84,7 +84,7 @@ function ignoreLabels(webhook: Webhook, varying: keyof typeof VARYING): Webhook 
     ...webhook,
     objectSelector: [],
     namespaceSelector: varying === "namespaces" ? [] : webhook.namespaceSelector,
-    matchConditions: webhook.matchConditions.filter((one) => !VARYING[varying].test(one.expression)),
+    matchConditions: webhook.matchConditions.filter((condition) => !VARYING[varying].test(condition.expression)),
   };
 }
 
@@ -95,7 +95,7 @@ const WITHOUT_LABELS = ["binding", "eviction", "scale", "token"];
 function findOtherBlocks(scenario: Scenario, context: CheckContext): BlockedBy[] {
   const { requests, customRequests, varying } = scenario;
   if (varying === undefined) return [];
-  const labelled = requests.filter((one) => !WITHOUT_LABELS.includes(one.subresource));
+  const labelled = requests.filter((request) => !WITHOUT_LABELS.includes(request.subresource));
   return context.webhooks.flatMap((webhook) => {
     const others = [...labelled, ...(customRequests?.(webhook) ?? [])];
     const found = findBlockedRequests([ignoreLabels(webhook, varying)], others, context);

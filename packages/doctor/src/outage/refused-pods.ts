@@ -73,9 +73,9 @@ function isInScope({ object }: NamedObject, podSpec: unknown): boolean {
   // PriorityClass is the only scope that is evaluated. Quotas with other scopes are ignored.
   if (asArray(getPath(object, "spec", "scopes")).length > 0) return false;
   const expressions = asArray(getPath(object, "spec", "scopeSelector", "matchExpressions"));
-  const matchExpressions = expressions.map((one) => ({
-    ...asObject(one),
-    key: getPath(one, "scopeName"),
+  const matchExpressions = expressions.map((expression) => ({
+    ...asObject(expression),
+    key: getPath(expression, "scopeName"),
   }));
   const priority = asString(getPath(podSpec, "priorityClassName"));
   const labels: Labels = priority === undefined ? {} : { PriorityClass: priority };

@@ -101,7 +101,7 @@ export function controlPlaneRequests(namespace: string): Request[] {
 
 /** Returns the requests without which a cluster cannot recover from an outage of all webhook servers. */
 export function getEssentialRequests(scenarios: readonly Scenario[]): Request[] {
-  return scenarios.filter((one) => one.isEssential).flatMap(({ requests }) => requests);
+  return scenarios.filter((scenario) => scenario.isEssential).flatMap(({ requests }) => requests);
 }
 
 /** Returns the namespaces of the requests without which a cluster cannot recover, such as `kube-system`. */
@@ -267,7 +267,7 @@ function customResources({ rules }: Webhook, { resources }: ClusterObjects): str
   const named = rules.flatMap(({ apiGroups, apiVersions: [version = "*"], resources: patterns }) =>
     apiGroups
       .map((group) => (group === "*" ? "example.com" : group))
-      .filter((group) => isCustomGroup(group) && !known.some((one) => one.group === group))
+      .filter((group) => isCustomGroup(group) && !known.some((resource) => resource.group === group))
       .flatMap((group) =>
         patterns.map((pattern) => {
           const [resource = ""] = pattern.replace("*", "customresources").split("/");
@@ -275,6 +275,6 @@ function customResources({ rules }: Webhook, { resources }: ClusterObjects): str
         }),
       ),
   );
-  const keys = known.map((one) => resourceKey(one, one.versions[0] ?? "v1"));
+  const keys = known.map((resource) => resourceKey(resource, resource.versions[0] ?? "v1"));
   return [...new Set([...keys, ...named])];
 }

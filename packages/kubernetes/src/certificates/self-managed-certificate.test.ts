@@ -89,7 +89,7 @@ describe("selfManagedCertificate(options)", () => {
     const ca = readSigningCa(before) ?? expect.fail("the Secret has no CA");
     const old = { ...before, ...(await createCertificate(ca, HOSTS, 29)) };
     await servers.write(old);
-    const isRenewed = () => ![before, old].some((one) => one["tls.crt"] === source.current().cert);
+    const isRenewed = () => ![before, old].some((data) => data["tls.crt"] === source.current().cert);
     await waitUntil(isRenewed, { what: "a new certificate" });
     expectTrusted(source.current().cert, before["ca.crt"]);
     expect(Number(source.current().notAfter) - Date.now()).to.be.above(89 * 86_400_000);

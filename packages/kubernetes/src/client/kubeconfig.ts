@@ -81,7 +81,7 @@ export async function openKubeconfig(kubeconfig?: string | LoadedKubeconfig, con
   const name = config.getCurrentContext();
   const [cluster, user] = [config.getCurrentCluster(), config.getCurrentUser()];
   if (cluster === null || user === null) {
-    const names = config.getContexts().map((one) => `"${one.name}"`);
+    const names = config.getContexts().map((entry) => `"${entry.name}"`);
     throw invalid(
       `${where}: ${name ? `the context "${name}"` : "the current-context"} does not exist, or its cluster or ` +
         `user is missing. Existing contexts: ${names.join(", ") || "none"}`,
@@ -91,14 +91,14 @@ export async function openKubeconfig(kubeconfig?: string | LoadedKubeconfig, con
   const { exec } = user;
   if (exec) {
     // `KubeConfig` does not set this variable, and some login programs fail without it.
-    const entry = content.clusters?.find((one) => one.name === cluster.name)?.cluster;
-    const own = entry?.extensions?.find((one) => one.name === "client.authentication.k8s.io/exec");
+    const entry = content.clusters?.find((candidate) => candidate.name === cluster.name)?.cluster;
+    const own = entry?.extensions?.find((extension) => extension.name === "client.authentication.k8s.io/exec");
     const info = exec.provideClusterInfo && { cluster: { ...entry, config: own?.extension } };
     const spec = { interactive: false, ...info };
     const value = JSON.stringify({ apiVersion: exec.apiVersion, kind: "ExecCredential", spec });
     exec.env = [...(exec.env ?? []), { name: "KUBERNETES_EXEC_INFO", value }];
   }
-  const { tokenFile, ...ignored } = content.users?.find((one) => one.name === user.name)?.user ?? {};
+  const { tokenFile, ...ignored } = content.users?.find((candidate) => candidate.name === user.name)?.user ?? {};
   const extra = Object.entries(ignored["as-user-extra"] ?? {});
   return {
     what: `context "${name}" of ${where}`,

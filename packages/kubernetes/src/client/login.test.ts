@@ -22,13 +22,13 @@ describe("findLogin(options)", () => {
     await rm(folder, { recursive: true });
   });
 
-  const one = (name: string, server = `https://${name}:6443`) => ({
+  const createKubeconfig = (name: string, server = `https://${name}:6443`) => ({
     clusters: [{ name, cluster: { server } }],
     users: [{ name, user: { token: `token of ${name}` } }],
     contexts: [{ name, context: { cluster: name, user: name } }],
   });
   const withContext = (more: object) => ({
-    ...one("a"),
+    ...createKubeconfig("a"),
     contexts: [{ name: "a", context: { cluster: "a", user: "a", ...more } }],
     "current-context": "a",
   });
@@ -58,15 +58,15 @@ describe("findLogin(options)", () => {
   }
 
   it("searches the option kubeconfig, KUBECONFIG, the service account and ~/.kube/config, in this order", async () => {
-    await write("home/.kube/config", { ...one("home"), "current-context": "home" });
+    await write("home/.kube/config", { ...createKubeconfig("home"), "current-context": "home" });
     expect(await serverOf()).to.equal("https://home:6443");
     await writeServiceAccount();
     expect(await serverOf()).to.equal("https://10.0.0.1:443");
     expect(await serverOf({ context: "home" })).to.equal("https://home:6443");
     expect(await serverOf({ inCluster: false })).to.equal("https://home:6443");
-    process.env["KUBECONFIG"] = await write("env", { ...one("env"), "current-context": "env" });
+    process.env["KUBECONFIG"] = await write("env", { ...createKubeconfig("env"), "current-context": "env" });
     expect(await serverOf()).to.equal("https://env:6443");
-    const kubeconfig = await write("named", { ...one("named"), "current-context": "named" });
+    const kubeconfig = await write("named", { ...createKubeconfig("named"), "current-context": "named" });
     expect(await serverOf({ kubeconfig })).to.equal("https://named:6443");
     expect(await serverOf({ inCluster: true })).to.equal("https://10.0.0.1:443");
   });
@@ -84,11 +84,11 @@ describe("findLogin(options)", () => {
 
   it("merges the files of KUBECONFIG, and prefers entries of the first files", async () => {
     const files = [
-      await write("first", { ...one("a"), "current-context": "b" }),
+      await write("first", { ...createKubeconfig("a"), "current-context": "b" }),
       join(folder, "missing"),
       await write("empty", ""),
-      await write("second", { ...one("b"), "current-context": "a" }),
-      await write("third", one("b", "https://another:6443")),
+      await write("second", { ...createKubeconfig("b"), "current-context": "a" }),
+      await write("third", createKubeconfig("b", "https://another:6443")),
     ];
     process.env["KUBECONFIG"] = files.join(":");
     const login = await find();
@@ -133,7 +133,7 @@ describe("findLogin(options)", () => {
 
   const unusable: Record<string, [content: object | string, message: string]> = {
     "the context does not exist": [
-      one("kind-dev"),
+      createKubeconfig("kind-dev"),
       '/config: the context "a" does not exist, or its cluster or user is missing. Existing contexts: "kind-dev"',
     ],
     "the file is not YAML": [

@@ -55,7 +55,7 @@ export function getCaBundle(
   client: WebhookClient,
   { isRolledOut, overlapMs }: { readonly isRolledOut: boolean; readonly overlapMs: number },
 ): string {
-  const all = [live.mutate, live.validate].filter((one) => one !== undefined);
+  const all = [live.mutate, live.validate].filter((configuration) => configuration !== undefined);
   const isRecent = ({ metadata }: LiveConfiguration) =>
     Date.parse(metadata?.annotations?.[ADDED] ?? "") > Date.now() - overlapMs;
   if (isRolledOut && !all.some(isRecent)) return own;
@@ -113,17 +113,17 @@ export async function addOwnCa(
   const own = parseCas(certificate.caBundle?.() ?? "");
   const live = await readConfigurations(connection, settings.name);
   for (const phase of ["mutate", "validate"] as const) {
-    const there = live[phase];
-    const untrusting = findUntrusting(there, settings, certificate);
-    if (there === undefined || untrusting.length === 0) continue;
-    const webhooks = (there.webhooks ?? []).map((webhook) => {
+    const existing = live[phase];
+    const untrusting = findUntrusting(existing, settings, certificate);
+    if (existing === undefined || untrusting.length === 0) continue;
+    const webhooks = (existing.webhooks ?? []).map((webhook) => {
       if (!untrusting.includes(webhook)) return webhook;
       const cas = new Set([...parseCas(decodeCaBundle(webhook.clientConfig?.caBundle)), ...own]);
       const caBundle = Buffer.from([...cas].join("")).toString("base64");
       return { ...webhook, clientConfig: { ...webhook.clientConfig, caBundle } };
     });
-    const annotations = { ...there.metadata?.annotations, [ADDED]: new Date().toISOString() };
-    const changed = { ...there, metadata: { ...there.metadata, annotations }, webhooks };
+    const annotations = { ...existing.metadata?.annotations, [ADDED]: new Date().toISOString() };
+    const changed = { ...existing, metadata: { ...existing.metadata, annotations }, webhooks };
     await connection.update(CONFIGURATIONS[phase], changed, {
       fieldManager: "gatewright",
     });

@@ -20,7 +20,7 @@ export async function checkCustomResources(
   try {
     for (const key of new Set(keys)) {
       const [group = "", version = "", resource = ""] = key.split("/");
-      const isBuiltin = builtinResources.some((one) => one.group === group);
+      const isBuiltin = builtinResources.some((builtin) => builtin.group === group);
       if (isBuiltin || [group, version, resource].includes("*")) continue;
       const existing = await connection.listResources(`${group}/${version}`);
       // Without any resource, the CustomResourceDefinitions are not installed yet.

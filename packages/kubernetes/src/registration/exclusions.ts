@@ -146,7 +146,7 @@ export function excludingConditions(
 ): MatchCondition[] {
   const { name: configuration, namespace: ownNamespace, deployment } = environment;
   const reached = (resources: readonly ReachedResource[]) =>
-    resources.filter((one) => rules.some((rule) => matchesResource(rule, one)));
+    resources.filter((resource) => rules.some((rule) => matchesResource(rule, resource)));
   const conditions: MatchCondition[] = [];
   const namespaces = excludedNamespaces(include, environment);
   if (namespaces.length > 0 && reached([NAMESPACES]).length > 0) {
@@ -221,7 +221,9 @@ export function excludingConditions(
 function excludingUsers(exempt: WebhookEndpoint["exempt"]): MatchCondition[] {
   if (exempt === undefined) return [];
   // Without API groups, because the API server also converts requests between groups, for example for Events.
-  const needed = new Set(exempt.except.flatMap(({ resources }) => resources.map((one) => one.replace(/\/.*/, ""))));
+  const needed = new Set(
+    exempt.except.flatMap(({ resources }) => resources.map((resource) => resource.replace(/\/.*/, ""))),
+  );
   if (needed.has("*")) return [];
   const isIn = (field: string, values: Iterable<string>) =>
     `request.${field} in [${[...values].map(quoted).join(", ")}]`;
@@ -252,7 +254,7 @@ function reachesKubelets({ apiGroups, resources, scope = "*" }: Rule): boolean {
   if (!["", "*", "events.k8s.io"].some((group) => apiGroups.includes(group))) return false;
   // With a full name, such as `pods/status`, the plugin must receive these requests.
   const written = ["*", "*/*", "pods/*", "*/status", "serviceaccounts/*", "*/token"];
-  return resources.some((one) => written.includes(one));
+  return resources.some((resource) => written.includes(resource));
 }
 
 /** Returns whether a webhook's rule matches deletions of Pods. */
@@ -261,14 +263,14 @@ function reachesDeletedPods({ apiGroups, resources, operations, scope = "*" }: R
   return (
     ["", "*"].some((group) => apiGroups.includes(group)) &&
     ["pods", "*", "*/*"].some((name) => resources.includes(name)) &&
-    operations.some((one) => one === "DELETE" || one === "*")
+    operations.some((operation) => operation === "DELETE" || operation === "*")
   );
 }
 
 /** Returns whether a webhook's rule has a wildcard that matches cluster-scoped resources. */
 function reachesWithoutNamespace({ resources, scope = "*" }: Rule): boolean {
   // With a full name instead of a wildcard, the plugin also receives requests that the API server itself sends.
-  return scope !== "Namespaced" && resources.some((one) => one.startsWith("*"));
+  return scope !== "Namespaced" && resources.some((resource) => resource.startsWith("*"));
 }
 
 function matchAny(resources: readonly ReachedResource[]): string {
@@ -299,7 +301,7 @@ function matchesResource(rule: Rule, { group, resource, scope }: ReachedResource
 
 /** Returns whether a webhook's rule contains a name or `*`, alone or with a subresource, such as `nodes/status`. */
 function listsResource({ resources }: Rule, name: string): boolean {
-  return resources.some((one) => one === name || one.startsWith(`${name}/`));
+  return resources.some((resource) => resource === name || resource.startsWith(`${name}/`));
 }
 
 /**

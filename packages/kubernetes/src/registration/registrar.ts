@@ -193,7 +193,7 @@ export class Registrar {
       log.warn({ configuration }, message);
       await systemClock.delay(times.repairMs, signal);
     } else if (isChanged) {
-      const webhooks = desired.flatMap((one) => one.webhooks.map(({ name }) => name));
+      const webhooks = desired.flatMap((wanted) => wanted.webhooks.map(({ name }) => name));
       log.info({ configuration, webhooks }, "registered the webhooks");
     }
   }

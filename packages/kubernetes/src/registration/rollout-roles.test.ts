@@ -59,7 +59,7 @@ describe("startRegistration(options, context): the roles for old replicas", () =
     return Promise.all(found);
   };
   const untilReadable = (connection: ClusterConnection, resource: string) =>
-    waitUntil(async () => (await getReadable(connection)).every((one) => one === resource), {
+    waitUntil(async () => (await getReadable(connection)).every((readable) => readable === resource), {
       what: `the rules for ${resource}`,
     });
 

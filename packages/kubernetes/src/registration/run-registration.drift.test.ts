@@ -3,7 +3,7 @@ import type { LabelSelector } from "@gatewright/core";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { endpoint } from "../../test/endpoints.ts";
-import { change, installation, there, getTimeout, useServers, untilCurrent } from "../../test/installation.ts";
+import { change, installation, isRegistered, getTimeout, useServers, untilCurrent } from "../../test/installation.ts";
 import { registered, untilRegistered } from "../../test/registering.ts";
 import { CONFIGURATIONS, type LiveConfiguration } from "./webhook-configurations.ts";
 
@@ -13,7 +13,7 @@ describe("startRegistration(options, context): changes by other clients", () => 
   it("reverts changes and deletions immediately, and increases drift_total", async () => {
     const connection = installation();
     const server = await servers.start(connection);
-    await untilRegistered(connection, "the webhooks", there);
+    await untilRegistered(connection, "the webhooks", isRegistered);
     await change(connection, ({ webhooks: [webhook] = [] }) => {
       if (webhook !== undefined) webhook.timeoutSeconds = 1;
     });
@@ -25,14 +25,14 @@ describe("startRegistration(options, context): changes by other clients", () => 
     const next = await servers.start(connection);
     await untilCurrent(next);
     await connection.delete(CONFIGURATIONS.validate, "gatewright");
-    await untilRegistered(connection, "the webhooks again", there);
+    await untilRegistered(connection, "the webhooks again", isRegistered);
     expect(await next.metric("drift_total")).to.equal(1);
   });
 
   it("waits between two reverts", async () => {
     const connection = installation();
     const server = await servers.start(connection);
-    await untilRegistered(connection, "the webhooks", there);
+    await untilRegistered(connection, "the webhooks", isRegistered);
     const spoil = () =>
       change(connection, ({ webhooks: [webhook] = [] }) => {
         if (webhook !== undefined) webhook.timeoutSeconds = 1;
@@ -56,7 +56,7 @@ describe("startRegistration(options, context): changes by other clients", () => 
       }
     };
     const old = await servers.start(connection);
-    await untilRegistered(connection, "the webhooks", there);
+    await untilRegistered(connection, "the webhooks", isRegistered);
     await change(connection, cloud);
     await change(connection, (object) => {
       object.metadata = { ...object.metadata, labels: { ...object.metadata?.labels, cloud: "a" } };
@@ -91,7 +91,7 @@ describe("startRegistration(options, context): changes by other clients", () => 
     const connection = installation();
     const endpoints = [endpoint("a.example.com", "validate", { mustReceive: { resources: ["namespaces"] } })];
     await servers.start(connection, { endpoints });
-    await untilRegistered(connection, "the webhooks", there);
+    await untilRegistered(connection, "the webhooks", isRegistered);
     const getKeys = ({ validate }: Awaited<ReturnType<typeof registered>>) =>
       validate?.webhooks?.[0]?.namespaceSelector?.matchExpressions?.map(({ key }) => key).join();
     const before = getKeys(await registered(connection));

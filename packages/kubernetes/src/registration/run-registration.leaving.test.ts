@@ -2,7 +2,7 @@ import type { ClusterConnection } from "@gatewright/core";
 import { createFakeCluster } from "@gatewright/testing";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { AS_TEST, installation, NAMESPACE, scale, there, useServers } from "../../test/installation.ts";
+import { AS_TEST, installation, NAMESPACE, scale, isRegistered, useServers } from "../../test/installation.ts";
 import { edit, issueFor, registered, untilRegistered } from "../../test/registering.ts";
 import { CONFIGURATIONS } from "./webhook-configurations.ts";
 import { setUnregistered } from "./deployment.ts";
@@ -27,10 +27,10 @@ describe("startRegistration(options, context): unregistration", () => {
     it(`${stays ? "keeps" : "deletes"} the webhooks when the server ends if ${what}`, async () => {
       const connection = installation();
       const server = await servers.start(connection);
-      await untilRegistered(connection, "the webhooks", there);
+      await untilRegistered(connection, "the webhooks", isRegistered);
       await leave(connection);
       await server.registration.close();
-      expect(there(await registered(connection))).to.equal(stays);
+      expect(isRegistered(await registered(connection))).to.equal(stays);
     });
   }
 
@@ -38,26 +38,26 @@ describe("startRegistration(options, context): unregistration", () => {
     const connection = createFakeCluster();
     const url = "https://10.0.0.1:8443";
     const free = { url, certificate: await issueFor("10.0.0.1") };
-    const one = await servers.start(connection, free);
-    await untilRegistered(connection, "the webhooks", there);
+    const server = await servers.start(connection, free);
+    await untilRegistered(connection, "the webhooks", isRegistered);
     const two = await servers.start(connection, free);
     await two.registration.close();
-    expect(there(await registered(connection))).to.equal(true);
-    await one.registration.close();
-    expect(there(await registered(connection))).to.equal(false);
+    expect(isRegistered(await registered(connection))).to.equal(true);
+    await server.registration.close();
+    expect(isRegistered(await registered(connection))).to.equal(false);
   });
 
   it("registers no webhooks between gatewright unregister and gatewright register", async () => {
     const connection = installation();
     const server = await servers.start(connection);
-    await untilRegistered(connection, "the webhooks", there);
+    await untilRegistered(connection, "the webhooks", isRegistered);
     const installed = { namespace: NAMESPACE, deployment: "gatewright" };
     await setUnregistered(connection, installed, true);
     await connection.delete(CONFIGURATIONS.validate, "gatewright");
     await server.says("gatewright unregister was run");
-    expect(there(await registered(connection))).to.equal(false);
+    expect(isRegistered(await registered(connection))).to.equal(false);
     await setUnregistered(connection, installed, false);
-    await untilRegistered(connection, "the webhooks again", there);
+    await untilRegistered(connection, "the webhooks again", isRegistered);
   });
 
   it("deletes webhooks that were registered at the same time as gatewright unregister ran", async () => {
@@ -77,11 +77,11 @@ describe("startRegistration(options, context): unregistration", () => {
     const server = await servers.start(connection);
     await server.says("unregistered the webhooks");
     await server.says("waiting to register the webhooks");
-    expect(there(await registered(real))).to.equal(false);
+    expect(isRegistered(await registered(real))).to.equal(false);
     expect(writes).to.equal(1);
     expect(await server.metric("drift_total")).to.equal(0);
     await setUnregistered(real, installed, false);
-    await untilRegistered(real, "the webhooks again", there);
+    await untilRegistered(real, "the webhooks again", isRegistered);
   });
 
   it("registers no webhooks while the server's pod is being deleted", async () => {
@@ -92,7 +92,7 @@ describe("startRegistration(options, context): unregistration", () => {
     await connection.delete("v1/pods", "old", { namespace: NAMESPACE });
     const server = await servers.start(connection, { pod: "old" });
     await server.says("this server's pod is being deleted");
-    expect(there(await registered(connection))).to.equal(false);
+    expect(isRegistered(await registered(connection))).to.equal(false);
   });
 
   it("releases the Lease if the server's pod does not belong to the Deployment", async () => {
@@ -101,9 +101,9 @@ describe("startRegistration(options, context): unregistration", () => {
     await connection.create("v1/pods", { apiVersion: "v1", kind: "Pod", metadata }, AS_TEST);
     const orphan = await servers.start(connection, { pod: "orphan" });
     await orphan.says("is not a pod of Deployment");
-    const one = await servers.start(connection);
-    await untilRegistered(connection, "the webhooks", there);
-    await one.says("info: registered the webhooks");
+    const server = await servers.start(connection);
+    await untilRegistered(connection, "the webhooks", isRegistered);
+    await server.says("info: registered the webhooks");
     expect(await orphan.metric("leader")).to.equal(0);
   });
 });

@@ -1,7 +1,7 @@
 import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { AS_TEST, installation, NAMESPACE, there, useServers } from "../../test/installation.ts";
+import { AS_TEST, installation, NAMESPACE, isRegistered, useServers } from "../../test/installation.ts";
 import { edit, registered, untilRegistered } from "../../test/registering.ts";
 
 const CLUSTER_ROLES = "rbac.authorization.k8s.io/v1/clusterroles";
@@ -23,7 +23,7 @@ describe("startRegistration(options, context): installations with the same name"
     const server = await servers.start(connection);
     await server.says("another Gatewright installation, in Namespace elsewhere");
     expect(server.lines.filter((line) => line.startsWith("error")).length).to.equal(1);
-    expect(there(await registered(connection))).to.equal(false);
+    expect(isRegistered(await registered(connection))).to.equal(false);
     expect(await ownersOf(connection)).to.deep.equal(ownerReferences);
   });
 
@@ -34,7 +34,7 @@ describe("startRegistration(options, context): installations with the same name"
       role.metadata = { ...role.metadata, ownerReferences: [owner] };
     });
     await servers.start(connection);
-    await untilRegistered(connection, "the webhooks", there);
+    await untilRegistered(connection, "the webhooks", isRegistered);
   });
 
   it("logs how to restore missing RBAC rights", async () => {

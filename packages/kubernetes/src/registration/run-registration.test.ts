@@ -7,7 +7,7 @@ import {
   installation,
   NAMESPACE,
   roll,
-  there,
+  isRegistered,
   getTimeout,
   useServers,
   untilCurrent,
@@ -24,10 +24,10 @@ describe("startRegistration(options, context)", () => {
     await server.says("1 of 2 replicas of Deployment gatewright-system/gatewright are available");
     await roll(connection, { availableReplicas: 2 });
     await server.says("this server is not ready: plugin quota");
-    expect(there(await registered(connection))).to.equal(false);
+    expect(isRegistered(await registered(connection))).to.equal(false);
     expect(await server.metric("current")).to.equal(0);
     server.unready.length = 0;
-    await untilRegistered(connection, "the webhooks", there);
+    await untilRegistered(connection, "the webhooks", isRegistered);
     await server.says("info: registered the webhooks");
     expect(await server.metric("leader")).to.equal(1);
     expect((await registered(connection)).mutate).to.equal(undefined);
@@ -36,7 +36,7 @@ describe("startRegistration(options, context)", () => {
   it("makes the ClusterRole the owner of the webhooks, and the namespace the owner of the ClusterRole", async () => {
     const connection = installation();
     await servers.start(connection);
-    await untilRegistered(connection, "the webhooks", there);
+    await untilRegistered(connection, "the webhooks", isRegistered);
     const role = await connection.get("rbac.authorization.k8s.io/v1/clusterroles", "gatewright");
     const home = await connection.get("v1/namespaces", NAMESPACE);
     const { validate } = await registered(connection);
@@ -47,7 +47,7 @@ describe("startRegistration(options, context)", () => {
   it("adds the CA of a renewed certificate immediately, also to the webhooks of an earlier version", async () => {
     const connection = installation();
     const old = await servers.start(connection);
-    await untilRegistered(connection, "the webhooks", there);
+    await untilRegistered(connection, "the webhooks", isRegistered);
     await old.registration.close();
     await roll(connection, { replicas: 3 });
     const certificate = { ...servers.certificate() };
@@ -75,7 +75,7 @@ describe("startRegistration(options, context)", () => {
   it("returns the paths of the registered webhooks that this version no longer has", async () => {
     const connection = installation();
     const old = await servers.start(connection);
-    await untilRegistered(connection, "the webhooks", there);
+    await untilRegistered(connection, "the webhooks", isRegistered);
     await old.registration.close();
     const endpoints = [endpoint("b.example.com", "validate")];
     const server = await servers.start(connection, { endpoints });
@@ -84,15 +84,15 @@ describe("startRegistration(options, context)", () => {
 
   it("changes the leader when the leader ends, and keeps the webhooks registered", async () => {
     const connection = installation();
-    const one = await servers.start(connection);
-    await untilRegistered(connection, "the webhooks", there);
+    const server = await servers.start(connection);
+    await untilRegistered(connection, "the webhooks", isRegistered);
     const two = await servers.start(connection);
-    expect(await one.metric("leader")).to.equal(1);
+    expect(await server.metric("leader")).to.equal(1);
     expect(await two.metric("leader")).to.equal(0);
-    await one.registration.close();
+    await server.registration.close();
     await untilRegistered(connection, "the second server to lead", async () => (await two.metric("leader")) === 1);
     await untilCurrent(two);
-    expect(there(await registered(connection))).to.equal(true);
+    expect(isRegistered(await registered(connection))).to.equal(true);
     expect(two.lines.join("\n")).to.not.include("registered the webhooks");
   });
 
@@ -137,7 +137,7 @@ describe("startRegistration(options, context)", () => {
           ? `the certificate is valid for DNS:other.svc, but not for gatewright.${NAMESPACE}.svc`
           : "the caBundle does not have this CA",
       );
-      expect(there(await registered(connection))).to.equal(false);
+      expect(isRegistered(await registered(connection))).to.equal(false);
     });
   }
 

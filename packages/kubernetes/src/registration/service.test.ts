@@ -1,7 +1,15 @@
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { AS_TEST, installation, NAMESPACE, service, there, untilCurrent, useServers } from "../../test/installation.ts";
+import {
+  AS_TEST,
+  installation,
+  NAMESPACE,
+  service,
+  isRegistered,
+  untilCurrent,
+  useServers,
+} from "../../test/installation.ts";
 import { issueFor, registered, untilRegistered } from "../../test/registering.ts";
 
 const ERROR = "error: cannot register the webhooks";
@@ -26,9 +34,9 @@ describe("startRegistration(options, context): the Service", () => {
       const server = await servers.start(connection);
       await server.says(ERROR);
       expect(server.lines.find((line) => line.startsWith(ERROR))).to.include(message);
-      expect(there(await registered(connection))).to.equal(false);
+      expect(isRegistered(await registered(connection))).to.equal(false);
       await connection.update("v1/services", service(), AS_TEST);
-      await untilRegistered(connection, "the webhooks", there);
+      await untilRegistered(connection, "the webhooks", isRegistered);
       await server.says("info: the registration has recovered");
     });
   }
@@ -42,14 +50,14 @@ describe("startRegistration(options, context): the Service", () => {
     await waitUntil(() => getErrors().length > 1, { what: "two errors" });
     expect(getErrors()[1]).to.include("Service gatewright-system/gatewright does not exist");
     expect(server.lines.join()).to.not.include("add this name");
-    expect(there(await registered(connection))).to.equal(false);
+    expect(isRegistered(await registered(connection))).to.equal(false);
   });
 
   it("registers the webhooks if the Service has no selector", async () => {
     const connection = installation();
     await connection.update("v1/services", service({ selector: {} }), AS_TEST);
     await servers.start(connection);
-    await untilRegistered(connection, "the webhooks", there);
+    await untilRegistered(connection, "the webhooks", isRegistered);
   });
 
   for (const resource of ["v1/services", "v1/serviceaccounts"]) {
@@ -60,10 +68,10 @@ describe("startRegistration(options, context): the Service", () => {
       const object = { ...(await connection.get(resource, "gatewright", scope)) };
       await connection.delete(resource, "gatewright", scope);
       await server.says(ERROR);
-      await untilRegistered(connection, "no webhooks", (live) => !there(live));
+      await untilRegistered(connection, "no webhooks", (live) => !isRegistered(live));
       const again = { ...object, metadata: { name: "gatewright", ...scope } };
       await connection.create(resource, again as ReturnType<typeof service>, AS_TEST);
-      await untilRegistered(connection, "the webhooks", there);
+      await untilRegistered(connection, "the webhooks", isRegistered);
     });
   }
 });

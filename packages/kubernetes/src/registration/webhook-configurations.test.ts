@@ -70,7 +70,7 @@ describe("webhookConfigurations(endpoints, options)", () => {
   });
 
   it("lists the webhooks that are not enforced in an annotation", () => {
-    const [one] = webhookConfigurations(
+    const [configuration] = webhookConfigurations(
       [
         endpoint("a.example.com", "validate", { notEnforced: ["a-plugin"] }),
         endpoint("b.example.com", "validate"),
@@ -78,7 +78,7 @@ describe("webhookConfigurations(endpoints, options)", () => {
       ],
       options,
     );
-    expect(one?.metadata.annotations?.[NOT_ENFORCED_ANNOTATION]).to.equal("a.example.com,c.example.com");
+    expect(configuration?.metadata.annotations?.[NOT_ENFORCED_ANNOTATION]).to.equal("a.example.com,c.example.com");
   });
 
   it("uses the settings of an endpoint, and extends its namespaceSelector", () => {
@@ -92,12 +92,12 @@ describe("webhookConfigurations(endpoints, options)", () => {
       objectSelector: { matchLabels: { a: "b" } },
       matchConditions: [{ name: "mine", expression: "true" }],
     };
-    const [one] = webhookConfigurations(
+    const [configuration] = webhookConfigurations(
       [endpoint("a.example.com", "mutate", { ...given, namespaceSelector })],
       options,
     );
-    expect(one?.webhooks[0]).to.deep.include(given);
-    const selector = one?.webhooks[0]?.namespaceSelector;
+    expect(configuration?.webhooks[0]).to.deep.include(given);
+    const selector = configuration?.webhooks[0]?.namespaceSelector;
     expect(selector?.matchLabels).to.deep.equal({ team: "a" });
     expect(selector?.matchExpressions?.map(({ key }) => key)).to.deep.equal(["env", "kubernetes.io/metadata.name"]);
   });

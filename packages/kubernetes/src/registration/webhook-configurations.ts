@@ -134,7 +134,7 @@ export function webhookConfigurations(
       webhooks: ofPhase.map((endpoint) => toRegisteredWebhook(endpoint, options, environment)),
       notEnforced: ofPhase
         .filter(({ plugins, notEnforced: { length } = [] }) => length > 0 && length === plugins.length)
-        .map((one) => one.name),
+        .map((endpoint) => endpoint.name),
     };
   });
   // One hash for both phases, because the webhooks of a server are registered together.

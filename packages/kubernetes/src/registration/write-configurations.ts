@@ -29,17 +29,19 @@ export async function readConfigurations(
  * undefined if the name is free or ours.
  */
 export function findOtherOwner(live: LiveConfigurations, installation: string): string | undefined {
-  const all = [live.mutate, live.validate].filter((one) => one !== undefined);
-  const other = all.find((one) => !isOurs(one, installation));
+  const all = [live.mutate, live.validate].filter((configuration) => configuration !== undefined);
+  const other = all.find((configuration) => !isOurs(configuration, installation));
   return other && (other.metadata?.annotations?.[INSTALLATION_ANNOTATION] ?? "another client");
 }
 
 /** Returns whether other webhooks are registered than the desired ones, or none. Ignores changes by other clients. */
 export function hasOtherContent(desired: readonly WebhookConfiguration[], live: LiveConfigurations): boolean {
   const contentOf = ({ metadata }: KubernetesObject) => metadata?.annotations?.[CONTENT_ANNOTATION];
-  const all = [live.mutate, live.validate].filter((one) => one !== undefined);
+  const all = [live.mutate, live.validate].filter((configuration) => configuration !== undefined);
   // After an interrupted change, only one configuration has the new content.
-  return !desired.some((one) => all.length > 0 && all.every((is) => contentOf(is) === contentOf(one)));
+  return !desired.some(
+    (configuration) => all.length > 0 && all.every((is) => contentOf(is) === contentOf(configuration)),
+  );
 }
 
 /**
@@ -61,7 +63,7 @@ export async function writeConfigurations(
     const before = live[phase];
     const { name = "", uid, resourceVersion } = before?.metadata ?? {};
     const kind = phase === "mutate" ? "MutatingWebhookConfiguration" : "ValidatingWebhookConfiguration";
-    const wanted = desired.find((one) => one.kind === kind);
+    const wanted = desired.find((configuration) => configuration.kind === kind);
     if (wanted !== undefined) {
       // Another version can have exclusions that the operator has removed from the configuration file.
       const complete = keepExclusions(wanted, isSameVersion(before, wanted) ? before : undefined);
@@ -102,11 +104,11 @@ function keepExclusions(desired: WebhookConfiguration, live: LiveConfiguration |
     (operator === "NotIn" || operator === "DoesNotExist") && (!byNameOnly || key === "kubernetes.io/metadata.name");
   const webhooks = desired.webhooks.map((webhook) => {
     const { matchExpressions: ours = [] } = webhook.namespaceSelector;
-    const there = live?.webhooks?.find(({ name }) => name === webhook.name)?.namespaceSelector;
-    const kept = (there?.matchExpressions ?? []).filter(
-      (one) => isExclusion(one) || ours.some((own) => isEqualData(own, one)),
+    const existing = live?.webhooks?.find(({ name }) => name === webhook.name)?.namespaceSelector;
+    const kept = (existing?.matchExpressions ?? []).filter(
+      (requirement) => isExclusion(requirement) || ours.some((own) => isEqualData(own, requirement)),
     );
-    const missing = ours.filter((own) => !kept.some((one) => impliesRequirement(one, own)));
+    const missing = ours.filter((own) => !kept.some((requirement) => impliesRequirement(requirement, own)));
     const matchExpressions = [...kept, ...missing];
     if (matchExpressions.length === 0) return webhook;
     return { ...webhook, namespaceSelector: { ...webhook.namespaceSelector, matchExpressions } };
@@ -114,9 +116,9 @@ function keepExclusions(desired: WebhookConfiguration, live: LiveConfiguration |
   return { ...desired, webhooks };
 }
 
-function impliesRequirement(one: Requirement, other: Requirement): boolean {
-  if (isEqualData(one, other)) return true;
-  const { key, operator, values = [] } = one;
+function impliesRequirement(requirement: Requirement, other: Requirement): boolean {
+  if (isEqualData(requirement, other)) return true;
+  const { key, operator, values = [] } = requirement;
   const isExclusion = operator === "NotIn" && other.operator === "NotIn" && other.key === key;
   return isExclusion && (other.values ?? []).every((value) => values.includes(value));
 }

@@ -124,7 +124,7 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
     }) as const;
   const active = [...Object.keys(state.policies), ...(runsCode ? [plugin?.name ?? "your plugin"] : [])];
   const examples = <Examples entries={Object.values(entries).flat()} selected={example} onSelect={openExample} />;
-  const tabs = (Object.keys(TABS) as Tab[]).filter((one) => !isEmbedded || one !== "take");
+  const tabs = (Object.keys(TABS) as Tab[]).filter((name) => !isEmbedded || name !== "take");
   const privacy = "Runs in your browser. Nothing is sent anywhere.";
 
   return (

@@ -61,7 +61,7 @@ interface ExamplesProps {
 export function Examples({ entries, selected, onSelect }: ExamplesProps) {
   const select = (key: string) => {
     const [name, index] = key.split("/");
-    const entry = entries.find((one) => one.name === name);
+    const entry = entries.find((candidate) => candidate.name === name);
     if (entry !== undefined) onSelect(key, getExample(entry, Number(index)));
   };
   return (

@@ -39,7 +39,7 @@ export function summarize({ mistakes: [mistake], objects }: Answer): string {
  * An excluded object counts, because the user can expect that its policy applies.
  */
 export function SummaryIcon({ answer: { mistakes, objects } }: { answer: Pick<Answer, "mistakes" | "objects"> }) {
-  const has = (one: string) => objects.some(({ result }) => result === one);
+  const has = (wanted: string) => objects.some(({ result }) => result === wanted);
   if (has("denied")) return <ResultIcon result="denied" />;
   if (has("error") || mistakes.length > 0) return <ResultIcon result="error" />;
   if (countWarnings(objects) > 0) {
@@ -77,8 +77,8 @@ function Logs({ answer: { logs = [] } }: { answer: Answer }) {
 
 function Details({ object, goTo }: { object: ObjectResult; goTo: GoTo }) {
   const { findings, lines, diffs } = object;
-  const find = (field: string) => findings.find((one) => one.field === field);
-  const codeLine = findings.find((one) => one.codeLine)?.codeLine;
+  const find = (field: string) => findings.find((finding) => finding.field === field);
+  const codeLine = findings.find((finding) => finding.codeLine)?.codeLine;
   return (
     <>
       {object.unchecked && <p>{shorten(object.unchecked)}</p>}

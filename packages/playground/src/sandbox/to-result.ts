@@ -34,7 +34,7 @@ export function toResult(
     : calls.flatMap(toFindings);
   const all = [...own, ...toPodFindings(review, own)];
   // A webhook that is called a second time repeats its findings.
-  const unique = [...new Map(all.map((one) => [JSON.stringify(one), one])).values()];
+  const unique = [...new Map(all.map((finding) => [JSON.stringify(finding), finding])).values()];
   const yaml = unique.some(({ field }) => field) ? toYamlLines(source.object) : undefined;
   const findings = unique.map(({ field, ...finding }) => {
     if (!field || yaml === undefined) return finding;
@@ -87,7 +87,7 @@ function toFindings({ outcome }: WebhookCall): Finding[] {
 function toPodFindings(review: SubjectReview | undefined, own: readonly Finding[]): Finding[] {
   return listCertain(review?.pods)
     .flatMap(toFindings)
-    .filter(({ plugin }) => !own.some((one) => one.plugin === plugin))
+    .filter(({ plugin }) => !own.some((finding) => finding.plugin === plugin))
     .map(({ kind, message, field, ...finding }) => ({
       ...finding,
       kind: "warning",

@@ -78,10 +78,10 @@ function findWriters({ clusterRoles, clusterRoleBindings, serviceAccounts }: Clu
       // A missing account must not be in the configuration: a tenant could create the account and get its rights.
       if (account !== undefined && !accounts.has(account.join(":"))) continue;
       if (SYSTEM_CONTROLLERS.includes(name)) continue;
-      const one = found.get(name) ?? { name, writes: new Set(), bindings: [] };
-      found.set(name, one);
-      for (const what of writes) one.writes.add(what);
-      one.bindings.push(metadata?.name ?? "");
+      const writer = found.get(name) ?? { name, writes: new Set(), bindings: [] };
+      found.set(name, writer);
+      for (const what of writes) writer.writes.add(what);
+      writer.bindings.push(metadata?.name ?? "");
     }
   }
   return [...found.values()];

@@ -19,6 +19,7 @@ export function createOverlapFinder(hosts: readonly string[]): (others: readonly
   const toWildcard = (host: string) => host.replace(/^[^.]+/, "*");
   const all = new Set(hosts);
   const byWildcard = new Map(hosts.map((host) => [toWildcard(host), host]));
-  const find = (other: string) => [other, toWildcard(other)].find((one) => all.has(one)) ?? byWildcard.get(other);
+  const find = (other: string) =>
+    [other, toWildcard(other)].find((candidate) => all.has(candidate)) ?? byWildcard.get(other);
   return (others) => others.map(find).find((host) => host !== undefined);
 }

@@ -45,7 +45,7 @@ export default definePlugin({
       if (listHosts(object).length > Math.max(MAX_RULES, oldHosts.length)) {
         return deny(`must have at most ${MAX_RULES} rules: use several Ingresses`, { field });
       }
-      const isOwned = (host: string) => !config.sharedHosts.some((one) => matchesGlob(one, host));
+      const isOwned = (host: string) => !config.sharedHosts.some((pattern) => matchesGlob(pattern, host));
       const old = new Set(oldHosts);
       const hosts = listHosts(object).filter((host) => !old.has(host) && isOwned(host));
       if (hosts.length === 0) return;

@@ -32,7 +32,7 @@ export default definePlugin({
       // The class of a load balancer is immutable.
       if (object.spec?.type !== "LoadBalancer" || oldObject?.spec?.type === "LoadBalancer") return;
       const { loadBalancerClass: name } = object.spec;
-      const isAllowed = config.classes.some((one) => matchesGlob(one, name ?? ""));
+      const isAllowed = config.classes.some((pattern) => matchesGlob(pattern, name ?? ""));
       if (name === undefined ? config.allowDefault : isAllowed) return;
       const allowed = config.classes.join(", ") || "another type of Service";
       deny(`${name ?? "a Service without a class"} is not allowed: use ${allowed}`, {

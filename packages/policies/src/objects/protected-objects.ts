@@ -4,7 +4,7 @@ import { LABELLED_RESOURCE } from "./schemas.ts";
 const LABEL = "gatewright.dev/protected";
 /** Values of the label that do not protect an object. */
 const NO = ["false", "no", "off", "disabled"]
-  .flatMap((one) => [one, `${one[0]?.toUpperCase()}${one.slice(1)}`, one.toUpperCase()])
+  .flatMap((word) => [word, `${word[0]?.toUpperCase()}${word.slice(1)}`, word.toUpperCase()])
   .concat("0");
 const labelSelector = `${LABEL},${LABEL} notin (${NO.join()})`;
 const keep = ({ kind, metadata }: DeepReadonly<KubernetesObject>) => ({
@@ -33,9 +33,10 @@ export default definePlugin({
       },
     },
   },
-  reads: ({ resources }) => Object.fromEntries(resources.map((one) => [one, { keep, labelSelector }])),
+  reads: ({ resources }) => Object.fromEntries(resources.map((resource) => [resource, { keep, labelSelector }])),
   validate: {
-    on: ({ resources }) => Object.fromEntries([...resources, "v1/namespaces"].map((one) => [one, ["DELETE"] as const])),
+    on: ({ resources }) =>
+      Object.fromEntries([...resources, "v1/namespaces"].map((resource) => [resource, ["DELETE"] as const])),
     async handle({ oldObject, resource }, { config, cluster, deny }) {
       const { name, namespace, labels } = oldObject.metadata ?? {};
       if (!NO.includes(labels?.[LABEL] ?? "no")) {
@@ -44,8 +45,8 @@ export default definePlugin({
         deny(`${name} is protected. To delete it, first remove the label: ${command}`);
       }
       if (oldObject.kind !== "Namespace") return;
-      const lists = await Promise.all(config.resources.map((one) => cluster.list(one)));
-      const found = lists.flat().filter((one) => one.namespace === name);
+      const lists = await Promise.all(config.resources.map((key) => cluster.list(key)));
+      const found = lists.flat().filter((object) => object.namespace === name);
       if (found.length === 0) return;
       const names = found.map(({ text }) => text).join(", ");
       deny(`${name} contains protected objects. First remove the label ${LABEL} from ${names}`);

@@ -39,7 +39,7 @@ export default definePlugin({
   },
   validate: {
     on: ({ resources }): Record<string, readonly ("CREATE" | "UPDATE")[]> => ({
-      ...Object.fromEntries(resources.map((one) => [one, ["CREATE", "UPDATE"]])),
+      ...Object.fromEntries(resources.map((resource) => [resource, ["CREATE", "UPDATE"]])),
       // The status of other resources can also change labels, but kubelets and controllers must not wait for a webhook.
       ...(resources.includes("v1/namespaces") && {
         "v1/namespaces/status": ["UPDATE"],
@@ -53,7 +53,7 @@ export default definePlugin({
       for (const [label, allowed] of Object.entries(config.labels)) {
         const value = object.metadata?.labels?.[label];
         const isOld = oldObject !== null && value === oldObject.metadata?.labels?.[label];
-        const isAllowed = allowed.some((one) => value && matchesGlob(one, value));
+        const isAllowed = allowed.some((pattern) => value && matchesGlob(pattern, value));
         if (isOld || isAllowed || (value === "" && allowed.includes(""))) continue;
         const problem = value ? `${value} is not allowed` : `the label ${label} is missing`;
         const values = allowed.includes("*") ? "any value" : allowed.join(" or ");

@@ -58,5 +58,5 @@ export function findViolations(pod: Pod, level: "baseline" | "restricted", versi
     .filter(([since]) => minor >= since)
     .flatMap(([, control]) => control(pod, minor).slice(0, MAX_VIOLATIONS));
   // Two controls can deny the same field. The message of `restricted` has the fewer values to choose from.
-  return [...new Map(violations.map((each) => [each.field, each])).values()];
+  return [...new Map(violations.map((violation) => [violation.field, violation])).values()];
 }

@@ -29,7 +29,7 @@ type Kept = KeptOf<typeof reads>;
 const MAX_SELECTOR_LENGTH = 10_000;
 
 export async function listWorkloads(cluster: Cluster<Kept>, namespace?: string): Promise<Workload[]> {
-  const lists = await Promise.all(WORKLOADS.map((one) => cluster.list(one, { namespace })));
+  const lists = await Promise.all(WORKLOADS.map((resource) => cluster.list(resource, { namespace })));
   return lists.flat();
 }
 
@@ -54,9 +54,9 @@ export function createProtection(
 ): (workload: Workload | undefined) => boolean {
   const { minAvailable = "100%", maxUnavailable } = budget ?? {};
   const isSelected = createSelector(budget);
-  const replicas = workloads.filter(isSelected).map((one) => one.replicas);
+  const replicas = workloads.filter(isSelected).map((workload) => workload.replicas);
   const pods = Math.max(
-    replicas.reduce((sum, one) => sum + one, 0),
+    replicas.reduce((sum, count) => sum + count, 0),
     // The budget can also select Pods of other workloads, such as those of operators.
     (budget?.currentHealthy ?? 0) - removed,
   );
@@ -82,10 +82,10 @@ export async function findBlockingBudget(
   const { name, namespace } = scaled ?? {};
   const budgets = await cluster.list(BUDGETS, { namespace });
   // Kubernetes evicts no Pod with several budgets, so the number of replicas matters only for one.
-  const budget = budgets.find((one) => createSelector(one)(scaled));
+  const budget = budgets.find((candidate) => createSelector(candidate)(scaled));
   if (budget === undefined || scaled === undefined) return undefined;
   const others = (await listWorkloads(cluster, namespace)).filter(
-    (one) => one.kind !== scaled.kind || one.name !== name,
+    (workload) => workload.kind !== scaled.kind || workload.name !== name,
   );
   const after = { ...scaled, replicas: 1 };
   const isBlocked = createProtection(budget, [...others, after], replicasBefore - 1);

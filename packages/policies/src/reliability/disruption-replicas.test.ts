@@ -97,7 +97,7 @@ PluginTester.run(plugin, {
       message,
     },
     ...[shared(0, { minAvailable: 1 }), shared(1, { minAvailable: 2 }), shared(2, { minAvailable: "70%" })].map(
-      (one) => ({ ...one, message: message.replace("web", "one") }),
+      (testCase) => ({ ...testCase, message: message.replace("web", "one") }),
     ),
     ...[{ maxUnavailable: 0 }, { maxUnavailable: "0%" }, { minAvailable: "100%" }].map((limit) => ({
       ...shared(9, limit),

@@ -8,7 +8,7 @@ const own = { name: "db", lifecycle: { preStop: { exec: { command: ["/stop"] } }
 const sidecar = { name: "proxy", image: "proxy:1" };
 const command = ["sh", "-c", "sleep  1m && nginx -s quit; sleep 30s"];
 const sleeping = { ...sidecar, lifecycle: { preStop: { exec: { command } } } };
-const containers = [own, sidecar].map((one) => ({ ...one, lifecycle: sleep(5) }));
+const containers = [own, sidecar].map((container) => ({ ...container, lifecycle: sleep(5) }));
 const annotations = { "gatewright.dev/graceful-shutdown": "5s" };
 
 PluginTester.run(plugin, {

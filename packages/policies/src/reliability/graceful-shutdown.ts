@@ -11,7 +11,7 @@ function getSleep({ lifecycle }: Container): number {
   const { sleep, exec } = lifecycle?.preStop ?? {};
   const sleeps = (exec?.command?.join(" ") ?? "").matchAll(/\bsleep +(\d+)([smh]?)/g);
   const seconds = [...sleeps].map(([, time, unit]) => Number(time) * (SECONDS[unit || "s"] ?? 1));
-  return sleep?.seconds ?? seconds.reduce((sum, one) => sum + one, 0);
+  return sleep?.seconds ?? seconds.reduce((sum, duration) => sum + duration, 0);
 }
 
 export default definePlugin({
@@ -39,9 +39,9 @@ export default definePlugin({
         (most, { container }) => Math.max(most, getSleep(container)),
         spec.terminationGracePeriodSeconds ?? 30,
       );
-      const without = (spec.containers ?? []).filter((one) => !one.lifecycle?.preStop);
-      for (const one of without) {
-        one.lifecycle = { ...one.lifecycle, preStop: { sleep: { seconds } } };
+      const without = (spec.containers ?? []).filter((container) => !container.lifecycle?.preStop);
+      for (const container of without) {
+        container.lifecycle = { ...container.lifecycle, preStop: { sleep: { seconds } } };
       }
       // The API server can call mutators a second time, for example after another one added a sidecar.
       if (without.length === 0 || metadata.annotations?.[DONE] !== undefined) return;

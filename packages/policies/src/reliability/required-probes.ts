@@ -36,8 +36,8 @@ export default definePlugin({
       // The Pods of Jobs have another restart policy, and need no probes.
       if (spec.restartPolicy !== "Always") return;
       for (const [index, container] of (spec.containers ?? []).entries()) {
-        if (config.ignoredContainers.some((one) => matchesGlob(one, container.name))) continue;
-        for (const probe of config.probes.filter((one) => container[one] === undefined)) {
+        if (config.ignoredContainers.some((pattern) => matchesGlob(pattern, container.name))) continue;
+        for (const probe of config.probes.filter((name) => container[name] === undefined)) {
           const field = `spec.containers[${index}].${probe}`;
           deny(`the container ${container.name} needs this probe`, { field });
         }

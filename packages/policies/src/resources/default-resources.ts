@@ -36,9 +36,9 @@ export default definePlugin({
     handle({ object: { spec }, namespace = "" }, { config: { namespaces } }) {
       // Such a Pod has resources for all its containers together.
       if (spec.resources !== undefined) return;
-      const patterns = Object.keys(namespaces).filter((one) => matchesGlob(one, namespace));
+      const patterns = Object.keys(namespaces).filter((pattern) => matchesGlob(pattern, namespace));
       // Later values replace earlier ones: `b*` those of `*`, and the exact name those of all patterns.
-      const lists = [...patterns.toSorted(), namespace].map((one) => namespaces[one]);
+      const lists = [...patterns.toSorted(), namespace].map((key) => namespaces[key]);
       const { requests = {}, limits = {} } = Object.assign({}, ...lists) as (typeof namespaces)[""];
       for (const container of [...(spec.initContainers ?? []), ...(spec.containers ?? [])]) {
         const resources = (container.resources ??= {});

@@ -42,8 +42,8 @@ export default definePlugin({
     exemptUsernames: controllers,
     handle({ object, oldObject }, { config: { maxReplicas }, deny }) {
       const key = object?.kind === "HorizontalPodAutoscaler" ? "maxReplicas" : "replicas";
-      const getReplicas = (one: DeepReadonly<KubernetesObject> | null) =>
-        Number((one?.spec as Record<string, unknown> | undefined)?.[key] ?? 0);
+      const getReplicas = (workload: DeepReadonly<KubernetesObject> | null) =>
+        Number((workload?.spec as Record<string, unknown> | undefined)?.[key] ?? 0);
       const replicas = getReplicas(object);
       if (replicas > maxReplicas && replicas > getReplicas(oldObject)) {
         deny(`must be at most ${maxReplicas}`, { field: `spec.${key}` });

@@ -30,7 +30,7 @@ PluginTester.run(plugin, {
       messages: ["initContainers", "containers"]
         .flatMap((key) => [`spec.${key}[0].resources.requests.cpu`])
         .concat(["initContainers", "containers"].map((key) => `spec.${key}[0].resources.limits.memory`))
-        .map((one) => ({ field: one, message })),
+        .map((path) => ({ field: path, message })),
     },
     {
       name: "the limit 0, which means no limit",

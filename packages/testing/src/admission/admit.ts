@@ -87,15 +87,15 @@ function isList(webhooks: Webhooks): webhooks is readonly (Plugin | PluginEntry)
 
 async function admitThrough(pipeline: Pipeline, request: AdmissionRequest): Promise<AdmissionResult> {
   const { calls, object } = await callMutators(pipeline, request);
-  let status = calls.map(getRejection).find((one) => one !== undefined);
+  let status = calls.map(getRejection).find((rejection) => rejection !== undefined);
   if (status === undefined) {
     const validated = toValidatingRequest({ ...request, object });
     const validators = [...pipeline.reviewers.values()].filter(({ endpoint }) => endpoint.phase === "validate");
-    const answers = await Promise.all(validators.map((one) => callWebhook(one, validated)));
+    const answers = await Promise.all(validators.map((validator) => callWebhook(validator, validated)));
     calls.push(...answers);
     // kube-apiserver returns the rejection that arrives first. Here, denials come before errors.
     const denied = answers.filter(({ response }) => response?.allowed === false);
-    status = [...denied, ...answers].map(getRejection).find((one) => one !== undefined);
+    status = [...denied, ...answers].map(getRejection).find((rejection) => rejection !== undefined);
   }
   return { allowed: status === undefined, object, status, ...toRecord(calls) };
 }

@@ -16,6 +16,6 @@ export function copyJson<T>(value: T): T {
 }
 
 /** Returns whether two JSON values are equal. A field with the value undefined is equal to a missing field. */
-export function isEqualJson(one: unknown, other: unknown): boolean {
-  return isDeepStrictEqual(copyJson(one), copyJson(other));
+export function isEqualJson(a: unknown, b: unknown): boolean {
+  return isDeepStrictEqual(copyJson(a), copyJson(b));
 }

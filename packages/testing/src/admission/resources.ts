@@ -57,5 +57,5 @@ export function splitApiVersion(apiVersion: string): [group: string, version: st
 
 /** Returns whether the objects of a built-in resource are in namespaces. Returns undefined for a custom resource. */
 export function isNamespaced(group: string, resource: string): boolean | undefined {
-  return builtinResources.find((one) => one.group === group && one.resource === resource)?.namespaced;
+  return builtinResources.find((builtin) => builtin.group === group && builtin.resource === resource)?.namespaced;
 }

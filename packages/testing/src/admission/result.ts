@@ -50,7 +50,7 @@ export function toRecord(calls: readonly WebhookCall[]): AdmissionRecord {
         patch,
         reinvocation,
       })),
-    errors: calls.flatMap(({ errors }) => errors.map((one) => ({ ...one, message: toText(one.cause) }))),
+    errors: calls.flatMap(({ errors }) => errors.map((error) => ({ ...error, message: toText(error.cause) }))),
   };
 }
 

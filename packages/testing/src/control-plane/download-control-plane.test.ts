@@ -82,7 +82,7 @@ const sha256 = (content: string | Buffer) => createHash("sha256").update(content
   });
 
   it("leaves the cache empty if a checksum differs", async () => {
-    const [path = ""] = [...files.keys()].filter((one) => one.endsWith("/kubectl"));
+    const [path = ""] = [...files.keys()].filter((file) => file.endsWith("/kubectl"));
     files.set(path, "changed");
     expect(await getError()).to.include(`${sha256("changed")}, but the published`);
     const cache = join(folder.path, ".cache/gatewright/control-plane");

@@ -147,8 +147,8 @@ async function admissionControlConfig(
 
 /** Waits until the namespace `default` exists. A new API server is ready before it creates this namespace. */
 async function untilDefaultNamespace({ client }: ApiServer, timeoutMs: number): Promise<void> {
-  const there = async () => (await client.request("/api/v1/namespaces/default")).status === 200;
-  await waitUntil(there, { what: "the namespace default", timeoutMs });
+  const hasDefaultNamespace = async () => (await client.request("/api/v1/namespaces/default")).status === 200;
+  await waitUntil(hasDefaultNamespace, { what: "the namespace default", timeoutMs });
 }
 
 function getPids(children: (Child | undefined)[], apiServer: ApiServer): Record<string, number> {

@@ -85,8 +85,8 @@ export function webhookConfiguration(
     },
     webhooks: [
       probeEntry(phase, token),
-      ...webhooks.map((one) => ({
-        ...one,
+      ...webhooks.map((webhook) => ({
+        ...webhook,
         ...(admissionReviewVersions && { admissionReviewVersions }),
       })),
     ],

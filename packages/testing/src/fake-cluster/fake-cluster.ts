@@ -153,7 +153,7 @@ export function createFakeCluster(options: FakeClusterOptions = {}): ClusterConn
   };
   const first = { apiVersion: "v1", kind: "Namespace", metadata: { name: "default" } };
   const isNamespace = ({ kind }: KubernetesObject) => kind === "Namespace";
-  const [namespaces, others] = [given.filter(isNamespace), given.filter((one) => !isNamespace(one))];
+  const [namespaces, others] = [given.filter(isNamespace), given.filter((object) => !isNamespace(object))];
   for (const object of [first, ...namespaces, ...others] as KubernetesObject[]) {
     const key = directory.keyOf(object);
     const isDefault = key === "v1/namespaces" && object.metadata?.name === "default";

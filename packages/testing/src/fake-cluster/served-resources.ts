@@ -52,7 +52,10 @@ export function createDirectory(custom: Readonly<Record<string, FakeCustomResour
         .filter(({ group, versions }) =>
           versions.some((version) => [group, version].filter(Boolean).join("/") === apiVersion),
         )
-        .flatMap(({ resource, subresources }) => [resource, ...subresources.map((one) => `${resource}/${one}`)]);
+        .flatMap(({ resource, subresources }) => [
+          resource,
+          ...subresources.map((subresource) => `${resource}/${subresource}`),
+        ]);
       const prefix = `${apiVersion}/`;
       const own = Object.keys(custom).filter((key) => key.startsWith(prefix));
       return [...builtin, ...own.map((key) => key.slice(prefix.length))];
@@ -62,7 +65,9 @@ export function createDirectory(custom: Readonly<Record<string, FakeCustomResour
       if (apiVersion === undefined || kind === undefined) {
         throw badRequest("an object needs apiVersion and kind");
       }
-      const own = Object.entries(custom).find(([key, one]) => one.kind === kind && key.startsWith(`${apiVersion}/`));
+      const own = Object.entries(custom).find(
+        ([key, definition]) => definition.kind === kind && key.startsWith(`${apiVersion}/`),
+      );
       return own?.[0] ?? `${apiVersion}/${resourceOfKind(apiVersion, kind).resource}`;
     },
   };

@@ -17,7 +17,7 @@ export function applied(live: Json, before: Json | undefined, given: Json): Json
       merged[key] = applied(isRecord(now) ? now : {}, isRecord(then) ? then : undefined, value);
     } else if (key === "finalizers" && Array.isArray(now) && Array.isArray(value)) {
       const gone = new Set<unknown>(Array.isArray(then) ? then : []);
-      const kept: unknown[] = now.filter((one) => !gone.has(one));
+      const kept: unknown[] = now.filter((item) => !gone.has(item));
       merged[key] = [...new Set([...kept, ...(value as unknown[])])];
     } else {
       merged[key] = value;

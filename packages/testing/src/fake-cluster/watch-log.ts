@@ -56,12 +56,12 @@ export function createEventLog(): EventLog {
       if (next === -1) next = events.length;
       for (;;) {
         for (; next < events.length; next++) {
-          const one = events[next];
-          if (one?.resource !== resource) continue;
-          const { metadata } = one.event.object;
+          const entry = events[next];
+          if (entry?.resource !== resource) continue;
+          const { metadata } = entry.event.object;
           if (namespace !== undefined && metadata?.namespace !== namespace) continue;
           if (name !== undefined && metadata?.name !== name) continue;
-          const event = select(one, ({ metadata: { labels } = {} }) => matches(labels));
+          const event = select(entry, ({ metadata: { labels } = {} }) => matches(labels));
           if (event !== undefined) yield copyJson(event);
         }
         const left = end - performance.now();

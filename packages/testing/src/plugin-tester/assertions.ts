@@ -63,8 +63,8 @@ function getExpected(testCase: ListedCase): Record<string, unknown> {
   const { message, code } = testCase;
   if (list === "errors") return { ...any, errors: [{ message, code }] };
   const { field, reason, messages = [{ message, field, reason }] } = testCase;
-  const denials = messages.map((one) => {
-    const denial = typeof one === "string" || one instanceof RegExp ? { message: one } : one;
+  const denials = messages.map((expected) => {
+    const denial = typeof expected === "string" || expected instanceof RegExp ? { message: expected } : expected;
     return { field: undefined, reason: undefined, ...denial };
   });
   return { ...any, denials, code };
@@ -78,8 +78,8 @@ function settle(expected: unknown, actual: unknown): unknown {
   }
   if (typeof expected !== "object" || expected === null) return expected;
   const found = (actual ?? {}) as Record<string, unknown>;
-  if (Array.isArray(expected)) return expected.map((one, index) => settle(one, found[index]));
-  const entries = Object.entries(expected).map(([key, one]) => [key, settle(one, found[key])]);
+  if (Array.isArray(expected)) return expected.map((item, index) => settle(item, found[index]));
+  const entries = Object.entries(expected).map(([key, item]) => [key, settle(item, found[key])]);
   return Object.fromEntries(entries.filter(([, value]) => value !== undefined));
 }
 

@@ -128,12 +128,12 @@ function configTests(factory: AnyFactory, { rejectsConfig = [], cluster }: Plugi
   }));
 }
 
-function isSame(one: ListedCase, other: ListedCase): boolean {
+function isSame(a: ListedCase, b: ListedCase): boolean {
   const key = (testCase: ListedCase): unknown => {
     const { request, config, timeoutSeconds, podTemplates, recordedReads } = testCase;
     return [{ ...request, uid: "" }, config, timeoutSeconds, podTemplates, recordedReads];
   };
-  return one.cluster === other.cluster && isEqualJson(key(one), key(other));
+  return a.cluster === b.cluster && isEqualJson(key(a), key(b));
 }
 
 function duplicate({ list, name, request }: ListedCase): Problem {

@@ -88,8 +88,8 @@ describe("PluginTester.run(plugin, suite)", () => {
   const updatesByControllers: [isSkipped: Compare, message: string | undefined][] = [
     [() => false, "only removes a finalizer: "],
     [hasOtherFinalizers, "only changes the status: "],
-    [(one, old) => one.status !== undefined || hasOtherFinalizers(one, old), "only adds an annot"],
-    [(one, old) => isDeepStrictEqual(one.spec, old.spec), undefined],
+    [(object, old) => object.status !== undefined || hasOtherFinalizers(object, old), "only adds an annot"],
+    [(object, old) => isDeepStrictEqual(object.spec, old.spec), undefined],
   ];
   it("reports a validator that denies updates by controllers", async () => {
     for (const [isSkipped, expected] of updatesByControllers) {
@@ -215,7 +215,7 @@ describe("PluginTester.run(plugin, suite)", () => {
       validate: { on: pods, handle() {} },
     });
     const { message } = await onlyFailure(leaking, { allows: [creates(pod("a"))] });
-    for (const each of opened) each.close();
+    for (const resource of opened) resource.close();
     expect(message)
       .to.match(/still open after close\(\): .*Timeout \(\S+run-case\.test\.ts:\d+:\d+\)/)
       .and.match(/TCPSERVERWRAP \(\S+run-case\.test\.ts:\d+:\d+\)/);

@@ -49,7 +49,7 @@ export async function runPlugin(
       next(
         wrapReads(context, (method, args, read) => {
           const found = recordedReads.find(
-            (one) => JSON.stringify([one.method, one.args]) === JSON.stringify([method, args]),
+            (recorded) => JSON.stringify([recorded.method, recorded.args]) === JSON.stringify([method, args]),
           );
           return found === undefined ? read() : Promise.resolve(toFrozenData(found.result));
         }),

@@ -41,9 +41,9 @@ function dashboard(installation: Installation) {
     refresh: "30s",
     time: { from: "now-6h", to: "now" },
     templating: { list: [{ name: "datasource", type: "datasource", query: "prometheus" }] },
-    panels: panels.map((one, index) => ({
+    panels: panels.map((definition, index) => ({
       id: index + 1,
-      ...one,
+      ...definition,
       gridPos: { x: (index % 2) * 12, y: Math.floor(index / 2) * 8, w: 12, h: 8 },
     })),
   };

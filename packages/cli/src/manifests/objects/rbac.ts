@@ -53,6 +53,6 @@ export function rbacObjects(installation: Installation): ManifestObject[] {
 export function rulesAnnotation({ registers, clusterRules, namespacedRules }: Installation): Record<string, string> {
   if (!registers) return {};
   // Without the namespaces, which kustomize and Helm can change.
-  const rules = JSON.stringify([clusterRules, namespacedRules.map((one) => one.rules)]);
+  const rules = JSON.stringify([clusterRules, namespacedRules.map((role) => role.rules)]);
   return { [RULES_ANNOTATION]: createHash("sha256").update(rules).digest("hex").slice(0, 10) };
 }

@@ -7,7 +7,7 @@ import type { ObjectReview, ReviewReport } from "../report.ts";
  */
 export function formatJunit(report: Omit<ReviewReport, "notes">): string {
   const { objects, skippedPlugins = [], errors } = report;
-  const count = (result: ObjectReview["result"]) => objects.filter((one) => one.result === result).length;
+  const count = (result: ObjectReview["result"]) => objects.filter((object) => object.result === result).length;
   const all = objects.length + errors.length + skippedPlugins.length;
   const counts = `tests="${all}" failures="${count("denied")}" errors="${count("unknown") + errors.length}"`;
   const unread = errors.map((error) => {

@@ -70,7 +70,7 @@ function formatMessage(
 
 function formatSummary(objects: readonly ObjectReview[], errors: number, paint: Paint): string {
   if (objects.length + errors === 0) return "0 objects: nothing was reviewed";
-  const count = (result: ObjectReview["result"]) => objects.filter((one) => one.result === result).length;
+  const count = (result: ObjectReview["result"]) => objects.filter((object) => object.result === result).length;
   const warnings = objects.flatMap(({ messages }) => messages).filter(isWarning).length;
   const withChangedPods = objects.filter(({ messages }) =>
     messages.some(({ kind, ofPods }) => kind === "change" && ofPods),

@@ -22,7 +22,7 @@ export function listProblems({ objects, errors }: Pick<ReviewReport, "objects" |
   const found = objects.flatMap((object) =>
     object.messages
       // Enforced plugins make their changes themselves, so these changes are no problem.
-      .filter((one) => one.kind !== "change" || one.enforcement !== "enforce")
+      .filter((message) => message.kind !== "change" || message.enforcement !== "enforce")
       .map((message) => ({
         level: getLevel(message),
         plugin: message.plugin,

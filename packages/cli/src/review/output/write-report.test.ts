@@ -199,7 +199,7 @@ describe("writeReport(terminal, outputs, report)", () => {
     await symlink("../elsewhere", join(folder.path(), "deploy/linked"));
     await symlink("elsewhere", join(folder.path(), "beside"));
     for (const path of ["linked/a.xml", "linked/new/a.xml", "../beside/a.xml"]) {
-      const error = await write([`junit=${path}`]).catch((one: Error) => one);
+      const error = await write([`junit=${path}`]).catch((thrown: Error) => thrown);
       expect(error)
         .to.have.property("message")
         .that.matches(/^cannot write .*a\.xml: .* is a symbolic link/);

@@ -35,7 +35,7 @@ export function parseOutput(value: string, earlier: readonly Output[] = []): Out
     const names = Object.keys(formats).join(", ");
     throw new InvalidArgumentError(`Write FORMAT or FORMAT=FILE. The formats are ${names}.`);
   }
-  if (file === undefined && earlier.some((one) => one.file === undefined)) {
+  if (file === undefined && earlier.some((output) => output.file === undefined)) {
     throw new InvalidArgumentError(
       `Only one format can go to standard output. Write the second one to a file: ${format}=FILE.`,
     );
@@ -82,7 +82,7 @@ function fromRepositoryRoot(report: ReviewReport, { cwd, env }: Terminal): Revie
     return place.file === "-" || file.startsWith("..") ? place : { ...place, file };
   };
   const objects = report.objects.map((object) => {
-    const messages = object.messages.map((one) => ({ ...one, place: move(one.place) }));
+    const messages = object.messages.map((message) => ({ ...message, place: move(message.place) }));
     return { ...object, place: move(object.place), messages };
   });
   const errors = report.errors.map((error) => ({ ...error, place: move(error.place) }));
