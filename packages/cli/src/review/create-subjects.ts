@@ -3,7 +3,7 @@ import { decodeReview, isRecord } from "@gatewright/core/internal";
 import { type AdmissionHook, asArray, asObject, getPath, type SourceObject } from "@gatewright/doctor/model";
 import type { Place } from "../files/parse-manifests.ts";
 import { applyDefaults } from "./defaults.ts";
-import { findRefusal } from "./find-refusal.ts";
+import { findManifestMistake } from "./find-manifest-mistake.ts";
 import { createResourceLookup, type GivenCluster } from "./given-cluster.ts";
 import type { Changes, ReviewMessage } from "./report.ts";
 import { createRequest } from "./review-request.ts";
@@ -107,7 +107,7 @@ export function createSubjects(
       userInfo: userInfo ?? ADMINISTRATOR,
     });
     const placeOf = (pointer: string) => getPlace(source, pointer);
-    const found = findRefusal(merged);
+    const found = findManifestMistake(merged);
     const refusal = found && refuse(found.message, placeOf(toPointer(found.field)));
     return { request, resource, refusal, refusedField: found?.field, placeOf };
   });

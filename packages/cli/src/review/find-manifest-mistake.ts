@@ -5,12 +5,12 @@ import { asArray, getPath } from "@gatewright/doctor/model";
 import { OBJECTS } from "./defaults-table.ts";
 import { getTemplatePath } from "./defaults.ts";
 
-interface Refusal {
+interface ManifestMistake {
   readonly field: string;
   readonly message: string;
 }
 
-export function findRefusal(object: KubernetesObject): Refusal | undefined {
+export function findManifestMistake(object: KubernetesObject): ManifestMistake | undefined {
   const { apiVersion, kind } = object;
   const removal = findRemoval(object);
   if (removal !== undefined) return { field: "apiVersion", message: removal };
@@ -25,14 +25,14 @@ export function findRefusal(object: KubernetesObject): Refusal | undefined {
   }
   const path = [...getTemplatePath(type), "spec"];
   const spec = getPath(object, ...path);
-  return isRecord(spec) ? findPodSpecRefusal(spec, path.join(".")) : undefined;
+  return isRecord(spec) ? findPodSpecMistake(spec, path.join(".")) : undefined;
 }
 
 const CONTAINERS = ["containers", "initContainers", "ephemeralContainers"];
 const POD_LISTS = [...CONTAINERS, "volumes", "tolerations", "imagePullSecrets"];
 const CONTAINER_LISTS = ["command", "args", "env", "envFrom", "ports", "volumeMounts"];
 
-function findPodSpecRefusal(spec: Record<string, unknown>, path: string): Refusal | undefined {
+function findPodSpecMistake(spec: Record<string, unknown>, path: string): ManifestMistake | undefined {
   const refuse = (name: string, problem: string) => ({
     field: `${path}.${name}`,
     message: `${path}.${name} ${problem}`,
