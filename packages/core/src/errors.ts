@@ -1,3 +1,5 @@
+import jsonPatch from "fast-json-patch";
+
 /**
  * All error codes of Gatewright, each with its meaning. The meaning of a released code never changes. `docs/errors.md`
  * explains how to fix each error.
@@ -131,5 +133,5 @@ function line({ code, pointer, message, line: row, column }: ConfigurationIssue,
 
 /** Returns the JSON Pointer (RFC 6901) for a list of keys: `/webhooks/0` for `webhooks` and `0`. */
 export function toJsonPointer(...keys: readonly (string | number)[]): string {
-  return keys.map((key) => `/${String(key).replaceAll("~", "~0").replaceAll("/", "~1")}`).join("");
+  return keys.map((key) => `/${jsonPatch.escapePathComponent(String(key))}`).join("");
 }

@@ -16,6 +16,7 @@ import {
   toJsonPointer,
 } from "@gatewright/core/internal";
 import type { ImportProblem } from "./import-plugin.ts";
+import jsonPatch from "fast-json-patch";
 
 /** A plugin in a configuration file. */
 export interface FileEntry {
@@ -161,7 +162,7 @@ export function schemaExampleAt(schema: unknown, pointer: string): SchemaExample
   let nearest = segments.length === 0 ? (getExample(at, undefined) ?? combineExamples(at)) : undefined;
   let key: string | undefined;
   for (const segment of segments) {
-    const name = segment.replaceAll("~1", "/").replaceAll("~0", "~");
+    const name = jsonPatch.unescapePathComponent(segment);
     at = within(at, name);
     if (!isRecord(at)) return undefined;
     if (!/^\d+$/.test(name)) key = name;

@@ -1,5 +1,6 @@
 import type { ConfigurationIssue } from "@gatewright/core/internal";
 import type { Document, Node, YAMLError } from "yaml";
+import jsonPatch from "fast-json-patch";
 
 /** The result of `parseYaml`: the data in a YAML text, or the syntax errors. */
 export interface ParsedYaml {
@@ -107,7 +108,7 @@ function findOffset(
   let node: unknown = document.contents;
   let offset = document.contents?.range?.[0] ?? 0;
   for (const part of pointer.split("/").slice(1)) {
-    const key = part.replaceAll("~1", "/").replaceAll("~0", "~");
+    const key = jsonPatch.unescapePathComponent(part);
     if (isAlias(node)) node = node.resolve(document);
     let place: unknown;
     if (isMap(node)) {

@@ -3,6 +3,7 @@ import { resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { isRecord, parseLabelSelector } from "@gatewright/core/internal";
 import { asArray, asObject, asString, getPath, type SourceObject } from "@gatewright/doctor/model";
+import jsonPatch from "fast-json-patch";
 import { parseManifests, type Place } from "./parse-manifests.ts";
 
 /** A field of an object that kustomize has built. */
@@ -33,7 +34,7 @@ export async function createPlaceFinder(
     await Promise.all([...files].map(([file, { folder }]) => readKustomization(file, folder, parse)))
   ).flat();
   return (object, source, pointer) => {
-    const keys = pointer.split("/").slice(1).map(unescape);
+    const keys = pointer.split("/").slice(1).map(jsonPatch.unescapePathComponent);
     const value = getMember(object, keys);
     const ownKeys = toOwnKeys(source.object, object, keys);
     const isChanged = !isDeepStrictEqual(getMember(source.object, ownKeys), value);
@@ -131,7 +132,7 @@ const isNameOf = (name: string, { names: [source, built] }: BuiltField) =>
 function findOperation(patch: readonly unknown[], field: BuiltField): string[] | undefined {
   const index = patch.findLastIndex((operation) => {
     const { op, path, value } = asObject(operation);
-    const keys = String(path).split("/").slice(1).map(unescape);
+    const keys = String(path).split("/").slice(1).map(jsonPatch.unescapePathComponent);
     const isSame = keys.every((key, at) => at >= field.keys.length || key === field.keys[at] || key === "-");
     if (!isSame) return false;
     if (keys.length > field.keys.length) return field.isChanged;
@@ -240,8 +241,6 @@ function getMember(value: unknown, keys: readonly string[]): unknown {
 const getName = (object: unknown) => asString(getPath(object, "metadata", "name")) ?? "";
 
 function getPlace(file: string, { placeOf }: SourceObject, keys: readonly string[]): Place {
-  const pointer = keys.map((key) => `/${key.replaceAll("~", "~0").replaceAll("/", "~1")}`).join("");
+  const pointer = keys.map((key) => `/${jsonPatch.escapePathComponent(key)}`).join("");
   return { file, line: 1, column: 1, ...placeOf?.(pointer) };
 }
-
-const unescape = (key: string) => key.replaceAll("~1", "/").replaceAll("~0", "~");

@@ -1,5 +1,6 @@
 import { isRecord } from "@gatewright/core/internal";
 import { asArray, asObject, asString, getPath, type SourceObject } from "@gatewright/doctor/model";
+import jsonPatch from "fast-json-patch";
 import {
   type Alias,
   isAlias,
@@ -284,7 +285,7 @@ function findPlace({ root, anchors, toPlace }: ParsedDocument, pointer: string):
   let node: unknown = root;
   let offset = root?.range?.[0] ?? 0;
   for (const part of pointer.split("/").slice(1)) {
-    const name = part.replaceAll("~1", "/").replaceAll("~0", "~");
+    const name = jsonPatch.unescapePathComponent(part);
     if (isAlias(node)) node = anchors.get(node);
     if (isSeq(node)) node = node.items[Number(name)];
     else if (isMap(node)) {

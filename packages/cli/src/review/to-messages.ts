@@ -179,7 +179,7 @@ export function toDiff(before: object, after: object): string[] {
 /** Converts the path of a field to a JSON pointer: `metadata.labels["app"]` to `/metadata/labels/app`. */
 export function toPointer(field: string): string {
   return [...field.matchAll(/\[["']?([^\]]*?)["']?\]|[^.[\]]+/g)]
-    .map(([text, key = text]) => `/${key.replaceAll("~", "~0").replaceAll("/", "~1")}`)
+    .map(([text, key = text]) => `/${jsonPatch.escapePathComponent(key)}`)
     .join("");
 }
 
@@ -188,7 +188,7 @@ function toField(pointer: string): string {
   return pointer
     .split("/")
     .slice(1)
-    .map((key) => key.replaceAll("~1", "/").replaceAll("~0", "~"))
+    .map(jsonPatch.unescapePathComponent)
     .map((key) => (/^[A-Za-z_]\w*$/.test(key) ? `.${key}` : `[${key}]`))
     .join("")
     .replace(/^\./, "");

@@ -1,4 +1,4 @@
-import { GatewrightError } from "../errors.ts";
+import { GatewrightError, toJsonPointer } from "../errors.ts";
 import { copyWithoutPrototype } from "../k8s/object.ts";
 import { AddedValues, isPlain } from "./added-values.ts";
 
@@ -173,10 +173,10 @@ function toJson(value: unknown, before: unknown, progress: Progress): unknown {
   if (use === "changed" || (part !== undefined && part.draft !== progress.draft)) {
     throw new GatewrightError(
       "GW_READ_ONLY",
-      `${toPointer(path)} has data of another review, because the mutator changed a value that its reviews share: add a copy, clone(value) of @gatewright/core. A spread such as { ...value } copies only the first level`,
+      `${toJsonPointer(...path)} has data of another review, because the mutator changed a value that its reviews share: add a copy, clone(value) of @gatewright/core. A spread such as { ...value } copies only the first level`,
     );
   }
-  if (use === "unchanged" && Object.keys(value).length > 0) progress.onShared?.(toPointer(path), value);
+  if (use === "unchanged" && Object.keys(value).length > 0) progress.onShared?.(toJsonPointer(...path), value);
   if (part?.isChanged === false) return part.original;
   // A few lines of code can create millions of values, for example from shared objects.
   if (++progress.values > MAX_OBJECTS) {
@@ -237,11 +237,10 @@ function expectPlain(value: object, path: readonly (string | number)[]): void {
 }
 
 function invalidValueError(path: readonly (string | number)[], what: string): GatewrightError {
-  return new GatewrightError("GW_PATCH_NOT_JSON", `${toPointer(path)} was set to ${what}, which JSON does not support`);
-}
-
-function toPointer(path: readonly (string | number)[]): string {
-  return path.map((key) => `/${String(key).replaceAll("~", "~0").replaceAll("/", "~1")}`).join("");
+  return new GatewrightError(
+    "GW_PATCH_NOT_JSON",
+    `${toJsonPointer(...path)} was set to ${what}, which JSON does not support`,
+  );
 }
 
 function isObject(value: unknown): value is Members {

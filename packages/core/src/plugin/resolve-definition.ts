@@ -1,3 +1,4 @@
+import jsonPatch from "fast-json-patch";
 import type { ClusterAccess, DeclaredRead } from "../cluster/cluster.ts";
 import { formatReadExample } from "../cluster/scoped-cluster.ts";
 import { builtinGroups, builtinResources } from "../k8s/builtin-resources.ts";
@@ -159,7 +160,7 @@ export function describeMistakes(schema: object, value: unknown, path: string): 
       .split("/")
       .slice(1)
       .map((key) => {
-        const name = key.replaceAll("~1", "/").replaceAll("~0", "~");
+        const name = jsonPatch.unescapePathComponent(key);
         if (/^\d+$/.test(name)) return `[${name}]`;
         return /^\w+$/.test(name) ? `.${name}` : `["${name}"]`;
       });
