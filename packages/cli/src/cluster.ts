@@ -21,7 +21,6 @@ export function addClusterOptions(command: Command): Command {
     .option("--context <name>", "context of the kubeconfig; by default the current one");
 }
 
-/** Options that select a server in a cluster. */
 export interface ServerSelection extends ClusterOptions {
   readonly config?: string;
   readonly namespace?: string;

@@ -130,7 +130,6 @@ export function server(namespace = "webhook-system", name = "webhook") {
   };
 }
 
-/** Returns a snapshot with these objects. */
 export function createSnapshot(objects: readonly unknown[], changes: Partial<Snapshot> = {}): Snapshot {
   return {
     objects: objects.map((object) => ({ object })),

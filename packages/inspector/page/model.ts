@@ -22,7 +22,6 @@ export interface Model {
 
 export const emptyModel: Model = { reviews: new Map(), minutes: new Map(), counted: new Set() };
 
-/** Returns the model after the events. */
 export function applyEvents(model: Model, events: readonly ConnectionEvent[]): Model {
   let { server, counted } = model;
   let reviews = new Map(model.reviews);

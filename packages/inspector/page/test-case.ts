@@ -65,7 +65,6 @@ function toExpectation(findings: readonly RecordedFinding[], patch: RecordedPlug
   return patch.length > 0 ? { list: "patches", expected: { patch } } : { list: "allows", expected: {} };
 }
 
-/** Returns the test case for one plugin. */
 function toPluginCase(
   request: Request,
   findings: readonly RecordedFinding[],

@@ -31,7 +31,6 @@ export interface RealInstallation {
   readonly ca: string;
   /** Creates everything except the webhook configurations. Resolves when the Deployment's replicas are ready. */
   install(): Promise<void>;
-  /** Starts a server of the installation. */
   start(endpoints?: readonly WebhookEndpoint[], certificate?: TestCertificate): Promise<Registering>;
   /** Checks by a dry run whether the webhooks allow writes of other objects. */
   isFree(): Promise<boolean>;

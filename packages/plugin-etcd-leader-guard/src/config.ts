@@ -48,7 +48,6 @@ const cluster = {
 /** The annotation that exempts a Pod from the guard. Its value is the reason. */
 export const BREAK_GLASS = "etcd-leader-guard.gatewright.dev/break-glass";
 
-/** JSON Schema for the configuration of the plugin etcd-leader-guard. */
 export const CONFIG = {
   type: "object",
   additionalProperties: false,

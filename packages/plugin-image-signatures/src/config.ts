@@ -8,7 +8,6 @@ const HOST = "(([a-z\\d-]+(\\.[a-z\\d-]+)+|localhost)(:\\d{1,5})?|[a-z\\d-]+:(80
 const PREFIX = `${HOST}(/[a-z\\d]([a-z\\d._-]*[a-z\\d])?)*`;
 const PREFIX_MESSAGE = "must be a registry, or a path in it, such as docker.io/library";
 
-/** The JSON Schema of the plugin's configuration. */
 export const schema = {
   type: "object",
   additionalProperties: false,
@@ -156,12 +155,10 @@ function findSignersOfName({ rules }: Config, name: string): readonly Signer[] |
     .sort((a, b) => b.prefix.length - a.prefix.length)[0]?.signedBy;
 }
 
-/** Returns whether `allowUnsigned` contains an image. */
 export function allowsUnsigned({ allowUnsigned }: Config, image: Image): boolean {
   return allowUnsigned.flatMap(expandPrefix).some((prefix) => prefix === "*" || isBelow(getName(image), prefix));
 }
 
-/** Returns the hosts of all registries in the rules. */
 export function listRegistries({ rules }: Config): string[] {
   return [...new Set(rules.flatMap(({ images }) => images.map(getHost)))];
 }

@@ -46,7 +46,6 @@ interface Claim extends Pick<Subject, "namespace" | "image" | "signers" | "deadl
   readonly digest: string;
 }
 
-/** An image with a verified signature. */
 export interface SignedImage {
   readonly digest: string;
   /** The signature, encoded for an annotation. */

@@ -52,12 +52,10 @@ export class KnownImages {
   }
 }
 
-/** Returns the key of a tag's digest in `KnownImages`. */
 export function getTagKey({ host, path, tag = "latest" }: Image): string {
   return `${host}/${path}:${tag}`;
 }
 
-/** Returns the key of a digest's signature in `KnownImages`. */
 export function getDigestKey({ host, path }: Image, digest: string): string {
   return `${host}/${path}@${digest}`;
 }

@@ -13,7 +13,6 @@ export interface Write extends DeepReadonly<Omit<AdmissionRequest, "object" | "o
 
 export type Context = ReviewContext<Config, State, Kept>;
 
-/** Reason why a request is denied, with details such as the denied field. */
 export interface Problem extends DenialDetails {
   readonly message: string;
 }

@@ -27,7 +27,6 @@ export type Ownership =
 
 export type NamespaceObject = DeepReadonly<Pick<KubernetesObject, "metadata">>;
 
-/** Reads the owners and members of a namespace from its annotations. */
 export function getOwnership({ metadata }: NamespaceObject): Ownership {
   const { name = "", annotations } = metadata ?? {};
   const [owners, members] = [annotations?.[OWNERS], annotations?.[MEMBERS]];

@@ -32,7 +32,6 @@ const EVERYBODY = [
   "group:system:serviceaccounts",
 ];
 
-/** The field manager of this plugin's own writes. */
 const FIELD_MANAGER = "gatewright-namespace-tenancy";
 
 /** The user who asked OpenShift for a project. OpenShift creates its namespace as a service account. */

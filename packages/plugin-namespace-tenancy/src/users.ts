@@ -10,7 +10,6 @@ export function isNamed({ username, groups = [] }: User, names: readonly string[
   );
 }
 
-/** Returns whether a service account belongs to a namespace. */
 export function isAccountOf(username: string, namespace: string): boolean {
   const prefix = `system:serviceaccount:${namespace}:`;
   return username.startsWith(prefix) && /^[^:]+$/.test(username.slice(prefix.length));

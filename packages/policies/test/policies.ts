@@ -35,7 +35,6 @@ export interface Policy {
   readonly name: string;
   /** The folder of the source, such as `images`. */
   readonly area: string;
-  /** The path of the source. */
   readonly source: string;
   readonly plugin: PluginFactory;
   readonly example: Example;

@@ -18,7 +18,6 @@ const KINDS = ["Validating", "Mutating"].flatMap((phase) => [
 /** Returns the name of an object for kubectl, such as `validatingadmissionpolicy/a`. */
 const getId = ({ kind, metadata }: Named) => `${kind.toLowerCase()}/${metadata?.name}`;
 
-/** Returns the command that deletes these objects. */
 export const toDeleteCommand = (objects: readonly Named[]): string => `kubectl delete ${objects.map(getId).join(" ")}`;
 
 /** Lists the admission policies and bindings in the cluster that are from the manifests of an installation. */

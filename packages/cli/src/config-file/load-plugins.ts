@@ -18,7 +18,6 @@ import {
 import type { ImportProblem } from "./import-plugin.ts";
 import jsonPatch from "fast-json-patch";
 
-/** A plugin in a configuration file. */
 export interface FileEntry {
   /** The place in the file, such as `/webhooks/a.example.com/plugins/0`. */
   readonly pointer: string;
@@ -133,7 +132,6 @@ export async function loadFileWebhooks(
   return { entries, issues };
 }
 
-/** Returns the webhooks with only these plugins. */
 export function joinEntries(entries: readonly FileEntry[]): ServerOptions["webhooks"] {
   const webhooks: Record<string, WebhookOptions> = {};
   for (const [name, webhook] of entries.flatMap(({ alone }) => Object.entries(alone))) {

@@ -37,7 +37,6 @@ export interface InspectedConfigFile {
   locate(issue: ConfigurationIssue): ConfigurationIssue;
 }
 
-/** Options of `inspectConfigFile`. */
 export interface InspectOptions {
   readonly importPlugin?: PluginSource["importPlugin"];
   /** Variables for `${NAME:-value}`, if the plugins run on this machine. @default `value`, as in the cluster */

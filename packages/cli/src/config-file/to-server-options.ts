@@ -34,7 +34,6 @@ export function toServerOptions(file: ConfigFile, webhooks: ServerOptions["webho
   };
 }
 
-/** Returns the `namespaceSelector` of each webhook that has one, by the webhook's name. */
 export function getNamespaceSelectors({ webhooks }: ConfigFile): Record<string, LabelSelector> {
   return Object.fromEntries(
     Object.entries(webhooks).flatMap(([name, { namespaceSelector }]) =>

@@ -26,11 +26,9 @@ import { inspectConfigFile } from "../config-file/load-config-file.ts";
 import type { DevCluster } from "./open-cluster.ts";
 import { rememberPlugin, startWatchdog } from "./watchdog.ts";
 
-/** Messages to the worker. */
 export type ToWorker =
   | {
       readonly type: "load";
-      /** Path of the configuration file. */
       readonly config: string;
       /** Plugins to leave out. */
       readonly skip?: readonly string[] | undefined;
@@ -48,7 +46,6 @@ export type ToWorker =
 
 export type LoadMessage = Extract<ToWorker, { type: "load" }>;
 
-/** Messages from the worker. */
 export type FromWorker =
   | { readonly type: "file"; readonly path: string }
   | {

@@ -32,7 +32,6 @@ export interface FileError {
   readonly place: Place;
 }
 
-/** An error in a manifest. */
 export class ManifestError extends Error implements FileError {
   readonly place: Place;
 

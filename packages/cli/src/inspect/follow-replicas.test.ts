@@ -23,7 +23,6 @@ describe("followReplicas(options)", () => {
     for (const { inspector } of pods.values()) await inspector.close();
   });
 
-  /** Starts the inspector of a Pod. */
   async function start(name: string, store = new ReviewStore(), port = 0): Promise<void> {
     const inspector = await startInspector({
       store,

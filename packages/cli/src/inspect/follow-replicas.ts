@@ -32,7 +32,6 @@ export interface FollowOptions {
 
 /** The running replicas of a server, whose reviews are followed. */
 export interface FollowedReplicas {
-  /** Number of connected replicas. */
   count(): number;
   /** Returns the names of the plugins of all replicas. */
   plugins(): string[];

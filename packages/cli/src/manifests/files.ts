@@ -58,7 +58,6 @@ export function kustomizeBase(heading: string, objects: readonly ManifestObject[
   ]);
 }
 
-/** Formats a text as a YAML comment. */
 export function comment(text: string): string {
   return text.replaceAll(/^.*$/gm, (line) => (line === "" ? "#" : `# ${line}`)) + "\n";
 }

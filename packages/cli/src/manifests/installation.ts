@@ -55,7 +55,6 @@ export interface Installation
   /** Port of the server, for admission reviews and probes. */
   readonly port: number;
   readonly metricsPort: number | undefined;
-  /** Port of the Service. */
   readonly servicePort: number;
   /** Longest time from SIGTERM until all requests are answered, in seconds. */
   readonly shutdownSeconds: number;

@@ -25,7 +25,6 @@ import { createReceiverCheck, filterPlugins } from "../scan/select-webhooks.ts";
 import { collectReads, playBack, watchRemoved } from "./play-back.ts";
 import { isMutating, type RecordedRequest } from "./read-requests.ts";
 
-/** The result of all webhooks for one request. */
 export interface PolicyResult {
   readonly result: "allowed" | "denied" | "unknown";
   readonly messages: readonly PolicyMessage[];

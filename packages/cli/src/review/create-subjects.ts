@@ -21,7 +21,6 @@ export interface SubjectOptions {
   readonly changes?: Changes | undefined;
   /** @default an administrator, or the user of a recorded AdmissionReview */
   readonly userInfo?: UserInfo | undefined;
-  /** Default namespace of the objects. */
   readonly namespace: string;
 }
 

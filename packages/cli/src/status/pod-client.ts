@@ -57,7 +57,6 @@ function findPort(pod: V1Pod, name: "https" | "metrics"): number | undefined {
   return container.ports?.find((declared) => declared.name === port)?.containerPort;
 }
 
-/** Returns the state of the server's container. */
 export function getContainer(pod: V1Pod): Partial<V1ContainerStatus> {
   const container = findServerContainer(pod);
   return pod.status?.containerStatuses?.find(({ name }) => name === container?.name) ?? {};

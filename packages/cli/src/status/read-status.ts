@@ -24,7 +24,6 @@ export interface StatusRow {
 
 type Deployment = KubernetesObject & Pick<V1Deployment, "spec" | "status">;
 
-/** A sample of a Prometheus metric. */
 interface Sample {
   readonly metric: string;
   readonly labels: Readonly<Record<string, string>>;
@@ -255,7 +254,6 @@ async function checkCaBundles(
   return [{ subject: "caBundle", status: "ok", details }];
 }
 
-/** A log line with the state of the registration. */
 interface LoggedState {
   readonly time: string;
   readonly msg: string;

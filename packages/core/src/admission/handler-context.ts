@@ -41,7 +41,6 @@ const MAX_MESSAGE = 4_096;
 /** Largest value that Kubernetes accepts for `retryAfterSeconds`, which is a 32-bit integer. */
 const MAX_INT32 = 2 ** 31 - 1;
 
-/** Context of a running handler, with what the handler reports. */
 export interface HandlerContext {
   readonly context: ReviewContext;
   readonly findings: {

@@ -54,7 +54,6 @@ export function separateApplied(plugin: LoadedPlugin, request: AdmissionRequest)
   return [...groups.values()].map((same) => ({ ...plugin, mutate: joinHooks(same) }));
 }
 
-/** Returns whether the changes of a plugin take effect. */
 export function isApplied({ enforcement, exception, mutate }: LoadedPlugin): boolean {
   return enforcement === "enforce" || (mutate?.alwaysApply === true && exception === undefined);
 }

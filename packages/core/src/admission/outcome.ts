@@ -58,7 +58,6 @@ export const ALLOWED: Outcome = Object.freeze({
   auditAnnotations: new Map<string, string>(),
 });
 
-/** Combines the results of all plugins into one `Outcome` for the request. */
 export function combineResults(results: readonly PluginResult[]): Outcome {
   const denials: PluginDenial[] = [];
   const errors: PluginError[] = [];

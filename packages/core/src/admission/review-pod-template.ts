@@ -8,7 +8,6 @@ import { freezeFields, isApplied, runMutator, separateApplied } from "./mutate.t
 import type { HandlerObserver, PluginResult } from "./run-handler.ts";
 import { validate } from "./validate.ts";
 
-/** Function that reviews the Pod template of a workload, such as a Deployment. */
 export type PodTemplateReviewer = (request: AdmissionRequest, deadline: number) => Promise<readonly PluginResult[]>;
 
 /**

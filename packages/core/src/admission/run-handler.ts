@@ -46,7 +46,6 @@ export interface HandlerObserver {
   callAfterEnd?(plugin: LoadedPlugin, method: string, request: AdmissionRequest, hasTimedOut: boolean): void;
 }
 
-/** Result of one plugin for one admission request. */
 export interface PluginResult {
   readonly plugin: LoadedPlugin;
   readonly denials: readonly Denial[];

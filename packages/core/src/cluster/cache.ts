@@ -31,7 +31,6 @@ export function startCache({ clock = systemClock, transform = freezeShared, ...o
   return { ...store, ...reflector, resource, selection, transform };
 }
 
-/** The caches of a server, for all that its plugins read. */
 export interface Caches {
   /** Returns the caches for one of the given `reads`: one for each of its selections. */
   of(read: DeclaredRead): readonly Cache[];

@@ -22,7 +22,6 @@ import { freezeShared } from "./store.ts";
 /** The caches of a server, and its connection to the API server. All plugins of the server share them. */
 export interface ClusterBackend {
   readonly connection: ClusterConnection;
-  /** Returns the caches for one of the `reads` of a plugin. */
   getCaches(read: DeclaredRead): readonly Omit<Cache, "close">[];
   /** Returns the name of the server's user. */
   username(): Promise<string>;

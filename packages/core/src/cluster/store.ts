@@ -16,7 +16,6 @@ export interface Store {
   size(): number;
   /** Replaces all stored objects with the objects of a new list. */
   replace(items: readonly KubernetesObject[]): void;
-  /** Applies one event of a watch. */
   apply(event: WatchEvent): void;
   /**
    * Calls `changed` after each change that an event or a list brings.

@@ -19,7 +19,6 @@ export function encodeReview(apiVersion: AdmissionReviewVersion, response: Admis
   return JSON.stringify(toAdmissionReview(apiVersion, response));
 }
 
-/** Wraps the answer to an admission request in an AdmissionReview. */
 export function toAdmissionReview(apiVersion: AdmissionReviewVersion, response: AdmissionResponse): AdmissionReview {
   return { apiVersion, kind: "AdmissionReview", response };
 }

@@ -176,7 +176,6 @@ function logOutcome(log: Logger, request: AdmissionRequest, outcome: Outcome, mi
   }
 }
 
-/** Returns the log fields for a request. */
 function describeRequest(request: AdmissionRequest) {
   const { resource, subResource, name, namespace, operation, uid, userInfo, dryRun } = request;
   return {

@@ -37,7 +37,6 @@ interface Answer {
 /** Status that middleware sees if the client has closed its connection before the review. nginx logs the same. */
 const CLIENT_CLOSED = 499;
 
-/** Creates the function that answers the reviews of all webhooks. */
 export function createReviewRoute(options: ReviewRouteOptions) {
   const { authorize, isDraining, log, metrics } = options;
   const { maxRequestBytes = DEFAULT_MAX_REQUEST_BYTES } = options;

@@ -6,7 +6,6 @@ export function isRecord(value: unknown): value is Record<string, unknown> {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
-/** Freezes an object and all objects in it. */
 export function deepFreeze<T>(value: T): T {
   // The content of a frozen object is assumed to be frozen, too.
   if (typeof value !== "object" || value === null || Object.isFrozen(value)) return value;

@@ -23,7 +23,6 @@ interface MetricOptions {
   buckets?: number[];
 }
 
-/** Creates the metrics of a plugin in the server's registry. */
 export function createPluginMetrics(registry: Registry, owner: Owner): PluginMetrics {
   const declare = <M extends Metric>(
     Type: new (options: MetricOptions) => M,

@@ -248,7 +248,6 @@ function findAccessMistake(key: string): string | undefined {
   return severity === "error" ? problem : undefined;
 }
 
-/** Returns the resources that a plugin reads and writes, from `reads` and `writes`. */
 export function resolveAccess(
   { reads, writes, reconcile }: AnyPluginDefinition,
   config: unknown,
@@ -305,7 +304,6 @@ function toDeclaredRead(
   return { resource, keep, selections };
 }
 
-/** Returns the additional RBAC rules that a plugin declares in `policyRules`. */
 export function resolvePolicyRules(
   { policyRules = [] }: AnyPluginDefinition,
   config: unknown,
@@ -323,7 +321,6 @@ export interface Connection {
   readonly port: number;
 }
 
-/** Returns the services that a plugin declares in `connects`. */
 export function resolveConnections(
   { connects = [] }: AnyPluginDefinition,
   config: unknown,

@@ -60,7 +60,6 @@ export interface Controller {
 export interface ControllerOptions {
   readonly plugin: ReconcilingPlugin;
   readonly keys: MappedKeys;
-  /** The caches of the plugin's `resource`. */
   readonly caches: readonly WatchedCache[];
   readonly metrics: ReconcileMetrics;
   readonly clock: Clock;

@@ -2,7 +2,6 @@ import { verificationError } from "../tls/certificate-health.ts";
 import type { CertificateSource } from "../tls/certificate-source.ts";
 import type { Registration } from "./registration.ts";
 
-/** The parts of a server that must be ready. */
 export interface ServerParts {
   /** Returns the plugins that are not ready. */
   plugins(): Promise<string[]>;

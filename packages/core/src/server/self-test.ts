@@ -13,7 +13,6 @@ import { matches } from "../k8s/rule.ts";
 import type { Logger } from "../logger.ts";
 import { findUnmetSetting, listSamples } from "./self-test-requests.ts";
 
-/** Number of reviews in a self-test. */
 const REVIEWS = 300;
 
 /** Time after which the self-test needs no more reviews, because a plugin or the machine is slow. */

@@ -37,7 +37,6 @@ export function clientIsAuthorized(socket: Socket, clients: ClientCertificateOpt
 
 type Pair = Pick<Certificate, "cert" | "key">;
 
-/** Returns the TLS options of the webhook server. */
 export function tlsOptions(certificate: Pair, clients: ClientCertificateOptions | undefined): NodeTlsOptions {
   return {
     ...contextOptions(certificate, clients),

@@ -48,7 +48,6 @@ export function listEndpoints(webhook: LoadedWebhook): WebhookEndpoint[] {
   );
 }
 
-/** Returns the endpoint for a result of `separateHooks`. */
 export function toEndpoint(webhook: LoadedWebhook, phase: Phase): WebhookEndpoint {
   const { name, failurePolicy, timeoutSeconds, registration, plugins } = webhook;
   const hooks = plugins.flatMap((plugin) => plugin[phase] ?? []);

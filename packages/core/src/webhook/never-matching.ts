@@ -27,7 +27,6 @@ export function* findWebhookIssues(options: WebhookOptions, at: string): Generat
   yield* findExceptionIssues(options.exceptions, options, at);
 }
 
-/** Finds settings that can never match for one plugin of a webhook. */
 export function* findEntryIssues(
   entry: PluginEntry,
   plugin: LoadedPlugin,

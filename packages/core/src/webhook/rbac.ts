@@ -60,7 +60,6 @@ export function policyRules(
   return [...rules.values(), ...others, ...leaseRules(leases)];
 }
 
-/** Returns the RBAC rules for the Leases with the given names. */
 function leaseRules(resourceNames: readonly string[]): PolicyRule[] {
   if (resourceNames.length === 0) return [];
   const leases = { apiGroups: ["coordination.k8s.io"], resources: ["leases"] } as const;

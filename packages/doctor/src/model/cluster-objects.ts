@@ -100,7 +100,6 @@ export function findEndpointSlices(
   );
 }
 
-/** Returns the addresses of the ready Pods in an EndpointSlice. */
 export function getReadyAddresses({ object }: NamedObject): string[] {
   return asArray(object["endpoints"])
     .filter((endpoint) => getPath(endpoint, "conditions", "ready") !== false)

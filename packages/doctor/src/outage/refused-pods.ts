@@ -10,7 +10,6 @@ export interface DemandingQuota {
    * Keys of `hard` that Pods must specify, such as `limits.cpu`. Keys with a default from a LimitRange are left out.
    */
   readonly keys: readonly string[];
-  /** Workloads whose Pods are refused. */
   readonly refused: readonly Workload[];
   /** Whether the namespace has no known workloads, so that the quota can refuse the Pods of unknown workloads. */
   readonly isForAll: boolean;

@@ -6,7 +6,6 @@ import type { RegistrationSettings } from "./registration-settings.ts";
 
 export const DEPLOYMENTS = "apps/v1/deployments";
 
-/** Returns the server's Deployment. */
 export function getDeployment(
   connection: Pick<ClusterConnection, "get">,
   { deployment, namespace }: Pick<RegistrationSettings, "deployment" | "namespace">,

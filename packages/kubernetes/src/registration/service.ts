@@ -16,7 +16,6 @@ export interface Pod extends Pick<KubernetesObject, "metadata"> {
   spec?: { containers?: { ports?: { name?: string; containerPort: number }[] }[] };
 }
 
-/** Returns the Pod template of a Deployment. */
 export function getTemplate(deployment: KubernetesObject | undefined): Pod | undefined {
   return (deployment as { spec?: { template?: Pod } } | undefined)?.spec?.template;
 }

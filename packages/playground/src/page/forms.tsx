@@ -63,7 +63,6 @@ interface ConfigFormProps {
   onChange: (texts: ConfigTexts) => void;
 }
 
-/** The form for the configuration of a plugin. */
 export function ConfigForm({ schema, texts, onChange }: ConfigFormProps) {
   return (
     <div class="form">

@@ -11,7 +11,6 @@ export const TABS = {
 };
 export type Tab = keyof typeof TABS;
 
-/** A link to a page of the site. */
 export const DocsLink = ({ page, children }: { page: string; children: ComponentChildren }) => (
   <a href={`../${page}`} target="_blank">
     {children}

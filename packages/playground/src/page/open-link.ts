@@ -26,7 +26,6 @@ async function loadAnswer(policy: string): Promise<Answer | undefined> {
 
 const loadRecipes = async () => (await loadExamples()).recipes;
 
-/** Returns a link to the full page with this state. */
 export const getLink = (state: State) => `${location.origin}${location.pathname}#${toFragment(state)}`;
 
 /**

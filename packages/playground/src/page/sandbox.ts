@@ -11,7 +11,6 @@ const MAX_ANSWER_LENGTH = 1_000_000;
 const TOO_SLOW = `The review was stopped after ${LIMIT_SECONDS} seconds. Look for an endless loop, or for very large input.`;
 const DAMAGED = "The plugin has damaged the result.";
 
-/** Returns the answer for a review that has failed. */
 function toFailure(message: string): Answer {
   return { mistakes: [{ source: "review", message }], objects: [], notes: [] };
 }

@@ -7,7 +7,6 @@ type ClusterRole = DeepReadonly<Kinds["rbac.authorization.k8s.io/v1/clusterroles
 type ClusterRoleBinding = DeepReadonly<Kinds["rbac.authorization.k8s.io/v1/clusterrolebindings"]>;
 type Namespace = DeepReadonly<Pick<KubernetesObject, "metadata">>;
 
-/** Input of `findClusterWriters`: objects of a cluster. */
 export interface ClusterObjects {
   readonly clusterRoles: readonly Pick<ClusterRole, "metadata" | "rules">[];
   readonly clusterRoleBindings: readonly Partial<ClusterRoleBinding>[];

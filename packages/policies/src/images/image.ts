@@ -3,7 +3,6 @@ import { listContainers } from "../containers.ts";
 
 type Pod = DeepReadonly<Kinds["v1/pods"]>;
 
-/** An image of a Pod. */
 export interface PodImage {
   readonly image: string;
   /** The field that has the image, such as `spec.containers[0].image`. */
