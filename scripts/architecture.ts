@@ -8,6 +8,7 @@
  * from the folders after it. Circular imports are not allowed.
  */
 export const coreFolders = [
+  "entries",
   "server",
   "http",
   "tls",

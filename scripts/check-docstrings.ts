@@ -6,13 +6,13 @@ import { globSync, readFileSync } from "node:fs";
 
 const errors: string[] = [];
 let total = 0;
-for (const entry of globSync("packages/*/dist/index.d.ts").toSorted()) {
-  const files = globSync(entry.replace("index.d.ts", "**/*.d.ts"));
+for (const entry of globSync("packages/*/dist/{index,entries/*}.d.ts").toSorted()) {
+  const files = globSync(entry.replace(/(?<=dist.).*/, "**/*.d.ts"));
   const declarations = files.map((file) => readFileSync(file, "utf8")).join("\n");
   const lists = readFileSync(entry, "utf8").matchAll(/^export (?:type )?\{([^}]*)\} from "\./gm);
   const names = [...lists]
     .flatMap(([, list = ""]) => list.split(","))
-    .map((name) => name.trim().replace(/^type /, ""))
+    .map((name) => name.trim().replaceAll(/^type | as \w+$/g, ""))
     .filter((name) => name !== "");
   total += names.length;
   for (const name of names) {

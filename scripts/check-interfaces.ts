@@ -10,6 +10,12 @@ import { Extractor, ExtractorConfig, ExtractorLogLevel } from "@microsoft/api-ex
 /** Entries with a promise of stability. The plugins export only their factory. */
 const ENTRIES = {
   core: "core/dist/index.d.ts",
+  "core-cluster": "core/dist/entries/cluster.d.ts",
+  "core-config": "core/dist/entries/config.d.ts",
+  "core-diagnostics": "core/dist/entries/diagnostics.d.ts",
+  "core-k8s": "core/dist/entries/k8s.d.ts",
+  "core-review": "core/dist/entries/review.d.ts",
+  "core-tls": "core/dist/entries/tls.d.ts",
   kubernetes: "kubernetes/dist/index.d.ts",
   testing: "testing/dist/index.d.ts",
   "testing-control-plane": "testing/dist/control-plane/index.d.ts",
@@ -66,6 +72,14 @@ function findMissingExports(report: string): string[] {
   ].filter((name) => !reexported.includes(name));
 }
 
+/** Returns the names that a report exports. */
+function getExports(report: string): string[] {
+  const exports = report.matchAll(/^export (?:\{|abstract class|class|const|enum|function|interface|type) (\w+)/gm);
+  return [...exports].map(([, name = ""]) => name);
+}
+
+const readReport = (name: string) => readFileSync(`.cache/interfaces/${name}.api.md`, "utf8");
+
 const isUpdate = process.argv.includes("--update");
 const reportFolder = resolve("interfaces");
 mkdirSync(reportFolder, { recursive: true });
@@ -117,9 +131,16 @@ for (const [name, entry] of Object.entries(ENTRIES)) {
   });
   if (apiReportChanged && !isUpdate) changed++;
   console.log(`${apiReportChanged ? "changed" : "same   "}  interfaces/${name}.api.md`);
-  const report = readFileSync(`.cache/interfaces/${name}.api.md`, "utf8");
-  for (const type of findMissingExports(report)) {
+}
+
+// The entries for tools can name the types of all entries of core.
+const coreEntries = Object.keys(ENTRIES).filter((name) => /^core\b/.test(name));
+const coreTypes = coreEntries.flatMap((name) => [...getExports(readReport(name)), ...(HELPERS[name] ?? [])]);
+for (const [name, entry] of Object.entries(ENTRIES)) {
+  for (const type of findMissingExports(readReport(name))) {
     if (HELPERS[name]?.includes(type)) continue;
+    // API Extractor numbers types that have the same name.
+    if (name.startsWith("core-") && coreTypes.includes(type.replace(/_\d$/, ""))) continue;
     console.error(`packages/${entry}: a public signature names ${type}; export it from this entry`);
     process.exitCode = 1;
   }

@@ -19,7 +19,7 @@ const escape = (text: string) => text.replaceAll(/[.*+?^${}()|[\]\\/]/g, "\\$&")
 const matchAny = (names: readonly string[]) => `(?:${names.map(escape).join("|")})`;
 
 function folderRules(): IForbiddenRuleType[] {
-  const entries = ["index.ts", "internal.ts", "browser.ts"].map((file) => `${coreSource}${file}$`);
+  const entries = ["index.ts", "browser.ts"].map((file) => `${coreSource}${file}$`);
   const folders = coreFolders.map((folder) => `${coreSource}${folder}/`);
   const innermost = ["errors.ts", "logger.ts", "suggest.ts"].map((file) => `${coreSource}${file}$`);
   return [...folders, innermost].map((from, index) => ({

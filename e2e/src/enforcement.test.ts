@@ -1,5 +1,4 @@
-import { definePlugin } from "@gatewright/core";
-import type { Enforcement } from "@gatewright/core/internal";
+import { definePlugin, type Enforcement } from "@gatewright/core";
 import runAsNonRoot from "@gatewright/plugin-run-as-nonroot";
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";

@@ -1,6 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import { definePlugin } from "@gatewright/core";
-import type { AdmissionObject } from "@gatewright/core/internal";
+import { type AdmissionObject, definePlugin } from "@gatewright/core";
 import { type ApiResponse, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import fc from "fast-check";

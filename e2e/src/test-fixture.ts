@@ -1,13 +1,13 @@
 import { join } from "node:path";
 import {
   createServer,
-  type PluginEntry,
   type Plugin,
+  type PluginEntry,
   type Server,
   type ServerOptions,
+  type TlsOptions,
   type WebhookOptions,
 } from "@gatewright/core";
-import type { TlsOptions } from "@gatewright/core/internal";
 import {
   type ControlPlane,
   type KubectlResult,

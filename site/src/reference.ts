@@ -75,6 +75,12 @@ export function createConfigurationPage(): Page {
 /** The entries with a promise of stability, as in `interfaces/`. */
 const ENTRIES: Record<string, string> = {
   "core/dist": "@gatewright/core",
+  "core/dist/entries/cluster": "@gatewright/core/cluster",
+  "core/dist/entries/config": "@gatewright/core/config",
+  "core/dist/entries/diagnostics": "@gatewright/core/diagnostics",
+  "core/dist/entries/k8s": "@gatewright/core/k8s",
+  "core/dist/entries/review": "@gatewright/core/review",
+  "core/dist/entries/tls": "@gatewright/core/tls",
   "testing/dist": "@gatewright/testing",
   "testing/dist/control-plane": "@gatewright/testing/control-plane",
   "kubernetes/dist": "@gatewright/kubernetes",
@@ -101,7 +107,9 @@ export async function createApiPages(): Promise<Page[]> {
     ...pluginOptions,
     plugin: ["markdown", "missing-exports"].map((name) => import.meta.resolve(`typedoc-plugin-${name}`)),
     externalPattern: ["**/node_modules/**", "**/kubernetes-types/**"],
-    entryPoints: Object.keys(ENTRIES).map((folder) => join(ROOT, "packages", folder, "index.d.ts")),
+    entryPoints: Object.keys(ENTRIES).map((module) =>
+      join(ROOT, "packages", module.includes("/entries/") ? `${module}.d.ts` : `${module}/index.d.ts`),
+    ),
     tsconfig: join(ROOT, "site/src/api.tsconfig.json"),
     out: join(ROOT, out),
     router: "module",

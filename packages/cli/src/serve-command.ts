@@ -35,7 +35,7 @@ export function serveCommand(terminal: Terminal): Command {
 
 async function start(terminal: Terminal, given: ServeOptions): Promise<void> {
   const { serve } = await import("@gatewright/core");
-  const { createLogger, logUncaughtErrors } = await import("@gatewright/core/internal");
+  const { createLogger, logUncaughtErrors } = await import("@gatewright/core/diagnostics");
   // Plugins can cause such errors during their import, too.
   logUncaughtErrors(createLogger());
   const { loadConfigFile } = await import("./config-file/load-config-file.ts");

@@ -1,4 +1,4 @@
-import { type CertificateData, createCa, createCertificate } from "@gatewright/core/internal";
+import { type CertificateData, createCa, createCertificate } from "@gatewright/core/tls";
 import { getServiceHosts } from "@gatewright/kubernetes/certificates";
 
 /** Creates a certificate for the default Service and more hosts. Returns it with its CA, by file name. */

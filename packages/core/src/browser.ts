@@ -8,6 +8,7 @@ export { formatDenial } from "./admission/handler-context.ts";
 export type { Outcome } from "./admission/outcome.ts";
 export { ClusterError, ConfigurationError, GatewrightError } from "./errors.ts";
 export type { AdmissionRequest } from "./k8s/admission-review.ts";
+export { builtinResources } from "./k8s/builtin-resources.ts";
 export {
   checkLabelSelector,
   matchesLabelSelector,

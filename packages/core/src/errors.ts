@@ -108,6 +108,7 @@ export interface ConfigurationIssue {
   column?: number;
 }
 
+/** Creates a `GW_CONFIG_INVALID` issue for the value at a JSON Pointer, such as `/webhooks`. */
 export function createIssue(pointer: string, message: string): ConfigurationIssue {
   return { code: "GW_CONFIG_INVALID", pointer, message };
 }

@@ -46,6 +46,7 @@ export type {
   StatusCause,
   UserInfo,
 } from "./k8s/admission-review.ts";
+export { builtinResources, type ServedResource } from "./k8s/builtin-resources.ts";
 export {
   checkLabelSelector,
   type LabelRequirement,

@@ -19,5 +19,5 @@ export { recordedWrites } from "./outage/recorded-writes.ts";
 export type { Scenario } from "./outage/scenarios.ts";
 export { findUnknownChecks, type Inspection, inspectWebhooks } from "./run-checks.ts";
 export type { Snapshot, SourceObject } from "./snapshot.ts";
-export type { LabelRequirement } from "@gatewright/core";
-export type { AnyRule, ServedResource } from "@gatewright/core/internal";
+export type { LabelRequirement, ServedResource } from "@gatewright/core";
+export type { AnyRule } from "@gatewright/core/k8s";

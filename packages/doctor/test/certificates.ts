@@ -1,4 +1,4 @@
-import { generateKey, issueCa, issueLeaf } from "@gatewright/core/internal";
+import { generateKey, issueCa, issueLeaf } from "@gatewright/core/tls";
 
 const DAY_MS = 86_400_000;
 

@@ -1,8 +1,7 @@
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { createServer, definePlugin } from "@gatewright/core";
-import type { StartedPlugins } from "@gatewright/core/internal";
+import { createServer, definePlugin, type StartedPlugins } from "@gatewright/core";
 import { useControlPlane } from "@gatewright/test-infra/shared-control-plane";
 import { registerServer } from "@gatewright/testing/control-plane";
 import { expect } from "chai";

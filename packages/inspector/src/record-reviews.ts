@@ -1,6 +1,7 @@
 import type { AdmissionRequest, AroundHandler, AroundReview, Logger, Outcome, ServerOptions } from "@gatewright/core";
 import type { RecordedFinding, RecordedLine, RecordedPlugin, RecordedRead, RecordedReview } from "./recorded-review.ts";
-import { describeError, wrapReads } from "@gatewright/core/internal";
+import { describeError } from "@gatewright/core/diagnostics";
+import { wrapReads } from "@gatewright/core/review";
 import { createRedactor, redactPatch, removeKept } from "./redact.ts";
 
 /**

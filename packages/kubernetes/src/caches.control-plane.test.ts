@@ -1,5 +1,5 @@
 import { definePlugin } from "@gatewright/core";
-import { createPipeline, type Pipeline } from "@gatewright/core/internal";
+import { createPipeline, type Pipeline } from "@gatewright/core/review";
 import { admit, creates } from "@gatewright/testing";
 import { useControlPlane } from "@gatewright/test-infra/shared-control-plane";
 import { type ControlPlane, waitUntil } from "@gatewright/testing/control-plane";

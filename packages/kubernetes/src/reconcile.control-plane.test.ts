@@ -1,7 +1,7 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { definePlugin } from "@gatewright/core";
-import { createPipeline } from "@gatewright/core/internal";
+import { createPipeline } from "@gatewright/core/review";
 import { startTcpProxy } from "@gatewright/test-infra";
 import { useControlPlane } from "@gatewright/test-infra/shared-control-plane";
 import { type ControlPlane, waitUntil } from "@gatewright/testing/control-plane";

@@ -1,5 +1,4 @@
-import type { WebhookEndpoint } from "@gatewright/core";
-import type { Rule } from "@gatewright/core/internal";
+import type { Rule, WebhookEndpoint } from "@gatewright/core";
 
 export const everything: Rule = {
   apiGroups: ["*"],

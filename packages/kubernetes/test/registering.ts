@@ -1,7 +1,14 @@
 import { randomUUID } from "node:crypto";
 import { Registry } from "prom-client";
-import type { ClusterConnection, KubernetesObject, Logger, WebhookEndpoint } from "@gatewright/core";
-import { type CertificateSource, generateKey, issueCa, issueLeaf, type Registration } from "@gatewright/core/internal";
+import type {
+  CertificateSource,
+  ClusterConnection,
+  KubernetesObject,
+  Logger,
+  Registration,
+  WebhookEndpoint,
+} from "@gatewright/core";
+import { generateKey, issueCa, issueLeaf } from "@gatewright/core/tls";
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { CONFIGURATIONS, type LiveConfiguration } from "../src/registration/webhook-configurations.ts";
 import type { RegisterWebhooksOptions } from "../src/registration/registration-settings.ts";

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { createServer, type KubernetesObject } from "@gatewright/core";
-import { getPlural } from "@gatewright/core/internal";
+import { getPlural } from "@gatewright/core/k8s";
 import { connectCluster } from "@gatewright/kubernetes";
 import { useControlPlane } from "@gatewright/test-infra/shared-control-plane";
 import { type ApiResponse, type ControlPlane, registerServer } from "@gatewright/testing/control-plane";

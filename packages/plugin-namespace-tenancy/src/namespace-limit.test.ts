@@ -1,6 +1,5 @@
 import type { ClusterConnection } from "@gatewright/core";
-import { createPipeline, type Pipeline } from "@gatewright/core/internal";
-import { admit, creates, updates } from "@gatewright/testing";
+import { admit, createPipeline, creates, type Pipeline, updates } from "@gatewright/testing";
 import { expect } from "chai";
 import { afterEach, beforeEach, describe, it } from "mocha";
 import { belongsTo, CREATOR, namespace, createCluster } from "../test/objects.ts";

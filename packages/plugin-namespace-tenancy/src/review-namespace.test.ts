@@ -1,6 +1,5 @@
 import { definePlugin } from "@gatewright/core";
-import { createPipeline } from "@gatewright/core/internal";
-import { admit, creates, deletes, PluginTester, updates } from "@gatewright/testing";
+import { admit, createPipeline, creates, deletes, PluginTester, updates } from "@gatewright/testing";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { belongsTo, createCluster, CREATOR, MEMBERS, namespace, OWNERS } from "../test/objects.ts";

@@ -1,6 +1,5 @@
 import type { ClusterConnection, KubernetesObject, Logger } from "@gatewright/core";
-import { createPipeline, silentLogger } from "@gatewright/core/internal";
-import { admit, creates, updates } from "@gatewright/testing";
+import { admit, createPipeline, creates, updates } from "@gatewright/testing";
 import { expect } from "chai";
 import { afterEach, beforeEach, describe, it } from "mocha";
 import {
@@ -63,7 +62,9 @@ describe("RoleBindings and approvals of namespace-tenancy", () => {
     const { now } = Date;
     const warnings: Record<string, unknown>[] = [];
     const log: Logger = {
-      ...silentLogger,
+      debug() {},
+      info() {},
+      error() {},
       child: () => log,
       warn: (fields: unknown, message?: string) => warnings.push({ ...(fields as object), message }),
     };

@@ -1,5 +1,4 @@
-import { createPipeline, type Pipeline } from "@gatewright/core/internal";
-import { admit, creates } from "@gatewright/testing";
+import { admit, createPipeline, creates, type Pipeline } from "@gatewright/testing";
 import { expect } from "chai";
 import fc from "fast-check";
 import { after, before, describe, it } from "mocha";

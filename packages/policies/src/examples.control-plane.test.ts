@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs";
 import type { KubernetesObject } from "@gatewright/core";
-import { getPlural } from "@gatewright/core/internal";
 import { useControlPlane } from "@gatewright/test-infra/shared-control-plane";
 import { admit, createFakeCluster, creates, updates } from "@gatewright/testing";
 import { type ApiResponse, type ControlPlane, waitUntil } from "@gatewright/testing/control-plane";
@@ -332,7 +331,8 @@ describe("policies with runs: api-server, on a real API server", () => {
 function pathOf(kind: string, namespace: string, apiVersion = "v1"): string {
   const isNamespaced = !/^(?:Namespace|\w+AdmissionPolicy(?:Binding)?)$/.test(kind);
   const root = apiVersion.includes("/") ? `/apis/${apiVersion}` : `/api/${apiVersion}`;
-  return `${root}${isNamespaced ? `/namespaces/${namespace}` : ""}/${getPlural(kind)}`;
+  const { resource } = creates({ apiVersion, kind, metadata: { name: "any" } }).resource;
+  return `${root}${isNamespaced ? `/namespaces/${namespace}` : ""}/${resource}`;
 }
 
 /** Returns the fields of a Pod that policies change, without the random name of its token's volume. */

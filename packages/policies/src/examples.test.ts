@@ -1,6 +1,5 @@
 import type { KubernetesObject, Plugin } from "@gatewright/core";
-import { setDefaultRequests } from "@gatewright/core/internal";
-import { admit, createFakeCluster, creates, deletes, updates } from "@gatewright/testing";
+import { admit, createFakeCluster, creates, deletes, setDefaultRequests, updates } from "@gatewright/testing";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { type Policy, readPolicies } from "../test/policies.ts";

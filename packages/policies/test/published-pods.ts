@@ -1,6 +1,6 @@
 import { glob, readFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { AdmissionObject } from "@gatewright/core/internal";
+import type { AdmissionObject } from "@gatewright/core";
 import { requireGoModule } from "@gatewright/test-infra";
 import type { Context } from "mocha";
 import { parse } from "yaml";

@@ -52,4 +52,5 @@ export type {
   UserInfo,
   WebhookOptions,
 } from "@gatewright/core";
-export type { Pipeline } from "@gatewright/core/internal";
+export { setDefaultRequests } from "@gatewright/core/k8s";
+export { createPipeline, type Pipeline, type PipelineOptions } from "@gatewright/core/review";

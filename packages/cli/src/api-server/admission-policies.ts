@@ -1,13 +1,7 @@
 import { createHash } from "node:crypto";
-import { ConfigurationError, type LabelSelector } from "@gatewright/core";
-import {
-  type ConfigurationIssue,
-  createIssue,
-  describeServer,
-  isRecord,
-  loadWebhooks,
-  workloadRules,
-} from "@gatewright/core/internal";
+import { ConfigurationError, type ConfigurationIssue, describeServer, type LabelSelector } from "@gatewright/core";
+import { createIssue, loadWebhooks } from "@gatewright/core/config";
+import { isRecord, workloadRules } from "@gatewright/core/k8s";
 import { forbiddenExclusions, registrationSettings, toRegisteredWebhook } from "@gatewright/kubernetes/registration";
 import { DEFAULT_NAMESPACE } from "../cluster.ts";
 import { hasServer } from "../config-file/check-config.ts";

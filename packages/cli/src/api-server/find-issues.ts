@@ -1,4 +1,5 @@
-import { type ConfigurationIssue, createIssue, loadWebhooks } from "@gatewright/core/internal";
+import type { ConfigurationIssue } from "@gatewright/core";
+import { createIssue, loadWebhooks } from "@gatewright/core/config";
 import { excludedByName } from "@gatewright/kubernetes/registration";
 import type { FileEntry } from "../config-file/load-plugins.ts";
 import { readCelSource } from "./cel-source.ts";

@@ -1,5 +1,5 @@
 import { type ClusterConnection, ClusterError, type KubernetesObject } from "@gatewright/core";
-import { getPlural } from "@gatewright/core/internal";
+import { getPlural } from "@gatewright/core/k8s";
 import { type ManifestObject, toLabelSelector } from "../manifests/manifest.ts";
 import { CONTENT, ORIGINAL_NAME } from "./admission-policies.ts";
 

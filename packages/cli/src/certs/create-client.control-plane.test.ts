@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { request } from "node:https";
 import { join } from "node:path";
 import { createServer, type Server } from "@gatewright/core";
-import { silentLogger } from "@gatewright/core/internal";
+import { silentLogger } from "@gatewright/core/diagnostics";
 import { type ControlPlane, freePorts, registerServer, startControlPlane } from "@gatewright/testing/control-plane";
 import { loadConfigFile } from "../config-file/load-config-file.ts";
 import { expect } from "chai";

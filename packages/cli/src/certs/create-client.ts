@@ -1,4 +1,4 @@
-import { CLOCK_SKEW_MS, generateKey, issueCa, issueLeaf } from "@gatewright/core/internal";
+import { CLOCK_SKEW_MS, generateKey, issueCa, issueLeaf } from "@gatewright/core/tls";
 import { yamlText } from "../terminal/yaml-text.ts";
 
 const CONFIG = "apiserver.config.k8s.io/v1";

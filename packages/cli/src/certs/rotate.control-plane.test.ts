@@ -1,7 +1,8 @@
 import { once } from "node:events";
 import { connect } from "node:tls";
 import { createServer, definePlugin, type Server } from "@gatewright/core";
-import { readCertificates, silentLogger } from "@gatewright/core/internal";
+import { silentLogger } from "@gatewright/core/diagnostics";
+import { readCertificates } from "@gatewright/core/tls";
 import { connectCluster, selfManagedCertificate } from "@gatewright/kubernetes";
 import { useControlPlane } from "@gatewright/test-infra/shared-control-plane";
 import { type ControlPlane, waitUntil } from "@gatewright/testing/control-plane";

@@ -8,7 +8,7 @@ import {
   joinCas,
   parseSubjectAltNames,
   readCertificates,
-} from "@gatewright/core/internal";
+} from "@gatewright/core/tls";
 import {
   decodeSecret,
   encodeSecret,

@@ -1,4 +1,6 @@
-import { type ConfigurationIssue, createIssue, isRecord } from "@gatewright/core/internal";
+import type { ConfigurationIssue } from "@gatewright/core";
+import { createIssue } from "@gatewright/core/config";
+import { isRecord } from "@gatewright/core/k8s";
 import type { ConfigFile } from "./schema.ts";
 
 /**

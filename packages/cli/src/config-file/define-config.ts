@@ -1,18 +1,13 @@
 import {
   ConfigurationError,
+  type ConfigurationIssue,
   type Plugin,
   type PluginEntry,
   type ServerOptions,
   type WebhookOptions,
 } from "@gatewright/core";
-import {
-  type ConfigurationIssue,
-  createIssue,
-  isPlugin,
-  isRecord,
-  toJsonPointer,
-  validateSchema,
-} from "@gatewright/core/internal";
+import { createIssue, isPlugin, toJsonPointer, validateSchema } from "@gatewright/core/config";
+import { isRecord } from "@gatewright/core/k8s";
 import { findContradictions, withDefaults } from "./check-config.ts";
 import { type ConfigFile, configFileSchema } from "./schema.ts";
 import { toServerOptions } from "./to-server-options.ts";

@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { ConfigurationError, type ErrorCode } from "@gatewright/core";
-import { describeError } from "@gatewright/core/internal";
+import { describeError } from "@gatewright/core/diagnostics";
 import { type Declaration, getDeclaration } from "./define-config.ts";
 import { importUrl } from "./import-plugin.ts";
 

@@ -4,7 +4,8 @@ import { type RegisterHooksOptions, registerHooks } from "node:module";
 import { dirname, isAbsolute, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { ErrorCode, Plugin } from "@gatewright/core";
-import { currentCode, describeError, isPlugin, watchPluginCode } from "@gatewright/core/internal";
+import { isPlugin } from "@gatewright/core/config";
+import { currentCode, describeError, watchPluginCode } from "@gatewright/core/diagnostics";
 import { suggestPolicy } from "./policies.ts";
 import { getInstallAdvice } from "../distribution.ts";
 

@@ -1,20 +1,15 @@
 import { parse } from "node:path";
 import {
   ConfigurationError,
+  type ConfigurationIssue,
   type Plugin,
   type PluginEntry,
   type ServerOptions,
   type WebhookOptions,
 } from "@gatewright/core";
-import {
-  type ConfigurationIssue,
-  createIssue,
-  isRecord,
-  loadWebhooks,
-  missingCluster,
-  silentLogger,
-  toJsonPointer,
-} from "@gatewright/core/internal";
+import { createIssue, loadWebhooks, missingCluster, toJsonPointer } from "@gatewright/core/config";
+import { silentLogger } from "@gatewright/core/diagnostics";
+import { isRecord } from "@gatewright/core/k8s";
 import type { ImportProblem } from "./import-plugin.ts";
 import jsonPatch from "fast-json-patch";
 

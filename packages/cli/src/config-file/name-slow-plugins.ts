@@ -1,5 +1,5 @@
 import { Worker } from "node:worker_threads";
-import { onPluginCode } from "@gatewright/core/internal";
+import { onPluginCode } from "@gatewright/core/diagnostics";
 import { exitCodes } from "../terminal/errors.ts";
 
 // An endless loop also stops the timers of its own thread.

@@ -1,6 +1,6 @@
 import { dirname, resolve } from "node:path";
-import { ConfigurationError, type Plugin, type ServerOptions } from "@gatewright/core";
-import { type ConfigurationIssue, toJsonPointer, validateSchema } from "@gatewright/core/internal";
+import { ConfigurationError, type ConfigurationIssue, type Plugin, type ServerOptions } from "@gatewright/core";
+import { toJsonPointer, validateSchema } from "@gatewright/core/config";
 import { findContradictions, hasServer, withDefaults } from "./check-config.ts";
 import type { CodeOptions } from "./define-config.ts";
 import { importConfig } from "./import-config.ts";

@@ -1,4 +1,4 @@
-import type { ConfigurationIssue } from "@gatewright/core/internal";
+import type { ConfigurationIssue } from "@gatewright/core";
 import type { Document, Node, YAMLError } from "yaml";
 import jsonPatch from "fast-json-patch";
 

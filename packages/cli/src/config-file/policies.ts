@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import type { Plugin, PluginFactory } from "@gatewright/core";
-import { suggestKey } from "@gatewright/core/internal";
+import { suggestKey } from "@gatewright/core/config";
 
 const PACKAGE = "@gatewright/policies/";
 

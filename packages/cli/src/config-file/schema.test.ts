@@ -1,6 +1,5 @@
 import { readFile, writeFile } from "node:fs/promises";
-import type { PluginEntry, ServerOptions, WebhookOptions } from "@gatewright/core";
-import type { LogLevel, TlsOptions } from "@gatewright/core/internal";
+import type { LogLevel, PluginEntry, ServerOptions, TlsOptions, WebhookOptions } from "@gatewright/core";
 import { Ajv } from "ajv";
 import { expect } from "chai";
 import { describe, it } from "mocha";

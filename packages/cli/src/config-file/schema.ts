@@ -1,14 +1,14 @@
 import type { ConfigInput } from "@gatewright/core";
 import {
-  closed,
-  name,
+  nameSchema as name,
   pluginSettings,
   serverSchemas,
-  text,
   webhookSchema,
   webhooksSchema,
-} from "@gatewright/core/internal";
+} from "@gatewright/core/config";
 
+const closed = { type: "object", additionalProperties: false } as const;
+const text = { type: "string", minLength: 1 } as const;
 /** A map whose keys are all optional. */
 const optional = { ...closed, errorMessage: "must be a map, which can be empty: {}" } as const;
 const labels = { type: "object", additionalProperties: { type: "string" } } as const;

@@ -1,11 +1,13 @@
 import { resolve } from "node:path";
-import type { ClusterConnection, LabelSelector, ServerOptions } from "@gatewright/core";
 import type {
   CertificateFiles,
   CertificateProvider,
+  ClusterConnection,
+  LabelSelector,
   RegistrationProvider,
+  ServerOptions,
   TlsOptions,
-} from "@gatewright/core/internal";
+} from "@gatewright/core";
 import type { RegisterWebhooksOptions } from "@gatewright/kubernetes";
 import type { ConfigFile } from "./schema.ts";
 

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { request as send } from "node:http";
 import { createServer } from "node:https";
 import type { AddressInfo } from "node:net";
-import { developmentCertificate } from "@gatewright/core/internal";
+import { developmentCertificate } from "@gatewright/core/tls";
 
 export interface Forwarder {
   readonly port: number;

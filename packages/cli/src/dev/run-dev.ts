@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { mkdir, writeFile } from "node:fs/promises";
 import { join, relative, resolve } from "node:path";
 import type { WebhookEndpoint } from "@gatewright/core";
-import { createLogger } from "@gatewright/core/internal";
+import { createLogger } from "@gatewright/core/diagnostics";
 import { type RecordedReview, ReviewStore, startInspector } from "@gatewright/inspector";
 import { type WebhookConfiguration, webhookConfigurations } from "@gatewright/kubernetes";
 import {

@@ -18,7 +18,7 @@ import {
   type ServerOptions,
   type WebhookEndpoint,
 } from "@gatewright/core";
-import { createLogger, logUncaughtErrors, onPluginCode } from "@gatewright/core/internal";
+import { createLogger, logUncaughtErrors, onPluginCode } from "@gatewright/core/diagnostics";
 import { type RecordedReview, recordReviews } from "@gatewright/inspector";
 import { connectCluster } from "@gatewright/kubernetes";
 import Koa from "koa";

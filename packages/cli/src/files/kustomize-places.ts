@@ -1,7 +1,8 @@
 import { readFile, stat } from "node:fs/promises";
 import { resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import { isRecord, parseLabelSelector } from "@gatewright/core/internal";
+import { parseLabelSelector } from "@gatewright/core";
+import { isRecord } from "@gatewright/core/k8s";
 import { asArray, asObject, asString, getPath, type SourceObject } from "@gatewright/doctor/model";
 import jsonPatch from "fast-json-patch";
 import { parseManifests, type Place } from "./parse-manifests.ts";

@@ -1,4 +1,4 @@
-import { isRecord } from "@gatewright/core/internal";
+import { isRecord } from "@gatewright/core/k8s";
 import { asArray, asObject, asString, getPath, type SourceObject } from "@gatewright/doctor/model";
 import jsonPatch from "fast-json-patch";
 import {

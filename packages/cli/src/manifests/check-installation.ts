@@ -1,5 +1,6 @@
 import { basename, isAbsolute, posix } from "node:path";
-import { type ConfigurationIssue, findQuantityMistakes } from "@gatewright/core/internal";
+import type { ConfigurationIssue } from "@gatewright/core";
+import { findQuantityMistakes } from "@gatewright/core/config";
 import { asObject, asString, isLoopback } from "@gatewright/doctor/model";
 import type { InspectedConfigFile } from "../config-file/parse-config.ts";
 import type { ConfigFile } from "../config-file/schema.ts";

@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
-import { describeServer } from "@gatewright/core/internal";
+import { describeServer } from "@gatewright/core";
 import { inspectConfigFile } from "../config-file/load-config-file.ts";
 import { expect } from "chai";
 import { describe, it } from "mocha";

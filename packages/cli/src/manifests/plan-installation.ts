@@ -1,12 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
-import { ConfigurationError } from "@gatewright/core";
-import {
-  type ConfigurationIssue,
-  createIssue,
-  describeServer,
-  type ServerDescription,
-} from "@gatewright/core/internal";
+import { ConfigurationError, type ConfigurationIssue, describeServer, type ServerDescription } from "@gatewright/core";
+import { createIssue } from "@gatewright/core/config";
 import { forbiddenExclusions } from "@gatewright/kubernetes/registration";
 import { asObject } from "@gatewright/doctor/model";
 import { createAdmissionPolicies } from "../api-server/admission-policies.ts";

@@ -1,5 +1,4 @@
-import type { PolicyRule } from "@gatewright/core";
-import type { ServerDescription } from "@gatewright/core/internal";
+import type { PolicyRule, ServerDescription } from "@gatewright/core";
 import { certificateClusterPolicyRules, certificatePolicyRules, registrationPolicyRules } from "@gatewright/kubernetes";
 import { rolloutRolePolicyRules } from "@gatewright/kubernetes/registration";
 import type { InspectedConfigFile } from "../config-file/parse-config.ts";

@@ -1,4 +1,4 @@
-import { hasPrivateKey, readCertificates } from "@gatewright/core/internal";
+import { hasPrivateKey, readCertificates } from "@gatewright/core/tls";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import { readInputFile } from "../terminal/terminal.ts";
 

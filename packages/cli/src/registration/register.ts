@@ -1,7 +1,7 @@
 import { dirname, join, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { type ClusterConnection, ConfigurationError, type WebhookEndpoint } from "@gatewright/core";
-import { describeServer, findRefusal } from "@gatewright/core/internal";
+import { type ClusterConnection, ConfigurationError, describeServer, type WebhookEndpoint } from "@gatewright/core";
+import { findRefusal } from "@gatewright/core/tls";
 import { type WebhookConfiguration, webhookConfigurations } from "@gatewright/kubernetes";
 import { decodeSecret, getCalledHost, type Secret, SECRETS } from "@gatewright/kubernetes/certificates";
 import {

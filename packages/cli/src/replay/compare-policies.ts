@@ -1,4 +1,6 @@
-import { formatDenial, isEqualData, type PatchOperation } from "@gatewright/core/internal";
+import type { PatchOperation } from "@gatewright/core";
+import { isEqualData } from "@gatewright/core/k8s";
+import { formatDenial } from "@gatewright/core/review";
 import { redactPatch } from "@gatewright/inspector";
 import { formatPatch } from "../review/to-messages.ts";
 import type { RecordedRequest } from "./read-requests.ts";

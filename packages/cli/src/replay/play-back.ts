@@ -1,5 +1,5 @@
 import type { ReviewContext } from "@gatewright/core";
-import { wrapReads } from "@gatewright/core/internal";
+import { wrapReads } from "@gatewright/core/review";
 import type { RecordedRequest } from "./read-requests.ts";
 
 /** Returns the recorded reads of a request. The key contains the plugin, because each plugin reads other fields. */

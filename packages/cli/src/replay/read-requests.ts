@@ -2,7 +2,7 @@ import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
 import { resolve } from "node:path";
 import { createInterface } from "node:readline";
-import { isRecord } from "@gatewright/core/internal";
+import { isRecord } from "@gatewright/core/k8s";
 import type { RecordedReview } from "@gatewright/inspector";
 import jsonPatch from "fast-json-patch";
 import { CommandError, exitCodes } from "../terminal/errors.ts";

@@ -1,14 +1,15 @@
 import { AsyncLocalStorage } from "node:async_hooks";
-import type { AdmissionRequest, AroundHandler, Logger, Outcome } from "@gatewright/core";
-import {
-  ACCESS_REVIEWS,
-  type AdmissionObject,
-  applyPatch,
-  createPipeline,
-  isEqualData,
-  type PatchOperation,
-  toValidatingRequest,
-} from "@gatewright/core/internal";
+import type {
+  AdmissionObject,
+  AdmissionRequest,
+  AroundHandler,
+  Logger,
+  Outcome,
+  PatchOperation,
+} from "@gatewright/core";
+import { ACCESS_REVIEWS } from "@gatewright/core/cluster";
+import { applyPatch, isEqualData, toValidatingRequest } from "@gatewright/core/k8s";
+import { createPipeline } from "@gatewright/core/review";
 import { indexClusterObjects, parseHooks, type SourceObject } from "@gatewright/doctor/model";
 import { type RecordedReview, redactPatch } from "@gatewright/inspector";
 import jsonPatch from "fast-json-patch";

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { type AdmissionRequest, createWebhooks, type KubernetesObject } from "@gatewright/core";
 import { type RecordedReview, recordReviews } from "@gatewright/inspector";
 import { createFakeCluster, creates } from "@gatewright/testing";
-import { applyPatch } from "@gatewright/core/internal";
+import { applyPatch } from "@gatewright/core/k8s";
 import { expect } from "chai";
 import { before, describe, it } from "mocha";
 import { useConfigurations } from "../../test/configuration-folder.ts";

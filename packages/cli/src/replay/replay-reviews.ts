@@ -1,8 +1,9 @@
 import { basename, dirname, resolve } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
-import type { PluginEntry } from "@gatewright/core";
-import { loadWebhooks, type PatchOperation, silentLogger } from "@gatewright/core/internal";
+import type { PatchOperation, PluginEntry } from "@gatewright/core";
+import { loadWebhooks } from "@gatewright/core/config";
+import { silentLogger } from "@gatewright/core/diagnostics";
 import { redactPatch } from "@gatewright/inspector";
 import { inspectConfigFile } from "../config-file/load-config-file.ts";
 import type { InspectedConfigFile } from "../config-file/parse-config.ts";

@@ -1,14 +1,11 @@
-import type { PolicyRule, ServerOptions } from "@gatewright/core";
 import {
   builtinResources,
   describeServer,
-  includesValue,
-  isCustomGroup,
-  isExempt,
-  isStored,
-  parseResourceKey,
+  type PolicyRule,
   type ServerDescription,
-} from "@gatewright/core/internal";
+  type ServerOptions,
+} from "@gatewright/core";
+import { includesValue, isCustomGroup, isExempt, isStored, parseResourceKey } from "@gatewright/core/k8s";
 import { excludedByName, getReportsName, REPORT_APIS } from "@gatewright/kubernetes/registration";
 import { type FileEntry, joinEntries } from "../config-file/load-plugins.ts";
 import { WORKLOADS } from "../scan/future-pods.ts";

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import type { KubernetesObject, WebhookOptions } from "@gatewright/core";
-import { formatDenial } from "@gatewright/core/internal";
+import { formatDenial } from "@gatewright/core/review";
 import { createRedactor } from "@gatewright/inspector";
 import type { WebhookCall } from "../review/review-request.ts";
 import { isUndecided } from "../review/to-messages.ts";

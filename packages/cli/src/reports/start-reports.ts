@@ -1,6 +1,12 @@
 import { setTimeout as delay } from "node:timers/promises";
-import type { ClusterConnection, PolicyRule, ServerOptions } from "@gatewright/core";
-import { describeServer, runWithLease, type StartedPlugins } from "@gatewright/core/internal";
+import {
+  type ClusterConnection,
+  describeServer,
+  type PolicyRule,
+  type ServerOptions,
+  type StartedPlugins,
+} from "@gatewright/core";
+import { runWithLease } from "@gatewright/core/cluster";
 import { webhookConfigurations } from "@gatewright/kubernetes";
 import { findOwner, getReportsName, registrationSettings } from "@gatewright/kubernetes/registration";
 import { Gauge } from "prom-client";

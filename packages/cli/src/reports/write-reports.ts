@@ -1,5 +1,5 @@
 import type { ClusterConnection, KubernetesObject, Logger } from "@gatewright/core";
-import { isEqualData } from "@gatewright/core/internal";
+import { isEqualData } from "@gatewright/core/k8s";
 import type { OwnerReference } from "@gatewright/kubernetes";
 import { REPORT_APIS } from "@gatewright/kubernetes/registration";
 import { listInPages } from "../scan/list-in-pages.ts";

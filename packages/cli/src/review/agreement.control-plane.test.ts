@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import type { KubernetesObject, UserInfo } from "@gatewright/core";
-import { formatDenial, isCustomGroup } from "@gatewright/core/internal";
+import { isCustomGroup } from "@gatewright/core/k8s";
+import { formatDenial } from "@gatewright/core/review";
 import { inspectConfigFile } from "../config-file/load-config-file.ts";
 import { expect } from "chai";
 import jsonPatch from "fast-json-patch";

@@ -1,5 +1,6 @@
 import type { AdmissionRequest, KubernetesObject, UserInfo } from "@gatewright/core";
-import { decodeReview, isRecord } from "@gatewright/core/internal";
+import { isRecord } from "@gatewright/core/k8s";
+import { decodeReview } from "@gatewright/core/review";
 import { type AdmissionHook, asArray, asObject, getPath, type SourceObject } from "@gatewright/doctor/model";
 import type { Place } from "../files/parse-manifests.ts";
 import { applyDefaults } from "./defaults.ts";

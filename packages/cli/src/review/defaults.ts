@@ -1,5 +1,5 @@
 import type { KubernetesObject } from "@gatewright/core";
-import { isRecord, setDefaultRequests, toQuantity } from "@gatewright/core/internal";
+import { isRecord, setDefaultRequests, toQuantity } from "@gatewright/core/k8s";
 import { asArray, asObject, getPath } from "@gatewright/doctor/model";
 import { CONTAINER, type Defaults, OBJECTS, POD_SPEC } from "./defaults-table.ts";
 

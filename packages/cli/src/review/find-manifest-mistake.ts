@@ -1,6 +1,6 @@
 /** Finds common mistakes for which the API server refuses an object. Plugins would allow such objects, or throw. */
-import type { KubernetesObject } from "@gatewright/core";
-import { builtinResources, getPlural, isRecord } from "@gatewright/core/internal";
+import { builtinResources, type KubernetesObject } from "@gatewright/core";
+import { getPlural, isRecord } from "@gatewright/core/k8s";
 import { asArray, getPath } from "@gatewright/doctor/model";
 import { OBJECTS } from "./defaults-table.ts";
 import { getTemplatePath } from "./defaults.ts";

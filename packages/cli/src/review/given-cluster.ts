@@ -1,12 +1,12 @@
-import { type ClusterConnection, ClusterError, type KubernetesObject } from "@gatewright/core";
 import {
-  ACCESS_REVIEWS,
   builtinResources,
-  createStore,
-  getPlural,
+  type ClusterConnection,
+  ClusterError,
+  type KubernetesObject,
   parseLabelSelector,
-  type Store,
-} from "@gatewright/core/internal";
+} from "@gatewright/core";
+import { ACCESS_REVIEWS, createStore, type Store } from "@gatewright/core/cluster";
+import { getPlural } from "@gatewright/core/k8s";
 import { asObject, asString, getPath, type SourceObject } from "@gatewright/doctor/model";
 
 export interface ObjectResource {

@@ -1,5 +1,4 @@
-import type { Operation } from "@gatewright/core";
-import type { PatchOperation } from "@gatewright/core/internal";
+import type { Operation, PatchOperation } from "@gatewright/core";
 import type { SourceObject } from "@gatewright/doctor/model";
 import type { FileError, Place } from "../files/parse-manifests.ts";
 

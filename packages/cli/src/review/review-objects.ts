@@ -1,6 +1,6 @@
 import { setImmediate } from "node:timers/promises";
 import { GatewrightError, type Logger } from "@gatewright/core";
-import { createPipeline } from "@gatewright/core/internal";
+import { createPipeline } from "@gatewright/core/review";
 import { indexClusterObjects, parseHooks } from "@gatewright/doctor/model";
 import type { InspectedConfigFile } from "../config-file/parse-config.ts";
 import { getNamespaceSelectors } from "../config-file/to-server-options.ts";

@@ -1,20 +1,15 @@
 import type {
+  AdmissionObject,
   AdmissionRequest,
   KubernetesObject,
   Operation,
   Outcome,
+  PatchOperation,
   UserInfo,
   WebhookEndpoint,
 } from "@gatewright/core";
-import {
-  type AdmissionObject,
-  callMutatingWebhooks,
-  parseResourceKey,
-  type PatchOperation,
-  type Reviewer,
-  toSelectedVersion,
-  toValidatingRequest,
-} from "@gatewright/core/internal";
+import { parseResourceKey, toSelectedVersion, toValidatingRequest } from "@gatewright/core/k8s";
+import { callMutatingWebhooks, type Reviewer } from "@gatewright/core/review";
 import { matchesRequest } from "@gatewright/doctor";
 import { type AdmissionHook, type ClusterObjects, getPath, NAME_LABEL, type Request } from "@gatewright/doctor/model";
 import { applyDefaults } from "./defaults.ts";

@@ -1,5 +1,5 @@
-import type { AdmissionRequest, KubernetesObject } from "@gatewright/core";
-import { type AdmissionObject, findNewPodTemplate } from "@gatewright/core/internal";
+import type { AdmissionObject, AdmissionRequest, KubernetesObject } from "@gatewright/core";
+import { findNewPodTemplate } from "@gatewright/core/k8s";
 import type { Subject } from "./create-subjects.ts";
 import { applyDefaults } from "./defaults.ts";
 import type { GivenCluster } from "./given-cluster.ts";

@@ -1,5 +1,5 @@
-import type { ClusterConnection, KubernetesObject, WebhookOptions } from "@gatewright/core";
-import { describeServer, isCustomGroup, parseResourceKey } from "@gatewright/core/internal";
+import { type ClusterConnection, describeServer, type KubernetesObject, type WebhookOptions } from "@gatewright/core";
+import { isCustomGroup, parseResourceKey } from "@gatewright/core/k8s";
 import { asObject, asArray } from "@gatewright/doctor/model";
 import type { Print } from "../terminal/progress.ts";
 import { yamlText } from "../terminal/yaml-text.ts";

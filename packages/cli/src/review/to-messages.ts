@@ -1,12 +1,7 @@
-import type { Outcome } from "@gatewright/core";
-import {
-  ACCESS_REVIEWS,
-  describeError,
-  type Enforcement,
-  formatDenial,
-  type PatchOperation,
-  type PluginError,
-} from "@gatewright/core/internal";
+import type { Enforcement, Outcome, PatchOperation, PluginError } from "@gatewright/core";
+import { ACCESS_REVIEWS } from "@gatewright/core/cluster";
+import { describeError } from "@gatewright/core/diagnostics";
+import { formatDenial } from "@gatewright/core/review";
 import jsonPatch from "fast-json-patch";
 import { yamlText } from "../terminal/yaml-text.ts";
 import type { Place } from "../files/parse-manifests.ts";

@@ -1,5 +1,4 @@
-import { type ClusterConnection, ClusterError, type KubernetesObject } from "@gatewright/core";
-import type { ObjectListOptions } from "@gatewright/core/internal";
+import { type ClusterConnection, ClusterError, type KubernetesObject, type ObjectListOptions } from "@gatewright/core";
 
 // A server answers no reviews while it parses a page.
 const PAGE_SIZE = 100;

@@ -2,10 +2,10 @@ import {
   type ClusterConnection,
   ClusterError,
   definePlugin,
+  describeServer,
   type KubernetesObject,
   type WebhookOptions,
 } from "@gatewright/core";
-import { describeServer } from "@gatewright/core/internal";
 import { webhookConfigurations } from "@gatewright/kubernetes";
 import { createFakeCluster } from "@gatewright/testing";
 import { expect } from "chai";

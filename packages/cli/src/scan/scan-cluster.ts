@@ -1,17 +1,17 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { inspect } from "node:util";
-import type { ClusterConnection, KubernetesObject, Logger, WebhookOptions } from "@gatewright/core";
 import {
-  ACCESS_REVIEWS,
   type AdmissionObject,
-  createPipeline,
-  createPod,
+  type ClusterConnection,
   describeServer,
   type Enforcement,
-  formatDenial,
-  isCustomGroup,
-  type Pipeline,
-} from "@gatewright/core/internal";
+  type KubernetesObject,
+  type Logger,
+  type WebhookOptions,
+} from "@gatewright/core";
+import { ACCESS_REVIEWS } from "@gatewright/core/cluster";
+import { createPod, isCustomGroup } from "@gatewright/core/k8s";
+import { createPipeline, formatDenial, type Pipeline } from "@gatewright/core/review";
 import { parseHooks, indexClusterObjects } from "@gatewright/doctor/model";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Print } from "../terminal/progress.ts";

@@ -1,15 +1,13 @@
-import type { AdmissionRequest, PluginEntry, WebhookOptions } from "@gatewright/core";
 import {
+  type AdmissionRequest,
   describeServer,
   type Enforcement,
-  findNewPodTemplate,
-  includesValue,
-  isStored,
-  matchesResource,
-  resourceKey,
+  type PluginEntry,
   type Rule,
   type ServerDescription,
-} from "@gatewright/core/internal";
+  type WebhookOptions,
+} from "@gatewright/core";
+import { findNewPodTemplate, includesValue, isStored, matchesResource, resourceKey } from "@gatewright/core/k8s";
 import type { ClusterObjects } from "@gatewright/doctor/model";
 
 type Webhooks = Readonly<Record<string, WebhookOptions>>;

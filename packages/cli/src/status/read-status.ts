@@ -1,5 +1,5 @@
 import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
-import { findRefusal } from "@gatewright/core/internal";
+import { findRefusal } from "@gatewright/core/tls";
 import type { WebhookConfiguration } from "@gatewright/kubernetes";
 import { getCalledHost } from "@gatewright/kubernetes/certificates";
 import {

@@ -1,6 +1,6 @@
 import { format, inspect } from "node:util";
 import type { Logger } from "@gatewright/core";
-import { describeError } from "@gatewright/core/internal";
+import { describeError } from "@gatewright/core/diagnostics";
 import { oneLine } from "./output.ts";
 import type { Terminal } from "./terminal.ts";
 

@@ -2,7 +2,7 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import { isRecord } from "@gatewright/core/internal";
+import { isRecord } from "@gatewright/core/k8s";
 import { findOrBuildControlPlane } from "@gatewright/test-infra";
 import { startControlPlane } from "@gatewright/testing/control-plane";
 import { recordRequests } from "./record-requests.ts";

@@ -7,7 +7,7 @@ import {
   type Server,
   type UserInfo,
 } from "@gatewright/core";
-import { toAdmissionResponse } from "@gatewright/core/internal";
+import { toAdmissionResponse } from "@gatewright/core/review";
 import { connectCluster } from "@gatewright/kubernetes";
 import {
   type ApiResponse,

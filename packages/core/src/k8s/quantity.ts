@@ -43,6 +43,7 @@ export function checkQuantities(quantities: object, pointer: string): void {
   throw new Error(mistakes.map(({ pointer: at, message }) => `${at}: ${message}`).join("\n"));
 }
 
+/** Returns the mistakes for which `checkQuantities` throws, as a list. It takes the same arguments. */
 export function findQuantityMistakes(quantities: object, pointer: string): ConfigurationIssue[] {
   return Object.entries(quantities).flatMap(([name, value]: [string, unknown]) => {
     const at = pointer + toJsonPointer(name);

@@ -10,7 +10,7 @@ export const text = { type: "string", minLength: 1 } as const;
 /** A function in options from code. JSON Schema has no such type. */
 export const callback = { isFunction: true, errorMessage: "must be a function" } as const;
 
-/** The name of a Service, a namespace or a similar object. */
+/** JSON Schema for the name of a Service, a namespace or a similar object. */
 export const name = {
   type: "string",
   pattern: "^[a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?$",

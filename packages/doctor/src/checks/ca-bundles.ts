@@ -1,5 +1,5 @@
 import type { X509Certificate } from "node:crypto";
-import { canIssue } from "@gatewright/core/internal";
+import { canIssue } from "@gatewright/core/tls";
 import { type CaBundle, parseCaBundle, getInjector } from "../model/certificates.ts";
 import { type Check, type CheckContext, createProblem } from "../check.ts";
 import type { Webhook } from "../model/admission-hooks.ts";

@@ -1,6 +1,6 @@
 import { type Check, createProblem } from "../check.ts";
 import { groupByServer, ruleFor, ruleYaml } from "../match/matches-request.ts";
-import { isCustomGroup } from "@gatewright/core/internal";
+import { isCustomGroup } from "@gatewright/core/k8s";
 import { type HookRule, isNotEnforced, isValidating, isWebhook } from "../model/admission-hooks.ts";
 import { findBlockedRequests } from "../outage/outage-report.ts";
 import { getEssentialRequests } from "../outage/scenarios.ts";

@@ -1,4 +1,5 @@
-import { type AnyRule, builtinResources } from "@gatewright/core/internal";
+import { builtinResources } from "@gatewright/core";
+import type { AnyRule } from "@gatewright/core/k8s";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { findRuleMistakes } from "./rule-mistakes.ts";

@@ -1,4 +1,4 @@
-import { matchesResource, resourceKey } from "@gatewright/core/internal";
+import { matchesResource, resourceKey } from "@gatewright/core/k8s";
 import { type Check, createProblem } from "../check.ts";
 import { joinExamples } from "../finding.ts";
 import { matchesHookRule, ruleYaml } from "../match/matches-request.ts";

@@ -1,4 +1,4 @@
-import { matchesLabels } from "@gatewright/core/internal";
+import { matchesLabels } from "@gatewright/core/k8s";
 import { type Check, type CheckContext, createProblem, type Problem } from "../check.ts";
 import type { Location } from "../finding.ts";
 import {

@@ -1,5 +1,5 @@
 import type { X509Certificate } from "node:crypto";
-import { findRefusal, readCertificates, type Refusal } from "@gatewright/core/internal";
+import { findRefusal, readCertificates, type Refusal } from "@gatewright/core/tls";
 import { getCalledHost } from "@gatewright/kubernetes/certificates";
 import { uniqueBy } from "../model/fields.ts";
 import { parseCaBundle, servedKey } from "../model/certificates.ts";

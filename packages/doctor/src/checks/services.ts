@@ -1,4 +1,4 @@
-import { matchesLabels } from "@gatewright/core/internal";
+import { matchesLabels } from "@gatewright/core/k8s";
 import { type Check, type CheckContext, createProblem } from "../check.ts";
 import { createLocation, getDisplayName, type Webhook } from "../model/admission-hooks.ts";
 import { toSelector } from "../match/label-selector.ts";

@@ -1,4 +1,4 @@
-import type { LabelRequirement } from "@gatewright/core/internal";
+import type { LabelRequirement } from "@gatewright/core";
 import { getPath, asObject, getLabels, asArray, asString, asStrings } from "../model/fields.ts";
 
 /**

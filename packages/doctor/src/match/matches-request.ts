@@ -1,4 +1,4 @@
-import { isExempt, matchesLabels, matchesRule } from "@gatewright/core/internal";
+import { isExempt, matchesLabels, matchesRule } from "@gatewright/core/k8s";
 import type { CheckContext } from "../check.ts";
 import { getServer, type AdmissionHook, type HookRule, isValidating } from "../model/admission-hooks.ts";
 import type { ClusterObjects } from "../model/cluster-objects.ts";

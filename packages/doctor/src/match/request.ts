@@ -1,4 +1,4 @@
-import { builtinResources } from "@gatewright/core/internal";
+import { builtinResources } from "@gatewright/core";
 import type { Labels } from "./label-selector.ts";
 
 /** A possible request to the API server, with the fields that decide which webhooks are called. */

@@ -1,4 +1,4 @@
-import { type AnyRule, isRecord } from "@gatewright/core/internal";
+import { type AnyRule, isRecord } from "@gatewright/core/k8s";
 import type { Location } from "../finding.ts";
 import { type Selector, toSelector } from "../match/label-selector.ts";
 import type { SourceObject } from "../snapshot.ts";

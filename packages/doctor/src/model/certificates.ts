@@ -1,5 +1,5 @@
 import type { X509Certificate } from "node:crypto";
-import { hasPrivateKey, readCertificates } from "@gatewright/core/internal";
+import { hasPrivateKey, readCertificates } from "@gatewright/core/tls";
 import type { Webhook } from "./admission-hooks.ts";
 import { type ClusterObjects, findBackend } from "./cluster-objects.ts";
 import { asArray, asString, asStrings, getPath } from "./fields.ts";

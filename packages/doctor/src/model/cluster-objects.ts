@@ -1,4 +1,5 @@
-import { builtinResources, matchesLabels, type ServedResource } from "@gatewright/core/internal";
+import { builtinResources, type ServedResource } from "@gatewright/core";
+import { matchesLabels } from "@gatewright/core/k8s";
 import { type Labels, toSelector } from "../match/label-selector.ts";
 import type { SourceObject, Snapshot } from "../snapshot.ts";
 import type { Webhook } from "./admission-hooks.ts";

@@ -1,4 +1,4 @@
-import { isRecord } from "@gatewright/core/internal";
+import { isRecord } from "@gatewright/core/k8s";
 
 // The functions in this file read data that can be invalid. They treat invalid values as missing.
 

@@ -1,4 +1,4 @@
-import { matchesLabels } from "@gatewright/core/internal";
+import { matchesLabels } from "@gatewright/core/k8s";
 import { type Labels, toSelector } from "../match/label-selector.ts";
 import { getPath, asObject, asArray, asString } from "../model/fields.ts";
 import type { NamedObject, Workload, ClusterObjects } from "../model/cluster-objects.ts";

@@ -1,4 +1,4 @@
-import { isCustomGroup, resourceKey } from "@gatewright/core/internal";
+import { isCustomGroup, resourceKey } from "@gatewright/core/k8s";
 import type { Webhook } from "../model/admission-hooks.ts";
 import type { Labels } from "../match/label-selector.ts";
 import { recordedWrites } from "./recorded-writes.ts";

@@ -1,5 +1,5 @@
 import type { KubernetesObject } from "@gatewright/core";
-import { type CertificateData, readCertificate, readSigningCa } from "@gatewright/core/internal";
+import { type CertificateData, readCertificate, readSigningCa } from "@gatewright/core/tls";
 
 /** The resource name of Secrets, for calls of a `ClusterConnection`. */
 export const SECRETS = "v1/secrets";

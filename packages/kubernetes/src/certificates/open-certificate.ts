@@ -1,16 +1,14 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
-import { ClusterError, GatewrightError } from "@gatewright/core";
+import { type Certificate, type CertificateProvider, ClusterError, GatewrightError } from "@gatewright/core";
+import { startCache } from "@gatewright/core/cluster";
 import {
   canonicalHosts,
-  type Certificate,
   type CertificateData,
-  type CertificateProvider,
   findRefusal,
   renewCertificate,
-  startCache,
   verifyCertificate,
-} from "@gatewright/core/internal";
+} from "@gatewright/core/tls";
 import { getCertificateNames } from "../names.ts";
 import { registeredBundles } from "./ca-bundles.ts";
 import {

@@ -5,7 +5,7 @@ import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import { certificateServers, expectTrusted } from "../../test/certificate-servers.ts";
 import { connectCluster } from "../client/connect-cluster.ts";
-import { createCa, createCertificate } from "@gatewright/core/internal";
+import { createCa, createCertificate } from "@gatewright/core/tls";
 import { certificateClusterPolicyRules, certificatePolicyRules } from "../rbac.ts";
 
 const RBAC = "rbac.authorization.k8s.io";

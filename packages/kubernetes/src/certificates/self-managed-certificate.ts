@@ -1,4 +1,4 @@
-import type { CertificateProvider } from "@gatewright/core/internal";
+import type { CertificateProvider } from "@gatewright/core";
 import type { SelfManagedCertificateOptions } from "./open-certificate.ts";
 
 /**

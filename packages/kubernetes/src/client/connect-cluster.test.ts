@@ -5,7 +5,7 @@ import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { GatewrightError } from "@gatewright/core";
-import { silentLogger } from "@gatewright/core/internal";
+import { silentLogger } from "@gatewright/core/diagnostics";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import { writeKubeconfig } from "../../test/kubeconfig.ts";

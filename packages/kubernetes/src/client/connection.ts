@@ -1,5 +1,11 @@
-import { type ClusterConnection, ClusterError, type KubernetesObject } from "@gatewright/core";
-import type { CallOptions, DeletionOptions, WriteOptions } from "@gatewright/core/internal";
+import {
+  type CallOptions,
+  type ClusterConnection,
+  ClusterError,
+  type DeletionOptions,
+  type KubernetesObject,
+  type WriteOptions,
+} from "@gatewright/core";
 import { toApplyPatch } from "./apply-patch.ts";
 import { explainNotFound, isMissingObject } from "./errors.ts";
 import { call, type ApiRequest, type HttpClient, type ConnectionPools } from "./http-client.ts";

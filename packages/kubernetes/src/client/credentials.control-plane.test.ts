@@ -1,7 +1,7 @@
 import { rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type ClusterConnection, ClusterError, type Logger } from "@gatewright/core";
-import { silentLogger } from "@gatewright/core/internal";
+import { silentLogger } from "@gatewright/core/diagnostics";
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { afterEach, before, beforeEach, describe, it } from "mocha";

@@ -1,12 +1,13 @@
-import { ClusterError, type KubernetesObject } from "@gatewright/core";
-import type {
-  CallOptions,
-  ObjectList,
-  ObjectListOptions,
-  ObjectSelection,
-  WatchEvent,
-  WatchOptions,
-} from "@gatewright/core/internal";
+import {
+  type CallOptions,
+  ClusterError,
+  type KubernetesObject,
+  type ObjectList,
+  type ObjectListOptions,
+  type ObjectSelection,
+  type WatchEvent,
+  type WatchOptions,
+} from "@gatewright/core";
 import { isStatus, parseJson, toClusterError, timedOut, unreachable } from "./errors.ts";
 import { type ApiRequest, type BodyReader, call, type HttpClient } from "./http-client.ts";
 import { resourcePath } from "./resource-path.ts";

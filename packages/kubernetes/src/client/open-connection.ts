@@ -1,5 +1,5 @@
 import { type ClusterConnection, ClusterError, type Logger } from "@gatewright/core";
-import { silentLogger } from "@gatewright/core/internal";
+import { silentLogger } from "@gatewright/core/diagnostics";
 import { createConnection } from "./connection.ts";
 import { createCredentialProvider, openServiceAccount } from "./credentials.ts";
 import { call, createHttpClient, createConnectionPools } from "./http-client.ts";

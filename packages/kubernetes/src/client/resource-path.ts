@@ -1,5 +1,5 @@
 import { ClusterError, type KubernetesObject } from "@gatewright/core";
-import { parseResourceKey } from "@gatewright/core/internal";
+import { parseResourceKey } from "@gatewright/core/k8s";
 
 export interface ObjectLocation {
   namespace?: string | undefined;

@@ -1,6 +1,5 @@
 import type { ServerResponse } from "node:http";
-import { ClusterError } from "@gatewright/core";
-import type { WatchEvent } from "@gatewright/core/internal";
+import { ClusterError, type WatchEvent } from "@gatewright/core";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { useOddServers } from "../../test/faulty-server.ts";

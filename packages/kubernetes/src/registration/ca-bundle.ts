@@ -1,6 +1,6 @@
 import { X509Certificate } from "node:crypto";
-import type { ClusterConnection } from "@gatewright/core";
-import { type CertificateSource, findRefusal, readCertificates } from "@gatewright/core/internal";
+import type { CertificateSource, ClusterConnection } from "@gatewright/core";
+import { findRefusal, readCertificates } from "@gatewright/core/tls";
 import { getCalledHost } from "../certificates/ca-bundles.ts";
 import type { RegistrationSettings } from "./registration-settings.ts";
 import {

@@ -1,5 +1,4 @@
-import type { ClusterConnection, Logger, WebhookEndpoint } from "@gatewright/core";
-import { builtinResources } from "@gatewright/core/internal";
+import { builtinResources, type ClusterConnection, type Logger, type WebhookEndpoint } from "@gatewright/core";
 
 /**
  * Warns about custom resources that the cluster does not have, such as `widget` instead of `widgets`. The API server

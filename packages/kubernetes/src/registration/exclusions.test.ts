@@ -1,4 +1,4 @@
-import type { Rule } from "@gatewright/core/internal";
+import type { Rule } from "@gatewright/core";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { endpoint, everything, pods } from "../../test/endpoints.ts";

@@ -1,11 +1,14 @@
 import {
   ConfigurationError,
+  type ConfigurationIssue,
+  type DefaultExclusion,
   type LabelSelector,
   type Logger,
+  type MatchCondition,
   matchesLabelSelector,
+  type Rule,
   type WebhookEndpoint,
 } from "@gatewright/core";
-import type { ConfigurationIssue, DefaultExclusion, MatchCondition, Rule } from "@gatewright/core/internal";
 import { getReportsName, getRolloutRoleName, RBAC, REPORT_APIS } from "../rbac.ts";
 
 /** The names by which match conditions recognize an installation of Gatewright. */

@@ -1,5 +1,4 @@
-import { definePlugin } from "@gatewright/core";
-import { describeServer } from "@gatewright/core/internal";
+import { definePlugin, describeServer } from "@gatewright/core";
 import { useControlPlane } from "@gatewright/test-infra/shared-control-plane";
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";

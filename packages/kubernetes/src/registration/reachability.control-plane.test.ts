@@ -1,5 +1,5 @@
 import { type ClusterConnection, createServer, definePlugin } from "@gatewright/core";
-import { silentLogger } from "@gatewright/core/internal";
+import { silentLogger } from "@gatewright/core/diagnostics";
 import { useControlPlane } from "@gatewright/test-infra/shared-control-plane";
 import { type ControlPlane, freePorts, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";

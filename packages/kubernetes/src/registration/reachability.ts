@@ -1,7 +1,8 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { ClusterConnection, KubernetesObject, WebhookEndpoint } from "@gatewright/core";
-import { REACHABILITY_PATH, REACHED, systemClock } from "@gatewright/core/internal";
+import { REACHABILITY_PATH, REACHED } from "@gatewright/core/review";
 import { Gauge } from "prom-client";
+import { sleep } from "./sleep.ts";
 import type { RegistrationTask } from "./registrar.ts";
 
 const WEBHOOK = "reachable.gatewright.dev";
@@ -104,7 +105,7 @@ export async function watchReachability(
     registers: [registry],
   });
   let wasReachable = true;
-  for (; !signal.aborted; await systemClock.delay(times.checkMs, signal)) {
+  for (; !signal.aborted; await sleep(times.checkMs, signal)) {
     if (!isCurrent()) {
       gauge.remove();
       wasReachable = true;

@@ -2,7 +2,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createServer, definePlugin, type Server } from "@gatewright/core";
-import { silentLogger } from "@gatewright/core/internal";
+import { silentLogger } from "@gatewright/core/diagnostics";
 import { useControlPlane } from "@gatewright/test-infra/shared-control-plane";
 import { type ControlPlane, freePorts, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";

@@ -1,4 +1,4 @@
-import type { RegistrationProvider } from "@gatewright/core/internal";
+import type { RegistrationProvider } from "@gatewright/core";
 import type { RegisterWebhooksOptions } from "./registration-settings.ts";
 
 /**

@@ -1,6 +1,6 @@
-import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
-import { type RegistrationContext, systemClock } from "@gatewright/core/internal";
+import type { ClusterConnection, KubernetesObject, RegistrationContext } from "@gatewright/core";
 import { Counter } from "prom-client";
+import { sleep } from "./sleep.ts";
 import { getCaBundle, getTrustError, OVERLAP_MS } from "./ca-bundle.ts";
 import { createRolloutCheck, getDeployment, isUnregistered } from "./deployment.ts";
 import { findRegistrationOwner } from "./find-owner.ts";
@@ -191,7 +191,7 @@ export class Registrar {
       this.#drifts.inc();
       const message = "another client had changed the webhook configurations, which are now restored";
       log.warn({ configuration }, message);
-      await systemClock.delay(times.repairMs, signal);
+      await sleep(times.repairMs, signal);
     } else if (isChanged) {
       const webhooks = desired.flatMap((wanted) => wanted.webhooks.map(({ name }) => name));
       log.info({ configuration, webhooks }, "registered the webhooks");

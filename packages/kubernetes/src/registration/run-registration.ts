@@ -1,15 +1,9 @@
 import { setTimeout as delay } from "node:timers/promises";
-import {
-  type Cache,
-  type HeldLease,
-  type Registration,
-  type RegistrationContext,
-  runWithLease,
-  startCache,
-  systemClock,
-} from "@gatewright/core/internal";
+import type { Registration, RegistrationContext } from "@gatewright/core";
+import { type Cache, type HeldLease, runWithLease, startCache } from "@gatewright/core/cluster";
 import { Gauge } from "prom-client";
 import { getLeaseName } from "../rbac.ts";
+import { sleep } from "./sleep.ts";
 import { addOwnCa, findUntrusting, isCallTo } from "./ca-bundle.ts";
 import { checkCustomResources } from "./check-custom-resources.ts";
 import {
@@ -145,7 +139,7 @@ class ReplicaRegistration implements Registration {
       reason = await this.#updating;
       // The end of a rollout must be seen soon, because the next version can need fewer rights than this one.
       const ms = reason === undefined && this.#registrar.isRolledOut ? times.checkMs : times.retryMs;
-      await systemClock.delay(ms, this.#changed.signal);
+      await sleep(ms, this.#changed.signal);
     }
   }
 
@@ -261,9 +255,9 @@ class ReplicaRegistration implements Registration {
 
   async trusted(): Promise<boolean> {
     const { times, signal } = this.#task;
-    while (!signal.aborted && !this.#isTrusted()) await systemClock.delay(times.retryMs, signal);
+    while (!signal.aborted && !this.#isTrusted()) await sleep(times.retryMs, signal);
     // Other API servers can receive the new caBundle a moment later.
-    await systemClock.delay(times.trustMs, signal);
+    await sleep(times.trustMs, signal);
     return !signal.aborted;
   }
 

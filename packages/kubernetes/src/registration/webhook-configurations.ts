@@ -1,6 +1,5 @@
 import { createHash } from "node:crypto";
-import type { KubernetesObject, LabelSelector, WebhookEndpoint } from "@gatewright/core";
-import type { MatchCondition, Phase, Rule } from "@gatewright/core/internal";
+import type { KubernetesObject, LabelSelector, MatchCondition, Phase, Rule, WebhookEndpoint } from "@gatewright/core";
 import { excludingConditions, excludingSelector, type InstallationRef } from "./exclusions.ts";
 
 /** The address that the API server calls: a Service, or a URL without a path, such as `https://host:port`. */

@@ -1,5 +1,11 @@
-import { type ClusterConnection, GatewrightError, type KubernetesObject, type LabelSelector } from "@gatewright/core";
-import { isEqualData, type Phase } from "@gatewright/core/internal";
+import {
+  type ClusterConnection,
+  GatewrightError,
+  type KubernetesObject,
+  type LabelSelector,
+  type Phase,
+} from "@gatewright/core";
+import { isEqualData } from "@gatewright/core/k8s";
 import {
   CONFIGURATIONS,
   CONTENT_ANNOTATION,

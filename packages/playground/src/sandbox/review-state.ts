@@ -1,7 +1,8 @@
 /** Reviews the manifest of the page with the code of `gatewright review --new-cluster`. */
 import policies from "bundled:policies";
 import type { AdmissionRequest, ClusterConnection, Plugin, UserInfo } from "@gatewright/core";
-import { ACCESS_REVIEWS, includesValue, isRecord, matchesResource } from "@gatewright/core/internal";
+import { ACCESS_REVIEWS } from "@gatewright/core/cluster";
+import { includesValue, isRecord, matchesResource } from "@gatewright/core/k8s";
 import { type AdmissionHook, getPath, indexClusterObjects, type SourceObject } from "@gatewright/doctor/model";
 import { ManifestError, parseManifests } from "../../../cli/src/files/parse-manifests.ts";
 import { createSubjects } from "../../../cli/src/review/create-subjects.ts";

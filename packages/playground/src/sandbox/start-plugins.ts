@@ -1,12 +1,8 @@
 /** Starts plugins as a server does, but without caches, metrics and controllers, which need Node. */
 import * as core from "@gatewright/core";
-import {
-  createReviewers,
-  createScopedCluster,
-  createTransform,
-  isPlugin,
-  loadWebhooks,
-} from "@gatewright/core/internal";
+import { createScopedCluster, createTransform } from "@gatewright/core/cluster";
+import { isPlugin, loadWebhooks } from "@gatewright/core/config";
+import { createReviewers } from "@gatewright/core/review";
 import { parseHooks } from "@gatewright/doctor/model";
 import { toRegisteredWebhook } from "@gatewright/kubernetes/registration";
 import { WEBHOOK } from "../state.ts";

@@ -1,6 +1,6 @@
 /** Converts the review of one document to the texts that the page shows. */
 import type { AdmissionRequest } from "@gatewright/core";
-import { formatPluginErrors, toAdmissionResponse } from "@gatewright/core/internal";
+import { formatPluginErrors, toAdmissionResponse } from "@gatewright/core/review";
 import type { SourceObject } from "@gatewright/doctor/model";
 import type { Subject } from "../../../cli/src/review/create-subjects.ts";
 import type { RequestReview, WebhookCall } from "../../../cli/src/review/review-request.ts";

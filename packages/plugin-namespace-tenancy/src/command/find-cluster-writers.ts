@@ -1,5 +1,10 @@
-import { type DeepReadonly, type KubernetesObject, type Kinds, SYSTEM_CONTROLLERS } from "@gatewright/core";
-import { builtinResources } from "@gatewright/core/internal";
+import {
+  builtinResources,
+  type DeepReadonly,
+  type Kinds,
+  type KubernetesObject,
+  SYSTEM_CONTROLLERS,
+} from "@gatewright/core";
 import { getOwnership } from "../ownership.ts";
 import { toName } from "../role-bindings.ts";
 

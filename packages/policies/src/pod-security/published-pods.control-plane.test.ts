@@ -1,5 +1,4 @@
-import { createPipeline } from "@gatewright/core/internal";
-import { admit, creates } from "@gatewright/testing";
+import { admit, createPipeline, creates } from "@gatewright/testing";
 import { expect } from "chai";
 import { before, describe, it } from "mocha";
 import { type PublishedPod, readPublishedPods } from "../../test/published-pods.ts";

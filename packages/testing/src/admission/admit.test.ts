@@ -1,5 +1,5 @@
 import { definePlugin, type WebhookOptions } from "@gatewright/core";
-import { createPipeline } from "@gatewright/core/internal";
+import { createPipeline } from "@gatewright/core/review";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { pod, pods, wellBehaved } from "../../test/pods.ts";

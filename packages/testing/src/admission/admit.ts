@@ -1,15 +1,15 @@
-import type { AdmissionRequest, Plugin, PluginEntry, WebhookOptions } from "@gatewright/core";
-import {
-  type AdmissionObject,
-  type AdmissionStatus,
-  callMutatingWebhooks,
-  type ClusterSource,
-  createPipeline,
-  type PatchOperation,
-  type Pipeline,
-  type Reviewer,
-  toValidatingRequest,
-} from "@gatewright/core/internal";
+import type {
+  AdmissionObject,
+  AdmissionRequest,
+  AdmissionStatus,
+  ClusterSource,
+  PatchOperation,
+  Plugin,
+  PluginEntry,
+  WebhookOptions,
+} from "@gatewright/core";
+import { toValidatingRequest } from "@gatewright/core/k8s";
+import { callMutatingWebhooks, createPipeline, type Pipeline, type Reviewer } from "@gatewright/core/review";
 import { createFakeCluster } from "../fake-cluster/fake-cluster.ts";
 import { callWebhook, type WebhookCall } from "./call-webhook.ts";
 import { type AdmissionRecord, getRejection, toRecord } from "./result.ts";

@@ -1,15 +1,13 @@
 import { randomUUID } from "node:crypto";
-import type { AdmissionRequest, WebhookEndpoint } from "@gatewright/core";
+import type { AdmissionRequest, AdmissionResponse, PluginError, WebhookEndpoint } from "@gatewright/core";
+import { toSelectedVersion } from "@gatewright/core/k8s";
 import {
-  type AdmissionResponse,
   decodeReview,
   encodeReview,
   formatPluginErrors,
-  type PluginError,
   type Reviewer,
   toAdmissionResponse,
-  toSelectedVersion,
-} from "@gatewright/core/internal";
+} from "@gatewright/core/review";
 import type { JsonPatchOperation } from "./json.ts";
 
 /** The result of one webhook call, as the API server sees it. */

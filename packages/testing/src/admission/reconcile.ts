@@ -1,5 +1,5 @@
-import type { Plugin } from "@gatewright/core";
-import { type ClusterSource, createPipeline } from "@gatewright/core/internal";
+import type { ClusterSource, Plugin } from "@gatewright/core";
+import { createPipeline } from "@gatewright/core/review";
 import { PLUGINS_WEBHOOK } from "./admit.ts";
 import { createFakeCluster } from "../fake-cluster/fake-cluster.ts";
 

@@ -1,5 +1,5 @@
 import { definePlugin } from "@gatewright/core";
-import { createPipeline } from "@gatewright/core/internal";
+import { createPipeline } from "@gatewright/core/review";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { pod } from "../../test/pods.ts";

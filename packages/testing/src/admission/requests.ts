@@ -1,6 +1,5 @@
 import { randomUUID } from "node:crypto";
-import type { AdmissionRequest, Operation, UserInfo } from "@gatewright/core";
-import type { AdmissionObject } from "@gatewright/core/internal";
+import type { AdmissionObject, AdmissionRequest, Operation, UserInfo } from "@gatewright/core";
 import { copyJson } from "./json.ts";
 import { parseResource, resourceOfKind, splitApiVersion } from "./resources.ts";
 

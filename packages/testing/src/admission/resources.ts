@@ -1,4 +1,5 @@
-import { builtinResources, getPlural } from "@gatewright/core/internal";
+import { builtinResources } from "@gatewright/core";
+import { getPlural } from "@gatewright/core/k8s";
 
 export interface ResourceOfKind {
   group: string;

@@ -1,5 +1,6 @@
 import { inspect } from "node:util";
-import { type AdmissionStatus, formatCause, type PluginError } from "@gatewright/core/internal";
+import type { AdmissionStatus, PluginError } from "@gatewright/core";
+import { formatCause } from "@gatewright/core/diagnostics";
 import type { WebhookCall } from "./call-webhook.ts";
 import type { JsonPatchOperation } from "./json.ts";
 

@@ -1,8 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { readFile } from "node:fs/promises";
-import type { Server } from "@gatewright/core";
+import type { Phase, Server } from "@gatewright/core";
 import { toApplyPatch } from "@gatewright/kubernetes/registration";
-import type { Phase } from "@gatewright/core/internal";
 import type { ControlPlane } from "./control-plane.ts";
 import type { ApiResponse } from "./kubectl.ts";
 import { waitUntil } from "./wait-until.ts";

@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
-import type { WebhookEndpoint } from "@gatewright/core";
-import { matchesRule, type Phase } from "@gatewright/core/internal";
+import type { Phase, WebhookEndpoint } from "@gatewright/core";
+import { matchesRule } from "@gatewright/core/k8s";
 import { webhookConfigurations } from "@gatewright/kubernetes/registration";
 import type { ControlPlane } from "./control-plane.ts";
 

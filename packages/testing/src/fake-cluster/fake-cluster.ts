@@ -1,5 +1,13 @@
-import type { ClusterConnection, KubernetesObject, ResourceAttributes, UserInfo } from "@gatewright/core";
-import { ACCESS_REVIEWS, type CallOptions, parseLabelSelector, type WatchEvent } from "@gatewright/core/internal";
+import {
+  type CallOptions,
+  type ClusterConnection,
+  type KubernetesObject,
+  parseLabelSelector,
+  type ResourceAttributes,
+  type UserInfo,
+  type WatchEvent,
+} from "@gatewright/core";
+import { ACCESS_REVIEWS } from "@gatewright/core/cluster";
 import { applied } from "./server-side-apply.ts";
 import { createEventLog } from "./watch-log.ts";
 import { createObjects, type StoredObject } from "./objects.ts";

@@ -1,6 +1,5 @@
 import { randomUUID } from "node:crypto";
-import type { KubernetesObject } from "@gatewright/core";
-import type { DeletionOptions } from "@gatewright/core/internal";
+import type { DeletionOptions, KubernetesObject } from "@gatewright/core";
 import type { EventLog } from "./watch-log.ts";
 import { alreadyExists, conflict, invalid, noNamespace, notAllowed, notFound, terminating } from "./errors.ts";
 import type { ServedResource } from "./served-resources.ts";

@@ -1,5 +1,5 @@
-import type { KubernetesObject } from "@gatewright/core";
-import { builtinResources, getPlural, parseResourceKey } from "@gatewright/core/internal";
+import { builtinResources, type KubernetesObject } from "@gatewright/core";
+import { getPlural, parseResourceKey } from "@gatewright/core/k8s";
 import { isNamespaced, resourceOfKind } from "../admission/resources.ts";
 import { badRequest, notServed, formatResource } from "./errors.ts";
 

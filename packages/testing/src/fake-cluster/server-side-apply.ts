@@ -1,4 +1,4 @@
-import { isRecord } from "@gatewright/core/internal";
+import { isRecord } from "@gatewright/core/k8s";
 
 type Json = Record<string, unknown>;
 

@@ -1,6 +1,5 @@
 import { EventEmitter, once } from "node:events";
-import type { KubernetesObject } from "@gatewright/core";
-import { parseLabelSelector, type WatchEvent, type WatchOptions } from "@gatewright/core/internal";
+import { type KubernetesObject, parseLabelSelector, type WatchEvent, type WatchOptions } from "@gatewright/core";
 import { expired } from "./errors.ts";
 import { copyJson } from "../admission/json.ts";
 

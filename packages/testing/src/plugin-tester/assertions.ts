@@ -1,5 +1,5 @@
 import { AssertionError } from "node:assert";
-import type { AdmissionObject } from "@gatewright/core/internal";
+import type { AdmissionObject } from "@gatewright/core";
 import { type AdmissionResult, PLUGINS_WEBHOOK } from "../admission/admit.ts";
 import { copyJson, isEqualJson } from "../admission/json.ts";
 import { withNamespace } from "../admission/requests.ts";

@@ -1,5 +1,4 @@
-import type { AdmissionRequest, ClusterConnection, ErrorCode, PluginEntry } from "@gatewright/core";
-import type { AdmissionObject } from "@gatewright/core/internal";
+import type { AdmissionObject, AdmissionRequest, ClusterConnection, ErrorCode, PluginEntry } from "@gatewright/core";
 import type { JsonPatchOperation } from "../admission/json.ts";
 
 /** A text that a test case expects: a string that must be equal, or a pattern that must match. */

@@ -1,5 +1,5 @@
 import type { AdmissionRequest } from "@gatewright/core";
-import type { Pipeline } from "@gatewright/core/internal";
+import type { Pipeline } from "@gatewright/core/review";
 import { admit, type AdmissionResult } from "../admission/admit.ts";
 import type { Problem } from "./assertions.ts";
 import { updates } from "../admission/requests.ts";

@@ -1,6 +1,6 @@
 import { AsyncLocalStorage, createHook } from "node:async_hooks";
 import { setImmediate, setTimeout } from "node:timers/promises";
-import { describeError } from "@gatewright/core/internal";
+import { describeError } from "@gatewright/core/diagnostics";
 
 /** Maximum milliseconds to wait for work that a plugin has left behind, and for the end of its timers and sockets. */
 const PATIENCE_MS = 500;

@@ -1,5 +1,6 @@
-import { ConfigurationError, GatewrightError, type Plugin } from "@gatewright/core";
-import { type ClusterSource, createPipeline, resourceKey } from "@gatewright/core/internal";
+import { type ClusterSource, ConfigurationError, GatewrightError, type Plugin } from "@gatewright/core";
+import { resourceKey } from "@gatewright/core/k8s";
+import { createPipeline } from "@gatewright/core/review";
 import { PLUGINS_WEBHOOK } from "../admission/admit.ts";
 import { createFakeCluster } from "../fake-cluster/fake-cluster.ts";
 import { findProblem, matchesText, type Problem } from "./assertions.ts";

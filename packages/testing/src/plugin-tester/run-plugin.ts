@@ -1,6 +1,6 @@
 import { setImmediate } from "node:timers/promises";
 import { definePlugin, type Plugin } from "@gatewright/core";
-import { createPipeline, type PipelineOptions, toFrozenData, wrapReads } from "@gatewright/core/internal";
+import { createPipeline, type PipelineOptions, toFrozenData, wrapReads } from "@gatewright/core/review";
 import { type AdmissionResult, admit, callMutators, PLUGINS_WEBHOOK } from "../admission/admit.ts";
 import { toDryRun } from "../admission/requests.ts";
 import { createFakeCluster } from "../fake-cluster/fake-cluster.ts";

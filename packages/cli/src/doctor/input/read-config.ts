@@ -1,5 +1,5 @@
 import { resolve } from "node:path";
-import { describeServer } from "@gatewright/core/internal";
+import { describeServer } from "@gatewright/core";
 import { type WebhookConfiguration, webhookConfigurations } from "@gatewright/kubernetes";
 import { registrationSettings } from "@gatewright/kubernetes/registration";
 import { createAdmissionPolicies, selectConditions } from "../../api-server/admission-policies.ts";

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import type { ObjectToWrite } from "@gatewright/core/internal";
+import type { ObjectToWrite } from "@gatewright/core";
 import { namespaced } from "../manifest.ts";
 import { type Installation, paths } from "../installation.ts";
 

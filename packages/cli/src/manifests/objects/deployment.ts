@@ -1,4 +1,4 @@
-import type { ObjectToWrite } from "@gatewright/core/internal";
+import type { ObjectToWrite } from "@gatewright/core";
 import { REPLACEMENT_SECONDS } from "@gatewright/kubernetes/registration";
 import { type Installation, paths } from "../installation.ts";
 import { namespaced, objectLabels, selectorLabels } from "../manifest.ts";

@@ -1,4 +1,4 @@
-import type { ObjectToWrite } from "@gatewright/core/internal";
+import type { ObjectToWrite } from "@gatewright/core";
 import { namespaced } from "../manifest.ts";
 import type { Installation } from "../installation.ts";
 import { monitoringQueries } from "../monitoring-queries.ts";

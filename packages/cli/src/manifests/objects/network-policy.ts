@@ -1,5 +1,5 @@
 import { isIP } from "node:net";
-import type { ObjectToWrite, ServerDescription } from "@gatewright/core/internal";
+import type { ObjectToWrite, ServerDescription } from "@gatewright/core";
 import type { Installation } from "../installation.ts";
 import { namespaced, selectorLabels } from "../manifest.ts";
 

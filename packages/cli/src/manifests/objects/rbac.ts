@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import type { ObjectToWrite } from "@gatewright/core/internal";
+import type { ObjectToWrite } from "@gatewright/core";
 import { getReportsName, getRolloutRoleName, RULES_ANNOTATION } from "@gatewright/kubernetes/registration";
 import type { Installation } from "../installation.ts";
 import { clusterScoped, type ManifestObject, namespaced } from "../manifest.ts";

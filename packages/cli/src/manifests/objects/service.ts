@@ -1,4 +1,4 @@
-import type { ObjectToWrite } from "@gatewright/core/internal";
+import type { ObjectToWrite } from "@gatewright/core";
 import type { Installation } from "../installation.ts";
 import { namespaced, selectorLabels } from "../manifest.ts";
 

@@ -1,4 +1,4 @@
-import { formatDenial } from "@gatewright/core/internal";
+import { formatDenial } from "@gatewright/core/review";
 import { type createColors, oneLine, type Style } from "../../terminal/output.ts";
 import type { Place } from "../../files/parse-manifests.ts";
 import { formatName } from "./list-problems.ts";

@@ -1,4 +1,4 @@
-import { formatDenial } from "@gatewright/core/internal";
+import { formatDenial } from "@gatewright/core/review";
 import type { Place } from "../../files/parse-manifests.ts";
 import type { ObjectReview, ReviewMessage, ReviewReport } from "../report.ts";
 

@@ -1,0 +1,10 @@
+/** Validates the options of a server and of its plugins without starting them, for example in a configuration file. */
+export { createIssue, toJsonPointer } from "../errors.ts";
+export { findQuantityMistakes } from "../k8s/quantity.ts";
+export { missingCluster } from "../pipeline/open-cluster.ts";
+export { isPlugin } from "../plugin/define-plugin.ts";
+export { name as nameSchema, validateSchema } from "../plugin/validate-schema.ts";
+export { serverSchemas } from "../server/validate-options.ts";
+export { suggestKey } from "../suggest.ts";
+export { loadWebhooks } from "../webhook/load-webhooks.ts";
+export { pluginSettings, webhookSchema, webhooksSchema } from "../webhook/options.ts";

@@ -1,0 +1,17 @@
+/** The API server's own rules, as functions: resources, webhook rules, label selectors, Pod templates and objects. */
+export { getPlural, isCustomGroup, isExempt, isStored, resourceKey } from "../k8s/builtin-resources.ts";
+export { matchesLabels } from "../k8s/label-selector.ts";
+export { isEqualData, isRecord, toValidatingRequest } from "../k8s/object.ts";
+export { createPod, findNewPodTemplate, setDefaultRequests, workloadRules } from "../k8s/pod-template.ts";
+export { toQuantity } from "../k8s/quantity.ts";
+export { findResourceMistake, listOperations } from "../k8s/resource-mistakes.ts";
+export { parseResourceKey, type ResourceParts } from "../k8s/resource.ts";
+export {
+  type AnyRule,
+  includesValue,
+  matchesResource,
+  matchesRule,
+  type RequestAttributes,
+  toSelectedVersion,
+} from "../k8s/rule.ts";
+export { applyPatch } from "../patch/json-patch.ts";

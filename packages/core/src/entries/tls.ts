@@ -1,0 +1,23 @@
+/** Reads, verifies, issues and renews the certificates of a webhook server. */
+export { canonicalHosts } from "../tls/canonical-hosts.ts";
+export { hasPrivateKey, parseSubjectAltNames, readCertificates, verifyCertificate } from "../tls/certificate.ts";
+export { developmentCertificate } from "../tls/development-certificate.ts";
+export {
+  generateKey,
+  issueCa,
+  issueLeaf,
+  type LeafRequest,
+  type SigningCa,
+  type ValidityPeriod,
+} from "../tls/issue-certificate.ts";
+export {
+  type CertificateData,
+  CLOCK_SKEW_MS,
+  createCa,
+  createCertificate,
+  joinCas,
+  readCertificate,
+  readSigningCa,
+  renewCertificate,
+} from "../tls/renew-certificate.ts";
+export { type Caller, canIssue, findRefusal, type Refusal } from "../tls/verify-chain.ts";
