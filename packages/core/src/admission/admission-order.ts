@@ -4,7 +4,7 @@ import { applyPatch, type PatchOperation } from "../patch/json-patch.ts";
 import type { Reviewer } from "./reviewer.ts";
 
 /** The patch of a mutating webhook, or the reason why there is none. A webhook is `skipped` if it does not match. */
-type MutatingAnswer = readonly PatchOperation[] | "skipped" | "rejected";
+export type MutatingAnswer = readonly PatchOperation[] | "skipped" | "rejected";
 
 /**
  * Calls the mutating webhooks in order, as the API server does, until one rejects the request. A webhook is called a

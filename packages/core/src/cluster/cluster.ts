@@ -173,6 +173,7 @@ export interface ClusterAccess {
   readonly writes: ReadonlyMap<string, ReadonlySet<WriteVerb>>;
 }
 
+/** Identifies an object of a known resource. Cluster-scoped objects have no namespace. */
 export interface ObjectName {
   readonly name?: string | undefined;
   readonly namespace?: string | undefined;
@@ -198,4 +199,5 @@ export interface HandlerScope {
   readonly deadline: number;
 }
 
+/** Creates `context.cluster` for one call of a handler. */
 export type ScopedClusterFactory = (use: HandlerScope) => AnyCluster;

@@ -21,6 +21,7 @@ export interface Reflector {
   close(): Promise<void>;
 }
 
+/** The objects that a reflector lists and watches, and the store that it keeps current. */
 export interface ReflectorOptions {
   readonly connection: Pick<ClusterConnection, "list" | "watch">;
   readonly resource: string;

@@ -1,7 +1,17 @@
 /** Builds on a `ClusterConnection`: caches, leader election, and the part of a cluster that a plugin may use. */
 export { ACCESS_REVIEWS } from "../cluster/access-review.ts";
 export { type Cache, type CacheOptions, startCache } from "../cluster/cache.ts";
+export type { Clock } from "../cluster/clock.ts";
+export type {
+  AnyCluster,
+  ClusterAccess,
+  DeclaredRead,
+  HandlerScope,
+  ObjectName,
+  ScopedClusterFactory,
+} from "../cluster/cluster.ts";
 export { createTransform } from "../cluster/keep.ts";
-export { createScopedCluster } from "../cluster/scoped-cluster.ts";
-export { createStore, type Store } from "../cluster/store.ts";
+export type { Reflector, ReflectorOptions } from "../cluster/reflector.ts";
+export { type ClusterBackend, createScopedCluster } from "../cluster/scoped-cluster.ts";
+export { createStore, type OnObjectChanged, type Store } from "../cluster/store.ts";
 export { type HeldLease, type HoldLeaseOptions, runWithLease } from "../reconcile/leader-election.ts";

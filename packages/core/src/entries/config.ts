@@ -7,4 +7,5 @@ export { name as nameSchema, validateSchema } from "../plugin/validate-schema.ts
 export { serverSchemas } from "../server/validate-options.ts";
 export { suggestKey } from "../suggest.ts";
 export { loadWebhooks } from "../webhook/load-webhooks.ts";
+export type { LoadedException, LoadedHook, LoadedPlugin, LoadedWebhook } from "../webhook/loaded-plugin.ts";
 export { pluginSettings, webhookSchema, webhooksSchema } from "../webhook/options.ts";

@@ -2,9 +2,15 @@
 export { getPlural, isCustomGroup, isExempt, isStored, resourceKey } from "../k8s/builtin-resources.ts";
 export { matchesLabels } from "../k8s/label-selector.ts";
 export { isEqualData, isRecord, toValidatingRequest } from "../k8s/object.ts";
-export { createPod, findNewPodTemplate, setDefaultRequests, workloadRules } from "../k8s/pod-template.ts";
+export {
+  createPod,
+  findNewPodTemplate,
+  type PodTemplate,
+  setDefaultRequests,
+  workloadRules,
+} from "../k8s/pod-template.ts";
 export { toQuantity } from "../k8s/quantity.ts";
-export { findResourceMistake, listOperations } from "../k8s/resource-mistakes.ts";
+export { findResourceMistake, listOperations, type ResourceMistake } from "../k8s/resource-mistakes.ts";
 export { parseResourceKey, type ResourceParts } from "../k8s/resource.ts";
 export {
   type AnyRule,

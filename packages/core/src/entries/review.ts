@@ -1,7 +1,8 @@
 /** Reviews admission requests without a server, and converts between AdmissionReviews and outcomes. */
-export { callMutatingWebhooks } from "../admission/admission-order.ts";
+export { callMutatingWebhooks, type MutatingAnswer } from "../admission/admission-order.ts";
 export { formatDenial } from "../admission/handler-context.ts";
 export { createReviewers, type Reviewer, type ReviewOptions } from "../admission/reviewer.ts";
+export type { HandlerObserver } from "../admission/run-handler.ts";
 export { type DecodedReview, decodeReview } from "../http/decode-review.ts";
 export { encodeReview, formatPluginErrors, toAdmissionResponse } from "../http/encode-review.ts";
 export { REACHABILITY_PATH, REACHED } from "../http/reachability.ts";

@@ -1,7 +1,17 @@
 /** Reads, verifies, issues and renews the certificates of a webhook server. */
 export { canonicalHosts } from "../tls/canonical-hosts.ts";
-export { hasPrivateKey, parseSubjectAltNames, readCertificates, verifyCertificate } from "../tls/certificate.ts";
-export { developmentCertificate } from "../tls/development-certificate.ts";
+export {
+  type FileNames,
+  hasPrivateKey,
+  parseSubjectAltNames,
+  readCertificates,
+  verifyCertificate,
+} from "../tls/certificate.ts";
+export {
+  developmentCertificate,
+  type DevelopmentCertificate,
+  type DevelopmentCertificateOptions,
+} from "../tls/development-certificate.ts";
 export {
   generateKey,
   issueCa,
