@@ -2,6 +2,6 @@
 export { currentCode, type PluginCode } from "../http/current-plugin.ts";
 export { silentLogger } from "../logger.ts";
 export { describeError, formatCause } from "../pipeline/format-cause.ts";
-export { onPluginCode, watchPluginCode } from "../plugin/watch-code.ts";
+export { onPluginCode, type PluginCodeListener, watchPluginCode } from "../plugin/watch-code.ts";
 export { createLogger } from "../server/create-logger.ts";
 export { logUncaughtErrors } from "../server/serve.ts";

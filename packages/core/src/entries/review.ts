@@ -1,11 +1,12 @@
 /** Reviews admission requests without a server, and converts between AdmissionReviews and outcomes. */
 export { callMutatingWebhooks, type MutatingAnswer } from "../admission/admission-order.ts";
 export { formatDenial } from "../admission/handler-context.ts";
-export { createReviewers, type Reviewer, type ReviewOptions } from "../admission/reviewer.ts";
+export { createReviewers, type Reviewer, type ReviewOptions, type TooComplex } from "../admission/reviewer.ts";
 export type { HandlerObserver } from "../admission/run-handler.ts";
 export { type DecodedReview, decodeReview } from "../http/decode-review.ts";
 export { encodeReview, formatPluginErrors, toAdmissionResponse } from "../http/encode-review.ts";
 export { REACHABILITY_PATH, REACHED } from "../http/reachability.ts";
 export { toFrozenData } from "../k8s/object.ts";
+export type { IntegerDigits } from "../patch/json-patch.ts";
 export { createPipeline, type Pipeline, type PipelineOptions } from "../pipeline/pipeline.ts";
 export { type ReadMethod, wrapReads } from "../plugin/wrap-reads.ts";

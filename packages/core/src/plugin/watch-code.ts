@@ -1,4 +1,5 @@
-type PluginCodeListener = (plugin: string | undefined) => void;
+/** Gets a plugin's name before its code runs, and undefined after the code has ended. */
+export type PluginCodeListener = (plugin: string | undefined) => void;
 
 let codeRuns: PluginCodeListener | undefined;
 

@@ -7,6 +7,7 @@ import { canonicalHosts } from "./canonical-hosts.ts";
 import { reason } from "./certificate.ts";
 import { type CertificateData, readSigningCa, renewCertificate } from "./renew-certificate.ts";
 
+/** The folder and the host names of a development certificate. */
 export interface DevelopmentCertificateOptions {
   /** Folder for the files. If it is missing, it is created only for its owner, with a `.gitignore`. */
   folder: string;
