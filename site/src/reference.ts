@@ -1,4 +1,5 @@
 /** Reference pages from `--help`, the JSON Schema of the configuration, and docstrings. */
+import { existsSync } from "node:fs";
 import { join, posix } from "node:path";
 import { Application } from "typedoc";
 import type { PluginOptions } from "typedoc-plugin-markdown";
@@ -127,7 +128,8 @@ export async function createApiPages(): Promise<Page[]> {
   for (const module of project.children ?? []) module.name = ENTRIES[module.name]!;
   await app.generateOutputs(project);
   return Object.values(ENTRIES).map((name) => {
-    const source = `${out}/${name}.md`;
+    // TypeDoc numbers the file of `core/cluster`, because the type `Cluster` of core has reserved this name.
+    const source = `${out}/${name}${existsSync(join(ROOT, out, `${name}.md`)) ? "" : "-1"}.md`;
     return { route: `reference/${posix.basename(name)}`, source, markdown: read(source) };
   });
 }

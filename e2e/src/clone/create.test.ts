@@ -24,7 +24,8 @@ describe("projects with the packages of a clone", () => {
 
   /** Runs a command with the machine's Node. A request for a package in our scope fails. */
   async function sh(folder: string, command: string): Promise<string> {
-    const { NODE_PATH: _, PATH = "", ...inherited } = process.env;
+    // npm sets INIT_CWD to the folder of the whole test run.
+    const { NODE_PATH: _, INIT_CWD: __, PATH = "", ...inherited } = process.env;
     const path = PATH.split(delimiter).filter((entry) => !entry.startsWith(resolve(".")));
     const env = {
       ...inherited,

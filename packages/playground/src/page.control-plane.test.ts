@@ -154,7 +154,7 @@ describe("page of the playground", () => {
 
   it("shows the first result with at most 150 KB, without the worker, the editor and the compiler", async () => {
     await page.route(/\/(?:editor-|examples-|libraries-|sandbox\.html)/, () => {});
-    await page.goto(playground.url);
+    await page.goto(playground.url, { waitUntil: "commit" });
     await waitForResult(page, "Denied: Deployment web");
     const bytes = playground.requests.reduce((sum, request) => sum + request.bytes, 0);
     console.log(`      the first view has ${bytes} bytes with gzip`);

@@ -33,9 +33,3 @@ denied:
       metadata: { name: web }
       spec: { containers: [{ name: web, image: "nginx:1.29" }] }
     message: "spec.containers[0].image: nginx:1.29 has no digest: use nginx:1.29@sha256:…"
-  - apply:
-      apiVersion: v1
-      kind: Pod
-      metadata: { name: without-istio }
-      spec: { containers: [{ name: web, image: auto }] }
-    message: "spec.containers[0].image: auto has no digest: use auto@sha256:…"

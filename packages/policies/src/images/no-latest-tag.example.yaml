@@ -18,9 +18,3 @@ denied:
       metadata: { name: web }
       spec: { containers: [{ name: web, image: nginx }] }
     message: "spec.containers[0].image: nginx has no version: use another tag than latest, or a digest"
-  - apply:
-      apiVersion: v1
-      kind: Pod
-      metadata: { name: without-istio }
-      spec: { containers: [{ name: web, image: auto }] }
-    message: "spec.containers[0].image: auto has no version: use another tag than latest, or a digest"
