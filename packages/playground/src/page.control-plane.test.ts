@@ -155,7 +155,8 @@ describe("page of the playground", () => {
   it("shows the first result with at most 150 KB, without the worker, the editor and the compiler", async () => {
     await page.route(/\/(?:editor-|examples-|libraries-|sandbox\.html)/, () => {});
     await page.goto(playground.url, { waitUntil: "commit" });
-    await waitForResult(page, "Denied: Deployment web");
+    // The result is marked as busy until the worker has started.
+    await page.getByLabel("Result", { exact: true }).filter({ hasText: "Denied: Deployment web" }).waitFor();
     const bytes = playground.requests.reduce((sum, request) => sum + request.bytes, 0);
     console.log(`      the first view has ${bytes} bytes with gzip`);
     expect(bytes).to.be.within(10_000, 150 * 1024);
