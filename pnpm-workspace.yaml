@@ -1,13 +1,10 @@
 packages:
   - "packages/*"
+  - "tools/*"
   # Not examples/custom-webhook: a stranger's project, which npm installs from packed tarballs.
   - examples/server
   - examples/recipes
-  - e2e
-  - bench
-  - site
-  # Etcd clusters, simulated nodes and builds of Kubernetes, for our own tests.
-  - test-infra
+  - "test/*"
   # What goes into the container image: see Dockerfile.
   - image
 

@@ -6,7 +6,7 @@ import { globSync, readFileSync } from "node:fs";
 
 const errors: string[] = [];
 let total = 0;
-for (const entry of globSync("packages/*/dist/{index,entries/*}.d.ts").toSorted()) {
+for (const entry of globSync("{packages/*,tools/cli,tools/create-gatewright}/dist/{index,entries/*}.d.ts").toSorted()) {
   const files = globSync(entry.replace(/(?<=dist.).*/, "**/*.d.ts"));
   const declarations = files.map((file) => readFileSync(file, "utf8")).join("\n");
   const lists = readFileSync(entry, "utf8").matchAll(/^export (?:type )?\{([^}]*)\} from "\./gm);

@@ -21,7 +21,7 @@ const sources = globSync([
   "packages/*/src/**/*.{ts,tsx}",
   "examples/{recipes,server}/src/**/*.ts",
   "{e2e,bench,scripts,test-infra}/**/*.ts",
-  "site/{.,src,.vitepress}/*.ts",
+  "tools/site/{.,src,.vitepress}/*.ts",
 ]).filter((file) => !hasUsing(file));
 
 const { output } = await cruise(sources, {

@@ -9,22 +9,23 @@ import { Extractor, ExtractorConfig, ExtractorLogLevel } from "@microsoft/api-ex
 
 /** Entries with a promise of stability. The plugins export only their factory. */
 const ENTRIES = {
-  core: "core/dist/index.d.ts",
-  "core-cluster": "core/dist/entries/cluster.d.ts",
-  "core-config": "core/dist/entries/config.d.ts",
-  "core-diagnostics": "core/dist/entries/diagnostics.d.ts",
-  "core-k8s": "core/dist/entries/k8s.d.ts",
-  "core-review": "core/dist/entries/review.d.ts",
-  "core-tls": "core/dist/entries/tls.d.ts",
-  kubernetes: "kubernetes/dist/index.d.ts",
-  testing: "testing/dist/index.d.ts",
-  "testing-control-plane": "testing/dist/control-plane/index.d.ts",
-  doctor: "doctor/dist/index.d.ts",
-  gatewright: "cli/dist/index.d.ts",
-  inspector: "inspector/dist/index.d.ts",
-  "create-gatewright": "create-gatewright/dist/index.d.ts",
-  "gatewright-cli": "cli/dist/cli.d.ts",
-  "gatewright-config-file": "cli/dist/config-file.d.ts",
+  core: "packages/core/dist/index.d.ts",
+  "core-cluster": "packages/core/dist/entries/cluster.d.ts",
+  "core-config": "packages/core/dist/entries/config.d.ts",
+  "core-diagnostics": "packages/core/dist/entries/diagnostics.d.ts",
+  "core-k8s": "packages/core/dist/entries/k8s.d.ts",
+  "core-review": "packages/core/dist/entries/review.d.ts",
+  "core-tls": "packages/core/dist/entries/tls.d.ts",
+  kubernetes: "packages/kubernetes/dist/index.d.ts",
+  testing: "packages/testing/dist/index.d.ts",
+  "testing-control-plane": "packages/testing/dist/control-plane/index.d.ts",
+  simulator: "packages/simulator/dist/index.d.ts",
+  server: "packages/server/dist/index.d.ts",
+  gatewright: "tools/cli/dist/index.d.ts",
+  inspector: "packages/inspector/dist/index.d.ts",
+  "create-gatewright": "tools/create-gatewright/dist/index.d.ts",
+  "gatewright-cli": "tools/cli/dist/cli.d.ts",
+  "gatewright-config-file": "tools/cli/dist/config-file.d.ts",
 };
 
 /** Declarations that only compute other types. Users do not write their names. */
@@ -85,14 +86,14 @@ const reportFolder = resolve("interfaces");
 mkdirSync(reportFolder, { recursive: true });
 let changed = 0;
 for (const [name, entry] of Object.entries(ENTRIES)) {
-  const projectFolder = resolve("packages", entry.split("/")[0] ?? "");
+  const projectFolder = resolve(entry.replace(/\/dist\/.*/, ""));
   const quiet = { default: { logLevel: ExtractorLogLevel.None } };
   const config = ExtractorConfig.prepare({
     configObjectFullPath: undefined,
     packageJsonFullPath: join(projectFolder, "package.json"),
     configObject: {
       projectFolder,
-      mainEntryPointFilePath: resolve("packages", entry),
+      mainEntryPointFilePath: resolve(entry),
       compiler: {
         overrideTsconfig: {
           compilerOptions: {
@@ -104,7 +105,7 @@ for (const [name, entry] of Object.entries(ENTRIES)) {
             strict: true,
             skipLibCheck: true,
           },
-          files: [resolve("packages", entry)],
+          files: [resolve(entry)],
         },
       },
       apiReport: {
@@ -141,7 +142,7 @@ for (const [name, entry] of Object.entries(ENTRIES)) {
     if (HELPERS[name]?.includes(type)) continue;
     // API Extractor numbers types that have the same name.
     if (name.startsWith("core-") && coreTypes.includes(type.replace(/_\d$/, ""))) continue;
-    console.error(`packages/${entry}: a public signature names ${type}; export it from this entry`);
+    console.error(`${entry}: a public signature names ${type}; export it from this entry`);
     process.exitCode = 1;
   }
 }

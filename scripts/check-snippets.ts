@@ -6,7 +6,7 @@
  * Use ```text for code that does not compile.
  */
 import { spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { globSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import { readSnippets, type Snippet } from "./snippets.ts";
 
@@ -17,13 +17,11 @@ const unchecked = /^(?:ts\s.*|tsx|typescript|mts|js|jsx|javascript|mjs)\b/;
 
 /** Links each package by its name, as in a user's project. */
 function linkPackages(): void {
-  for (const folderName of readdirSync("packages")) {
-    const manifest = join("packages", folderName, "package.json");
-    if (!existsSync(manifest)) continue;
+  for (const manifest of globSync("{packages,tools}/*/package.json")) {
     const { name } = JSON.parse(readFileSync(manifest, "utf8")) as { name: string };
     const link = join(folder, "node_modules", name);
     mkdirSync(dirname(link), { recursive: true });
-    symlinkSync(resolve("packages", folderName), link, "dir");
+    symlinkSync(resolve(dirname(manifest)), link, "dir");
   }
   for (const [name, user] of Object.entries(libraries)) {
     const link = join(folder, "node_modules", name);
@@ -38,7 +36,7 @@ const libraries = {
   koa: "packages/core",
   "@types/express": "packages/core",
   "@types/koa": "packages/core",
-  "lru-cache": "e2e",
+  "lru-cache": "test/e2e",
 };
 
 /** Writes one block and returns its path. tsc uses the same path in its errors. */

@@ -2,7 +2,7 @@
 // The root package.json names this file in "bin". So `npx gatewright` in a clone never downloads a package.
 import { existsSync } from "node:fs";
 
-const main = new URL("../packages/cli/dist/main.js", import.meta.url);
+const main = new URL("../tools/cli/dist/main.js", import.meta.url);
 if (existsSync(main)) {
   await import(main.href);
 } else {

@@ -3,7 +3,7 @@
  * `kubernetes-types`, `openapi.ts` reads the API, and `schema-files.ts` and `kinds-file.ts` create the files.
  */
 import { join } from "node:path";
-import { findOrBuildControlPlane } from "@gatewright/test-infra";
+import { findOrBuildControlPlane } from "@gatewright/test-helpers";
 import { startControlPlane } from "@gatewright/testing/control-plane";
 import { readServedApi, type ServedApi } from "./kubernetes-types/openapi.ts";
 import { generatedFiles, writeGeneratedFiles } from "./kubernetes-types/write-files.ts";

@@ -10,7 +10,7 @@ const testFile = "\\.test\\.ts$";
 const testOnly = [
   testFile,
   "^packages/[^/]+/test/",
-  "^packages/playground/[^/]+\\.ts$",
+  "^tools/playground/[^/]+\\.ts$",
   "^(?:e2e|bench|scripts|site|test-infra)/",
 ];
 
@@ -93,7 +93,7 @@ export function importRules(): IForbiddenRuleType[] {
         path: "^((?:packages|examples)/[^/]+|e2e|bench|scripts|test-infra)/",
         // The playground is not published. It bundles source files that the other packages do not export.
         // scripts/create.ts is the command of create-gatewright for a clone.
-        pathNot: ["^packages/playground/", "^scripts/create\\.ts$"],
+        pathNot: ["^tools/playground/", "^scripts/create\\.ts$"],
       },
       to: {
         path: "^(?:packages|examples)/",

@@ -17,10 +17,10 @@ export interface Snippet {
 const documents = [
   "*.md",
   "docs/**/*.md",
-  "packages/*/README.md",
+  "{packages,tools}/*/README.md",
   "packages/*/docs/**/*.md",
   "examples/**/README.md",
-  "{e2e,bench}/**/*.md",
+  "test/{e2e,bench}/**/*.md",
 ];
 
 /**

@@ -16,11 +16,11 @@ interface Job {
   args: string[];
 }
 
-const files = globSync("{e2e,examples/{recipes,server},packages,scripts,site,test-infra}/**/*.test.ts", {
+const files = globSync("{examples/{recipes,server},packages,scripts,test,tools}/**/*.test.ts", {
   exclude: (name) => name === "node_modules" || name === "dist",
 });
-const isUnit = (file: string) => !file.startsWith("e2e") && !file.includes(".control-plane.");
-const isReadme = (file: string) => file.startsWith("e2e/src/readme/");
+const isUnit = (file: string) => !file.startsWith("test/e2e/") && !file.includes(".control-plane.");
+const isReadme = (file: string) => file.startsWith("test/e2e/src/readme/");
 const isOther = (file: string) => !isUnit(file) && !isReadme(file);
 
 const groups = {
@@ -53,7 +53,7 @@ const toLine = (name: string, ms: number) => `${(ms / 1000).toFixed(1).padStart(
 
 const runScript = (name: string): Job => ({ name, command: "npm", args: ["run", name] });
 
-const INSTALLS = "e2e/src/packages";
+const INSTALLS = "test/e2e/src/packages";
 
 function runFiles(name: string, files: readonly string[], isSkipped: boolean): Job {
   const args = ["node_modules/mocha/bin/mocha.js", "--reporter", "scripts/mocha-reporter.ts"];
@@ -63,7 +63,7 @@ function runFiles(name: string, files: readonly string[], isSkipped: boolean): J
 
 /** Runs the files of each folder in one process, because they can share a control plane. */
 function runFolders(files: readonly string[], isSkipped = false): Job[] {
-  const folderOf = (file: string) => dirname(file).split(sep).slice(0, 3).join("/");
+  const folderOf = (file: string) => dirname(file).split(sep).slice(0, file.startsWith("test/") ? 4 : 3).join("/");
   return (
     Object.entries(Object.groupBy(files, folderOf))
       // The tests that install packages take longest, and then the largest folders.
@@ -111,7 +111,7 @@ async function run({ name, command, args }: Job): Promise<boolean> {
  */
 async function findPrograms(): Promise<void> {
   // These modules need the built packages.
-  const { findOrBuildControlPlane, findProgram } = await import("../test-infra/src/programs.ts");
+  const { findOrBuildControlPlane, findProgram } = await import("../test/helpers/src/programs.ts");
   const { ControlPlaneUnavailable, findControlPlane, getSkipReason } = await import(
     "@gatewright/testing/control-plane"
   );

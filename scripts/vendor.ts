@@ -29,7 +29,7 @@ const readJson = <T = Manifest>(file: string) => JSON.parse(fs.readFileSync(file
 const writeJson = (file: string, value: object) => fs.writeFileSync(file, `${JSON.stringify(value, undefined, 2)}\n`);
 
 const packages = fs
-  .globSync("packages/*/package.json", { cwd: ROOT })
+  .globSync("{packages,tools}/*/package.json", { cwd: ROOT })
   .map((file) => readJson(join(ROOT, file)))
   .filter((manifest) => manifest.private !== true && manifest.name !== "create-gatewright");
 const names = packages.map(({ name }) => name).toSorted();

@@ -17,7 +17,7 @@ jobs:
       - run: npx -y pnpm@12.21.0 install --frozen-lockfile
       - run: npm run site
       - uses: actions/upload-pages-artifact@7b1f4a764d45c48632c6b24a0339c27f5614fb0b # v4.0.0
-        with: { path: site/dist }
+        with: { path: tools/site/dist }
 
   publish:
     needs: build

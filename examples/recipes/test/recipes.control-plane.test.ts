@@ -4,7 +4,7 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { createServer, type KubernetesObject, type Plugin } from "@gatewright/core";
 import { connectCluster } from "@gatewright/kubernetes";
-import { useControlPlane } from "@gatewright/test-infra/shared-control-plane";
+import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
 import { type ApiResponse, type ControlPlane, registerServer, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { afterEach, before, describe, it } from "mocha";

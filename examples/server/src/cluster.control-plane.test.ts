@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { useControlPlane } from "@gatewright/test-infra/shared-control-plane";
+import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
 import { type ControlPlane, findControlPlane } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";

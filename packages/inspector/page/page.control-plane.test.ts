@@ -2,7 +2,7 @@ import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createServer, definePlugin, type StartedPlugins } from "@gatewright/core";
-import { useControlPlane } from "@gatewright/test-infra/shared-control-plane";
+import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
 import { registerServer } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, afterEach, before, beforeEach, describe, it } from "mocha";

@@ -5,7 +5,7 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
-import { useControlPlane } from "@gatewright/test-infra/shared-control-plane";
+import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
 import {
   type ControlPlane,
   registerWebhooks,

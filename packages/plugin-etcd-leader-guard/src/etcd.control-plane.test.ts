@@ -1,6 +1,6 @@
 import { copyFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { type EtcdCluster, startEtcd } from "@gatewright/test-infra";
+import { type EtcdCluster, startEtcd } from "@gatewright/test-helpers";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import { type ClusterInput, getConfig } from "../test/guarded-etcd.ts";

@@ -1,5 +1,5 @@
 import type { ClusterConnection } from "@gatewright/core";
-import { type EtcdCluster, type EtcdMember, startEtcd } from "@gatewright/test-infra";
+import { type EtcdCluster, type EtcdMember, startEtcd } from "@gatewright/test-helpers";
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, afterEach, before, beforeEach, describe, it } from "mocha";

@@ -1,5 +1,5 @@
 import type { ClusterConnection } from "@gatewright/core";
-import { type EtcdCluster, startEtcd } from "@gatewright/test-infra";
+import { type EtcdCluster, startEtcd } from "@gatewright/test-helpers";
 import { expect } from "chai";
 import { afterEach, describe, it } from "mocha";
 import { createPods, type Guard, openGuard } from "../test/guarded-etcd.ts";

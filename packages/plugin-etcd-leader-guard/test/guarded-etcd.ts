@@ -1,6 +1,6 @@
 // Reviews requests with the plugin, a real etcd, and Pods in a fake cluster.
 import type { ClusterConnection, ConfigInput } from "@gatewright/core";
-import type { EtcdCluster } from "@gatewright/test-infra";
+import type { EtcdCluster } from "@gatewright/test-helpers";
 import { admit, createFakeCluster, deletes, evicts } from "@gatewright/testing";
 import type { CONFIG } from "../src/config.ts";
 import guard from "../src/index.ts";

@@ -4,7 +4,7 @@ import type { ServerResponse } from "node:http";
 import { join } from "node:path";
 import { createServer, definePlugin, type Plugin, type PluginEntry, type Server } from "@gatewright/core";
 import { connectCluster } from "@gatewright/kubernetes";
-import { useControlPlane } from "@gatewright/test-infra/shared-control-plane";
+import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
 import { admit, creates } from "@gatewright/testing";
 import { type ControlPlane, registerServer, waitUntil } from "@gatewright/testing/control-plane";
 import type { SerializedBundle } from "@sigstore/bundle";

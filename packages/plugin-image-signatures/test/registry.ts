@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { promisify } from "node:util";
-import { requireSigningTools } from "@gatewright/test-infra";
+import { requireSigningTools } from "@gatewright/test-helpers";
 
 /** Starts an HTTP server on this machine. */
 export async function listen(listener: RequestListener) {

@@ -1,12 +1,12 @@
 import { readFileSync } from "node:fs";
 import type { KubernetesObject } from "@gatewright/core";
-import { useControlPlane } from "@gatewright/test-infra/shared-control-plane";
+import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
 import { admit, createFakeCluster, creates, updates } from "@gatewright/testing";
 import { type ApiResponse, type ControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import { parse } from "yaml";
-import { loadBothWays } from "../../cli/test/admission-policies.ts";
+import { loadBothWays } from "../../../tools/cli/test/admission-policies.ts";
 import { type Policy, readPolicies } from "../test/policies.ts";
 
 const LABEL = "gatewright.dev/example";

@@ -1,7 +1,7 @@
 import { glob, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { AdmissionObject } from "@gatewright/core";
-import { requireGoModule } from "@gatewright/test-infra";
+import { requireGoModule } from "@gatewright/test-helpers";
 import type { Context } from "mocha";
 import { parse } from "yaml";
 

@@ -2,7 +2,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type AroundReview, createServer, type WebhookOptions } from "@gatewright/core";
-import { useControlPlane } from "@gatewright/test-infra/shared-control-plane";
+import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
 import { type ControlPlane, registerServer } from "../src/control-plane/index.ts";
 
 /** A test control plane whose API server calls the webhooks of a running Gatewright server. */

@@ -1,4 +1,4 @@
-import { useControlPlane } from "@gatewright/test-infra/shared-control-plane";
+import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
 import type { ControlPlane } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { before, describe, it } from "mocha";

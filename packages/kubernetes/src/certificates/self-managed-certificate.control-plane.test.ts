@@ -1,5 +1,5 @@
 import type { ClusterConnection, KubernetesObject, PolicyRule } from "@gatewright/core";
-import { useControlPlane } from "@gatewright/test-infra/shared-control-plane";
+import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
 import { type ControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";

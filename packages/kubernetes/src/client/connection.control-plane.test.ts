@@ -1,5 +1,5 @@
 import { ClusterError } from "@gatewright/core";
-import { startTcpProxy } from "@gatewright/test-infra";
+import { startTcpProxy } from "@gatewright/test-helpers";
 import { expect } from "chai";
 import { before, describe, it } from "mocha";
 import { collect } from "../../test/collect.ts";

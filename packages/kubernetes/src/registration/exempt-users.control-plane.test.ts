@@ -1,5 +1,5 @@
 import { definePlugin, describeServer } from "@gatewright/core";
-import { useControlPlane } from "@gatewright/test-infra/shared-control-plane";
+import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { describe, it } from "mocha";

@@ -1,6 +1,6 @@
 import { type ClusterConnection, createServer, definePlugin } from "@gatewright/core";
 import { silentLogger } from "@gatewright/core/diagnostics";
-import { useControlPlane } from "@gatewright/test-infra/shared-control-plane";
+import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
 import { type ControlPlane, freePorts, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";

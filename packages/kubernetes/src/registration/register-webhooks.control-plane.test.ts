@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createServer, definePlugin, type Server } from "@gatewright/core";
 import { silentLogger } from "@gatewright/core/diagnostics";
-import { useControlPlane } from "@gatewright/test-infra/shared-control-plane";
+import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
 import { type ControlPlane, freePorts, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, afterEach, before, describe, it } from "mocha";

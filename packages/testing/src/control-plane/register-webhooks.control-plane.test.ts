@@ -1,4 +1,4 @@
-import { useControlPlane } from "@gatewright/test-infra/shared-control-plane";
+import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
 import type { WebhookEndpoint } from "@gatewright/core";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";

@@ -1,0 +1,68 @@
+/** Compares Gatewright with a bare `node:https` server. `pnpm bench --help` shows the options. */
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { cpus, tmpdir } from "node:os";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { parseArgs } from "node:util";
+import { benchApiServer } from "./api-server.ts";
+import { makeCertificate } from "./certificate.ts";
+import { benchColdStart, benchDirect, listVariants } from "./http-benchmark.ts";
+import { buildCommit } from "./other-checkout.ts";
+import { cores } from "./server-process.ts";
+
+const help = `npm run bench -- [--against COMMIT] [--rounds N] [--seconds N] [--no-api-server] [--out FILE]
+
+Runs our server and a bare one on the same core, with load from another core, and writes the ratios.
+  --against COMMIT  also runs the server of this commit beside the others, such as origin/main
+  --rounds N        rounds that count; after every three, new processes are warmed up (default 6)
+  --seconds N       seconds of load in each round (default 8)
+  --no-api-server   leaves out what needs a real kube-apiserver
+  --out FILE        where to write (default test/bench/RESULTS.md)`;
+
+const { values } = parseArgs({
+  allowNegative: true,
+  options: {
+    help: { type: "boolean", default: false },
+    against: { type: "string" },
+    rounds: { type: "string", default: "6" },
+    seconds: { type: "string", default: "8" },
+    "api-server": { type: "boolean", default: true },
+    out: { type: "string", default: fileURLToPath(new URL("../RESULTS.md", import.meta.url)) },
+  },
+});
+if (values.help) {
+  console.log(help);
+} else {
+  await bench(Number(values.rounds), Number(values.seconds));
+}
+
+async function bench(rounds: number, seconds: number): Promise<void> {
+  const folder = mkdtempSync(join(tmpdir(), "gatewright-bench-"));
+  const say = (line: string) => console.error(line);
+  try {
+    const certificate = makeCertificate(folder);
+    const other = values.against === undefined ? undefined : buildCommit(values.against, join(folder, "other"));
+    const variants = listVariants(other);
+    const sections = [
+      await benchColdStart(certificate, rounds * 2, say),
+      await benchDirect(variants, certificate, { rounds, seconds }, say),
+    ];
+    if (values["api-server"]) sections.push(await benchApiServer(certificate, rounds, say));
+    writeFileSync(values.out, `${heading(rounds, seconds)}\n${sections.join("\n")}\n`);
+    say(`written to ${values.out}`);
+  } finally {
+    rmSync(folder, { recursive: true });
+    execFileSync("git", ["worktree", "prune"]);
+  }
+}
+
+function heading(rounds: number, seconds: number): string {
+  const pinning = cores === undefined ? "not pinned" : "server on core 0, load on core 1";
+  return `# Results
+
+Written by \`npm run bench -- --rounds ${rounds} --seconds ${seconds}\` on ${new Date().toISOString().slice(0, 10)}: Node ${process.versions.node},
+${cpus().length} cores (${pinning}), load by autocannon. All values are medians of ${rounds} rounds, with the lowest and highest in
+brackets. A ratio compares two servers in the same round. Speed is the ratio of the CPU time: 0.5 is half as fast.
+`;
+}

@@ -1,0 +1,76 @@
+/** The cluster of `npm run test:cluster`, and the shell in which the tests run their commands. */
+import { execFile } from "node:child_process";
+import { homedir } from "node:os";
+import { join, resolve } from "node:path";
+import { promisify } from "node:util";
+
+const scripts = resolve("test/helpers/cluster");
+const ownCluster = join(process.env["XDG_CACHE_HOME"] ?? join(homedir(), ".cache"), "gatewright/real-cluster");
+const ownKubeconfig = join(ownCluster, "kubeconfig");
+
+/** Shell commands that depend on the kind of cluster. */
+interface ClusterCommands {
+  /** Loads an image of Docker into all nodes. The image's name is added at the end. */
+  loadImage?: string;
+  /** Stops all nodes at the same time, and starts them again. */
+  cutPower?: string;
+  /** Restarts kube-apiserver with the flags in `APISERVER_FLAGS`. */
+  restartApiServer?: string;
+  /** An address of this machine from which the nodes pull images without TLS. */
+  registry?: string;
+}
+
+/**
+ * Runs commands in bash, and returns their standard output.
+ * @throws Error with the whole output, if a command fails
+ */
+export async function sh(commands: string, cwd?: string): Promise<string> {
+  const script = `set -euo pipefail\n${commands}`;
+  try {
+    const options = { cwd, maxBuffer: 100_000_000 };
+    return (await promisify(execFile)("bash", ["-c", script], options)).stdout.trim();
+  } catch (error) {
+    const { stdout, stderr } = error as { stdout: string; stderr: string };
+    throw new Error(`${commands}\n${stdout}${stderr}`, { cause: error });
+  }
+}
+
+/** Uses the cluster in `KUBECONFIG`, or starts one on this machine. */
+export async function openCluster(): Promise<ClusterCommands> {
+  // With this variable, npm names the folder in which its user is, and gatewright looks for files there.
+  delete process.env["INIT_CWD"];
+  process.env["PATH"] = `${resolve("test/e2e/node_modules/.bin")}:${process.env["PATH"]}`;
+  process.env["KUBECONFIG"] ??= ownKubeconfig;
+  if (process.env["KUBECONFIG"] === ownKubeconfig) {
+    process.env["PATH"] = `${join(ownCluster, "bin")}:${process.env["PATH"]}`;
+    await sh(`${scripts}/up.sh`);
+    return {
+      loadImage: `source ${scripts}/common.sh && load_images`,
+      cutPower: `${scripts}/down.sh && ${scripts}/up.sh`,
+      restartApiServer: `source ${scripts}/common.sh && stop kube-apiserver && ${scripts}/up.sh`,
+      registry: "172.30.0.1:5000",
+    };
+  }
+  const context = await sh("kubectl config current-context");
+  const [, kind, name] = /^(kind|k3d)-(.*)/.exec(context) ?? [];
+  if (kind === "kind") {
+    const nodes = `$(kind get nodes --name ${name})`;
+    return {
+      loadImage: `kind load docker-image --name ${name}`,
+      cutPower: `docker kill ${nodes} && docker start ${nodes}`,
+    };
+  }
+  if (kind === "k3d") return { loadImage: `k3d image import --cluster ${name}` };
+  if (context === "minikube") return { loadImage: "minikube image load" };
+  return {};
+}
+
+/** Builds the image of the Dockerfile. */
+export async function buildImage(tag: string): Promise<void> {
+  // test/helpers/cluster/build.sh creates local base images, which have no digests. BuildKit needs a plugin.
+  const isOwn = process.env["KUBECONFIG"] === ownKubeconfig;
+  const dockerfile = "sed -E 's/@sha256:[0-9a-f]+//; s/--platform=[^ ]+ //' Dockerfile";
+  await sh(
+    isOwn ? `${dockerfile} | DOCKER_BUILDKIT=0 docker build --tag ${tag} --file - .` : `docker build --tag ${tag} .`,
+  );
+}

@@ -1,0 +1,656 @@
+/**
+ * Installs Gatewright in a real cluster, and does what users and operators do. `npm run test:cluster` runs this file.
+ * While each step runs, other clients create Pods. `--grep TEXT` selects steps.
+ */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import type { ClusterConnection } from "@gatewright/core";
+import { connectCluster } from "@gatewright/kubernetes";
+import { requireProgram, requireSigningTools } from "@gatewright/test-helpers";
+import { waitUntil } from "@gatewright/testing/control-plane";
+import { expect } from "chai";
+import { after, before, describe, it } from "mocha";
+import { parse, stringify } from "yaml";
+import { buildImage, openCluster, sh } from "./cluster.ts";
+import { CLIENTS, createPods, type Writes } from "./writes.ts";
+
+const image = process.env["GATEWRIGHT_IMAGE"] ?? "registry.example.com/gatewright:test";
+const nextImage = "registry.example.com/gatewright:test-next";
+const namespace = "gatewright-system";
+const folder = mkdtempSync(join(tmpdir(), "gatewright-cluster-"));
+
+/** The configuration file of docs/configuration.md, with six plugins. */
+const configuration = parse(`
+metrics: { port: 9090 }
+cluster: {}
+tls: { secret: {} }
+registration: {}
+deployment: { image: "${image}" }
+webhooks:
+  pods.example.com:
+    plugins:
+      - plugin: "@gatewright/plugin-run-as-nonroot"
+      - plugin: "@gatewright/policies/no-latest-tag"
+      - plugin: "@gatewright/policies/no-node-ports"
+      - plugin: "@gatewright/policies/pod-security"
+  tenancy.example.com:
+    plugins: [{ plugin: "@gatewright/plugin-namespace-tenancy" }]
+  quota.example.com:
+    plugins:
+      - plugin: "@gatewright/plugin-namespace-quota"
+        config: { rules: [{ match: { names: [team-*] }, quota: { configmaps: 1, pods: 10 } }] }
+`);
+type Change = (config: typeof configuration) => void;
+
+/** Writes the configuration file with a change, and applies its manifests. */
+async function applyManifests(change: Change = () => undefined): Promise<void> {
+  const config = structuredClone(configuration);
+  change(config);
+  writeFileSync(join(folder, "gatewright.yaml"), stringify(config));
+  await run("gatewright manifests | kubectl apply --server-side --force-conflicts -f -");
+}
+
+/** Installs the server, or updates it, and waits until its webhooks are registered. */
+async function install(change?: Change): Promise<void> {
+  await applyManifests(change);
+  await run("gatewright register");
+}
+
+/** Runs shell commands in the folder with the configuration file. */
+const run = (commands: string) => sh(commands, folder);
+
+/** Waits until all replicas are available, and the API server can call the webhooks. */
+const untilHealthy = () =>
+  waitUntil(() => run("gatewright register"), { what: "a healthy server", timeoutMs: 300_000 });
+
+/** Checks that a command fails, and that its output matches. */
+async function expectFailure(command: string, message: RegExp): Promise<void> {
+  const result = await run(command).catch((error: Error) => error);
+  expect(result, command).to.be.an("error").with.property("message").that.matches(message);
+}
+
+/** Installs a CustomResourceDefinition that accepts all fields, from the file `KIND.yaml`. */
+async function addDefinition(apiVersion: string, kind: string, scope = "Namespaced") {
+  const [group, name] = apiVersion.split("/");
+  const plural = `${kind.toLowerCase()}s`;
+  const schema = {
+    openAPIV3Schema: { type: "object", "x-kubernetes-preserve-unknown-fields": true },
+  };
+  const versions = [{ name, served: true, storage: true, schema }];
+  const definition = {
+    apiVersion: "apiextensions.k8s.io/v1",
+    kind: "CustomResourceDefinition",
+    metadata: { name: `${plural}.${group}` },
+    spec: { group, names: { kind, plural }, scope, versions },
+  };
+  writeFileSync(join(folder, `${kind}.yaml`), stringify(definition));
+  await run(`
+    kubectl apply -f ${kind}.yaml
+    kubectl wait --for condition=Established -f ${kind}.yaml`);
+}
+
+describe("Gatewright in a cluster", function () {
+  this.timeout(900_000);
+  const rows: object[] = [];
+  let cluster: ClusterConnection;
+  let commands: Awaited<ReturnType<typeof openCluster>>;
+
+  /**
+   * Adds a test that runs while Pods are created. The test fails if a Pod is refused or not reviewed.
+   * @param allowed - what may happen to Pods in this step
+   */
+  function step(
+    title: string,
+    test: (this: Mocha.Context) => Promise<void>,
+    allowed: readonly ("failed" | "unreviewed")[] = [],
+  ): void {
+    it(title, async function () {
+      const stop = new AbortController();
+      const creating = createPods(cluster, "writes", stop.signal);
+      const began = performance.now();
+      let error: unknown;
+      await test.call(this).catch((thrown: unknown) => {
+        error = thrown;
+      });
+      stop.abort();
+      const result = await creating;
+      if (this.test?.isPending()) throw error;
+      addRow(title, (performance.now() - began) / 1_000, result);
+      const unexpected = (["failed", "unreviewed"] as const).filter(
+        (kind) => result[kind] > 0 && !allowed.includes(kind),
+      );
+      if (error === undefined && unexpected.length === 0) return;
+      await printState();
+      // The next step needs a server that works.
+      await install().catch(console.log);
+      if (error !== undefined) throw error;
+      throw new Error(unexpected.map((kind) => `${result[kind]} writes ${kind}`).join(", "));
+    });
+  }
+
+  function addRow(step: string, seconds: number, { messages, slowest, ...counts }: Writes): void {
+    const row = { step, seconds: Math.round(seconds), ...counts, slowest: slowest.toFixed(1) };
+    rows.push(row);
+    console.log(`      ${JSON.stringify(row)}`);
+    for (const [message, count] of [...messages].slice(0, 10)) {
+      console.log(`      ${count} × ${message}`);
+    }
+  }
+
+  /** Prints what an operator needs after a failure. */
+  async function printState(): Promise<void> {
+    for (const command of [
+      "kubectl get pods --all-namespaces --output wide",
+      `kubectl get events --namespace ${namespace} --sort-by .lastTimestamp | tail -20`,
+      `kubectl logs --namespace ${namespace} --selector app.kubernetes.io/name=gatewright --prefix --tail 10 | cut -c 1-1000`,
+      "gatewright status",
+    ]) {
+      console.log(`$ ${command}\n${await run(command).catch(String)}`);
+    }
+  }
+
+  before(async function () {
+    // The first start builds Kubernetes.
+    this.timeout(3_600_000);
+    commands = await openCluster();
+    if (process.env["GATEWRIGHT_IMAGE"] === undefined) {
+      if (commands.loadImage === undefined) {
+        throw new Error(
+          "This cluster cannot load images of Docker. Push the image of the Dockerfile to a registry, and set GATEWRIGHT_IMAGE.",
+        );
+      }
+      await buildImage(image);
+      await sh(`${commands.loadImage} ${image}`);
+    }
+    cluster = await connectCluster();
+    await run("kubectl create namespace writes --dry-run=client -o yaml | kubectl apply -f -");
+    await install();
+  });
+  after(async () => {
+    await cluster?.close();
+    rmSync(folder, { recursive: true });
+    console.table(rows);
+  });
+
+  step("a container runs as the user that a plugin sets", async () => {
+    await run(`
+      kubectl delete pod user --namespace writes --ignore-not-found
+      kubectl run user --namespace writes --image busybox:1.37 --restart Never -- id -u
+      kubectl wait pod/user --namespace writes --for jsonpath='{.status.phase}'=Succeeded --timeout 120s`);
+    expect(await run("kubectl logs user --namespace writes")).to.equal("1234");
+  });
+
+  step("two tenants have their own namespaces and quotas", async () => {
+    const as = (user: string) => `--as ${user} --as-group dev`;
+    await run(`
+      kubectl delete namespace team-a team-b --ignore-not-found
+      kubectl create clusterrole dev --verb='*' --resource='*.*' --dry-run=client -o yaml | kubectl apply -f -
+      kubectl create clusterrolebinding dev --clusterrole dev --group dev --dry-run=client -o yaml | kubectl apply -f -
+      kubectl create namespace team-a ${as("alice")}
+      kubectl create namespace team-b ${as("bob")}
+      kubectl create configmap one --namespace team-a ${as("alice")}
+      kubectl create configmap one --namespace team-b ${as("bob")}`);
+    const create = "kubectl create configmap two --namespace team-a";
+    await expectFailure(`${create} ${as("bob")}`, /user "bob" is not a member of namespace/);
+    await expectFailure(`${create} ${as("alice")}`, /exceeded quota: gatewright-quota/);
+    await run(`
+      kubectl delete namespace team-b ${as("bob")}
+      kubectl delete namespace team-a ${as("alice")}
+      kubectl delete clusterrole,clusterrolebinding dev`);
+  });
+
+  step("kubectl drain waits for the etcd leader, and with leader: transfer moves it", async () => {
+    const example = resolve("examples/server/etcd");
+    const guard = parse(await sh(`cat ${example}/gatewright.yaml`));
+    guard.deployment.image = image;
+    const installGuard = async (leader: string) => {
+      guard.webhooks["etcd.gatewright.dev"].plugins[0].config.clusters[0].leader = leader;
+      writeFileSync(join(folder, "guard.yaml"), stringify(guard));
+      await run(`
+        gatewright manifests -c guard.yaml | kubectl apply --server-side --force-conflicts -f -
+        gatewright register -c guard.yaml`);
+    };
+    await run(`
+      kubectl apply -f ${example}/etcd.yaml
+      kubectl rollout status statefulset/etcd --namespace etcd --timeout 180s`);
+    await installGuard("deny");
+    const leader = await waitUntil(
+      async () => {
+        const members = ["etcd-0", "etcd-1", "etcd-2"];
+        const deletions = await Promise.all(
+          members.map((pod) => run(`kubectl delete pod ${pod} --namespace etcd --dry-run=server`).catch(String)),
+        );
+        return members[deletions.findIndex((text) => text.includes("is the leader"))];
+      },
+      { what: "the guard to protect one member" },
+    );
+    const node = await run(`kubectl get pod ${leader} --namespace etcd --output jsonpath={.spec.nodeName}`);
+    const drain = "kubectl drain --ignore-daemonsets --delete-emptydir-data --force";
+    await expectFailure(`${drain} ${node} --timeout 20s`, /is the leader/);
+    await run(`kubectl uncordon ${node}`);
+
+    await installGuard("transfer");
+    const nodes = await run("kubectl get nodes --selector '!node-role.kubernetes.io/control-plane' --output name");
+    for (const name of nodes.split("\n")) {
+      await run(`
+        ${drain} ${name} --timeout 180s
+        kubectl uncordon ${name}
+        kubectl rollout status statefulset/etcd --namespace etcd --timeout 180s
+        kubectl exec statefulset/etcd --namespace etcd -- etcdctl put drained ${name}`);
+    }
+    await run(`
+      gatewright unregister -c guard.yaml
+      gatewright manifests -c guard.yaml | kubectl delete --wait=false -f -
+      kubectl delete namespace etcd`);
+  });
+
+  step("new configurations roll out", async () => {
+    await install((config) => {
+      config.log = "debug";
+      config.webhooks["more.example.com"] = {
+        plugins: [{ plugin: "@gatewright/policies/no-node-ports" }],
+      };
+    });
+    await install();
+    await run(`
+      kubectl rollout restart deployment/gatewright --namespace ${namespace}
+      kubectl rollout status deployment/gatewright --namespace ${namespace}`);
+  });
+
+  /** The plugin file `mistake.ts`, which `gatewright manifests` adds to the ConfigMap. */
+  const addPlugin =
+    (code: string): Change =>
+    (config) => {
+      const handler = `{ on: { "v1/pods": ["CREATE"] }, handle() { ${code} } }`;
+      writeFileSync(
+        join(folder, "mistake.ts"),
+        `import { definePlugin } from "@gatewright/core";
+        export default definePlugin({ name: "mistake", validate: ${handler} });`,
+      );
+      config.webhooks["pods.example.com"].plugins.push({ plugin: "./mistake.ts" });
+    };
+  const mistakes: Record<string, Change> = {
+    "too little memory": (config) => {
+      config.deployment.resources = { limits: { memory: "64Mi" } };
+      // Old replicas keep the RBAC rights of this plugin.
+      delete config.webhooks["tenancy.example.com"];
+    },
+    "a plugin that always throws": addPlugin('throw new Error("mistake");'),
+    "a plugin that blocks the process": addPlugin("for (;;);"),
+  };
+  for (const [mistake, change] of Object.entries(mistakes)) {
+    step(`a rollout stops because of ${mistake}`, async () => {
+      // Some seconds after a rollout, the server copies its rights for old replicas.
+      const rights = "kubectl get clusterrole gatewright-rollout --output jsonpath={.rules[0].verbs} | grep .";
+      await waitUntil(() => run(rights), { what: "the rights for old replicas" });
+      await applyManifests(change);
+      const status = `kubectl rollout status deployment/gatewright --namespace ${namespace}`;
+      await expectFailure(`${status} --timeout 40s`, /timed out/);
+      // An old replica can still restart.
+      await run(`
+        oldest=$(kubectl get pods --namespace ${namespace} --sort-by .metadata.creationTimestamp --output jsonpath='{.items[0].metadata.name}')
+        kubectl delete pod $oldest --namespace ${namespace}
+        kubectl wait deployment/gatewright --namespace ${namespace} --for jsonpath='{.status.availableReplicas}'=2 --timeout 120s`);
+      await install();
+    });
+  }
+
+  step("the next version of the image rolls out", async function () {
+    if (commands.loadImage === undefined) this.skip();
+    await sh(`docker tag ${image} ${nextImage} && ${commands.loadImage} ${nextImage}`);
+    await install((config) => {
+      config.deployment.image = nextImage;
+    });
+    await install();
+  });
+
+  step("gatewright status and gatewright inspect reach the replicas", async () => {
+    await install((config) => {
+      config.inspector = {};
+    });
+    expect(await run("gatewright status")).to.match(/^caBundle +ok/m);
+    // Both commands run until Ctrl-C.
+    const page = await run(`
+      timeout --preserve-status --signal INT 15 gatewright inspect -o reviews.jsonl
+      timeout --preserve-status --signal INT 10 gatewright inspect 2>&1`);
+    expect(page).to.include("http://");
+    expect(await run("cat reviews.jsonl")).to.include('"namespace":"writes"');
+    await install();
+  });
+
+  step("gatewright certs rotate replaces the CA", async () => {
+    const read = `kubectl get validatingwebhookconfiguration gatewright --output jsonpath='{.webhooks[0].clientConfig.caBundle}'`;
+    const old = await run(read);
+    await run("gatewright certs rotate");
+    expect(await run(read)).not.to.include(old);
+  });
+
+  step("all Pods of the server are deleted at the same time", async () => {
+    await run(`
+      kubectl delete pods --all --namespace ${namespace}
+      kubectl rollout status deployment/gatewright --namespace ${namespace}`);
+    // API servers keep their connections to the old Pods for some time.
+    await delay(10_000);
+  });
+
+  step("Prometheus can read the metrics with the ServiceMonitor", async () => {
+    await addDefinition("monitoring.coreos.com/v1", "ServiceMonitor");
+    await install((config) => {
+      config.deployment.serviceMonitor = { enabled: true };
+    });
+    const { spec } = JSON.parse(
+      await run(`kubectl get servicemonitor gatewright --namespace ${namespace} --output json`),
+    );
+    const labels = Object.entries(spec.selector.matchLabels)
+      .map((label) => label.join("="))
+      .join();
+    const [{ port, path }] = spec.endpoints;
+    const address = await run(`kubectl get services --namespace ${namespace} --selector ${labels} \
+      --output jsonpath='{.items[0].metadata.name}.${namespace}:{.items[0].spec.ports[?(@.name=="${port}")].port}'`);
+    await run(`
+      kubectl create namespace monitoring
+      kubectl run prometheus --namespace monitoring --image busybox:1.37 --restart Never -- wget -qO- http://${address}${path}
+      kubectl wait pod/prometheus --namespace monitoring --for jsonpath='{.status.phase}'=Succeeded --timeout 60s`);
+    expect(await run("kubectl logs prometheus --namespace monitoring")).to.include("gatewright_registration_current");
+    await run(`
+      kubectl delete namespace monitoring
+      kubectl delete -f ServiceMonitor.yaml`);
+    await install();
+  });
+
+  step("the API server enforces a policy itself, and reports list older objects", async () => {
+    const create = "kubectl create service nodeport --namespace writes --tcp 80";
+    const listReports = "kubectl get reports.openreports.io --all-namespaces --output yaml";
+    await addDefinition("openreports.io/v1alpha1", "Report");
+    await addDefinition("openreports.io/v1alpha1", "ClusterReport", "Cluster");
+    const getPlugins = (config: typeof configuration) => config.webhooks["pods.example.com"].plugins;
+    await install((config) => {
+      getPlugins(config)[2].enforcement = "audit";
+    });
+    await waitUntil(() => run(`${create} old`), { what: "a Service with a node port" });
+    await install((config) => {
+      config.reports = {};
+      getPlugins(config)[2].runs = "api-server";
+    });
+    const denial = /ValidatingAdmissionPolicy .* denied request/;
+    await waitUntil(() => expectFailure(`${create} new --dry-run=server`, denial).then(() => true), {
+      what: "the denial by the API server",
+    });
+    const reports = await waitUntil(() => run(`${listReports} | grep -C 20 'name: old'`), {
+      what: "the report",
+      timeoutMs: 300_000,
+    });
+    expect(reports).to.include("policy: no-node-ports");
+
+    await install();
+    const status = await run("gatewright status").catch(String);
+    const [remove] = /kubectl delete validatingadmissionpolicy.*/.exec(status) ?? [];
+    expect(remove, status).to.be.a("string");
+    await waitUntil(async () => (await run(listReports)).includes("items: []"), {
+      what: "the deletion of the reports",
+      timeoutMs: 300_000,
+    });
+    await run(`
+      ${remove}
+      kubectl delete clusterrolebinding gatewright-reports
+      kubectl delete service old --namespace writes
+      kubectl delete -f Report.yaml -f ClusterReport.yaml`);
+  });
+
+  step("the emergency commands let requests pass in an outage", async () => {
+    const create = "kubectl create configmap emergency --namespace writes --dry-run=server";
+    /** Runs commands while no replica can start. Then creates an object, and installs the server again. */
+    const runInOutage = async (commands: string) => {
+      await run(`
+        kubectl get nodes --output name | xargs kubectl cordon
+        kubectl delete pods --all --namespace ${namespace} --force`);
+      try {
+        await waitUntil(() => expectFailure(create, /failed calling webhook/).then(() => true), {
+          what: "the outage",
+        });
+        await run(`${commands}\n${create}`);
+      } finally {
+        await run("kubectl get nodes --output name | xargs kubectl uncordon");
+      }
+      await install();
+    };
+    await runInOutage("gatewright unregister");
+    await runInOutage(`
+      kubectl annotate --overwrite deployment gatewright --namespace ${namespace} gatewright.dev/unregistered=true
+      kubectl delete mutatingwebhookconfiguration,validatingwebhookconfiguration gatewright --ignore-not-found`);
+  }, ["failed", "unreviewed"]);
+
+  step(
+    "the cluster recovers from a power cut",
+    async function () {
+      if (commands.cutPower === undefined) this.skip();
+      await sh(commands.cutPower);
+      await untilHealthy();
+    },
+    ["failed"],
+  );
+
+  step(
+    "only signed images run, also after a power cut without the registry",
+    async function () {
+      const { registry, cutPower } = commands;
+      if (registry === undefined || cutPower === undefined) return this.skip();
+      const { cosign, crane } = await requireSigningTools(this);
+      const server = spawn(crane, ["registry", "serve", "--address", registry], {
+        stdio: "ignore",
+      });
+      const stopped = once(server, "close");
+      const web = `${registry}/shop/web`;
+      const kubectl = "kubectl --namespace signed";
+      const getPod = (path: string) => `${kubectl} get pods --output jsonpath='{.items[*]${path}}'`;
+      try {
+        await waitUntil(() => run(`${crane} catalog --insecure ${registry} && echo up`), {
+          what: "the registry",
+        });
+        const digest = await run(`
+          export COSIGN_PASSWORD=
+          docker save --output busybox.tar busybox:1.37
+          ${crane} push --insecure busybox.tar ${web}:1 >&2
+          ${crane} mutate --insecure --label signed=no --tag ${web}:2 ${web}:1 >&2
+          ${cosign} generate-key-pair >&2
+          ${cosign} sign --yes --key cosign.key --use-signing-config=false --tlog-upload=false --allow-http-registry ${web}:1 >&2
+          ${crane} digest --insecure ${web}:1`);
+        const rules = [{ images: [web], signedBy: [{ publicKey: await run("cat cosign.pub") }] }];
+        await install((config) => {
+          config.webhooks["pods.example.com"].plugins.push({
+            plugin: "@gatewright/plugin-image-signatures",
+            config: { rules, allowUnsigned: ["docker.io/library"], plainHttp: [registry] },
+          });
+        });
+        await run(`
+          kubectl rollout status deployment/gatewright --namespace ${namespace}
+          kubectl delete namespace signed --ignore-not-found
+          kubectl create namespace signed`);
+        // API servers keep their connections to the old replicas for some time.
+        await delay(10_000);
+        await expectFailure(`${kubectl} run unsigned --image ${web}:2`, /has no signature/);
+        // Only this node gets the image before the registry stops.
+        const pod = {
+          nodeSelector: { "kubernetes.io/hostname": "node-2" },
+          terminationGracePeriodSeconds: 1,
+        };
+        await run(`
+          ${kubectl} create deployment web --image ${web}:1 --replicas 0 -- sleep 3600
+          ${kubectl} patch deployment web --patch '${JSON.stringify({ spec: { replicas: 1, template: { spec: pod } } })}'
+          ${kubectl} rollout status deployment/web --timeout 120s`);
+        expect(await run(getPod(".spec.containers[0].image"))).to.equal(`${web}:1@${digest}`);
+
+        server.kill();
+        await stopped;
+        await sh(cutPower);
+        await waitUntil(() => run(`${getPod(".status.containerStatuses[0].restartCount")} | grep '[1-9]'`), {
+          what: "the restart of the signed container",
+          timeoutMs: 300_000,
+        });
+        await untilHealthy();
+        // The restarted server reviews the new Pod.
+        await run(`${kubectl} delete pods --all`);
+        await waitUntil(() => run(`${getPod(".status.phase")} | grep -x Running`), {
+          what: "a new Pod with the signed image",
+          timeoutMs: 300_000,
+        });
+        expect(await run(getPod(".spec.containers[0].image"))).to.equal(`${web}:1@${digest}`);
+        await expectFailure(`${kubectl} run new --image ${web}:2`, /5000 did not answer/);
+      } finally {
+        server.kill();
+      }
+      await run("kubectl delete namespace signed");
+      await install();
+    },
+    ["failed"],
+  );
+
+  step(
+    "the server accepts only the API server with its client certificate",
+    async function () {
+      if (commands.restartApiServer === undefined) this.skip();
+      const clients = parse(
+        await run(`gatewright certs create-client --output-dir apiserver --path ${folder}/apiserver`),
+      );
+      await sh(
+        `export APISERVER_FLAGS=--admission-control-config-file=${folder}/apiserver/admission.yaml; ${commands.restartApiServer}`,
+      );
+      await install((config) => Object.assign(config, clients));
+      await run("kubectl create configmap certificate --namespace writes --dry-run=server");
+      await install();
+      await sh(commands.restartApiServer);
+      await untilHealthy();
+    },
+    ["failed"],
+  );
+
+  step("the server runs and rolls out in the network of its nodes", async () => {
+    const useHostNetwork: Change = (config) => {
+      config.deployment.hostNetwork = true;
+    };
+    await install(useHostNetwork);
+    await install((config) => {
+      useHostNetwork(config);
+      config.log = "debug";
+    });
+    const addresses = await run(
+      `kubectl get pods --namespace ${namespace} --output jsonpath='{range .items[*]}{.status.podIP} {.status.hostIP}{"\\n"}{end}'`,
+    );
+    for (const line of addresses.split("\n")) expect(line).to.match(/^(\S+) \1$/);
+    expect(await run("gatewright status")).to.match(/^registration +ok/m);
+    await install();
+  });
+
+  step("examples/custom-webhook is installed, upgraded and removed as its README says", async function () {
+    const { loadImage } = commands;
+    if (loadImage === undefined) return this.skip();
+    const example = resolve("examples/custom-webhook");
+    const [, section = ""] = readFileSync(join(example, "README.md"), "utf8").split("## Run it in a cluster");
+    // The nodes get the image without a registry.
+    const [installation, upgrade, removal] = [...section.matchAll(/```sh\n(.*?)```/gs)].map(([, block = ""]) =>
+      block.replace("docker push $IMAGE", `(${loadImage} $IMAGE)`),
+    );
+    const project = join(folder, "custom-webhook");
+    await sh(`
+      mkdir ${project}
+      git -C ${example} ls-files | tar -C ${example} -cf - -T - | tar -C ${project} -xf -
+      npm run vendor -- ${project}`);
+    const getSidecar = () =>
+      run(`kubectl run web --namespace writes --image busybox:1.37 --annotations sidecar.example.com/inject=true \
+        --dry-run=server --output jsonpath='{.spec.containers[1].image}'`);
+
+    await sh(`${installation}`, project);
+    expect(await getSidecar()).to.equal("fluent/fluent-bit:4.0");
+    const logs = "kubectl logs --namespace custom-webhook --selector app.kubernetes.io/instance=custom-webhook";
+    expect(await run(logs), "the middleware's lines").to.include("/mutate/policy.example.com");
+
+    await sh(`sed -i s/fluent-bit:4.0/fluent-bit:4.1/ gatewright.config.ts\n${upgrade}`, project);
+    await waitUntil(async () => (await getSidecar()) === "fluent/fluent-bit:4.1", {
+      what: "the sidecar of the new version",
+    });
+
+    const [setImage] = `${upgrade}`.split("\n");
+    await sh(`${setImage}\n${removal}`, project);
+    expect(await findObjects("custom-webhook")).to.equal("");
+  });
+
+  for (const [first, maxFailed] of [
+    ["clusterrolebindings,rolebindings", 0],
+    ["clusterroles,roles", 0],
+    ["serviceaccounts", 0],
+    ["deployments", 0],
+    // Each client can lose the write that it sends before the server has seen the deletion.
+    ["rolebindings,services", CLIENTS],
+    ["services", CLIENTS],
+  ] as const) {
+    step(
+      `the webhooks are unregistered if an uninstallation begins with the ${first}`,
+      async () => {
+        const ours = `--namespace ${namespace} --selector app.kubernetes.io/instance=gatewright`;
+        const stop = new AbortController();
+        const creating = createPods(cluster, "writes", stop.signal);
+        const list = "kubectl get mutatingwebhookconfigurations,validatingwebhookconfigurations --output name";
+        try {
+          await run(`kubectl delete ${first} ${ours}`);
+          await waitUntil(async () => !(await run(list)).includes("gatewright"), {
+            what: "no webhooks",
+          });
+          await run(`kubectl delete services ${ours}`);
+          // A server that registers again would do it in this time.
+          await delay(3_000);
+          expect(await run(list)).not.to.include("gatewright");
+        } finally {
+          stop.abort();
+        }
+        expect((await creating).failed).to.be.at.most(maxFailed);
+        // The tokens of the old Pods belong to the deleted ServiceAccount.
+        if (first === "serviceaccounts") await run(`kubectl delete deployments ${ours}`);
+        await install();
+      },
+      maxFailed === 0 ? ["unreviewed"] : ["failed", "unreviewed"],
+    );
+  }
+
+  step("nothing is left after an uninstallation", async () => {
+    await run(`
+        gatewright manifests | kubectl delete -f -
+        kubectl delete resourcequotas,limitranges --all-namespaces \
+          --selector 'app.kubernetes.io/managed-by=gatewright,!app.kubernetes.io/instance'`);
+    expect(await findObjects()).to.equal("");
+  }, ["unreviewed"]);
+
+  step(
+    "the Helm chart installs, upgrades and uninstalls the server",
+    async function () {
+      const helm = await requireProgram(this, "helm");
+      await run(`
+        gatewright unregister
+        gatewright manifests | kubectl delete --ignore-not-found -f -
+        gatewright manifests -o helm --output-dir chart
+        kubectl create namespace ${namespace}
+        kubectl label namespace ${namespace} pod-security.kubernetes.io/enforce=restricted
+        ${helm} install gatewright chart --namespace ${namespace}
+        gatewright register`);
+      await run(`
+        sed -i 's/no-latest-tag/no-external-ips/' gatewright.yaml
+        ${helm} upgrade gatewright chart --namespace ${namespace} --reset-then-reuse-values --set-file config=gatewright.yaml
+        gatewright register
+        gatewright unregister
+        ${helm} uninstall gatewright --namespace ${namespace} --wait
+        kubectl delete namespace ${namespace}`);
+      expect(await findObjects()).to.equal("");
+    },
+    ["unreviewed"],
+  );
+
+  /** Returns the names of all objects in the cluster that belong to an installation. */
+  const findObjects = (name = "gatewright") =>
+    run(`
+      resources=$(kubectl api-resources --verbs list --output name | paste -sd ,)
+      kubectl get $resources --all-namespaces --ignore-not-found --output name |
+        grep -v ^event | grep ${name} || true`);
+});

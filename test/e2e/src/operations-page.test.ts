@@ -1,0 +1,149 @@
+import { readFile } from "node:fs/promises";
+import { request } from "node:https";
+import { text } from "node:stream/consumers";
+import { setTimeout } from "node:timers/promises";
+import { createServer, definePlugin, type Logger } from "@gatewright/core";
+import runAsNonRoot from "@gatewright/plugin-run-as-nonroot";
+import { createFakeCluster } from "@gatewright/testing";
+import { expect } from "chai";
+import { loadConfigFile } from "gatewright/config-file";
+import * as jq from "jq-wasm";
+import { before, describe, it } from "mocha";
+import { parseAllDocuments } from "yaml";
+import { configFile, gatewright } from "./plugins/gatewright-command.ts";
+
+const file = (path: string) => new URL(`../../../${path}`, import.meta.url);
+
+describe("docs/operations.md", () => {
+  let page: string;
+  let metrics: Map<string, string>;
+  before(async () => {
+    page = await readFile(file("docs/operations.md"), "utf8");
+    metrics = await scrapeFullServer();
+  });
+
+  it("names only existing metrics, and the server describes each metric", () => {
+    expect([...metrics.keys()]).to.include.members(namesIn(page));
+    expect(namesIn(page)).not.to.have.length(0);
+    for (const [name, help] of metrics) expect(help, name).to.match(/\w+ \w+/);
+  });
+
+  it("describes each alert, and the queries of alerts and dashboard use existing metrics", async () => {
+    const configuration = "tools/cli/test/configurations/everything.yaml";
+    const objects = parseAllDocuments(await gatewright("manifests", "-c", file(configuration).pathname)).map(
+      (document) => document.toJS() as { kind: string; data?: Record<string, string> },
+    );
+    const rule = JSON.stringify(objects.find(({ kind }) => kind === "PrometheusRule"));
+    const alerts = [...rule.matchAll(/"alert":"(\w+)"/g)].map(([, name]) => name);
+    const documented = [...page.matchAll(/^\| `(Gatewright\w+)` \|/gm)].map(([, name]) => name);
+    expect(documented).to.deep.equal(alerts);
+    const dashboard = objects.find(({ data }) => data?.["gatewright-gates.json"]);
+    const { panels } = JSON.parse(dashboard?.data?.["gatewright-gates.json"] ?? "") as {
+      panels: object[];
+    };
+    expect(panels).to.have.length.within(6, 8);
+    for (const name of [...namesIn(rule), ...namesIn(JSON.stringify(panels))]) {
+      expect(metrics.has(name.replace(/_(?:bucket|count)$/, "")), name).to.equal(true);
+    }
+  });
+
+  it("has commands that find denied requests and slow plugins in the log", async () => {
+    const lines = (await logOfDenial()).map((line) => JSON.stringify({ time: "now", ...line }));
+    const filters = [...page.matchAll(/jq -rR '(.*)'/g)].map(([, filter = ""]) => filter);
+    const answers = filters.map((filter) => jq.raw(lines.join("\n"), filter, ["-rR"]));
+    const [denied, slow] = (await Promise.all(answers)).map((text) => text.trimEnd().split("\t"));
+    expect(denied?.slice(0, 6)).to.deep.equal(["now", "alice", "CREATE", "v1/pods", "shop", "web"]);
+    expect(denied?.[6]).to.include("root");
+    expect(slow?.splice(3, 1).map(Number)[0]).to.be.at.least(500);
+    expect(slow).to.deep.equal("now pods.example.com slow CREATE v1/pods shop web".split(" "));
+  });
+});
+
+const namesIn = (query: string) => [...new Set(query.match(/gatewright_\w+/g))];
+
+const slow = definePlugin({
+  name: "slow",
+  validate: { on: { "v1/pods": ["CREATE"] }, handle: () => setTimeout(510) },
+});
+
+/** Returns the log of a server that denies a Pod, in the format of the logger pino. One plugin is slow. */
+async function logOfDenial(): Promise<readonly object[]> {
+  const lines: object[] = [];
+  const logger = (bound: object): Logger => {
+    const write = (...line: [object, string] | [string]) => {
+      const [fields, msg] = line.length === 1 ? [{}, line[0]] : line;
+      lines.push({ ...bound, ...fields, msg });
+    };
+    const child = (fields: object) => logger({ ...bound, ...fields });
+    return { debug: write, info: write, warn: write, error: write, child };
+  };
+  const server = await createServer({
+    port: 0,
+    log: logger({}),
+    shutdown: { gracePeriodSeconds: 0 },
+    webhooks: { "pods.example.com": { plugins: [runAsNonRoot(), slow()] } },
+  });
+  const pod = {
+    apiVersion: "v1",
+    kind: "Pod",
+    metadata: { name: "web", namespace: "shop" },
+    spec: {
+      securityContext: { runAsNonRoot: true, runAsUser: 0 },
+      containers: [{ name: "web", image: "web" }],
+    },
+  };
+  const review = {
+    apiVersion: "admission.k8s.io/v1",
+    kind: "AdmissionReview",
+    request: {
+      uid: "1",
+      kind: { group: "", version: "v1", kind: "Pod" },
+      resource: { group: "", version: "v1", resource: "pods" },
+      name: "web",
+      namespace: "shop",
+      operation: "CREATE",
+      dryRun: false,
+      object: pod,
+      userInfo: { username: "alice" },
+    },
+  };
+  try {
+    await new Promise<void>((resolve, reject) => {
+      const call = request(`${server.url}/validate/pods.example.com`, {
+        method: "POST",
+        headers: { "content-type": "application/json" },
+        agent: false,
+        rejectUnauthorized: false,
+      });
+      call.on("error", reject);
+      call.on("response", (answer) => void text(answer).then(() => resolve(), reject));
+      call.end(JSON.stringify(review));
+    });
+  } finally {
+    await server.close();
+  }
+  return lines;
+}
+
+/** Starts a server with all plugins and all features of a cluster. Returns the descriptions of its metrics by name. */
+async function scrapeFullServer(): Promise<Map<string, string>> {
+  const options = await loadConfigFile(configFile, { importPlugin: (name) => import(name) });
+  const server = await createServer({
+    ...options,
+    port: 0,
+    metrics: { port: 0, host: "127.0.0.1" },
+    log: "silent",
+    shutdown: { gracePeriodSeconds: 0 },
+    cluster: async () =>
+      createFakeCluster({
+        objects: [{ apiVersion: "v1", kind: "Namespace", metadata: { name: "gatewright-system" } }],
+      }),
+  });
+  try {
+    const response = await fetch(`http://127.0.0.1:${server.metricsPort}/metrics`);
+    const lines = (await response.text()).matchAll(/^# HELP (\S+)(.*)$/gm);
+    return new Map([...lines].map(([, name = "", help = ""]) => [name, help]));
+  } finally {
+    await server.close();
+  }
+}

@@ -1,0 +1,62 @@
+import { execFileSync, spawnSync } from "node:child_process";
+import { isDeepStrictEqual } from "node:util";
+import { expect } from "chai";
+import { describe, it } from "mocha";
+import { readManifest } from "../../../../scripts/pack-packages.ts";
+import { registry } from "./packed-project.ts";
+
+/** Compares the files in a tarball with those that users need. */
+function findWrongFiles(tarball: string): string[] {
+  const list = execFileSync("tar", ["-tzf", tarball], { encoding: "utf8" });
+  const files = list.split("\n").map((path) => path.replace(/^package\//, ""));
+  const unwanted = /\.test\.|\.tsbuildinfo$|(?:^|\/)(?:fixtures|node_modules)\//;
+  return [
+    ...["LICENSE", "README.md"].filter((file) => !files.includes(file)).map((file) => `${file} is missing`),
+    ...files
+      // The templates of create-gatewright have tests for users.
+      .filter((file) => unwanted.test(file) && !file.startsWith("templates/"))
+      .map((file) => `${file} is not for users`),
+  ];
+}
+
+/** Compares the fields for npm's site with those of the other packages. */
+function findWrongFields(tarball: string): string[] {
+  const { name, keywords = [], ...manifest } = readManifest(tarball);
+  const url = "https://github.com/gatewright/gatewright";
+  const directory = manifest.repository?.directory;
+  const expected = {
+    homepage: `${url}/tree/main/${directory}#readme`,
+    bugs: `${url}/issues`,
+    repository: { type: "git", url: `git+${url}.git`, directory },
+    publishConfig: { access: "public", provenance: true },
+  };
+  const keyword = /\/(?:plugin-|policies)/.test(name) ? "gatewright-plugin" : "gatewright";
+  return [
+    ...Object.entries(expected)
+      .filter(([key, value]) => !isDeepStrictEqual(manifest[key as keyof typeof expected], value))
+      .map(([key, value]) => `package.json needs "${key}": ${JSON.stringify(value)}`),
+    ...(keywords.includes(keyword) ? [] : [`package.json needs the keyword ${keyword}`]),
+    ...(JSON.stringify(manifest).includes('"workspace:') ? ["package.json still says workspace:"] : []),
+  ];
+}
+
+/** Returns the output of a tool that fails. */
+function findErrors(command: string, ...args: string[]): string[] {
+  const { status, stdout, stderr, error } = spawnSync(command, args, { encoding: "utf8" });
+  if (error !== undefined) throw error;
+  return status === 0 ? [] : [`${stdout}${stderr}`];
+}
+
+describe("the published packages", () => {
+  it("are complete, and compilers find their types", () => {
+    const errors = registry.tarballs.flatMap((tarball) =>
+      [
+        ...findWrongFiles(tarball),
+        ...findWrongFields(tarball),
+        ...findErrors("publint", "run", tarball, "--strict"),
+        ...findErrors("attw", tarball, "--profile", "esm-only", "--format", "ascii", "--no-color"),
+      ].map((error) => `${tarball}: ${error}`),
+    );
+    expect(errors).to.deep.equal([]);
+  });
+});

@@ -1,0 +1,28 @@
+import { expect } from "chai";
+import { parseAllDocuments } from "yaml";
+import { writeKubeconfig } from "../../../../packages/kubernetes/test/kubeconfig.ts";
+import type { Cluster } from "../shared-control-plane.ts";
+import { configFile, gatewright, name, namespace } from "./gatewright-command.ts";
+
+/**
+ * Creates the server's ServiceAccount, with the rights that `gatewright manifests` gives it. Returns the path of a
+ * kubeconfig with its token. There are no nodes, so the tests run servers in their own process, without a Deployment.
+ */
+export async function installServerAccount({ plane, folder }: Cluster): Promise<string> {
+  const manifests = parseAllDocuments(
+    await gatewright("manifests", "-c", configFile, "--image", "registry.example.com/gatewright:1"),
+  );
+  const items = manifests
+    .map((document) => document.toJS() as { kind: string })
+    .filter(({ kind }) => /Namespace|ServiceAccount|Role/.test(kind));
+  const input = { apiVersion: "v1", kind: "List", items };
+  const applied = await plane.kubectl(["apply", "--server-side", "-f", "-"], { input });
+  expect(applied.exitCode, applied.stderr).to.equal(0);
+  const path = `/api/v1/namespaces/${namespace}/serviceaccounts/${name}/token`;
+  const { body } = await plane.request(path, { body: { spec: {} } });
+  return writeKubeconfig(folder, {
+    cluster: { server: plane.url, "certificate-authority": plane.caFile },
+    user: { token: body.status.token },
+    namespace,
+  });
+}

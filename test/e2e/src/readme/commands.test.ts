@@ -1,0 +1,210 @@
+// Runs the commands of README.md as they are written, with the machine's Node. tour.test.ts runs `npm start`.
+import { type ChildProcess, execFile, spawn } from "node:child_process";
+import { once } from "node:events";
+import { globSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { delimiter, join, resolve } from "node:path";
+import { promisify } from "node:util";
+import { waitUntil } from "@gatewright/testing/control-plane";
+import { expect } from "chai";
+import { after, before, describe, it } from "mocha";
+import { toUnreleased } from "../../../../scripts/release-texts.ts";
+
+const readme = toUnreleased(readFileSync("README.md", "utf8"));
+const blocks = [...readme.matchAll(/```(?:sh|console)\n(.*?)```/gs)].map(([, block = ""]) => block);
+
+/** Returns the code block of the README that contains a text. */
+const blockWith = (text: string) =>
+  blocks.find((block) => block.includes(text)) ?? expect.fail(`README.md: no ${text}`);
+
+/** Returns the line of a code block that contains a text, without its prompt and its comment. */
+const commandWith = (text: string) =>
+  (
+    blockWith(text)
+      .split("\n")
+      .find((line) => line.includes(text)) ?? ""
+  ).replaceAll(/^\$ | +# .*/g, "");
+
+const toOneLine = (text: string) => text.replaceAll(/\s+/g, " ").trim();
+
+describe("the commands of README.md", () => {
+  let root: string;
+  let project: string;
+  let exportLine = "";
+  let dev: { output: string };
+  const children: ChildProcess[] = [];
+  const PATH = (process.env["PATH"] ?? "")
+    .split(delimiter)
+    .filter((entry) => !entry.startsWith(resolve(".")))
+    .join(delimiter);
+  // npm sets INIT_CWD to the folder of the whole test run.
+  const env = { ...process.env, PATH, INIT_CWD: undefined, NODE_PATH: undefined };
+
+  /** Runs shell commands, and returns their exit code and their output in one line. */
+  async function sh(commands: string, cwd = project): Promise<{ code: number; output: string }> {
+    const { code, stdout, stderr } = await promisify(execFile)("sh", ["-ec", `${exportLine}\n${commands}`], {
+      cwd,
+      env,
+    }).then(
+      (output) => ({ code: 0, ...output }),
+      (error: { code: number; stdout: string; stderr: string }) => error,
+    );
+    return { code, output: toOneLine(stdout + stderr) };
+  }
+  const until = (condition: () => Promise<boolean> | boolean, what: string) =>
+    waitUntil(condition, { what, timeoutMs: 300_000 });
+
+  /** Starts a command that runs until Ctrl-C, and waits until it has printed a text. */
+  async function start(command: string, text: string): Promise<{ output: string }> {
+    const child = spawn("sh", ["-c", command], { cwd: project, env, detached: true });
+    children.push(child);
+    const printed = { output: "" };
+    for (const stream of [child.stdout, child.stderr]) {
+      stream.setEncoding("utf8").on("data", (more: string) => (printed.output += more));
+    }
+    await until(() => printed.output.includes(text) || child.exitCode !== null, command);
+    expect(child.exitCode, printed.output).to.equal(null);
+    return printed;
+  }
+
+  before("create a project, and run npm run dev", async () => {
+    root = realpathSync(mkdtempSync(join(tmpdir(), "gatewright-readme-")));
+    project = join(root, "my-webhook");
+    // This folder stands for the clone. Its script does not build again, because other tests use the built files.
+    const { scripts } = JSON.parse(readFileSync("package.json", "utf8"));
+    const create = scripts.create.replace("npm run -s setup && node ", `"${process.execPath}" "${resolve(".")}"/`);
+    mkdirSync(join(root, "clone"));
+    writeFileSync(join(root, "clone/package.json"), JSON.stringify({ scripts: { create } }));
+    const { code, output } = await sh(blockWith("npm run create -- ../my-webhook"), join(root, "clone"));
+    expect(code, output).to.equal(0);
+    // Other programs can use the default ports.
+    dev = await start(`${commandWith("npm run dev")} -- --port 0`, "Inspector: ");
+    [exportLine = expect.fail(dev.output)] = /export .*/.exec(dev.output) ?? [];
+  });
+  after(async () => {
+    for (const child of children.filter(({ exitCode }) => exitCode === null)) {
+      process.kill(-Number(child.pid), "SIGINT");
+      await once(child, "close");
+    }
+    if (root !== undefined) rmSync(root, { recursive: true });
+  });
+
+  it("npm test passes in the new project", async () => {
+    const { code, output } = await sh("npm test");
+    expect(output).to.match(/ pass [1-9]/);
+    expect(code).to.equal(0);
+  });
+
+  it("kubectl create prints the denial that the README shows", async () => {
+    const [, ...shown] = blockWith("kubectl create -f").split("\n");
+    expect(await sh(commandWith("kubectl create -f"))).to.deep.equal({
+      code: 1,
+      output: toOneLine(shown.join(" ")),
+    });
+  });
+
+  it("npm run dev prints the URL of a page that has each review", async () => {
+    const [, url = "", token = ""] = /Inspector: (\S+)#token=(\S+)/.exec(dev.output) ?? [];
+    const { body } = await fetch(`${url}api/events`, {
+      headers: { authorization: `Bearer ${token}` },
+    });
+    let events = "";
+    // The answer does not end.
+    for await (const text of body?.pipeThrough(new TextDecoderStream()) ?? []) {
+      events += text;
+      if (events.includes("the label is required")) break;
+    }
+    expect(events).to.include("the label is required");
+  });
+
+  it("npm run dev uses a saved file, such as one with a ready policy", async () => {
+    const [, config = ""] = /```ts\n(\/\/ gatewright\.config\.ts\n.*?)```/s.exec(readme) ?? [];
+    const file = join(project, "gatewright.config.ts");
+    const generated = readFileSync(file, "utf8");
+    writeFileSync(file, config);
+    const isInForce = async () =>
+      (await sh("kubectl run a --image=nginx --dry-run=server")).output.includes("nginx has no version");
+    await until(isInForce, "the denial of the ready policy");
+    writeFileSync(file, generated);
+  });
+
+  it("main.ts starts a server that denies a new Deployment without the label, and the label's removal", async () => {
+    const [, main = ""] = /```ts\n(\/\/ main\.ts\n.*?)```/s.exec(readme) ?? [];
+    const free = main.replace("serve({ ", "serve({ port: 0, shutdown: { gracePeriodSeconds: 0 }, ");
+    writeFileSync(join(project, "main.ts"), free);
+    const [command = ""] = /(?<=`)npx node main\.ts(?=`)/.exec(readme) ?? [];
+    const [url] = /https:[^"]+/.exec((await start(command, "listening")).output.replace(/.*"url"/s, "")) ?? [];
+    const webhook = {
+      name: "labels.example.com",
+      clientConfig: {
+        url: `${url}/validate/labels.example.com`,
+        caBundle: readFileSync(join(project, ".gatewright/ca.crt"), "base64"),
+      },
+      namespaceSelector: { matchLabels: { "kubernetes.io/metadata.name": "kube-system" } },
+      rules: [{ apiGroups: ["apps"], apiVersions: ["v1"], resources: ["deployments"], operations: ["*"] }],
+      sideEffects: "None",
+      admissionReviewVersions: ["v1"],
+    };
+    const configuration = {
+      apiVersion: "admissionregistration.k8s.io/v1",
+      kind: "ValidatingWebhookConfiguration",
+      metadata: { name: "main" },
+      webhooks: [webhook],
+    };
+    await sh(`echo '${JSON.stringify(configuration)}' | kubectl create -f -`);
+    // The webhooks of `npm run dev` get no requests from this namespace.
+    const kubectl = async (args: string) => (await sh(`kubectl -n kube-system ${args}`)).output;
+    const denial = '"labels.example.com" denied the request: metadata.labels[team]: the label is required';
+    const create = "create -f samples/without-team.yaml --dry-run=server";
+    await until(async () => (await kubectl(create)).includes(denial), "the denial of main.ts");
+    expect(await kubectl("create -f samples/with-team.yaml")).to.include("created");
+    expect(await kubectl("label deployment --all team-")).to.include(denial);
+  });
+
+  it("the template package passes its tests, and is packed", async () => {
+    const { code, output } = await sh(blockWith("--template package"), join(root, "clone"));
+    expect(code, output).to.equal(0);
+    expect(globSync("gatewright-plugin-labels/*.tgz", { cwd: root })).to.have.length(1);
+  });
+
+  it("gatewright review finds the denied sample", async () => {
+    const { code, output } = await sh(commandWith("gatewright review"));
+    expect(output).to.include("1 denied");
+    expect(code).to.equal(1);
+  });
+
+  it("gatewright manifests installs the server, and gatewright status shows its state", async () => {
+    // The project's plugin would deny the server's own Deployment, whose namespace only an installation excludes.
+    await sh("kubectl delete validatingwebhookconfiguration gatewright-dev");
+    const { code, output } = await sh(`${commandWith("gatewright manifests")} | kubectl apply --server-side -f -`);
+    expect(code, output).to.equal(0);
+    // There are no nodes, so no replica starts.
+    const status = await sh(commandWith("gatewright status"));
+    expect(status.output).to.match(/0 of 2 replicas/);
+  });
+
+  it("gatewright unregister removes webhooks whose server does not answer", async () => {
+    const rule = { apiGroups: [""], apiVersions: ["v1"], resources: ["configmaps"] };
+    const webhook = {
+      name: "policies.example.com",
+      clientConfig: { url: "https://127.0.0.1:1" },
+      rules: [{ ...rule, operations: ["CREATE"] }],
+      failurePolicy: "Fail",
+      sideEffects: "None",
+      admissionReviewVersions: ["v1"],
+    };
+    const annotations = { "gatewright.dev/installation": "gatewright-system/gatewright" };
+    const configuration = {
+      apiVersion: "admissionregistration.k8s.io/v1",
+      kind: "ValidatingWebhookConfiguration",
+      metadata: { name: "gatewright", annotations },
+      webhooks: [webhook],
+    };
+    await sh(`echo '${JSON.stringify(configuration)}' | kubectl create -f -`);
+    const create = "kubectl create configmap a --dry-run=server";
+    await until(async () => (await sh(create)).output.includes("connection refused"), "an error");
+    const unregistered = await sh(commandWith("gatewright unregister"));
+    expect(unregistered.code, unregistered.output).to.equal(0);
+    await until(async () => (await sh(create)).code === 0, "the end of the webhook");
+  });
+});

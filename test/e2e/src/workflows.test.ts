@@ -1,0 +1,31 @@
+import { execFile } from "node:child_process";
+import { globSync, readFileSync } from "node:fs";
+import { promisify } from "node:util";
+import { requireProgram } from "@gatewright/test-helpers";
+import { expect } from "chai";
+import { before, describe, it } from "mocha";
+
+describe("the GitHub workflows", () => {
+  const ours = globSync(".github/workflows/*.yml");
+  const created = globSync("tools/create-gatewright/templates/*/.github/workflows/*.yaml");
+  let actionlint: string;
+  before(async function () {
+    actionlint = await requireProgram(this, "actionlint");
+  });
+
+  it("have no errors, also in projects of create-gatewright", async () => {
+    expect(ours).not.to.have.length(0);
+    expect(created).not.to.have.length(0);
+    const run = promisify(execFile);
+    const { stdout } = await run(actionlint, [...ours, ...created]).catch((error) => error);
+    expect(stdout).to.equal("");
+  });
+
+  it("name the actions of others by commit, because tags can change", () => {
+    const actions = ours.flatMap((file) =>
+      [...readFileSync(file, "utf8").matchAll(/uses: (?!\.\/)(.*)/g)].map(([, action]) => action),
+    );
+    expect(actions).not.to.have.length(0);
+    for (const action of actions) expect(action).to.match(/^[\w/-]+@[0-9a-f]{40} # v\d+\.\d+\.\d+$/);
+  });
+});

@@ -1,0 +1,37 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { controlPlaneVersions } from "@gatewright/testing/control-plane";
+import { expect } from "chai";
+import { describe, it } from "mocha";
+import { kubernetesVersions, programSets } from "./programs.ts";
+
+const goFolder = join(import.meta.dirname, "../go");
+
+describe("the versions of the programs that tests build", () => {
+  it("are the same as in the go.mod files", () => {
+    for (const [module, required] of [
+      ["kubernetes", `k8s.io/kubernetes v${kubernetesVersions.default}`],
+      ["kubernetes-oldest", `k8s.io/kubernetes v${kubernetesVersions.oldest}`],
+      ["kubernetes-newest", `k8s.io/kubernetes v${kubernetesVersions.newest}`],
+      ["etcd", `go.etcd.io/etcd/server/v3 v${controlPlaneVersions.etcd}`],
+      ["actionlint", `github.com/rhysd/actionlint v${programSets.actionlint.version}`],
+      ["helm", `helm.sh/helm/v3 v${programSets.helm.version}`],
+    ] as const) {
+      expect(readFileSync(join(goFolder, module, "go.mod"), "utf8")).to.include(`\t${required} `);
+    }
+  });
+
+  it("include the same Node in package.json and pnpm-workspace.yaml", () => {
+    const read = (file: string) => readFileSync(join(goFolder, "../../..", file), "utf8");
+    const { node } = JSON.parse(read("package.json")).devDependencies;
+    expect(read("pnpm-workspace.yaml")).to.include(`\nnodeVersion: ${node}\n`);
+  });
+
+  it("are the same as in docs/deploying.md", () => {
+    const page = readFileSync(join(goFolder, "../../../docs/deploying.md"), "utf8");
+    const [row] = /^\| Kubernetes .*$/m.exec(page) ?? [];
+    for (const version of Object.values(kubernetesVersions)) {
+      expect(row).to.include(version.replace(/\.\d+$/, ""));
+    }
+  });
+});

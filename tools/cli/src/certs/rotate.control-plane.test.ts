@@ -1,0 +1,124 @@
+import { once } from "node:events";
+import { connect } from "node:tls";
+import { createServer, definePlugin, type Server } from "@gatewright/core";
+import { silentLogger } from "@gatewright/core/diagnostics";
+import { readCertificates } from "@gatewright/core/tls";
+import { connectCluster, selfManagedCertificate } from "@gatewright/kubernetes";
+import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
+import { type ControlPlane, waitUntil } from "@gatewright/testing/control-plane";
+import { expect } from "chai";
+import { after, before, describe, it } from "mocha";
+import { useConfigurations } from "../../test/configuration-folder.ts";
+import { createTestTerminal } from "../../test/test-terminal.ts";
+import { runGatewright } from "../run-gatewright.ts";
+import { rotateCa } from "./rotate.ts";
+
+const FILE = `
+tls: { secret: { name: kept } }
+deployment: { name: hook, namespace: default }
+webhooks: {}
+`;
+
+describe("gatewright certs rotate, with a real API server", () => {
+  const folder = useConfigurations();
+  let plane: ControlPlane;
+  let server: Server;
+  before(async () => {
+    plane = await useControlPlane(import.meta.filename, { controllerManager: false });
+    await folder.write("gatewright.yaml", FILE);
+    const looks = definePlugin({
+      name: "looks",
+      validate: {
+        on: { "v1/pods": ["*"] },
+        handle() {},
+      },
+    });
+    server = await createServer({
+      port: 0,
+      host: "127.0.0.1",
+      log: silentLogger,
+      shutdown: { gracePeriodSeconds: 0 },
+      cluster: () => connectCluster({ kubeconfig: plane.kubeconfig }),
+      webhooks: { "pods.example.com": { plugins: [looks()] } },
+      tls: selfManagedCertificate({
+        secret: { name: "kept" },
+        service: { name: "hook", namespace: "default" },
+      }),
+    });
+  });
+  after(async () => {
+    await server?.close();
+  });
+
+  const run = async (...args: string[]) => {
+    const terminal = createTestTerminal({ cwd: folder.path() });
+    const to = ["--kubeconfig", plane.kubeconfig, "-c", "gatewright.yaml"];
+    const code = await runGatewright(["certs", ...args, ...to], terminal);
+    return { code, out: terminal.out(), err: terminal.err() };
+  };
+  const secret = "/api/v1/namespaces/default/secrets/kept";
+  const bundle = async (): Promise<string> => (await plane.request(secret)).body.data["ca.crt"] as string;
+  const register = async (caBundle: string) => {
+    const path = "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations";
+    await plane.request(`${path}/hook`, { method: "DELETE" });
+    const webhook = {
+      clientConfig: { service: { name: "hook", namespace: "default" }, caBundle },
+      rules: [{ apiGroups: [""], apiVersions: ["v1"], resources: ["pods"], operations: ["CREATE"] }],
+      failurePolicy: "Ignore",
+      sideEffects: "None",
+      admissionReviewVersions: ["v1"],
+    };
+    const webhooks = ["a", "b"].map((name) => ({ ...webhook, name: `${name}.example.com` }));
+    const { status } = await plane.request(path, {
+      body: { metadata: { name: "hook" }, webhooks },
+    });
+    expect(status).to.equal(201);
+  };
+
+  /** Connects to the server as an API server with this caBundle. Rejects if the certificate is not trusted. */
+  const call = async (caBundle: string): Promise<void> => {
+    const options = { host: "127.0.0.1", port: server.port, servername: "hook.default.svc" };
+    const socket = connect({ ...options, ca: atob(caBundle) });
+    await once(socket, "secureConnect").finally(() => socket.destroy());
+  };
+
+  it("replaces the CA after every registered caBundle has the new CA", async () => {
+    await register(await bundle());
+    const before = await bundle();
+    const late = await run("rotate", "--timeout", "0");
+    expect(late).to.include({ code: 1, out: "" });
+    expect(late.err).to.contain("webhook a.example.com does not have the new CA after 0 s");
+    const certificate = { name: "kept", namespace: "default" };
+    const service = { name: "hook", namespace: "default" };
+    const connection = await connectCluster({ kubeconfig: plane.kubeconfig });
+    const said: string[] = [];
+    const rotation = rotateCa(
+      connection,
+      { secret: certificate, service, hosts: [] },
+      { say: (what) => said.push(what), timeoutSeconds: 60, settleMs: 2_000 },
+    );
+    await waitUntil(() => said.some((what) => what.includes("webhook a.example.com")), {
+      what: "the command to wait",
+    });
+    await call(before);
+    await register(await bundle());
+    await rotation;
+    await connection.close();
+    const after = await bundle();
+    expect(readCertificates(atob(after)).certificates).to.have.length(1);
+    await call(after);
+    expect(await call(before).catch((error: Error) => error)).to.be.an("error");
+  });
+
+  it("exits with 1 if the Secret does not exist, or Gatewright does not manage it", async () => {
+    const missing = await run("rotate", "--secret", "none");
+    expect([missing.code, missing.err]).to.deep.equal([
+      1,
+      "Secret default/none does not exist. A server with tls.secret creates it at its start. Check --namespace and --secret, or deployment.namespace and tls.secret.name in the file\n",
+    ]);
+    await plane.request("/api/v1/namespaces/default/secrets", {
+      body: { metadata: { name: "foreign" } },
+    });
+    expect(await run("rotate", "--secret", "foreign")).to.include({ code: 1 });
+  });
+});

@@ -1,0 +1,97 @@
+import { expect } from "chai";
+import { describe, it } from "mocha";
+import { parse } from "yaml";
+import { bypasses } from "../../../../packages/doctor/test/bypasses.ts";
+import {
+  allPods,
+  condition,
+  createSnapshot,
+  type DoctorCase,
+  type Loose,
+  notIn,
+  rule,
+  server,
+  validating,
+  webhook,
+} from "../../../../packages/doctor/test/cluster.ts";
+import { lockOuts } from "../../../../packages/doctor/test/lock-outs.ts";
+import type { Finding, OutageRow } from "@gatewright/doctor/model";
+import { inspectWebhooks } from "@gatewright/doctor";
+
+/** Checks whose fix replaces selectors or conditions of a webhook. */
+const CHECKS = /^GWD(?:11[0-4]|20\d)/;
+
+const optIn = { matchLabels: { team: "a" } };
+const optOut = { matchExpressions: [{ key: "free", operator: "DoesNotExist" }] };
+const RBAC = "rbac.authorization.k8s.io";
+
+const rules: readonly Loose[][] = [
+  allPods,
+  [rule(["namespaces"], ["CREATE", "UPDATE"])],
+  [rule(["clusterroles", "rolebindings"], ["*"], RBAC)],
+  [rule(["*/*"], ["*"], "*", "*")],
+];
+const filters: readonly Loose[] = [
+  { namespaceSelector: {} },
+  { namespaceSelector: optIn, objectSelector: optIn },
+  { namespaceSelector: optOut, ...condition("has(object.metadata.labels.team)") },
+  { namespaceSelector: notIn("kube-system") },
+];
+
+/** Webhooks with all combinations of these rules and filters. */
+const webhooks = rules.flatMap((rules) => filters.map((filter) => webhook({ rules, ...filter })));
+
+const cases: readonly Pick<DoctorCase, "name" | "objects">[] = [
+  ...[...bypasses, ...lockOuts].filter(({ finds }) => finds.some((id) => CHECKS.test(id))),
+  ...webhooks.map((hook, index) => ({ name: `combination ${index}`, objects: [validating(hook)] })),
+];
+
+/** Replaces fields of the webhook of a finding with the fields in the `fix`. */
+function applyFix(objects: readonly unknown[], { where, fix }: Finding): unknown[] {
+  return objects.map((object) => {
+    const { kind, metadata, webhooks } = object as { kind: string; metadata: Loose } & Loose;
+    if (`${kind}/${String(metadata["name"])}` !== where.object || where.webhook === undefined) {
+      return object;
+    }
+    const changed = (webhooks as Loose[]).map((hook) =>
+      hook["name"] === where.webhook ? { ...hook, ...parse(fix) } : hook,
+    );
+    return { ...(object as object), webhooks: changed };
+  });
+}
+
+describe("fix of a finding", () => {
+  const inspect = (objects: readonly unknown[]) =>
+    inspectWebhooks(createSnapshot([...Object.values(server()), ...objects]));
+  const answers: readonly OutageRow["works"][] = ["yes", "unless", "maybe", "no"];
+
+  it("resolves the finding, and blocks no additional operation during an outage", () => {
+    for (const { name, objects } of cases) {
+      const before = inspect(objects);
+      const findings = before.findings.filter(({ id, where }) => CHECKS.test(id) && where.webhook);
+      for (const finding of findings) {
+        const after = inspect(applyFix(objects, finding));
+        const ids = after.findings.map(({ id }) => id);
+        expect(ids, `${name}: ${finding.fix}`).not.to.include(finding.id);
+        for (const { id, works } of after.outage) {
+          const old = before.outage.find((row) => row.id === id)?.works ?? "yes";
+          const text = `${name}: ${id} after ${finding.id}: ${finding.fix}`;
+          expect(answers.indexOf(works), text).to.be.at.most(answers.indexOf(old));
+        }
+      }
+    }
+  });
+
+  it("excludes the requests that a cluster needs to recover, if it sets failurePolicy Fail", () => {
+    for (const hook of webhooks) {
+      const objects = [validating({ ...hook, failurePolicy: "Ignore" })];
+      const finding = inspect(objects).findings.find(({ id }) => id === "GWD126-ignore");
+      const after = inspect(applyFix(objects, finding as Finding));
+      const ids = after.findings.map(({ id }) => id);
+      expect(
+        ids.filter((id) => id.startsWith("GWD20")),
+        finding?.fix,
+      ).to.be.empty;
+    }
+  });
+});

@@ -1,0 +1,152 @@
+import { once } from "node:events";
+import { readFile, stat } from "node:fs/promises";
+import { join } from "node:path";
+import type { Readable } from "node:stream";
+import type { RecordedReview, ReplayResult } from "@gatewright/inspector";
+import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
+import { type ControlPlane, waitUntil } from "@gatewright/testing/control-plane";
+import { expect } from "chai";
+import { after, afterEach, before, describe, it } from "mocha";
+import { useConfigurations } from "../../test/configuration-folder.ts";
+import { getOwnAddress, startReplicas } from "../../test/replicas.ts";
+import { type GatewrightProcess, startGatewright } from "../../test/serve-process.ts";
+
+const WEBHOOKS = `webhooks:
+  pods.example.com:
+    plugins: [{ plugin: "@gatewright/plugin-run-as-nonroot" }]
+`;
+const containers = [{ name: "c", image: "x" }];
+const asRoot = { securityContext: { runAsNonRoot: true, runAsUser: 0 }, containers };
+
+describe("gatewright inspect", () => {
+  const folder = useConfigurations();
+  let plane: ControlPlane;
+  let running: Awaited<ReturnType<typeof startReplicas>> | undefined;
+  const started: GatewrightProcess[] = [];
+  let denials = 0;
+
+  before(async function () {
+    // Without a network, this machine has no address that the API server accepts for Pods.
+    if (getOwnAddress() === undefined) this.skip();
+    plane = await useControlPlane(import.meta.filename, { controllerManager: false });
+    running = await startReplicas(plane, folder, WEBHOOKS);
+    await running.finishRollout();
+    await waitUntil(async () => (await deny()) === 403, { what: "the registration" });
+  });
+  afterEach(async () => {
+    for (const { child, ended } of started.splice(0)) {
+      child.kill("SIGKILL");
+      await ended;
+    }
+  });
+  after(() => running?.close());
+
+  /** Creates a Pod that the server denies, over a new connection. */
+  async function deny(): Promise<number> {
+    const body = { metadata: { name: `denied-${denials++}` }, spec: asRoot };
+    return (await plane.request("/api/v1/namespaces/default/pods", { body })).status;
+  }
+
+  function start(command: string, ...args: string[]) {
+    const all = [command, "--kubeconfig", plane.kubeconfig, ...args];
+    const gatewright = startGatewright(all, folder.path());
+    started.push(gatewright);
+    return gatewright;
+  }
+
+  it("inspect: shows the reviews of all replicas, and replays them in the replica", async () => {
+    const { child, ended } = start("inspect");
+    const [greeting] = (await once(child.stdout as Readable, "data")) as [string];
+    const [, url = "", token = ""] = /^Inspector: (\S+)#token=(\w+)\n$/.exec(greeting) ?? [];
+    const headers = { Authorization: `Bearer ${token}` };
+    const { body } = await fetch(`${url}api/events`, { headers });
+    let review: RecordedReview | undefined;
+    let shown = "";
+    for await (const text of body?.pipeThrough(new TextDecoderStream()) ?? []) {
+      shown += text;
+      const lines = shown.split("\n").slice(0, -1);
+      const reviews = lines.map((line) => (JSON.parse(line) as { review?: RecordedReview }).review);
+      review = reviews.find((candidate) => candidate?.result === "denied");
+      if (review !== undefined) break;
+    }
+    expect(review?.replica).to.match(/^gatewright-[01]$/);
+    expect(shown).to.include('"plugins":["run-as-nonroot"]');
+    const object = { ...review?.request.object, spec: { containers } };
+    const changed = { id: review?.id, request: { ...review?.request, object } };
+    const post = { method: "POST", headers, body: JSON.stringify(changed) };
+    const replayed = (await (await fetch(`${url}api/replay`, post)).json()) as ReplayResult;
+    expect([replayed.before.result, replayed.after.result]).to.deep.equal(["denied", "allowed"]);
+    const explained = await fetch(`${url}api/explain`, {
+      ...post,
+      body: JSON.stringify(review?.request),
+    });
+    expect(await explained.json()).to.deep.include({
+      path: "/validate/pods.example.com",
+      isCalled: true,
+    });
+    child.kill("SIGINT");
+    const { code, stderr } = await ended;
+    expect(code).to.equal(0);
+    expect(stderr)
+      .to.match(/gatewright-0: connected\n/)
+      .and.match(/gatewright-1: connected\n/);
+  });
+
+  it("--output: writes the reviews of all replicas to a private file, and overwrites no file", async () => {
+    const file = join(folder.path(), "reviews.jsonl");
+    const read = async () => (await readFile(file, "utf8").catch(() => "")).trim().split("\n");
+    const { child, ended } = start("inspect", "-o", "reviews.jsonl");
+    const count = denials;
+    await waitUntil(async () => (await read()).length > 1, { what: "earlier reviews" });
+    expect(await deny()).to.equal(403);
+    await waitUntil(async () => (await read()).at(-1)?.includes(`"denied-${count}"`) === true, {
+      what: "the new review",
+    });
+    child.kill("SIGINT");
+    const { code, stderr } = await ended;
+    const reviews = (await read()).map((line) => JSON.parse(line) as RecordedReview);
+    expect(code).to.equal(0);
+    expect(stderr).to.include(`${reviews.length} reviews are in reviews.jsonl\n`);
+    expect(new Set(reviews.map(({ id }) => id)).size).to.equal(reviews.length);
+    expect((await stat(file)).mode & 0o777).to.equal(0o600);
+    const again = await start("inspect", "-o", "reviews.jsonl").ended;
+    expect(again.code).to.equal(1);
+    expect(again.stderr).to.include("reviews.jsonl exists: choose another file, or delete it\n");
+    expect(await read()).to.have.length(reviews.length);
+  });
+
+  /** Returns the standard error of `gatewright inspect --output`, from its start to a line that `expected` matches. */
+  async function readProblem(expected: RegExp, ...args: string[]): Promise<string> {
+    let shown = "";
+    const { child } = start("inspect", "-o", "-", ...args);
+    for await (const text of child.stderr as AsyncIterable<string>) {
+      shown += text;
+      if (expected.test(shown)) break;
+    }
+    return shown;
+  }
+
+  it("--output: names a replica without an inspector", async () => {
+    const expected = /^gatewright-0: no inspector at port 8401: add inspector: \{\}/m;
+    expect(await readProblem(expected, "--inspector-port", "8401")).to.match(expected);
+  });
+
+  it("--output: names the missing rights for pods/portforward", async () => {
+    const rbac = "/apis/rbac.authorization.k8s.io/v1/namespaces/gatewright-system";
+    const rules = [
+      { apiGroups: ["apps"], resources: ["deployments"], verbs: ["get"] },
+      { apiGroups: [""], resources: ["pods"], verbs: ["list"] },
+    ];
+    await plane.request(`${rbac}/roles`, { body: { metadata: { name: "viewer" }, rules } });
+    const roleRef = { apiGroup: "rbac.authorization.k8s.io", kind: "Role", name: "viewer" };
+    const subjects = [{ kind: "User", name: "alice" }];
+    const binding = { metadata: { name: "viewer" }, roleRef, subjects };
+    await plane.request(`${rbac}/rolebindings`, { body: binding });
+    const expected = /: your user needs the rights to get and create pods\/portforward$/m;
+    const alice = ["--kubeconfig", plane.kubeconfigFor("alice")];
+    expect(await readProblem(expected, ...alice)).to.match(expected);
+    rules.push({ apiGroups: [""], resources: ["pods/portforward"], verbs: ["get", "create"] });
+    await plane.request(`${rbac}/roles/viewer`, { method: "PATCH", body: { rules } });
+    expect(await readProblem(/: connected$/m, ...alice)).to.match(/: connected$/m);
+  });
+});

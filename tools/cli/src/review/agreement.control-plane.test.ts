@@ -1,0 +1,216 @@
+import { join } from "node:path";
+import type { KubernetesObject, UserInfo } from "@gatewright/core";
+import { isCustomGroup } from "@gatewright/core/k8s";
+import { formatDenial } from "@gatewright/core/review";
+import { inspectConfigFile } from "../config-file/load-config-file.ts";
+import { expect } from "chai";
+import jsonPatch from "fast-json-patch";
+import { after, before, describe, it } from "mocha";
+import { generateObjects, tenantObjects } from "../../test/review/generate-objects.ts";
+import { recordRequests } from "../../test/review/record-requests.ts";
+import {
+  type AppliedObject,
+  getOwnWarnings,
+  getWarnings,
+  openReviewPlane,
+  type ReviewPlane,
+} from "../../test/review/review-plane.ts";
+import { samples } from "../../test/review/samples.ts";
+import { createTestTerminal } from "../../test/test-terminal.ts";
+import { applyDefaults } from "./defaults.ts";
+import { readObjects } from "./read-objects.ts";
+import type { ObjectReview } from "./report.ts";
+import { reviewObjects } from "./review-objects.ts";
+
+/** Number of generated objects of each kind. */
+const OBJECTS = 5;
+const configuration = join(import.meta.dirname, "../../test/review/gatewright.yaml");
+const namespace = "team-a";
+const user = (username: string): UserInfo => ({ username, groups: ["system:authenticated"] });
+const administrator: UserInfo = { username: "kubernetes-admin", groups: ["system:masters"] };
+
+/** Returns the manifests of this repository, without custom resources and webhook configurations. */
+async function readRepository(): Promise<KubernetesObject[]> {
+  const cwd = join(import.meta.dirname, "../../../..");
+  const files = ["examples/server/etcd", "tools/cli/src/manifests/snapshots"];
+  const { objects } = await readObjects(createTestTerminal({ cwd }), files, {});
+  return objects
+    .map(({ object }) => object as KubernetesObject)
+    .filter(({ apiVersion }) => {
+      const [group = ""] = apiVersion.split("/");
+      return !isCustomGroup(group) && group !== "admissionregistration.k8s.io";
+    });
+}
+
+/** The resources that the plugins read, and those of the workloads. */
+const READ = [
+  "api/v1/pods",
+  "api/v1/replicationcontrollers",
+  ...["replicasets", "deployments", "statefulsets", "daemonsets"].map((resource) => `apis/apps/v1/${resource}`),
+  ...["jobs", "cronjobs"].map((resource) => `apis/batch/v1/${resource}`),
+  "api/v1/namespaces",
+  "api/v1/resourcequotas",
+  "api/v1/limitranges",
+  "apis/rbac.authorization.k8s.io/v1/rolebindings",
+  "apis/admissionregistration.k8s.io/v1/mutatingwebhookconfigurations",
+  "apis/rbac.authorization.k8s.io/v1/roles",
+];
+
+describe("gatewright review, compared with a real API server", () => {
+  let reviewPlane: ReviewPlane;
+  const config = inspectConfigFile(configuration, { importPlugin: (name) => import(name) });
+  before(async () => {
+    reviewPlane = await openReviewPlane(await config);
+    // The webhook signs the owner, and the quota comes into effect before the first ConfigMap is created.
+    for (const [kind, name] of [
+      ["Namespace", namespace],
+      ["ConfigMap", "first"],
+    ] as const) {
+      const within = kind === "Namespace" ? {} : { namespace };
+      const object = { apiVersion: "v1", kind, metadata: { name, ...within } };
+      const { answer } = await reviewPlane.apply(object, { userInfo: user("alice") });
+      expect(answer.status, answer.text).to.equal(201);
+    }
+  });
+  after(() => reviewPlane?.close());
+
+  async function readCluster(): Promise<KubernetesObject[]> {
+    const lists = READ.map(async (path): Promise<KubernetesObject[]> => {
+      const { body } = await reviewPlane.plane.request(`/${path}`);
+      const { apiVersion, kind } = body;
+      const type = { apiVersion, kind: kind.replace(/List$/, "") };
+      return [{ apiVersion, kind }, ...body.items.map((item: object) => ({ ...type, ...item }))];
+    });
+    return (await Promise.all(lists)).flat();
+  }
+
+  it("adds the default values of the API server to each object", async () => {
+    const recorder = await recordRequests(reviewPlane.plane);
+    const differences: string[] = [];
+    try {
+      for (const object of [...samples, ...generateObjects(5)]) {
+        const received = JSON.stringify(await recorder.receive(object), (key, value) =>
+          key === "managedFields" ? undefined : value,
+        );
+        const placed = { ...object, metadata: { ...object.metadata, namespace: "default" } };
+        const expected = JSON.parse(received.replaceAll(/kube-api-access-\w+/g, "kube-api-access-x7k2p"));
+        const found = applyDefaults(isNamespaced(object) ? placed : object);
+        for (const difference of jsonPatch.compare(found, expected)) {
+          differences.push(`${object.metadata?.name}: ${JSON.stringify(difference)}`);
+        }
+      }
+    } finally {
+      await recorder.close();
+    }
+    expect(differences.join("\n")).to.equal("");
+  });
+
+  it("allows, denies and changes each object as the API server does", async () => {
+    const all = generateObjects(OBJECTS);
+    // These objects exist, and are updated.
+    for (const object of all.filter((_, index) => index % 9 === 0)) {
+      const stored = {
+        ...object,
+        metadata: { ...object.metadata, namespace, labels: { app: "old" } },
+      };
+      await reviewPlane.apply(stored, { userInfo: user("alice") });
+    }
+    const given = (await readCluster()).map((object) => ({ object }));
+    const repository = await readRepository();
+    const some = all.filter((_, index) => index % 8 === 0);
+    const counts = new Map<string, number>();
+    const add = (name: string) => counts.set(name, (counts.get(name) ?? 0) + 1);
+    const differences: string[] = [];
+    for (const [userInfo, objects] of [
+      [user("alice"), [...all, ...samples.filter(isNamespaced), ...tenantObjects, ...repository]],
+      [user("bob"), [...some, ...tenantObjects]],
+      [administrator, [...some, ...tenantObjects]],
+    ] as const) {
+      const placed = objects.map((object) =>
+        isNamespaced(object) ? { ...object, metadata: { ...object.metadata, namespace } } : object,
+      );
+      const reviewed = await reviewObjects({
+        config: await config,
+        given,
+        objects: placed.map((object) => ({ object })),
+        userInfo,
+        namespace,
+        say() {},
+      });
+      for (const [index, object] of placed.entries()) {
+        const applied = await reviewPlane.apply(object, { userInfo, dryRun: true });
+        // `review` does not validate objects as the API server does before it calls validating webhooks.
+        if (applied.answer.status === 422) continue;
+        const expected = getResult(applied);
+        const found = toResult(reviewed[index] as ObjectReview, expected.message);
+        const { operation, result } = reviewed[index] as ObjectReview;
+        for (const name of ["objects", operation, result]) add(name);
+        if (JSON.stringify(found) === JSON.stringify(expected)) continue;
+        const title = `${object.kind} ${object.metadata?.name} by ${userInfo.username}`;
+        differences.push(`${title}\n  API server: ${JSON.stringify(expected)}\n  review:     ${JSON.stringify(found)}`);
+      }
+    }
+    const summary = [...counts].map(([name, count]) => `${count} ${name}`).join(", ");
+    console.log(`${summary}; ${differences.length} differences`);
+    expect(differences.join("\n")).to.equal("");
+    expect(counts.get("objects")).to.be.at.least(100);
+    expect(counts.get("UPDATE")).to.be.at.least(5);
+  });
+});
+
+/** The beginning of a warning about a denial that is not enforced, or about the Pods of a workload. */
+const NOT_ENFORCED = /^([\w-]+)(?: \(not enforced\))? (?:would deny|will deny the Pods): /;
+
+interface Result {
+  readonly isAllowed: boolean;
+  readonly message: string;
+  readonly warnings: readonly string[];
+  readonly patch: unknown;
+}
+
+/** Replaces the signature of an owner, which has a time and the key of a server. */
+const withoutSignature = (patch: unknown): unknown =>
+  JSON.parse(JSON.stringify(patch).replaceAll(/"[^"]+\.\d+\.[\w-]{80,}"/g, '"signature"'));
+
+/** Returns the answer of the API server, and the patch that it received. */
+function getResult(applied: AppliedObject): Result {
+  const { answer, calls } = applied;
+  const { status, body } = answer;
+  const own = getOwnWarnings(applied);
+  return {
+    isAllowed: status < 300,
+    message: status < 300 ? "" : body.message.replace(/^admission webhook "[^"]+" denied .*?: /, ""),
+    warnings: getWarnings(answer)
+      .filter((text) => !own.includes(text))
+      .map((text) => text.replace(NOT_ENFORCED, "$1: "))
+      .sort(),
+    patch: withoutSignature(calls.flatMap(({ outcome }) => outcome.patch)),
+  };
+}
+
+/**
+ * Returns the result of `gatewright review` in the same format. If several webhooks deny an object, the API server
+ * returns the message of only one webhook.
+ */
+function toResult({ result, messages, patch }: ObjectReview, message: string): Result {
+  // `review` also tells what will happen to the Pods of workloads.
+  const own = messages.filter(({ ofPods }) => !ofPods);
+  const enforced = own.filter((ownMessage) => ownMessage.enforcement === "enforce");
+  const denials = enforced.filter(({ kind }) => kind === "denial" || kind === "unknown");
+  const texts = [...Map.groupBy(denials, ({ plugin }) => plugin).values()].map((ofPlugin) =>
+    ofPlugin.map(formatDenial).join("; "),
+  );
+  const warnings = own.flatMap(({ kind, plugin, enforcement, message: text }) =>
+    enforcement === "warn" ? [`${plugin}: ${text}`] : kind === "warning" ? [text] : [],
+  );
+  return {
+    isAllowed: result === "allowed" || result === "changed",
+    message: texts.includes(message) ? message : (texts[0] ?? ""),
+    warnings: warnings.sort(),
+    patch: withoutSignature(patch),
+  };
+}
+
+const CLUSTER_SCOPED =
+  /^(?:Namespace|PersistentVolume|\w+Class|Cluster\w+|CSIDriver|CustomResource\w+|APIService|FlowSchema|PriorityLevel\w+)$/;
+const isNamespaced = ({ kind }: KubernetesObject) => !CLUSTER_SCOPED.test(kind);

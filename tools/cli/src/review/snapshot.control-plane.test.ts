@@ -1,0 +1,120 @@
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
+import type { ControlPlane } from "@gatewright/testing/control-plane";
+import { expect } from "chai";
+import { before, describe, it } from "mocha";
+import { useConfigurations } from "../../test/configuration-folder.ts";
+import { createTestTerminal } from "../../test/test-terminal.ts";
+import { runGatewright } from "../run-gatewright.ts";
+import type { ReviewReport } from "./report.ts";
+
+const CONFIG = `
+cluster: {}
+webhooks: { pods.example.com: { plugins: [plugin: ./plugin.mjs] } }
+`;
+/**
+ * Source of a plugin whose warnings contain the names of the objects that the plugin reads. The custom resource has an
+ * irregular plural.
+ */
+const PLUGIN = `import { definePlugin } from "${import.meta.resolve("@gatewright/core")}";
+const resources = ["v1/secrets", "v1/resourcequotas", "example.com/v1/staff"];
+export default definePlugin({
+  name: "reader",
+  reads: Object.fromEntries(resources.map((resource) => [resource, (object) => object])),
+  validate: {
+    on: { "v1/pods": ["CREATE"] },
+    async handle(request, { cluster, warn }) {
+      for (const resource of resources) {
+        const names = (await cluster.list(resource)).map(({ metadata }) => metadata.name);
+        warn(\`\${resource}: \${names.join(", ")}\`);
+      }
+      const { metadata } = await cluster.get("example.com/v1/staff", "alice");
+      warn(metadata.name);
+    },
+  },
+});
+`;
+const POD =
+  "{ apiVersion: v1, kind: Pod, metadata: { name: a, namespace: shop }, spec: { containers: [{ name: a, image: a }] } }";
+
+describe("gatewright review --snapshot, on a real API server", () => {
+  const folder = useConfigurations();
+  let plane: ControlPlane;
+
+  before(async () => {
+    await folder.write("gatewright.yaml", CONFIG);
+    await folder.write("plugin.mjs", PLUGIN);
+    plane = await useControlPlane(import.meta.filename, { controllerManager: false });
+    const create = async (path: string, body: object) => {
+      const { status, text } = await plane.request(path, { body });
+      expect(status, text).to.equal(201);
+    };
+    await create("/api/v1/namespaces", { metadata: { name: "shop" } });
+    const password = Buffer.from("hunter2").toString("base64");
+    const annotations = {
+      "kubectl.kubernetes.io/last-applied-configuration": `{"data":{"password":"${password}"}}`,
+      "example.com/backup": password,
+    };
+    await create("/api/v1/namespaces/shop/secrets", {
+      metadata: { name: "login", annotations },
+      data: { password },
+    });
+    const schema = { openAPIV3Schema: { type: "object" } };
+    await create("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", {
+      metadata: { name: "staff.example.com" },
+      spec: {
+        group: "example.com",
+        scope: "Cluster",
+        names: { plural: "staff", kind: "Employee" },
+        versions: [{ name: "v1", served: true, storage: true, schema }],
+      },
+    });
+    const employee = {
+      apiVersion: "example.com/v1",
+      kind: "Employee",
+      metadata: { name: "alice" },
+    };
+    // The API server serves a custom resource some time after its definition.
+    while ((await plane.request("/apis/example.com/v1/staff")).status === 404);
+    await create("/apis/example.com/v1/staff", employee);
+  });
+
+  const review = async (...args: string[]) => {
+    const terminal = createTestTerminal({ cwd: folder.path(), stdin: POD });
+    const code = await runGatewright(["review", ...args], terminal);
+    return { code, out: terminal.out(), err: terminal.err() };
+  };
+
+  it("writes a file for --objects with the objects that plugins read, without the data and annotations of Secrets", async () => {
+    expect((await review("-")).out).to.match(
+      /reads v1\/secrets, v1\/resourcequotas, example\.com\/v1\/staff, and none are given/,
+    );
+    const { code, err } = await review("--snapshot", "a/cluster.yaml", "--kubeconfig", plane.kubeconfig);
+    expect(code, err).to.equal(0);
+    const snapshot = await readFile(join(folder.path(), "a/cluster.yaml"), "utf8");
+    expect(snapshot).to.not.match(/password|annotations|managedFields|openAPIV3Schema/);
+    const reviewed = await review("-", "--objects", "a/cluster.yaml", "-o", "json");
+    const { objects } = JSON.parse(reviewed.out) as ReviewReport;
+    expect(objects[0]?.messages.map(({ message }) => message)).to.deep.equal([
+      "v1/secrets: login",
+      "v1/resourcequotas: ",
+      "example.com/v1/staff: alice",
+      "alice",
+    ]);
+  });
+
+  it("writes the namespaces if --skip leaves out all plugins", async () => {
+    const args = ["--snapshot", "c.yaml", "--skip", "./plugin.mjs"];
+    const { code, err } = await review(...args, "--kubeconfig", plane.kubeconfig);
+    expect(code, err).to.equal(0);
+    const snapshot = await readFile(join(folder.path(), "c.yaml"), "utf8");
+    expect(snapshot).to.include("kind: NamespaceList").and.include("name: shop");
+  });
+
+  it("exits with 3 for a user without permission to list the objects", async () => {
+    const { code, err } = await review("--snapshot", "b.yaml", "--kubeconfig", plane.kubeconfigFor("bob"));
+    expect(code).to.equal(3);
+    expect(err).to.match(/namespaces.*forbidden/i);
+  });
+});

@@ -1,0 +1,388 @@
+import {
+  type ClusterConnection,
+  ClusterError,
+  definePlugin,
+  describeServer,
+  type KubernetesObject,
+  type WebhookOptions,
+} from "@gatewright/core";
+import { webhookConfigurations } from "@gatewright/kubernetes";
+import { createFakeCluster } from "@gatewright/testing";
+import { expect } from "chai";
+import { describe, it } from "mocha";
+import { widgets } from "../../../../packages/doctor/test/cluster.ts";
+import { scanCluster } from "./scan-cluster.ts";
+
+const namespace = (name: string): KubernetesObject => ({
+  apiVersion: "v1",
+  kind: "Namespace",
+  metadata: { name },
+});
+const configMap = (name: string, within: string, labels = {}): KubernetesObject => ({
+  apiVersion: "v1",
+  kind: "ConfigMap",
+  metadata: { name, namespace: within, labels },
+});
+
+/** Denies objects without the label `team`. */
+const needsTeam = definePlugin({
+  name: "needs-team",
+  validate: {
+    on: { "v1/configmaps": ["CREATE"] },
+    sideEffects: "None",
+    handle({ object }, { deny }) {
+      if (object.metadata?.labels?.["team"] === undefined) deny("the label team is missing");
+    },
+  },
+});
+
+async function scan(
+  objects: KubernetesObject[],
+  plugins: WebhookOptions["plugins"],
+  {
+    within,
+    around = (cluster) => cluster,
+    ...policy
+  }: {
+    within?: string;
+    around?: (cluster: ClusterConnection) => ClusterConnection;
+  } & Partial<WebhookOptions> = {},
+) {
+  const webhooks = { "a.example.com": { plugins, ...policy } };
+  const { endpoints } = await describeServer({ webhooks });
+  const service = { name: "gatewright", namespace: "gatewright-system" };
+  const configurations = webhookConfigurations(endpoints, {
+    name: "gatewright",
+    namespace: "gatewright-system",
+    clientConfig: { service },
+  });
+  const cluster = createFakeCluster({ objects });
+  const written = new Error("something was written");
+  const refuse = () => Promise.reject(written);
+  const watched = { ...cluster, create: refuse, update: refuse, apply: refuse, delete: refuse };
+  const options = { webhooks, configurations, namespace: within, say() {} };
+  try {
+    return await scanCluster(around(watched), options);
+  } finally {
+    await cluster.close();
+  }
+}
+
+describe("scanCluster(connection, options)", () => {
+  const shop = namespace("shop");
+  const objects = [
+    shop,
+    namespace("web"),
+    namespace("kube-system"),
+    configMap("a", "shop"),
+    configMap("b", "shop", { team: "a" }),
+    configMap("c", "web"),
+    configMap("d", "kube-system"),
+  ];
+
+  it("checks the objects that the webhooks select, in one namespace or in all", async () => {
+    const all = await scan(objects, [{ plugin: needsTeam(), enforcement: "warn" }]);
+    expect(all.checked).to.equal(3);
+    expect(all.violations.map(({ owner }) => owner)).to.deep.equal(["ConfigMap/a", "ConfigMap/c"]);
+    const report = await scan(objects, [needsTeam()], { within: "web" });
+    expect([report.checked, report.violations.length]).to.deep.equal([1, 1]);
+    const selector = { matchLabels: { "kubernetes.io/metadata.name": "shop" } };
+    const selected = await scan(objects, [needsTeam()], { namespaceSelector: selector });
+    expect(selected.checked).to.equal(2);
+  });
+
+  it("lists a denial with the code 503 as an error, and not as a violation", async () => {
+    const down = definePlugin({
+      name: "down",
+      validate: {
+        on: { "v1/configmaps": ["CREATE"] },
+        handle: (_request, { deny }) => deny("no registry", { code: 503 }),
+      },
+    });
+    expect(await scan(objects, [down()], { within: "web" })).to.deep.include({
+      violations: [],
+      errors: [{ plugin: "down", message: "no registry", objects: ["web/ConfigMap/c"] }],
+    });
+  });
+
+  it("returns with each denial whether the plugin or its webhook only warns", async () => {
+    const enforcements = async (entry: object, policy?: Partial<WebhookOptions>) =>
+      (await scan(objects, [{ plugin: needsTeam(), ...entry }], { within: "web", ...policy })).violations.map(
+        ({ enforcement }) => enforcement,
+      );
+    expect(await enforcements({})).to.deep.equal(["enforce"]);
+    expect(await enforcements({}, { enforcement: "warn" })).to.deep.equal(["warn"]);
+    const entry = { enforcement: "audit" };
+    expect(await enforcements(entry, { enforcement: "warn" })).to.deep.equal(["audit"]);
+  });
+
+  it("reads objects in the version that a plugin selects, also if another plugin selects all", async () => {
+    const onePlugin = (name: string, on: object) =>
+      definePlugin({
+        name,
+        validate: {
+          on: on as { "v1/pods": ["CREATE"] },
+          handle: ({ object }, { deny }) => deny(object.apiVersion ?? ""),
+        },
+      })();
+    const plugins = [
+      onePlugin("all", { "*/*/*": ["CREATE"] }),
+      onePlugin("scalers", { "autoscaling/v2/horizontalpodautoscalers": ["CREATE"] }),
+    ];
+    const read: string[] = [];
+    const around = (cluster: ClusterConnection): ClusterConnection => ({
+      ...cluster,
+      list(resource, options) {
+        read.push(resource);
+        return cluster.list(resource, options);
+      },
+    });
+    await scan([shop], plugins, { within: "shop", around });
+    expect(read.filter((resource) => resource.startsWith("autoscaling/"))).to.deep.equal([
+      "autoscaling/v2/horizontalpodautoscalers",
+    ]);
+  });
+
+  it("reads only the namespace that the user names, which must exist", async () => {
+    const error = await scan(objects, [needsTeam()], { within: "shpo" }).catch((thrown: Error) => thrown);
+    expect(error).to.include({ message: 'the namespace "shpo" does not exist', exitCode: 2 });
+    const report = await scan(objects, [needsTeam()], {
+      within: "shop",
+      around: (cluster) => ({
+        ...cluster,
+        list: (resource, options) =>
+          options?.namespace === "shop" ? cluster.list(resource, options) : Promise.reject(new Error("forbidden")),
+      }),
+    });
+    expect(report.checked).to.equal(2);
+  });
+
+  it("skips and names a plugin with a controller", async () => {
+    const plugin = definePlugin({
+      name: "with-controller",
+      reads: { "v1/namespaces": () => true },
+      validate: { on: { "v1/configmaps": ["CREATE"] }, handle: (_, { deny }) => deny("no") },
+      reconcile: { resource: "v1/namespaces", handle() {} },
+    });
+    const { violations, pluginsWithController } = await scan(objects, [plugin(), needsTeam()]);
+    expect(violations.map((violation) => violation.plugin)).to.deep.equal(["needs-team", "needs-team"]);
+    expect(pluginsWithController).to.deep.equal(["with-controller"]);
+  });
+
+  it("runs validators after mutators", async () => {
+    const addsTeam = definePlugin({
+      name: "adds-team",
+      mutate: {
+        on: { "v1/configmaps": ["CREATE"] },
+        sideEffects: "None",
+        handle({ object }) {
+          if (object.metadata?.name === "a") object.metadata.labels = { team: "default" };
+        },
+      },
+    });
+    const { violations } = await scan(objects, [addsTeam(), needsTeam()]);
+    expect(violations.map(({ owner }) => owner)).to.deep.equal(["ConfigMap/c"]);
+  });
+
+  it("checks the future Pods of workloads", async () => {
+    const noHostNetwork = definePlugin({
+      name: "no-host-network",
+      validate: {
+        on: { "v1/pods": ["CREATE"] },
+        sideEffects: "None",
+        handle({ object }, { deny }) {
+          if (object.spec?.hostNetwork) deny("host network is not allowed");
+        },
+      },
+    });
+    const template = { metadata: { labels: { app: "a" } }, spec: { hostNetwork: true } };
+    const set = { apiVersion: "apps/v1", kind: "ReplicaSet", name: "running-6d4b" };
+    const owner = { ...set, controller: true };
+    const labels = { "pod-template-hash": "6d4b" };
+    const pod = {
+      apiVersion: "v1",
+      kind: "Pod",
+      spec: { hostNetwork: true },
+      metadata: { name: "running-6d4b-x", namespace: "shop", labels, ownerReferences: [owner] },
+    };
+    const workload = (apiVersion: string, kind: string, name: string, spec: object) => ({
+      apiVersion,
+      kind,
+      spec,
+      metadata: { name, namespace: "shop" },
+    });
+    const workloads = [
+      workload("apps/v1", "Deployment", "stopped", { replicas: 0, template }),
+      workload("apps/v1", "Deployment", "running", { replicas: 1, template }),
+      workload("batch/v1", "CronJob", "nightly", { jobTemplate: { spec: { template } } }),
+    ];
+    // A static Pod, whose kubelet may create it.
+    const annotations = { "kubernetes.io/config.mirror": "abc" };
+    const mirror = { ...pod, metadata: { name: "static", namespace: "shop", annotations } };
+    const all = [shop, pod, mirror, ...workloads];
+    const { checked, violations } = await scan(all, [noHostNetwork()], { podTemplates: "deny" });
+    expect(checked).to.equal(4);
+    expect(violations.map(({ owner, objects }) => [owner, ...objects])).to.deep.equal([
+      ["CronJob/nightly", "CronJob/nightly"],
+      ["Deployment/running", "Deployment/running"],
+      ["Deployment/stopped", "Deployment/stopped"],
+    ]);
+    expect((await scan([shop, ...workloads], [needsTeam()])).checked).to.equal(0);
+  });
+
+  describe("with Pods that differ from the template of their workload", () => {
+    const noBadImage = definePlugin({
+      name: "no-bad-image",
+      validate: {
+        on: { "v1/pods": ["CREATE"] },
+        handle({ object }, { deny }) {
+          if (object.spec.containers?.some(({ image }) => image === "bad")) deny("bad image");
+        },
+      },
+    });
+    const toSpec = (...images: string[]) => ({
+      containers: images.map((image, index) => ({ name: `c${index}`, image })),
+    });
+    const workload = (kind: string, image: string, status: object = {}) => {
+      const template = { spec: toSpec(image) };
+      return {
+        apiVersion: kind.endsWith("Job") ? "batch/v1" : "apps/v1",
+        kind,
+        metadata: { name: "web", namespace: "shop", generation: 1 },
+        spec: kind === "CronJob" ? { jobTemplate: { spec: { template } } } : { template },
+        status,
+      };
+    };
+    const podOf = (kind: string, name: string, phase: string, ...images: string[]) => {
+      const apiVersion = kind === "Job" ? "batch/v1" : "apps/v1";
+      const ownerReferences = [{ apiVersion, kind, name, uid: name, controller: true }];
+      const labels = { "pod-template-hash": "1" };
+      const metadata = { name: "pod", namespace: "shop", labels, ownerReferences };
+      return {
+        apiVersion: "v1",
+        kind: "Pod",
+        metadata,
+        spec: toSpec(...images),
+        status: { phase },
+      };
+    };
+    const listDenied = async (...objects: KubernetesObject[]) =>
+      (await scan([shop, ...objects], [noBadImage()])).violations.map(({ owner }) => owner);
+
+    it("lists a workload with a denied template, although its Pods are allowed", async () => {
+      const finished = podOf("Job", "web-29000000", "Succeeded", "good");
+      expect(await listDenied(workload("CronJob", "bad"), finished)).to.deep.equal(["CronJob/web"]);
+      for (const kind of ["StatefulSet", "DaemonSet", "ReplicaSet", "Job"]) {
+        const running = podOf(kind, "web", "Running", "good");
+        expect(await listDenied(workload(kind, "bad"), running)).to.deep.equal([`${kind}/web`]);
+      }
+    });
+
+    it("lists neither a repaired workload nor a finished Job", async () => {
+      for (const phase of ["Failed", "Running"]) {
+        const old = podOf("ReplicaSet", "web-1", phase, "bad");
+        expect(await listDenied(workload("Deployment", "good"), old)).to.deep.equal([]);
+      }
+      const job = workload("Job", "bad", { conditions: [{ type: "Complete", status: "True" }] });
+      expect(await listDenied(job, podOf("Job", "web", "Succeeded", "bad"))).to.deep.equal([]);
+    });
+
+    it("lists a denied sidecar of another webhook, unless the Pod can be of an old revision", async () => {
+      const pod = podOf("ReplicaSet", "web-1", "Running", "good", "bad");
+      const withUpdated = (updatedReplicas: number) =>
+        workload("Deployment", "good", { observedGeneration: 1, replicas: 2, updatedReplicas });
+      expect(await listDenied(withUpdated(2), pod)).to.deep.equal(["Deployment/web"]);
+      expect(await listDenied(withUpdated(1), pod)).to.deep.equal([]);
+    });
+  });
+
+  it("ignores the containers that kubectl debug has added to a Pod, because a new Pod has none", async () => {
+    const plugin = definePlugin({
+      name: "no-debugging",
+      validate: {
+        on: { "v1/pods": ["CREATE"] },
+        handle({ object: { spec } }, { deny }) {
+          if (spec.ephemeralContainers !== undefined) deny("no");
+        },
+      },
+    });
+    const pod = { apiVersion: "v1", kind: "Pod", metadata: { name: "a", namespace: "shop" } };
+    const spec = { containers: [], ephemeralContainers: [{ name: "debugger" }] };
+    const { checked, violations } = await scan([shop, { ...pod, spec }], [plugin()]);
+    expect([checked, violations]).to.deep.equal([1, []]);
+  });
+
+  it("reports a plugin's error as an error, and not as a denial", async () => {
+    const broken = definePlugin({
+      name: "broken",
+      validate: {
+        on: { "v1/configmaps": ["CREATE"] },
+        sideEffects: "None",
+        handle({ name }) {
+          if (name === "a") throw new Error("no such thing");
+        },
+      },
+    });
+    const { violations, errors } = await scan(objects, [broken()]);
+    expect(violations).to.be.empty;
+    expect(errors).to.deep.equal([{ plugin: "broken", message: "no such thing", objects: ["shop/ConfigMap/a"] }]);
+  });
+
+  it("reports the warnings of plugins, also if a plugin is not enforced", async () => {
+    const scanner = definePlugin({
+      name: "scanner",
+      validate: {
+        on: { "v1/configmaps": ["CREATE"] },
+        handle: ({ name }, { warn }) => warn(name === "c" ? "c is old" : "it was not scanned"),
+      },
+    });
+    for (const enforcement of ["enforce", "audit"] as const) {
+      const { violations, warnings } = await scan(objects, [scanner()], { enforcement });
+      expect(violations).to.be.empty;
+      const both = ["shop/ConfigMap/a", "shop/ConfigMap/b"];
+      expect(warnings).to.deep.equal([
+        { plugin: "scanner", message: "it was not scanned", objects: both },
+        { plugin: "scanner", message: "c is old", objects: ["web/ConfigMap/c"] },
+      ]);
+    }
+  });
+
+  it("expands wildcards to the resources that the API server serves", async () => {
+    const asked: string[] = [];
+    const all = definePlugin({
+      name: "all",
+      validate: {
+        on: { "*/*/*": ["*"] },
+        handle: ({ object }, { deny }) => {
+          if (object?.kind === "Widget") deny("no widgets");
+        },
+      },
+    });
+    const widget = {
+      apiVersion: "example.com/v1",
+      kind: "Widget",
+      metadata: { name: "w", namespace: "shop" },
+    };
+    const { violations } = await scan([shop], [all()], {
+      around: (cluster) => ({
+        ...cluster,
+        async list(resource, options) {
+          asked.push(resource);
+          if (resource.endsWith("customresourcedefinitions")) {
+            return { items: [widgets({ name: "v1", served: true })], resourceVersion: "1" };
+          }
+          if (resource === "example.com/v1/widgets") {
+            return { items: [widget], resourceVersion: "1" };
+          }
+          if (resource !== "v1/namespaces") {
+            throw new ClusterError("not served", { status: 404, reason: "NotFound" });
+          }
+          return cluster.list(resource, options);
+        },
+      }),
+    });
+    expect(violations.map(({ owner }) => owner)).to.deep.equal(["Widget/w"]);
+    expect(asked).to.include.members(["v1/pods", "apps/v1/deployments"]);
+    expect(asked.join()).to.not.match(/reviews|v1\/bindings|componentstatuses/);
+  });
+});

@@ -1,0 +1,194 @@
+import { fileURLToPath } from "node:url";
+import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
+import type { ControlPlane } from "@gatewright/testing/control-plane";
+import { expect } from "chai";
+import { before, describe, it } from "mocha";
+import { useConfigurations } from "../../test/configuration-folder.ts";
+import { createTestTerminal } from "../../test/test-terminal.ts";
+import { runGatewright } from "../run-gatewright.ts";
+
+const FILE = `
+cluster: {}
+deployment: {}
+webhooks:
+  pods.example.com:
+    plugins: [{ plugin: "@gatewright/plugin-run-as-nonroot" }]
+`;
+const MESSAGE = "spec.securityContext.runAsUser: runAsNonRoot specified, but runAsUser set to 0 (the root user)";
+const asRoot = { securityContext: { runAsNonRoot: true, runAsUser: 0 } };
+const containers = [{ name: "main", image: "example.com/app:1" }];
+
+describe("gatewright review --cluster, on a real API server", () => {
+  const folder = useConfigurations();
+  let plane: ControlPlane;
+  before(async () => {
+    plane = await useControlPlane(import.meta.filename, { controllerManager: false });
+    await folder.write("gatewright.yaml", FILE);
+    for (const name of ["shop", "kube-system"]) {
+      // The API server creates `kube-system` itself, before or after this request.
+      const made = await plane.request("/api/v1/namespaces", { body: { metadata: { name } } });
+      expect(made.status, made.text).to.be.oneOf([201, 409]);
+    }
+    const labels = { app: "web" };
+    const template = { metadata: { labels }, spec: { ...asRoot, containers } };
+    const apps = "/apis/apps/v1/namespaces/shop";
+    const spec = { selector: { matchLabels: labels }, template };
+    const deployment = await create(`${apps}/deployments`, { metadata: { name: "web" }, spec });
+    const ownedBy = (kind: string, { name, uid }: { name: string; uid: string }) => ({
+      ownerReferences: [{ apiVersion: "apps/v1", kind, name, uid, controller: true }],
+    });
+    const metadata = { name: "web-1", ...ownedBy("Deployment", deployment) };
+    const replicaSet = await create(`${apps}/replicasets`, { metadata, spec });
+    const pods = "/api/v1/namespaces/shop/pods";
+    for (const name of ["web-1-a", "web-1-b"]) {
+      const hash = { labels: { "pod-template-hash": "1" } };
+      const owned = { name, ...hash, ...ownedBy("ReplicaSet", replicaSet) };
+      await create(pods, { metadata: owned, spec: template.spec });
+    }
+    await create(pods, { metadata: { name: "open" }, spec: { containers } });
+    await create(pods, { metadata: { name: "bare" }, spec: template.spec });
+    await create("/api/v1/namespaces/kube-system/pods", {
+      metadata: { name: "system" },
+      spec: template.spec,
+    });
+  });
+  async function create(path: string, body: object): Promise<{ name: string; uid: string }> {
+    const made = await plane.request(path, { body });
+    expect(made.status, made.text).to.equal(201);
+    return made.body.metadata;
+  }
+
+  const scan = async (...args: string[]) => {
+    const terminal = createTestTerminal({ cwd: folder.path() });
+    const code = await runGatewright(["review", "--cluster", "--kubeconfig", plane.kubeconfig, ...args], terminal);
+    return { code, out: terminal.out(), err: terminal.err() };
+  };
+
+  /** Returns the resourceVersion of every object that a scan could change. */
+  async function versions(): Promise<Record<string, string>> {
+    const found: Record<string, string> = {};
+    for (const path of [
+      "/api/v1/namespaces",
+      "/api/v1/pods",
+      "/apis/apps/v1/replicasets",
+      "/apis/apps/v1/deployments",
+      "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations",
+    ]) {
+      const { body } = await plane.request(path);
+      for (const { metadata } of body.items) found[metadata.uid] = metadata.resourceVersion;
+    }
+    return found;
+  }
+
+  it("lets plugins ask what the user may do", async () => {
+    await folder.write(
+      "asking.mjs",
+      `import { definePlugin } from "${import.meta.resolve("@gatewright/core")}";
+      const handle = async (_, { can, deny }) => deny(\`can: \${await can({ verb: "get", resource: "v1/secrets" })}\`);
+      export default definePlugin({ name: "asking", validate: { on: { "v1/pods": ["CREATE"] }, handle } });`,
+    );
+    await folder.write("asking.yaml", FILE.replace("@gatewright/plugin-run-as-nonroot", "./asking.mjs"));
+    const { out, err } = await scan("-c", "asking.yaml");
+    expect(out, err).to.match(/can: (true|false)/);
+  });
+
+  it("lists denials by plugin, namespace and workload, and writes nothing", async () => {
+    const before = await versions();
+    const { code, out, err } = await scan("-o", "json");
+    expect(code, err).to.equal(1);
+    const plugin = { plugin: "run-as-nonroot", enforcement: "enforce" };
+    const common = { ...plugin, namespace: "shop", message: MESSAGE };
+    expect(JSON.parse(out)).to.deep.equal({
+      checked: 3,
+      violations: [
+        { ...common, owner: "Deployment/web", objects: ["Deployment/web"] },
+        { ...common, owner: "Pod/bare", objects: ["Pod/bare"] },
+      ],
+      podChanges: [
+        {
+          plugin: "run-as-nonroot",
+          change: "spec.securityContext.runAsNonRoot: true, spec.securityContext.runAsUser: 1234",
+          workloads: ["shop/Pod/open"],
+        },
+      ],
+      errors: [],
+      warnings: [],
+      pluginsWithController: [],
+      unlisted: [],
+    });
+    const table = await scan();
+    expect(table.out).to.equal(`PLUGIN           NAMESPACE   OWNER            OBJECTS   MESSAGE
+run-as-nonroot   shop        Deployment/web   1         ${MESSAGE}
+run-as-nonroot   shop        Pod/bare         1         ${MESSAGE}
+
+run-as-nonroot would change new Pods: spec.securityContext.runAsNonRoot: true, spec.securityContext.runAsUser: 1234
+  shop/Pod/open
+
+2 of 3 objects would be denied
+Denied Pods keep running, but cannot be created again, for example after a node drain.
+`);
+    expect((await scan("--namespace", "default")).code).to.equal(0);
+    expect(await versions()).to.deep.equal(before);
+  });
+
+  it("names the skipped plugins of Gatewright, and needs no etcd cluster", async () => {
+    const config = fileURLToPath(new URL("../../test/doctor/four-plugins.yaml", import.meta.url));
+    const { out, err } = await scan("-c", config, "-o", "json");
+    expect(out, err).to.not.equal("");
+    const { checked, violations, errors, pluginsWithController } = JSON.parse(out);
+    expect([checked, violations.length, errors]).to.deep.equal([3, 2, []]);
+    expect(pluginsWithController).to.have.members(["namespace-tenancy", "namespace-quota"]);
+    expect((await scan("-c", config)).out).to.include("namespace-quota was skipped: its controller");
+  });
+
+  it("exits with 2 for files, and for options that need files", async () => {
+    for (const [args, message] of [
+      [["k8s/"], "or only --cluster"],
+      [["--diff"], "option '--cluster' cannot be used with option '--diff'"],
+      [["-o", "sarif"], "--output sarif needs files: with --cluster, use text or json"],
+    ] as const) {
+      const { code, out, err } = await scan(...args);
+      expect([code, out]).to.deep.equal([2, ""]);
+      expect(err).to.include(message);
+    }
+  });
+
+  it("exits with 3 for a user without permission to list the objects", async () => {
+    const terminal = createTestTerminal({ cwd: folder.path() });
+    const args = ["review", "--cluster", "--kubeconfig", plane.kubeconfigFor("alice")];
+    expect(await runGatewright(args, terminal)).to.equal(3);
+    expect(terminal.err()).to.match(/namespaces.*forbidden.*\[GW_CLUSTER\]/i);
+  });
+
+  it("shows the warnings of plugins, and the log lines with their reason", async () => {
+    const plugin = `import { definePlugin } from "${import.meta.resolve("@gatewright/core")}";
+      export default definePlugin({
+        name: "scanner",
+        validate: {
+          on: { "v1/pods": ["CREATE"] },
+          handle({ object }, { warn, log }) {
+            warn(object.spec.containers[0].image + " was not scanned");
+            log.error({ err: new Error("connect ECONNREFUSED") }, "the scanner failed");
+          },
+        },
+      });`;
+    await folder.write("scanner.mjs", plugin);
+    const config = FILE.replace("@gatewright/plugin-run-as-nonroot", "./scanner.mjs");
+    await folder.write("scanner.yaml", config);
+    const { code, out, err } = await scan("-c", "scanner.yaml");
+    expect(code).to.equal(0);
+    expect(out).to.equal(`scanner had warnings for 3 objects
+  3, such as shop/Deployment/web: example.com/app:1 was not scanned
+
+0 of 3 objects would be denied; 3 had warnings
+`);
+    expect(err).to.match(/^scanner error: the scanner failed {2}connect ECONNREFUSED \(.*\)\n$/);
+    expect((await scan("-c", "scanner.yaml", "--fail-on", "warning")).code).to.equal(1);
+  });
+
+  it("leaves out the plugins of --skip, and names them", async () => {
+    const { code, out, err } = await scan("--skip", "run-as-nonroot");
+    expect({ code, err }).to.deep.equal({ code: 0, err: "" });
+    expect(out).to.include("run-as-nonroot was skipped (--skip)").and.include("0 of 0 objects");
+  });
+});

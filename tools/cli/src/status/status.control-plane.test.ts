@@ -1,0 +1,165 @@
+import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
+import { type ControlPlane, waitUntil } from "@gatewright/testing/control-plane";
+import { expect } from "chai";
+import { after, before, describe, it } from "mocha";
+import { useConfigurations } from "../../test/configuration-folder.ts";
+import { getOwnAddress, startReplicas } from "../../test/replicas.ts";
+import { testCa } from "../../test/test-ca.ts";
+import { createTestTerminal } from "../../test/test-terminal.ts";
+import { runGatewright } from "../run-gatewright.ts";
+import type { StatusRow } from "./read-status.ts";
+
+const core = import.meta.resolve("@gatewright/core");
+const BROKEN = `import { definePlugin } from ${JSON.stringify(core)};
+export default definePlugin({
+  name: "broken",
+  validate: { on: { "v1/secrets": ["CREATE"] }, handle() { throw new Error("no"); } },
+});
+`;
+const until = new Date(Date.now() + 5 * 86_400_000).toISOString().slice(0, 10);
+const WEBHOOKS = `webhooks:
+  pods.example.com:
+    plugins:
+      - plugin: "@gatewright/plugin-run-as-nonroot"
+        exceptions: [{ namespace: legacy, reason: migration, until: ${until} }]
+  secrets.example.com:
+    plugins: [{ plugin: ./broken.mjs }]
+`;
+
+describe("gatewright status", () => {
+  const folder = useConfigurations();
+  let plane: ControlPlane;
+  let running: Awaited<ReturnType<typeof startReplicas>> | undefined;
+  before(async function () {
+    // Without a network, this machine has no address that the API server accepts for Pods.
+    if (getOwnAddress() === undefined) this.skip();
+    plane = await useControlPlane(import.meta.filename, { controllerManager: false });
+    await folder.write("broken.mjs", BROKEN);
+    running = await startReplicas(plane, folder, WEBHOOKS);
+  });
+  after(() => running?.close());
+
+  const status = async (kubeconfig = plane.kubeconfig, ...args: string[]) => {
+    const terminal = createTestTerminal({ cwd: folder.path() });
+    const all = ["status", "--kubeconfig", kubeconfig, "-o", "json", ...args];
+    const code = await runGatewright(all, terminal);
+    const rows = (terminal.out() === "" ? [] : JSON.parse(terminal.out())) as StatusRow[];
+    const lines = rows.map((row) => `${row.subject}: ${row.status}: ${row.details}`);
+    return { code, lines, err: terminal.err() };
+  };
+
+  it("says why the webhooks are not registered, from the log of the server", async () => {
+    // The server writes the reason to its log after a moment.
+    const isLogged = async () => (await status()).lines[1]?.includes("waiting to register");
+    await waitUntil(isLogged, { what: "the reason in the server's log" });
+    const { code, lines } = await status();
+    expect(code).to.equal(1);
+    const reason = "1 of 2 replicas of Deployment gatewright-system/gatewright are available";
+    expect(lines.slice(0, 2)).to.deep.equal([
+      `replicas: warning: ${reason}`,
+      `registration: error: waiting to register the webhooks: ${reason}`,
+    ]);
+  });
+
+  it("prints one line for each part of a healthy server", async () => {
+    await running?.finishRollout();
+    await waitUntil(async () => (await status()).code === 0, { what: "the registration" });
+    const { lines } = await status();
+    const withoutNumbers = lines.map((line) => line.replaceAll(/\d+ days/g, "N days"));
+    expect(withoutNumbers).to.deep.equal([
+      "replicas: ok: 2 replicas are available",
+      "registration: ok: the API server can call the registered webhooks",
+      "caBundle: ok: all webhooks trust the certificates of all replicas",
+      "certificates: ok: leaf: N days left, ca: N days left",
+      "caches: ok: all are current",
+      "exception: warning: run-as-nonroot: legacy/* ends in N days",
+      "last hour: ok: no denials and no errors",
+    ]);
+  });
+
+  it("counts the denials and errors of the last hour by plugin", async () => {
+    const securityContext = { runAsNonRoot: true, runAsUser: 0 };
+    const spec = { securityContext, containers: [{ name: "c", image: "x" }] };
+    const here = "/api/v1/namespaces/default";
+    for (const name of ["a", "b"]) {
+      await plane.request(`${here}/pods`, { body: { metadata: { name }, spec } });
+    }
+    await plane.request(`${here}/secrets`, { body: { metadata: { name: "a" } } });
+    const { code, lines } = await status();
+    expect(code).to.equal(1);
+    expect(lines.slice(-2)).to.deep.equal([
+      "last hour: ok: run-as-nonroot: 2 denials, 0 errors",
+      "last hour: error: broken: 0 denials, 1 errors",
+    ]);
+  });
+
+  it("names a webhook whose caBundle does not verify the certificate of a replica", async () => {
+    // The server would repair its own configurations, so this is a copy with another name.
+    const path = "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations";
+    const { metadata, webhooks } = (await plane.request(`${path}/gatewright`)).body;
+    const clientConfig = { ...webhooks[0].clientConfig, caBundle: btoa(await testCa()) };
+    const { labels, annotations } = metadata;
+    const body = {
+      metadata: { name: "stale", labels, annotations },
+      webhooks: [{ ...webhooks[0], name: "stale.example.com", clientConfig, rules: [] }],
+    };
+    expect(await plane.request(path, { body })).to.include({ status: 201 });
+    const { lines } = await status();
+    await plane.request(`${path}/stale`, { method: "DELETE" });
+    const found = lines.filter((line) => /^(?:certificate of|caBundle)/.test(line));
+    expect(found).to.have.length(2);
+    expect(found[1]).to.match(
+      /^certificate of gatewright-1: error: webhook stale\.example\.com: the certificate is issued by .* the caBundle does not have this CA/,
+    );
+  });
+
+  it("names the missing permission for each part that it cannot read", async () => {
+    const rbac = "/apis/rbac.authorization.k8s.io/v1/namespaces/gatewright-system";
+    const metadata = { name: "viewer" };
+    const rules = [
+      { apiGroups: ["apps"], resources: ["deployments"], verbs: ["get"] },
+      { apiGroups: [""], resources: ["pods"], verbs: ["list"] },
+    ];
+    await plane.request(`${rbac}/roles`, { body: { metadata, rules } });
+    const roleRef = { apiGroup: "rbac.authorization.k8s.io", kind: "Role", name: "viewer" };
+    const subjects = [{ kind: "User", name: "alice" }];
+    await plane.request(`${rbac}/rolebindings`, { body: { metadata, roleRef, subjects } });
+    const { code, lines } = await status(plane.kubeconfigFor("alice"));
+    expect([code, lines[0]]).to.deep.equal([0, "replicas: ok: 2 replicas are available"]);
+    for (const [part, resource] of [
+      // The first of two parallel requests that fails is shown.
+      ["registration", "(mutating|validating)webhookconfigurations"],
+      ["log of gatewright-0", "pods/log"],
+    ]) {
+      const line = lines.find((candidate) => candidate.startsWith(`${part}: unknown: `));
+      expect(line, part).to.match(new RegExp(`cannot .*resource "${resource}"`));
+    }
+    expect(lines).to.include(
+      "metrics of gatewright-0: unknown: your user needs the rights to get and create pods/portforward",
+    );
+  });
+
+  it("reports a replica that does not answer, and still reads the other replica", async () => {
+    const [first] = running?.replicas ?? [];
+    await first?.kill();
+    const pod = `/api/v1/namespaces/gatewright-system/pods/${first?.pod}`;
+    const conditions = [{ type: "Ready", status: "False" }];
+    await plane.request(`${pod}/status`, { method: "PATCH", body: { status: { conditions } } });
+    const { code, lines } = await status();
+    expect(code).to.equal(1);
+    const text = lines.join("\n");
+    expect(text).to.match(/^pod gatewright-0: error: port \d+ of the Pod refused the connection$/m);
+    expect(text).to.match(/^metrics of gatewright-0: unknown: port \d+ of the Pod refused/m);
+    expect(text).to.match(/^certificate of gatewright-0: unknown: port \d+ of the Pod refused/m);
+    expect(text).to.match(/^registration: error: .* meanwhile, run gatewright unregister$/m);
+    expect(text).to.match(/^certificates: ok: /m);
+  });
+
+  it("exits with 1 if the Deployment does not exist", async () => {
+    const { code, err } = await status(plane.kubeconfig, "--name", "other");
+    expect([code, err]).to.deep.equal([
+      1,
+      "Deployment gatewright-system/other does not exist: use -c FILE, or --namespace and --name\n",
+    ]);
+  });
+});

@@ -1,0 +1,67 @@
+import { spawnSync } from "node:child_process";
+import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { expect } from "chai";
+import { afterEach, beforeEach, describe, it } from "mocha";
+
+const TEMPLATE = fileURLToPath(new URL("../templates/package/", import.meta.url));
+const CORE = fileURLToPath(new URL("../../../packages/core", import.meta.url));
+const getFolder = (name: string) => dirname(fileURLToPath(import.meta.resolve(`${name}/package.json`)));
+
+const KINDS = `declare module "@gatewright/core" {
+  interface Kinds { "stable.example.com/v1/crontabs": CronTab }
+}`;
+
+/** Returns a type for the same resource, with another field in each package. */
+const cronTab = (field: string) => `import type { KubernetesObject } from "@gatewright/core";
+export interface CronTab extends KubernetesObject { spec: { ${field}: string } }`;
+
+const plugin = (field: string) => `import { definePlugin } from "@gatewright/core";
+export default definePlugin({
+  name: "${field}",
+  mutate: {
+    on: { "stable.example.com/v1/crontabs": ["CREATE"] },
+    handle({ object }) { object.spec.${field} = "0 * * * *"; },
+  },
+});`;
+
+describe("types of a package from --template package", () => {
+  let root: string;
+  beforeEach(() => {
+    root = mkdtempSync(join(tmpdir(), "published-types-"));
+    mkdirSync(join(root, "node_modules/@gatewright"), { recursive: true });
+    symlinkSync(CORE, join(root, "node_modules/@gatewright/core"));
+    symlinkSync(dirname(getFolder("@types/node")), join(root, "node_modules/@types"));
+  });
+  afterEach(() => rmSync(root, { recursive: true }));
+
+  /** Compiles a package with the template's settings, and returns the errors. */
+  function compile(folder: string, files: Record<string, string>): string {
+    mkdirSync(join(folder, "plugins"), { recursive: true });
+    cpSync(join(TEMPLATE, "tsconfig.json"), join(folder, "tsconfig.json"));
+    const exports = { "./*": { types: "./dist/*.d.ts", default: "./dist/*.js" } };
+    writeFileSync(join(folder, "package.json"), JSON.stringify({ type: "module", exports }));
+    for (const [name, text] of Object.entries(files)) {
+      writeFileSync(join(folder, "plugins", name), text);
+    }
+    const compiler = join(getFolder("typescript"), "bin/tsc");
+    return spawnSync(process.execPath, [compiler], { cwd: folder, encoding: "utf8" }).stdout;
+  }
+
+  it("do not collide with the kinds of other packages if each package declares its own in a .d.ts file", () => {
+    for (const name of ["first", "second"]) {
+      const errors = compile(join(root, "node_modules", name), {
+        "cron-tab.ts": cronTab(name),
+        "kinds.d.ts": `import type { CronTab } from "./cron-tab.ts";\n${KINDS}`,
+        "plugin.ts": plugin(name),
+      });
+      expect(errors).to.equal("");
+    }
+    const imports = 'import first from "first/plugin";\nimport second from "second/plugin";';
+    const used = "export const all = [first(), second()];";
+    const own = [imports, cronTab("third"), KINDS, used, plugin("third")].join("\n");
+    expect(compile(join(root, "user"), { "plugin.ts": own })).to.equal("");
+  });
+});

@@ -1,0 +1,103 @@
+/** Reads the ready policies and the recipes with their examples, for the build and for the tests. */
+import { partialDeepStrictEqual } from "node:assert";
+import { globSync, readFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import type { KubernetesObject, Plugin } from "@gatewright/core";
+import runAsNonRoot from "@gatewright/plugin-run-as-nonroot";
+import { parse } from "yaml";
+import { toYaml } from "../../packages/inspector/page/yaml.ts";
+import { type Example as ExampleFile, readPolicies } from "../../packages/policies/test/policies.ts";
+import type { Entry, Example } from "./src/catalog.ts";
+import { toConfigTexts } from "./src/config-texts.ts";
+
+/** The namespace of the examples, as in the tests of the policies. */
+export const NAMESPACE = "example";
+
+const read = (file: string) => readFileSync(file, "utf8");
+
+interface ReadyPolicy {
+  name: string;
+  plugin(config?: object): Plugin;
+  example: ExampleFile;
+}
+
+/** Returns the policies of `@gatewright/policies`, and run-as-nonroot. */
+export async function readReadyPolicies(): Promise<ReadyPolicy[]> {
+  const example = parse(read(join(import.meta.dirname, "src/run-as-nonroot.example.yaml")));
+  return [
+    ...(await readPolicies()),
+    { name: "run-as-nonroot", plugin: runAsNonRoot, example: example as ExampleFile },
+  ].toSorted((a, b) => a.name.localeCompare(b.name));
+}
+
+export async function readCatalog(): Promise<Entry[]> {
+  return (await readReadyPolicies()).map(({ name, plugin, example }) => {
+    const { description = "Pods run as a user other than root", config } = plugin().definition;
+    const policies = { [name]: toConfigTexts(example.config) };
+    return {
+      name,
+      description,
+      examples: listExamples(example),
+      ...(config && { schema: config }),
+      state: { ...toSharedState(example), policies, runsCode: false },
+    };
+  });
+}
+
+export function readRecipes(): Entry[] {
+  const files = globSync(join(import.meta.dirname, "../../examples/recipes/src/*.example.yaml"));
+  return files.toSorted().map((file) => {
+    const example = parse(read(file)) as ExampleFile;
+    const readBeside = (ending: string) => read(file.replace(/\.example\.yaml$/, ending));
+    const own = { code: readBeside(".ts"), config: toConfigTexts(example.config) };
+    return {
+      name: basename(file, ".example.yaml"),
+      description: /^# (.*)/.exec(readBeside(".md"))?.[1] ?? "",
+      state: { ...toSharedState(example), ...own, policies: {}, runsCode: true },
+      examples: listExamples(example),
+    };
+  });
+}
+
+/** Returns the objects that are older than the policy, with the namespace of the example if it has labels. */
+export function listExisting({ existing = [], namespaceLabels: labels }: ExampleFile) {
+  const namespace = { apiVersion: "v1", kind: "Namespace", metadata: { name: NAMESPACE, labels } };
+  return [...(labels ? [namespace] : []), ...existing] as KubernetesObject[];
+}
+
+function toSharedState(example: ExampleFile) {
+  return {
+    namespace: NAMESPACE,
+    user: "",
+    groups: "",
+    can: false,
+    existing: listExisting(example).map(toYaml).join("---\n"),
+    webhook: toYaml(example.webhook ?? { podTemplates: "deny" }),
+  };
+}
+
+function listExamples({ denied = [], changed = [], allowed = [] }: ExampleFile): Example[] {
+  const labels: string[] = [];
+  const toExample = (result: string, object?: KubernetesObject, command: Example["command"] = "apply") => {
+    const action = command === "delete" ? "delete " : "";
+    const label = `${result}: ${action}${object?.kind} ${object?.metadata?.name}`;
+    labels.push(label);
+    const count = labels.filter((other) => other === label).length;
+    return { label: count > 1 ? `${label} (${count})` : label, command, manifest: toYaml(object) };
+  };
+  return [
+    ...denied.map((testCase) => toExample("denied", testCase.apply ?? testCase.delete, testCase.delete && "delete")),
+    ...changed.map(({ apply, to }) => toExample(contains(apply, to) ? "allowed" : "changed", apply)),
+    ...allowed.map((object) => toExample("allowed", object)),
+  ];
+}
+
+/** Returns whether an object has these fields. Some examples in `changed` show that a field stays. */
+function contains(object: object, fields: object): boolean {
+  try {
+    partialDeepStrictEqual(object, fields);
+    return true;
+  } catch {
+    return false;
+  }
+}

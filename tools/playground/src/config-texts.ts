@@ -1,0 +1,39 @@
+/** Converts between a plugin's configuration and the texts in its form. */
+import { parseYaml, toYaml } from "../../../packages/inspector/page/yaml.ts";
+import type { Schema } from "./messages.ts";
+import type { ConfigTexts } from "./state.ts";
+
+/** Returns the texts for a configuration. Lists of words have commas, and other values are YAML. */
+export function toConfigTexts(config: object = {}): ConfigTexts {
+  const isWord = (item: unknown) => typeof item === "string" && /^[^\s,[][^,]*$/.test(item);
+  const toText = (value: unknown) => {
+    if (typeof value === "string") return value;
+    if (!Array.isArray(value)) return toYaml(value).trimEnd();
+    return value.length > 0 && value.every(isWord) ? value.join(", ") : JSON.stringify(value);
+  };
+  return Object.fromEntries(Object.entries(config).map(([key, value]) => [key, toText(value)]));
+}
+
+/**
+ * Returns the configuration for the texts of a form, or undefined if all texts are empty.
+ *
+ * @throws Error if a text is not YAML
+ */
+export function parseConfig(texts: ConfigTexts, schema: Schema | undefined): object | undefined {
+  const entries = Object.entries(schema?.properties ?? {}).flatMap(([key, property]) => {
+    const text = Object.hasOwn(texts, key) ? (texts[key] ?? "") : "";
+    try {
+      return text.trim() === "" ? [] : [[key, parseValue(text, property)] as const];
+    } catch (cause) {
+      throw new Error(`${key}: ${(cause as Error).message}`, { cause });
+    }
+  });
+  return entries.length === 0 ? undefined : Object.fromEntries(entries);
+}
+
+function parseValue(text: string, { type, enum: values, items = {} }: Schema): unknown {
+  if (type === "string" || values?.includes(text)) return text;
+  if (type !== "array" || /^\s*(?:\[|- )/.test(text)) return parseYaml(text);
+  const words = text.split(",").map((word) => word.trim());
+  return words.filter(Boolean).map((word) => parseValue(word, items));
+}

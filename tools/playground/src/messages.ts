@@ -1,0 +1,74 @@
+/** The messages between the page and its worker. */
+import type { Hunk, YamlLine } from "../../../packages/inspector/page/yaml.ts";
+import type { RecordedFinding } from "../../../packages/inspector/src/recorded-review.ts";
+import type { State } from "./state.ts";
+
+export interface Question {
+  readonly state: State;
+  /** The source of `sandbox/libraries.ts`, after the worker has asked for it. */
+  readonly libraries?: string;
+}
+
+/** The worker sends this text instead of an answer, if the review needs `libraries`. */
+export const NEEDS_LIBRARIES = "needs libraries";
+
+/** The parts of a JSON Schema that a form shows. */
+export interface Schema {
+  readonly type?: string | readonly string[];
+  readonly description?: string;
+  readonly enum?: readonly unknown[];
+  readonly default?: unknown;
+  readonly examples?: readonly unknown[];
+  readonly items?: Schema;
+  readonly required?: readonly string[];
+  readonly properties?: Readonly<Record<string, Schema>>;
+}
+
+/** A mistake in the input, which prevents the review. */
+export interface Mistake {
+  readonly source: "manifest" | "existing" | "code" | "config" | "review";
+  readonly message: string;
+  /** Starts at 1. */
+  readonly line?: number | undefined;
+}
+
+export interface Finding extends RecordedFinding {
+  /** The line of `field` in the editor. Starts at 1. */
+  readonly manifestLine?: number;
+  /** The index of the line of `field` in `ObjectResult.lines`. */
+  readonly lineIndex?: number;
+  /** The line of an error in the user's plugin. Starts at 1. */
+  readonly codeLine?: number | undefined;
+}
+
+/** The review of one document. */
+export interface ObjectResult {
+  /** `Deployment web` */
+  readonly title: string;
+  readonly result: "allowed" | "changed" | "denied" | "error";
+  /** Why no policy receives the object. */
+  readonly unchecked?: string | undefined;
+  /** Whether a policy is for the object, but the webhook excludes the request. */
+  readonly isExcluded?: boolean;
+  /** The lines that kubectl prints. */
+  readonly output: readonly string[];
+  readonly findings: readonly Finding[];
+  /** The document as YAML. Empty if no finding has a field. */
+  readonly lines: readonly YamlLine[];
+  readonly diffs: readonly { title: string; hunks: readonly Hunk[] | undefined }[];
+}
+
+export type Review = (state: State) => Promise<Answer>;
+
+export interface Answer {
+  readonly mistakes: readonly Mistake[];
+  readonly objects: readonly ObjectResult[];
+  /** The reasons why a real cluster can give another answer. */
+  readonly notes: readonly string[];
+  /** The lines that plugins write with `log` and `console`. */
+  readonly logs?: readonly string[];
+  /** The name of the user's plugin, and the schema of its configuration. */
+  readonly plugin?: { readonly name: string; readonly schema: Schema | undefined };
+  /** The text of `gatewright.yaml`. */
+  readonly configFile?: string;
+}

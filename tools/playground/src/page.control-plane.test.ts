@@ -1,0 +1,355 @@
+import { spawnSync } from "node:child_process";
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect } from "chai";
+import { afterEach, beforeEach, describe, it } from "mocha";
+import type { Locator, Page } from "playwright-core";
+import { axe } from "../../../packages/inspector/test/browser.ts";
+import { getResult, type Playground, waitForResult } from "../test/page.ts";
+import { usePlayground } from "../test/use-playground.ts";
+import { initialState } from "./state.ts";
+
+const DEPLOYMENT = `apiVersion: apps/v1
+kind: Deployment
+metadata: { name: shop }
+spec:
+  replicas: 7
+  selector: { matchLabels: { app: shop } }
+  template:
+    metadata: { labels: { app: shop } }
+    spec:
+      containers:
+        - name: shop
+          image: shop
+`;
+
+const PLUGIN = `import { definePlugin } from "@gatewright/core";
+const limit: number = 5;
+export default definePlugin({
+  name: "few-replicas",
+  validate: {
+    on: { "apps/v1/deployments": ["CREATE"] },
+    handle({ object }, { deny }) {
+      if (object.spec.replicas > limit) deny("höchstens 5", { field: "spec.replicas" });
+    },
+  },
+});`;
+
+/** Runs the page's command with the packages of this repository instead of those in a registry. */
+async function runCommand(command: string) {
+  const cwd = await mkdtemp(join(tmpdir(), "gatewright-playground-"));
+  const tools = join(import.meta.dirname, "../..");
+  const functions = `
+    mkdir clone && cd clone
+    npm() {
+      if [ "$1" = create ]; then node "${tools}/create-gatewright/dist/main.js" "$3" "\${@:5}"
+      elif [ "$1" = run ]; then node "${tools}/create-gatewright/dist/main.js" "\${@:4}"
+      else ln -s "${tools}/cli/node_modules" .; fi
+    }
+    npx() { INIT_CWD="$PWD" node "${tools}/cli/dist/main.js" "\${@:2}"; }\n`;
+  const { stdout, stderr } = spawnSync("bash", ["-c", functions + command], {
+    cwd,
+    encoding: "utf8",
+  });
+  await rm(cwd, { recursive: true });
+  return stdout + stderr;
+}
+
+describe("page of the playground", () => {
+  let playground: Playground;
+  let page: Page;
+  let problems: string[];
+  beforeEach(async () => {
+    playground = await usePlayground();
+    playground.requests.length = 0;
+    page = await playground.openWindow();
+    problems = [];
+    page.on("console", (message) => message.type() === "error" && problems.push(message.text()));
+    page.on("pageerror", (error) => problems.push(String(error)));
+  });
+  afterEach(() => page.close());
+
+  const editor = (name: string) => page.getByRole("textbox", { name });
+  const tab = (name: string) => page.getByRole("tab", { name });
+  const button = (name: string) => page.getByRole("button", { name });
+  const readClipboard = () => page.evaluate<string>("navigator.clipboard.readText()");
+
+  async function tabTo(target: Locator, key = "Tab"): Promise<void> {
+    await target.waitFor();
+    for (let count = 0; count < 30; count++) {
+      await page.keyboard.press(key);
+      if (await target.evaluate((element) => element.matches(":focus"))) return;
+    }
+    expect.fail(`the keyboard does not reach ${String(target)}`);
+  }
+
+  async function paste(text: string): Promise<void> {
+    await page.evaluate(`navigator.clipboard.writeText(${JSON.stringify(text)})`);
+    await page.keyboard.press("ControlOrMeta+a");
+    await page.keyboard.press("ControlOrMeta+v");
+  }
+
+  it("denies a pasted Deployment, allows its repair, and shares a new policy, with the keyboard alone", async () => {
+    const { keyboard } = page;
+    await page.goto(playground.url);
+    await tabTo(editor("Manifest"));
+    await paste(DEPLOYMENT);
+    await waitForResult(page, "Denied: Deployment shop");
+    expect(await page.locator(".terminal").textContent()).to.contain(
+      "denied the request: spec.template.spec.containers[0].image: shop has no version",
+    );
+    for (const marked of [".line.marked", ".cm-line.denial"]) {
+      expect(await page.locator(marked).textContent()).to.contain("image: shop");
+    }
+
+    await keyboard.press("ControlOrMeta+Home");
+    await tabTo(button("Edit spec.template.spec.containers[0].image"));
+    await keyboard.press("Enter");
+    await page.locator(".cm-focused").waitFor();
+    await keyboard.press("End");
+    await keyboard.type(":1.2");
+    await waitForResult(page, "deployment.apps/shop created");
+
+    await tabTo(tab("Manifest"), "Shift+Tab");
+    await keyboard.press("ArrowRight");
+    await tabTo(editor("Plugin"));
+    await paste(PLUGIN);
+    await waitForResult(page, "spec.replicas: höchstens 5");
+
+    await tabTo(tab("Write a plugin"), "Shift+Tab");
+    await keyboard.press("End");
+    await tabTo(button("Copy Link"));
+    await keyboard.press("Enter");
+    await page.getByText("Copied").waitFor();
+    const link = await readClipboard();
+    expect(problems).to.deep.equal([]);
+    expect(playground.requests.filter(({ path }) => !/\/playground\/[\w.-]*$/.test(path))).to.be.empty;
+
+    await page.close();
+    page = await playground.openWindow();
+    await page.goto(link);
+    await waitForResult(page, /Allowed: Deployment shop.*without the plugin from the link/);
+    await tabTo(button("Run this plugin"));
+    await page.keyboard.press("Enter");
+    await waitForResult(page, "spec.replicas: höchstens 5");
+  });
+
+  it("has a command that creates a project with the same denials, and runs no text of the manifest", async () => {
+    const manifest = `${DEPLOYMENT}---\nkind: ConfigMap\napiVersion: v1\nmetadata: { name: a }\ndata: { a: "\nEND\n$(echo $((6 * 7)) ran >&2)\u0003" }`;
+    await page.goto(playground.toLink({ manifest, code: PLUGIN, runsCode: true }));
+    await tab("Take it with you").click();
+    await page.getByText("The project does not contain the plugin").waitFor();
+    await button("Show the plugin").click();
+    await button("Run this plugin").click();
+    await waitForResult(page, "höchstens 5");
+    await tab("Take it with you").click();
+    expect(await editor("plugins/few-replicas.ts").inputValue()).to.equal(`${PLUGIN}\n`);
+    const command = await editor("Command").inputValue();
+    expect(command).not.to.contain("\u0003");
+    const output = await runCommand(command);
+    expect(output).to.contain("höchstens 5").and.contain("shop has no version");
+    expect(output).not.to.contain("42 ran");
+  });
+
+  it("shows the first result with at most 150 KB, without the worker, the editor and the compiler", async () => {
+    await page.route(/\/(?:editor-|examples-|libraries-|sandbox\.html)/, () => {});
+    await page.goto(playground.url, { waitUntil: "commit" });
+    // The result is marked as busy until the worker has started.
+    await page.getByLabel("Result", { exact: true }).filter({ hasText: "Denied: Deployment web" }).waitFor();
+    const bytes = playground.requests.reduce((sum, request) => sum + request.bytes, 0);
+    console.log(`      the first view has ${bytes} bytes with gzip`);
+    expect(bytes).to.be.within(10_000, 150 * 1024);
+  });
+
+  for (const hash of ["", "#policy=no-external-ips"]) {
+    it(`shows the worker's result before the worker has started, for "${hash}"`, async () => {
+      const { promise: mayStart, resolve: start } = Promise.withResolvers<void>();
+      await page.route(/sandbox\.html/, (route) => mayStart.then(() => route.continue()));
+      await page.goto(playground.url + hash, { waitUntil: "commit" });
+      const first = await getResult(page).textContent();
+      expect(first).to.contain("denied the request");
+      start();
+      await waitForResult(page);
+      expect(await getResult(page).textContent()).to.equal(first);
+    });
+  }
+
+  it("shows the result of a keystroke in the manifest and in the plugin", async () => {
+    await page.goto(playground.toLink({ runsCode: true }));
+    await waitForResult(page, "the label is required");
+    await page.evaluate(`{
+      const result = document.querySelector(".output");
+      addEventListener("keydown", () => (window.pressedAt = performance.now()), true);
+      window.times = [];
+      new MutationObserver(() => result.ariaBusy === "false" && times.push(performance.now() - pressedAt))
+        .observe(result, { attributeFilter: ["aria-busy"] });
+    }`);
+    for (const [name, label, text] of [
+      ["Manifest", "Manifest", "name: web"],
+      ["Write a plugin", "Plugin", "the label is required"],
+    ] as const) {
+      await tab(name).click();
+      await editor(label).getByText(text).first().click();
+      await page.keyboard.press("End");
+      if (label === "Plugin") await page.keyboard.insertText("//");
+      await waitForResult(page);
+      await page.evaluate("times.length = 0");
+      for (let count = 0; count < 15; count++) {
+        await page.keyboard.press("x");
+        await waitForResult(page);
+      }
+      const times = (await page.evaluate<number[]>("times")).toSorted((a, b) => a - b);
+      const median = times[times.length >> 1] ?? Number.NaN;
+      console.log(`      ${label}: ${median.toFixed(0)} ms from a keystroke to the result (median)`);
+    }
+    await waitForResult(page, `Deployment web${"x".repeat(15)}`);
+  });
+
+  it("shows the lines of mistakes in the manifest and in the plugin", async () => {
+    await page.goto(playground.toLink({ manifest: "a: 1\n---\nb: [\n  c: }" }));
+    await waitForResult(page, /not YAML.*Line 4 of the manifest/);
+    await page.goto(playground.toLink({ manifest: DEPLOYMENT, policies: {} }));
+    await tab("Write a plugin").click();
+    for (const [wrong, right, expected] of [
+      ["= = 5", "= 5", /Unexpected token.*Line 2 of the plugin/],
+      ["= five", "= 5", /five is not defined.*Line 2 of the plugin/],
+      ["apps/v1/deployment", "apps/v1/deployments", /Line 6 of the plugin/],
+      ["object.spek.replicas >", "object.spec.replicas >", /few-replicas failed.*line 8 of the plugin/],
+    ] as const) {
+      await editor("Plugin").fill(PLUGIN.replace(right, wrong));
+      await waitForResult(page, expected);
+      await page.locator(".cm-line.denial", { hasText: wrong }).waitFor();
+    }
+  });
+
+  it("configures a policy in a form, and shows the changes of each document", async () => {
+    const pod = "kind: Pod\napiVersion: v1\nmetadata: { name: a }\nspec: { containers: [{ name: a, image: a }] }";
+    await page.goto(playground.toLink({ manifest: `${pod}\n---\n${DEPLOYMENT}`, policies: {} }));
+    await tab("Ready policies").click();
+    await page.getByRole("checkbox", { name: "run-as-nonroot" }).check();
+    await editor("runAsUser").fill("0");
+    await waitForResult(page, "run-as-nonroot: runAsUser: must be >= 1");
+    await editor("runAsUser").fill("77");
+    await waitForResult(page, /1 changed, 1 allowed.*runAsUser: 77.*Changes of its Pods.*runAsUser: 77/);
+    await editor("skippedNamespaces").fill("other, default");
+    await waitForResult(page, "2 allowed");
+  });
+
+  it("keeps the user's plugin running after a reload, and after going back from an example", async () => {
+    await page.goto(`${playground.url}#recipe=name-pattern`);
+    await editor("Plugin").fill(PLUGIN);
+    await tab("Manifest").click();
+    await editor("Manifest").fill(DEPLOYMENT);
+    await page.waitForURL(({ hash }) => Buffer.from(hash.slice("#state=".length), "base64url").includes("replicas: 7"));
+    await page.reload();
+    await waitForResult(page, "höchstens 5");
+    await page.getByLabel("Example").selectOption("name-pattern/0");
+    await waitForResult(page, "Denied: Namespace");
+    const labels = await page.getByLabel("Example").locator("option").allTextContents();
+    expect(labels).to.deep.equal([...new Set(labels)]);
+    await page.goBack();
+    await waitForResult(page, "höchstens 5");
+  });
+
+  it("has no green headline for invalid objects, warnings and objects that no policy receives", async () => {
+    const pod = "apiVersion: v1\nkind: Pod\nmetadata: { name: a }\nspec:\n  containers: { name: a }";
+    const claim = "apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: { name: a }";
+    for (const [state, icon, text] of [
+      [{ manifest: DEPLOYMENT, webhook: "" }, "Warning", "Deployment shop, 1 warning"],
+      [{ manifest: claim }, "Not checked", "No selected policy is for CREATE of persistentvolumeclaims"],
+      [{ webhook: "enforcement: warn" }, "Warning", "Deployment web, 2 warnings"],
+      [{ manifest: pod }, "Denied", "spec.containers must be a list"],
+    ] as const) {
+      await page.goto(playground.toLink(state));
+      await waitForResult(page, text);
+      expect(await page.locator("h2 .icon").getAttribute("aria-label")).to.equal(icon);
+    }
+    await page.locator(".cm-line.denial", { hasText: "containers:" }).waitFor();
+  });
+
+  it("has a green headline for an allowed Deployment beside a Service without a policy, but not beside an excluded Deployment", async () => {
+    const allowed = DEPLOYMENT.replace("image: shop", "image: shop:1.2");
+    const service = "apiVersion: v1\nkind: Service\nmetadata: { name: shop }\nspec: { ports: [{ port: 80 }] }";
+    const excluded = DEPLOYMENT.replace("{ name: shop }", "{ name: dns, namespace: kube-system }");
+    for (const [other, text, icon] of [
+      [service, "No selected policy is for CREATE of services", "Allowed"],
+      [excluded, "excludes the namespace kube-system", "Not checked"],
+    ] as const) {
+      await page.goto(playground.toLink({ manifest: `${allowed}---\n${other}` }));
+      await waitForResult(page, new RegExp(`1 allowed, 1 not checked.*${text}`));
+      expect(await page.locator("h2 .icon").getAttribute("aria-label")).to.equal(icon);
+    }
+  });
+
+  it("shows the log lines of a plugin, and why fetch fails", async () => {
+    await page.goto(playground.toLink({ runsCode: true }));
+    await editor("Plugin").fill(
+      initialState.code.replace(
+        "handle({ object }, { deny }) {",
+        'async handle({ object }, { deny, log }) { console.log("a", [1]); log.info({ b: 2 }, "c"); await fetch("http://127.0.0.1");',
+      ),
+    );
+    await waitForResult(page, /the playground has no network.*line 7.*log: a \[1\]\sinfo: {"b":2} c/s);
+  });
+
+  it("says what it cannot know, and which objects the webhook does not receive", async () => {
+    await page.goto(`${playground.url}#policy=ingress-hosts`);
+    await waitForResult(page, "ingress-hosts reads ingresses. It sees only");
+    await page.goto(playground.toLink({ namespace: "kube-system" }));
+    await waitForResult(page, /Not checked: Deployment web.*excludes the namespace kube-system/);
+    await tab("Cluster").click();
+    await editor("Namespace").fill("shop");
+    await tab("Write a plugin").click();
+    await editor("Plugin").fill(
+      initialState.code.replace(
+        "handle({ object }, { deny }) {",
+        'async handle({ object }, { deny, can }) { if (await can({ verb: "get", resource: "v1/pods" })) return;',
+      ),
+    );
+    await waitForResult(page, /the label is required.*owner-label asks what the user may do/);
+    await tab("Cluster").click();
+    await page.getByRole("checkbox", { name: "can()" }).check();
+    await waitForResult(page, "The page answers yes");
+    expect(await getResult(page).textContent()).not.to.contain("the label is required");
+  });
+
+  it("has no violations of axe-core, and fits into 400 and 1280 pixels, light and dark", async () => {
+    await page.goto(playground.toLink({ code: PLUGIN, policies: { "pod-security": {}, "zone-spread": {} } }));
+    await editor("Manifest").waitFor();
+    await page.evaluate(axe);
+    for (const [width, colorScheme] of [
+      [1280, "light"],
+      [400, "dark"],
+    ] as const) {
+      await page.setViewportSize({ width, height: 800 });
+      await page.emulateMedia({ colorScheme });
+      for (const tabButton of await page.getByRole("tab").all()) {
+        await tabButton.click();
+        const name = `${await tabButton.textContent()} at ${width}`;
+        if (name.startsWith("Take")) await editor("Link").waitFor();
+        const { violations } = await page.evaluate<{ violations: object[] }>("axe.run({ iframes: false })");
+        expect(violations, `${name}: ${JSON.stringify(violations)}`).to.be.empty;
+        const overflow = `Math.max(...[...document.querySelectorAll("html, .tabs, .output, [role=tabpanel]")]
+          .map((element) => element.scrollWidth - element.clientWidth))`;
+        expect(await page.evaluate(overflow), `overflow of ${name}`).to.equal(0);
+      }
+    }
+  });
+
+  it("has the theme of the embedding page, and opens the full page with the edited manifest", async () => {
+    await page.goto(playground.site);
+    const frame = page.frameLocator("iframe");
+    await frame.getByRole("textbox", { name: "Manifest" }).fill(DEPLOYMENT);
+    await frame.getByText("Denied: Deployment shop").waitFor();
+    const getScheme = () => page.evaluate("getComputedStyle(frames[0].document.body).colorScheme");
+    expect(await getScheme()).to.equal("dark");
+    await page.evaluate('document.documentElement.className = ""');
+    expect(await getScheme()).to.equal("light dark");
+    const opening = page.context().waitForEvent("page");
+    await frame.getByRole("link", { name: "Open the full playground" }).click();
+    const full = await opening;
+    await getResult(full).getByText("Denied: Deployment shop").waitFor();
+    await full.getByLabel("Example").waitFor();
+  });
+});

@@ -1,0 +1,78 @@
+/** The inspector's editor, with line numbers and marked lines. The page loads this file after the first result. */
+import { javascript } from "@codemirror/lang-javascript";
+import { yaml } from "@codemirror/lang-yaml";
+import { Annotation, StateEffect, StateField } from "@codemirror/state";
+import { Decoration, type DecorationSet, EditorView, lineNumbers } from "@codemirror/view";
+import { createView, focusLine } from "../../../../packages/inspector/page/editor.ts";
+
+export interface Mark {
+  /** Starts at 1. */
+  readonly line: number;
+  readonly isWarning?: boolean;
+}
+
+export interface EditorOptions {
+  readonly text: string;
+  readonly label: string;
+  readonly language: "yaml" | "typescript";
+  readonly onChange: (text: string) => void;
+}
+
+const setMarks = StateEffect.define<readonly Mark[]>();
+const fromPage = Annotation.define<true>();
+
+const marks = StateField.define<DecorationSet>({
+  create: () => Decoration.none,
+  update(old, { effects, changes, newDoc }) {
+    const given = effects.find((effect) => effect.is(setMarks))?.value as Mark[] | undefined;
+    if (given === undefined) return old.map(changes);
+    const ranges = given
+      .filter(({ line }) => line >= 1 && line <= newDoc.lines)
+      .map(({ line, isWarning }) =>
+        Decoration.line({ class: isWarning ? "warning" : "denial" }).range(newDoc.line(line).from),
+      );
+    return Decoration.set(ranges, true);
+  },
+  provide: (field) => EditorView.decorations.from(field),
+});
+
+const theme = EditorView.theme({
+  ".cm-gutters": { border: "0", background: "none", color: "var(--muted)" },
+  ".cm-lineNumbers .cm-gutterElement": { minWidth: "36px", paddingRight: "8px" },
+  ".cm-content": { padding: "10px 0" },
+  // The selection is behind the lines, so the colors are transparent.
+  ".warning": { background: "rgb(245 160 40 / 0.14)", boxShadow: "inset 3px 0 var(--error)" },
+  ".denial": { background: "rgb(255 60 80 / 0.1)", boxShadow: "inset 3px 0 var(--denied)" },
+});
+
+export function createEditor(parent: HTMLElement, { text, label, language, onChange }: EditorOptions) {
+  const view = createView(parent, text, label, [
+    [language === "yaml" ? yaml() : javascript({ typescript: true }), lineNumbers(), marks, theme],
+    EditorView.contentAttributes.of({ tabindex: "0" }),
+    EditorView.updateListener.of(({ docChanged, state, transactions }) => {
+      if (docChanged && !transactions[0]?.annotation(fromPage)) onChange(state.doc.toString());
+    }),
+  ]);
+  let hasScrolled = false;
+  return {
+    setText(insert: string) {
+      const { doc } = view.state;
+      if (insert === doc.toString()) return;
+      view.dispatch({
+        changes: { from: 0, to: doc.length, insert },
+        annotations: fromPage.of(true),
+      });
+    },
+    setMarks(given: readonly Mark[]) {
+      view.dispatch({ effects: setMarks.of(given) });
+      const first = view.state.field(marks).iter();
+      if (hasScrolled || first.value === null) return;
+      hasScrolled = true;
+      // In a small editor, the first marked line would be out of sight.
+      const effects = EditorView.scrollIntoView(first.from, { y: "nearest", yMargin: 60 });
+      if (!view.hasFocus) view.dispatch({ effects });
+    },
+    focusLine: (line: number) => focusLine(view, line - 1),
+    destroy: () => view.destroy(),
+  };
+}

@@ -1,0 +1,164 @@
+import { Diff, MarkedYaml } from "../../../../packages/inspector/page/marked-yaml.tsx";
+import { Findings, ResultIcon, resultNames, shorten } from "../../../../packages/inspector/page/review-parts.tsx";
+import type { Answer, Mistake, ObjectResult } from "../messages.ts";
+import type { State } from "../state.ts";
+import { DocsLink } from "./navigation.tsx";
+
+/** Moves the cursor to a line of an editor. */
+export type GoTo = (source: Mistake["source"], line: number) => void;
+
+const SOURCES = {
+  manifest: "The manifest has a mistake",
+  existing: "The existing objects have a mistake",
+  code: "The plugin has a mistake",
+  config: "The configuration has a mistake",
+  review: "The review has failed",
+};
+
+/** Counts warnings, and findings that are not enforced. */
+const countWarnings = (objects: readonly ObjectResult[]) =>
+  objects.flatMap(({ findings }) => findings).filter(({ kind, enforcement }) => kind === "warning" || enforcement)
+    .length;
+
+const getName = ({ result, unchecked }: ObjectResult) => (unchecked ? "Not checked" : resultNames[result]);
+
+/** Returns the result in a few words, such as `2 denied, 1 allowed`. */
+export function summarize({ mistakes: [mistake], objects }: Answer): string {
+  if (mistake !== undefined) return SOURCES[mistake.source];
+  const [first] = objects;
+  if (first === undefined) return "The manifest is empty";
+  const count = countWarnings(objects);
+  const warnings = count === 0 ? "" : `, ${count} warning${count === 1 ? "" : "s"}`;
+  if (objects.length === 1) return `${getName(first)}: ${shorten(first.title)}${warnings}`;
+  const groups = Object.entries(Object.groupBy(objects, getName));
+  return groups.map(([name, all]) => `${all?.length} ${name.toLowerCase()}`).join(", ") + warnings;
+}
+
+/**
+ * The symbol for the worst result. An object without a policy does not count beside an allowed object.
+ * An excluded object counts, because the user can expect that its policy applies.
+ */
+export function SummaryIcon({ answer: { mistakes, objects } }: { answer: Pick<Answer, "mistakes" | "objects"> }) {
+  const has = (wanted: string) => objects.some(({ result }) => result === wanted);
+  if (has("denied")) return <ResultIcon result="denied" />;
+  if (has("error") || mistakes.length > 0) return <ResultIcon result="error" />;
+  if (countWarnings(objects) > 0) {
+    return (
+      <span class="icon error" role="img" aria-label="Warning">
+        !
+      </span>
+    );
+  }
+  if (has("changed")) return <ResultIcon result="changed" />;
+  if (objects.every(({ unchecked }) => unchecked) || objects.some(({ isExcluded }) => isExcluded)) {
+    return (
+      <span class="icon unchecked" role="img" aria-label="Not checked">
+        –
+      </span>
+    );
+  }
+  return <ResultIcon result="allowed" />;
+}
+
+/** Shows each error code in a text as a link to its page. */
+const linkCodes = (text: string) =>
+  text
+    .split(/\b(GW_[A-Z_]+)/)
+    .map((part, index) => (index % 2 === 1 ? <DocsLink page={`errors/${part}.html`}>{part}</DocsLink> : part));
+
+function Logs({ answer: { logs = [] } }: { answer: Answer }) {
+  return logs.length === 0 ? null : (
+    <section>
+      <h3>Log</h3>
+      <pre class="terminal">{logs.join("\n")}</pre>
+    </section>
+  );
+}
+
+function Details({ object, goTo }: { object: ObjectResult; goTo: GoTo }) {
+  const { findings, lines, diffs } = object;
+  const find = (field: string) => findings.find((finding) => finding.field === field);
+  const codeLine = findings.find((finding) => finding.codeLine)?.codeLine;
+  return (
+    <>
+      {object.unchecked && <p>{shorten(object.unchecked)}</p>}
+      <Findings findings={findings.filter(({ field }) => !field)} />
+      {codeLine && (
+        <button type="button" onClick={() => goTo("code", codeLine)}>
+          Go to line {codeLine} of the plugin
+        </button>
+      )}
+      {lines.length > 0 && (
+        <MarkedYaml
+          lines={lines}
+          findings={findings}
+          lineOf={(field) => find(field)?.lineIndex ?? 0}
+          onEdit={(field) => goTo("manifest", find(field)?.manifestLine ?? 1)}
+        />
+      )}
+      {diffs.map(({ title, hunks }) => (
+        <>
+          <h3>{title}</h3>
+          <Diff hunks={hunks} />
+        </>
+      ))}
+    </>
+  );
+}
+
+/** The output of kubectl, and the findings and changes for each object. */
+export function Results({ answer, state, goTo }: { answer: Answer; state: State; goTo: GoTo }) {
+  const { mistakes, objects, notes } = answer;
+  if (mistakes.length > 0) {
+    return (
+      <>
+        <ul class="findings">
+          {mistakes.slice(0, 20).map(({ source, message, line }) => (
+            <li class="error">
+              <p class="message">{shorten(message)}</p>
+              {line && (
+                <button type="button" class="field" onClick={() => goTo(source, line)}>
+                  Line {line} of the {{ code: "plugin", existing: "existing objects" }[source as string] ?? source}
+                </button>
+              )}
+            </li>
+          ))}
+        </ul>
+        <Logs answer={answer} />
+      </>
+    );
+  }
+  if (objects.length === 0) return <p>Paste a Pod, a Deployment or other objects into the manifest.</p>;
+  return (
+    <>
+      <pre class="terminal">
+        <div class="command">$ kubectl {state.command} -f manifest.yaml</div>
+        {objects
+          .flatMap(({ output }) => output)
+          .map((line) => (
+            <div class={/^(?:Error|Warning)/i.exec(line)?.[0].toLowerCase()}>{linkCodes(shorten(line))}</div>
+          ))}
+      </pre>
+      {objects.map((object) => (
+        <section>
+          {objects.length > 1 && (
+            <h3 class="object">
+              <SummaryIcon answer={{ mistakes, objects: [object] }} /> {shorten(object.title)}
+            </h3>
+          )}
+          <Details object={object} goTo={goTo} />
+        </section>
+      ))}
+      <Logs answer={answer} />
+      <section class="limits">
+        <h3>What this page cannot know</h3>
+        <ul>
+          {notes.map((note) => (
+            <li>{shorten(note)}</li>
+          ))}
+          <li>Your cluster also checks schemas, permissions and quotas, and can have other webhooks.</li>
+        </ul>
+      </section>
+    </>
+  );
+}

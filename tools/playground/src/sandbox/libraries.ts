@@ -1,0 +1,10 @@
+/** The large libraries that the first view does not need. The page loads them when the worker asks for them. */
+import { transform } from "sucrase";
+
+export { default as ipaddr } from "ipaddr.js";
+export { evaluateMatchConditions } from "../../../../packages/doctor/src/match/match-conditions.ts";
+
+/** Converts TypeScript to CommonJS with the same line numbers. Does not check types. */
+export function compile(code: string): string {
+  return transform(code, { transforms: ["typescript", "imports"], disableESTransforms: true }).code;
+}

@@ -1,0 +1,184 @@
+/** Reviews the manifest of the page with the code of `gatewright review --new-cluster`. */
+import policies from "bundled:policies";
+import type { AdmissionRequest, ClusterConnection, Plugin, UserInfo } from "@gatewright/core";
+import { ACCESS_REVIEWS } from "@gatewright/core/cluster";
+import { includesValue, isRecord, matchesResource } from "@gatewright/core/k8s";
+import { type AdmissionHook, getPath, indexClusterObjects, type SourceObject } from "@gatewright/doctor/model";
+import { ManifestError, parseManifests } from "../../../cli/src/files/parse-manifests.ts";
+import { createSubjects } from "../../../cli/src/review/create-subjects.ts";
+import { createGivenCluster } from "../../../cli/src/review/given-cluster.ts";
+import { createRequestReview } from "../../../cli/src/review/review-request.ts";
+import { reviewSubject, sortSubjects } from "../../../cli/src/review/review-subject.ts";
+import { parseYaml, toYaml } from "../../../../packages/inspector/page/yaml.ts";
+import { getModule } from "../catalog.ts";
+import { parseConfig } from "../config-texts.ts";
+import type { Answer, Mistake, ObjectResult, Schema } from "../messages.ts";
+import { type ConfigTexts, type State, WEBHOOK } from "../state.ts";
+import { getMessage, toMistakes } from "./mistakes.ts";
+import { importPlugin, INSTALLATION, startPlugins } from "./start-plugins.ts";
+import { toResult } from "./to-result.ts";
+
+/** The page stays fast with this number of results. */
+const MAX_OBJECTS = 200;
+
+export async function reviewState(state: State): Promise<Answer> {
+  const mistakes: Mistake[] = [];
+  const names: string[] = [];
+  const attempt = async <T>(source: Mistake["source"], run: () => T) => {
+    try {
+      return await run();
+    } catch (error) {
+      mistakes.push(...toMistakes(source, error, { code: state.code, names }));
+      return undefined;
+    }
+  };
+  const sources = await attempt("manifest", () => parseObjects(state.manifest));
+  const existing = await attempt("existing", () => parseObjects(state.existing));
+  const own = state.runsCode ? await attempt("code", () => importPlugin(state.code)) : undefined;
+  const plugin = own && { name: own().name, schema: own().definition.config as Schema | undefined };
+
+  const { namespace: home, name } = INSTALLATION;
+  const cluster = createGivenCluster(`system:serviceaccount:${home}:${name}`, home, true);
+  const notes = new Set<string>();
+  const connection: ClusterConnection = {
+    ...cluster.connection,
+    async create(resource, object, options) {
+      if (resource !== ACCESS_REVIEWS) return cluster.connection.create(resource, object, options);
+      notes.add(
+        `${options.plugin} asks what the user may do. The page answers ${state.can ? "yes" : "no"}, as set in the tab Cluster.`,
+      );
+      return { ...object, status: { allowed: state.can } };
+    },
+  };
+  const started = await attempt("config", async () => {
+    const settings = parseYaml(state.webhook) ?? {};
+    if (!isRecord(settings)) throw new Error("The settings of the webhook must be a YAML map.");
+    const entries = Object.entries(state.policies).map(([name, texts]) =>
+      configure(getModule(name), policies[name] as (config?: object) => Plugin, texts),
+    );
+    if (own) entries.push(configure(`my-policies/${own().name}`, own, state.config));
+    const plugins = entries.map((entry) => entry.plugin);
+    names.push(...plugins.map(({ name }) => name));
+    const listed = entries.map(({ module, config }) => ({ plugin: module, config }));
+    const configFile = toYaml({
+      apiVersion: "gatewright.dev/v1",
+      kind: "Configuration",
+      cluster: {},
+      metrics: { port: 9090 },
+      tls: { secret: {} },
+      registration: {},
+      webhooks: { [WEBHOOK]: { ...settings, plugins: listed } },
+    });
+    return { configFile, ...(await startPlugins({ ...settings, plugins }, connection)) };
+  });
+  const common = { mistakes, ...(plugin && { plugin }) };
+  if (!sources || !existing || !started || mistakes.length > 0) {
+    return { ...common, objects: [], notes: [] };
+  }
+
+  const { plugins, reviewers, hooks, configFile } = started;
+  if (sources.length > MAX_OBJECTS) {
+    notes.add(`The page reviews only the first ${MAX_OBJECTS} objects. Use gatewright review for more.`);
+  }
+  const shown = sources.slice(0, MAX_OBJECTS);
+  const namespace = state.namespace.trim() || "default";
+  const given = [...existing, ...addNamespace(namespace, [...existing, ...shown])];
+  const changes = { deleted: shown, unchanged: [], old: new Map() };
+  const input = state.command === "delete" ? { objects: [], changes } : { objects: shown };
+  const userInfo = getUserInfo(state);
+  const subjects = createSubjects({ ...input, given, namespace, userInfo }, cluster, hooks);
+  const objects = indexClusterObjects({ objects: [...given, ...shown], complete: true });
+  const review = createRequestReview({ reviewers, hooks, objects });
+  const results: ObjectResult[] = [];
+  for (const subject of sortSubjects(subjects)) {
+    const index = subjects.indexOf(subject);
+    const reviewed = subject.refusal ? undefined : await reviewSubject(subject, review, cluster);
+    const result = toResult(shown[index] as SourceObject, subject, reviewed);
+    results[index] = result;
+    if (reviewed?.calls.some(({ uncertainty }) => uncertainty !== undefined)) {
+      notes.add(
+        `Only a cluster knows whether the webhook receives ${result.title}. The result is without the webhook.`,
+      );
+    } else if (reviewed?.calls.length === 0 && !reviewed.pods?.calls.length) {
+      results[index] = {
+        ...result,
+        ...explainUnchecked(subject.request, reviewed.pods?.request, hooks),
+      };
+    }
+  }
+  for (const { name, access, connections, reconcile } of plugins) {
+    if (access.reads.size > 0) {
+      const resources = [...access.reads.keys()].map((key) => key.split("/").at(-1)).join(", ");
+      notes.add(`${name} reads ${resources}. It sees only the manifest and the existing objects on this page.`);
+    }
+    if (connections.length > 0) notes.add(`${name} calls a service. On this page, each call fails.`);
+    if (reconcile) notes.add(`${name} has a controller, which does not run on this page.`);
+  }
+  return { ...common, objects: results, notes: [...notes], configFile };
+}
+
+/** Returns why no webhook receives a request, or the request for the Pods of a workload. */
+function explainUnchecked(
+  request: AdmissionRequest,
+  ofPods: AdmissionRequest | undefined,
+  hooks: readonly AdmissionHook[],
+): Pick<ObjectResult, "unchecked" | "isExcluded"> {
+  const hasRule = ({ operation, resource: { group, resource } }: AdmissionRequest) =>
+    hooks
+      .flatMap(({ rules }) => rules)
+      .some(
+        ({ apiGroups, operations, resources }) =>
+          includesValue(apiGroups, group) &&
+          includesValue(operations, operation) &&
+          matchesResource(resources, resource, ""),
+      );
+  const { operation, resource, namespace } = request;
+  if (!hasRule(request) && !(ofPods && hasRule(ofPods))) {
+    return { unchecked: `No selected policy is for ${operation} of ${resource.resource}.` };
+  }
+  const unchecked = ["kube-system", "kube-node-lease", INSTALLATION.namespace].includes(namespace ?? "")
+    ? `By default, the webhook excludes the namespace ${namespace}.`
+    : "The webhook excludes this request, by a selector, a match condition or a default exclusion.";
+  return { unchecked, isExcluded: true };
+}
+
+function configure(module: string, factory: (config?: object) => Plugin, texts: ConfigTexts) {
+  const { name, definition } = factory();
+  try {
+    const config = parseConfig(texts, definition.config);
+    return { module, config, plugin: factory(config) };
+  } catch (cause) {
+    throw new Error(`${name}: ${getMessage(cause)}`, { cause });
+  }
+}
+
+/** @throws ManifestError if a document is not a Kubernetes object */
+function parseObjects(text: string): SourceObject[] {
+  const sources = parseManifests("", text);
+  for (const { object, placeOf } of sources) {
+    const has = (field: string) => typeof getPath(object, ...field.split(".")) === "string";
+    const name = has("metadata.generateName") ? "metadata.generateName" : "metadata.name";
+    const missing = ["apiVersion", "kind", name].find((field) => !has(field));
+    if (missing === undefined) continue;
+    const place = { file: "", line: 1, column: 1, ...placeOf?.("") };
+    throw new ManifestError(`not a Kubernetes object: ${missing} is missing`, place);
+  }
+  return sources;
+}
+
+/** Returns the default namespace as an object, unless a document defines it. In a cluster, it would exist. */
+function addNamespace(name: string, sources: readonly SourceObject[]): SourceObject[] {
+  const isDefined = sources.some(
+    ({ object }) => getPath(object, "kind") === "Namespace" && getPath(object, "metadata", "name") === name,
+  );
+  return isDefined ? [] : [{ object: { apiVersion: "v1", kind: "Namespace", metadata: { name } } }];
+}
+
+function getUserInfo({ user, groups }: State): UserInfo | undefined {
+  const own = groups.split(",").map((group) => group.trim());
+  if (user.trim() === "" && own.join("") === "") return undefined;
+  return {
+    username: user.trim() || "user",
+    groups: [...own.filter(Boolean), "system:authenticated"],
+  };
+}

@@ -1,0 +1,112 @@
+/** Converts the review of one document to the texts that the page shows. */
+import type { AdmissionRequest } from "@gatewright/core";
+import { formatPluginErrors, toAdmissionResponse } from "@gatewright/core/review";
+import type { SourceObject } from "@gatewright/doctor/model";
+import type { Subject } from "../../../cli/src/review/create-subjects.ts";
+import type { RequestReview, WebhookCall } from "../../../cli/src/review/review-request.ts";
+import type { SubjectReview } from "../../../cli/src/review/review-subject.ts";
+import { toPointer } from "../../../cli/src/review/to-messages.ts";
+import { diffYaml, toYamlLines } from "../../../../packages/inspector/page/yaml.ts";
+import type { Finding, ObjectResult } from "../messages.ts";
+import { findCodeLine, getMessage } from "./mistakes.ts";
+
+const ACTIONS: Record<string, readonly [doing: string, done: string]> = {
+  CREATE: ["creating", "created"],
+  UPDATE: ["patching", "configured"],
+  DELETE: ["deleting", "deleted"],
+};
+
+const listCertain = (review: RequestReview | undefined) =>
+  review?.calls.filter(({ uncertainty }) => uncertainty === undefined) ?? [];
+
+/** @param review - undefined if the API server refuses the object without a webhook */
+export function toResult(
+  source: SourceObject,
+  { request, refusal, refusedField = "kind", placeOf }: Subject,
+  review: SubjectReview | undefined,
+): ObjectResult {
+  const calls = listCertain(review);
+  const rejection = calls.find(
+    ({ outcome: { kind }, endpoint }) => kind === "deny" || (kind === "error" && endpoint.failurePolicy === "Fail"),
+  );
+  const own: Finding[] = refusal
+    ? [{ plugin: refusal.plugin, kind: "denial", message: refusal.message, field: refusedField }]
+    : calls.flatMap(toFindings);
+  const all = [...own, ...toPodFindings(review, own)];
+  // A webhook that is called a second time repeats its findings.
+  const unique = [...new Map(all.map((finding) => [JSON.stringify(finding), finding])).values()];
+  const yaml = unique.some(({ field }) => field) ? toYamlLines(source.object) : undefined;
+  const findings = unique.map(({ field, ...finding }) => {
+    if (!field || yaml === undefined) return finding;
+    const manifestLine = placeOf(toPointer(field)).line;
+    return { ...finding, field, manifestLine, lineIndex: yaml.lineOf(field) };
+  });
+
+  const diffs = [
+    { title: "Changes", before: request.object, after: review },
+    { title: "Changes of its Pods", before: review?.pods?.request.object, after: review?.pods },
+  ]
+    .filter(({ after }) => rejection === undefined && after?.patch.length)
+    .map(({ title, before, after }) => ({ title, hunks: diffYaml(before, after?.object) }));
+
+  const name = request.name ?? request.object?.metadata?.generateName ?? "";
+  const responses = calls.map(({ outcome }) => toAdmissionResponse(request, { ...outcome, patch: [] }));
+  const warnings = new Set(responses.flatMap(({ warnings = [] }) => warnings));
+  const last = refusal ? `error: ${refusal.message}` : formatAnswer(request, name, rejection);
+  let result: ObjectResult["result"] = review?.patch.length ? "changed" : "allowed";
+  if (refusal || rejection) result = rejection?.outcome.kind === "error" ? "error" : "denied";
+  return {
+    title: `${request.kind.kind} ${name}`,
+    result,
+    findings,
+    diffs,
+    lines: yaml?.lines ?? [],
+    output: [...[...warnings].map((warning) => `Warning: ${warning}`), last],
+  };
+}
+
+function toFindings({ outcome }: WebhookCall): Finding[] {
+  const { denials, errors, warnedBy = [], unenforced } = outcome;
+  const describe = (cause: unknown) => ({
+    message: getMessage(cause),
+    codeLine: findCodeLine(cause),
+  });
+  return [
+    ...denials.map(({ plugin, message, field }): Finding => {
+      return { plugin, kind: "denial", message, ...(field && { field }) };
+    }),
+    ...errors.map(({ plugin, cause }): Finding => ({ plugin, kind: "error", ...describe(cause) })),
+    ...warnedBy.map((warning): Finding => ({ ...warning, kind: "warning" })),
+    ...unenforced.map(({ error, ...finding }): Finding => {
+      return { ...finding, ...(error && describe(error.cause)) };
+    }),
+  ];
+}
+
+/** Returns warnings for the Pods of a workload, except those of plugins that have a finding for the workload itself. */
+function toPodFindings(review: SubjectReview | undefined, own: readonly Finding[]): Finding[] {
+  return listCertain(review?.pods)
+    .flatMap(toFindings)
+    .filter(({ plugin }) => !own.some((finding) => finding.plugin === plugin))
+    .map(({ kind, message, field, ...finding }) => ({
+      ...finding,
+      kind: "warning",
+      ...(field && { field: `${review?.pods?.path}.${field}` }),
+      message: `${kind === "denial" && !finding.enforcement ? "the Pods will be denied" : "for the Pods"}: ${message}`,
+    }));
+}
+
+/** Returns the last line that kubectl prints for a request. */
+function formatAnswer(request: AdmissionRequest, name: string, rejection: WebhookCall | undefined) {
+  const [doing, done] = ACTIONS[request.operation] ?? ["sending", "allowed"];
+  if (rejection === undefined) {
+    const type = [request.kind.kind.toLowerCase(), request.kind.group].filter(Boolean).join(".");
+    return request.operation === "DELETE" ? `${type} "${name}" ${done}` : `${type}/${name} ${done}`;
+  }
+  const { endpoint, outcome } = rejection;
+  const { status } = toAdmissionResponse(request, outcome);
+  const text = status
+    ? `admission webhook "${endpoint.name}" denied the request: ${status.message}`
+    : `Internal error occurred: failed calling webhook "${endpoint.name}": ${formatPluginErrors(request, outcome)}`;
+  return `Error from server (${status?.reason ?? "InternalError"}): error when ${doing} "manifest.yaml": ${text}`;
+}

@@ -1,0 +1,66 @@
+import { join } from "node:path";
+import { slug } from "github-slugger";
+import { defineConfig } from "vitepress";
+import { adaptMarkdown } from "../src/markdown.ts";
+import { BASE, type Page, REPOSITORY, ROOT, read } from "../src/page.ts";
+import { createSidebar } from "../src/sidebar.ts";
+
+const pages: Page[] = JSON.parse(read("tools/site/.cache/pages.json"));
+
+export default defineConfig({
+  title: "Gatewright",
+  description: "A TypeScript framework for Kubernetes admission webhooks",
+  base: BASE,
+  srcDir: ".cache/pages",
+  outDir: "dist",
+  cacheDir: ".cache/vite",
+  metaChunk: true,
+  ignoreDeadLinks: "localhostLinks",
+  head: [["link", { rel: "icon", href: `${BASE}icon.svg` }]],
+  vite: { publicDir: join(ROOT, "tools/site/public"), build: { chunkSizeWarningLimit: 2000 } },
+  markdown: {
+    // The same anchors as on GitHub.
+    anchor: { slugify: (heading) => slug(heading) },
+    attrs: { disable: true },
+    theme: { light: "github-light-high-contrast", dark: "github-dark-default" },
+    config: (md) => adaptMarkdown(md, pages),
+  },
+  transformPageData({ relativePath, frontmatter }) {
+    // The playground and source files need the width.
+    if (/^(policies|recipes)\/(?!index)|run-as-nonroot/.test(relativePath)) frontmatter["aside"] = false;
+    if (relativePath.startsWith("reference/")) frontmatter["outline"] = [2, 3];
+  },
+  themeConfig: {
+    logo: { src: "/icon.svg", alt: "" },
+    nav: [
+      { text: "Start", link: "/start" },
+      { text: "Library", link: "/packages/core/" },
+      { text: "Plugins", link: "/start#reference-plugins" },
+      { text: "Policies", link: "/policies/" },
+      { text: "Playground", link: "/playground/", target: "_self" },
+      ...(REPOSITORY === undefined ? [] : [{ text: "GitHub", link: REPOSITORY }]),
+    ],
+    sidebar: createSidebar(pages),
+    search: {
+      provider: "local",
+      options: {
+        detailedView: true,
+        // VitePress sends the text of these functions to the browser, so they cannot use other variables.
+        miniSearch: {
+          options: {
+            // A name such as GW_CLUSTER is one word, and its parts are also words.
+            tokenize: (text) => [...(text.match(/[\p{L}\p{N}]+/gu) ?? []), ...(text.match(/\w+_\w+/g) ?? [])],
+          },
+          searchOptions: {
+            combineWith: "AND",
+            boostDocument: (id: string) => {
+              if (/\/(errors|alerts)\/\w+\.html#(gw_|gatewright)/.test(id)) return 2;
+              // The reference has many short sections, which would hide the guides.
+              return id.includes("/reference/") ? 0.4 : 1;
+            },
+          },
+        },
+      },
+    },
+  },
+});

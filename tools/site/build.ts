@@ -1,0 +1,37 @@
+/** Builds the site into `tools/site/dist`: `npm run site`. The packages must be built. */
+import { cpSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { build } from "vitepress";
+import { buildPlayground } from "../playground/build.ts";
+import { readDocuments } from "./src/documents.ts";
+import { createAlertPages, createErrorPages } from "./src/errors-and-alerts.ts";
+import { addExample } from "./src/first-page.ts";
+import { createApiPages, createCommandsPage, createConfigurationPage } from "./src/reference.ts";
+
+const site = import.meta.dirname;
+rmSync(join(site, ".cache"), { recursive: true, force: true });
+
+const playground = join(site, ".cache/playground");
+const review = await buildPlayground(playground);
+
+const documents = await Promise.all(
+  readDocuments().map(async (page) => (page.route === "index" ? addExample(page, review) : page)),
+);
+const pages = [
+  ...documents,
+  ...createErrorPages(documents),
+  ...createAlertPages(documents),
+  createCommandsPage(),
+  createConfigurationPage(),
+  ...(await createApiPages()),
+];
+for (const { route, markdown } of pages) {
+  const file = join(site, ".cache/pages", `${route}.md`);
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, markdown);
+}
+// For .vitepress/config.ts, which VitePress loads itself.
+writeFileSync(join(site, ".cache/pages.json"), JSON.stringify(pages));
+await build(site);
+
+cpSync(playground, join(site, "dist/playground"), { recursive: true });

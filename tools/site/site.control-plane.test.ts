@@ -1,0 +1,245 @@
+import { execFile } from "node:child_process";
+import { once } from "node:events";
+import { existsSync, globSync, readFileSync } from "node:fs";
+import { createServer, type Server } from "node:http";
+import type { AddressInfo } from "node:net";
+import { basename, join } from "node:path";
+import { promisify } from "node:util";
+import { expect } from "chai";
+import { after, afterEach, before, beforeEach, describe, it } from "mocha";
+import type { Browser, Page } from "playwright-core";
+import sirv from "sirv";
+import { launchBrowser } from "../../packages/inspector/test/browser.ts";
+import { BASE, REPOSITORY, read } from "./src/page.ts";
+
+const DIST = "tools/site/dist";
+const findAll = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, found = ""]) => found);
+const findNames = (pattern: string) => globSync(pattern).map((file) => basename(file, ".example.yaml"));
+
+const policies = findNames("packages/policies/src/*/*.example.yaml");
+const recipes = findNames("examples/recipes/src/*.example.yaml");
+
+describe("the site", () => {
+  let server: Server;
+  let url: string;
+  let browser: Browser;
+  let page: Page;
+  let problems: string[];
+
+  before(async () => {
+    await promisify(execFile)(process.execPath, ["tools/site/build.ts"]);
+    const serve = sirv(DIST);
+    server = createServer((request, response) => {
+      request.url = request.url?.replace(BASE, "/");
+      serve(request, response);
+    }).listen(0, "127.0.0.1");
+    await once(server, "listening");
+    url = `http://127.0.0.1:${(server.address() as AddressInfo).port}${BASE}`;
+    browser = await launchBrowser();
+  });
+  after(async () => {
+    await browser?.close();
+    await server?.[Symbol.asyncDispose]();
+  });
+  beforeEach(async () => {
+    problems = [];
+    page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
+    page.setDefaultTimeout(60_000);
+    page.on("pageerror", (error) => problems.push(error.message));
+    page.on("console", (message) => message.type() === "error" && problems.push(message.text()));
+    await page.context().route(
+      ({ href }) => !href.startsWith(url),
+      (route) => {
+        problems.push(`A request leaves the site: ${route.request().url()}`);
+        return route.abort();
+      },
+    );
+  });
+  afterEach(async () => {
+    await page.close();
+    expect(problems).to.deep.equal([]);
+  });
+
+  it("links only to existing pages, anchors and files of the repository", () => {
+    const files = globSync("**/*.html", { cwd: DIST });
+    const texts = new Map(files.map((file) => [file, read(join(DIST, file))]));
+    const exists = ({ href, origin, pathname, hash }: URL) => {
+      const [, source] = new RegExp(`^${REPOSITORY}/(?:blob|tree)/main/([^#]*)`).exec(href) ?? [];
+      if (source !== undefined) return existsSync(source);
+      if (origin !== new URL(url).origin) return true;
+      const file = pathname.replace(/\/$/, "/index.html").slice(BASE.length);
+      if (!pathname.startsWith(BASE) || !existsSync(join(DIST, file))) return false;
+      // The fragment of the playground is its state.
+      if (hash === "" || file === "playground/index.html") return true;
+      return texts.get(file)?.includes(` id="${decodeURIComponent(hash.slice(1))}"`);
+    };
+    const links = [...texts].flatMap(([file, html]) =>
+      findAll(html, /<\w[^<>]* (?:href|src)="([^"]*)"/g).map((href) => ({ file, href })),
+    );
+    expect(links).to.have.length.above(1000);
+    const dead = links.filter(({ file, href }) => !exists(new URL(href, url + file)));
+    expect(dead).to.deep.equal([]);
+  });
+
+  it("loads no script, style, font or image from other hosts on any page", () => {
+    const foreign = globSync(`${DIST}/**/*.{html,css}`).flatMap((file) =>
+      findAll(
+        readFileSync(file, "utf8"),
+        /(?:<\w[^<>]* src=|<link[^<>]* href=|url\(|@import ?)["']?((?:https?:)?\/\/[^"')]*)/g,
+      ),
+    );
+    expect(foreign).to.deep.equal([]);
+  });
+
+  it("shows the headline, a button, a plugin and its result on the first screen, without JavaScript", async () => {
+    await page.route(/\.js$/, (route) => route.fulfill({ contentType: "text/javascript" }));
+    await page.goto(url);
+    expect(await page.title()).to.include("TypeScript framework for Kubernetes admission webhooks");
+    for (const part of [
+      page.getByRole("heading", { name: "Admission webhooks in TypeScript" }),
+      page.getByRole("link", { name: "Get started" }),
+      page.locator(".language-ts", { hasText: '["CREATE", "UPDATE"]' }),
+      page.locator(".language-console", {
+        hasText: /creating.*required.*web created.*patching.*required/s,
+      }),
+    ]) {
+      const { y, height } = (await part.boundingBox())!;
+      expect(y + height, String(part)).to.be.below(800);
+    }
+  });
+
+  it("leads from the first page to the README, and to the same plugin and result in the playground", async () => {
+    await page.goto(url);
+    const shown = await page.locator(".language-console code").textContent();
+    await page.getByRole("link", { name: "Open in the playground" }).click();
+    await page.getByText("definePlugin").first().waitFor();
+    expect(shown).to.include(await page.locator(".terminal .error").textContent());
+    await page.goto(url);
+    await page.getByRole("link", { name: "Get started" }).click();
+    await page.waitForURL(`${url}start.html`);
+    const groups = page.locator(".VPSidebar h2");
+    await groups.first().waitFor();
+    expect(await groups.allTextContents()).to.include.ordered.members([
+      "Start",
+      "Library",
+      "Recipes",
+      "Examples",
+      "Reference plugins",
+      "Ready policies",
+    ]);
+  });
+
+  it("wraps commands and their output on a phone, but not pictures", async () => {
+    await page.setViewportSize({ width: 390, height: 800 });
+    const getOverflows = async (route: string, selector: string) => {
+      await page.goto(url + route);
+      return page.evaluate<number[]>(
+        `[...document.querySelectorAll("${selector}")].map((block) => block.scrollWidth - block.clientWidth)`,
+      );
+    };
+    for (const [route, selector] of [
+      ["", "html, pre"],
+      ["start.html", ".language-console pre, .language-sh pre"],
+      ["docs/calling-a-service.html", ".language-text pre"],
+    ] as const) {
+      expect(Math.max(...(await getOverflows(route, selector))), route).to.equal(0);
+    }
+    const [picture] = await getOverflows("docs/architecture.html", ".language-text pre");
+    expect(picture).to.be.above(0);
+  });
+
+  it("begins the page of the policies with their list", async () => {
+    await page.goto(`${url}policies/`);
+    const box = await page.locator(".vp-doc table").first().boundingBox();
+    expect(box?.y).to.be.below(500);
+  });
+
+  it("embeds the playground of each ready policy in the policy's page", async () => {
+    expect(policies).to.include("no-latest-tag");
+    for (const name of policies) {
+      expect(read(`${DIST}/policies/${name}.html`)).to.include(`?embed#policy=${name}"`);
+    }
+    expect(read(`${DIST}/packages/plugin-run-as-nonroot/index.html`)).to.include("#policy=run-as-nonroot");
+    await page.goto(`${url}policies/no-latest-tag.html`);
+    const playground = page.frameLocator(".playground");
+    await playground.getByText("has no version").first().waitFor();
+    await page.getByRole("link", { name: "no-node-ports", exact: true }).first().click();
+    await playground.getByText("NodePort").first().waitFor();
+  });
+
+  it("shows each recipe with its plugin, its test and a link to the playground", async () => {
+    expect(recipes).not.to.have.length(0);
+    for (const name of recipes) {
+      await page.goto(`${url}recipes/${name}.html`);
+      const blocks = await page.locator(".language-ts code").allTextContents();
+      const files = [".ts", ".test.ts"].map((end) => read(`examples/recipes/src/${name}${end}`));
+      expect(blocks).to.include.members(files.map((code) => code.trimEnd()));
+    }
+    await page.getByRole("link", { name: "Open in the playground" }).click();
+    await page.getByText("definePlugin").first().waitFor();
+  });
+
+  it("has a first command and the emergency exit on the pages of alerts and plugin errors", () => {
+    for (const route of ["alerts/GatewrightCallsFail", "errors/GW_PLUGIN_ERROR"]) {
+      expect(read(`${DIST}/${route}.html`)).to.match(/gatewright status[^]*#in-an-emergency/);
+    }
+  });
+
+  it("has the pages that the playground links to", async () => {
+    const code = `import { definePlugin } from "@gatewright/core";
+      const validate = { on: { "apps/v1/deployments": ["CREATE"] }, handle: () => missing };
+      export default definePlugin({ name: "broken", validate });`;
+    const state = JSON.stringify({ code, policies: {}, runsCode: true });
+    await page.goto(`${url}playground/#state=${Buffer.from(state).toString("base64url")}`);
+    await page.getByRole("button", { name: "Run this plugin" }).click();
+    await page.getByRole("link", { name: "GW_PLUGIN_ERROR" }).waitFor();
+    await page.getByRole("tab", { name: "Take it with you" }).click();
+    await page.getByRole("link", { name: "Install the project" }).waitFor();
+    const links = await page.evaluate<string[]>('[...document.querySelectorAll("main a")].map(({ href }) => href)');
+    expect(links).to.have.length.above(policies.length + 3);
+    for (const link of links) {
+      const [file, anchor = "app"] = link.slice(url.length).split("#");
+      expect(read(`${DIST}/${file}`), link).to.include(` id="${anchor}"`);
+    }
+  });
+
+  describe("search", () => {
+    /** Searches for the name, and waits until the first result is the given URL. */
+    async function expectFirstResult(name: string, route: string) {
+      await page.locator("#localsearch-input").fill(name);
+      await page.locator(`#localsearch-list li:first-child > a[href^="${BASE}${route}"]`).waitFor();
+    }
+    beforeEach(async () => {
+      await page.goto(url);
+      // The button works only after Vue has mounted. On this page, Playwright sometimes never reports "networkidle".
+      await page.waitForFunction('"__vue_app__" in document.getElementById("app")');
+      await page.getByRole("button", { name: "Search" }).click();
+    });
+
+    it("finds the page of each error code first", async () => {
+      const codes = new Set(findAll(read("packages/core/src/errors.ts"), /\b(GW_[A-Z_]+)/g));
+      expect(codes).to.include("GW_PLUGIN_TIMEOUT");
+      for (const code of codes) await expectFirstResult(code, `errors/${code}.html`);
+    });
+
+    it("finds how to exclude a namespace, and what to do in an emergency", async () => {
+      await expectFirstResult("exclude namespace", "docs/registration.html#exclude-a-namespace");
+      await page.locator("#localsearch-input").fill("failed calling webhook");
+      await page.locator('#localsearch-list li > a[href$="deploying.html#in-an-emergency"]').waitFor();
+    });
+
+    it("finds the page of each alert first", async () => {
+      const source = read("tools/cli/src/manifests/objects/prometheus-rule.ts");
+      const alerts = findAll(source, /alert\(\s*"(\w+)"/g).map((name) => `Gatewright${name}`);
+      expect(alerts).to.include("GatewrightUnreachable");
+      for (const alert of alerts) await expectFirstResult(alert, `alerts/${alert}.html`);
+    });
+  });
+
+  it("has reference pages from docstrings, the JSON Schema and --help", () => {
+    const reference = (name: string) => read(`${DIST}/reference/${name}.html`);
+    expect(reference("core")).to.include('id="defineplugin"');
+    expect(reference("configuration")).to.include("webhooks.NAME.plugins[].enforcement");
+    expect(reference("commands")).to.include("Usage: gatewright certs rotate");
+  });
+});

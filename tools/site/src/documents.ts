@@ -1,0 +1,76 @@
+/** Pages from the Markdown files of the repository. */
+import { execFileSync } from "node:child_process";
+import { matchesGlob, posix } from "node:path";
+import { type Page, ROOT, read, toBlock } from "./page.ts";
+
+const DOCUMENTS = "{*.md,{docs,packages,examples,test/bench,tools/{cli,create-gatewright,playground}}/**/*.md,tools/site/index.md}";
+const NOT_DOCUMENTS = /\/templates\/|\/template\.md$/;
+
+/** The first matching pattern gives the route of a file. */
+const ROUTES: [RegExp, string][] = [
+  [/^site\/index\.md$/, "index"],
+  [/^README\.md$/, "start"],
+  [/^packages\/policies\/README\.md$/, "policies/index"],
+  [/^packages\/policies\/docs\/(.*)\.md$/, "policies/$1"],
+  [/^examples\/recipes\/src\/(.*)\.md$/, "recipes/$1"],
+  [/^(.*)\/README\.md$/, "$1/index"],
+  [/^(.*)\.md$/, "$1"],
+];
+
+function toRoute(source: string): string {
+  const [pattern, route] = ROUTES.find(([pattern]) => pattern.test(source))!;
+  return source.replace(pattern, route).toLowerCase();
+}
+
+/** Returns the name of the ready policy that a file describes. */
+function getPolicy(source: string): string | undefined {
+  if (source === "packages/plugin-run-as-nonroot/README.md") return "run-as-nonroot";
+  return /^packages\/policies\/docs\/(.*)\.md$/.exec(source)?.[1];
+}
+
+/** Inserts the playground before the first section. */
+function addPlayground(markdown: string, policy: string): string {
+  const section = `## Try it\n\n${toBlock("playground", `policy=${policy}`)}`;
+  return markdown.replace(/^(?=## )|(?![^])/m, `\n${section}\n\n`);
+}
+
+function addRecipe(markdown: string, source: string): string {
+  const name = posix.basename(source, ".md");
+  const toCode = (ending: string) => toBlock("ts", read(source.replace(/\.md$/, ending)));
+  return [
+    markdown,
+    toBlock("playground-link", `recipe=${name}`),
+    `## The plugin\n\n${toCode(".ts")}`,
+    `## The test\n\n${toCode(".test.ts")}`,
+  ].join("\n\n");
+}
+
+/** Returns the text of the first heading. */
+export const getTitle = ({ markdown }: Page) => /^# (.*)$/m.exec(markdown)?.[1]?.replaceAll("`", "") ?? "";
+
+function listRecipes(pages: Page[]): Page {
+  const links = pages
+    .filter(({ route }) => route.startsWith("recipes/"))
+    .map((page) => `- [${getTitle(page)}](src/${posix.basename(page.source)})`);
+  return {
+    route: "recipes/index",
+    source: "examples/recipes/package.json",
+    markdown: `# Recipes\n\nEach recipe answers a question with a short plugin and its test.\n\n${links.join("\n")}`,
+  };
+}
+
+export function readDocuments(): Page[] {
+  const files = execFileSync("git", ["ls-files", "*.md"], { cwd: ROOT, encoding: "utf8" });
+  const pages = files
+    .split("\n")
+    .filter((source) => matchesGlob(source, DOCUMENTS) && !NOT_DOCUMENTS.test(source))
+    .map((source) => {
+      const route = toRoute(source);
+      const policy = getPolicy(source);
+      let markdown = read(source);
+      if (policy !== undefined) markdown = addPlayground(markdown, policy);
+      if (route.startsWith("recipes/")) markdown = addRecipe(markdown, source);
+      return { route, source, markdown };
+    });
+  return [...pages, listRecipes(pages)];
+}

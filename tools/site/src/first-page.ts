@@ -1,0 +1,31 @@
+/** The example on the first page: the plugin of the playground, with the answers of real reviews. */
+import type { Review } from "../../playground/src/messages.ts";
+import { initialState, type State, toFragment } from "../../playground/src/state.ts";
+import { type Page, toBlock } from "./page.ts";
+
+const withoutLabel = initialState.manifest.replace(/^ *securityContext:[^]*/m, "");
+const withLabel = withoutLabel.replace("metadata:\n", "metadata:\n  labels: { owner: alice }\n");
+
+const state: State = { ...initialState, manifest: withoutLabel, policies: {}, runsCode: true };
+
+const STEPS: [comment: string, changes: Partial<State>][] = [
+  ["Create a Deployment without the label", {}],
+  ["Add the label", { manifest: withLabel }],
+  ["Clear the label", { existing: withLabel, manifest: withLabel.replace("alice", '""') }],
+];
+
+/** Returns the first page with the plugin, its results, and a link that opens the plugin in the playground. */
+export async function addExample(page: Page, review: Review): Promise<Page> {
+  const lines: string[] = [];
+  for (const [comment, changes] of STEPS) {
+    const { mistakes, objects } = await review({ ...state, ...changes });
+    if (mistakes[0]) throw new Error(`The example of the first page fails: ${mistakes[0].message}`);
+    lines.push(`# ${comment}`, "$ kubectl apply -f manifest.yaml");
+    lines.push(...objects.flatMap(({ output }) => output));
+  }
+  const example = `${toBlock("ts", state.code)}\n\n${toBlock("console", lines.join("\n"))}`;
+  const markdown = page.markdown
+    .replace("<!-- example -->", () => example)
+    .replace("<!-- playground link -->", toBlock("playground-link", toFragment(state)));
+  return { ...page, markdown };
+}
