@@ -19,9 +19,9 @@ importers:
       '@biomejs/biome':
         specifier: 2.6.8
         version: 2.6.8
-      '@gatewright/test-infra':
+      '@gatewright/test-helpers':
         specifier: workspace:*
-        version: link:test-infra
+        version: link:test/helpers
       '@gatewright/testing':
         specifier: workspace:*
         version: link:packages/testing
@@ -80,70 +80,6 @@ importers:
         specifier: 6.10.4
         version: 6.10.4(bare-buffer@3.7.1)(supports-color@8.1.1)(typanion@3.14.0)
 
-  bench:
-    dependencies:
-      '@gatewright/core':
-        specifier: workspace:^
-        version: link:../packages/core
-      '@gatewright/inspector':
-        specifier: workspace:^
-        version: link:../packages/inspector
-      '@gatewright/kubernetes':
-        specifier: workspace:^
-        version: link:../packages/kubernetes
-      '@gatewright/plugin-run-as-nonroot':
-        specifier: workspace:^
-        version: link:../packages/plugin-run-as-nonroot
-      '@gatewright/testing':
-        specifier: workspace:^
-        version: link:../packages/testing
-      autocannon:
-        specifier: 9.0.0
-        version: 9.0.0
-    devDependencies:
-      '@types/autocannon':
-        specifier: 7.12.7
-        version: 7.12.7
-
-  e2e:
-    devDependencies:
-      '@gatewright/core':
-        specifier: workspace:^
-        version: link:../packages/core
-      '@gatewright/inspector':
-        specifier: workspace:^
-        version: link:../packages/inspector
-      '@gatewright/kubernetes':
-        specifier: workspace:^
-        version: link:../packages/kubernetes
-      '@gatewright/plugin-etcd-leader-guard':
-        specifier: workspace:^
-        version: link:../packages/plugin-etcd-leader-guard
-      '@gatewright/plugin-namespace-quota':
-        specifier: workspace:^
-        version: link:../packages/plugin-namespace-quota
-      '@gatewright/plugin-namespace-tenancy':
-        specifier: workspace:^
-        version: link:../packages/plugin-namespace-tenancy
-      '@gatewright/plugin-run-as-nonroot':
-        specifier: workspace:^
-        version: link:../packages/plugin-run-as-nonroot
-      '@gatewright/testing':
-        specifier: workspace:^
-        version: link:../packages/testing
-      gatewright:
-        specifier: workspace:^
-        version: link:../packages/cli
-      jq-wasm:
-        specifier: 1.0.1
-        version: 1.0.1
-      lru-cache:
-        specifier: 11.5.3
-        version: 11.5.3
-      yaml:
-        specifier: 2.9.1
-        version: 2.9.1
-
   examples/recipes:
     dependencies:
       '@gatewright/core':
@@ -188,7 +124,7 @@ importers:
         version: link:../../packages/testing
       gatewright:
         specifier: workspace:^
-        version: link:../../packages/cli
+        version: link:../../tools/cli
     devDependencies:
       yaml:
         specifier: 2.9.1
@@ -219,83 +155,7 @@ importers:
         version: link:../packages/plugin-run-as-nonroot
       gatewright:
         specifier: workspace:^
-        version: link:../packages/cli
-
-  packages/cli:
-    dependencies:
-      '@gatewright/core':
-        specifier: workspace:*
-        version: link:../core
-      '@gatewright/doctor':
-        specifier: workspace:*
-        version: link:../doctor
-      '@gatewright/inspector':
-        specifier: workspace:*
-        version: link:../inspector
-      '@gatewright/kubernetes':
-        specifier: workspace:*
-        version: link:../kubernetes
-      '@gatewright/policies':
-        specifier: workspace:*
-        version: link:../policies
-      '@kubernetes/client-node':
-        specifier: ^2.0.1
-        version: 2.0.1(bare-buffer@3.7.1)(supports-color@8.1.1)
-      commander:
-        specifier: ^15.0.0
-        version: 15.0.0
-      fast-json-patch:
-        specifier: ^3.1.1
-        version: 3.1.1
-      import-meta-resolve:
-        specifier: ^4.2.0
-        version: 4.2.0
-      koa:
-        specifier: ^3.3.0
-        version: 3.3.0
-      prom-client:
-        specifier: ^15.1.3
-        version: 15.1.3
-      yaml:
-        specifier: ^2.9.1
-        version: 2.9.1
-    devDependencies:
-      '@gatewright/plugin-etcd-leader-guard':
-        specifier: workspace:*
-        version: link:../plugin-etcd-leader-guard
-      '@gatewright/plugin-image-signatures':
-        specifier: workspace:*
-        version: link:../plugin-image-signatures
-      '@gatewright/plugin-namespace-quota':
-        specifier: workspace:*
-        version: link:../plugin-namespace-quota
-      '@gatewright/plugin-namespace-tenancy':
-        specifier: workspace:*
-        version: link:../plugin-namespace-tenancy
-      '@gatewright/plugin-run-as-nonroot':
-        specifier: workspace:*
-        version: link:../plugin-run-as-nonroot
-      '@gatewright/testing':
-        specifier: workspace:*
-        version: link:../testing
-      '@microsoft/jest-sarif':
-        specifier: 1.0.0-beta.0
-        version: 1.0.0-beta.0
-      '@types/koa':
-        specifier: 3.0.3
-        version: 3.0.3
-      '@types/ws':
-        specifier: 8.18.1
-        version: 8.18.1
-      ajv:
-        specifier: 8.20.0
-        version: 8.20.0
-      junit2json:
-        specifier: 4.0.0
-        version: 4.0.0
-      ws:
-        specifier: 8.23.0
-        version: 8.23.0
+        version: link:../tools/cli
 
   packages/core:
     dependencies:
@@ -357,31 +217,6 @@ importers:
       zod:
         specifier: 4.6.7
         version: 4.6.7
-
-  packages/create-gatewright:
-    devDependencies:
-      '@gatewright/core':
-        specifier: workspace:*
-        version: link:../core
-      '@gatewright/testing':
-        specifier: workspace:*
-        version: link:../testing
-
-  packages/doctor:
-    dependencies:
-      '@gatewright/core':
-        specifier: workspace:*
-        version: link:../core
-      '@gatewright/kubernetes':
-        specifier: workspace:*
-        version: link:../kubernetes
-      '@marcbachmann/cel-js':
-        specifier: ^8.0.0
-        version: 8.0.0
-    devDependencies:
-      '@gatewright/testing':
-        specifier: workspace:*
-        version: link:../testing
 
   packages/inspector:
     dependencies:
@@ -468,55 +303,6 @@ importers:
 
   packages/kubernetes-types: {}
 
-  packages/playground:
-    dependencies:
-      '@codemirror/lang-javascript':
-        specifier: 6.2.5
-        version: 6.2.5
-      '@codemirror/lang-yaml':
-        specifier: 6.1.3
-        version: 6.1.3
-      '@codemirror/state':
-        specifier: 6.7.6
-        version: 6.7.6
-      '@codemirror/view':
-        specifier: 6.44.3
-        version: 6.44.3
-      '@gatewright/core':
-        specifier: workspace:*
-        version: link:../core
-      '@gatewright/doctor':
-        specifier: workspace:*
-        version: link:../doctor
-      '@gatewright/kubernetes':
-        specifier: workspace:*
-        version: link:../kubernetes
-      '@gatewright/plugin-run-as-nonroot':
-        specifier: workspace:*
-        version: link:../plugin-run-as-nonroot
-      '@gatewright/policies':
-        specifier: workspace:*
-        version: link:../policies
-      ipaddr.js:
-        specifier: 2.5.0
-        version: 2.5.0
-      preact:
-        specifier: 11.3.0
-        version: 11.3.0
-      sucrase:
-        specifier: 3.35.1
-        version: 3.35.1
-      yaml:
-        specifier: 2.9.1
-        version: 2.9.1
-    devDependencies:
-      esbuild:
-        specifier: 0.28.2
-        version: 0.28.2
-      playwright-core:
-        specifier: 1.66.1
-        version: 1.66.1
-
   packages/plugin-etcd-leader-guard:
     dependencies:
       '@grpc/grpc-js':
@@ -566,9 +352,9 @@ importers:
       '@gatewright/policies':
         specifier: workspace:^
         version: link:../policies
-      '@gatewright/test-infra':
+      '@gatewright/test-helpers':
         specifier: workspace:*
-        version: link:../../test-infra
+        version: link:../../test/helpers
       '@gatewright/testing':
         specifier: workspace:^
         version: link:../testing
@@ -611,14 +397,69 @@ importers:
       '@gatewright/core':
         specifier: workspace:^
         version: link:../core
-      '@gatewright/test-infra':
+      '@gatewright/test-helpers':
         specifier: workspace:*
-        version: link:../../test-infra
+        version: link:../../test/helpers
       '@gatewright/testing':
         specifier: workspace:^
         version: link:../testing
       yaml:
         specifier: 2.9.1
+        version: 2.9.1
+
+  packages/server:
+    dependencies:
+      '@gatewright/core':
+        specifier: workspace:*
+        version: link:../core
+      '@gatewright/inspector':
+        specifier: workspace:*
+        version: link:../inspector
+      '@gatewright/kubernetes':
+        specifier: workspace:*
+        version: link:../kubernetes
+      '@gatewright/policies':
+        specifier: workspace:*
+        version: link:../policies
+      '@gatewright/simulator':
+        specifier: workspace:*
+        version: link:../simulator
+      '@kubernetes/client-node':
+        specifier: ^2.0.1
+        version: 2.0.1(bare-buffer@3.7.1)(supports-color@8.1.1)
+      fast-json-patch:
+        specifier: ^3.1.1
+        version: 3.1.1
+      import-meta-resolve:
+        specifier: ^4.2.0
+        version: 4.2.0
+      prom-client:
+        specifier: ^15.1.3
+        version: 15.1.3
+      yaml:
+        specifier: ^2.9.1
+        version: 2.9.1
+    devDependencies:
+      '@gatewright/testing':
+        specifier: workspace:*
+        version: link:../testing
+      ajv:
+        specifier: 8.20.0
+        version: 8.20.0
+
+  packages/simulator:
+    dependencies:
+      '@gatewright/core':
+        specifier: workspace:*
+        version: link:../core
+      '@marcbachmann/cel-js':
+        specifier: ^8.0.0
+        version: 8.0.0
+      fast-json-patch:
+        specifier: ^3.1.1
+        version: 3.1.1
+      yaml:
+        specifier: ^2.9.1
         version: 2.9.1
 
   packages/testing:
@@ -640,7 +481,214 @@ importers:
         specifier: 5.1.1
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(vite@8.3.8(@types/node@24.19.2)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1))
 
-  site:
+  test/bench:
+    dependencies:
+      '@gatewright/core':
+        specifier: workspace:^
+        version: link:../../packages/core
+      '@gatewright/inspector':
+        specifier: workspace:^
+        version: link:../../packages/inspector
+      '@gatewright/kubernetes':
+        specifier: workspace:^
+        version: link:../../packages/kubernetes
+      '@gatewright/plugin-run-as-nonroot':
+        specifier: workspace:^
+        version: link:../../packages/plugin-run-as-nonroot
+      '@gatewright/testing':
+        specifier: workspace:^
+        version: link:../../packages/testing
+      autocannon:
+        specifier: 9.0.0
+        version: 9.0.0
+    devDependencies:
+      '@types/autocannon':
+        specifier: 7.12.7
+        version: 7.12.7
+
+  test/e2e:
+    devDependencies:
+      '@gatewright/core':
+        specifier: workspace:^
+        version: link:../../packages/core
+      '@gatewright/inspector':
+        specifier: workspace:^
+        version: link:../../packages/inspector
+      '@gatewright/kubernetes':
+        specifier: workspace:^
+        version: link:../../packages/kubernetes
+      '@gatewright/plugin-etcd-leader-guard':
+        specifier: workspace:^
+        version: link:../../packages/plugin-etcd-leader-guard
+      '@gatewright/plugin-namespace-quota':
+        specifier: workspace:^
+        version: link:../../packages/plugin-namespace-quota
+      '@gatewright/plugin-namespace-tenancy':
+        specifier: workspace:^
+        version: link:../../packages/plugin-namespace-tenancy
+      '@gatewright/plugin-run-as-nonroot':
+        specifier: workspace:^
+        version: link:../../packages/plugin-run-as-nonroot
+      '@gatewright/testing':
+        specifier: workspace:^
+        version: link:../../packages/testing
+      gatewright:
+        specifier: workspace:^
+        version: link:../../tools/cli
+      jq-wasm:
+        specifier: 1.0.1
+        version: 1.0.1
+      lru-cache:
+        specifier: 11.5.3
+        version: 11.5.3
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
+
+  test/helpers:
+    dependencies:
+      '@gatewright/testing':
+        specifier: workspace:^
+        version: link:../../packages/testing
+
+  tools/cli:
+    dependencies:
+      '@gatewright/core':
+        specifier: workspace:*
+        version: link:../../packages/core
+      '@gatewright/inspector':
+        specifier: workspace:*
+        version: link:../../packages/inspector
+      '@gatewright/kubernetes':
+        specifier: workspace:*
+        version: link:../../packages/kubernetes
+      '@gatewright/policies':
+        specifier: workspace:*
+        version: link:../../packages/policies
+      '@gatewright/server':
+        specifier: workspace:*
+        version: link:../../packages/server
+      '@gatewright/simulator':
+        specifier: workspace:*
+        version: link:../../packages/simulator
+      '@kubernetes/client-node':
+        specifier: ^2.0.1
+        version: 2.0.1(bare-buffer@3.7.1)(supports-color@8.1.1)
+      commander:
+        specifier: ^15.0.0
+        version: 15.0.0
+      fast-json-patch:
+        specifier: ^3.1.1
+        version: 3.1.1
+      import-meta-resolve:
+        specifier: ^4.2.0
+        version: 4.2.0
+      koa:
+        specifier: ^3.3.0
+        version: 3.3.0
+      prom-client:
+        specifier: ^15.1.3
+        version: 15.1.3
+      yaml:
+        specifier: ^2.9.1
+        version: 2.9.1
+    devDependencies:
+      '@gatewright/plugin-etcd-leader-guard':
+        specifier: workspace:*
+        version: link:../../packages/plugin-etcd-leader-guard
+      '@gatewright/plugin-image-signatures':
+        specifier: workspace:*
+        version: link:../../packages/plugin-image-signatures
+      '@gatewright/plugin-namespace-quota':
+        specifier: workspace:*
+        version: link:../../packages/plugin-namespace-quota
+      '@gatewright/plugin-namespace-tenancy':
+        specifier: workspace:*
+        version: link:../../packages/plugin-namespace-tenancy
+      '@gatewright/plugin-run-as-nonroot':
+        specifier: workspace:*
+        version: link:../../packages/plugin-run-as-nonroot
+      '@gatewright/testing':
+        specifier: workspace:*
+        version: link:../../packages/testing
+      '@microsoft/jest-sarif':
+        specifier: 1.0.0-beta.0
+        version: 1.0.0-beta.0
+      '@types/koa':
+        specifier: 3.0.3
+        version: 3.0.3
+      '@types/ws':
+        specifier: 8.18.1
+        version: 8.18.1
+      ajv:
+        specifier: 8.20.0
+        version: 8.20.0
+      junit2json:
+        specifier: 4.0.0
+        version: 4.0.0
+      ws:
+        specifier: 8.23.0
+        version: 8.23.0
+
+  tools/create-gatewright:
+    devDependencies:
+      '@gatewright/core':
+        specifier: workspace:*
+        version: link:../../packages/core
+      '@gatewright/testing':
+        specifier: workspace:*
+        version: link:../../packages/testing
+
+  tools/playground:
+    dependencies:
+      '@codemirror/lang-javascript':
+        specifier: 6.2.5
+        version: 6.2.5
+      '@codemirror/lang-yaml':
+        specifier: 6.1.3
+        version: 6.1.3
+      '@codemirror/state':
+        specifier: 6.7.6
+        version: 6.7.6
+      '@codemirror/view':
+        specifier: 6.44.3
+        version: 6.44.3
+      '@gatewright/core':
+        specifier: workspace:*
+        version: link:../../packages/core
+      '@gatewright/kubernetes':
+        specifier: workspace:*
+        version: link:../../packages/kubernetes
+      '@gatewright/plugin-run-as-nonroot':
+        specifier: workspace:*
+        version: link:../../packages/plugin-run-as-nonroot
+      '@gatewright/policies':
+        specifier: workspace:*
+        version: link:../../packages/policies
+      '@gatewright/simulator':
+        specifier: workspace:*
+        version: link:../../packages/simulator
+      ipaddr.js:
+        specifier: 2.5.0
+        version: 2.5.0
+      preact:
+        specifier: 11.3.0
+        version: 11.3.0
+      sucrase:
+        specifier: 3.35.1
+        version: 3.35.1
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
+    devDependencies:
+      esbuild:
+        specifier: 0.28.2
+        version: 0.28.2
+      playwright-core:
+        specifier: 1.66.1
+        version: 1.66.1
+
+  tools/site:
     devDependencies:
       github-slugger:
         specifier: 2.0.0
@@ -672,12 +720,6 @@ importers:
       yaml:
         specifier: 2.9.1
         version: 2.9.1
-
-  test-infra:
-    dependencies:
-      '@gatewright/testing':
-        specifier: workspace:^
-        version: link:../packages/testing
 
 packages:
 
@@ -5310,10 +5352,6 @@ packages:
   sonic-boom@4.2.1:
     resolution: {integrity: sha512-w6AxtubXa2wTXAUsZMMWERrsIRAdrK0Sc+FUytWvYAhBJLyuI4llrMIC1DtlNSdI99EI86KZum2MMq3EAZlF9Q==}
 
-  source-map-js@1.2.4:
-    resolution: {integrity: sha512-J7ZjMvHd9O1fcT/5V09QWaaSl2BbWx3F6O08spde82Namf9UB0GxRVIPiNbVsdKkoizHiSpTodo3vp2bAy91MA==}
-    engines: {node: '>=6.0.0'}
-
   source-map-js@1.3.0:
     resolution: {integrity: sha512-pdUVfIWcK0kCgK831ibqkZDcL7I9zljjOu0TQFnA+fiQ6y1CYqYB7RkTOHHO45FGMg5P/Mvk/+4ToQ7gAYAL5Q==}
     engines: {node: '>=6.0.0'}
@@ -7559,7 +7597,7 @@ snapshots:
 
   '@types/autocannon@7.12.7':
     dependencies:
-      '@types/node': 24.19.2
+      '@types/node': 26.6.6
 
   '@types/body-parser@1.19.6':
     dependencies:
@@ -10274,7 +10312,7 @@ snapshots:
     dependencies:
       nanoid: 3.3.20
       picocolors: 1.1.1
-      source-map-js: 1.2.4
+      source-map-js: 1.3.0
 
   powershell-utils@0.2.1: {}
 
@@ -10789,8 +10827,6 @@ snapshots:
   sonic-boom@4.2.1:
     dependencies:
       atomic-sleep: 1.0.0
-
-  source-map-js@1.2.4: {}
 
   source-map-js@1.3.0: {}
 

@@ -63,7 +63,11 @@ function runFiles(name: string, files: readonly string[], isSkipped: boolean): J
 
 /** Runs the files of each folder in one process, because they can share a control plane. */
 function runFolders(files: readonly string[], isSkipped = false): Job[] {
-  const folderOf = (file: string) => dirname(file).split(sep).slice(0, file.startsWith("test/") ? 4 : 3).join("/");
+  const folderOf = (file: string) =>
+    dirname(file)
+      .split(sep)
+      .slice(0, file.startsWith("test/") ? 4 : 3)
+      .join("/");
   return (
     Object.entries(Object.groupBy(files, folderOf))
       // The tests that install packages take longest, and then the largest folders.

@@ -1,2 +1,2 @@
-export { loadConfigFile, type LoadConfigOptions } from "./config-file/load-config-file.ts";
+export { loadConfigFile, type LoadConfigOptions } from "@gatewright/server";
 export type { ServerOptions } from "@gatewright/core";

@@ -2,10 +2,10 @@ export {
   type CodeOptions,
   type Config,
   type ConfigEntry,
+  type ConfigFile,
   type ConfigWebhook,
   defineConfig,
-} from "./config-file/define-config.ts";
-export type { ConfigFile } from "./config-file/schema.ts";
+} from "@gatewright/server";
 export type {
   ConfigInput,
   Plugin,

@@ -38,7 +38,7 @@ async function start(terminal: Terminal, given: ServeOptions): Promise<void> {
   const { createLogger, logUncaughtErrors } = await import("@gatewright/core/diagnostics");
   // Plugins can cause such errors during their import, too.
   logUncaughtErrors(createLogger());
-  const { loadConfigFile } = await import("./config-file/load-config-file.ts");
+  const { loadConfigFile } = await import("@gatewright/server");
   const options = await loadConfigFile(resolve(terminal.cwd, given.config), {
     importPlugin: (name) => import(name),
   });

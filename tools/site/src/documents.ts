@@ -3,7 +3,8 @@ import { execFileSync } from "node:child_process";
 import { matchesGlob, posix } from "node:path";
 import { type Page, ROOT, read, toBlock } from "./page.ts";
 
-const DOCUMENTS = "{*.md,{docs,packages,examples,test/bench,tools/{cli,create-gatewright,playground}}/**/*.md,tools/site/index.md}";
+const DOCUMENTS =
+  "{*.md,{docs,packages,examples,test/bench,tools/{cli,create-gatewright,playground}}/**/*.md,tools/site/index.md}";
 const NOT_DOCUMENTS = /\/templates\/|\/template\.md$/;
 
 /** The first matching pattern gives the route of a file. */

@@ -9,7 +9,7 @@ import { afterEach, before, describe, it } from "mocha";
 import { configFolders } from "../../test/config-folder.ts";
 import { testCa } from "../../test/test-ca.ts";
 import { createTestTerminal } from "../../test/test-terminal.ts";
-import { loadConfigFile } from "../config-file/load-config-file.ts";
+import { loadConfigFile } from "@gatewright/server";
 import { runGatewright } from "../run-gatewright.ts";
 
 const moved = (name: string, settings: object = {}) => ({

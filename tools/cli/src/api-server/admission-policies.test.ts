@@ -6,7 +6,7 @@ import { describe, it } from "mocha";
 import { parse, parseAllDocuments, stringify } from "yaml";
 import { configFolders, pluginModule } from "../../test/config-folder.ts";
 import { createTestTerminal } from "../../test/test-terminal.ts";
-import { loadConfigFile } from "../config-file/load-config-file.ts";
+import { loadConfigFile } from "@gatewright/server";
 import { runGatewright } from "../run-gatewright.ts";
 
 const policy = (name: string, settings: object = {}) => ({

@@ -4,11 +4,17 @@ import { createIssue, loadWebhooks } from "@gatewright/core/config";
 import { isRecord, workloadRules } from "@gatewright/core/k8s";
 import { forbiddenExclusions, registrationSettings, toRegisteredWebhook } from "@gatewright/kubernetes/registration";
 import { DEFAULT_NAMESPACE } from "../cluster.ts";
-import { hasServer } from "../config-file/check-config.ts";
-import type { FileEntry } from "../config-file/load-plugins.ts";
-import type { InspectedConfigFile } from "../config-file/parse-config.ts";
+import {
+  type CelSource,
+  type FileEntry,
+  hasServer,
+  type InspectedConfigFile,
+  type NamedExpression,
+  readCelSource,
+  toLiteral,
+  toRegularExpression,
+} from "@gatewright/server";
 import { clusterScoped, type ManifestObject } from "../manifests/manifest.ts";
-import { type CelSource, type NamedExpression, readCelSource, toLiteral, toRegularExpression } from "./cel-source.ts";
 
 type LoadedPlugin = Awaited<ReturnType<typeof loadWebhooks>>[number]["plugins"][number];
 

@@ -3,7 +3,7 @@ import { Command } from "commander";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import { configOption, addExamples, wholeNumber } from "../terminal/program.ts";
 import type { Terminal } from "../terminal/terminal.ts";
-import { yamlText } from "../terminal/yaml-text.ts";
+import { yamlText } from "@gatewright/simulator/manifests";
 import { DEFAULT_NAMESPACE } from "../cluster.ts";
 import { readServerNames, type ServerNames } from "../config-file/server-names.ts";
 

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { createServer, type Server } from "@gatewright/core";
 import { silentLogger } from "@gatewright/core/diagnostics";
 import { type ControlPlane, freePorts, registerServer, startControlPlane } from "@gatewright/testing/control-plane";
-import { loadConfigFile } from "../config-file/load-config-file.ts";
+import { loadConfigFile } from "@gatewright/server";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import { stringify } from "yaml";

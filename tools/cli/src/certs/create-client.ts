@@ -1,5 +1,5 @@
 import { CLOCK_SKEW_MS, generateKey, issueCa, issueLeaf } from "@gatewright/core/tls";
-import { yamlText } from "../terminal/yaml-text.ts";
+import { yamlText } from "@gatewright/simulator/manifests";
 
 const CONFIG = "apiserver.config.k8s.io/v1";
 

@@ -19,8 +19,3 @@ export function findConfig(folder: string): string {
   const message = `this folder has several configurations, ${found.join(" and ")}: keep one, or choose one with -c FILE`;
   throw new CommandError(message, exitCodes.wrongUsage);
 }
-
-/** Returns whether a configuration file is TypeScript or JavaScript, and not YAML. */
-export function isModule(path: string): boolean {
-  return /\.[cm]?[jt]s$/.test(path);
-}

@@ -1,8 +1,7 @@
 import { resolve } from "node:path";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import { readInputFile, type Terminal } from "../terminal/terminal.ts";
-import { isModule } from "./find-config.ts";
-import { replaceVariables } from "./parse-yaml.ts";
+import { isModule, replaceVariables } from "@gatewright/server";
 
 /** Fields of a configuration file with which commands find a server and its objects. */
 export interface ServerNames {
@@ -28,7 +27,7 @@ export interface ServerNames {
  */
 export async function readServerNames({ cwd }: Pick<Terminal, "cwd">, config: string): Promise<ServerNames> {
   if (isModule(config)) {
-    const { importConfig } = await import("./import-config.ts");
+    const { importConfig } = await import("@gatewright/server");
     const { file } = await importConfig(resolve(cwd, config)).catch((error: Error) => {
       throw new CommandError(error.message, exitCodes.wrongUsage);
     });

@@ -1,6 +1,11 @@
 import type { AdmissionRequest, ClusterConnection } from "@gatewright/core";
-import { matchesRequest } from "@gatewright/doctor";
-import { type AdmissionHook, indexClusterObjects, parseHooks, type Request } from "@gatewright/doctor/model";
+import {
+  type AdmissionHook,
+  indexClusterObjects,
+  matchesRequest,
+  parseHooks,
+  type Request,
+} from "@gatewright/simulator";
 import type { WebhookMatch } from "@gatewright/inspector";
 import type { WebhookConfiguration } from "@gatewright/kubernetes";
 

@@ -8,7 +8,7 @@ import { type ClusterOptions, openCluster } from "../cluster.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import { shellQuote } from "../terminal/output.ts";
 import type { Terminal } from "../terminal/terminal.ts";
-import { getInstallAdvice } from "../distribution.ts";
+import { getInstallAdvice } from "@gatewright/server";
 
 const NAME = "gatewright-dev";
 

@@ -22,7 +22,7 @@ import { createLogger, logUncaughtErrors, onPluginCode } from "@gatewright/core/
 import { type RecordedReview, recordReviews } from "@gatewright/inspector";
 import { connectCluster } from "@gatewright/kubernetes";
 import Koa from "koa";
-import { inspectConfigFile } from "../config-file/load-config-file.ts";
+import { inspectConfigFile } from "@gatewright/server";
 import type { DevCluster } from "./open-cluster.ts";
 import { rememberPlugin, startWatchdog } from "./watchdog.ts";
 

@@ -2,7 +2,7 @@ import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
 import { type ControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { before, describe, it } from "mocha";
-import { rule, validating, webhook } from "../../../../packages/doctor/test/cluster.ts";
+import { rule, validating, webhook } from "../../test/doctor/cluster.ts";
 import { createTestTerminal } from "../../test/test-terminal.ts";
 import { runGatewright } from "../run-gatewright.ts";
 

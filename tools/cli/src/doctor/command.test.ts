@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { parse } from "yaml";
-import { judging, rule, server, validating, webhook } from "../../../../packages/doctor/test/cluster.ts";
+import { judging, rule, server, validating, webhook } from "../../test/doctor/cluster.ts";
 import { createTestTerminal } from "../../test/test-terminal.ts";
 import { runGatewright } from "../run-gatewright.ts";
 

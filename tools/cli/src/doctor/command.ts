@@ -3,7 +3,7 @@ import { createColors, type OutputFormat, outputOption, writeOutput } from "../t
 import { CommandError, exitWith, exitCodes } from "../terminal/errors.ts";
 import { addExamples, excludeOption } from "../terminal/program.ts";
 import type { Terminal } from "../terminal/terminal.ts";
-import { isAtLeast, type Severity } from "@gatewright/doctor/model";
+import { isAtLeast, type Severity } from "./finding.ts";
 import { type ClusterOptions, withCluster } from "../cluster.ts";
 import type { DoctorInput } from "./input/read-cluster.ts";
 import { type Report, reportText } from "./report.ts";
@@ -52,7 +52,7 @@ export function doctorCommand(terminal: Terminal): Command {
 }
 
 async function examine(terminal: Terminal, files: readonly string[], options: DoctorOptions): Promise<void> {
-  const { inspectWebhooks, findUnknownChecks } = await import("@gatewright/doctor");
+  const { inspectWebhooks, findUnknownChecks } = await import("./run-checks.ts");
   const [unknown] = findUnknownChecks(options.skip ?? []);
   if (unknown !== undefined) {
     throw new CommandError(`--skip: the finding ${unknown} does not exist`, exitCodes.wrongUsage);

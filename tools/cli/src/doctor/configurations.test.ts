@@ -2,8 +2,8 @@ import { fileURLToPath } from "node:url";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { createTestTerminal } from "../../test/test-terminal.ts";
-import { inspectWebhooks } from "@gatewright/doctor";
-import type { SourceObject } from "@gatewright/doctor/model";
+import { inspectWebhooks } from "./run-checks.ts";
+import type { SourceObject } from "@gatewright/simulator";
 import { readManifests } from "../files/read-manifests.ts";
 import { readConfig } from "./input/read-config.ts";
 

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { parse } from "yaml";
-import { bypasses } from "../../../../packages/doctor/test/bypasses.ts";
+import { bypasses } from "../../test/doctor/bypasses.ts";
 import {
   allPods,
   condition,
@@ -13,10 +13,11 @@ import {
   server,
   validating,
   webhook,
-} from "../../../../packages/doctor/test/cluster.ts";
-import { lockOuts } from "../../../../packages/doctor/test/lock-outs.ts";
-import type { Finding, OutageRow } from "@gatewright/doctor/model";
-import { inspectWebhooks } from "@gatewright/doctor";
+} from "../../test/doctor/cluster.ts";
+import { lockOuts } from "../../test/doctor/lock-outs.ts";
+import type { Finding } from "./finding.ts";
+import type { OutageRow } from "./outage/outage-report.ts";
+import { inspectWebhooks } from "./run-checks.ts";
 
 /** Checks whose fix replaces selectors or conditions of a webhook. */
 const CHECKS = /^GWD(?:11[0-4]|20\d)/;

@@ -1,13 +1,7 @@
 import { type createColors, oneLine, wrap } from "../terminal/output.ts";
-import {
-  joinExamples,
-  severities,
-  type Finding,
-  type OutageRow,
-  type Severity,
-  type Location,
-} from "@gatewright/doctor/model";
-import type { Inspection } from "@gatewright/doctor";
+import { type Finding, joinExamples, type Location, severities, type Severity } from "./finding.ts";
+import type { OutageRow } from "./outage/outage-report.ts";
+import type { Inspection } from "./run-checks.ts";
 
 /** Result of `gatewright doctor`: the findings, and notes about objects that could not be checked. */
 export interface Report extends Inspection {

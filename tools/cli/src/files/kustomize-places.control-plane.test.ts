@@ -5,7 +5,7 @@ import { expect } from "chai";
 import { before, describe, it } from "mocha";
 import { useConfigurations } from "../../test/configuration-folder.ts";
 import { createTestTerminal } from "../../test/test-terminal.ts";
-import type { ReviewReport } from "../review/report.ts";
+import type { ReviewReport } from "@gatewright/simulator/manifests";
 import { runGatewright } from "../run-gatewright.ts";
 
 /** Denies images with the tag `latest`, more than two replicas, the label `bad`, and a Pod without `runAsNonRoot`. */

@@ -3,9 +3,9 @@ import { resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { parseLabelSelector } from "@gatewright/core";
 import { isRecord } from "@gatewright/core/k8s";
-import { asArray, asObject, asString, getPath, type SourceObject } from "@gatewright/doctor/model";
+import { asArray, asObject, asString, getPath, type SourceObject } from "@gatewright/simulator";
 import jsonPatch from "fast-json-patch";
-import { parseManifests, type Place } from "./parse-manifests.ts";
+import { parseManifests, type Place } from "@gatewright/simulator/manifests";
 
 /** A field of an object that kustomize has built. */
 interface BuiltField {

@@ -7,7 +7,7 @@ import { before, describe, it } from "mocha";
 import { useConfigurations } from "../../test/configuration-folder.ts";
 import { git } from "../../test/git.ts";
 import { createTestTerminal } from "../../test/test-terminal.ts";
-import type { ReviewReport } from "../review/report.ts";
+import type { ReviewReport } from "@gatewright/simulator/manifests";
 import { runGatewright } from "../run-gatewright.ts";
 
 /** Denies Deployments with more replicas than 2, and images without a tag. */

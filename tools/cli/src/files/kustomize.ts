@@ -4,9 +4,9 @@ import { tmpdir } from "node:os";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import { promisify } from "node:util";
 import type { KubernetesObject } from "@gatewright/core";
-import { asArray, asObject, asString, getPath, type SourceObject } from "@gatewright/doctor/model";
+import { asArray, asObject, asString, getPath, type SourceObject } from "@gatewright/simulator";
 import { createPlaceFinder } from "./kustomize-places.ts";
-import { type FileError, ManifestError, parseManifests, type Place } from "./parse-manifests.ts";
+import { type FileError, ManifestError, parseManifests, type Place } from "@gatewright/simulator/manifests";
 
 /** Matches the name of the file that tells kustomize how to build a folder. */
 export const KUSTOMIZATION = /^(?:kustomization\.ya?ml|Kustomization)$/;

@@ -1,12 +1,12 @@
 import { readdir, readFile, stat } from "node:fs/promises";
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import { asObject, getPath, type SourceObject } from "@gatewright/doctor/model";
+import { asObject, getPath, type SourceObject } from "@gatewright/simulator";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import { oneLine, shellQuote } from "../terminal/output.ts";
 import { readStdin, type Terminal } from "../terminal/terminal.ts";
 import { buildKustomization, KUSTOMIZATION, readKustomization, readRegularFile } from "./kustomize.ts";
-import { type FileError, ManifestError, parseManifests } from "./parse-manifests.ts";
+import { type FileError, ManifestError, parseManifests } from "@gatewright/simulator/manifests";
 
 /** Matches the names of files with expected results of Kuttl and Chainsaw tests, such as `00-assert.yaml`. */
 const EXPECTATION = /(?:^|-)assert[-.]|^\d+-errors?[-.]/;

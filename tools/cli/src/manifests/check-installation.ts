@@ -1,11 +1,9 @@
 import { basename, isAbsolute, posix } from "node:path";
 import type { ConfigurationIssue } from "@gatewright/core";
 import { findQuantityMistakes } from "@gatewright/core/config";
-import { asObject, asString, isLoopback } from "@gatewright/doctor/model";
-import type { InspectedConfigFile } from "../config-file/parse-config.ts";
-import type { ConfigFile } from "../config-file/schema.ts";
+import { asObject, asString, isLoopback } from "@gatewright/simulator";
+import { type ConfigFile, getEntry, type InspectedConfigFile } from "@gatewright/server";
 import { DEFAULT_NAMESPACE } from "../cluster.ts";
-import { getEntry } from "../scan/select-webhooks.ts";
 import { type Installation, monitoringKeys } from "./installation.ts";
 import { isImageReference } from "./resources.ts";
 

@@ -1,4 +1,4 @@
-import { yamlText } from "../terminal/yaml-text.ts";
+import { yamlText } from "@gatewright/simulator/manifests";
 import type { ManifestObject } from "./manifest.ts";
 
 const NAME_REFERENCES = "name-references.yaml";

@@ -41,7 +41,7 @@ export async function render(
         throw new CommandError(message, exitCodes.wrongUsage);
       }
       const { helmChart } = await import("./helm/helm-chart.ts");
-      const { readPolicies } = await import("../config-file/policies.ts");
+      const { readPolicies } = await import("@gatewright/server");
       const addable = [...(await readPolicies())].filter(
         ([, { reads, writes }]) => reads === undefined && writes === undefined,
       );

@@ -1,5 +1,5 @@
 import type { PolicyRule } from "@gatewright/core";
-import type { ConfigFile } from "../config-file/schema.ts";
+import type { ConfigFile } from "@gatewright/server";
 
 export interface Resources {
   readonly requests?: Readonly<Record<string, string | number>>;

@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { describeServer } from "@gatewright/core";
-import { inspectConfigFile } from "../config-file/load-config-file.ts";
+import { inspectConfigFile } from "@gatewright/server";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { createInstallation } from "./plan-installation.ts";

@@ -1,8 +1,7 @@
 import type { PolicyRule, ServerDescription } from "@gatewright/core";
 import { certificateClusterPolicyRules, certificatePolicyRules, registrationPolicyRules } from "@gatewright/kubernetes";
 import { rolloutRolePolicyRules } from "@gatewright/kubernetes/registration";
-import type { InspectedConfigFile } from "../config-file/parse-config.ts";
-import { getReportAccess } from "../reports/access.ts";
+import { getReportAccess, type InspectedConfigFile } from "@gatewright/server";
 import type { Installation } from "./installation.ts";
 
 /**

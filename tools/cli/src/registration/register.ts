@@ -19,8 +19,7 @@ import {
   setUnregistered,
   writeConfigurations,
 } from "@gatewright/kubernetes/registration";
-import { inspectConfigFile, requireServer } from "../config-file/load-config-file.ts";
-import type { InspectedConfigFile } from "../config-file/parse-config.ts";
+import { inspectConfigFile, type InspectedConfigFile, requireServer } from "@gatewright/server";
 import { readCaFile } from "./read-ca-file.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Print } from "../terminal/progress.ts";

@@ -2,7 +2,7 @@ import type { PatchOperation } from "@gatewright/core";
 import { isEqualData } from "@gatewright/core/k8s";
 import { formatDenial } from "@gatewright/core/review";
 import { redactPatch } from "@gatewright/inspector";
-import { formatPatch } from "../review/to-messages.ts";
+import { formatPatch } from "@gatewright/simulator/manifests";
 import type { RecordedRequest } from "./read-requests.ts";
 import { isSecret, type PolicyMessage, type PolicyResult } from "./replay-policy.ts";
 

@@ -10,19 +10,20 @@ import type {
 import { ACCESS_REVIEWS } from "@gatewright/core/cluster";
 import { applyPatch, isEqualData, toValidatingRequest } from "@gatewright/core/k8s";
 import { createPipeline } from "@gatewright/core/review";
-import { indexClusterObjects, parseHooks, type SourceObject } from "@gatewright/doctor/model";
+import {
+  applyDefaults,
+  createGivenCluster,
+  createRequestReview,
+  indexClusterObjects,
+  parseHooks,
+  type SourceObject,
+} from "@gatewright/simulator";
 import { type RecordedReview, redactPatch } from "@gatewright/inspector";
 import jsonPatch from "fast-json-patch";
-import type { InspectedConfigFile } from "../config-file/parse-config.ts";
+import { createReceiverCheck, filterPlugins, type InspectedConfigFile } from "@gatewright/server";
 import { registeredConfigurations } from "../doctor/input/read-config.ts";
-import { applyDefaults } from "../review/defaults.ts";
-import { createSubjects } from "../review/create-subjects.ts";
-import { createGivenCluster } from "../review/given-cluster.ts";
-import type { ReviewMessage } from "../review/report.ts";
+import { createSubjects, type ReviewMessage, toMessages } from "@gatewright/simulator/manifests";
 import { toCommandError } from "../review/review-objects.ts";
-import { createRequestReview } from "../review/review-request.ts";
-import { toMessages } from "../review/to-messages.ts";
-import { createReceiverCheck, filterPlugins } from "../scan/select-webhooks.ts";
 import { collectReads, playBack, watchRemoved } from "./play-back.ts";
 import { isMutating, type RecordedRequest } from "./read-requests.ts";
 

@@ -8,7 +8,7 @@ import { expect } from "chai";
 import { before, describe, it } from "mocha";
 import { useConfigurations } from "../../test/configuration-folder.ts";
 import { createTestTerminal } from "../../test/test-terminal.ts";
-import { loadConfigFile } from "../config-file/load-config-file.ts";
+import { loadConfigFile } from "@gatewright/server";
 import { runGatewright } from "../run-gatewright.ts";
 import type { ReplayReport } from "./compare-policies.ts";
 

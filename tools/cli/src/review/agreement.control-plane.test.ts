@@ -2,7 +2,7 @@ import { join } from "node:path";
 import type { KubernetesObject, UserInfo } from "@gatewright/core";
 import { isCustomGroup } from "@gatewright/core/k8s";
 import { formatDenial } from "@gatewright/core/review";
-import { inspectConfigFile } from "../config-file/load-config-file.ts";
+import { inspectConfigFile } from "@gatewright/server";
 import { expect } from "chai";
 import jsonPatch from "fast-json-patch";
 import { after, before, describe, it } from "mocha";
@@ -17,9 +17,9 @@ import {
 } from "../../test/review/review-plane.ts";
 import { samples } from "../../test/review/samples.ts";
 import { createTestTerminal } from "../../test/test-terminal.ts";
-import { applyDefaults } from "./defaults.ts";
+import { applyDefaults } from "@gatewright/simulator";
 import { readObjects } from "./read-objects.ts";
-import type { ObjectReview } from "./report.ts";
+import type { ObjectReview } from "@gatewright/simulator/manifests";
 import { reviewObjects } from "./review-objects.ts";
 
 /** Number of generated objects of each kind. */

@@ -6,7 +6,7 @@ import { belongsTo, namespace as createNamespace } from "../../../../packages/pl
 import { useConfigurations } from "../../test/configuration-folder.ts";
 import { createTestTerminal } from "../../test/test-terminal.ts";
 import { runGatewright } from "../run-gatewright.ts";
-import type { ReviewReport } from "./report.ts";
+import type { ReviewReport } from "@gatewright/simulator/manifests";
 
 const pod = (name: string, spec = "", metadata = "") => `
 apiVersion: v1

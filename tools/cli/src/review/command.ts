@@ -8,7 +8,7 @@ import { addExamples, collect, configOption, excludeOption, failOnOption, skipOp
 import { withProgress } from "../terminal/progress.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { isWarning } from "./output/format-text.ts";
-import type { ObjectReview, ReviewReport } from "./report.ts";
+import type { ObjectReview, ReviewReport } from "@gatewright/simulator/manifests";
 import { type Output, parseOutput, writeReport } from "./output/write-report.ts";
 
 interface Options extends ClusterOptions {
@@ -105,7 +105,7 @@ async function run(terminal: Terminal, files: readonly string[], options: Option
     const { replayReviews } = await import("../replay/replay-reviews.ts");
     return replayReviews(terminal, files, options);
   }
-  const { inspectConfigFile } = await import("../config-file/load-config-file.ts");
+  const { inspectConfigFile } = await import("@gatewright/server");
   const config = await inspectConfigFile(resolve(terminal.cwd, options.config), {
     importPlugin: (name) => import(name),
     env: terminal.env,

@@ -7,7 +7,7 @@ import { useConfigurations } from "../../test/configuration-folder.ts";
 import { git } from "../../test/git.ts";
 import { createTestTerminal } from "../../test/test-terminal.ts";
 import { runGatewright } from "../run-gatewright.ts";
-import type { ReviewReport } from "./report.ts";
+import type { ReviewReport } from "@gatewright/simulator/manifests";
 
 const CONFIG = "webhooks: { pods.example.com: { plugins: [plugin: ./plugin.mjs] } }";
 const PLUGIN = `import { definePlugin } from "${import.meta.resolve("@gatewright/core")}";

@@ -3,13 +3,13 @@ import { mkdir, mkdtemp, rm, stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { isDeepStrictEqual, promisify } from "node:util";
-import { asString, getPath, type SourceObject } from "@gatewright/doctor/model";
+import { asString, getPath, type SourceObject } from "@gatewright/simulator";
 import { KUSTOMIZATION } from "../files/kustomize.ts";
 import { isManifest, type Manifests, type ReadOptions } from "../files/read-manifests.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { readObjects } from "./read-objects.ts";
-import type { Changes } from "./report.ts";
+import type { Changes } from "@gatewright/simulator/manifests";
 
 const FETCH_ALL =
   "fetch all of it, by fetch-depth: 0 of actions/checkout, GIT_DEPTH: 0 of GitLab, or git fetch --unshallow";

@@ -1,4 +1,4 @@
-import { asObject, asString, getPath, type SourceObject } from "@gatewright/doctor/model";
+import { asObject, asString, getPath, type SourceObject } from "@gatewright/simulator";
 import { type Manifests, type ReadOptions, readManifests } from "../files/read-manifests.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Terminal } from "../terminal/terminal.ts";

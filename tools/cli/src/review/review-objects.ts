@@ -1,19 +1,35 @@
 import { setImmediate } from "node:timers/promises";
 import { GatewrightError, type Logger } from "@gatewright/core";
 import { createPipeline } from "@gatewright/core/review";
-import { indexClusterObjects, parseHooks } from "@gatewright/doctor/model";
-import type { InspectedConfigFile } from "../config-file/parse-config.ts";
-import { getNamespaceSelectors } from "../config-file/to-server-options.ts";
+import {
+  createGivenCluster,
+  createRequestReview,
+  indexClusterObjects,
+  parseHooks,
+  type RequestReview,
+} from "@gatewright/simulator";
+import {
+  createReceiverCheck,
+  filterPlugins,
+  getEntry,
+  getNamespaceSelectors,
+  type InspectedConfigFile,
+} from "@gatewright/server";
 import { registeredConfigurations } from "../doctor/input/read-config.ts";
-import { createReceiverCheck, filterPlugins, getEntry } from "../scan/select-webhooks.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Print } from "../terminal/progress.ts";
-import { createSubjects, type Subject, type SubjectOptions } from "./create-subjects.ts";
-import { createGivenCluster } from "./given-cluster.ts";
-import type { ObjectReview } from "./report.ts";
-import { createRequestReview, type RequestReview } from "./review-request.ts";
-import { reviewSubject, sortSubjects } from "./review-subject.ts";
-import { toDiff, toMessages, toPodMessages, toPointer } from "./to-messages.ts";
+import {
+  createSubjects,
+  type ObjectReview,
+  reviewSubject,
+  sortSubjects,
+  type Subject,
+  type SubjectOptions,
+  toDiff,
+  toMessages,
+  toPodMessages,
+  toPointer,
+} from "@gatewright/simulator/manifests";
 
 export interface ReviewOptions extends SubjectOptions {
   readonly config: InspectedConfigFile;

@@ -7,7 +7,7 @@ import { before, describe, it } from "mocha";
 import { useConfigurations } from "../../test/configuration-folder.ts";
 import { createTestTerminal } from "../../test/test-terminal.ts";
 import { runGatewright } from "../run-gatewright.ts";
-import type { ReviewReport } from "./report.ts";
+import type { ReviewReport } from "@gatewright/simulator/manifests";
 
 const CONFIG = `
 cluster: {}

@@ -1,8 +1,8 @@
 import { type ClusterConnection, describeServer, type KubernetesObject, type WebhookOptions } from "@gatewright/core";
 import { isCustomGroup, parseResourceKey } from "@gatewright/core/k8s";
-import { asObject, asArray } from "@gatewright/doctor/model";
+import { asArray, asObject } from "@gatewright/simulator";
 import type { Print } from "../terminal/progress.ts";
-import { yamlText } from "../terminal/yaml-text.ts";
+import { yamlText } from "@gatewright/simulator/manifests";
 
 const DEFINITIONS = "apiextensions.k8s.io/v1/customresourcedefinitions";
 

@@ -1,12 +1,17 @@
 import { type ClusterOptions, withCluster } from "../cluster.ts";
-import type { InspectedConfigFile } from "../config-file/parse-config.ts";
+import {
+  type InspectedConfigFile,
+  scanCluster,
+  type ScanReport,
+  type ScanWarning,
+  type Violation,
+} from "@gatewright/server";
 import { registeredConfigurations } from "../doctor/input/read-config.ts";
 import { type Output, writeOutputs } from "../review/output/write-report.ts";
 import { CommandError, exitWith, exitCodes } from "../terminal/errors.ts";
 import { formatTable, jsonText, oneLine } from "../terminal/output.ts";
 import { createPluginLogger } from "../terminal/plugin-log.ts";
 import type { Terminal } from "../terminal/terminal.ts";
-import { scanCluster, type ScanReport, type ScanWarning, type Violation } from "./scan-cluster.ts";
 
 interface Options extends ClusterOptions {
   readonly failOn: "denied" | "warning";
@@ -27,15 +32,18 @@ export async function reviewCluster(terminal: Terminal, config: InspectedConfigF
   }
   const { webhooks } = config.options;
   const configurations = await registeredConfigurations(config);
-  const found = await withCluster(terminal, options, (connection, say) =>
-    scanCluster(connection, {
+  const found = await withCluster(terminal, options, async (connection, say) => {
+    if (namespace !== undefined && (await connection.get("v1/namespaces", namespace)) === undefined) {
+      throw new CommandError(`the namespace "${namespace}" does not exist`, exitCodes.wrongUsage);
+    }
+    return scanCluster(connection, {
       webhooks,
       configurations,
       namespace,
       say,
       log: createPluginLogger(terminal),
-    }),
-  );
+    });
+  });
   const report = { ...found, ...(options.skip && { skippedPlugins: options.skip }) };
   await writeOutputs(terminal, output, (format) => (format === "json" ? jsonText(report) : reportText(report)));
   const { violations, errors, warnings, unlisted } = report;

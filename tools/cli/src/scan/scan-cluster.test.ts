@@ -10,8 +10,8 @@ import { webhookConfigurations } from "@gatewright/kubernetes";
 import { createFakeCluster } from "@gatewright/testing";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { widgets } from "../../../../packages/doctor/test/cluster.ts";
-import { scanCluster } from "./scan-cluster.ts";
+import { widgets } from "../../test/doctor/cluster.ts";
+import { scanCluster } from "@gatewright/server";
 
 const namespace = (name: string): KubernetesObject => ({
   apiVersion: "v1",

@@ -30,7 +30,7 @@ async function run(terminal: Terminal, options: StatusOptions): Promise<void> {
   const { readStatus } = await import("./read-status.ts");
   const { connectToPods } = await import("./pod-client.ts");
   const { compareWithFile } = await import("./compare-with-file.ts");
-  const { hasServer } = await import("../config-file/check-config.ts");
+  const { hasServer } = await import("@gatewright/server");
   const server = await selectServer(terminal, options);
   const { config, file } = await readOwnFile(terminal, server);
   const rows = await withCluster(terminal, options, async (connection, say) => {

@@ -88,7 +88,7 @@ export async function writeOutput(
   if (format === "json") {
     stdout.write(jsonText(data));
   } else if (format === "yaml") {
-    const { yamlText } = await import("./yaml-text.ts");
+    const { yamlText } = await import("@gatewright/simulator/manifests");
     stdout.write(yamlText(data));
   } else {
     const text = table();

@@ -115,4 +115,4 @@ export const POD_SPEC: Defaults = ${JSON.stringify(omit(podSpec, (path) => /^(?:
 /** Default values for each kind of object, without the fields of Pod templates. */
 export const OBJECTS: Readonly<Record<string, Defaults>> = ${JSON.stringify(Object.fromEntries(objects))};
 `;
-await writeFile(join(import.meta.dirname, "../../src/review/defaults-table.ts"), text);
+await writeFile(join(import.meta.dirname, "../../../../packages/simulator/src/review/defaults-table.ts"), text);

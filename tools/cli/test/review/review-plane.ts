@@ -16,8 +16,8 @@ import {
   startControlPlane,
   waitUntil,
 } from "@gatewright/testing/control-plane";
-import type { InspectedConfigFile } from "../../src/config-file/parse-config.ts";
-import type { WebhookCall } from "../../src/review/review-request.ts";
+import type { InspectedConfigFile } from "@gatewright/server";
+import type { WebhookCall } from "@gatewright/simulator";
 
 /** The API server's answer to a write request, and the webhook calls that this request caused. */
 export interface AppliedObject {

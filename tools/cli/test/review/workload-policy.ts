@@ -1,5 +1,5 @@
 import { definePlugin } from "@gatewright/core";
-import { getPath } from "@gatewright/doctor/model";
+import { getPath } from "@gatewright/simulator";
 
 const on = { "apps/v1/*": ["CREATE", "UPDATE"], "batch/v1/*": ["CREATE", "UPDATE"] } as const;
 

@@ -2,7 +2,7 @@
 import { transform } from "sucrase";
 
 export { default as ipaddr } from "ipaddr.js";
-export { evaluateMatchConditions } from "../../../../packages/doctor/src/match/match-conditions.ts";
+export { evaluateMatchConditions } from "@gatewright/simulator";
 
 /** Converts TypeScript to CommonJS with the same line numbers. Does not check types. */
 export function compile(code: string): string {

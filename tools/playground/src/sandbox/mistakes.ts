@@ -1,5 +1,5 @@
 import { ConfigurationError } from "@gatewright/core";
-import { ManifestError } from "../../../cli/src/files/parse-manifests.ts";
+import { ManifestError } from "@gatewright/simulator/manifests";
 import type { Mistake } from "../messages.ts";
 
 /** The name of the user's plugin in stack traces. */

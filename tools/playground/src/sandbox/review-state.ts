@@ -3,12 +3,21 @@ import policies from "bundled:policies";
 import type { AdmissionRequest, ClusterConnection, Plugin, UserInfo } from "@gatewright/core";
 import { ACCESS_REVIEWS } from "@gatewright/core/cluster";
 import { includesValue, isRecord, matchesResource } from "@gatewright/core/k8s";
-import { type AdmissionHook, getPath, indexClusterObjects, type SourceObject } from "@gatewright/doctor/model";
-import { ManifestError, parseManifests } from "../../../cli/src/files/parse-manifests.ts";
-import { createSubjects } from "../../../cli/src/review/create-subjects.ts";
-import { createGivenCluster } from "../../../cli/src/review/given-cluster.ts";
-import { createRequestReview } from "../../../cli/src/review/review-request.ts";
-import { reviewSubject, sortSubjects } from "../../../cli/src/review/review-subject.ts";
+import {
+  type AdmissionHook,
+  createGivenCluster,
+  createRequestReview,
+  getPath,
+  indexClusterObjects,
+  type SourceObject,
+} from "@gatewright/simulator";
+import {
+  createSubjects,
+  ManifestError,
+  parseManifests,
+  reviewSubject,
+  sortSubjects,
+} from "@gatewright/simulator/manifests";
 import { parseYaml, toYaml } from "../../../../packages/inspector/page/yaml.ts";
 import { getModule } from "../catalog.ts";
 import { parseConfig } from "../config-texts.ts";

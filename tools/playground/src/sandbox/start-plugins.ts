@@ -3,7 +3,7 @@ import * as core from "@gatewright/core";
 import { createScopedCluster, createTransform } from "@gatewright/core/cluster";
 import { isPlugin, loadWebhooks } from "@gatewright/core/config";
 import { createReviewers } from "@gatewright/core/review";
-import { parseHooks } from "@gatewright/doctor/model";
+import { parseHooks } from "@gatewright/simulator";
 import { toRegisteredWebhook } from "@gatewright/kubernetes/registration";
 import { WEBHOOK } from "../state.ts";
 import { evaluate, getLibraries } from "./late-libraries.ts";

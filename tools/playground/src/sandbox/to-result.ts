@@ -1,11 +1,8 @@
 /** Converts the review of one document to the texts that the page shows. */
 import type { AdmissionRequest } from "@gatewright/core";
 import { formatPluginErrors, toAdmissionResponse } from "@gatewright/core/review";
-import type { SourceObject } from "@gatewright/doctor/model";
-import type { Subject } from "../../../cli/src/review/create-subjects.ts";
-import type { RequestReview, WebhookCall } from "../../../cli/src/review/review-request.ts";
-import type { SubjectReview } from "../../../cli/src/review/review-subject.ts";
-import { toPointer } from "../../../cli/src/review/to-messages.ts";
+import type { RequestReview, SourceObject, WebhookCall } from "@gatewright/simulator";
+import { type Subject, type SubjectReview, toPointer } from "@gatewright/simulator/manifests";
 import { diffYaml, toYamlLines } from "../../../../packages/inspector/page/yaml.ts";
 import type { Finding, ObjectResult } from "../messages.ts";
 import { findCodeLine, getMessage } from "./mistakes.ts";

@@ -1,6 +1,6 @@
 import type { ClusterConnection } from "@gatewright/core";
 import type { Print } from "../../terminal/progress.ts";
-import { isWebhook, parseHooks, type Snapshot, type SourceObject } from "@gatewright/doctor/model";
+import { isWebhook, parseHooks, type Snapshot, type SourceObject } from "@gatewright/simulator";
 
 const TIMEOUT_MS = 30_000;
 

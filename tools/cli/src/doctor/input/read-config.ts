@@ -3,14 +3,12 @@ import { describeServer } from "@gatewright/core";
 import { type WebhookConfiguration, webhookConfigurations } from "@gatewright/kubernetes";
 import { registrationSettings } from "@gatewright/kubernetes/registration";
 import { createAdmissionPolicies, selectConditions } from "../../api-server/admission-policies.ts";
-import { listMovable } from "../../api-server/find-issues.ts";
+import { inspectConfigFile, type InspectedConfigFile, listMovable } from "@gatewright/server";
 import type { Terminal } from "../../terminal/terminal.ts";
 import { manifests } from "../../manifests/manifests.ts";
 import { planInstallation } from "../../manifests/plan-installation.ts";
 import { DEFAULT_NAMESPACE } from "../../cluster.ts";
-import type { SourceObject } from "@gatewright/doctor/model";
-import type { InspectedConfigFile } from "../../config-file/parse-config.ts";
-import { inspectConfigFile } from "../../config-file/load-config-file.ts";
+import type { SourceObject } from "@gatewright/simulator";
 
 /**
  * Placeholder for the server's image in manifests that `gatewright doctor` checks. The checks do not depend on the

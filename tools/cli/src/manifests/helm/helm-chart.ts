@@ -1,4 +1,4 @@
-import { yamlText } from "../../terminal/yaml-text.ts";
+import { yamlText } from "@gatewright/simulator/manifests";
 import { comment, type Files, nameFiles } from "../files.ts";
 import type { Installation } from "../installation.ts";
 import { manifests } from "../manifests.ts";

@@ -7,7 +7,7 @@ import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import { findPromtool } from "../../../../../scripts/find-promtool.ts";
 import { plainInstallation } from "../../../test/installations.ts";
-import { yamlText } from "../../terminal/yaml-text.ts";
+import { yamlText } from "@gatewright/simulator/manifests";
 import { prometheusRuleObject } from "./prometheus-rule.ts";
 
 const run = promisify(execFile);

@@ -1,5 +1,5 @@
 import { listProblems } from "./list-problems.ts";
-import type { ReviewReport } from "../report.ts";
+import type { ReviewReport } from "@gatewright/simulator/manifests";
 
 const commands = { error: "error", warning: "warning", note: "notice" } as const;
 

@@ -1,5 +1,5 @@
 import { formatName, listProblems, type Problem } from "./list-problems.ts";
-import type { ObjectReview, ReviewReport } from "../report.ts";
+import type { ObjectReview, ReviewReport } from "@gatewright/simulator/manifests";
 
 /**
  * Formats a review report as JUnit XML with a test case for each object. A denied object is a failure, and an unknown

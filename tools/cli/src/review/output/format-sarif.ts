@@ -1,7 +1,7 @@
 import { jsonText } from "../../terminal/output.ts";
 import { version } from "../../terminal/program.ts";
 import { listProblems } from "./list-problems.ts";
-import type { ReviewReport } from "../report.ts";
+import type { ReviewReport } from "@gatewright/simulator/manifests";
 
 /** Formats a review report as a SARIF 2.1.0 log, with a SARIF rule for each plugin. */
 export function formatSarif(report: Omit<ReviewReport, "notes">): string {

@@ -1,8 +1,7 @@
 import { formatDenial } from "@gatewright/core/review";
 import { type createColors, oneLine, type Style } from "../../terminal/output.ts";
-import type { Place } from "../../files/parse-manifests.ts";
+import type { ObjectReview, Place, ReviewMessage, ReviewReport } from "@gatewright/simulator/manifests";
 import { formatName } from "./list-problems.ts";
-import type { ObjectReview, ReviewMessage, ReviewReport } from "../report.ts";
 
 type Paint = ReturnType<typeof createColors>;
 

@@ -1,6 +1,5 @@
 import { formatDenial } from "@gatewright/core/review";
-import type { Place } from "../../files/parse-manifests.ts";
-import type { ObjectReview, ReviewMessage, ReviewReport } from "../report.ts";
+import type { ObjectReview, Place, ReviewMessage, ReviewReport } from "@gatewright/simulator/manifests";
 
 /** A plugin's message about an object, in the form in which a CI system shows it. */
 export interface Problem {

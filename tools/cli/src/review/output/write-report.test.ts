@@ -12,7 +12,7 @@ import { formatGithub } from "./format-github.ts";
 import { formatJunit } from "./format-junit.ts";
 import { formatSarif } from "./format-sarif.ts";
 import { formatText } from "./format-text.ts";
-import type { ObjectReview, ReviewMessage, ReviewReport } from "../report.ts";
+import type { ObjectReview, ReviewMessage, ReviewReport } from "@gatewright/simulator/manifests";
 import { parseOutput, writeReport } from "./write-report.ts";
 
 const message = (given: Partial<ReviewMessage>): ReviewMessage => ({

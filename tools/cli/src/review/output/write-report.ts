@@ -7,8 +7,7 @@ import { formatGithub } from "./format-github.ts";
 import { formatJunit } from "./format-junit.ts";
 import { formatSarif } from "./format-sarif.ts";
 import { formatText } from "./format-text.ts";
-import type { Place } from "../../files/parse-manifests.ts";
-import type { ReviewReport } from "../report.ts";
+import type { Place, ReviewReport } from "@gatewright/simulator/manifests";
 
 type Format = "text" | "json" | "sarif" | "junit" | "github";
 

@@ -1,0 +1,373 @@
+import { setTimeout as delay } from "node:timers/promises";
+import { inspect } from "node:util";
+import {
+  type AdmissionObject,
+  type ClusterConnection,
+  describeServer,
+  type Enforcement,
+  type KubernetesObject,
+  type Logger,
+  type WebhookOptions,
+} from "@gatewright/core";
+import { ACCESS_REVIEWS } from "@gatewright/core/cluster";
+import { createPod, isCustomGroup } from "@gatewright/core/k8s";
+import { createPipeline, formatDenial, type Pipeline } from "@gatewright/core/review";
+import {
+  createRequest,
+  createRequestReview,
+  indexClusterObjects,
+  parseHooks,
+  type RequestReviewOptions,
+  type WebhookCall,
+  withoutServerFields,
+} from "@gatewright/simulator";
+import { formatPatch, isUndecided } from "@gatewright/simulator/manifests";
+import { createsPods, createTemplateIndex, WORKLOADS } from "./future-pods.ts";
+import { listInPages } from "./list-in-pages.ts";
+import { creationRules, getEnforcement, getResources, selectWebhooks } from "./select-webhooks.ts";
+
+/** Objects of one workload that a plugin denies for the same reason. */
+export interface Violation {
+  readonly plugin: string;
+  /** With `warn` or `audit`, the plugin does not deny the objects yet. */
+  readonly enforcement: Enforcement;
+  /** Empty for objects without a namespace. */
+  readonly namespace: string;
+  /** `Deployment/web`. Without a controller, the object itself. */
+  readonly owner: string;
+  readonly message: string;
+  /** `Pod/web-1-a` */
+  readonly objects: string[];
+}
+
+/** Workloads whose new Pods a plugin would change in the same way. */
+export interface PodChange {
+  /** Several plugins of one webhook are separated by commas. */
+  readonly plugin: string;
+  /** `spec.securityContext.runAsUser: 1234` */
+  readonly change: string;
+  /** `shop/Deployment/web` */
+  readonly workloads: string[];
+}
+
+/** Objects for which a plugin returned the same warning. */
+export interface ScanWarning {
+  readonly plugin: string;
+  readonly message: string;
+  /** `shop/Pod/web-1-a` */
+  readonly objects: string[];
+}
+
+/** Objects that a plugin could not check for the same reason. */
+export interface ScanError {
+  readonly plugin: string;
+  readonly message: string;
+  readonly objects: string[];
+}
+
+/** A resource whose objects were not checked, or only some of them. */
+export interface UnlistedResource {
+  /** `example.com/v1/widgets` */
+  readonly resource: string;
+  readonly message: string;
+}
+
+export interface ScanReport {
+  /** Number of objects that at least one webhook would receive. */
+  readonly checked: number;
+  readonly violations: readonly Violation[];
+  readonly podChanges: readonly PodChange[];
+  readonly errors: readonly ScanError[];
+  readonly warnings: readonly ScanWarning[];
+  /** Plugins that did not run, because they have a controller. */
+  readonly pluginsWithController: readonly string[];
+  readonly unlisted: readonly UnlistedResource[];
+}
+
+export interface ScanOptions {
+  readonly webhooks: Readonly<Record<string, WebhookOptions>>;
+  /** The webhook configurations of `webhooks`. */
+  readonly configurations: readonly KubernetesObject[];
+  /** Scans only this namespace. @default all namespaces, and cluster-scoped objects */
+  readonly namespace?: string | undefined;
+  readonly say: (line: string) => void;
+  /** For the log lines of plugins. @default none */
+  readonly log?: Logger;
+  /** Returns whether to scan a resource, such as `v1/pods`. @default all resources that the plugins review */
+  readonly isSelected?: (resource: string) => boolean;
+  readonly signal?: AbortSignal;
+}
+
+/** Receives the results for one object. For a workload, they can be the results for a new Pod. */
+type OnReview = (object: KubernetesObject, calls: readonly WebhookCall[], isPod: boolean) => void | Promise<void>;
+
+const PODS = "v1/pods";
+
+const READY_TIMEOUT_MS = 30_000;
+
+/**
+ * Runs the plugins for existing objects of a cluster, as if each object were created again. Writes nothing to the
+ * cluster.
+ *
+ * @throws ClusterError if the namespaces cannot be read
+ * @throws Error if the namespace does not exist
+ */
+export async function scanCluster(connection: ClusterConnection, options: ScanOptions): Promise<ScanReport> {
+  const findings = createFindings(options.webhooks);
+  const omitted = await scanObjects(connection, options, findings.add);
+  return { ...findings.report(), ...omitted };
+}
+
+/** Scans like `scanCluster`, but passes each result to `onReview`. Only one page of objects is in memory at a time. */
+export async function scanObjects(
+  connection: ClusterConnection,
+  options: ScanOptions,
+  onReview: OnReview,
+): Promise<Pick<ScanReport, "pluginsWithController" | "unlisted">> {
+  const { webhooks, namespace, signal } = options;
+  const { selected, pluginsWithController } = await selectWebhooks(webhooks);
+  const rules = Object.keys(selected).length === 0 ? [] : creationRules(await describeServer({ webhooks: selected }));
+  const list = (resource: string, within?: string) => {
+    options.say(`reading ${resource}`);
+    return listInPages(connection, resource, { namespace: within, signal });
+  };
+  const unlisted = new Map<string, UnlistedResource>();
+  // One resource must not stop the others, for example if its conversion webhook is down.
+  const read = async function* (resource: string, within?: string) {
+    try {
+      yield* list(resource, within);
+    } catch (error) {
+      signal?.throwIfAborted();
+      unlisted.set(resource, { resource, message: (error as Error).message });
+    }
+  };
+  const namespaces =
+    namespace === undefined
+      ? await collectWithoutDetails(list("v1/namespaces"))
+      : [await existingNamespace(connection, namespace)];
+  const hasCustom = rules.some((rule) => rule.apiGroups.some((group) => group === "*" || isCustomGroup(group)));
+  const definitions = hasCustom
+    ? await collectWithoutDetails(read("apiextensions.k8s.io/v1/customresourcedefinitions"))
+    : [];
+  const objects = [...namespaces, ...definitions].map((object) => ({ object }));
+  const clusterObjects = indexClusterObjects({ objects, complete: true });
+  if (rules.length > 0) {
+    const cluster = readOnly(connection);
+    const pipeline = await createPipeline({
+      webhooks: selected,
+      cluster,
+      reconcile: false,
+      ...(options.log && { log: options.log }),
+    });
+    try {
+      const resources = getResources(rules, clusterObjects, namespace);
+      const username = await connection.username();
+      await untilReady(pipeline, options);
+      await checkObjects({
+        ...options,
+        pipeline,
+        objects: clusterObjects,
+        username,
+        resources,
+        read,
+        onReview,
+      });
+    } finally {
+      await pipeline.close();
+    }
+  }
+  return { pluginsWithController, unlisted: [...unlisted.values()] };
+}
+
+async function collectWithoutDetails(objects: AsyncIterable<KubernetesObject>): Promise<KubernetesObject[]> {
+  const found: KubernetesObject[] = [];
+  for await (const object of objects) found.push(withoutDetails(object));
+  return found;
+}
+
+/** Returns a Namespace or a CustomResourceDefinition without its large fields, which select no webhooks. */
+function withoutDetails({ metadata, ...object }: KubernetesObject): KubernetesObject {
+  const { name = "", labels = {} } = metadata ?? {};
+  const spec = object.spec as { versions?: readonly object[] } | undefined;
+  const versions = spec?.versions?.map((version) => ({ ...version, schema: undefined }));
+  return { ...object, metadata: { name, labels }, spec: { ...spec, versions } };
+}
+
+async function existingNamespace({ get }: Pick<ClusterConnection, "get">, name: string): Promise<KubernetesObject> {
+  const found = await get("v1/namespaces", name);
+  if (found !== undefined) return found;
+  throw new Error(`the namespace "${name}" does not exist`);
+}
+
+interface ObjectsToCheck extends ScanOptions, Pick<RequestReviewOptions, "objects"> {
+  readonly pipeline: Pipeline;
+  /** User name in the requests that the plugins receive. */
+  readonly username: string;
+  readonly resources: ReadonlySet<string>;
+  read(resource: string, namespace?: string): AsyncIterable<KubernetesObject>;
+  readonly onReview: OnReview;
+}
+
+async function checkObjects(options: ObjectsToCheck): Promise<void> {
+  const { configurations, namespace, say, username, resources, read, onReview } = options;
+  const hooks = parseHooks(configurations.map((object) => ({ object })));
+  const reviewers = [...options.pipeline.reviewers.values()];
+  const review = createRequestReview({ ...options, reviewers, hooks });
+  const userInfo = { username, groups: ["system:authenticated"] };
+  const check = async (object: KubernetesObject, created: string, next: KubernetesObject) => {
+    const request = createRequest({
+      operation: "CREATE",
+      resource: created,
+      userInfo: getKubelet(next) ?? userInfo,
+      object: withoutServerFields(next),
+      oldObject: null,
+    });
+    const { calls } = await review(request);
+    await onReview(object, calls, created === PODS);
+  };
+  const readAll = async function* (resource: string) {
+    if (options.isSelected?.(resource) === false) return;
+    let count = 0;
+    for await (const object of read(resource, namespace)) {
+      options.signal?.throwIfAborted();
+      if (++count % 1000 === 0) say(`checked ${count} ${resource}`);
+      if (object.metadata?.deletionTimestamp === undefined) yield object;
+    }
+  };
+  const templates = createTemplateIndex();
+  for (const resource of resources.has(PODS) ? WORKLOADS : []) {
+    for await (const workload of readAll(resource)) {
+      if (!createsPods(workload)) continue;
+      const pod = createPod(workload as unknown as AdmissionObject) as unknown as KubernetesObject;
+      templates.add(workload, pod);
+      // The results name the workload, and not an operator's object that owns it.
+      const metadata = { ...workload.metadata, ownerReferences: [] };
+      await check({ ...workload, metadata }, PODS, pod);
+    }
+  }
+  for (const resource of resources) {
+    for await (const object of readAll(resource)) {
+      if (resource === PODS && !templates.needsReview(object, findWorkload(object))) continue;
+      await check(object, resource, object);
+    }
+  }
+}
+
+/** Returns the user that creates the mirror Pod of a static Pod. */
+function getKubelet({ metadata, ...pod }: KubernetesObject) {
+  if (metadata?.annotations?.["kubernetes.io/config.mirror"] === undefined) return undefined;
+  const { nodeName } = (pod as { spec?: { nodeName?: string } }).spec ?? {};
+  return { username: `system:node:${nodeName}`, groups: ["system:nodes", "system:authenticated"] };
+}
+
+function formatOwner(object: KubernetesObject): string {
+  const { kind, name } = findWorkload(object);
+  return `${kind}/${name}`;
+}
+
+/** Returns the workload that an object belongs to, such as a Deployment. Without one, returns the object. */
+export function findWorkload({ apiVersion, kind, metadata = {} }: KubernetesObject): OwnerReference {
+  const { name = "", labels } = metadata;
+  const references = (metadata["ownerReferences"] ?? []) as readonly OwnerReference[];
+  const owner = references.find(({ controller }) => controller === true) ?? {
+    apiVersion,
+    kind,
+    name,
+  };
+  // A Deployment adds the hash of its Pod template to the name of a ReplicaSet, and a CronJob adds a time to its Jobs.
+  const hash = `-${labels?.["pod-template-hash"]}`;
+  if (owner.kind === "ReplicaSet" && owner.name.endsWith(hash)) {
+    return { ...owner, kind: "Deployment", name: owner.name.slice(0, -hash.length) };
+  }
+  const cronJob = owner.kind === "Job" ? /^(.+)-\d{8,}$/.exec(owner.name)?.[1] : undefined;
+  return cronJob === undefined ? owner : { ...owner, kind: "CronJob", name: cronJob };
+}
+
+interface OwnerReference {
+  readonly apiVersion: string;
+  readonly kind: string;
+  readonly name: string;
+  readonly controller?: boolean;
+}
+
+/** Returns a connection that rejects all writes, so that plugins cannot change the cluster. */
+function readOnly(connection: ClusterConnection): ClusterConnection {
+  const refuse = () => Promise.reject(new Error("gatewright review --cluster writes nothing"));
+  // The API server does not store the SubjectAccessReviews of `context.can`.
+  const create: ClusterConnection["create"] = (resource, ...call) =>
+    resource === ACCESS_REVIEWS ? connection.create(resource, ...call) : refuse();
+  return { ...connection, create, update: refuse, apply: refuse, delete: refuse };
+}
+
+/** Waits until the plugins have filled their caches. Otherwise, they would call the API server for each object. */
+async function untilReady(pipeline: Pipeline, { say, signal }: ScanOptions): Promise<void> {
+  const until = performance.now() + READY_TIMEOUT_MS;
+  for (;;) {
+    const unready = await pipeline.unready();
+    if (unready.length === 0 || performance.now() > until) return;
+    say(`waiting for ${unready.join(", ")}`);
+    await delay(50, undefined, { signal });
+  }
+}
+
+/** Collects the results of plugins for the report of `gatewright review --cluster`, and combines equal ones. */
+function createFindings(webhooks: ScanOptions["webhooks"]) {
+  const violations = new Map<string, Violation>();
+  const podChanges = new Map<string, PodChange>();
+  const errors = new Map<string, ScanError>();
+  const warnings = new Map<string, ScanWarning>();
+  let checked = 0;
+  return {
+    add(object: KubernetesObject, calls: readonly WebhookCall[], isPod: boolean): void {
+      if (calls.length === 0) return;
+      checked++;
+      const { name = "", namespace = "" } = object.metadata ?? {};
+      const label = `${object.kind}/${name}`;
+      const owner = formatOwner(object);
+      const place = (objectName: string) => (namespace === "" ? objectName : `${namespace}/${objectName}`);
+      for (const { outcome, endpoint } of calls) {
+        for (const denial of outcome.denials) {
+          const { plugin } = denial;
+          const message = formatDenial(denial);
+          if (isUndecided(denial)) {
+            known(errors, { plugin, message, objects: [] }).objects.push(place(label));
+            continue;
+          }
+          const enforcement = getEnforcement(webhooks, endpoint.name, plugin);
+          const violation = { plugin, enforcement, namespace, owner, message, objects: [] };
+          addOnce(known(violations, violation).objects, label);
+        }
+        for (const { plugin, cause } of outcome.errors) {
+          const message = cause instanceof Error ? cause.message : inspect(cause);
+          known(errors, { plugin, message, objects: [] }).objects.push(place(label));
+        }
+        for (const warning of outcome.warnedBy ?? []) {
+          addOnce(known(warnings, { ...warning, objects: [] }).objects, place(label));
+        }
+        if (!isPod || outcome.patch.length === 0) continue;
+        const plugin = (outcome.changedBy ?? []).join(", ");
+        const change = formatPatch(outcome.patch);
+        addOnce(known(podChanges, { plugin, change, workloads: [] }).workloads, place(owner));
+      }
+    },
+    report: () => ({
+      checked,
+      violations: [...violations].toSorted(([a], [b]) => (a < b ? -1 : 1)).map(([, violation]) => violation),
+      podChanges: [...podChanges.values()],
+      errors: [...errors.values()],
+      warnings: [...warnings.values()],
+    }),
+  };
+}
+
+function addOnce(list: string[], text: string): void {
+  if (!list.includes(text)) list.push(text);
+}
+
+/** Returns the entry with the same problem as `added`. If there is no such entry, stores and returns `added`. */
+function known<T>(entries: Map<string, T>, added: T): T {
+  const key = JSON.stringify(added);
+  const found = entries.get(key) ?? added;
+  entries.set(key, found);
+  return found;
+}

@@ -1,0 +1,157 @@
+import {
+  type AdmissionRequest,
+  describeServer,
+  type Enforcement,
+  type PluginEntry,
+  type Rule,
+  type ServerDescription,
+  type WebhookOptions,
+} from "@gatewright/core";
+import { findNewPodTemplate, includesValue, isStored, matchesResource, resourceKey } from "@gatewright/core/k8s";
+import type { ClusterObjects } from "@gatewright/simulator";
+
+type Webhooks = Readonly<Record<string, WebhookOptions>>;
+
+export const getEntry = (entry: WebhookOptions["plugins"][number]): PluginEntry =>
+  "plugin" in entry ? entry : { plugin: entry };
+
+/**
+ * Returns the webhooks for `gatewright review --cluster`, and the names of the plugins that are left out because they
+ * have a controller. Their reviews rely on the work of this controller, which does not run in the command.
+ */
+export async function selectWebhooks(
+  webhooks: Webhooks,
+): Promise<{ selected: Webhooks; pluginsWithController: string[] }> {
+  const withController = new Set<string>();
+  const found = await filterPlugins(webhooks, ({ plugin }, description) => {
+    if (creationRules(description).length === 0) return false;
+    if (plugin.definition.reconcile === undefined) return true;
+    withController.add(plugin.name);
+    return false;
+  });
+  const selected = Object.fromEntries(
+    Object.entries(found).map(([name, webhook]) => {
+      const plugins = webhook.plugins.map((entry) => ({
+        ...getEntry(entry),
+        // The scan also reports the denials of plugins with the enforcement `warn` or `audit`.
+        enforcement: "enforce" as const,
+        // The scan creates the Pods of workloads itself, so that it reports each problem once.
+        podTemplates: "off" as const,
+      }));
+      return [name, { ...webhook, plugins }];
+    }),
+  );
+  return { selected, pluginsWithController: [...withController] };
+}
+
+/**
+ * Returns the configured enforcement of a plugin.
+ *
+ * @param registered - name of the plugin's registered webhook, `a.example.com` or `my-plugin.a.example.com`
+ */
+export function getEnforcement(webhooks: Webhooks, registered: string, plugin: string): Enforcement {
+  // A plugin whose hooks select different versions also has names such as `my-plugin-2.my-plugin.a.example.com`.
+  for (const added of [0, 1, 2]) {
+    const webhook = webhooks[registered.split(".").slice(added).join(".")];
+    const entry = webhook?.plugins.map(getEntry).find((candidate) => candidate.plugin.name === plugin);
+    if (entry !== undefined) return entry.enforcement ?? webhook?.enforcement ?? "enforce";
+  }
+  return "enforce";
+}
+
+/**
+ * Removes the plugins for which `isSelected` returns false, and then the webhooks without plugins. The result has the
+ * names of the registered webhooks, because a plugin that selects other versions has a webhook of its own.
+ */
+export async function filterPlugins(
+  webhooks: Webhooks,
+  isSelected: (entry: PluginEntry, description: ServerDescription) => boolean,
+): Promise<Record<string, WebhookOptions>> {
+  const selected: Record<string, WebhookOptions> = {};
+  for (const [name, webhook] of Object.entries(webhooks)) {
+    const { endpoints } = await describeServer({ webhooks: { [name]: webhook } });
+    const plugins: PluginEntry[] = [];
+    for (const entry of webhook.plugins.map(getEntry)) {
+      const own = { [name]: { ...webhook, plugins: [entry] } };
+      if (isSelected(entry, await describeServer({ webhooks: own }))) plugins.push(entry);
+    }
+    const getRegistered = ({ plugin }: PluginEntry) =>
+      endpoints.find((endpoint) => endpoint.plugins.includes(plugin.name))?.name ?? name;
+    for (const [registered, entries] of Map.groupBy(plugins, getRegistered)) {
+      selected[registered] = { ...webhook, plugins: entries };
+    }
+  }
+  return selected;
+}
+
+/**
+ * Returns a function that tells whether plugins get one of the requests. The setup of other plugins can need servers that
+ * a command cannot reach.
+ */
+export function createReceiverCheck(
+  requests: readonly AdmissionRequest[],
+): (description: ServerDescription) => boolean {
+  const received = new Map(
+    requests.map(({ operation, resource, subResource = "" }) => {
+      const request = { operation: operation as string, resource: resource.resource, subResource };
+      return [JSON.stringify(request), request];
+    }),
+  );
+  // The plugins for Pods also review the Pods that workloads will create.
+  if (requests.some((request) => findNewPodTemplate(request) !== undefined)) {
+    received.set("pods", { operation: "CREATE", resource: "pods", subResource: "" });
+  }
+  return ({ endpoints }) =>
+    endpoints
+      .flatMap(({ rules }) => rules)
+      .some(({ operations, resources }) =>
+        [...received.values()].some(
+          ({ operation, resource, subResource }) =>
+            includesValue(operations, operation) && matchesResource(resources, resource, subResource),
+        ),
+      );
+}
+
+/**
+ * Returns the rules by which webhooks receive new objects. Rules for subresources such as `pods/eviction` are left out.
+ */
+export function creationRules({ endpoints }: Pick<ServerDescription, "endpoints">): Rule[] {
+  return endpoints.flatMap(({ rules }) =>
+    rules.filter(
+      ({ operations, resources }) =>
+        operations.some((operation) => operation === "*" || operation === "CREATE") &&
+        resources.some((resource) => !resource.includes("/") || resource.endsWith("/*")),
+    ),
+  );
+}
+
+/** Returns whether a rule matches the objects of a resource, in some version. */
+export function selectsResource(
+  { apiGroups, resources, scope = "*" }: Rule,
+  { group, resource, namespaced }: { group: string; resource: string; namespaced: boolean },
+): boolean {
+  return (
+    includesValue(apiGroups, group) &&
+    matchesResource(resources, resource, "") &&
+    includesValue([scope], namespaced ? "Namespaced" : "Cluster")
+  );
+}
+
+/** Returns the resources of the cluster that match the rules, such as `apps/v1/deployments`. */
+export function getResources(
+  rules: readonly Rule[],
+  { resources }: ClusterObjects,
+  namespace: string | undefined,
+): Set<string> {
+  const found = new Set<string>();
+  for (const served of resources) {
+    const { versions, namespaced } = served;
+    if (!isStored(served) || (namespace !== undefined && !namespaced)) continue;
+    const selected = rules.filter((rule) => selectsResource(rule, served)).flatMap(({ apiVersions }) => apiVersions);
+    // A plugin for all versions also accepts the version that another plugin selects.
+    const version =
+      versions.find((candidate) => selected.includes(candidate)) ?? (selected.includes("*") ? versions[0] : undefined);
+    if (version !== undefined) found.add(resourceKey(served, version));
+  }
+  return found;
+}

@@ -1,0 +1,198 @@
+import type { AdmissionRequest, KubernetesObject, UserInfo } from "@gatewright/core";
+import { isRecord } from "@gatewright/core/k8s";
+import { decodeReview } from "@gatewright/core/review";
+import type { AdmissionHook } from "../match/admission-hooks.ts";
+import { asArray, asObject, getPath } from "../objects/fields.ts";
+import type { SourceObject } from "../objects/snapshot.ts";
+import type { Place } from "./parse-manifests.ts";
+import { applyDefaults } from "../review/defaults.ts";
+import { findManifestMistake } from "./find-manifest-mistake.ts";
+import { createResourceLookup, type GivenCluster } from "../review/given-cluster.ts";
+import type { Changes, ReviewMessage } from "./report.ts";
+import { createRequest } from "../review/review-request.ts";
+import { toPointer } from "./to-messages.ts";
+
+export interface SubjectOptions {
+  /** Kubernetes objects and recorded AdmissionReviews. */
+  readonly objects: readonly SourceObject[];
+  /** Objects of `--objects`, which exist in the cluster. */
+  readonly given: readonly SourceObject[];
+  /**
+   * The changes since an old version. `objects` then contains only new and changed objects.
+   * @default every object is new, unless it is in `given`
+   */
+  readonly changes?: Changes | undefined;
+  /** @default an administrator, or the user of a recorded AdmissionReview */
+  readonly userInfo?: UserInfo | undefined;
+  readonly namespace: string;
+}
+
+/** Default user for `gatewright review`: the administrator of a new cluster. */
+const ADMINISTRATOR: UserInfo = {
+  username: "kubernetes-admin",
+  groups: ["system:masters", "system:authenticated"],
+};
+
+/** An object under review, with the admission request that plugins receive. */
+export interface Subject {
+  readonly request: AdmissionRequest;
+  /** Undefined for a recorded AdmissionReview, whose object is not added to the cluster. */
+  readonly resource: string | undefined;
+  /** Why the object is not reviewed. */
+  readonly refusal?: ReviewMessage | undefined;
+  /** The field that causes the refusal. */
+  readonly refusedField?: string | undefined;
+  placeOf(pointer: string): Place;
+}
+
+/**
+ * Creates an admission request for each object under review. Also adds these objects, and the objects from the option
+ * `--objects`, to the simulated cluster.
+ */
+export function createSubjects(
+  options: SubjectOptions,
+  cluster: GivenCluster,
+  hooks: readonly AdmissionHook[],
+): Subject[] {
+  const { objects, given, userInfo } = options;
+  const { old, deleted = [], unchanged = [] } = options.changes ?? {};
+  const findResource = createResourceLookup(
+    [...deleted, ...unchanged, ...given, ...objects],
+    new Set(hooks.flatMap(({ rules }) => rules.flatMap(({ resources }) => resources))),
+  );
+  /** Adds the default namespace to an object if necessary, and finds the API resource of the object. */
+  const place = (source: unknown): { object: KubernetesObject; resource: string } => {
+    const object = source as KubernetesObject;
+    const { resource, isNamespaced } = findResource(object);
+    const { namespace: _, ...metadata } = object.metadata ?? {};
+    const namespace = object.metadata?.namespace ?? options.namespace;
+    const placed = { ...object, metadata: isNamespaced ? { ...metadata, namespace } : metadata };
+    return { object: placed, resource };
+  };
+  /**
+   * Adds the default namespace and the default values to an object, as the API server does before it stores the object.
+   */
+  const complete = (source: unknown): { object: KubernetesObject; resource: string } => {
+    const { object, resource } = place(source);
+    return { object: applyDefaults(object), resource };
+  };
+  for (const { object } of given) {
+    const { apiVersion, kind, metadata } = object as KubernetesObject;
+    if (metadata?.name === undefined && kind.endsWith("List")) {
+      cluster.setComplete(findResource({ apiVersion, kind: kind.slice(0, -"List".length) }).resource);
+      continue;
+    }
+    const { object: stored, resource } = complete(object);
+    cluster.put(resource, stored);
+    cluster.setComplete(resource);
+  }
+  for (const { object } of [...unchanged, ...deleted]) {
+    const { object: stored, resource } = complete(object);
+    if (cluster.find(resource, stored) === undefined) cluster.put(resource, stored);
+  }
+  const subjects = objects.map((source): Subject => {
+    if (asObject(source.object)["kind"] === "AdmissionReview") {
+      return fromRecordedReview(source, userInfo);
+    }
+    const { object: applied, resource } = place(source.object);
+    const stored = cluster.find(resource, applied);
+    const before = old?.get(source);
+    const oldObject = stored ?? (before === undefined ? null : complete(before.object).object);
+    // A stored value has priority over a default.
+    const merged = stored === undefined ? applied : (merge(stored, applied, before?.object) as KubernetesObject);
+    const object = applyDefaults(merged);
+    const request = createRequest({
+      operation: oldObject === null ? "CREATE" : "UPDATE",
+      resource,
+      object,
+      oldObject,
+      userInfo: userInfo ?? ADMINISTRATOR,
+    });
+    const placeOf = (pointer: string) => getPlace(source, pointer);
+    const found = findManifestMistake(merged);
+    const refusal = found && refuse(found.message, placeOf(toPointer(found.field)));
+    return { request, resource, refusal, refusedField: found?.field, placeOf };
+  });
+  const deletions = deleted.map((source): Subject => {
+    const { object, resource } = complete(source.object);
+    const oldObject = cluster.find(resource, object) ?? object;
+    const request = createRequest({
+      operation: "DELETE",
+      resource,
+      object: null,
+      oldObject,
+      userInfo: userInfo ?? ADMINISTRATOR,
+    });
+    return { request, resource, placeOf: (pointer) => getPlace(source, pointer) };
+  });
+  for (const { request, resource } of subjects) {
+    if (resource === undefined || request.object === null) continue;
+    cluster.put(resource, request.object as unknown as KubernetesObject);
+    // A new namespace contains only the objects under review.
+    if (resource === "v1/namespaces" && request.operation === "CREATE") {
+      cluster.setComplete(undefined, request.name);
+    }
+  }
+  return [...subjects, ...deletions];
+}
+
+function getPlace({ file = "", placeOf }: SourceObject, pointer: string): Place {
+  return { file, ...(placeOf?.(pointer) ?? { line: 1, column: 1 }) };
+}
+
+/** Returns the message for an object that the API server refuses without a webhook. */
+function refuse(message: string, place: Place): ReviewMessage {
+  return { kind: "denial", plugin: "kube-apiserver", enforcement: "enforce", message, place };
+}
+
+/** Returns the admission request of a recorded AdmissionReview as a dry run, so that plugins write nothing. */
+function fromRecordedReview(source: SourceObject, userInfo: UserInfo | undefined): Subject {
+  let recorded: AdmissionRequest;
+  try {
+    const { request, tooComplex } = decodeReview(Buffer.from(JSON.stringify(source.object)));
+    if (tooComplex !== undefined) throw new Error(`the object is too complex: ${tooComplex.reason}`);
+    recorded = request;
+  } catch (error) {
+    const why = error instanceof Error ? error.message : String(error);
+    const message = `cannot read this AdmissionReview: ${why}`;
+    const object = source.object as KubernetesObject;
+    return {
+      request: createRequest({
+        operation: "CREATE",
+        resource: "",
+        object,
+        oldObject: null,
+        userInfo: ADMINISTRATOR,
+      }),
+      resource: undefined,
+      refusal: { ...refuse(message, getPlace(source, "")), kind: "unknown" },
+      placeOf: (pointer) => getPlace(source, pointer),
+    };
+  }
+  const prefix = recorded.object === null ? "/request/oldObject" : "/request/object";
+  return {
+    request: { ...recorded, userInfo: userInfo ?? recorded.userInfo, dryRun: true },
+    resource: undefined,
+    placeOf: (pointer) => getPlace(source, `${prefix}${pointer}`),
+  };
+}
+
+/**
+ * Merges an applied object into its stored version. Fields that are missing in the applied object keep their stored
+ * values, unless the older manifest `before` has these fields.
+ */
+function merge(stored: unknown, applied: unknown, before: unknown): unknown {
+  // Lists are replaced, but elements with the same name, such as containers, are merged.
+  if (Array.isArray(stored) && Array.isArray(applied)) {
+    return applied.map((item) => {
+      const name = getPath(item, "name");
+      const find = (list: unknown) => asArray(list).find((candidate) => getPath(candidate, "name") === name);
+      return name === undefined ? item : merge(find(stored), item, find(before));
+    });
+  }
+  if (!isRecord(stored) || !isRecord(applied)) return applied;
+  const old = asObject(before);
+  const kept = Object.entries(stored).filter(([key]) => !(key in old));
+  const changed = Object.entries(applied).map(([key, value]) => [key, merge(stored[key], value, old[key])]);
+  return Object.fromEntries([...kept, ...changed]);
+}

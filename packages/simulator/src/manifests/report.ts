@@ -1,0 +1,60 @@
+import type { Operation, PatchOperation } from "@gatewright/core";
+import type { SourceObject } from "../objects/snapshot.ts";
+import type { FileError, Place } from "./parse-manifests.ts";
+
+/** A plugin's message about a reviewed object, or the reason why the plugin could not decide. */
+export interface ReviewMessage {
+  /**
+   * - `denial`: the API server would refuse the object
+   * - `warning`: the user would get a warning
+   * - `change`: the plugin would change the object
+   * - `unknown`: the plugin needs an object that is not given, or it failed
+   */
+  readonly kind: "denial" | "warning" | "change" | "unknown";
+  readonly plugin: string;
+  /** Only `enforce` has an effect on the object. */
+  readonly enforcement: "enforce" | "warn" | "audit";
+  /** Set if the message is about the Pods that a workload will create, and not about the workload itself. */
+  readonly ofPods?: true;
+  /** For `change` and `unknown`, the plugin is the subject of the sentence: `would change spec.replicas`. */
+  readonly message: string;
+  /** `spec.template.spec.containers[0].securityContext` */
+  readonly field?: string;
+  /** The field, or its nearest existing parent. */
+  readonly place: Place;
+}
+
+export interface ObjectReview {
+  /** `CONNECT` only for a recorded AdmissionReview. */
+  readonly operation: Operation;
+  readonly kind: string;
+  /** Empty for objects without a namespace. */
+  readonly namespace: string;
+  readonly name: string;
+  /** The first line of the object. */
+  readonly place: Place;
+  /** `unknown` has priority over `changed` and `allowed`, and `denied` over `unknown`. */
+  readonly result: "allowed" | "changed" | "denied" | "unknown";
+  readonly messages: readonly ReviewMessage[];
+  /** Changes by all enforced mutators. */
+  readonly patch: readonly PatchOperation[];
+  /** Lines that show the changes, such as `+ spec.replicas: 2`. Only with `--diff`. */
+  readonly diff?: readonly string[];
+}
+
+export interface ReviewReport {
+  readonly objects: readonly ObjectReview[];
+  /** Files and folders that were skipped, and the reasons. */
+  readonly notes: readonly string[];
+  /** Only with `--skip`. */
+  readonly skippedPlugins?: readonly string[];
+  readonly errors: readonly FileError[];
+}
+
+/** The objects that were not changed, or were deleted, since an old version of the manifests. */
+export interface Changes {
+  readonly unchanged: readonly SourceObject[];
+  readonly deleted: readonly SourceObject[];
+  /** The old versions of changed objects. */
+  readonly old: ReadonlyMap<SourceObject, SourceObject>;
+}

@@ -1,0 +1,43 @@
+import type { AdmissionObject, AdmissionRequest, KubernetesObject } from "@gatewright/core";
+import { findNewPodTemplate } from "@gatewright/core/k8s";
+import type { Subject } from "./create-subjects.ts";
+import { applyDefaults } from "../review/defaults.ts";
+import type { GivenCluster } from "../review/given-cluster.ts";
+import type { RequestReview } from "../review/review-request.ts";
+
+interface Review extends RequestReview {
+  /** The resources that plugins tried to read, and that are not given, by plugin. */
+  readonly missing: ReadonlyMap<string, ReadonlySet<string>>;
+}
+
+export interface SubjectReview extends Review {
+  /** The review of a Pod that the workload will create. `path` is the field with the Pod template. */
+  readonly pods?: Review & { readonly path: string; readonly request: AdmissionRequest };
+}
+
+/** Returns the subjects with Namespaces first, because plugins read them in the reviews of other objects. */
+export function sortSubjects(subjects: readonly Subject[]): Subject[] {
+  const isNamespace = ({ resource }: Subject) => resource === "v1/namespaces";
+  return subjects.toSorted((a, b) => Number(isNamespace(b)) - Number(isNamespace(a)));
+}
+
+/** Reviews an object and the Pods that it will create. Stores the changed object in the simulated cluster. */
+export async function reviewSubject(
+  { request, resource }: Subject,
+  review: (request: AdmissionRequest) => Promise<RequestReview>,
+  cluster: GivenCluster,
+): Promise<SubjectReview> {
+  const { object, oldObject } = request as { [K in "object" | "oldObject"]: KubernetesObject };
+  if (resource !== undefined && oldObject === null) cluster.remove(resource, object);
+  else if (resource !== undefined) cluster.put(resource, oldObject);
+  const result = { ...(await review(request)), missing: cluster.takeMissing() };
+  if (resource !== undefined && result.object !== null) {
+    cluster.put(resource, result.object as unknown as KubernetesObject);
+  }
+  const template = findNewPodTemplate({ ...request, object: result.object });
+  if (template === undefined) return result;
+  const pod = applyDefaults(template.request.object as unknown as KubernetesObject);
+  const podRequest = { ...template.request, object: pod as unknown as AdmissionObject };
+  const pods = { ...(await review(podRequest)), missing: cluster.takeMissing() };
+  return { ...result, pods: { ...pods, path: template.path, request: podRequest } };
+}

@@ -1,0 +1,194 @@
+import { type AnyRule, isRecord } from "@gatewright/core/k8s";
+import { type Selector, toSelector } from "../objects/label-selector.ts";
+import type { SourceObject } from "../objects/snapshot.ts";
+import { getPath, asObject, getLabels, asArray, asNumber, asString, asStrings } from "../objects/fields.ts";
+
+/**
+ * A rule that selects requests for a webhook or policy (`RuleWithOperations` in the Kubernetes API), and the location
+ * of the rule in the object.
+ */
+export interface HookRule extends AnyRule {
+  readonly scope: string;
+  readonly pointer: string;
+}
+
+/** A CEL expression that a request must match to reach the hook. */
+export interface MatchCondition {
+  readonly name: string;
+  readonly expression: string;
+  readonly pointer: string;
+}
+
+/** The address and the CA of a webhook server, parsed from `clientConfig`. */
+export interface Client {
+  readonly service?: { readonly namespace: string; readonly name: string; readonly port: number };
+  /** Empty for a Service. */
+  readonly url: string;
+  /** In base64, as written in the object. */
+  readonly caBundle: string;
+}
+
+/** Matches host names and IP addresses of the local machine, such as `localhost` and `127.0.0.1`. */
+const LOOPBACK = /^(?:localhost|.*\.localhost|127(?:\.\d+){3}|\[?::1\]?|0\.0\.0\.0|\[?::\]?)$/;
+
+export const isLoopback = (hostname: string): boolean => LOOPBACK.test(hostname);
+
+/** The kind of the object that declares an admission hook. */
+export type HookKind = "MutatingWebhookConfiguration" | "ValidatingWebhookConfiguration" | "ValidatingAdmissionPolicy";
+
+/** A webhook from a webhook configuration, or a ValidatingAdmissionPolicy, with its parsed fields. */
+export interface AdmissionHook {
+  readonly kind: HookKind;
+  readonly configuration: string;
+  readonly name: string;
+  /** JSON pointer to the webhook, or to the policy's spec, within the object. */
+  readonly pointer: string;
+  readonly placed: SourceObject;
+  /** Fields of the webhook or of the policy's spec, as written in the object. */
+  readonly fields: Readonly<Record<string, unknown>>;
+  readonly annotations: Readonly<Record<string, string>>;
+  readonly rules: readonly HookRule[];
+  /** This field and the next three have the API server's defaults: Fail, Equivalent, 10 and Never. */
+  readonly failurePolicy: string;
+  readonly matchPolicy: string;
+  readonly timeoutSeconds: number;
+  readonly reinvocationPolicy: string;
+  readonly namespaceSelector: Selector;
+  readonly objectSelector: Selector;
+  readonly matchConditions: readonly MatchCondition[];
+  /** Undefined for a policy, which the API server evaluates itself. */
+  readonly client: Client | undefined;
+}
+
+/**
+ * A webhook from a webhook configuration. Unlike a policy, a webhook has a server, so calls of the webhook can fail.
+ */
+export type Webhook = AdmissionHook & { readonly client: Client };
+
+/**
+ * Returns whether a Gatewright webhook denies no requests, because all its plugins have the enforcement `warn` or
+ * `audit`.
+ */
+export function isNotEnforced({ annotations, name }: AdmissionHook): boolean {
+  return (annotations["gatewright.dev/not-enforced"] ?? "").split(",").includes(name);
+}
+
+/** Webhook with which Gatewright checks its own registration. It has no plugins, and receives only this check. */
+const REACHABILITY_WEBHOOK = "reachable.gatewright.dev";
+
+/**
+ * Parses all webhooks and ValidatingAdmissionPolicies among the objects, except `reachable.gatewright.dev`. Mutating
+ * webhooks are first. Configurations of the same kind are sorted by name, as in the API server.
+ */
+export function parseHooks(objects: readonly SourceObject[]): AdmissionHook[] {
+  const hooks = objects.flatMap((placed): AdmissionHook[] => {
+    const kind = asString(getPath(placed.object, "kind"));
+    const group = (asString(getPath(placed.object, "apiVersion")) ?? "").split("/")[0];
+    if (group !== "admissionregistration.k8s.io") return [];
+    if (kind === "ValidatingAdmissionPolicy") {
+      return [parseHook(placed, kind, asObject(getPath(placed.object, "spec")), "/spec")];
+    }
+    if (kind !== "MutatingWebhookConfiguration" && kind !== "ValidatingWebhookConfiguration") {
+      return [];
+    }
+    return asArray(getPath(placed.object, "webhooks")).flatMap((webhook, index) =>
+      isRecord(webhook) ? [parseHook(placed, kind, webhook, `/webhooks/${index}`)] : [],
+    );
+  });
+  // The sort is stable, so the webhooks of one configuration stay in their order.
+  return hooks
+    .filter(({ name }) => name !== REACHABILITY_WEBHOOK)
+    .toSorted((a, b) => (a.kind === b.kind ? order(a.configuration, b.configuration) : order(a.kind, b.kind)));
+}
+
+/** Compares two names by their character codes, as the API server does. */
+function order(a: string, b: string): number {
+  return a === b ? 0 : a < b ? -1 : 1;
+}
+
+/** Parses a webhook, or the `spec` of a ValidatingAdmissionPolicy. */
+function parseHook(
+  placed: SourceObject,
+  kind: HookKind,
+  fields: AdmissionHook["fields"],
+  pointer: string,
+): AdmissionHook {
+  const metadata = asObject(getPath(placed.object, "metadata"));
+  const configuration = asString(metadata["name"]) ?? "";
+  const isPolicy = kind === "ValidatingAdmissionPolicy";
+  const constraints = isPolicy ? asObject(fields["matchConstraints"]) : fields;
+  return {
+    kind,
+    configuration,
+    pointer,
+    placed,
+    fields,
+    name: isPolicy ? configuration : (asString(fields["name"]) ?? ""),
+    annotations: getLabels(metadata["annotations"]),
+    rules: isPolicy
+      ? getRules(constraints["resourceRules"], `${pointer}/matchConstraints/resourceRules`)
+      : getRules(fields["rules"], `${pointer}/rules`),
+    failurePolicy: asString(fields["failurePolicy"]) ?? "Fail",
+    matchPolicy: asString(constraints["matchPolicy"]) ?? "Equivalent",
+    timeoutSeconds: asNumber(fields["timeoutSeconds"]) ?? 10,
+    reinvocationPolicy: asString(fields["reinvocationPolicy"]) ?? "Never",
+    namespaceSelector: toSelector(constraints["namespaceSelector"]),
+    objectSelector: toSelector(constraints["objectSelector"]),
+    matchConditions: asArray(fields["matchConditions"]).map((item, index) => ({
+      name: asString(getPath(item, "name")) ?? "",
+      expression: asString(getPath(item, "expression")) ?? "",
+      pointer: `${pointer}/matchConditions/${index}`,
+    })),
+    client: isPolicy ? undefined : getClient(fields["clientConfig"]),
+  };
+}
+
+function getRules(value: unknown, pointer: string): HookRule[] {
+  return asArray(value).map((item, index) => {
+    const { apiGroups, apiVersions, resources, operations, scope } = asObject(item);
+    return {
+      apiGroups: asStrings(apiGroups),
+      apiVersions: asStrings(apiVersions),
+      resources: asStrings(resources),
+      operations: asStrings(operations),
+      scope: asString(scope) ?? "*",
+      pointer: `${pointer}/${index}`,
+    };
+  });
+}
+
+function getClient(value: unknown): Client {
+  const { name, namespace, port } = asObject(getPath(value, "service"));
+  const hasService = typeof name === "string" && typeof namespace === "string";
+  return {
+    ...(hasService && { service: { name, namespace, port: asNumber(port) ?? 443 } }),
+    url: asString(getPath(value, "url")) ?? "",
+    caBundle: asString(getPath(value, "caBundle")) ?? "",
+  };
+}
+
+export function isWebhook(hook: AdmissionHook): hook is Webhook {
+  return hook.client !== undefined;
+}
+
+export function isValidating(hook: AdmissionHook): boolean {
+  return hook.kind !== "MutatingWebhookConfiguration";
+}
+
+/**
+ * Returns an identifier for the server of a webhook: its Service, or the origin of its URL. A policy has no server, and
+ * is identified by its name.
+ */
+export function getServer({ client, kind, configuration }: AdmissionHook): string {
+  if (client?.service) return `service ${client.service.namespace}/${client.service.name}`;
+  if (client !== undefined && URL.canParse(client.url)) return new URL(client.url).origin;
+  return `${kind} ${configuration}`;
+}
+
+/**
+ * Returns the name of a webhook or policy for messages, such as `webhook pods.example.com
+ * (ValidatingWebhookConfiguration/pods)`.
+ */
+export function getDisplayName({ kind, configuration, name, client }: AdmissionHook): string {
+  return client === undefined ? `${kind}/${configuration}` : `webhook ${name} (${kind}/${configuration})`;
+}

@@ -1,0 +1,36 @@
+import type { LabelRequirement } from "@gatewright/core";
+import { getPath, asObject, getLabels, asArray, asString, asStrings } from "./fields.ts";
+
+/**
+ * A Kubernetes LabelSelector as a list of requirements. All requirements must match, so an empty list matches
+ * everything.
+ */
+export type Selector = readonly Required<LabelRequirement>[];
+
+/** The labels of an object, by key. */
+export type Labels = Readonly<Record<string, string>>;
+
+/** Parses a Kubernetes LabelSelector with `matchLabels` and `matchExpressions`. Invalid requirements are left out. */
+export function toSelector(value: unknown): Selector {
+  const equal = Object.entries(getLabels(getPath(value, "matchLabels"))).map(([key, desired]) => ({
+    key,
+    operator: "In",
+    values: [desired],
+  }));
+  const expressions = asArray(getPath(value, "matchExpressions")).flatMap((item) => {
+    const { key, operator, values } = asObject(item);
+    const name = asString(key);
+    return name === undefined ? [] : [{ key: name, operator: asString(operator) ?? "", values: asStrings(values) }];
+  });
+  return [...equal, ...expressions];
+}
+
+/** Formats a label selector in the syntax of kubectl, such as `a in (b,c),!d`. */
+export function selectorText(selector: Selector): string {
+  const texts = selector.map(({ key, operator, values }) => {
+    if (operator === "Exists") return key;
+    if (operator === "DoesNotExist") return `!${key}`;
+    return `${key} ${operator === "In" ? "in" : "notin"} (${values.join(",")})`;
+  });
+  return texts.join(",");
+}

@@ -1,0 +1,93 @@
+import type { X509Certificate } from "node:crypto";
+import { hasPrivateKey, readCertificates } from "@gatewright/core/tls";
+import {
+  asArray,
+  asString,
+  asStrings,
+  type ClusterObjects,
+  findBackend,
+  getPath,
+  type Webhook,
+} from "@gatewright/simulator";
+
+/** Annotations that make another program, such as cert-manager, write the `caBundle` of a webhook configuration. */
+const INJECTORS = [
+  "cert-manager.io/inject-ca-from",
+  "cert-manager.io/inject-ca-from-secret",
+  "cert-manager.io/inject-apiserver-ca",
+  "service.beta.openshift.io/inject-cabundle",
+  "service.alpha.openshift.io/inject-cabundle",
+  // Set by a server that registers its webhooks itself.
+  "gatewright.dev/installation",
+];
+
+export interface CaBundle {
+  readonly certificates: readonly X509Certificate[];
+  /** The problem of the `caBundle`, such as `is not base64`. Undefined if there is none. */
+  readonly problem: string | undefined;
+}
+
+/**
+ * Parses the certificates in the `caBundle` of a webhook. Does not throw: if the `caBundle` is invalid, the result has
+ * a `problem`.
+ */
+export function parseCaBundle(base64: string): CaBundle {
+  if (!/^[A-Za-z0-9+/\s]*={0,2}\s*$/.test(base64)) return { certificates: [], problem: "is not base64" };
+  const text = Buffer.from(base64, "base64").toString("utf8");
+  const { certificates, damaged } = readCertificates(text);
+  if (hasPrivateKey(text)) {
+    return {
+      certificates,
+      problem: "contains a private key, which all readers of the configuration can see",
+    };
+  }
+  if (damaged > 0) return { certificates, problem: "has a damaged certificate" };
+  if (certificates.length === 0) return { certificates, problem: "has no PEM certificate" };
+  return { certificates, problem: undefined };
+}
+
+/**
+ * Returns the annotation that makes another program write the `caBundle` of this webhook. Undefined if there is no such
+ * annotation.
+ */
+export function getInjector({ annotations }: Webhook): string | undefined {
+  return INJECTORS.find((key) => Object.hasOwn(annotations, key));
+}
+
+/**
+ * Returns the key of a webhook server's certificate in `CheckContext.served`, such as `webhook-system/webhook:443`. The key
+ * is empty if the webhook has no valid address.
+ */
+export function servedKey({ client: { service, url } }: Webhook): string {
+  if (service !== undefined) return `${service.namespace}/${service.name}:${service.port}`;
+  return URL.canParse(url) ? new URL(url).origin : "";
+}
+
+/** Returns the PEM chains of webhook servers by `servedKey`, from the Secrets that the servers' Pods mount. */
+export function findMountedCertificates(webhooks: readonly Webhook[], objects: ClusterObjects): Map<string, string> {
+  const served = new Map<string, string>();
+  for (const webhook of webhooks) {
+    const serving = findBackend(webhook, objects);
+    if (serving === undefined) continue;
+    const names = serving.workloads.flatMap(({ podSpec }) => asArray(getPath(podSpec, "volumes")).flatMap(secretNames));
+    const chains = [...new Set(names)].flatMap((name) => {
+      const secret = objects.get("Secret", serving.namespace, name)?.object;
+      const data = asString(getPath(secret, "data", "tls.crt")) ?? "";
+      const text = asString(getPath(secret, "stringData", "tls.crt"));
+      const found = text ?? Buffer.from(data, "base64").toString("utf8");
+      return found === "" ? [] : [found];
+    });
+    const [chain] = chains;
+    // With several certificates, it is not known which one the server uses.
+    if (chain !== undefined && chains.length === 1) served.set(servedKey(webhook), chain);
+  }
+  return served;
+}
+
+function secretNames(volume: unknown): string[] {
+  const projected = asArray(getPath(volume, "projected", "sources"));
+  return asStrings([
+    getPath(volume, "secret", "secretName"),
+    ...projected.map((source) => getPath(source, "secret", "name")),
+  ]);
+}

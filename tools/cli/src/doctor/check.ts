@@ -1,0 +1,91 @@
+import type { Severity, Location } from "./finding.ts";
+import {
+  type AdmissionHook,
+  type ClusterObjects,
+  getDisplayName,
+  indexClusterObjects,
+  isWebhook,
+  parseHooks,
+  type Snapshot,
+  type Webhook,
+} from "@gatewright/simulator";
+import { getLocation } from "./location.ts";
+import { findMountedCertificates } from "./certificates.ts";
+import { createScenarios, type Scenario } from "./outage/scenarios.ts";
+
+/** Input of all checks of `gatewright doctor`: a snapshot of Kubernetes objects, and data parsed from it. */
+export interface CheckContext {
+  readonly hooks: readonly AdmissionHook[];
+  /** Only the webhooks among `hooks`. The API server calls webhooks over the network, so the calls can fail. */
+  readonly webhooks: readonly Webhook[];
+  readonly objects: ClusterObjects;
+  readonly snapshot: Snapshot;
+  readonly served: ReadonlyMap<string, string>;
+  readonly now: Date;
+  /** The operations of the outage table, in the order in which a cluster recovers. */
+  readonly scenarios: readonly Scenario[];
+}
+
+/** Result of a check of `gatewright doctor`: a problem in one Kubernetes object. */
+export interface Problem {
+  readonly where: Location;
+  /** One sentence about this object, without a full stop. */
+  readonly what: string;
+  /** @default the `fix` of the check */
+  readonly fix?: string;
+  /** @default the `severity` of the check */
+  readonly severity?: Severity;
+}
+
+/** A check of `gatewright doctor`. It finds one kind of problem, and explains it. */
+export interface Check {
+  /** `GWD101-namespace-status`. The meaning of a released id never changes. */
+  readonly id: string;
+  readonly severity: Severity;
+  /** The problem in a few words. */
+  readonly title: string;
+  readonly why: string;
+  /** Source of the facts in `why`. */
+  readonly source: string;
+  /** Example in YAML that does not have the problem. @default each problem has its own `fix` */
+  readonly fix?: string;
+  find(context: CheckContext): Iterable<Problem>;
+}
+
+/**
+ * Returns a problem in a field of a webhook or policy.
+ *
+ * @param pointer - JSON pointer, relative to the webhook or policy, or to the whole object
+ * @param predicate - completes a sentence that begins with the name of the webhook or policy
+ */
+export function createProblem(
+  hook: AdmissionHook,
+  pointer: string,
+  predicate: string,
+  changes: Pick<Problem, "fix" | "severity"> = {},
+): Problem {
+  return {
+    where: getLocation(hook, pointer),
+    what: `${getDisplayName(hook)} ${predicate}`,
+    ...changes,
+  };
+}
+
+/**
+ * Parses a snapshot of Kubernetes objects for the checks of `gatewright doctor`. Invalid fields of objects are treated
+ * as missing.
+ */
+export function createCheckContext(snapshot: Snapshot): CheckContext {
+  const hooks = parseHooks(snapshot.objects);
+  const webhooks = hooks.filter(isWebhook);
+  const objects = indexClusterObjects(snapshot);
+  return {
+    hooks,
+    webhooks,
+    objects,
+    snapshot,
+    served: findMountedCertificates(webhooks, objects),
+    now: snapshot.now ?? new Date(),
+    scenarios: createScenarios(webhooks, objects),
+  };
+}

@@ -1,0 +1,123 @@
+import type { X509Certificate } from "node:crypto";
+import { canIssue } from "@gatewright/core/tls";
+import { type CaBundle, parseCaBundle, getInjector } from "../certificates.ts";
+import { type Check, type CheckContext, createProblem } from "../check.ts";
+import type { Webhook } from "@gatewright/simulator";
+
+const CA_BUNDLE =
+  "kubernetes.io/docs/reference/kubernetes-api/extend-resources/validating-webhook-configuration-v1/ (clientConfig.caBundle)";
+
+const DAY_MS = 86_400_000;
+/** `gatewright doctor` warns about a CA that expires in this number of days or less. */
+export const SOON_DAYS = 30;
+
+export const daysLeft = (certificate: X509Certificate, now: Date): number =>
+  Math.floor((certificate.validToDate.getTime() - now.getTime()) / DAY_MS);
+
+export const getDate = (certificate: X509Certificate): string => certificate.validToDate.toISOString().slice(0, 10);
+
+function* bundles({ webhooks }: CheckContext): Iterable<{ webhook: Webhook; bundle: CaBundle }> {
+  for (const webhook of webhooks) {
+    if (isPlaceholder(webhook)) continue;
+    yield { webhook, bundle: parseCaBundle(webhook.client.caBundle) };
+  }
+}
+
+/** Returns whether the `caBundle` of a webhook is missing or contains only whitespace. */
+function isPlaceholder({ client: { caBundle } }: Webhook): boolean {
+  // Many Helm charts have a `caBundle` of whitespace, which another program replaces.
+  return Buffer.from(caBundle, "base64").toString("utf8").trim() === "";
+}
+
+const CA_POINTER = "/clientConfig/caBundle";
+
+export const caBundleChecks: readonly Check[] = [
+  {
+    id: "GWD401-ca-bundle-missing",
+    severity: "error",
+    title: "caBundle is missing",
+    why: "Without caBundle, the API server trusts only public CAs, which issue no certificates for .svc names. Use --skip if a server or a Job writes the caBundle later.",
+    source: CA_BUNDLE,
+    fix: `clientConfig:
+  caBundle: LS0tLS1CRUdJTi…   # the CA's PEM in base64, or use cert-manager:
+# metadata: { annotations: { cert-manager.io/inject-ca-from: webhook-system/webhook } }`,
+    *find({ webhooks, snapshot }) {
+      for (const webhook of webhooks) {
+        if (webhook.client.service === undefined || !isPlaceholder(webhook)) continue;
+        const injector = getInjector(webhook);
+        // In a file, the `caBundle` has not been injected yet.
+        if (injector !== undefined && !snapshot.complete) continue;
+        const who = injector === undefined ? "" : `: ${injector} requests it, but it was not written`;
+        // The server or a Job can write the `caBundle` later.
+        const severity = snapshot.complete ? "error" : "warning";
+        yield createProblem(webhook, "/clientConfig", `has no caBundle${who}`, { severity });
+      }
+    },
+  },
+  {
+    id: "GWD402-ca-bundle-unreadable",
+    severity: "error",
+    title: "invalid caBundle",
+    why: "caBundle must be PEM certificates in base64. The API server accepts other text in caBundle, but then all calls of the webhook fail. All users who can read the webhook configuration can read a private key in caBundle.",
+    source: CA_BUNDLE,
+    fix: "# kubectl create … caBundle: $(base64 -w0 < ca.crt)",
+    *find(context) {
+      for (const { webhook, bundle } of bundles(context)) {
+        if (bundle.problem === undefined) continue;
+        yield createProblem(webhook, CA_POINTER, `has a caBundle that ${bundle.problem}`);
+      }
+    },
+  },
+  {
+    id: "GWD403-ca-expired",
+    severity: "error",
+    title: "the caBundle has expired",
+    why: "The API server does not trust an expired CA, so all webhook calls fail.",
+    source: "RFC 5280, section 6.1.3",
+    fix: "caBundle: LS0tLS1CRUdJTi…   # the new CA; keep the old one until all replicas have new certificates",
+    *find(context) {
+      for (const { webhook, bundle } of bundles(context)) {
+        const last = getLast(bundle);
+        if (last === undefined || last.validToDate > context.now) continue;
+        yield createProblem(webhook, CA_POINTER, `has a caBundle that expired on ${getDate(last)}`);
+      }
+    },
+  },
+  {
+    id: "GWD404-ca-expires-soon",
+    severity: "warning",
+    title: "the caBundle expires soon",
+    why: `All webhook calls fail in ${SOON_DAYS} days or less if the CA is not renewed.`,
+    source: "RFC 5280, section 6.1.3",
+    fix: "caBundle: LS0tLS1CRUdJTi…   # the old and the new CA, one after the other",
+    *find(context) {
+      for (const { webhook, bundle } of bundles(context)) {
+        const last = getLast(bundle);
+        if (last === undefined || last.validToDate <= context.now) continue;
+        const days = daysLeft(last, context.now);
+        if (days > SOON_DAYS) continue;
+        const predicate = `has a caBundle that expires in ${days} days, on ${getDate(last)}`;
+        yield createProblem(webhook, CA_POINTER, predicate);
+      }
+    },
+  },
+  {
+    id: "GWD405-not-a-ca",
+    severity: "warning",
+    title: "the caBundle has no CA",
+    why: "If caBundle contains the server certificate instead of its CA, all webhook calls fail after the next renewal.",
+    source: "section 4.2.1.9 of RFC 5280; Go's crypto/x509 (Certificate.Verify)",
+    fix: "caBundle: LS0tLS1CRUdJTi…   # the CA that issues the certificates, with CA:TRUE",
+    *find(context) {
+      for (const { webhook, bundle } of bundles(context)) {
+        if (bundle.certificates.length === 0 || bundle.certificates.some(canIssue)) continue;
+        yield createProblem(webhook, CA_POINTER, "has a caBundle without a CA certificate");
+      }
+    },
+  },
+];
+
+/** Returns the certificate that expires last. */
+function getLast({ certificates }: CaBundle): X509Certificate | undefined {
+  return certificates.toSorted((a, b) => Number(a.validToDate) - Number(b.validToDate)).at(-1);
+}

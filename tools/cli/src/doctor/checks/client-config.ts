@@ -1,0 +1,33 @@
+import { type Check, createProblem } from "../check.ts";
+import { isLoopback, type Webhook } from "@gatewright/simulator";
+
+/** Finds the webhook servers with a URL. Several webhooks of one server are returned together, for one finding. */
+function* findUrls(webhooks: readonly Webhook[]) {
+  const withUrl = webhooks.flatMap((webhook) => {
+    const { url } = webhook.client;
+    return URL.canParse(url) ? [{ webhook, url: new URL(url) }] : [];
+  });
+  for (const [first, ...others] of Map.groupBy(withUrl, ({ url }) => url.origin).values()) {
+    if (first === undefined) continue;
+    const and = others.length === 0 ? "" : `, as are ${others.length} other webhooks`;
+    yield { ...first, predicate: `is called at ${first.url.href}${and}` };
+  }
+}
+
+export const clientChecks: readonly Check[] = [
+  {
+    id: "GWD608-url-loopback",
+    severity: "warning",
+    title: "the webhook URL points to the API server's own machine",
+    why: "The webhook must run on the machine of each API server.",
+    source: "kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#url",
+    fix: `clientConfig:
+  service: { namespace: webhook-system, name: webhook }`,
+    *find({ webhooks }) {
+      for (const { webhook, url, predicate } of findUrls(webhooks)) {
+        if (!isLoopback(url.hostname)) continue;
+        yield createProblem(webhook, "/clientConfig/url", predicate);
+      }
+    },
+  },
+];

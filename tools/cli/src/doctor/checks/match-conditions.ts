@@ -1,0 +1,105 @@
+import { type Check, type CheckContext, createProblem } from "../check.ts";
+import {
+  type AdmissionHook,
+  evaluateMatchConditions,
+  isValidating,
+  missingField,
+  type Request,
+  requestFor,
+  requestText,
+} from "@gatewright/simulator";
+import { ruleFor } from "./find-rule.ts";
+import { conditionsYaml } from "./cluster-recovery.ts";
+import { getEssentialNamespaces } from "../outage/scenarios.ts";
+
+/** Example requests with different missing fields. For example, a request for a Node has no namespace. */
+const examples: readonly Request[] = [
+  "v1/pods",
+  "v1/pods/status",
+  "v1/configmaps",
+  "v1/secrets",
+  "v1/services",
+  "apps/v1/deployments",
+  "v1/nodes",
+  "v1/namespaces",
+  "rbac.authorization.k8s.io/v1/clusterroles",
+].flatMap((resource) => [
+  requestFor(resource),
+  requestFor(resource, { operation: "UPDATE" }),
+  requestFor(resource, { operation: "DELETE" }),
+  requestFor(resource, { operation: "DELETE", name: "" }),
+]);
+
+/** Returns the example requests that match the rules of a webhook or policy. */
+function exampleRequests(hook: AdmissionHook, context: CheckContext): Request[] {
+  // With `generateName`, the name is still empty when the API server calls mutating webhooks.
+  const generated = isValidating(hook)
+    ? []
+    : ["v1/pods", "v1/configmaps"].map((resource) => requestFor(resource, { name: "" }));
+  return [...examples, ...generated].filter((request) => ruleFor([hook], request, context));
+}
+
+function describe(request: Request): string {
+  const isOfMany = request.name === "" && request.operation === "DELETE";
+  return isOfMany ? `${requestText(request)} of a collection` : requestText(request);
+}
+
+const OF_USERS = /(?<!\w)(?:object|namespaceObject)\.\??metadata\.\??(?:labels|annotations)\b/;
+/** Matches `namespaceObject.metadata.labels["kubernetes.io/metadata.name"]` in a CEL expression. */
+const NAMESPACE_NAME = /namespaceObject\.metadata\.labels\[(["'])kubernetes\.io\/metadata\.name\1\]/g;
+
+/** Returns a match condition that selects namespaces by their names, which users cannot change. */
+function selectByNamespace(name: string, isOptIn: boolean, essential: readonly string[]) {
+  const names = isOptIn ? ["my-namespace"] : essential;
+  const isIn = `has(request.namespace) && request.namespace in ${JSON.stringify(names)}`;
+  return { name, expression: isOptIn ? isIn : `!(${isIn})` };
+}
+
+export const conditionChecks: readonly Check[] = [
+  {
+    id: "GWD114-condition-by-labels",
+    severity: "warning",
+    title: "a match condition reads labels or annotations",
+    why: "If a match condition reads labels or annotations, users who can set them can bypass the webhook.",
+    source: "Kubernetes KEP-3716",
+    *find({ hooks, scenarios }) {
+      for (const hook of hooks.filter(isValidating)) {
+        for (const condition of hook.matchConditions) {
+          const { name, expression, pointer } = condition;
+          // Users cannot change the label with the name of a namespace.
+          if (!OF_USERS.test(expression.replaceAll(NAMESPACE_NAME, ""))) continue;
+          const predicate = `has the match condition ${name}, which uses labels or annotations that users can set`;
+          const isOptIn = evaluateMatchConditions([condition], requestFor("v1/pods")) !== "yes";
+          const other = selectByNamespace(name, isOptIn, getEssentialNamespaces(scenarios));
+          const fix = conditionsYaml(
+            hook.matchConditions.map((candidate) => (candidate === condition ? other : candidate)),
+          );
+          yield createProblem(hook, pointer, predicate, { fix });
+        }
+      }
+    },
+  },
+  {
+    id: "GWD115-condition-error",
+    severity: "error",
+    title: "a match condition reads a missing field",
+    why: "Some requests have no subResource, namespace or name. For example, an object with generateName has no name yet. With failurePolicy Fail, the API server refuses requests if a match condition reads a missing field.",
+    source:
+      "k8s.io/api/admission/v1/types.go; k8s.io/apiserver/pkg/registry/generic/registry/store.go (DeleteCollection); KEP-3716",
+    fix: `matchConditions:
+  - name: not-the-leader
+    expression: '!(has(request.name) && request.name == "leader")'`,
+    *find(context) {
+      for (const hook of context.hooks) {
+        const requests = exampleRequests(hook, context);
+        for (const { name, expression, pointer } of hook.matchConditions) {
+          const request = requests.find((candidate) => missingField(expression, candidate) !== undefined);
+          if (request === undefined) continue;
+          const field = missingField(expression, request);
+          const predicate = `has the match condition ${name}, which reads request.${field}, but ${describe(request)} has no such field`;
+          yield createProblem(hook, pointer, predicate);
+        }
+      }
+    },
+  },
+];

@@ -1,0 +1,48 @@
+import { ruleFor } from "./find-rule.ts";
+import { type Check, type CheckContext, createProblem } from "../check.ts";
+import { getDisplayName, getServer, isValidating, requestFor } from "@gatewright/simulator";
+
+const REINVOCATION =
+  "kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#reinvocation-policy";
+
+const findMutators = ({ webhooks }: CheckContext) => webhooks.filter((webhook) => !isValidating(webhook));
+
+export const orderingChecks: readonly Check[] = [
+  {
+    id: "GWD301-not-reinvoked",
+    severity: "warning",
+    title: "a mutating webhook does not see later changes",
+    why: "With reinvocationPolicy Never, a webhook does not see containers, volumes or labels that later webhooks add.",
+    source: REINVOCATION,
+    fix: "reinvocationPolicy: IfNeeded",
+    *find(context) {
+      const pods = requestFor("v1/pods");
+      const mutators = findMutators(context).filter((webhook) => ruleFor([webhook], pods, context));
+      for (const [index, webhook] of mutators.entries()) {
+        if (webhook.reinvocationPolicy === "IfNeeded") continue;
+        const later = mutators.slice(index + 1).find((other) => getServer(other) !== getServer(webhook));
+        if (later === undefined) continue;
+        const predicate = `changes pods, but is not called again after ${getDisplayName(later)}`;
+        yield createProblem(webhook, "/reinvocationPolicy", predicate);
+      }
+    },
+  },
+  {
+    id: "GWD304-mutates-deletion",
+    severity: "warning",
+    title: "a mutating webhook receives DELETE or CONNECT",
+    why: "DELETE requests have no object to change, and CONNECT requests have only options. If a mutating webhook returns a patch for DELETE, the request fails, even with failurePolicy Ignore.",
+    source: "k8s.io/apiserver/pkg/admission/plugin/webhook/mutating/dispatcher.go",
+    fix: "operations: [CREATE, UPDATE]",
+    *find(context) {
+      for (const webhook of findMutators(context)) {
+        const rule = webhook.rules.find(({ operations }) =>
+          operations.some((operation) => ["DELETE", "CONNECT", "*"].includes(operation)),
+        );
+        if (rule === undefined) continue;
+        const predicate = `is called for ${rule.operations.join(", ")}`;
+        yield createProblem(webhook, `${rule.pointer}/operations`, predicate);
+      }
+    },
+  },
+];

@@ -1,0 +1,129 @@
+import { type Check, createProblem } from "../check.ts";
+import { groupByServer, ruleFor, ruleYaml } from "./find-rule.ts";
+import { isCustomGroup } from "@gatewright/core/k8s";
+import { getPath, type HookRule, isNotEnforced, isValidating, isWebhook, requestFor } from "@gatewright/simulator";
+import { findBlockedRequests } from "../outage/outage-report.ts";
+import { getEssentialRequests } from "../outage/scenarios.ts";
+import { exceptRequests } from "./cluster-recovery.ts";
+import { namedResources } from "./rules.ts";
+
+export const coverageChecks: readonly Check[] = [
+  {
+    id: "GWD124-update",
+    severity: "warning",
+    title: "updates bypass the webhook",
+    why: "The webhook receives no updates, so users can create an allowed object and then change it. In pods, users can change only a few fields, such as labels, annotations and images.",
+    source:
+      "kubernetes.io/docs/concepts/security/multi-tenancy/; k8s.io/kubernetes/pkg/apis/core/validation (ValidatePodUpdate)",
+    fix: "operations: [CREATE, UPDATE]",
+    *find(context) {
+      for (const hooks of groupByServer(context)) {
+        const seen = new Set<string>();
+        const named = namedResources(hooks, context.objects);
+        for (const { hook, rule, group, resource, subresource, key } of named) {
+          if (subresource !== "" || seen.has(resource)) continue;
+          // GWD122 reports resources that do not exist.
+          const served = context.objects.resource(group, resource);
+          if (served === undefined && !isCustomGroup(group)) continue;
+          const update = requestFor(key, { operation: "UPDATE" });
+          if (!rule.operations.includes("CREATE") || !canChange(group, resource)) continue;
+          if (ruleFor(hooks, scoped(update, rule), context) !== undefined) continue;
+          seen.add(resource);
+          const predicate = `receives CREATE of ${resource}, but not UPDATE`;
+          const severity = resource === "pods" ? "info" : "warning";
+          yield createProblem(hook, `${rule.pointer}/operations`, predicate, { severity });
+        }
+      }
+    },
+  },
+  {
+    id: "GWD125-pods-behind-workloads",
+    severity: "warning",
+    title: "pods bypass the webhook",
+    why: "Users can bypass a rule for Deployments by creating a Pod or a Job.",
+    source: "kubernetes.io/docs/concepts/security/pod-security-admission/ (workload resources)",
+    fix: ruleYaml(["CREATE"], ["pods"]),
+    *find(context) {
+      const workloads = ["deployments", "statefulsets", "daemonsets", "replicasets"];
+      for (const hooks of groupByServer(context)) {
+        if (ruleFor(hooks, requestFor("v1/pods"), context) !== undefined) continue;
+        const found = workloads.flatMap((workload) => {
+          const match = ruleFor(hooks, requestFor(`apps/v1/${workload}`), context);
+          return match === undefined ? [] : [{ ...match, workload }];
+        });
+        const [first] = found;
+        if (first === undefined) continue;
+        const names = found.map(({ workload }) => workload).join(", ");
+        yield createProblem(first.hook, first.rule.pointer, `receives ${names}, but not pods`);
+      }
+    },
+  },
+  {
+    id: "GWD126-ignore",
+    severity: "warning",
+    title: "a webhook outage allows all requests",
+    why: "With failurePolicy Ignore, the API server allows all requests while the webhook does not answer in time. Users who can overload the webhook can bypass it. With Fail, an outage blocks these requests instead.",
+    source: "kubernetes.io/docs/concepts/cluster-administration/admission-webhooks-good-practices/",
+    fix: "failurePolicy: Fail",
+    *find(context) {
+      const ofServers = context.scenarios.filter(({ id }) => id.startsWith("serving-pods:"));
+      const essential = [...getEssentialRequests(context.scenarios), ...ofServers.flatMap(({ requests }) => requests)];
+      for (const hook of context.hooks.filter(isValidating)) {
+        if (hook.failurePolicy !== "Ignore" || isNotEnforced(hook)) continue;
+        const then = hook.client === undefined ? "its expressions fail" : "it does not answer";
+        const strict = isWebhook(hook) ? [{ ...hook, failurePolicy: "Fail" }] : [];
+        const refused = findBlockedRequests(strict, essential, context).flatMap((blocked) => blocked.refused);
+        const fix = ["failurePolicy: Fail", exceptRequests(hook, refused)].join("\n").trimEnd();
+        yield createProblem(hook, "/failurePolicy", `denies nothing while ${then}`, { fix });
+      }
+    },
+  },
+  {
+    id: "GWD127-not-bound",
+    severity: "error",
+    title: "the policy has no binding",
+    why: "A ValidatingAdmissionPolicy has no effect without a ValidatingAdmissionPolicyBinding.",
+    source: "Kubernetes KEP-3488",
+    fix: `apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata: { name: no-node-ports }
+spec:
+  policyName: no-node-ports
+  validationActions: [Deny]`,
+    *find({ hooks, objects }) {
+      const kind = "ValidatingAdmissionPolicyBinding";
+      if (objects.unread.has(kind)) return;
+      const bound = new Set(objects.all(kind).map(({ object }) => getPath(object, "spec", "policyName")));
+      for (const hook of hooks) {
+        if (hook.client !== undefined || bound.has(hook.name)) continue;
+        // The binding can be in another file.
+        const severity = objects.complete ? "error" : "warning";
+        yield createProblem(hook, "", "has no binding", { severity });
+      }
+    },
+  },
+  {
+    id: "GWD128-trial-fails",
+    severity: "warning",
+    title: "a webhook outage blocks requests unnecessarily",
+    why: "This webhook never denies requests, because all its plugins only warn or audit. With failurePolicy Fail, a webhook outage still blocks requests.",
+    source: "kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/",
+    fix: "failurePolicy: Ignore   # or remove it: this is the default for such a webhook",
+    *find({ hooks }) {
+      for (const hook of hooks) {
+        if (hook.failurePolicy !== "Fail" || !isNotEnforced(hook)) continue;
+        yield createProblem(hook, "/failurePolicy", "enforces nothing, but has failurePolicy Fail");
+      }
+    },
+  },
+];
+
+/** Adds the namespace `default` to a request if the webhook rule matches only namespaced resources. */
+function scoped(request: ReturnType<typeof requestFor>, rule: HookRule) {
+  return rule.scope === "Namespaced" ? { ...request, namespace: "default" } : request;
+}
+
+/** Returns whether a resource supports UPDATE. Bindings and reviews, such as TokenReviews, support only CREATE. */
+function canChange(group: string, resource: string): boolean {
+  return !/^auth(?:entication|orization)\.k8s\.io$/.test(group) && resource !== "bindings";
+}

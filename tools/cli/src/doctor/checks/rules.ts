@@ -1,0 +1,181 @@
+import { matchesResource, resourceKey } from "@gatewright/core/k8s";
+import { type Check, createProblem } from "../check.ts";
+import { joinExamples } from "../finding.ts";
+import {
+  type AdmissionHook,
+  type ClusterObjects,
+  type HookRule,
+  matchesHookRule,
+  requestFor,
+} from "@gatewright/simulator";
+import { ruleYaml } from "./find-rule.ts";
+import { GOOD_PRACTICES } from "./cluster-recovery.ts";
+import { findRuleMistakes, type RuleMistake } from "./rule-mistakes.ts";
+
+const API_RULES = "kubernetes.io/docs/reference/kubernetes-api/extend-resources/validating-webhook-configuration-v1/";
+
+/** Finds the resources in the rules of webhooks and policies, except wildcards such as `*`. */
+export function* namedResources(hooks: readonly AdmissionHook[], objects: ClusterObjects) {
+  for (const { hook, rule } of getRules(hooks)) {
+    for (const group of rule.apiGroups) {
+      for (const pattern of rule.resources) {
+        const [resource = "", subresource = ""] = pattern.split("/");
+        if (group === "*" || resource === "*" || resource === "") continue;
+        const [version = "v1"] = [
+          ...rule.apiVersions.filter((apiVersion) => apiVersion !== "*"),
+          ...stableVersions(objects, group, resource),
+        ];
+        const key = resourceKey({ group, resource }, version);
+        yield { hook, rule, group, resource, subresource, key };
+      }
+    }
+  }
+}
+
+function* getRules(hooks: readonly AdmissionHook[]): Iterable<{ hook: AdmissionHook; rule: HookRule }> {
+  for (const hook of hooks) for (const rule of hook.rules) yield { hook, rule };
+}
+
+/** Returns the stable API versions of a resource, such as `v1`. If no version is stable, returns all versions. */
+function stableVersions(objects: ClusterObjects, group: string, resource: string): readonly string[] {
+  const versions = objects.resource(group, resource)?.versions ?? [];
+  // Kubernetes disables beta versions by default.
+  const stable = versions.filter((version) => /^v\d+$/.test(version));
+  return stable.length > 0 ? stable : versions;
+}
+
+export const ruleChecks: readonly Check[] = [
+  {
+    id: "GWD120-exact",
+    severity: "warning",
+    title: "matchPolicy Exact excludes other versions",
+    why: "With matchPolicy Exact, a rule for autoscaling/v2 does not match requests for autoscaling/v1.",
+    source: `${API_RULES} (matchPolicy)`,
+    fix: "matchPolicy: Equivalent",
+    *find({ hooks, objects }) {
+      const requests = objects.resources.flatMap((served) =>
+        stableVersions(objects, served.group, served.resource).flatMap((version) => {
+          const namespace = served.namespaced ? "default" : "";
+          const request = requestFor(resourceKey(served, version), { namespace });
+          return ["", ...served.subresources].map((subresource) => ({ ...request, subresource }));
+        }),
+      );
+      for (const { hook, rule } of getRules(hooks)) {
+        if (hook.matchPolicy !== "Exact") continue;
+        const any = { ...rule, operations: ["*"] };
+        const missed = requests.filter(
+          (request) =>
+            matchesHookRule(any, request, objects, "Equivalent") && !matchesHookRule(any, request, objects, "Exact"),
+        );
+        if (missed.length === 0) continue;
+        const texts = missed.map(
+          ({ group, version, resource }) => `${resource} of ${group === "" ? "" : `${group}/`}${version}`,
+        );
+        const predicate = `does not receive ${joinExamples([...new Set(texts)])}`;
+        yield createProblem(hook, rule.pointer, predicate);
+      }
+    },
+  },
+  mistakeCheck(["apiVersions"], {
+    id: "GWD121-version-not-served",
+    severity: "error",
+    title: "the version does not exist",
+    why: "The rule never matches, because the API server does not have this API version.",
+    source: "kubernetes.io/docs/reference/using-api/deprecation-guide/",
+    fix: ruleYaml(["CREATE", "UPDATE"], ["ingresses"], "networking.k8s.io", "v1"),
+  }),
+  mistakeCheck(["apiGroups", "resources"], {
+    id: "GWD122-unknown-resource",
+    severity: "error",
+    title: "the resource does not exist",
+    why: "The rule never matches. Write resources as in URLs: pods, not Pod. Subresources such as pods/eviction have the API group of their resource.",
+    source: `${API_RULES} (rules)`,
+    fix: ruleYaml(["CREATE"], ["pods", "pods/eviction"]),
+  }),
+  mistakeCheck(["scope"], {
+    id: "GWD123-scope",
+    severity: "error",
+    title: "the rule's scope excludes its resources",
+    why: "The scope Namespaced excludes cluster-scoped resources, including Namespaces. Cluster excludes all others.",
+    source: `${API_RULES} (rules.scope)`,
+    fix: `rules:
+  - apiGroups: [""]
+    apiVersions: [v1]
+    operations: [CREATE, UPDATE]
+    resources: [namespaces]
+    scope: Cluster`,
+  }),
+  mistakeCheck(["operations"], {
+    id: "GWD129-operations",
+    severity: "error",
+    title: "the resource does not support the operation",
+    why: "Objects support CREATE, UPDATE and DELETE. The subresources exec, attach, portforward and proxy support CONNECT; eviction, binding and token support CREATE; other subresources support UPDATE.",
+    source: `${API_RULES} (rules.operations)`,
+    fix: ruleYaml(["CONNECT"], ["pods/exec", "pods/attach"]),
+  }),
+];
+
+/** Creates a check that reports mistakes in certain fields of webhook rules, such as unknown resources. */
+function mistakeCheck(fields: readonly RuleMistake["field"][], check: Omit<Check, "find">): Check {
+  return {
+    ...check,
+    *find({ hooks, objects }) {
+      for (const { hook, rule } of getRules(hooks)) {
+        const { apiGroups, apiVersions, resources, operations } = rule;
+        // The API server refuses empty lists.
+        if ([apiGroups, apiVersions, resources, operations].some((list) => list.length === 0)) continue;
+        const mistakes = findRuleMistakes(rule, objects.resources);
+        for (const { field, problem, instead, severity } of mistakes) {
+          if (!fields.includes(field)) continue;
+          const fix = Object.entries(instead).map(([key, value]) => `${key}: ${JSON.stringify(value)}`);
+          const pointer = `${rule.pointer}/${field}`;
+          const changes = { severity, ...(fix.length > 0 && { fix: fix.join("\n") }) };
+          yield createProblem(hook, pointer, `has a wrong rule: ${problem}`, changes);
+        }
+      }
+    },
+  };
+}
+
+export const wildcardChecks: readonly Check[] = [
+  {
+    id: "GWD220-wildcard",
+    severity: "info",
+    title: "a webhook with failurePolicy Fail receives all resources",
+    why: "An outage of this webhook blocks Leases, EndpointSlices and all future custom resources.",
+    source: GOOD_PRACTICES,
+    fix: `rules:
+  - apiGroups: ["", apps]
+    apiVersions: ["*"]
+    operations: [CREATE, UPDATE]
+    resources: [pods, deployments]`,
+    *find({ webhooks }) {
+      for (const webhook of webhooks) {
+        const rule = webhook.rules.find(
+          ({ apiGroups, resources }) => apiGroups.includes("*") && matchesResource(resources, "*", ""),
+        );
+        if (rule === undefined || webhook.failurePolicy === "Ignore") continue;
+        const predicate = "receives all resources, and blocks them during an outage";
+        yield createProblem(webhook, rule.pointer, predicate);
+      }
+    },
+  },
+];
+
+export const emptyRuleChecks: readonly Check[] = [
+  {
+    id: "GWD707-nothing-matched",
+    severity: "error",
+    title: "the webhook has no rules",
+    why: "The API server never calls a webhook without rules. The servers of Knative, Tekton and others write their rules when they start, so this is only a warning in files.",
+    source: `${API_RULES} (rules)`,
+    fix: ruleYaml(["CREATE"], ["pods"]),
+    *find({ webhooks, objects }) {
+      const severity = objects.complete ? "error" : "warning";
+      for (const webhook of webhooks) {
+        if (webhook.rules.length > 0) continue;
+        yield createProblem(webhook, "/rules", "has no rules", { severity });
+      }
+    },
+  },
+];

@@ -1,0 +1,119 @@
+import type { X509Certificate } from "node:crypto";
+import { findRefusal, readCertificates, type Refusal } from "@gatewright/core/tls";
+import { getCalledHost } from "@gatewright/kubernetes/certificates";
+import { uniqueBy, type Webhook } from "@gatewright/simulator";
+import { parseCaBundle, servedKey } from "../certificates.ts";
+import { type Check, type CheckContext, createProblem, type Problem } from "../check.ts";
+import { getDate, daysLeft } from "./ca-bundles.ts";
+
+/** `gatewright doctor` warns about a server certificate that expires in this number of days or less. */
+const SOON_DAYS = 14;
+
+interface Serving {
+  readonly webhook: Webhook;
+  readonly chain: string;
+  readonly leaf: X509Certificate;
+}
+
+/** Returns the webhooks whose server has a known certificate. */
+function findServings({ webhooks, served }: CheckContext): Serving[] {
+  return webhooks.flatMap((webhook) => {
+    const chain = served.get(servedKey(webhook)) ?? "";
+    const [leaf] = readCertificates(chain).certificates;
+    return leaf === undefined ? [] : [{ webhook, chain, leaf }];
+  });
+}
+
+/** Returns one webhook for each server with a known certificate. */
+const findServers = (context: CheckContext): Serving[] =>
+  uniqueBy(findServings(context), ({ webhook }) => servedKey(webhook));
+
+const decode = (base64: string): string => Buffer.from(base64, "base64").toString("utf8");
+
+/**
+ * Finds certificates that the API server refuses because of one of `rules`. Other checks report a missing, damaged or
+ * expired `caBundle`.
+ */
+function* findRefusedCertificates(
+  served: Iterable<Serving>,
+  at: Date,
+  rules: readonly Refusal["rule"][],
+): Iterable<Problem> {
+  for (const { webhook, chain } of served) {
+    const { caBundle } = webhook.client;
+    const isUsable = parseCaBundle(caBundle).certificates.some(({ validToDate }) => validToDate > at);
+    const trusted = isUsable ? decode(caBundle) : undefined;
+    const refusal = findRefusal(chain, {
+      caBundle: trusted,
+      host: getCalledHost(webhook.client),
+      at,
+    });
+    if (refusal === undefined || !rules.includes(refusal.rule)) continue;
+    const predicate = `has a certificate that the API server refuses: ${refusal.message}`;
+    yield createProblem(webhook, "/clientConfig", predicate);
+  }
+}
+
+export const servedCertificateChecks: readonly Check[] = [
+  {
+    id: "GWD406-not-verified",
+    severity: "error",
+    title: "the API server does not trust the webhook's certificate",
+    why: "All webhook calls fail with an x509 error.",
+    source: "k8s.io/apiserver/pkg/util/webhook/client.go; Go's crypto/x509 (Certificate.Verify)",
+    fix: "caBundle: LS0tLS1CRUdJTi…   # the CA that issued the server's certificate",
+    find: (context) => findRefusedCertificates(findServings(context), context.now, ["issuer", "content"]),
+  },
+  {
+    id: "GWD407-wrong-name",
+    severity: "error",
+    title: "the webhook's certificate is for another name",
+    why: "The certificate needs the subject alternative name SERVICE.NAMESPACE.svc. The API server ignores the Common Name.",
+    source: "k8s.io/apiserver/pkg/util/webhook/client.go; Go 1.15 release notes (crypto/x509)",
+    fix: "# in the Certificate of cert-manager\ndnsNames: [webhook.webhook-system.svc]",
+    find: (context) => findRefusedCertificates(findServers(context), context.now, ["name"]),
+  },
+  {
+    id: "GWD408-served-expired",
+    severity: "error",
+    title: "the webhook's certificate has expired or is not valid yet",
+    why: "All webhook calls fail.",
+    source: "RFC 5280, section 6.1.3",
+    fix: "# renew the certificate; with tls: { secret: {} }, a Gatewright server does this itself",
+    find: (context) => findRefusedCertificates(findServers(context), context.now, ["dates"]),
+  },
+  {
+    id: "GWD409-served-expires-soon",
+    severity: "warning",
+    title: "the webhook's certificate expires soon",
+    why: `All webhook calls fail in ${SOON_DAYS} days or less if the certificate is not renewed.`,
+    source: "RFC 5280, section 6.1.3",
+    fix: "# renew the certificate; with tls: { secret: {} }, a Gatewright server does this itself",
+    *find(context) {
+      for (const { webhook, leaf } of findServers(context)) {
+        if (leaf.validToDate <= context.now) continue;
+        const days = daysLeft(leaf, context.now);
+        if (days > SOON_DAYS) continue;
+        const predicate = `has a certificate that expires in ${days} days, on ${getDate(leaf)}`;
+        yield createProblem(webhook, "/clientConfig", predicate);
+      }
+    },
+  },
+  {
+    id: "GWD410-small-key",
+    severity: "warning",
+    title: "short RSA key",
+    why: "RSA keys need at least 2048 bits. ECDSA P-256 is ten times faster.",
+    source: "crypto/rsa (Go 1.24 release notes); NIST SP 800-57",
+    fix: "privateKey: { algorithm: ECDSA, size: 256 }",
+    *find(context) {
+      for (const { webhook, leaf } of findServers(context)) {
+        const { asymmetricKeyType, asymmetricKeyDetails } = leaf.publicKey;
+        const bits = asymmetricKeyDetails?.modulusLength;
+        if (asymmetricKeyType !== "rsa" || bits === undefined || bits >= 2048) continue;
+        const predicate = `has a certificate with an RSA key of ${bits} bits`;
+        yield createProblem(webhook, "/clientConfig", predicate);
+      }
+    },
+  },
+];

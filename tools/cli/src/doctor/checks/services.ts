@@ -1,0 +1,206 @@
+import { matchesLabels } from "@gatewright/core/k8s";
+import { type Check, type CheckContext, createProblem } from "../check.ts";
+import { createLocation } from "../location.ts";
+import {
+  asArray,
+  asNumber,
+  asObject,
+  asString,
+  type ClusterObjects,
+  findBackend,
+  findEndpointSlices,
+  getDisplayName,
+  getPath,
+  getReadyAddresses,
+  type NamedObject,
+  toSelector,
+  uniqueBy,
+  type Webhook,
+  type Workload,
+} from "@gatewright/simulator";
+import { servedKey } from "../certificates.ts";
+import { GOOD_PRACTICES } from "./cluster-recovery.ts";
+
+const CLIENT =
+  "kubernetes.io/docs/reference/kubernetes-api/extend-resources/validating-webhook-configuration-v1/ (clientConfig)";
+
+const SERVICE_POINTER = "/clientConfig/service";
+
+/** Returns one webhook for each port of a Service, so that no problem is reported twice. */
+function servedWebhooks(context: CheckContext) {
+  return uniqueBy(context.webhooks, servedKey).flatMap((webhook) => {
+    const { service: reference } = webhook.client;
+    const serving = findBackend(webhook, context.objects);
+    if (reference === undefined || serving === undefined) return [];
+    const title = `Service ${reference.namespace}/${reference.name}`;
+    return [{ webhook, reference, title, ...serving }];
+  });
+}
+
+/** Returns the workloads of webhooks with failurePolicy Fail, each with one of its webhooks. */
+function neededWorkloads(context: CheckContext): Map<Workload, Webhook> {
+  const needed = new Map<Workload, Webhook>();
+  for (const webhook of context.webhooks) {
+    if (webhook.failurePolicy === "Ignore") continue;
+    for (const workload of findBackend(webhook, context.objects)?.workloads ?? []) {
+      if (!needed.has(workload)) needed.set(workload, webhook);
+    }
+  }
+  return needed;
+}
+
+const objectName = ({ kind, namespace, name }: NamedObject) => `${kind}/${namespace}/${name}`;
+
+/** Returns the problem of a Service port for a message, such as `does not have the port 8443`. */
+function portProblem(service: NamedObject, port: number, workloads: readonly Workload[]): string | undefined {
+  const ports = asArray(getPath(service.object, "spec", "ports"));
+  const found = ports.find((item) => asNumber(getPath(item, "port")) === port);
+  const numbers = ports.flatMap((item) => asNumber(getPath(item, "port")) ?? []);
+  if (found === undefined)
+    return `does not have the port ${port}${numbers.length > 0 ? `, only ${numbers.join(", ")}` : ""}`;
+  const target = asString(getPath(found, "targetPort"));
+  if (target === undefined || workloads.length === 0) return undefined;
+  const named = workloads.flatMap(({ podSpec }) => {
+    const containers = ["containers", "initContainers"].flatMap((key) => asArray(getPath(podSpec, key)));
+    return containers.flatMap((container) =>
+      asArray(getPath(container, "ports")).map((containerPort) => asString(getPath(containerPort, "name"))),
+    );
+  });
+  return named.includes(target)
+    ? undefined
+    : `has the target port ${target}, but no container has a port with this name`;
+}
+
+/** Returns the number of ready addresses of a Service. Undefined if they are not known. */
+function countReady(service: NamedObject, objects: ClusterObjects): number | undefined {
+  if (!objects.complete || objects.unread.has("EndpointSlice")) return undefined;
+  return findEndpointSlices(objects, service).flatMap(getReadyAddresses).length;
+}
+
+function isGuarded({ labels, namespace }: Workload, objects: ClusterObjects): boolean {
+  if (objects.unread.has("PodDisruptionBudget")) return true;
+  return objects
+    .all("PodDisruptionBudget")
+    .some(
+      (budget) =>
+        budget.namespace === namespace && matchesLabels(toSelector(getPath(budget.object, "spec", "selector")), labels),
+    );
+}
+
+export const serviceChecks: readonly Check[] = [
+  {
+    id: "GWD601-service-missing",
+    severity: "error",
+    title: "the Service does not exist",
+    why: "All webhook calls fail.",
+    source: "k8s.io/apiserver/pkg/util/webhook/client.go; k8s.io/apiserver/pkg/util/proxy/proxy.go",
+    fix: `clientConfig:
+  service: { namespace: webhook-system, name: webhook, port: 443 }`,
+    *find(context) {
+      for (const { webhook, reference, service, title } of servedWebhooks(context)) {
+        if (service !== undefined || !context.objects.knows(reference.namespace)) continue;
+        // The API server itself, which calls the webhook through API aggregation.
+        if (reference.namespace === "default" && reference.name === "kubernetes") continue;
+        yield createProblem(webhook, SERVICE_POINTER, `needs ${title}, which does not exist`);
+      }
+    },
+  },
+  {
+    id: "GWD602-service-port",
+    severity: "error",
+    title: "the Service does not have the port",
+    why: "clientConfig.service.port is the port of the Service, not of the container. The default is 443.",
+    source: CLIENT,
+    fix: `# of the Service
+ports:
+  - { name: https, port: 443, targetPort: https }`,
+    *find(context) {
+      for (const { webhook, reference, service, workloads, title } of servedWebhooks(context)) {
+        const problem = service && portProblem(service, reference.port, workloads);
+        if (problem === undefined) continue;
+        yield createProblem(webhook, SERVICE_POINTER, `needs ${title}, which ${problem}`);
+      }
+    },
+  },
+  {
+    id: "GWD603-no-endpoints",
+    severity: "error",
+    title: "the Service has no ready pod",
+    why: "All webhook calls fail.",
+    source: "k8s.io/apiserver/pkg/util/proxy/proxy.go (ResolveEndpoint)",
+    fix: "# check the pods of the Service and their readiness probes with kubectl describe",
+    *find(context) {
+      for (const { webhook, service, title } of servedWebhooks(context)) {
+        if (service === undefined) continue;
+        if (countReady(service, context.objects) !== 0) continue;
+        yield createProblem(webhook, SERVICE_POINTER, `needs ${title}, which has no ready endpoint`);
+      }
+    },
+  },
+  {
+    id: "GWD604-selects-nothing",
+    severity: "error",
+    title: "the Service selects no pods",
+    why: "A Service without pods has no endpoint, so all webhook calls fail.",
+    source: "kubernetes.io/docs/concepts/services-networking/service/",
+    fix: `# in the Service: labels of the Deployment's template
+selector:
+  app.kubernetes.io/name: webhook`,
+    *find(context) {
+      for (const { service, workloads, title } of servedWebhooks(context)) {
+        if (service === undefined || workloads.length > 0) continue;
+        const selector = asObject(getPath(service.object, "spec", "selector"));
+        const isKnown = context.objects.workloads.some(({ namespace }) => namespace === service.namespace);
+        // A Service without a selector has endpoints from another source. In a cluster, ready endpoints show that
+        // another kind of workload has such pods.
+        if (Object.keys(selector).length === 0 || !isKnown) continue;
+        if ((countReady(service, context.objects) ?? 0) > 0) continue;
+        yield {
+          where: createLocation(service.placed, objectName(service), "/spec/selector"),
+          what: `${title} selects ${JSON.stringify(selector)}, but no workload in ${service.namespace} has these labels`,
+        };
+      }
+    },
+  },
+  {
+    id: "GWD605-one-replica",
+    severity: "warning",
+    title: "a webhook with failurePolicy Fail has one replica",
+    why: "All matching requests fail while the webhook's only replica restarts or moves to another node.",
+    source: GOOD_PRACTICES,
+    fix: "replicas: 2",
+    *find(context) {
+      for (const [workload, webhook] of neededWorkloads(context)) {
+        if (workload.replicas === undefined || workload.replicas > 1) continue;
+        yield {
+          where: createLocation(workload.placed, objectName(workload), "/spec/replicas"),
+          what: `${getDisplayName(webhook)} has only ${workload.replicas} replica, in ${objectName(workload)}`,
+        };
+      }
+    },
+  },
+  {
+    id: "GWD606-no-disruption-budget",
+    severity: "warning",
+    title: "a webhook with failurePolicy Fail has no PodDisruptionBudget",
+    why: "If several nodes are drained, all webhook replicas can be evicted at once.",
+    source: "kubernetes.io/docs/tasks/run-application/configure-pdb/",
+    fix: `apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: { name: webhook, namespace: webhook-system }
+spec:
+  minAvailable: 1
+  selector:
+    matchLabels: { app.kubernetes.io/name: webhook }`,
+    *find(context) {
+      for (const [workload, webhook] of neededWorkloads(context)) {
+        if (workload.replicas === undefined || workload.replicas < 2) continue;
+        if (isGuarded(workload, context.objects)) continue;
+        yield {
+          where: createLocation(workload.placed, objectName(workload), ""),
+          what: `${objectName(workload)}, the server of ${getDisplayName(webhook)}, has no PodDisruptionBudget`,
+        };
+      }
+    },
+  },
+];

@@ -1,0 +1,122 @@
+import { type Check, type CheckContext, createProblem } from "../check.ts";
+import {
+  isValidating,
+  matchesRequest,
+  type Request,
+  requestFor,
+  requestText,
+  type Webhook,
+} from "@gatewright/simulator";
+import { namedResources } from "./rules.ts";
+
+/**
+ * Seconds after which the API server cancels a write request that still waits for webhooks
+ * (`requestTimeoutUpperBound`).
+ */
+const REQUEST_SECONDS = 34;
+
+/** Returns example write requests for common resources, and for the resources in webhook rules. */
+function getRequests({ webhooks, objects }: CheckContext): Request[] {
+  const common = ["v1/pods", "apps/v1/deployments", "v1/namespaces", "v1/configmaps", "v1/secrets"];
+  const named = [...namedResources(webhooks, objects)].map(({ key, subresource }) =>
+    subresource === "" || subresource === "*" ? key : `${key}/${subresource}`,
+  );
+  return [...new Set([...common, ...named])].flatMap((key) =>
+    (["CREATE", "UPDATE", "DELETE"] as const).map((operation) => requestFor(key, { operation })),
+  );
+}
+
+/** Returns the longest time in seconds that a request can wait for these webhooks. */
+function worstSeconds(called: readonly Webhook[]): number {
+  // Mutating webhooks run one after another, then all validating webhooks run at the same time. Repeated calls of
+  // mutating webhooks are not counted.
+  const mutating = called.filter((webhook) => !isValidating(webhook));
+  const serial = mutating.reduce((sum, { timeoutSeconds }) => sum + timeoutSeconds, 0);
+  const parallel = called.filter(isValidating).map(({ timeoutSeconds }) => timeoutSeconds);
+  return serial + Math.max(0, ...parallel);
+}
+
+export const timeoutChecks: readonly Check[] = [
+  {
+    id: "GWD501-timeout",
+    severity: "warning",
+    title: "long timeout",
+    why: "If the webhook hangs, each matching request waits until the timeout. Kubernetes recommends a timeout below the default of 10 s.",
+    source: "kubernetes.io/docs/concepts/cluster-administration/admission-webhooks-good-practices/",
+    fix: "timeoutSeconds: 5",
+    *find({ webhooks }) {
+      for (const webhook of webhooks) {
+        const { timeoutSeconds } = webhook;
+        if (timeoutSeconds <= 10) continue;
+        yield createProblem(webhook, "/timeoutSeconds", `has a timeout of ${timeoutSeconds} s`);
+      }
+    },
+  },
+  {
+    id: "GWD502-timeouts-add-up",
+    severity: "warning",
+    title: "the sum of the timeouts is too long",
+    why: "The API server calls mutating webhooks one after another, then all validating webhooks in parallel. After 34 s, a request fails with status 504, even with failurePolicy Ignore.",
+    source: "k8s.io/apiserver/pkg/endpoints/handlers/rest.go (requestTimeoutUpperBound)",
+    fix: "timeoutSeconds: 5   # of each webhook",
+    *find(context) {
+      const requests = getRequests(context).map((request) => {
+        const called = context.webhooks.filter((webhook) => matchesRequest(webhook, request, context.objects) !== "no");
+        return { request, called, seconds: worstSeconds(called) };
+      });
+      const [most] = requests.sort((a, b) => b.seconds - a.seconds);
+      const longest = most?.called.toSorted((a, b) => b.timeoutSeconds - a.timeoutSeconds)[0];
+      if (most === undefined || longest === undefined || most.seconds <= REQUEST_SECONDS) return;
+      const texts = most.called.map(({ name, timeoutSeconds }) => `${name} ${timeoutSeconds} s`);
+      const predicate = `is called for ${requestText(most.request)}, which can wait ${most.seconds} s: ${texts.join(", ")}`;
+      yield createProblem(longest, "/timeoutSeconds", predicate);
+    },
+  },
+];
+
+const update = { operation: "UPDATE" } as const;
+
+const heartbeat = requestFor("coordination.k8s.io/v1/leases", {
+  ...update,
+  namespace: "kube-node-lease",
+});
+
+/** Requests that are frequent even in an idle cluster, such as renewals of Leases. */
+const heavy: readonly Request[] = [
+  heartbeat,
+  requestFor("coordination.k8s.io/v1/leases", update),
+  requestFor("v1/events"),
+  requestFor("events.k8s.io/v1/events"),
+  requestFor("discovery.k8s.io/v1/endpointslices", update),
+];
+
+/**
+ * Returns whether a rule of the webhook names the resource type of the request, such as `pods`. A wildcard does not
+ * count.
+ */
+function isNamed({ rules }: Webhook, { resource }: Request): boolean {
+  return rules.some(({ resources }) => resources.includes(resource));
+}
+
+export const trafficChecks: readonly Check[] = [
+  {
+    id: "GWD801-heavy-traffic",
+    severity: "warning",
+    title: "the webhook receives heartbeats and events",
+    why: "Leases, EndpointSlices and events are the most frequent writes, and each write waits for the webhook.",
+    source: "kubernetes.io/docs/concepts/cluster-administration/admission-webhooks-good-practices/; KEP-589",
+    fix: `matchConditions:
+  - name: not-heartbeats
+    expression: '!(request.resource.resource in ["leases", "events", "endpointslices"])'`,
+    *find({ webhooks, objects }) {
+      for (const webhook of webhooks) {
+        const asked = heavy.filter((request) => matchesRequest(webhook, request, objects) === "yes");
+        if (asked.length === 0) continue;
+        const texts = [...new Set(asked.map(requestText))];
+        const isHeavy = asked.includes(heartbeat) || asked.some((request) => isNamed(webhook, request));
+        const severity = isHeavy ? "warning" : "info";
+        yield createProblem(webhook, "/rules", `receives ${texts.join(", ")}`, { severity });
+      }
+    },
+  },
+];

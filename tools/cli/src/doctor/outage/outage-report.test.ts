@@ -1,0 +1,158 @@
+import { expect } from "chai";
+import { describe, it } from "mocha";
+import {
+  condition,
+  notIn,
+  rule,
+  server,
+  createSnapshot,
+  validating,
+  webhook,
+  widgets,
+} from "../../../test/doctor/cluster.ts";
+import { quota } from "../../../test/doctor/servers.ts";
+import { inspectWebhooks } from "../run-checks.ts";
+
+const simulateOutage = (...of: Parameters<typeof createSnapshot>) => inspectWebhooks(createSnapshot(...of)).outage;
+
+const everything = { rules: [rule(["*/*"], ["*"], "*", "*")], namespaceSelector: {} };
+
+/** Returns which operations would work, by id. */
+const after = (changes: Record<string, unknown>) =>
+  Object.fromEntries(
+    simulateOutage([...Object.values(server()), validating(webhook(changes))]).map(({ id, works }) => [id, works]),
+  );
+
+const rows = [
+  "nodes-register",
+  "leases-renew",
+  "csrs-signed",
+  "kube-system-pods",
+  "serving-pods:webhook-system",
+  "service-account-tokens",
+  "reviews",
+  "volumes",
+  "namespace-deletion",
+  "rbac",
+  "extensions",
+  "events",
+  "namespaces-created",
+  "pods",
+  "rollouts",
+  "drains",
+  "webhook-configurations",
+];
+
+describe("outage table", () => {
+  it("has a row for each operation, and shows which ones a webhook for ConfigMaps blocks", () => {
+    const all = after({});
+    expect(Object.keys(all)).to.deep.equal(rows);
+    const stopped = Object.keys(all).filter((id) => all[id] !== "yes");
+    expect(stopped).to.deep.equal(["namespaces-created", "rollouts"]);
+  });
+
+  it("allows only changes of webhook configurations if a webhook receives all resources", () => {
+    const all = after(everything);
+    expect(Object.keys(all).filter((id) => all[id] === "yes")).to.deep.equal(["webhook-configurations"]);
+  });
+
+  it("allows all operations if the webhook has failurePolicy Ignore", () => {
+    const all = after({ ...everything, failurePolicy: "Ignore" });
+    expect(new Set(Object.values(all))).to.deep.equal(new Set(["yes"]));
+  });
+
+  it("knows which operations need a write of Kubernetes' own components", () => {
+    const blocked: Record<string, string> = {
+      "UPDATE nodes/status": "nodes-register volumes",
+      "CREATE csinodes storage.k8s.io": "nodes-register",
+      "UPDATE leases coordination.k8s.io": "leases-renew serving-pods:webhook-system",
+      "UPDATE certificatesigningrequests/approval certificates.k8s.io": "csrs-signed",
+      "CREATE serviceaccounts/token": "service-account-tokens pods",
+      "CREATE tokenreviews authentication.k8s.io": "reviews",
+      "UPDATE volumeattachments storage.k8s.io": "volumes",
+      "UPDATE persistentvolumeclaims": "volumes namespace-deletion",
+      "DELETE configmaps": "namespace-deletion",
+      "UPDATE clusterroles rbac.authorization.k8s.io": "rbac",
+      "UPDATE customresourcedefinitions/status apiextensions.k8s.io": "extensions",
+      "CREATE serviceaccounts": "namespaces-created",
+      "UPDATE replicasets apps": "kube-system-pods serving-pods:webhook-system pods rollouts",
+      "CREATE jobs batch": "rollouts",
+      "UPDATE poddisruptionbudgets/status policy": "drains",
+      "CREATE bindings": "",
+    };
+    for (const [write, ids] of Object.entries(blocked)) {
+      const [operation = "", resource = "", group] = write.split(" ");
+      const all = after({ rules: [rule([resource], [operation], group)], namespaceSelector: {} });
+      const refused = Object.keys(all).filter((id) => all[id] === "no");
+      expect(refused.join(" "), write).to.equal(ids);
+    }
+  });
+
+  it('says "unless" if a webhook blocks only custom resources', () => {
+    const works = (changes: Record<string, unknown>, ...others: object[]) =>
+      simulateOutage([...others, validating(webhook(changes))]).find(({ id }) => id === "namespace-deletion");
+    const own = { rules: [rule(["widgets"], ["DELETE"], "example.com", "*")] };
+    const custom = condition('request.resource.group.endsWith(".com")');
+    const crd = widgets({ name: "v1", served: true });
+    for (const row of [works(own, crd), works({ rules: [rule(["*/*"], ["*"], "*", "*")], ...custom })]) {
+      expect(row?.works).to.equal("unless");
+      expect(row?.blockedBy[0]?.requests.join()).to.match(/DELETE \w+\.example\.com/);
+    }
+    const isAsked = (changes: object) => works({ rules: [{ ...own.rules[0], ...changes }] })?.works;
+    expect(isAsked({ resources: ["widgets/status"] })).to.equal("yes");
+    expect(isAsked({ scope: "Cluster" })).to.equal("yes");
+  });
+
+  it('says "unless" if a webhook blocks only certain objects or namespaces', () => {
+    const rules = [rule(["configmaps"], ["DELETE"]), rule(["pods"], ["CREATE"])];
+    const unsure = (changes: Record<string, unknown>) => {
+      const all = after({ rules, namespaceSelector: {}, ...changes });
+      return Object.keys(all).filter((id) => all[id] === "unless");
+    };
+    const matchLabels = { team: "a" };
+    const pods = ["kube-system-pods", "pods", "rollouts"];
+    const ofUsers = ["namespace-deletion", "pods", "rollouts"];
+    expect(unsure({ namespaceSelector: { matchLabels } })).to.deep.equal(ofUsers);
+    expect(unsure(condition('request.namespace == "a"'))).to.deep.equal(ofUsers);
+    for (const changes of [
+      { objectSelector: { matchLabels } },
+      condition('has(request.name) && request.name == "a"'),
+    ]) {
+      expect(unsure(changes)).to.have.members([...pods, "namespace-deletion"]);
+    }
+    // The condition fails for requests without a name.
+    const maybe = after({ rules, ...condition('request.name == "a"') });
+    expect(maybe["namespace-deletion"]).to.equal("maybe");
+  });
+
+  it("names the selected namespaces if a webhook blocks only objects in them", () => {
+    const namespaceSelector = { matchLabels: { team: "a" } };
+    const rows = simulateOutage([validating(webhook({ ...everything, namespaceSelector }))]);
+    const pods = rows.find(({ id }) => id === "pods");
+    expect(pods?.works).to.equal("unless");
+    expect(pods?.blockedBy[0]?.only).to.equal("objects in namespaces with team in (a)");
+    // The namespaceSelector does not exclude Nodes and other cluster-scoped objects.
+    expect(rows.find(({ id }) => id === "drains")?.works).to.equal("no");
+  });
+
+  it("names the webhook and the blocked requests", () => {
+    const row = simulateOutage([
+      validating(webhook({ rules: [rule(["pods"], ["CREATE"])], namespaceSelector: notIn("x") })),
+    ]).find(({ id }) => id === "kube-system-pods");
+    expect(row?.blockedBy).to.deep.equal([
+      {
+        by: "webhook configmaps.example.com (ValidatingWebhookConfiguration/example)",
+        requests: ["CREATE pods in kube-system"],
+      },
+    ]);
+  });
+
+  it("names a ResourceQuota that refuses the pods of a webhook server", () => {
+    const objects = [...Object.values(server()), validating(webhook()), quota("webhook-system")];
+    const row = simulateOutage(objects).find(({ id }) => id.startsWith("serving-pods:"));
+    expect(row).to.deep.include({
+      works: "no",
+      blockedBy: [{ by: "ResourceQuota/webhook-system/cpu", requests: ["CREATE pods in webhook-system"] }],
+    });
+  });
+});

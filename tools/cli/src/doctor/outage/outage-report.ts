@@ -1,0 +1,149 @@
+import type { CheckContext } from "../check.ts";
+import {
+  getDisplayName,
+  matchesRequest,
+  type Request,
+  requestText,
+  selectorText,
+  type TriState,
+  type Webhook,
+  type Workload,
+} from "@gatewright/simulator";
+import { demandingQuotas } from "./refused-pods.ts";
+import type { Scenario } from "./scenarios.ts";
+
+/** A webhook or ResourceQuota that blocks an operation of the cluster, and the blocked requests. */
+export interface BlockedBy {
+  /** `webhook pods.example.com (ValidatingWebhookConfiguration/pods)`. */
+  readonly by: string;
+  /** Requests that are refused or might be refused: `CREATE pods in kube-system`. */
+  readonly requests: readonly string[];
+  /**
+   * The only objects for which the requests are refused, such as `objects in namespaces with team in (a)`.
+   * @default all
+   */
+  readonly only?: string;
+}
+
+/**
+ * Row of the outage table of `gatewright doctor`: an operation of the cluster, and whether it works while no webhook
+ * answers.
+ */
+export interface OutageRow {
+  readonly id: string;
+  readonly title: string;
+  /**
+   * `maybe`: depends on match conditions with unknown data. `unless`: works unless there are custom resources, or
+   * objects with certain labels or names.
+   */
+  readonly works: TriState | "unless";
+  readonly blockedBy: readonly BlockedBy[];
+}
+
+/** A webhook, and the requests that the API server refuses while the server of this webhook is down. */
+export interface Refusal {
+  readonly webhook: Webhook;
+  readonly refused: readonly Request[];
+  /** `yes` if at least one request is certainly refused. */
+  readonly certainty: "yes" | "maybe";
+}
+
+/**
+ * Finds the webhooks that block some of these requests while no webhook server answers. Webhooks with failurePolicy
+ * Ignore block no requests.
+ */
+export function findBlockedRequests(
+  webhooks: readonly Webhook[],
+  requests: readonly Request[],
+  { objects }: CheckContext,
+): Refusal[] {
+  return webhooks.flatMap((webhook) => {
+    if (webhook.failurePolicy === "Ignore") return [];
+    const asked = requests.map((request) => matchesRequest(webhook, request, objects));
+    const refused = requests.filter((_, index) => asked[index] !== "no");
+    if (refused.length === 0) return [];
+    return [{ webhook, refused, certainty: asked.includes("yes") ? "yes" : "maybe" }];
+  });
+}
+
+/** Returns the ResourceQuotas that refuse the Pods of at least one of these workloads. */
+function quotaBlocks(workloads: readonly Workload[], { objects }: CheckContext): BlockedBy[] {
+  return demandingQuotas(objects)
+    .filter(({ refused }) => refused.some((workload) => workloads.includes(workload)))
+    .map(({ quota: { namespace, name } }) => ({
+      by: `ResourceQuota/${namespace}/${name}`,
+      requests: [`CREATE pods in ${namespace}`],
+    }));
+}
+
+/** Match conditions that read names or labels, which differ between objects, or also between their namespaces. */
+const VARYING = {
+  objects: /\bmetadata\b|\brequest\.name\b/,
+  namespaces: /\bmetadata\b|\brequest\.name(?:space)?\b/,
+};
+
+/** Returns a webhook that receives the requests for all objects, or also for all namespaces, whatever their labels. */
+function ignoreLabels(webhook: Webhook, varying: keyof typeof VARYING): Webhook {
+  return {
+    ...webhook,
+    objectSelector: [],
+    namespaceSelector: varying === "namespaces" ? [] : webhook.namespaceSelector,
+    matchConditions: webhook.matchConditions.filter((condition) => !VARYING[varying].test(condition.expression)),
+  };
+}
+
+/** Subresources whose objects have no labels. */
+const WITHOUT_LABELS = ["binding", "eviction", "scale", "token"];
+
+/** Finds webhooks that block the requests of an operation only for certain objects or namespaces. */
+function findOtherBlocks(scenario: Scenario, context: CheckContext): BlockedBy[] {
+  const { requests, customRequests, varying } = scenario;
+  if (varying === undefined) return [];
+  const labelled = requests.filter((request) => !WITHOUT_LABELS.includes(request.subresource));
+  return context.webhooks.flatMap((webhook) => {
+    const others = [...labelled, ...(customRequests?.(webhook) ?? [])];
+    const found = findBlockedRequests([ignoreLabels(webhook, varying)], others, context);
+    return found.map(({ refused }) => ({
+      by: getDisplayName(webhook),
+      requests: [...new Set(refused.map(requestText))],
+      only: describeSelectors(webhook, varying),
+    }));
+  });
+}
+
+/** Describes the objects that a webhook selects, such as `objects in namespaces with team in (a)`. */
+function describeSelectors(webhook: Webhook, varying: keyof typeof VARYING): string {
+  const { namespaceSelector, objectSelector } = webhook;
+  const labels = objectSelector.length > 0 ? ` with ${selectorText(objectSelector)}` : "";
+  const isLimited = varying === "namespaces" && namespaceSelector.length > 0;
+  const place = isLimited ? ` in namespaces with ${selectorText(namespaceSelector)}` : "";
+  return `objects${labels}${place}`;
+}
+
+/** Returns whether an operation of the cluster would still work if all webhook servers were down. */
+export function createOutageRow(scenario: Scenario, context: CheckContext): OutageRow {
+  const { id, title, requests, workloads = [] } = scenario;
+  const blocks = findBlockedRequests(context.webhooks, requests, context);
+  const quotas = quotaBlocks(workloads, context);
+  const isRefused = quotas.length > 0 || blocks.some(({ certainty }) => certainty === "yes");
+  const others = blocks.length > 0 ? [] : findOtherBlocks(scenario, context);
+  const orElse = blocks.length > 0 ? "maybe" : others.length > 0 ? "unless" : "yes";
+  return {
+    id,
+    title,
+    works: isRefused ? "no" : orElse,
+    blockedBy: [
+      ...blocks.map(({ webhook, refused }) => ({
+        by: getDisplayName(webhook),
+        requests: [...new Set(refused.map(placedText))],
+      })),
+      ...others,
+      ...quotas,
+    ],
+  };
+}
+
+/** Formats a request and its namespace for messages, such as `CREATE pods in kube-system`. */
+export function placedText(request: Request): string {
+  return request.namespace === "" ? requestText(request) : `${requestText(request)} in ${request.namespace}`;
+}

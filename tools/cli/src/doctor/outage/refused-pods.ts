@@ -1,0 +1,90 @@
+import { matchesLabels } from "@gatewright/core/k8s";
+import {
+  asArray,
+  asObject,
+  asString,
+  type ClusterObjects,
+  getPath,
+  type Labels,
+  type NamedObject,
+  toSelector,
+  type Workload,
+} from "@gatewright/simulator";
+
+/** A ResourceQuota that refuses Pods if they do not specify their CPU or memory, and the affected workloads. */
+export interface DemandingQuota {
+  readonly quota: NamedObject;
+  /**
+   * Keys of `hard` that Pods must specify, such as `limits.cpu`. Keys with a default from a LimitRange are left out.
+   */
+  readonly keys: readonly string[];
+  readonly refused: readonly Workload[];
+  /** Whether the namespace has no known workloads, so that the quota can refuse the Pods of unknown workloads. */
+  readonly isForAll: boolean;
+}
+
+/** Returns the ResourceQuotas that refuse Pods if they do not specify their CPU or memory. */
+export function demandingQuotas(objects: ClusterObjects): DemandingQuota[] {
+  // Like `validationSet` in Kubernetes' `pkg/quota/v1/evaluator/core/pods.go`.
+  return objects.all("ResourceQuota").flatMap((quota) => {
+    const { namespace, object } = quota;
+    const defaults = defaultsIn(namespace, objects);
+    const keys = Object.keys(asObject(getPath(object, "spec", "hard"))).filter((key) => {
+      const amount = getAmount(key);
+      return amount !== undefined && getPath(defaults, ...amount) === undefined;
+    });
+    if (keys.length === 0) return [];
+    const here = objects.workloads.filter((workload) => workload.namespace === namespace);
+    const refused = here.filter(
+      ({ podSpec }) => isInScope(quota, podSpec) && keys.some((key) => !specifies(podSpec, key)),
+    );
+    return [{ quota, keys, refused, isForAll: here.length === 0 && isInScope(quota, {}) }];
+  });
+}
+
+/** Converts a key of a ResourceQuota to a field of a container's `resources`, such as `cpu` to `requests.cpu`. */
+function getAmount(key: string): ["requests" | "limits", string] | undefined {
+  const [, kind, resource] = /^(requests\.|limits\.)?(cpu|memory)$/.exec(key) ?? [];
+  if (resource === undefined) return undefined;
+  return [kind === "limits." ? "limits" : "requests", resource];
+}
+
+/** Returns the default `resources` of containers from the LimitRanges of a namespace. */
+function defaultsIn(namespace: string, objects: ClusterObjects) {
+  // Like `SetDefaults_LimitRangeItem` in Kubernetes' `pkg/apis/core/v1/defaults.go`.
+  const items = objects
+    .all("LimitRange")
+    .filter((range) => range.namespace === namespace)
+    .flatMap(({ object }) => asArray(getPath(object, "spec", "limits")).map(asObject))
+    .filter(({ type }) => type === "Container");
+  const merged = (...fields: string[]) =>
+    Object.assign({}, ...items.flatMap((item) => fields.map((field) => asObject(item[field]))));
+  return {
+    limits: merged("max", "default"),
+    requests: merged("min", "max", "default", "defaultRequest"),
+  };
+}
+
+function specifies(podSpec: unknown, key: string): boolean {
+  const [kind, resource] = getAmount(key) ?? ["requests", key];
+  const isGiven = (owner: unknown) =>
+    getPath(owner, "resources", kind, resource) !== undefined ||
+    // If a container has a limit but no request, the request is equal to the limit.
+    getPath(owner, "resources", "limits", resource) !== undefined;
+  const containers = ["initContainers", "containers"].flatMap((list) => asArray(getPath(podSpec, list)));
+  return isGiven(podSpec) || containers.every(isGiven);
+}
+
+/** Returns whether a ResourceQuota applies to a Pod. */
+function isInScope({ object }: NamedObject, podSpec: unknown): boolean {
+  // PriorityClass is the only scope that is evaluated. Quotas with other scopes are ignored.
+  if (asArray(getPath(object, "spec", "scopes")).length > 0) return false;
+  const expressions = asArray(getPath(object, "spec", "scopeSelector", "matchExpressions"));
+  const matchExpressions = expressions.map((expression) => ({
+    ...asObject(expression),
+    key: getPath(expression, "scopeName"),
+  }));
+  const priority = asString(getPath(podSpec, "priorityClassName"));
+  const labels: Labels = priority === undefined ? {} : { PriorityClass: priority };
+  return matchesLabels(toSelector({ matchExpressions }), labels);
+}

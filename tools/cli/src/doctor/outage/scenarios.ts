@@ -1,0 +1,285 @@
+import { isCustomGroup, resourceKey } from "@gatewright/core/k8s";
+import {
+  type ClusterObjects,
+  findBackend,
+  type Labels,
+  type Request,
+  requestFor,
+  type Webhook,
+  type Workload,
+} from "@gatewright/simulator";
+import { recordedWrites } from "./recorded-writes.ts";
+
+/**
+ * An operation of the cluster that should work while all webhook servers are down. Each operation is a row of the
+ * outage table.
+ */
+export interface Scenario {
+  /** Stable id: `nodes-register`. */
+  readonly id: string;
+  /** Completes the sentence "while every replica is down, …". */
+  readonly title: string;
+  /** Requests that the operation needs. */
+  readonly requests: readonly Request[];
+  /** Whether the cluster cannot recover from an outage without this operation. @default false */
+  readonly isEssential?: boolean;
+  /**
+   * What can have other names and labels than in `requests`: the objects, or also their namespaces.
+   * @default neither
+   */
+  readonly varying?: "objects" | "namespaces";
+  /** Requests for custom resources that can exist, and that the webhook can match. @default none */
+  customRequests?(webhook: Webhook): readonly Request[];
+  /** Workloads whose Pods are created. @default none */
+  readonly workloads?: readonly Workload[];
+}
+
+/** Namespaces of network plugins (CNI) that do not run in `kube-system`. */
+const CNI_NAMESPACES = [
+  "calico-system",
+  "tigera-operator",
+  "calico-apiserver",
+  "cilium",
+  "kube-flannel",
+  "kube-ovn",
+  "antrea-system",
+  "weave",
+  "openshift-ovn-kubernetes",
+  "openshift-sdn",
+  "openshift-multus",
+];
+
+function recordedRequests(row: keyof typeof recordedWrites, namespace = "default", labels: Labels = {}): Request[] {
+  return Object.entries<string>(recordedWrites[row]).flatMap(([write, users]) => {
+    const [operation, resource = "", , place = namespace] = write.split(" ");
+    return users.split(", ").map((user) =>
+      requestFor(resource, {
+        operation: operation as Request["operation"],
+        namespace: place,
+        // A binding has no labels, and the objects of a Service have the labels of the Service.
+        labels: /binding$|endpoint/.test(resource) ? {} : labels,
+        // The namespace controller deletes all objects of a resource at once.
+        ...(user === "namespace-controller" && { name: "" }),
+        ...getUser(user),
+      }),
+    );
+  });
+}
+
+/** Returns the full name and the groups of a user in `recordedWrites`, such as `kubelet`. */
+function getUser(name: string): Pick<Request, "username" | "groups"> {
+  if (name === "kubernetes-admin" || name === "system:apiserver") {
+    return { username: name, groups: ["system:masters", "system:authenticated"] };
+  }
+  if (name === "kubelet") {
+    return { username: "system:node:worker-1", groups: ["system:nodes", "system:authenticated"] };
+  }
+  if (name.startsWith("system:bootstrap:")) {
+    return { username: name, groups: ["system:bootstrappers", "system:authenticated"] };
+  }
+  const username = name.includes(":") ? name : `system:serviceaccount:kube-system:${name}`;
+  const [, kind, namespace = ""] = username.split(":");
+  const accounts = ["system:serviceaccounts", `system:serviceaccounts:${namespace}`];
+  return {
+    username,
+    groups: [...(kind === "serviceaccount" ? accounts : []), "system:authenticated"],
+  };
+}
+
+/**
+ * Returns the requests that Kubernetes needs to replace the Pods of a namespace and to update the endpoints of their
+ * Service.
+ *
+ * @param workloads - the workloads of the Pods. Without workloads, the Pods have no labels
+ */
+export function podRequests(namespace: string, workloads: readonly Pick<Workload, "labels">[] = []): Request[] {
+  const pods = workloads.length === 0 ? [{ labels: {} }] : workloads;
+  return pods.flatMap(({ labels }) => recordedRequests("pods", namespace, labels));
+}
+
+/** Returns the requests with which the webhook servers in a namespace update their own Leases and certificates. */
+export function controlPlaneRequests(namespace: string): Request[] {
+  return ["coordination.k8s.io/v1/leases", "v1/secrets"].map((resource) =>
+    requestFor(resource, { operation: "UPDATE", namespace }),
+  );
+}
+
+/** Returns the requests without which a cluster cannot recover from an outage of all webhook servers. */
+export function getEssentialRequests(scenarios: readonly Scenario[]): Request[] {
+  return scenarios.filter((scenario) => scenario.isEssential).flatMap(({ requests }) => requests);
+}
+
+/** Returns the namespaces of the requests without which a cluster cannot recover, such as `kube-system`. */
+export function getEssentialNamespaces(scenarios: readonly Scenario[]): string[] {
+  const namespaces = getEssentialRequests(scenarios).flatMap(({ namespace }) => namespace || []);
+  return [...new Set(namespaces)];
+}
+
+/** Returns all operations of the outage table, in the order in which a cluster recovers. */
+export function createScenarios(webhooks: readonly Webhook[], objects: ClusterObjects): Scenario[] {
+  const services = webhooks.flatMap(({ client }) => client.service?.namespace ?? []);
+  const serving = [...new Set(services)].sort();
+  const inNamespaces = (namespaces: readonly string[]) =>
+    objects.workloads.filter(({ namespace }) => namespaces.includes(namespace));
+  const network = CNI_NAMESPACES.filter(
+    (name) => objects.get("Namespace", "", name) !== undefined || inNamespaces([name]).length > 0,
+  );
+  const networkPods: Scenario = {
+    id: "network-pods",
+    isEssential: true,
+    title: "pods of the network plugin start",
+    varying: "objects",
+    requests: network.flatMap((name) => podRequests(name)),
+    workloads: inNamespaces(network),
+  };
+  return [
+    {
+      id: "nodes-register",
+      isEssential: true,
+      title: "nodes register and report their status",
+      varying: "objects",
+      requests: recordedRequests("nodes-register"),
+    },
+    {
+      id: "leases-renew",
+      isEssential: true,
+      title: "nodes and control plane leaders renew their Leases",
+      requests: recordedRequests("leases-renew"),
+    },
+    {
+      id: "csrs-signed",
+      isEssential: true,
+      title: "nodes get their certificates",
+      requests: recordedRequests("csrs-signed"),
+    },
+    {
+      id: "kube-system-pods",
+      isEssential: true,
+      title: "pods in kube-system start (DNS, kube-proxy, CNI)",
+      varying: "objects",
+      requests: podRequests("kube-system", [{ labels: { "k8s-app": "kube-dns" } }]),
+      workloads: inNamespaces(["kube-system"]),
+    },
+    ...(network.length > 0 ? [networkPods] : []),
+    ...serving.map((namespace) => servingScenario(namespace, webhooks, objects)),
+    {
+      id: "service-account-tokens",
+      isEssential: true,
+      title: "pods in kube-system and webhook servers get their service account tokens",
+      requests: ["kube-system", ...serving].flatMap((namespace) =>
+        recordedRequests("service-account-tokens", namespace),
+      ),
+    },
+    {
+      id: "reviews",
+      isEssential: true,
+      title: "kubelets and aggregated API servers authenticate and authorize their clients",
+      requests: recordedRequests("reviews"),
+    },
+    {
+      id: "volumes",
+      title: "volumes are created and attached (for pods in default)",
+      varying: "namespaces",
+      requests: recordedRequests("volumes"),
+    },
+    {
+      id: "namespace-deletion",
+      title: "the deletion of a namespace ends",
+      varying: "namespaces",
+      requests: recordedRequests("namespace-deletion", "example"),
+      // The namespace controller deletes custom resources, and other controllers remove their finalizers.
+      customRequests: (webhook) =>
+        customResources(webhook, objects).flatMap((resource) =>
+          (["DELETE", "UPDATE"] as const).map((operation) =>
+            requestFor(resource, {
+              operation,
+              namespace: "example",
+              ...(operation === "DELETE" && { name: "", ...getUser("namespace-controller") }),
+            }),
+          ),
+        ),
+    },
+    {
+      id: "rbac",
+      title: "administrators change ClusterRoles, their bindings, and RoleBindings in kube-system",
+      varying: "objects",
+      requests: recordedRequests("rbac"),
+    },
+    // A cluster can work without the following operations of users and administrators for a while.
+    {
+      id: "extensions",
+      title: "administrators change CustomResourceDefinitions and APIServices",
+      varying: "objects",
+      requests: recordedRequests("extensions"),
+    },
+    {
+      id: "events",
+      title: "events are recorded (in default)",
+      varying: "namespaces",
+      requests: recordedRequests("events"),
+    },
+    {
+      id: "namespaces-created",
+      title: "users create a namespace and its objects",
+      varying: "namespaces",
+      requests: recordedRequests("namespaces-created", "example"),
+    },
+    {
+      id: "pods",
+      title: "pods of users start (in default)",
+      varying: "namespaces",
+      requests: [...podRequests("default"), ...recordedRequests("service-account-tokens")],
+    },
+    {
+      id: "rollouts",
+      title: "users create, update, scale and delete their workloads (in default)",
+      varying: "namespaces",
+      requests: recordedRequests("rollouts"),
+    },
+    {
+      id: "drains",
+      title: "administrators drain nodes (evictions in default)",
+      varying: "namespaces",
+      requests: recordedRequests("drains"),
+    },
+    {
+      id: "webhook-configurations",
+      title: "administrators change and delete webhook configurations",
+      requests: recordedRequests("webhook-configurations"),
+    },
+  ];
+}
+
+/** Returns the row of the outage table that shows whether the webhook servers in a namespace can start. */
+function servingScenario(namespace: string, webhooks: readonly Webhook[], objects: ClusterObjects): Scenario {
+  const found = webhooks.flatMap((webhook) => {
+    const serving = findBackend(webhook, objects);
+    return serving?.namespace === namespace ? serving.workloads : [];
+  });
+  const workloads = [...new Set(found)];
+  return {
+    id: `serving-pods:${namespace}`,
+    title: `webhook servers in ${namespace} start and get endpoints`,
+    ...(workloads.length === 0 && { varying: "objects" }),
+    requests: [...podRequests(namespace, workloads), ...controlPlaneRequests(namespace)],
+    workloads,
+  };
+}
+
+/** Returns the namespaced custom resources of the snapshot, and the custom resources in a webhook's rules. */
+function customResources({ rules }: Webhook, { resources }: ClusterObjects): string[] {
+  const known = resources.filter(({ group, namespaced }) => namespaced && isCustomGroup(group));
+  const named = rules.flatMap(({ apiGroups, apiVersions: [version = "*"], resources: patterns }) =>
+    apiGroups
+      .map((group) => (group === "*" ? "example.com" : group))
+      .filter((group) => isCustomGroup(group) && !known.some((resource) => resource.group === group))
+      .flatMap((group) =>
+        patterns.map((pattern) => {
+          const [resource = ""] = pattern.replace("*", "customresources").split("/");
+          return `${group}/${version.replace("*", "v1")}/${resource}`;
+        }),
+      ),
+  );
+  const keys = known.map((resource) => resourceKey(resource, resource.versions[0] ?? "v1"));
+  return [...new Set([...keys, ...named])];
+}

@@ -1,0 +1,81 @@
+import { type Check, createCheckContext } from "./check.ts";
+import { caBundleChecks } from "./checks/ca-bundles.ts";
+import { clientChecks } from "./checks/client-config.ts";
+import { recoveryChecks, quotaChecks } from "./checks/cluster-recovery.ts";
+import { cycleChecks } from "./checks/dependency-cycles.ts";
+import { conditionChecks } from "./checks/match-conditions.ts";
+import { orderingChecks } from "./checks/ordering.ts";
+import { coverageChecks } from "./checks/rule-coverage.ts";
+import { emptyRuleChecks, ruleChecks, wildcardChecks } from "./checks/rules.ts";
+import { selectorChecks } from "./checks/selectors.ts";
+import { servedCertificateChecks } from "./checks/served-certificates.ts";
+import { serviceChecks } from "./checks/services.ts";
+import { subresourceChecks } from "./checks/subresources.ts";
+import { timeoutChecks, trafficChecks } from "./checks/timeouts.ts";
+import { type Finding, severities } from "./finding.ts";
+import { createOutageRow, type OutageRow } from "./outage/outage-report.ts";
+import type { Snapshot } from "@gatewright/simulator";
+
+/** All checks of `gatewright doctor`, in the groups of `docs/doctor/checks.md`. Each group is sorted by id. */
+export const families = [
+  {
+    title: "Bypasses",
+    checks: [...subresourceChecks, ...selectorChecks, ...conditionChecks, ...ruleChecks, ...coverageChecks],
+  },
+  {
+    title: "Lock-outs",
+    checks: [...recoveryChecks, ...quotaChecks, ...cycleChecks, ...wildcardChecks],
+  },
+  { title: "Order, reinvocation and dry runs", checks: orderingChecks },
+  { title: "Certificates", checks: [...caBundleChecks, ...servedCertificateChecks] },
+  { title: "Timeouts and policy", checks: timeoutChecks },
+  { title: "Reaching the webhook", checks: [...serviceChecks, ...clientChecks] },
+  { title: "Rules", checks: emptyRuleChecks },
+  { title: "Traffic", checks: trafficChecks },
+].map(({ title, checks }) => ({
+  title,
+  checks: checks.toSorted((a, b) => (a.id < b.id ? -1 : 1)),
+}));
+
+export const allChecks: readonly Check[] = families.flatMap(({ checks }) => checks);
+
+/** Result of `inspectWebhooks`: the findings, the outage table, and the numbers of checked webhooks and policies. */
+export interface Inspection {
+  readonly checked: { readonly webhooks: number; readonly policies: number };
+  /** Sorted by severity, errors first. */
+  readonly findings: readonly Finding[];
+  /** Operations of a cluster, and whether they work while no webhook answers. */
+  readonly outage: readonly OutageRow[];
+}
+
+/**
+ * Runs all checks on the webhooks and policies in a snapshot, and simulates an outage of the webhooks. Never throws:
+ * invalid fields of objects are treated as missing.
+ *
+ * @param skip - ids of checks to leave out, complete (`GWD126-ignore`) or short (`GWD126`)
+ */
+export function inspectWebhooks(snapshot: Snapshot, skip: readonly string[] = []): Inspection {
+  const context = createCheckContext(snapshot);
+  const { hooks, webhooks, scenarios } = context;
+  const checks = allChecks.filter(({ id }) => !skip.some((desired) => isIdOf(desired, id)));
+  const findings = checks.flatMap((check) => {
+    const { id, severity, why, source, fix = "" } = check;
+    return [...check.find(context)].map(({ where, what, ...changes }): Finding => {
+      return { id, severity, where, what, why, source, fix, ...changes };
+    });
+  });
+  return {
+    checked: { webhooks: webhooks.length, policies: hooks.length - webhooks.length },
+    findings: findings.toSorted((a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity)),
+    outage: scenarios.map((scenario) => createOutageRow(scenario, context)),
+  };
+}
+
+/** Returns the given check ids that do not exist. */
+export function findUnknownChecks(ids: readonly string[]): string[] {
+  return ids.filter((desired) => !allChecks.some(({ id }) => isIdOf(desired, id)));
+}
+
+function isIdOf(desired: string, id: string): boolean {
+  return id === desired || id.startsWith(`${desired}-`);
+}
