@@ -54,8 +54,8 @@ export async function reconciling(
   const registry = new Registry();
   const caches = startCaches({ connection, reads, log, clock, registry });
   const backend = { connection, getCaches: caches.of, username: async () => "gatewright" };
-  loaded.openCluster = createScopedCluster(loaded.name, loaded.access, backend);
-  const reconcilers = startControllers([loaded], backend, { leaderElection: { identity }, registry }, clock);
+  const connected = { ...loaded, openCluster: createScopedCluster(loaded.name, loaded.access, backend) };
+  const reconcilers = startControllers([connected], backend, { leaderElection: { identity }, registry }, clock);
   const metric = async (name: string) => {
     const found = await registry.getSingleMetric(`gatewright_reconcile_${name}`)?.get();
     return found?.values.map(({ value }) => value);

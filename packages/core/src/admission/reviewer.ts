@@ -49,8 +49,8 @@ export interface Reviewer {
 }
 
 /**
- * Creates the reviewer for each phase of each webhook. The key is the `path` of the phase's endpoint. Call it
- * after the `setup` of the plugins.
+ * Creates the reviewer for each phase of each webhook. The key is the `path` of the phase's endpoint. The plugins
+ * need the `state` from their `setup`.
  *
  * @param connection - for exceptions that need the CronJob of a Job
  */

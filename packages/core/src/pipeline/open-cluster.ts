@@ -10,7 +10,7 @@ import { createUsername } from "../cluster/username.ts";
 import { ConfigurationError, type ConfigurationIssue, createIssue, GatewrightError, toJsonPointer } from "../errors.ts";
 import type { Logger } from "../logger.ts";
 import { readsJobs } from "../webhook/exceptions.ts";
-import type { LoadedWebhook } from "../webhook/loaded-plugin.ts";
+import type { LoadedPlugin, LoadedWebhook } from "../webhook/loaded-plugin.ts";
 
 /**
  * Connection to a Kubernetes cluster, or a function that creates the connection. If you pass a connection, close it
@@ -21,6 +21,8 @@ export type ClusterSource = ClusterConnection | (() => ClusterConnection | Promi
 export interface OpenCluster {
   /** Connection and caches for all plugins; undefined without a cluster. */
   readonly backend: ClusterBackend | undefined;
+  /** Returns a copy of a plugin whose `context.cluster` and `context.can` use this cluster. */
+  connectPlugin(plugin: LoadedPlugin): LoadedPlugin;
   /** Returns the resources in a plugin's `reads` whose cache is stale. */
   staleReads(access: ClusterAccess): string[];
   close(): Promise<void>;
@@ -28,6 +30,7 @@ export interface OpenCluster {
 
 const NO_CLUSTER: OpenCluster = {
   backend: undefined,
+  connectPlugin: (plugin) => plugin,
   staleReads: () => [],
   close: async () => {},
 };
@@ -52,40 +55,42 @@ export function missingCluster(webhooks: readonly LoadedWebhook[]): Configuratio
 
 /**
  * Connects to the Kubernetes cluster if a plugin needs it, and starts caches for the resources that plugins read.
- * Plugins can then use `context.cluster`.
  *
- * @throws ConfigurationError if a plugin needs a cluster and `given` is undefined.
+ * @throws ConfigurationError if a plugin needs a cluster and `source` is undefined.
  * @throws GatewrightError `GW_CLUSTER_CONFIG` if the connection fails.
  */
 export async function openCluster(
   webhooks: readonly LoadedWebhook[],
-  given: ClusterSource | undefined,
+  source: ClusterSource | undefined,
   log: Logger,
   registry: Registry,
   clock: Clock = systemClock,
 ): Promise<OpenCluster> {
   const missing = missingCluster(webhooks);
   const plugins = webhooks.flatMap((webhook) => webhook.plugins);
-  if (missing.length > 0 && given === undefined) throw new ConfigurationError(missing);
-  if (given === undefined) return NO_CLUSTER;
-  const shared = shareConnection(given);
+  if (missing.length > 0 && source === undefined) throw new ConfigurationError(missing);
+  if (source === undefined) return NO_CLUSTER;
+  const shared = shareConnection(source);
   let counted: ClusterConnection | undefined;
   const open = async () => {
     const opened = await shared.connection();
     return (counted ??= countCalls(opened, registry));
   };
-  for (const plugin of plugins) plugin.connect = open;
   // Plugins do not declare `can`, so its first call connects.
-  if (missing.length === 0 && !plugins.some(readsJobs)) return { ...NO_CLUSTER, close: shared.close };
+  if (missing.length === 0 && !plugins.some(readsJobs)) {
+    return { ...NO_CLUSTER, connectPlugin: (plugin) => ({ ...plugin, connect: open }), close: shared.close };
+  }
   const connection = await open();
   const reads = plugins.flatMap(({ access }) => [...access.reads.values()]);
   const caches = startCaches({ connection, reads, log, clock, registry });
   const backend = { connection, getCaches: caches.of, username: createUsername(connection) };
-  for (const plugin of plugins) {
-    plugin.openCluster = createScopedCluster(plugin.name, plugin.access, backend);
-  }
   return {
     backend,
+    connectPlugin: (plugin) => ({
+      ...plugin,
+      connect: open,
+      openCluster: createScopedCluster(plugin.name, plugin.access, backend),
+    }),
     staleReads: (access) =>
       [...access.reads.values()]
         .filter((read) => caches.of(read).some((cache) => cache.isStale()))
@@ -97,9 +102,9 @@ export async function openCluster(
   };
 }
 
-async function connect(given: ClusterSource): Promise<ClusterConnection> {
+async function connect(source: ClusterSource): Promise<ClusterConnection> {
   try {
-    return typeof given === "function" ? await given() : given;
+    return typeof source === "function" ? await source() : source;
   } catch (cause) {
     if (cause instanceof GatewrightError) throw cause;
     const reason = cause instanceof Error ? cause.message : inspect(cause);
@@ -122,23 +127,23 @@ export interface LazyConnection {
   close(): Promise<void>;
 }
 
-export function shareConnection(given: ClusterSource | undefined): LazyConnection {
+export function shareConnection(source: ClusterSource | undefined): LazyConnection {
   let connecting: Promise<ClusterConnection> | undefined;
   return {
     async connection() {
-      if (given === undefined) {
+      if (source === undefined) {
         const message =
           "a certificate in a Secret and a registration need a cluster: add cluster: {} to the configuration " +
           "file, or in code createServer({ cluster: () => connectCluster() }), of @gatewright/kubernetes";
         throw new GatewrightError("GW_CLUSTER_CONFIG", message);
       }
-      return (connecting ??= connect(given).catch((error: unknown) => {
+      return (connecting ??= connect(source).catch((error: unknown) => {
         connecting = undefined;
         throw error;
       }));
     },
     async close() {
-      if (typeof given !== "function") return;
+      if (typeof source !== "function") return;
       // The callers of `connection` have already received this error.
       const connection = await connecting?.catch(() => undefined);
       await connection?.close();

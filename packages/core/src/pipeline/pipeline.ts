@@ -91,22 +91,17 @@ export interface PipelineOptions {
 export async function createPipeline(options: PipelineOptions): Promise<Pipeline> {
   expectSupportedNode();
   const { log = silentLogger, observer = {}, registry = new Registry() } = options;
-  const webhooks = await loadWebhooks(options.webhooks, log);
-  const plugins = webhooks.flatMap((webhook) => webhook.plugins);
-  const { runCode } = observer;
-  if (runCode !== undefined) {
-    for (const plugin of plugins) {
-      const { run } = plugin;
-      plugin.run = (code, uid) => run(() => runCode(plugin, code, uid));
-    }
-  }
-  const cluster = await openCluster(webhooks, options.cluster, log, registry);
-  try {
-    await setUp(webhooks, registry, options);
-  } catch (error) {
+  const loaded = await loadWebhooks(options.webhooks, log);
+  const cluster = await openCluster(loaded, options.cluster, log, registry);
+  const connected = loaded.map((webhook) => ({
+    ...webhook,
+    plugins: webhook.plugins.map((plugin) => observePlugin(cluster.connectPlugin(plugin), observer)),
+  }));
+  const webhooks = await setUp(connected, registry, options).catch(async (error: unknown) => {
     await cluster.close();
     throw error;
-  }
+  });
+  const plugins = webhooks.flatMap((webhook) => webhook.plugins);
   addExceptionMetrics(registry, plugins);
   const reconciling = startControllers(plugins, cluster.backend, { ...options, registry });
   const close = async (): Promise<void> => {
@@ -124,6 +119,12 @@ export async function createPipeline(options: PipelineOptions): Promise<Pipeline
     stopReconciling: reconciling.close,
     close: () => (closing ??= close()),
   };
+}
+
+/** Returns a copy of a plugin whose code runs inside of the observer's `runCode`. */
+function observePlugin(plugin: LoadedPlugin, { runCode }: HandlerObserver): LoadedPlugin {
+  if (runCode === undefined) return plugin;
+  return { ...plugin, run: (code, uid) => plugin.run(() => runCode(plugin, code, uid)) };
 }
 
 /** Adds a metric with the days until the exceptions of all plugins end. It lacks exceptions that have ended. */
@@ -155,38 +156,49 @@ function expectSupportedNode(): void {
   throw new GatewrightError("GW_NODE_TOO_OLD", message);
 }
 
+/** Calls `setup` of one plugin after the other. Returns copies of the webhooks whose plugins have their `state`. */
 async function setUp(
   webhooks: readonly LoadedWebhook[],
   registry: Registry,
   { otherNamespaceSelectors }: PipelineOptions,
-): Promise<void> {
-  const plugins = webhooks.flatMap((webhook) => webhook.plugins);
+): Promise<LoadedWebhook[]> {
   const ownSelectors = Object.fromEntries(
     webhooks.flatMap(({ name, registration: { namespaceSelector } }) =>
       namespaceSelector === undefined ? [] : [[name, namespaceSelector]],
     ),
   );
   const namespaceSelectors = { ...otherNamespaceSelectors, ...ownSelectors };
-  for (const [index, plugin] of plugins.entries()) {
-    const { name, config, log, definition, webhook } = plugin;
-    const slow = setTimeout(() => log.warn("setup() has not ended after 10 s"), 10_000);
-    try {
-      plugin.state = await plugin.run(() =>
-        definition.setup?.({
-          config,
-          log,
-          webhook,
-          namespaceSelectors,
-          metrics: createPluginMetrics(registry, plugin),
-        }),
-      );
-    } catch (cause) {
-      await closeAll(plugins.slice(0, index));
-      const message = `plugin "${name}" failed in setup(): ${describeError(cause)}`;
-      throw new GatewrightError("GW_PLUGIN_SETUP", message, { cause });
-    } finally {
-      clearTimeout(slow);
+  const started: LoadedWebhook[] = [];
+  try {
+    for (const webhook of webhooks) {
+      const plugins: LoadedPlugin[] = [];
+      started.push({ ...webhook, plugins });
+      for (const plugin of webhook.plugins) plugins.push(await setUpPlugin(plugin, registry, namespaceSelectors));
     }
+    return started;
+  } catch (error) {
+    await closeAll(started.flatMap((webhook) => webhook.plugins));
+    throw error;
+  }
+}
+
+async function setUpPlugin(
+  plugin: LoadedPlugin,
+  registry: Registry,
+  namespaceSelectors: Readonly<Record<string, LabelSelector>>,
+): Promise<LoadedPlugin> {
+  const { name, config, log, definition, webhook } = plugin;
+  const slow = setTimeout(() => log.warn("setup() has not ended after 10 s"), 10_000);
+  try {
+    const state: unknown = await plugin.run(() =>
+      definition.setup?.({ config, log, webhook, namespaceSelectors, metrics: createPluginMetrics(registry, plugin) }),
+    );
+    return { ...plugin, state };
+  } catch (cause) {
+    const message = `plugin "${name}" failed in setup(): ${describeError(cause)}`;
+    throw new GatewrightError("GW_PLUGIN_SETUP", message, { cause });
+  } finally {
+    clearTimeout(slow);
   }
 }
 

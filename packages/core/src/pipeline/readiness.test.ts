@@ -27,10 +27,10 @@ describe("createReadiness(plugins, staleReads): () => Promise<string[]>", () => 
       ],
       log,
     );
-    (plugins[2] as { state: unknown }).state = "the state";
-    const unready = createReadiness(plugins, () => []);
+    const started = plugins.map((loadedPlugin) => ({ ...loadedPlugin, state: `state of ${loadedPlugin.name}` }));
+    const unready = createReadiness(started, () => []);
     expect(await unready()).to.deep.equal(["no", "later-no", "throws", "rejects"]);
-    expect(states).to.deep.equal(["the state"]);
+    expect(states).to.deep.equal(["state of no"]);
     expect(log.lines.map(({ level, plugin: name }) => `${level} ${String(name)}`)).to.deep.equal([
       "error throws",
       "error rejects",

@@ -171,7 +171,7 @@ function loadPlugin(
     );
   }
   const validatesPods = validate?.rules.some((rule) => matchesRule(rule, POD_CREATION));
-  return {
+  return Object.freeze<LoadedPlugin>({
     name,
     webhook: webhook.name,
     definition,
@@ -191,7 +191,7 @@ function loadPlugin(
     state: undefined,
     log: pluginLog,
     run: (code) => watchPluginCode(name, code),
-  };
+  });
 }
 
 function loadConfig({ name, config, definition }: Plugin, at: string): Validated {

@@ -37,8 +37,9 @@ export interface LoadedException {
 }
 
 /**
- * Plugin with its checked configuration and the operator's settings. A review uses a copy with a weaker `enforcement`
- * for an exception, a mirror Pod or a Pod template.
+ * Plugin with its checked configuration and the operator's settings. It never changes. A pipeline uses a copy with a
+ * cluster and a `state`. A review uses a copy with a weaker `enforcement` for an exception, a mirror Pod or a Pod
+ * template.
  */
 export interface LoadedPlugin {
   readonly name: string;
@@ -68,21 +69,19 @@ export interface LoadedPlugin {
   readonly policyRules: readonly PolicyRule[];
   /** Services that the plugin calls, apart from the API server. */
   readonly connections: readonly Connection[];
-  /**
-   * Creates `context.cluster`. Calls work only after the server has connected its cluster and replaced this function.
-   */
-  openCluster: ScopedClusterFactory;
-  /** Returns the connection for `context.can`. Undefined if the server has no cluster. */
-  connect: (() => Promise<ClusterConnection>) | undefined;
-  /** The value that `setup` returned; undefined before. */
-  state: unknown;
+  /** Creates `context.cluster`. Its calls fail if the plugin has no cluster, as in the result of `loadWebhooks`. */
+  readonly openCluster: ScopedClusterFactory;
+  /** Returns the connection for `context.can`. Undefined if the plugin has no cluster. */
+  readonly connect: (() => Promise<ClusterConnection>) | undefined;
+  /** The value that `setup` returned. Undefined in the result of `loadWebhooks`. */
+  readonly state: unknown;
   /** A logger whose lines have the plugin's name. */
-  log: Logger;
+  readonly log: Logger;
   /**
-   * Runs code of the plugin, such as `setup` or a handler. A server replaces this function, so that it knows the plugin of
-   * an uncaught error. `uid` is the uid of a review.
+   * Runs code of the plugin, such as `setup` or a handler, so that a server knows the plugin of an uncaught error. `uid`
+   * is the uid of a review.
    */
-  run<T>(code: () => T, uid?: string): T;
+  readonly run: <T>(code: () => T, uid?: string) => T;
 }
 
 /** Webhook after its options and the configurations of its plugins have been checked. */

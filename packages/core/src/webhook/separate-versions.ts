@@ -39,8 +39,6 @@ export function separateVersions(webhook: LoadedWebhook, log: Logger): LoadedWeb
 /**
  * Returns the webhooks to register for one phase of a webhook. If the hooks of the plugin `rules` select different
  * versions, the later hooks get the webhooks `rules-2.<name>`, `rules-3.<name>` and so on.
- *
- * The result has copies of such a plugin, which share the `state` that it has at the time of the call.
  */
 export function separateHooks(webhook: LoadedWebhook, phase: "mutate" | "validate"): LoadedWebhook[] {
   const active = webhook.plugins.filter((plugin) => plugin[phase] !== undefined);

@@ -1,7 +1,7 @@
 /** Starts plugins as a server does, but without caches, metrics and controllers, which need Node. */
 import * as core from "@gatewright/core";
 import { createScopedCluster, createTransform } from "@gatewright/core/cluster";
-import { isPlugin, loadWebhooks } from "@gatewright/core/config";
+import { isPlugin, type LoadedPlugin, type LoadedWebhook, loadWebhooks } from "@gatewright/core/config";
 import { createReviewers } from "@gatewright/core/review";
 import { parseHooks } from "@gatewright/simulator";
 import { toRegisteredWebhook } from "@gatewright/kubernetes/registration";
@@ -48,14 +48,12 @@ const metrics = { counter: createMetric, gauge: createMetric, histogram: createM
  * @returns the plugins, their reviewers, and the entries that a server would register in the cluster
  */
 export async function startPlugins(options: core.WebhookOptions, connection: core.ClusterConnection) {
-  const webhooks = options.plugins.length === 0 ? [] : await loadWebhooks({ [WEBHOOK]: options }, logger);
-  const plugins = webhooks.flatMap((webhook) => webhook.plugins);
+  const loaded = options.plugins.length === 0 ? [] : await loadWebhooks({ [WEBHOOK]: options }, logger);
   const { namespaceSelector } = options;
   const namespaceSelectors = namespaceSelector ? { [WEBHOOK]: namespaceSelector } : {};
-  for (const plugin of plugins) {
+  const start = async (plugin: LoadedPlugin): Promise<LoadedPlugin> => {
     const { name, access, definition, config, log, webhook } = plugin;
-    plugin.connect = async () => connection;
-    plugin.openCluster = createScopedCluster(name, access, {
+    const openCluster = createScopedCluster(name, access, {
       connection,
       username: () => connection.username(),
       // If a cache is not current, each read goes to the connection.
@@ -65,8 +63,16 @@ export async function startPlugins(options: core.WebhookOptions, connection: cor
           return { resource: read.resource, selection, transform, isCurrent: () => false } as never;
         }),
     });
-    plugin.state = await definition.setup?.({ config, log, webhook, namespaceSelectors, metrics });
+    const state: unknown = await definition.setup?.({ config, log, webhook, namespaceSelectors, metrics });
+    return { ...plugin, connect: async () => connection, openCluster, state };
+  };
+  const webhooks: LoadedWebhook[] = [];
+  for (const webhook of loaded) {
+    const started: LoadedPlugin[] = [];
+    for (const plugin of webhook.plugins) started.push(await start(plugin));
+    webhooks.push({ ...webhook, plugins: started });
   }
+  const plugins = webhooks.flatMap((webhook) => webhook.plugins);
   const reviewers = [...createReviewers(webhooks, {}, connection).values()];
   const client = { clientConfig: { service: INSTALLATION } };
   const configurations = reviewers.map(({ endpoint }) => ({
