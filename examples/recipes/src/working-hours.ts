@@ -18,7 +18,7 @@ export default definePlugin({
     },
   },
   checkConfig({ fromHour, untilHour }) {
-    if (fromHour >= untilHour) throw new Error("/untilHour: must be greater than fromHour");
+    return fromHour < untilHour ? [] : [{ path: ["untilHour"], message: "must be greater than fromHour" }];
   },
   // With an unknown time zone, the server does not start.
   setup: ({ config: { timeZone } }) => new Intl.DateTimeFormat("en-US", { ...FORMAT, timeZone }),

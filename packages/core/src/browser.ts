@@ -10,12 +10,12 @@ export { ClusterError, ConfigurationError, GatewrightError } from "./errors.ts";
 export type { AdmissionRequest } from "./k8s/admission-review.ts";
 export { builtinResources } from "./k8s/builtin-resources.ts";
 export {
-  checkLabelSelector,
+  findLabelSelectorMistakes,
   matchesLabelSelector,
   parseLabelSelector,
 } from "./k8s/label-selector.ts";
 export { toValidatingRequest } from "./k8s/object.ts";
-export { checkQuantities, parseQuantity } from "./k8s/quantity.ts";
+export { findQuantityMistakes, parseQuantity } from "./k8s/quantity.ts";
 export { SYSTEM_CONTROLLERS } from "./k8s/system-controllers.ts";
 export { clone } from "./patch/clone.ts";
 export { definePlugin, type Plugin } from "./plugin/define-plugin.ts";

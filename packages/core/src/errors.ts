@@ -108,6 +108,14 @@ export interface ConfigurationIssue {
   column?: number;
 }
 
+/** One mistake that a plugin has found in its own configuration. */
+export interface ConfigMistake {
+  /** The keys that lead to the wrong value, such as `["rules", 0, "quota"]`. Empty for the whole configuration. */
+  readonly path: readonly (string | number)[];
+  /** Describes the mistake and how to fix it, such as `must be greater than fromHour`. */
+  readonly message: string;
+}
+
 /** Creates a `GW_CONFIG_INVALID` issue for the value at a JSON Pointer, such as `/webhooks`. */
 export function createIssue(pointer: string, message: string): ConfigurationIssue {
   return { code: "GW_CONFIG_INVALID", pointer, message };

@@ -25,6 +25,7 @@ export type {
 export {
   ClusterError,
   type ClusterErrorDetails,
+  type ConfigMistake,
   ConfigurationError,
   type ConfigurationIssue,
   type ErrorCode,
@@ -48,7 +49,7 @@ export type {
 } from "./k8s/admission-review.ts";
 export { builtinResources, type ServedResource } from "./k8s/builtin-resources.ts";
 export {
-  checkLabelSelector,
+  findLabelSelectorMistakes,
   type LabelRequirement,
   type Labels,
   type LabelSelector,
@@ -56,7 +57,7 @@ export {
   parseLabelSelector,
 } from "./k8s/label-selector.ts";
 export type { DeepReadonly, KubernetesObject } from "./k8s/object.ts";
-export { checkQuantities, parseQuantity } from "./k8s/quantity.ts";
+export { findQuantityMistakes, parseQuantity } from "./k8s/quantity.ts";
 export type { PolicyRule } from "./k8s/resource.ts";
 export type { Rule, SideEffects } from "./k8s/rule.ts";
 export { SYSTEM_CONTROLLERS } from "./k8s/system-controllers.ts";

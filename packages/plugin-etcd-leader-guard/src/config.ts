@@ -1,4 +1,4 @@
-import type { ConfigOf, ConfigSchema } from "@gatewright/core";
+import type { ConfigMistake, ConfigOf, ConfigSchema } from "@gatewright/core";
 
 const text = { type: "string", minLength: 1 } as const;
 const file = { type: "string", pattern: "^/" } as const;
@@ -75,23 +75,28 @@ export function hasMember({ members }: ClusterConfig, pod: string): boolean {
   return Object.keys(members).some((name) => getSet(name) === getSet(pod));
 }
 
-/** @throws Error if a namespace, a member or a group can never match */
-export function checkConfig({ clusters, breakGlass }: ConfigOf<typeof CONFIG>): void {
+/** Finds namespaces, members and groups that can never match. */
+export function checkConfig({ clusters, breakGlass }: ConfigOf<typeof CONFIG>): ConfigMistake[] {
+  const mistakes: ConfigMistake[] = [];
   for (const [index, { namespace, members }] of clusters.entries()) {
     if (!/^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/.test(namespace)) {
-      throw new Error(`/clusters/${index}/namespace: must be the name of a namespace, without wildcards`);
+      const message = "must be the name of a namespace, without wildcards";
+      mistakes.push({ path: ["clusters", index, "namespace"], message });
     }
     for (const pod of Object.keys(members)) {
-      const at = `/clusters/${index}/members`;
+      const path = ["clusters", index, "members"];
       if (!/^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/.test(pod)) {
-        throw new Error(`${at}: "${pod}" must be the name of a Pod, without wildcards`);
+        mistakes.push({ path, message: `"${pod}" must be the name of a Pod, without wildcards` });
       }
       const earlier = clusters.slice(0, index).find((other) => other.namespace === namespace && hasMember(other, pod));
       if (earlier !== undefined) {
-        throw new Error(`${at}: the Pod ${pod} already belongs to the cluster "${earlier.name}"`);
+        mistakes.push({ path, message: `the Pod ${pod} already belongs to the cluster "${earlier.name}"` });
       }
     }
   }
-  const index = breakGlass.findIndex((group) => group.startsWith("system:serviceaccount:"));
-  if (index !== -1) throw new Error(`/breakGlass/${index}: must be a group, but is a user`);
+  for (const [index, group] of breakGlass.entries()) {
+    if (!group.startsWith("system:serviceaccount:")) continue;
+    mistakes.push({ path: ["breakGlass", index], message: "must be a group, but is a user" });
+  }
+  return mistakes;
 }

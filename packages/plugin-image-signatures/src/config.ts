@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import type { ConfigOf } from "@gatewright/core";
+import type { ConfigMistake, ConfigOf } from "@gatewright/core";
 import { expandPrefix, getName, type Image, isBelow, normalizeHost } from "./images.ts";
 import { findSignerMistake, type Signer } from "./signers.ts";
 
@@ -80,57 +80,57 @@ export const schema = {
 /** The plugin's configuration with its defaults. */
 export type Config = ConfigOf<typeof schema>;
 
-/** Throws for settings that can never match, and for identities that match strangers. */
-export function checkConfig(config: Config): void {
+/** Finds settings that can never match, and identities that match strangers. */
+export function checkConfig(config: Config): ConfigMistake[] {
   const { rules, allowUnsigned, plainHttp, trustedRoot } = config;
-  const mistakes: string[] = [];
-  const checkSpelling = (pointer: string, prefix: string) => {
+  const mistakes: ConfigMistake[] = [];
+  const checkSpelling = (path: ConfigMistake["path"], prefix: string) => {
     const host = normalizeHost(getHost(prefix));
-    if (host !== getHost(prefix)) mistakes.push(`${pointer}: write ${host}`);
+    if (host !== getHost(prefix)) mistakes.push({ path, message: `write ${host}` });
   };
   const seen = new Set<string>();
   for (const [index, { images, signedBy }] of rules.entries()) {
     for (const [at, prefix] of images.entries()) {
-      const pointer = `/rules/${index}/images/${at}`;
-      checkSpelling(pointer, prefix);
+      const path = ["rules", index, "images", at];
+      checkSpelling(path, prefix);
       if (expandPrefix(prefix).some((name) => seen.has(name)) || images.indexOf(prefix) < at) {
-        mistakes.push(`${pointer}: is listed twice`);
+        mistakes.push({ path, message: "is listed twice" });
       }
     }
     for (const name of images.flatMap(expandPrefix)) seen.add(name);
     for (const [at, signer] of signedBy.entries()) {
-      const mistake = findSignerMistake(signer);
-      if (mistake !== undefined) mistakes.push(`/rules/${index}/signedBy/${at}: ${mistake}`);
+      const message = findSignerMistake(signer);
+      if (message !== undefined) mistakes.push({ path: ["rules", index, "signedBy", at], message });
     }
   }
   for (const [index, prefix] of allowUnsigned.entries()) {
-    checkSpelling(`/allowUnsigned/${index}`, prefix);
+    checkSpelling(["allowUnsigned", index], prefix);
     if (findSignersOfName(config, prefix) === undefined) continue;
-    mistakes.push(`/allowUnsigned/${index}: never applies, because a rule covers ${prefix}`);
+    mistakes.push({ path: ["allowUnsigned", index], message: `never applies, because a rule covers ${prefix}` });
   }
   const registries = listRegistries(config);
   for (const [index, host] of plainHttp.entries()) {
     if (registries.includes(host)) continue;
-    mistakes.push(`/plainHttp/${index}: must be a registry of the rules: ${registries.join(", ")}`);
+    mistakes.push({ path: ["plainHttp", index], message: `must be a registry of the rules: ${registries.join(", ")}` });
   }
   if (trustedRoot !== undefined && !hasKeylessSigner(config)) {
-    mistakes.push("/trustedRoot: never applies, because no signer has an issuer");
+    mistakes.push({ path: ["trustedRoot"], message: "never applies, because no signer has an issuer" });
   }
-  if (mistakes.length > 0) throw new Error(mistakes.join("\n"));
+  return mistakes;
 }
 
 /**
- * Throws if a mirror gives the images of a rule a name with other signers, or with none. Validators see only that name.
+ * Finds rules whose images get a name with other signers, or with none, from a mirror. Validators see only that name.
  *
  * @param mirrors - the option of the policy `registry-mirror`
  */
-export function checkMirrors(config: Config, mirrors: Readonly<Record<string, string>>): void {
+export function checkMirrors(config: Config, mirrors: Readonly<Record<string, string>>): ConfigMistake[] {
   const sources = Object.entries(mirrors)
     .flatMap(([source, mirror]) => expandPrefix(source).map((prefix) => ({ prefix, mirror })))
     .sort((a, b) => b.prefix.length - a.prefix.length);
   const prefixes = [...config.rules.flatMap(({ images }) => images), ...Object.keys(mirrors)];
-  const mistakes = new Set<string>();
-  for (const name of prefixes.flatMap(expandPrefix)) {
+  const mistakes: ConfigMistake[] = [];
+  for (const name of new Set(prefixes.flatMap(expandPrefix))) {
     const signers = findSignersOfName(config, name);
     const source = sources.find(({ prefix }) => isBelow(name, prefix));
     if (signers === undefined || source === undefined) continue;
@@ -138,9 +138,10 @@ export function checkMirrors(config: Config, mirrors: Readonly<Record<string, st
     const renamed = source.mirror.replace(/^[^/]+/, normalizeHost) + name.slice(source.prefix.length);
     if (isDeepStrictEqual(findSignersOfName(config, renamed), signers)) continue;
     const index = config.rules.findIndex(({ signedBy }) => signedBy === signers);
-    mistakes.add(`/rules/${index}/images: add ${renamed}, because registry-mirror renames ${name}`);
+    const message = `add ${renamed}, because registry-mirror renames ${name}`;
+    mistakes.push({ path: ["rules", index, "images"], message });
   }
-  if (mistakes.size > 0) throw new Error([...mistakes].join("\n"));
+  return mistakes;
 }
 
 /** Returns the signers of the rule with the longest path that contains the image. */

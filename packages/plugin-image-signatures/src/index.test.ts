@@ -58,7 +58,7 @@ describe("image-signatures without a registry", () => {
   it("finds the rule of a registry without a dot", () => {
     for (const host of ["localhost", "registry:443", "registry:5000"]) {
       const config = toConfig({ images: [host], signedBy });
-      checkConfig(config);
+      expect(checkConfig(config)).to.deep.equal([]);
       expect(findSigners(config, parseImage(`${host}/web`)!), host).to.equal(signedBy);
     }
   });
@@ -148,7 +148,7 @@ describe("image-signatures without a registry", () => {
     ];
     const signers = identities.map((identity) => ({ issuer, identity }));
     signers.push({ issuer: "https://accounts.google.com", identity: "*@example.com" });
-    checkConfig(toConfig({ images: ["a.test"], signedBy: signers }));
+    expect(checkConfig(toConfig({ images: ["a.test"], signedBy: signers }))).to.deep.equal([]);
   });
 
   it("matches a pull request only if the pattern names pull requests", () => {
@@ -184,7 +184,9 @@ describe("image-signatures without a registry", () => {
         "*@gmail.com",
       ].map((identity) => [{ issuer: "a", identity }, "strangers"] as const),
     ] as const) {
-      expect(() => checkConfig(toConfig({ images: ["example.com"], signedBy: [signer] }))).to.throw(message);
+      const [mistake] = checkConfig(toConfig({ images: ["example.com"], signedBy: [signer] }));
+      expect(mistake?.path).to.deep.equal(["rules", 0, "signedBy", 0]);
+      expect(mistake?.message).to.include(message);
     }
   });
 

@@ -48,11 +48,10 @@ export default definePlugin({
   description: "Pods run only images with a trusted cosign signature",
   config: schema,
   checkConfig,
-  checkConflicts(config, others) {
-    for (const other of others.filter(({ name }) => name === "registry-mirror")) {
-      checkMirrors(config, (other.config as { mirrors: Record<string, string> }).mirrors);
-    }
-  },
+  checkConflicts: (config, others) =>
+    others
+      .filter(({ name }) => name === "registry-mirror")
+      .flatMap((other) => checkMirrors(config, (other.config as { mirrors: Record<string, string> }).mirrors)),
   reads: (config) => ({
     // The server's cache would hold a signature once for each Pod, and lose it before a StatefulSet replaces the Pod.
     "v1/pods": (pod: Pod) => getKnownImages(config).learn(pod),

@@ -1,9 +1,10 @@
 import {
-  checkLabelSelector,
-  checkQuantities,
+  type ConfigMistake,
   type ConfigOf,
   type ConfigSchema,
   type DeepReadonly,
+  findLabelSelectorMistakes,
+  findQuantityMistakes,
   type KubernetesObject,
   matchesGlob,
   parseLabelSelector,
@@ -106,66 +107,65 @@ export const CONFIG = {
 
 export type Config = ConfigOf<typeof CONFIG>;
 
-/**
- * Checks the quantities, and that each setting can match. The API server checks the rest of the LimitRanges.
- *
- * @throws Error with the first mistake
- */
-export function checkConfig(config: Config): void {
+/** Finds wrong quantities, and settings that can never match. The API server checks the rest of the LimitRanges. */
+export function checkConfig(config: Config): ConfigMistake[] {
   const { rules, excludedNamespaces, administrators } = config;
-  checkNames(excludedNamespaces, "/excludedNamespaces");
+  const mistakes = checkNames(excludedNamespaces, ["excludedNamespaces"]);
   for (const [index, name] of administrators.entries()) {
     if (/^(system:(masters|authenticated|nodes)|kubeadm:cluster-admins)$/.test(name)) {
-      throw new Error(`/administrators/${index}: is a group: write group:${name}`);
+      mistakes.push({ path: ["administrators", index], message: `is a group: write group:${name}` });
     }
   }
   for (const [index, { match, quota, limitRange }] of rules.entries()) {
-    checkLabelSelector(match.labelSelector ?? "");
-    checkReachable(config, index);
+    mistakes.push(
+      ...findLabelSelectorMistakes(match.labelSelector ?? "", ["rules", index, "match", "labelSelector"]),
+      ...checkNames(match.names ?? [], ["rules", index, "match", "names"]),
+      ...checkReachable(config, index),
+    );
     for (const [limit, value] of Object.entries(quota)) {
-      const pointer = `/rules/${index}/quota/${limit.replaceAll("/", "~1")}`;
       // The plugin's own LimitRange would count, too.
       if ([undefined, "limitranges"].includes(getCounted(limit))) {
-        throw new Error(
-          `${pointer}: the quota cannot count this: use names such as pods, requests.cpu or count/jobs.batch`,
-        );
+        const message = "the quota cannot count this: use names such as pods, requests.cpu or count/jobs.batch";
+        mistakes.push({ path: ["rules", index, "quota", limit], message });
+      } else {
+        mistakes.push(...findQuantityMistakes({ [limit]: value }, ["rules", index, "quota"]));
       }
-      checkQuantities({ [limit]: value }, `/rules/${index}/quota`);
     }
-    for (const [at, limits] of (limitRange?.limits ?? []).entries()) {
+    for (const [limitIndex, limits] of (limitRange?.limits ?? []).entries()) {
+      const path = ["rules", index, "limitRange", "limits", limitIndex];
       if (!/^(Container|Pod|PersistentVolumeClaim)$|\//.test(limits.type)) {
-        throw new Error(
-          `/rules/${index}/limitRange/limits/${at}/type: must be Container, Pod or PersistentVolumeClaim`,
-        );
+        mistakes.push({ path: [...path, "type"], message: "must be Container, Pod or PersistentVolumeClaim" });
       }
       for (const list of ["max", "min", "default", "defaultRequest"] as const) {
-        checkQuantities(limits[list] ?? {}, `/rules/${index}/limitRange/limits/${at}/${list}`);
+        mistakes.push(...findQuantityMistakes(limits[list] ?? {}, [...path, list]));
       }
     }
   }
+  return mistakes;
 }
 
-function checkNames(patterns: readonly string[], pointer: string): void {
-  const index = patterns.findIndex((name) => /^-|-$|^.{64}/.test(name));
-  if (index !== -1) throw new Error(`${pointer}/${index}: no namespace can have such a name`);
+function checkNames(patterns: readonly string[], path: ConfigMistake["path"]): ConfigMistake[] {
+  return patterns.flatMap((name, index) =>
+    /^-|-$|^.{64}/.test(name) ? { path: [...path, index], message: "no namespace can have such a name" } : [],
+  );
 }
 
-/** Throws an error if exclusions or earlier rules take all namespaces of a rule, or of one of its names. */
-function checkReachable({ rules, excludedNamespaces }: Config, index: number): void {
+/** Returns a mistake if exclusions or earlier rules take all namespaces of a rule, or of one of its names. */
+function checkReachable({ rules, excludedNamespaces }: Config, index: number): ConfigMistake[] {
   const { names, labelSelector } = rules[index]?.match ?? {};
-  checkNames(names ?? [], `/rules/${index}/match/names`);
+  const path = ["rules", index, "match"];
   const split = (selector = "") =>
     selector
       .replaceAll(" ", "")
       .split(/,(?![^(]*\))/)
       .filter(Boolean);
   const required = split(labelSelector);
-  for (const name of names ?? ["*"]) {
+  return (names ?? ["*"]).flatMap((name) => {
     // A pattern that matches the text of another pattern also matches all of its names.
     const covers = (pattern: string) => matchesGlob(pattern, name);
-    const at = `/rules/${index}/match: never applies to ${names === undefined ? "a namespace" : name}`;
+    const problem = `never applies to ${names === undefined ? "a namespace" : name}`;
     if ([...SYSTEM_NAMESPACES, ...excludedNamespaces].some(covers)) {
-      throw new Error(`${at}, because system namespaces and excludedNamespaces get no quota`);
+      return { path, message: `${problem}, because system namespaces and excludedNamespaces get no quota` };
     }
     const earlier = rules
       .slice(0, index)
@@ -174,10 +174,9 @@ function checkReachable({ rules, excludedNamespaces }: Config, index: number): v
           (match.names ?? ["*"]).some(covers) &&
           split(match.labelSelector).every((requirement) => required.includes(requirement)),
       );
-    if (earlier !== -1) {
-      throw new Error(`${at}, because /rules/${earlier} matches first: move this rule before it`);
-    }
-  }
+    if (earlier === -1) return [];
+    return { path, message: `${problem}, because /rules/${earlier} matches first: move this rule before it` };
+  });
 }
 
 /**

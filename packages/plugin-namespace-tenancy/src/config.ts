@@ -1,4 +1,4 @@
-import type { ConfigOf, ConfigSchema } from "@gatewright/core";
+import type { ConfigMistake, ConfigOf, ConfigSchema } from "@gatewright/core";
 
 const text = { type: "string", minLength: 1 } as const;
 const texts = { type: "array", items: text } as const;
@@ -87,38 +87,33 @@ export type Config = ConfigOf<typeof CONFIG>;
 
 const LISTS = ["administrators", "provisioners", "controllers"] as const;
 
-/**
- * Finds names in the configuration that no user, namespace, ClusterRole, label or annotation can have.
- *
- * @throws Error with one line for each mistake. Each line begins with the JSON pointer of the option.
- */
-export function checkConfig(config: Config): void {
-  const problems: string[] = [];
-  const check = (pointer: string, name: string, what: string, problem: string | undefined) => {
-    if (problem !== undefined) problems.push(`/${pointer}: "${name}" is no ${what}: ${problem}`);
+/** Finds names in the configuration that no user, namespace, ClusterRole, label or annotation can have. */
+export function checkConfig(config: Config): ConfigMistake[] {
+  const mistakes: ConfigMistake[] = [];
+  const check = (path: ConfigMistake["path"], name: string, noun: string, problem: string | undefined) => {
+    if (problem !== undefined) mistakes.push({ path, message: `"${name}" is no ${noun}: ${problem}` });
   };
   for (const list of LISTS) {
     for (const [index, name] of config[list].entries()) {
-      check(`${list}/${index}`, name, "user", findProblem(name, list === "controllers"));
+      check([list, index], name, "user", findProblem(name, list === "controllers"));
     }
   }
   for (const [index, name] of config.reservedNames.entries()) {
     const problem = name.endsWith("-") ? "end a prefix with *" : undefined;
-    check(`reservedNames/${index}`, name, "namespace", problem);
+    check(["reservedNames", index], name, "namespace", problem);
   }
   for (const [index, key] of config.protectedKeys.entries()) {
-    check(`protectedKeys/${index}`, key, "label or annotation", findKeyProblem(key));
+    check(["protectedKeys", index], key, "label or annotation", findKeyProblem(key));
   }
-  const { owners, members, grantable } = config.clusterRoles;
-  const roles = [
-    ...Object.entries({ owners, members }),
-    ...grantable.map((name, index) => [`grantable/${index}`, name] as const),
-  ];
-  for (const [pointer, name] of roles) {
+  const checkRole = (path: ConfigMistake["path"], name: string) => {
     const problem = /[/%*]|^\.\.?$|^\s|\s$/.test(name) ? "write only its exact name" : undefined;
-    check(`clusterRoles/${pointer}`, name, "ClusterRole", problem);
-  }
-  if (problems.length > 0) throw new Error(problems.join("\n"));
+    check(["clusterRoles", ...path], name, "ClusterRole", problem);
+  };
+  const { owners, members, grantable } = config.clusterRoles;
+  checkRole(["owners"], owners);
+  checkRole(["members"], members);
+  for (const [index, name] of grantable.entries()) checkRole(["grantable", index], name);
+  return mistakes;
 }
 
 const SUBDOMAIN = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;

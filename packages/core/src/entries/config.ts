@@ -1,6 +1,5 @@
 /** Validates the options of a server and of its plugins without starting them, for example in a configuration file. */
 export { createIssue, toJsonPointer } from "../errors.ts";
-export { findQuantityMistakes } from "../k8s/quantity.ts";
 export { missingCluster } from "../pipeline/open-cluster.ts";
 export { isPlugin } from "../plugin/define-plugin.ts";
 export { name as nameSchema, validateSchema } from "../plugin/validate-schema.ts";

@@ -1,3 +1,5 @@
+import type { ConfigMistake } from "../errors.ts";
+
 /** The labels of a Kubernetes object; null or undefined if the object has no labels. */
 export type Labels = Readonly<Record<string, string>> | null | undefined;
 
@@ -74,13 +76,18 @@ export function findSelectorMistake(requirements: readonly LabelRequirement[]): 
 }
 
 /**
- * Checks a label selector as in `kubectl --selector`, for a plugin's `checkConfig`.
+ * Checks a label selector as in `kubectl --selector`. Returns a mistake if the selector is not valid, or can never match,
+ * such as `plan=small,plan=large`. Return the result from `checkConfig`.
  *
- * @throws TypeError if the selector is not valid, or can never match, such as `plan=small,plan=large`.
+ * @param path - the path of the selector in the configuration
  */
-export function checkLabelSelector(selector: string): void {
-  const mistake = findSelectorMistake(parseRequirements(selector));
-  if (mistake !== undefined) throw new TypeError(`label selector "${selector}": ${mistake}`);
+export function findLabelSelectorMistakes(selector: string, path: ConfigMistake["path"]): ConfigMistake[] {
+  try {
+    const mistake = findSelectorMistake(parseRequirements(selector));
+    return mistake === undefined ? [] : [{ path, message: `label selector "${selector}": ${mistake}` }];
+  } catch (error) {
+    return [{ path, message: (error as Error).message }];
+  }
 }
 
 /**

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { checkQuantities, parseQuantity } from "./quantity.ts";
+import { findQuantityMistakes, parseQuantity } from "./quantity.ts";
 
 describe("parseQuantity(quantity)", () => {
   it("returns a number for a Kubernetes quantity, and undefined for other values", () => {
@@ -15,15 +15,15 @@ describe("parseQuantity(quantity)", () => {
   });
 });
 
-describe("checkQuantities(quantities, pointer)", () => {
-  const check = (quantities: object) => checkQuantities(quantities, "/a");
+describe("findQuantityMistakes(quantities, path)", () => {
+  const check = (quantities: object) => findQuantityMistakes(quantities, ["a"]);
 
   it("accepts the units of each resource", () => {
-    check({ cpu: "500m", "limits.cpu": 64, memory: "1.5Gi", "requests.storage": "10G" });
-    check({ b: { memory: 0, "hugepages-2Mi": "4Mi", pods: 10, "example.com/gpu": "16Gi" } });
+    expect(check({ cpu: "500m", "limits.cpu": 64, memory: "1.5Gi", "requests.storage": "10G" })).to.deep.equal([]);
+    expect(check({ b: { memory: 0, "hugepages-2Mi": "4Mi", pods: 10, "example.com/gpu": "16Gi" } })).to.deep.equal([]);
   });
 
-  it("throws an error with the right unit for a wrong one", () => {
+  it("returns the right unit for a wrong one", () => {
     for (const [resource, quantity, message] of [
       ["memory", "128m", '"128m" is only 0.128 bytes: use 128Mi'],
       ["requests.memory", 64, '"64" is only 64 bytes: use 64Mi'],
@@ -37,7 +37,7 @@ describe("checkQuantities(quantities, pointer)", () => {
       ["cpu", "-1", '"-1" is negative'],
       ["pods", "500m", '"500m" is not a whole number'],
     ] as const) {
-      expect(() => check({ b: { [resource]: quantity } })).to.throw(`/a/b/${resource}: ${message}`);
+      expect(check({ b: { [resource]: quantity } })).to.deep.equal([{ path: ["a", "b", resource], message }]);
     }
   });
 });

@@ -1,4 +1,4 @@
-import { type ConfigurationIssue, createIssue, toJsonPointer } from "../errors.ts";
+import type { ConfigMistake } from "../errors.ts";
 import { isRecord } from "./object.ts";
 
 const DECIMAL_SUFFIXES: Readonly<Record<string, string>> = {
@@ -29,27 +29,18 @@ export function parseQuantity(quantity: unknown): number | undefined {
 }
 
 /**
- * Finds wrong units in a plugin's configuration, such as `128m` of memory, which is less than a byte. Call this function
- * in `checkConfig`.
+ * Finds wrong units in a plugin's configuration, such as `128m` of memory, which is less than a byte. Return the result
+ * from `checkConfig`.
  *
  * @param quantities - quantities by resource or quota, such as `memory` or `requests.memory`. Objects can contain them
  *   at any depth.
- * @param pointer - the JSON pointer of `quantities` in the configuration
- * @throws Error with one line for each mistake, which names the right unit
+ * @param path - the path of `quantities` in the configuration
  */
-export function checkQuantities(quantities: object, pointer: string): void {
-  const mistakes = findQuantityMistakes(quantities, pointer);
-  if (mistakes.length === 0) return;
-  throw new Error(mistakes.map(({ pointer: at, message }) => `${at}: ${message}`).join("\n"));
-}
-
-/** Returns the mistakes for which `checkQuantities` throws, as a list. It takes the same arguments. */
-export function findQuantityMistakes(quantities: object, pointer: string): ConfigurationIssue[] {
+export function findQuantityMistakes(quantities: object, path: ConfigMistake["path"]): ConfigMistake[] {
   return Object.entries(quantities).flatMap(([name, value]: [string, unknown]) => {
-    const at = pointer + toJsonPointer(name);
-    if (isRecord(value)) return findQuantityMistakes(value, at);
+    if (isRecord(value)) return findQuantityMistakes(value, [...path, name]);
     const message = findMistake(name, String(value));
-    return message === undefined ? [] : [createIssue(at, message)];
+    return message === undefined ? [] : [{ path: [...path, name], message }];
   });
 }
 

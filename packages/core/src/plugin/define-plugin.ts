@@ -1,6 +1,7 @@
 import type { SideEffects } from "../k8s/rule.ts";
 import type { ResourceAttributes } from "../cluster/access-review.ts";
 import type { Cluster, ObjectOf, ResourceKey, WriteVerb } from "../cluster/cluster.ts";
+import type { ConfigMistake } from "../errors.ts";
 import type { DeepReadonly } from "../k8s/object.ts";
 import type { ConfigInput, ConfigOf, ConfigSchema } from "./config-types.ts";
 import type { Logger } from "../logger.ts";
@@ -271,20 +272,21 @@ export interface PluginDefinition<
    * Finds mistakes in the configuration that JSON Schema cannot express, before any plugin is set up.
    * `gatewright manifests` and `gatewright doctor` run this check, too.
    *
-   * @throws Error with one line for each mistake. Each line begins with a JSON pointer into the configuration:
-   *   `/rules/0/quota: has no key`
+   * @returns all mistakes, or an empty list. With any other result, such as a promise, the server does not start.
+   * @example
+   * checkConfig: ({ min, max }) => (min <= max ? [] : [{ path: ["max"], message: "must be at least min" }])
    */
-  checkConfig?(config: ConfigOf<Schema>): void;
+  checkConfig?(config: ConfigOf<Schema>): readonly ConfigMistake[];
   /**
    * Finds conflicts with the other plugins of all webhooks, such as a mutator that hides an object from this plugin.
    * It runs after `checkConfig` of all plugins, and gets their validated configurations.
    *
-   * @throws Error with the same lines as `checkConfig`
+   * @returns the mistakes in this plugin's configuration, as `checkConfig` does
    */
   checkConflicts?(
     config: ConfigOf<Schema>,
     others: readonly { readonly name: string; readonly config: unknown }[],
-  ): void;
+  ): readonly ConfigMistake[];
   /**
    * Runs once before the server listens. The result becomes `context.state`. If `setup` throws, the server does not
    * start.
@@ -327,8 +329,11 @@ export interface AnyPluginDefinition {
   writes?: Writes | ((config: unknown) => Writes);
   policyRules?: readonly PolicyRule[] | ((config: unknown) => readonly PolicyRule[]);
   connects?: readonly string[] | ((config: unknown) => readonly string[]);
-  checkConfig?(config: unknown): void;
-  checkConflicts?(config: unknown, others: readonly { readonly name: string; readonly config: unknown }[]): void;
+  checkConfig?(config: unknown): readonly ConfigMistake[];
+  checkConflicts?(
+    config: unknown,
+    others: readonly { readonly name: string; readonly config: unknown }[],
+  ): readonly ConfigMistake[];
   setup?(context: SetupContext): unknown;
   ready?(state: unknown): boolean | Promise<boolean>;
   close?(state: unknown): void | Promise<void>;

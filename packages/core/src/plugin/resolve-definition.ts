@@ -2,7 +2,7 @@ import jsonPatch from "fast-json-patch";
 import type { ClusterAccess, DeclaredRead } from "../cluster/cluster.ts";
 import { formatReadExample } from "../cluster/scoped-cluster.ts";
 import { builtinGroups, builtinResources } from "../k8s/builtin-resources.ts";
-import { checkLabelSelector, NAMESPACE_NAME } from "../k8s/label-selector.ts";
+import { findLabelSelectorMistakes, NAMESPACE_NAME } from "../k8s/label-selector.ts";
 import { deepFreeze } from "../k8s/object.ts";
 import {
   correctResourceKey,
@@ -286,11 +286,7 @@ function* findReadMistakes(resource: string, read: ReadSelection<string, unknown
   if (read.namespaces !== undefined && found?.namespaced === false) {
     yield `${name} have no namespaces`;
   }
-  try {
-    checkLabelSelector(read.labelSelector ?? "");
-  } catch (error) {
-    yield (error as Error).message;
-  }
+  for (const { message } of findLabelSelectorMistakes(read.labelSelector ?? "", [])) yield message;
 }
 
 function toDeclaredRead(

@@ -18,7 +18,7 @@ describe("findPluginMistakes(plugin)", () => {
       writes: {},
       policyRules: [],
       connects: [],
-      checkConfig() {},
+      checkConfig: () => [],
       setup() {},
       ready: () => true,
       close() {},

@@ -13,6 +13,7 @@ import {
   resolveHook,
   resolvePolicyRules,
 } from "../plugin/resolve-definition.ts";
+import { runCheck } from "../plugin/run-check.ts";
 import { toCurrentDefinition } from "../plugin/versions.ts";
 import { watchPluginCode } from "../plugin/watch-code.ts";
 import { type Validated, validateConfig } from "../plugin/validate-config.ts";
@@ -111,8 +112,7 @@ function findConflicts(pointers: ReadonlyMap<LoadedPlugin, string>): Configurati
     const others = [...pointers.keys()]
       .filter((other) => other !== plugin)
       .map(({ name, config }) => ({ name, config }));
-    const check = () => plugin.definition.checkConflicts?.(plugin.config, others);
-    return runCheck("checkConflicts", check, `${pointer}/config`);
+    return runCheck(plugin.definition, "checkConflicts", [plugin.config, others], pointer);
   });
 }
 
@@ -204,25 +204,10 @@ function loadConfig({ name, config, definition }: Plugin, at: string): Validated
     const result = validateConfig(definition.config, config, pointer);
     if (!("value" in result)) return result;
     const value = toFrozenData(result.value);
-    const issues = runCheck("checkConfig", () => definition.checkConfig?.(value), pointer);
+    const issues = runCheck(definition, "checkConfig", [value], at);
     return issues.length > 0 ? { issues } : { value };
   } catch (error) {
     const message = `plugin "${name}": config is not a valid JSON Schema: ${(error as Error).message}`;
     return { issues: [{ code: "GW_PLUGIN_INVALID", pointer: at, message }] };
-  }
-}
-
-function runCheck(name: string, check: () => unknown, pointer: string): ConfigurationIssue[] {
-  try {
-    const returned = check();
-    if (!(returned instanceof Promise)) return [];
-    returned.catch(() => {});
-    return [createIssue(pointer, `cannot be checked, because ${name}() of the plugin is async`)];
-  } catch (error) {
-    const message = error instanceof Error ? error.message : String(error);
-    return message.split("\n").map((line) => {
-      const [, at = "", what = line] = /^(\/.*?): (.+)$/.exec(line) ?? [];
-      return createIssue(pointer + at, what);
-    });
   }
 }

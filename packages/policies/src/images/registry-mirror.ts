@@ -20,11 +20,12 @@ export default definePlugin({
     },
   },
   checkConfig({ mirrors }) {
-    const mistakes = Object.keys(mirrors).flatMap((registry) => {
+    return Object.keys(mirrors).flatMap((registry) => {
       const mirror = Object.values(mirrors).find((path) => `${registry}/`.startsWith(`${path}/`));
-      return mirror ? `/mirrors: ${registry} never applies, because it is in the mirror ${mirror}` : [];
+      return mirror
+        ? { path: ["mirrors"], message: `${registry} never applies, because it is in the mirror ${mirror}` }
+        : [];
     });
-    if (mistakes.length > 0) throw new Error(mistakes.join("\n"));
   },
   mutate: {
     on: { "v1/pods": ["CREATE", "UPDATE"], "v1/pods/ephemeralcontainers": ["UPDATE"] },

@@ -34,8 +34,8 @@ export default definePlugin({
     }),
   },
   checkConfig({ sharedHosts }) {
-    if (!sharedHosts.some((pattern) => /^\*+$/.test(pattern))) return;
-    throw new Error("/sharedHosts: must not match all hosts");
+    if (!sharedHosts.some((pattern) => /^\*+$/.test(pattern))) return [];
+    return [{ path: ["sharedHosts"], message: "must not match all hosts" }];
   },
   validate: {
     on: { [INGRESSES]: ["CREATE", "UPDATE"] },

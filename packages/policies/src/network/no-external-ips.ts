@@ -1,22 +1,23 @@
 import { BlockList, isIP } from "node:net";
-import { definePlugin } from "@gatewright/core";
+import { type ConfigMistake, definePlugin } from "@gatewright/core";
 
 const getFamily = (address: string) => (isIP(address) === 6 ? "ipv6" : "ipv4");
 
-/** Returns lists that compare the values of IP addresses, and not their texts. */
+/** Returns lists that compare the values of IP addresses, and not their texts. Invalid ranges are mistakes. */
 function createLists(ranges: readonly string[]) {
   // In a common list, the range ::/0 would contain all IPv4 addresses.
   const lists = { ipv4: new BlockList(), ipv6: new BlockList() };
+  const mistakes: ConfigMistake[] = [];
   for (const [index, range] of ranges.entries()) {
     const [, address = "", length] = /^([^/]+)(?:[/](\d+))?$/.exec(range) ?? [];
     const family = getFamily(address);
     try {
       lists[family].addSubnet(address, Number(length ?? { ipv4: 32, ipv6: 128 }[family]), family);
     } catch {
-      throw new Error(`/allowed/${index}: must be an IP address, or a range: 192.0.2.0/24`);
+      mistakes.push({ path: ["allowed", index], message: "must be an IP address, or a range: 192.0.2.0/24" });
     }
   }
-  return lists;
+  return { lists, mistakes };
 }
 
 export default definePlugin({
@@ -34,8 +35,8 @@ export default definePlugin({
       },
     },
   },
-  checkConfig: ({ allowed }) => void createLists(allowed),
-  setup: ({ config }) => createLists(config.allowed),
+  checkConfig: ({ allowed }) => createLists(allowed).mistakes,
+  setup: ({ config }) => createLists(config.allowed).lists,
   validate: {
     on: { "v1/services": ["CREATE", "UPDATE"] },
     handle({ object, oldObject }, { state, deny }) {

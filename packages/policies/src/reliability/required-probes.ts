@@ -27,8 +27,8 @@ export default definePlugin({
     },
   },
   checkConfig({ ignoredContainers }) {
-    if (!ignoredContainers.some((pattern) => /^\*+$/.test(pattern))) return;
-    throw new Error("/ignoredContainers: must not match all containers");
+    if (!ignoredContainers.some((pattern) => /^\*+$/.test(pattern))) return [];
+    return [{ path: ["ignoredContainers"], message: "must not match all containers" }];
   },
   validate: {
     on: { "v1/pods": ["CREATE"] },

@@ -1,4 +1,4 @@
-import { checkQuantities, definePlugin, matchesGlob, parseQuantity } from "@gatewright/core";
+import { definePlugin, findQuantityMistakes, matchesGlob, parseQuantity } from "@gatewright/core";
 import { QUANTITIES } from "../containers.ts";
 
 export default definePlugin({
@@ -25,11 +25,11 @@ export default definePlugin({
     },
   },
   checkConfig({ namespaces }) {
-    checkQuantities(namespaces, "/namespaces");
     const amounts = Object.values(namespaces).flatMap(({ requests, limits }) =>
       Object.keys({ ...requests, ...limits }),
     );
-    if (amounts.length === 0) throw new Error("/namespaces: must have a request or a limit");
+    if (amounts.length === 0) return [{ path: ["namespaces"], message: "must have a request or a limit" }];
+    return findQuantityMistakes(namespaces, ["namespaces"]);
   },
   mutate: {
     on: { "v1/pods": ["CREATE"] },

@@ -23,8 +23,8 @@ export default definePlugin({
     },
   },
   checkConfig({ requests, limits }) {
-    if (requests.length + limits.length > 0) return;
-    throw new Error("/requests: must have a resource if limits is empty");
+    if (requests.length + limits.length > 0) return [];
+    return [{ path: ["requests"], message: "must have a resource if limits is empty" }];
   },
   validate: {
     on: { "v1/pods": ["CREATE"], "v1/pods/resize": ["UPDATE"] },

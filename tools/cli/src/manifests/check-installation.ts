@@ -1,6 +1,6 @@
 import { basename, isAbsolute, posix } from "node:path";
-import type { ConfigurationIssue } from "@gatewright/core";
-import { findQuantityMistakes } from "@gatewright/core/config";
+import { type ConfigurationIssue, findQuantityMistakes } from "@gatewright/core";
+import { toJsonPointer } from "@gatewright/core/config";
 import { asObject, asString, isLoopback } from "@gatewright/simulator";
 import { type ConfigFile, getEntry, type InspectedConfigFile } from "@gatewright/server";
 import { DEFAULT_NAMESPACE } from "../cluster.ts";
@@ -30,7 +30,9 @@ export function checkInstallation(
   checkDeployment(file, image, error, warn);
   if (file.deployment?.hostNetwork === true) checkHostNetwork(file, error, warn);
   const { requests = {}, limits = {} } = file.deployment?.resources ?? {};
-  errors.push(...findQuantityMistakes({ requests, limits }, "/deployment/resources"));
+  for (const { path, message } of findQuantityMistakes({ requests, limits }, ["deployment", "resources"])) {
+    error(toJsonPointer(...path), message);
+  }
   return { errors, warnings };
 }
 
