@@ -1,6 +1,6 @@
 import { X509Certificate } from "node:crypto";
 import type { CertificateContext, ClusterConnection, KubernetesObject, Logger } from "@gatewright/core";
-import { type CertificateData, findRefusal } from "@gatewright/core/tls";
+import { type CertificateData, findTrustError } from "@gatewright/core/tls";
 import { expect } from "chai";
 import { decodeSecret, encodeSecret, type Secret, SECRETS } from "../src/certificates/certificate-secret.ts";
 import type { SelfManagedCertificateOptions } from "../src/certificates/open-certificate.ts";
@@ -85,5 +85,5 @@ export function fingerprints(pem = ""): string[] {
 
 /** Expects that API servers with this `caBundle` accept the certificate. */
 export function expectTrusted(cert: string, caBundle: string | undefined): void {
-  expect(findRefusal(cert, { caBundle, host: "hook.default.svc" })).to.equal(undefined);
+  expect(findTrustError(cert, { caBundle, host: "hook.default.svc" })).to.equal(undefined);
 }

@@ -30,4 +30,4 @@ export {
   readSigningCa,
   renewCertificate,
 } from "../tls/renew-certificate.ts";
-export { type Caller, canIssue, findRefusal, type Refusal } from "../tls/verify-chain.ts";
+export { type Caller, canIssue, findTrustError, type TrustError } from "../tls/verify-chain.ts";

@@ -10,7 +10,7 @@ import { addCertificateMetrics } from "../tls/certificate-health.ts";
 import type { Certificate } from "../tls/certificate.ts";
 import { clientIsAuthorized, applyCertificate, tlsOptions } from "../tls/client-auth.ts";
 import { openCertificates } from "../tls/open-certificate.ts";
-import { findRefusal } from "../tls/verify-chain.ts";
+import { findTrustError } from "../tls/verify-chain.ts";
 import type { WebhookEndpoint } from "../webhook/endpoint.ts";
 import { createHttpHandler } from "../http/http-handler.ts";
 import { createRemovedWebhookHandlers } from "../http/metrics-and-log.ts";
@@ -137,7 +137,7 @@ export async function createServer(options: ServerOptions): Promise<Server> {
     served = source.current().fingerprint256;
     let caBundle = source.caBundle?.();
     const useCertificate = async (changed: Certificate): Promise<void> => {
-      const isNewCa = findRefusal(changed.cert, { caBundle }) !== undefined;
+      const isNewCa = findTrustError(changed.cert, { caBundle }) !== undefined;
       // Until API servers trust the new CA, they would refuse the certificate.
       if (isNewCa && (await registration?.trusted?.()) === false) return;
       if (changed !== source.current()) return;

@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import { GatewrightError } from "../errors.ts";
 import type { CertificateSource } from "./certificate-source.ts";
 import { type Certificate, type CertificatePem, reason, verifyCertificate } from "./certificate.ts";
-import { findRefusal } from "./verify-chain.ts";
+import { findTrustError } from "./verify-chain.ts";
 
 /** Paths of the PEM files of a TLS certificate, such as the files of a mounted `kubernetes.io/tls` Secret. */
 export interface CertificateFiles {
@@ -111,22 +111,22 @@ async function read(path: string): Promise<string> {
   try {
     return await readFile(path, "utf8");
   } catch (error) {
-    throw refusal(`${path} cannot be read: ${reason(error)}`);
+    throw certificateError(`${path} cannot be read: ${reason(error)}`);
   }
 }
 
 /** Throws if API servers refuse the certificate `next`, unless they also refuse the certificate `current`. */
 function refuseUntrusted(next: Certificate, name: string, current?: Certificate): void {
-  const getRefusal = ({ cert, ca }: Certificate) => findRefusal(cert, { caBundle: ca });
-  const found = getRefusal(next);
-  if (found === undefined || (current !== undefined && getRefusal(current) !== undefined)) return;
-  throw refusal(`${name}: ${found.message}`);
+  const getTrustError = ({ cert, ca }: Certificate) => findTrustError(cert, { caBundle: ca });
+  const found = getTrustError(next);
+  if (found === undefined || (current !== undefined && getTrustError(current) !== undefined)) return;
+  throw certificateError(`${name}: ${found.message}`);
 }
 
 function isSamePem(a: CertificatePem, b: CertificatePem): boolean {
   return a.cert === b.cert && a.key === b.key && a.ca === b.ca;
 }
 
-function refusal(message: string): GatewrightError {
+function certificateError(message: string): GatewrightError {
   return new GatewrightError("GW_CERTIFICATE", message);
 }

@@ -1,7 +1,7 @@
 import { Gauge, type Registry } from "prom-client";
 import { readCertificates } from "./certificate.ts";
 import type { CertificateSource } from "./certificate-source.ts";
-import { findRefusal } from "./verify-chain.ts";
+import { findTrustError } from "./verify-chain.ts";
 
 const DAY_MS = 86_400_000;
 
@@ -10,7 +10,7 @@ const DAY_MS = 86_400_000;
  * verify it.
  */
 export function verificationError(source: CertificateSource): string | undefined {
-  return findRefusal(source.current().cert, { caBundle: source.caBundle?.() })?.message;
+  return findTrustError(source.current().cert, { caBundle: source.caBundle?.() })?.message;
 }
 
 /**
@@ -44,7 +44,7 @@ export function addCertificateMetrics(registry: Registry, source: CertificateSou
 function caEnds(source: CertificateSource): Date[] {
   const { cert } = source.current();
   const [first] = readCertificates(source.caBundle?.() ?? "")
-    .certificates.filter((ca) => !findRefusal(cert, { caBundle: ca.toString(), at: null }))
+    .certificates.filter((ca) => !findTrustError(cert, { caBundle: ca.toString(), at: null }))
     .map(({ validToDate }) => validToDate)
     .sort((a, b) => Number(a) - Number(b));
   return first === undefined ? [] : [first];

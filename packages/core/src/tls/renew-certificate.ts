@@ -2,7 +2,7 @@ import { type KeyObject, X509Certificate } from "node:crypto";
 import { canonicalHost } from "./canonical-hosts.ts";
 import { type Certificate, parseKey, readCertificates, verifyCertificate } from "./certificate.ts";
 import { generateKey, issueCa, issueLeaf, type SigningCa } from "./issue-certificate.ts";
-import { findRefusal } from "./verify-chain.ts";
+import { findTrustError } from "./verify-chain.ts";
 
 /**
  * A certificate and its CA, by file name. `tls.crt` and `tls.key` are the server's certificate and its key. `ca.crt`
@@ -19,7 +19,7 @@ const RENEW_MS = 30 * DAY_MS;
 export function readCertificate(data: CertificateData): Certificate | undefined {
   const { "tls.crt": cert = "", "tls.key": key = "", "ca.crt": caBundle = "" } = data;
   try {
-    return findRefusal(cert, { caBundle }) ? undefined : verifyCertificate({ cert, key });
+    return findTrustError(cert, { caBundle }) ? undefined : verifyCertificate({ cert, key });
   } catch {
     return undefined;
   }

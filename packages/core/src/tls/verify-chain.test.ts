@@ -5,13 +5,13 @@ import { promisify } from "node:util";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { cases } from "../../test/certificate-cases.ts";
-import { type Caller, findRefusal, type Refusal } from "./verify-chain.ts";
+import { type Caller, findTrustError, type TrustError } from "./verify-chain.ts";
 
 const CLIENT = new URL("../../test/go-client/", import.meta.url);
 const RECORDED = new URL("answers.json", CLIENT);
 const ADVICE = "run: UPDATE_SNAPSHOTS=1 mocha packages/core/src/tls/verify-chain.test.ts";
 
-describe("findRefusal(chain, caller)", () => {
+describe("findTrustError(chain, caller)", () => {
   const webhooks = Object.entries(cases).map(([name, build]) => {
     const { chain, caBundle, host } = build();
     return { name, chain, pem: chain.map((certificate) => certificate.pem).join(""), caBundle, host };
@@ -24,7 +24,7 @@ describe("findRefusal(chain, caller)", () => {
     const answers = JSON.parse(await readFile(RECORDED, "utf8")) as Record<string, string>;
     const isAccepted = webhooks.map(({ name, pem, caBundle, host }) => [
       name,
-      findRefusal(pem, { caBundle, host }) === undefined,
+      findTrustError(pem, { caBundle, host }) === undefined,
     ]);
     const expected = Object.entries(answers).map(([name, refusal]) => [name, refusal === ""]);
     expect(Object.fromEntries(isAccepted), ADVICE).to.deep.equal(Object.fromEntries(expected));
@@ -43,33 +43,33 @@ describe("findRefusal(chain, caller)", () => {
     "CA:FALSE": 'the CA "CN=root" cannot sign certificates: add CA:TRUE, and keyCertSign if the CA has a keyUsage',
   })) {
     it(`returns the reason and what to do for the case: ${name}`, () => {
-      expect(refusalOf(name)?.message).to.equal(message);
+      expect(getTrustError(name)?.message).to.equal(message);
     });
   }
 
   it("does not check the CA if the CA is unknown", () => {
     const caBundle = undefined;
-    expect(refusalOf("ordinary certificate", { caBundle })).to.equal(undefined);
-    expect(refusalOf("self-signed with SHA-1", { caBundle })).to.equal(undefined);
-    expect(refusalOf("signature with ECDSA SHA-1", { caBundle })?.rule).to.equal("content");
+    expect(getTrustError("ordinary certificate", { caBundle })).to.equal(undefined);
+    expect(getTrustError("self-signed with SHA-1", { caBundle })).to.equal(undefined);
+    expect(getTrustError("signature with ECDSA SHA-1", { caBundle })?.rule).to.equal("content");
   });
 
   it("ignores dates if `at` is null", () => {
-    expect(refusalOf("expired certificate")?.rule).to.equal("dates");
-    expect(refusalOf("expired certificate", { at: null })).to.equal(undefined);
-    expect(refusalOf("expired CA", { at: null })).to.equal(undefined);
+    expect(getTrustError("expired certificate")?.rule).to.equal("dates");
+    expect(getTrustError("expired certificate", { at: null })).to.equal(undefined);
+    expect(getTrustError("expired CA", { at: null })).to.equal(undefined);
   });
 
   it("checks the dates at the time `at`", () => {
     const inTwoDays = new Date(Date.now() + 2 * 86_400_000);
     const name = "certificate that is not valid yet";
-    expect(refusalOf(name)?.rule).to.equal("dates");
-    expect(refusalOf(name, { at: inTwoDays })).to.equal(undefined);
+    expect(getTrustError(name)?.rule).to.equal("dates");
+    expect(getTrustError(name, { at: inTwoDays })).to.equal(undefined);
   });
 
-  function refusalOf(name: string, caller: Caller = {}): Refusal | undefined {
+  function getTrustError(name: string, caller: Caller = {}): TrustError | undefined {
     const { pem = "", caBundle, host } = webhooks.find((webhook) => webhook.name === name) ?? {};
-    return findRefusal(pem, { caBundle, host, ...caller });
+    return findTrustError(pem, { caBundle, host, ...caller });
   }
 
   /** Returns the error message of Go's TLS client by case. The message is empty if Go accepts the certificate. */

@@ -13,7 +13,7 @@ export interface Caller {
 }
 
 /** Reason why an API server does not trust a certificate. */
-export interface Refusal {
+export interface TrustError {
   /**
    * - `name`: the certificate is not for this host
    * - `dates`: it is not valid now
@@ -36,11 +36,14 @@ const SHA1_SIGNATURES = ["06092a864886f70d010105", "06072a8648ce3d0401"].map((he
  *
  * @param chain - PEM as it is served: the certificate, then the CAs between it and a trusted one
  */
-export function findRefusal(chain: string, { caBundle, host, at = new Date() }: Caller = {}): Refusal | undefined {
+export function findTrustError(
+  chain: string,
+  { caBundle, host, at = new Date() }: Caller = {},
+): TrustError | undefined {
   const { certificates: served, damaged } = readCertificates(chain);
   const [leaf] = served;
   if (leaf === undefined || damaged > 0) {
-    return refuse("the served chain has no certificate, or a damaged one: replace it");
+    return trustError("the served chain has no certificate, or a damaged one: replace it");
   }
   return checkCertificate(leaf, "the certificate", at) ?? checkIssuers(served, caBundle, at) ?? checkNames(leaf, host);
 }
@@ -55,18 +58,18 @@ function checkCertificate(
   { validFromDate: from, validToDate: to, keyUsage: usages }: X509Certificate,
   title: string,
   at: Date | null,
-): Refusal | undefined {
+): TrustError | undefined {
   if (at !== null && at > to) {
-    return refuse(`${title} expired on ${to.toISOString()}: renew it`, "dates");
+    return trustError(`${title} expired on ${to.toISOString()}: renew it`, "dates");
   }
   if (at !== null && at < from) {
     const message = `${title} is not valid before ${from.toISOString()}: check the clock`;
-    return refuse(message, "dates");
+    return trustError(message, "dates");
   }
   // Without an extendedKeyUsage, a certificate is valid for all purposes.
   const isForServers = usages?.some((usage) => usage === SERVER_AUTH || usage === ANY_USAGE);
   if (isForServers !== false) return undefined;
-  return refuse(`${title} has an extendedKeyUsage without serverAuth: add it`);
+  return trustError(`${title} has an extendedKeyUsage without serverAuth: add it`);
 }
 
 /** Searches for a chain from the server's certificate to a CA in the `caBundle`. */
@@ -74,15 +77,15 @@ function checkIssuers(
   served: readonly X509Certificate[],
   caBundle: string | undefined,
   at: Date | null,
-): Refusal | undefined {
+): TrustError | undefined {
   const [leaf] = served as [X509Certificate];
   if (caBundle === undefined) {
     // Callers that trust a self-signed certificate do not verify its signature.
     return leaf.subject === leaf.issuer ? undefined : checkSignature(leaf, "the certificate");
   }
   const roots = readCertificates(caBundle).certificates;
-  if (roots.length === 0) return refuse("the caBundle has no PEM certificate", "issuer");
-  const refusals: Refusal[] = [];
+  if (roots.length === 0) return trustError("the caBundle has no PEM certificate", "issuer");
+  const errors: TrustError[] = [];
   /** Certificates of the chain, with their names in messages. */
   const chain = new Map([[leaf, "the certificate"]]);
   // The loop also visits the CAs that it adds.
@@ -92,9 +95,9 @@ function checkIssuers(
       if (issuer === child || issuer.subject !== child.issuer) continue;
       if (!child.verify(issuer.publicKey)) continue;
       const issuerTitle = `the CA "${oneLine(issuer.subject)}"`;
-      const refusal = checkSignature(child, title) ?? checkCa(issuer, issuerTitle, at);
-      if (refusal === undefined) chain.set(issuer, issuerTitle);
-      else refusals.push(refusal);
+      const error = checkSignature(child, title) ?? checkCa(issuer, issuerTitle, at);
+      if (error === undefined) chain.set(issuer, issuerTitle);
+      else errors.push(error);
     }
   }
   const [{ issuer }, title] = [...chain].at(-1) as [X509Certificate, string];
@@ -102,28 +105,28 @@ function checkIssuers(
     ? "has a different CA with this name"
     : "does not have this CA";
   const message = `${title} is issued by "${oneLine(issuer)}", and the caBundle ${problem}: add the CA, or serve the missing intermediate certificates`;
-  return refusals[0] ?? refuse(message, "issuer");
+  return errors[0] ?? trustError(message, "issuer");
 }
 
 // Node returns undefined for an empty name, which its type does not show.
 const oneLine = (name: string | undefined): string => (name ?? "").replaceAll("\n", ", ");
 
-function checkSignature({ raw }: X509Certificate, title: string): Refusal | undefined {
+function checkSignature({ raw }: X509Certificate, title: string): TrustError | undefined {
   if (!SHA1_SIGNATURES.some((algorithm) => raw.includes(algorithm))) return undefined;
-  return refuse(`${title} is signed with SHA-1: sign it with SHA-256`);
+  return trustError(`${title} is signed with SHA-1: sign it with SHA-256`);
 }
 
-function checkCa(ca: X509Certificate, title: string, at: Date | null): Refusal | undefined {
+function checkCa(ca: X509Certificate, title: string, at: Date | null): TrustError | undefined {
   if (canIssue(ca)) return checkCertificate(ca, title, at);
-  return refuse(`${title} cannot sign certificates: add CA:TRUE, and keyCertSign if the CA has a keyUsage`);
+  return trustError(`${title} cannot sign certificates: add CA:TRUE, and keyCertSign if the CA has a keyUsage`);
 }
 
-function checkNames(certificate: X509Certificate, host: string | undefined): Refusal | undefined {
+function checkNames(certificate: X509Certificate, host: string | undefined): TrustError | undefined {
   const { subjectAltName = "" } = certificate;
   if (!/(?:DNS|IP Address):/.test(subjectAltName)) {
     const missing = host ?? "the server's host name";
     const message = `the certificate has no subject alternative name, and Go ignores the Common Name: add ${missing}`;
-    return refuse(message, "name");
+    return trustError(message, "name");
   }
   if (host === undefined) return undefined;
   const found =
@@ -132,9 +135,9 @@ function checkNames(certificate: X509Certificate, host: string | undefined): Ref
       : certificate.checkHost(host, { subject: "never", partialWildcards: false });
   if (found !== undefined) return undefined;
   const message = `the certificate is valid for ${subjectAltName}, but not for ${host}: add this name`;
-  return refuse(message, "name");
+  return trustError(message, "name");
 }
 
-function refuse(message: string, rule: Refusal["rule"] = "content"): Refusal {
+function trustError(message: string, rule: TrustError["rule"] = "content"): TrustError {
   return { rule, message };
 }

@@ -5,7 +5,7 @@ import { startCache } from "@gatewright/core/cluster";
 import {
   canonicalHosts,
   type CertificateData,
-  findRefusal,
+  findTrustError,
   renewCertificate,
   verifyCertificate,
 } from "@gatewright/core/tls";
@@ -69,11 +69,11 @@ export function createProvider(options: SelfManagedCertificateOptions): Certific
       if (ownParts !== storedParts) return ownParts > storedParts;
       const { "tls.crt": ownCert = "", "ca.crt": caBundle } = own;
       const { "tls.crt": storedCert = "" } = stored;
-      if (findRefusal(storedCert, { caBundle }) === undefined) return false;
+      if (findTrustError(storedCert, { caBundle }) === undefined) return false;
       // The CA is unknown. For example, a new replica has created it, because the Secret was deleted.
       const callers = await registeredBundles(connection, hosts);
       const countTrusting = (cert: string) =>
-        callers.filter((caller) => findRefusal(cert, caller) === undefined).length;
+        callers.filter((caller) => findTrustError(cert, caller) === undefined).length;
       return countTrusting(ownCert) > countTrusting(storedCert);
     };
 

@@ -1,6 +1,6 @@
 import { X509Certificate } from "node:crypto";
 import type { CertificateSource, ClusterConnection } from "@gatewright/core";
-import { findRefusal, readCertificates } from "@gatewright/core/tls";
+import { findTrustError, readCertificates } from "@gatewright/core/tls";
 import { getCalledHost } from "../certificates/ca-bundles.ts";
 import type { RegistrationSettings } from "./registration-settings.ts";
 import {
@@ -38,8 +38,8 @@ export function getTrustError(
 ): string | undefined {
   const caBundle = certificate.caBundle?.();
   const host = getCalledHost(clientConfig);
-  const refusal = findRefusal(certificate.current().cert, { caBundle, host });
-  if (refusal !== undefined) return refusal.message;
+  const trustError = findTrustError(certificate.current().cert, { caBundle, host });
+  if (trustError !== undefined) return trustError.message;
   // cert-manager writes the CA.
   if (caBundle !== undefined || certManager !== undefined) return undefined;
   return "the CA of the certificate is unknown: set tls.files.ca";
@@ -95,7 +95,7 @@ export function findUntrusting(
     const given = webhook.clientConfig?.caBundle;
     // Without a `caBundle`, the API server trusts the system's roots. An added CA would replace them.
     if (given === undefined || !isCallTo(webhook, clientConfig)) return false;
-    return findRefusal(cert, { caBundle: decodeCaBundle(given) }) !== undefined;
+    return findTrustError(cert, { caBundle: decodeCaBundle(given) }) !== undefined;
   });
 }
 

@@ -4,7 +4,7 @@ import {
   type CertificateData,
   createCa,
   createCertificate,
-  findRefusal,
+  findTrustError,
   joinCas,
   parseSubjectAltNames,
   readCertificates,
@@ -59,7 +59,9 @@ export async function rotateCa(
   for (;;) {
     const callers = await registeredBundles(connection, names);
     // Calls of a webhook that does not trust the current certificate fail already.
-    const missing = callers.find((caller) => !findRefusal(old, caller) && findRefusal(cert, caller) !== undefined);
+    const missing = callers.find(
+      (caller) => !findTrustError(old, caller) && findTrustError(cert, caller) !== undefined,
+    );
     if (missing === undefined) break;
     if (Date.now() > deadline) {
       const message = `the CA was not replaced, because the caBundle of ${missing.where} does not have the new CA after ${timeoutSeconds} s\nif the server does not register its webhooks itself, run gatewright register while this command waits`;

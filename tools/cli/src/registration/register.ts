@@ -1,7 +1,7 @@
 import { dirname, join, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { type ClusterConnection, ConfigurationError, describeServer, type WebhookEndpoint } from "@gatewright/core";
-import { findRefusal } from "@gatewright/core/tls";
+import { findTrustError } from "@gatewright/core/tls";
 import { type WebhookConfiguration, webhookConfigurations } from "@gatewright/kubernetes";
 import { decodeSecret, getCalledHost, type Secret, SECRETS } from "@gatewright/kubernetes/certificates";
 import {
@@ -171,7 +171,7 @@ async function readCaBundle(
   if (ca.kind === "pem") return ca.pem;
   const secret: Secret | undefined = await connection.get(SECRETS, ca.name, { namespace });
   const { "ca.crt": caBundle, "tls.crt": cert } = decodeSecret(secret);
-  const refusal = cert && findRefusal(cert, { caBundle, host: getCalledHost(clientConfig) });
+  const refusal = cert && findTrustError(cert, { caBundle, host: getCalledHost(clientConfig) });
   if (refusal) {
     const message = `Secret ${namespace}/${ca.name}: ${refusal.message}`;
     throw new CommandError(message, exitCodes.refused);

@@ -1,5 +1,5 @@
 import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
-import { findRefusal } from "@gatewright/core/tls";
+import { findTrustError } from "@gatewright/core/tls";
 import type { WebhookConfiguration } from "@gatewright/kubernetes";
 import { getCalledHost } from "@gatewright/kubernetes/certificates";
 import {
@@ -241,7 +241,7 @@ async function checkCaBundles(
     return attempt(subject, async () => {
       const chain = await podClient.readChain(pod, host);
       for (const { name, clientConfig } of webhooks) {
-        const refusal = findRefusal(chain, { caBundle: atob(clientConfig.caBundle ?? ""), host });
+        const refusal = findTrustError(chain, { caBundle: atob(clientConfig.caBundle ?? ""), host });
         if (refusal === undefined) continue;
         return [{ subject, status: "error", details: `webhook ${name}: ${refusal.message}` }];
       }

@@ -1,5 +1,5 @@
 import type { X509Certificate } from "node:crypto";
-import { findRefusal, readCertificates, type Refusal } from "@gatewright/core/tls";
+import { findTrustError, readCertificates, type TrustError } from "@gatewright/core/tls";
 import { getCalledHost } from "@gatewright/kubernetes/certificates";
 import { uniqueBy, type Webhook } from "@gatewright/simulator";
 import { parseCaBundle, servedKey } from "../certificates.ts";
@@ -37,13 +37,13 @@ const decode = (base64: string): string => Buffer.from(base64, "base64").toStrin
 function* findRefusedCertificates(
   served: Iterable<Serving>,
   at: Date,
-  rules: readonly Refusal["rule"][],
+  rules: readonly TrustError["rule"][],
 ): Iterable<Problem> {
   for (const { webhook, chain } of served) {
     const { caBundle } = webhook.client;
     const isUsable = parseCaBundle(caBundle).certificates.some(({ validToDate }) => validToDate > at);
     const trusted = isUsable ? decode(caBundle) : undefined;
-    const refusal = findRefusal(chain, {
+    const refusal = findTrustError(chain, {
       caBundle: trusted,
       host: getCalledHost(webhook.client),
       at,
