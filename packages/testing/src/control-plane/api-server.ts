@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type ApiClient, createApiClient } from "./kubectl.ts";
-import type { Child } from "./child-process.ts";
+import type { Child } from "../programs/child-process.ts";
 import { type ComponentContext, retryOnPortConflict, startComponent, untilComponentReady } from "./components.ts";
 import type { Users } from "./users.ts";
 

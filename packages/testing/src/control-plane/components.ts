@@ -1,8 +1,8 @@
 import { once } from "node:events";
 import { type IncomingMessage, request } from "node:http";
 import { join, resolve } from "node:path";
-import { type Child, freePorts, type OrphanGuard, startChild, untilReady } from "./child-process.ts";
-import type { ControlPlaneBinaries } from "./binaries.ts";
+import { type Child, freePorts, type OrphanGuard, startChild, untilReady } from "../programs/child-process.ts";
+import type { ControlPlaneBinaries } from "../programs/binaries.ts";
 import type { ApiClient } from "./kubectl.ts";
 
 /** Settings for starting the components of a control plane: etcd, kube-apiserver and kube-controller-manager. */

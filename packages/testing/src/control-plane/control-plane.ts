@@ -1,5 +1,5 @@
 import type { ApiRequest, ApiResponse, KubectlOptions, KubectlResult } from "./kubectl.ts";
-import type { ControlPlaneBinaries } from "./binaries.ts";
+import type { ControlPlaneBinaries } from "../programs/binaries.ts";
 
 /** Options of `startControlPlane`, which starts a real Kubernetes control plane for tests. */
 export interface ControlPlaneOptions {

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import type { IncomingHttpHeaders, IncomingMessage } from "node:http";
 import { Agent, request as httpsRequest } from "node:https";
 import { text, text as readText } from "node:stream/consumers";
-import type { OrphanGuard } from "./child-process.ts";
+import type { OrphanGuard } from "../programs/child-process.ts";
 
 /** Options for one kubectl command in a test: the user and the standard input. */
 export interface KubectlOptions {

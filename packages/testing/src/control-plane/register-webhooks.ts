@@ -4,7 +4,7 @@ import type { Phase, Server } from "@gatewright/core";
 import { toApplyPatch } from "@gatewright/kubernetes/registration";
 import type { ControlPlane } from "./control-plane.ts";
 import type { ApiResponse } from "./kubectl.ts";
-import { waitUntil } from "./wait-until.ts";
+import { waitUntil } from "../programs/wait-until.ts";
 import {
   configurationsPath,
   type KubernetesObject,

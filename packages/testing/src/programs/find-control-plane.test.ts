@@ -3,8 +3,8 @@ import { delimiter, join } from "node:path";
 import { expect } from "chai";
 import { afterEach, beforeEach, describe, it } from "mocha";
 import { type TemporaryFolder, temporaryFolder } from "../../test/control-plane/folders.ts";
-import type { ControlPlaneVersions } from "./binaries.ts";
-import { killOnParentExit } from "./child-process.ts";
+import type { ControlPlaneVersions } from "../programs/binaries.ts";
+import { killOnParentExit } from "../programs/child-process.ts";
 import {
   ControlPlaneUnavailable,
   controlPlaneAvailable,

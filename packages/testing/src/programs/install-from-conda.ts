@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { copyFile, lstat, mkdir, readdir } from "node:fs/promises";
 import { basename, join } from "node:path";
-import type { OrphanGuard } from "./child-process.ts";
+import type { OrphanGuard } from "../programs/child-process.ts";
 import { findInPath, isExecutable } from "./program-cache.ts";
 
 /** Options of `installFromConda`. */

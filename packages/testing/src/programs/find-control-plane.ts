@@ -1,6 +1,6 @@
 import { join, resolve } from "node:path";
-import type { ControlPlaneBinaries, ControlPlaneVersions, FoundControlPlane } from "./binaries.ts";
-import { downloadControlPlane } from "./download-control-plane.ts";
+import type { ControlPlaneBinaries, ControlPlaneVersions, FoundControlPlane } from "../programs/binaries.ts";
+import { downloadControlPlane } from "../programs/download-control-plane.ts";
 import { findCondaInstaller, installFromConda, NO_INSTALLER } from "./install-from-conda.ts";
 import { type CachedPrograms, cachePrograms, findMissingPrograms, getCacheFolder } from "./program-cache.ts";
 import { findControlPlaneInPath, readVersion } from "./programs-in-path.ts";

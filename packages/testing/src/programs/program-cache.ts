@@ -5,7 +5,7 @@ import { createServer, type Server } from "node:net";
 import { homedir, hostname } from "node:os";
 import { basename, delimiter, dirname, isAbsolute, join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { killOnParentExit, type OrphanGuard } from "./child-process.ts";
+import { killOnParentExit, type OrphanGuard } from "../programs/child-process.ts";
 
 /** Options of `cachePrograms`: which programs to keep in the user's cache, and how to create them. */
 export interface CachedPrograms {

@@ -1,8 +1,8 @@
 import { execFile } from "node:child_process";
 import { dirname } from "node:path";
 import { promisify } from "node:util";
-import type { ControlPlaneVersions, FoundControlPlane } from "./binaries.ts";
-import { findInPath } from "./program-cache.ts";
+import type { ControlPlaneVersions, FoundControlPlane } from "../programs/binaries.ts";
+import { findInPath } from "../programs/program-cache.ts";
 
 /** The minor versions of Kubernetes 1 that Gatewright supports. */
 const OLDEST = 30;
