@@ -79,6 +79,9 @@ importers:
       verdaccio:
         specifier: 6.10.4
         version: 6.10.4(bare-buffer@3.7.1)(supports-color@8.1.1)(typanion@3.14.0)
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
 
   examples/recipes:
     dependencies:

@@ -1,18 +1,11 @@
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path/posix";
-import type { Plugin } from "@gatewright/core";
-import { expect } from "chai";
-import { describe, it } from "mocha";
 import { parse, stringify } from "yaml";
-import { type Policy, readPolicies } from "../test/policies.ts";
+import { type Policy, readPolicies } from "../../packages/policies/test/policies.ts";
 
-const root = join(import.meta.dirname, "..");
-const policies = await readPolicies();
-const { exports: exported } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as {
-  exports: Record<string, unknown>;
-};
+const PACKAGE = "packages/policies";
+const root = join(import.meta.dirname, "../..", PACKAGE);
 
-const ADVICE = "run: UPDATE_SNAPSHOTS=1 mocha packages/policies/src/pages.test.ts";
 const AREAS: Readonly<Record<string, string>> = {
   "pod-security": "Pod Security Standards",
   images: "Images",
@@ -22,11 +15,31 @@ const AREAS: Readonly<Record<string, string>> = {
   objects: "Objects",
 };
 
-/** Expects that a file has this text. With `UPDATE_SNAPSHOTS=1`, writes the text instead. */
-function expectFile(path: string, text: string): void {
-  const file = join(root, path);
-  if (process.env["UPDATE_SNAPSHOTS"] === "1") writeFileSync(file, text);
-  expect(readFileSync(file, "utf8"), ADVICE).to.equal(text);
+/** Returns the page of each policy, and the README with the list of the policies. */
+export async function generatePolicyDocs(): Promise<Record<string, string>> {
+  const policies = await readPolicies();
+  const pages = policies.map((policy) => [`${PACKAGE}/docs/${policy.name}.md`, toPage(policy)] as const);
+  return { ...Object.fromEntries(pages), [`${PACKAGE}/README.md`]: toReadme(policies) };
+}
+
+/** Replaces the tables of policies. The rest of the README is written by hand. */
+function toReadme(policies: readonly Policy[]): string {
+  const unlisted = policies.find(({ area }) => !Object.hasOwn(AREAS, area));
+  if (unlisted !== undefined) throw new Error(`Add the folder ${unlisted.area} to AREAS in scripts/docs/policies.ts`);
+  const lists = Object.entries(AREAS).map(([area, title]) => {
+    const rows = policies
+      .filter((policy) => policy.area === area)
+      .map(({ name, plugin, celText }) => {
+        const mark = name === "pod-security" ? "built in" : celText === undefined ? "no" : "yes";
+        return `| [${name}](docs/${name}.md) | ${plugin.definition.description} | ${mark} |`;
+      });
+    return [`### ${title}`, "", "| policy | | without a webhook |", "|---|---|---|", ...rows].join("\n");
+  });
+  const readme = readFileSync(join(root, "README.md"), "utf8");
+  const start = readme.indexOf("\n### ");
+  const end = readme.indexOf("\n## Use a policy");
+  if (start === -1 || end < start) throw new Error(`${PACKAGE}/README.md needs a heading ### before "## Use a policy"`);
+  return `${readme.slice(0, start)}\n${lists.join("\n\n")}\n${readme.slice(end)}`;
 }
 
 const yaml = (value: unknown) => fence("yaml", stringify(value, { lineWidth: 0 }));
@@ -108,44 +121,3 @@ function describeCel(text: string, source: string): string {
   const shared = include === undefined ? "" : `, with [${include}](../${join(dirname(source), include)})`;
   return `From Kubernetes ${since} on, [\`runs: api-server\`](../README.md#without-a-server) uses this CEL${shared}:`;
 }
-
-describe("documentation of the policies", () => {
-  for (const policy of policies) {
-    const { name, plugin, example } = policy;
-    it(`docs/${name}.md has the options and the example of ${name}`, () => {
-      expect(plugin.definition.name).to.equal(name);
-      expect(plugin.definition.description).to.match(/^[A-Z].*[^.]$/);
-      const configured = (plugin as (config?: object) => Plugin)(example.config);
-      expect(configured.config).to.equal(example.config);
-      expect(example.denied ?? example.changed, "an example").to.have.length.above(0);
-      expect(policy.celText ?? example.cel, "a CEL policy, or the reason why there is none").to.be.ok;
-      expectFile(`docs/${name}.md`, toPage(policy));
-    });
-  }
-
-  it("README.md lists all policies, and package.json exports them", () => {
-    const built = ({ source }: Policy, end: string) => `./${source.replace("src", "dist").replace(".ts", end)}`;
-    expect(exported).to.deep.equal({
-      ...Object.fromEntries(
-        policies.map((policy) => [
-          `./${policy.name}`,
-          { types: built(policy, ".d.ts"), default: built(policy, ".js") },
-        ]),
-      ),
-      "./package.json": "./package.json",
-    });
-    const lists = Object.entries(AREAS).map(([area, title]) => {
-      const rows = policies
-        .filter((policy) => policy.area === area)
-        .map(({ name, plugin, celText }) => {
-          const mark = name === "pod-security" ? "built in" : celText === undefined ? "no" : "yes";
-          return `| [${name}](docs/${name}.md) | ${plugin.definition.description} | ${mark} |`;
-        });
-      return [`### ${title}`, "", "| policy | | without a webhook |", "|---|---|---|", ...rows].join("\n");
-    });
-    const readme = readFileSync(join(root, "README.md"), "utf8");
-    const [start] = readme.split("\n### ");
-    const end = readme.slice(readme.indexOf("\n## Use a policy"));
-    expectFile("README.md", `${start}\n${lists.join("\n\n")}\n${end}`);
-  });
-});
