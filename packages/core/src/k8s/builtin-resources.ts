@@ -1,39 +1,4 @@
-/**
- * The resources that Kubernetes 1.36 itself serves, including beta versions. The keys are API groups with their
- * versions.
- */
-const served: Readonly<Record<string, string>> = {
-  // Each resource has the form `C:resource(subresources)@versions`. `C:` marks a cluster-scoped resource. `@versions`
-  // replaces the versions of the group.
-  " v1":
-    "bindings configmaps endpoints events limitranges C:namespaces(finalize,status) C:nodes(proxy,status) persistentvolumeclaims(status) C:persistentvolumes(status) pods(attach,binding,ephemeralcontainers,eviction,exec,log,portforward,proxy,resize,status) podtemplates replicationcontrollers(scale,status) resourcequotas(status) secrets serviceaccounts(token) services(proxy,status) C:componentstatuses",
-  "admissionregistration.k8s.io v1":
-    "C:mutatingadmissionpolicies@v1,v1beta1 C:mutatingadmissionpolicybindings@v1,v1beta1 C:mutatingwebhookconfigurations C:validatingadmissionpolicies(status) C:validatingadmissionpolicybindings C:validatingwebhookconfigurations",
-  "apiextensions.k8s.io v1": "C:customresourcedefinitions(status)",
-  "apiregistration.k8s.io v1": "C:apiservices(status)",
-  "apps v1":
-    "controllerrevisions daemonsets(status) deployments(scale,status) replicasets(scale,status) statefulsets(scale,status)",
-  "authentication.k8s.io v1": "C:selfsubjectreviews C:tokenreviews",
-  "authorization.k8s.io v1":
-    "localsubjectaccessreviews C:selfsubjectaccessreviews C:selfsubjectrulesreviews C:subjectaccessreviews",
-  "autoscaling v1,v2": "horizontalpodautoscalers(status)",
-  "batch v1": "cronjobs(status) jobs(status)",
-  "certificates.k8s.io v1": "C:certificatesigningrequests(approval,status)",
-  "coordination.k8s.io v1": "leases leasecandidates@v1beta1",
-  "discovery.k8s.io v1": "endpointslices",
-  "events.k8s.io v1": "events",
-  "flowcontrol.apiserver.k8s.io v1": "C:flowschemas(status) C:prioritylevelconfigurations(status)",
-  "networking.k8s.io v1":
-    "C:ingressclasses ingresses(status) C:ipaddresses@v1,v1beta1 networkpolicies C:servicecidrs(status)@v1,v1beta1",
-  "node.k8s.io v1": "C:runtimeclasses",
-  "policy v1": "poddisruptionbudgets(status)",
-  "rbac.authorization.k8s.io v1": "C:clusterrolebindings C:clusterroles rolebindings roles",
-  "resource.k8s.io v1,v1beta1,v1beta2":
-    "C:deviceclasses resourceclaims(status) resourceclaimtemplates C:resourceslices C:devicetaintrules(status)@v1beta2",
-  "scheduling.k8s.io v1": "C:priorityclasses",
-  "storage.k8s.io v1":
-    "C:csidrivers C:csinodes csistoragecapacities C:storageclasses C:volumeattachments(status) C:volumeattributesclasses@v1,v1beta1",
-};
+import { discoveredResources } from "./discovered-resources.ts";
 
 /** A resource that the API server serves, such as `pods`, with its versions and subresources. */
 export interface ServedResource {
@@ -44,23 +9,8 @@ export interface ServedResource {
   readonly subresources: readonly string[];
 }
 
-/** All resources that are a part of Kubernetes itself. Custom resources are not included. */
-export const builtinResources: readonly ServedResource[] = Object.entries(served).flatMap(
-  ([groupVersion, resources]) => {
-    const [group = "", versions = ""] = groupVersion.split(" ");
-    return resources.split(" ").map((text) => {
-      const [, cluster, resource = "", subresources, own] =
-        /^(C:)?([a-z]+)(?:\(([a-z,]+)\))?(?:@([a-z0-9,]+))?$/.exec(text) ?? [];
-      return {
-        group,
-        resource,
-        versions: (own ?? versions).split(","),
-        namespaced: cluster === undefined,
-        subresources: subresources?.split(",") ?? [],
-      };
-    });
-  },
-);
+/** The resources of Kubernetes 1.36 itself, in their stable and beta versions. Custom resources are not included. */
+export const builtinResources: readonly ServedResource[] = discoveredResources;
 
 /** Returns whether the API server stores the objects of a resource. For example, a TokenReview is not stored. */
 export function isStored({ resource }: ServedResource): boolean {

@@ -1,0 +1,22 @@
+import { readFileSync } from "node:fs";
+import { expect } from "chai";
+import { describe, it } from "mocha";
+import { toServedResources } from "../../../../scripts/generate-builtin-resources.ts";
+import { askControlPlane } from "../../../../scripts/generate-kubernetes-types.ts";
+import { builtinResources, isStored } from "./builtin-resources.ts";
+
+describe("builtinResources", () => {
+  it("has the resources of a real API server, and knows which ones it stores", async function () {
+    const { gitVersion, resourceLists } = await askControlPlane();
+    const generated = readFileSync(new URL("discovered-resources.ts", import.meta.url), "utf8");
+    // KUBEBUILDER_ASSETS can have another version of Kubernetes, with other resources.
+    if (!generated.includes(` kube-apiserver ${gitVersion} `)) this.skip();
+
+    expect(builtinResources, "run: npm run generate:resources").to.deep.equal(toServedResources(resourceLists));
+    const watchable = resourceLists.flatMap(({ resources }) =>
+      resources.filter(({ verbs }) => verbs.includes("watch")),
+    );
+    const stored = builtinResources.filter(isStored).map(({ resource }) => resource);
+    expect(new Set(stored)).to.deep.equal(new Set(watchable.map(({ name }) => name)));
+  });
+});

@@ -1,0 +1,57 @@
+/** Generates core's list of built-in resources from the discovery of a real kube-apiserver: `pnpm generate:resources`. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { askControlPlane } from "./generate-kubernetes-types.ts";
+import type { ApiResourceList } from "./kubernetes-types/openapi.ts";
+
+const FILE = "packages/core/src/k8s/discovered-resources.ts";
+
+/** The same as `ServedResource` of core. */
+interface ServedResource {
+  group: string;
+  resource: string;
+  versions: string[];
+  namespaced: boolean;
+  subresources: string[];
+}
+
+/**
+ * Joins the versions and the subresources of each resource. The result is sorted by group and name. Beta and read-only
+ * resources come last in their group, because the first resource that matches a wildcard serves as its example.
+ */
+export function toServedResources(lists: readonly ApiResourceList[]): ServedResource[] {
+  const entries = lists.flatMap(({ groupVersion, resources }) => {
+    const [version = "", group = ""] = groupVersion.split("/").toReversed();
+    return resources.map(({ name, namespaced = false, verbs }) => {
+      const [resource = "", subresource] = name.split("/");
+      return { group, version, resource, subresource, namespaced, verbs };
+    });
+  });
+  const byResource = Map.groupBy(entries, ({ group, resource }) => `${group}/${resource}`);
+  const ranked = [...byResource].map(([key, related]) => {
+    const wholes = related.filter(({ subresource }) => subresource === undefined);
+    if (wholes[0] === undefined) throw new Error(`The discovery has only subresources of ${key}`);
+    const { group, resource, namespaced } = wholes[0];
+    const versions = wholes.map(({ version }) => version).toSorted();
+    const subresources = [...new Set(related.flatMap(({ subresource }) => subresource ?? []))].toSorted();
+    const isCommon = wholes.some(({ version, verbs }) => /^v\d+$/.test(version) && verbs.includes("create"));
+    const sortKey = `${group} ${isCommon ? 0 : 1} ${resource}`;
+    return { sortKey, served: { group, resource, versions, namespaced, subresources } };
+  });
+  return ranked.toSorted((a, b) => (a.sortKey < b.sortKey ? -1 : 1)).map(({ served }) => served);
+}
+
+/** Returns the text of the generated file, before formatting. */
+export function toSource(gitVersion: string, resources: readonly ServedResource[]): string {
+  return `// Generated from the discovery of kube-apiserver ${gitVersion} by \`pnpm generate:resources\`. Do not edit.
+
+export const discoveredResources = ${JSON.stringify(resources)};
+`;
+}
+
+if (import.meta.main) {
+  const { gitVersion, resourceLists } = await askControlPlane();
+  const resources = toServedResources(resourceLists);
+  writeFileSync(join(import.meta.dirname, "..", FILE), toSource(gitVersion, resources));
+  console.log(`${resources.length} resources written to ${FILE}`);
+}
