@@ -41,14 +41,14 @@ export function limitErrors(log: Logger): (fields: object, message: string) => v
   };
 }
 
-const nothing = (): void => {};
+const noop = (): void => {};
 
 /** Logger that ignores all log lines. */
 export const silentLogger: Logger = {
-  debug: nothing,
-  info: nothing,
-  warn: nothing,
-  error: nothing,
+  debug: noop,
+  info: noop,
+  warn: noop,
+  error: noop,
   child: () => silentLogger,
   isLevelEnabled: () => false,
 };

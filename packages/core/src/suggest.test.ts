@@ -10,6 +10,10 @@ describe("closestMatch(word, known): string | undefined", () => {
     expect(["matchConditions", "", "x"].map(closest)).to.deep.equal([...Array(3)]);
     expect(closestMatch("cats", ["bats", "cat", "carts"])).to.equal("bats");
   });
+
+  it("counts a swap of two letters as one edit", () => {
+    expect(closestMatch("pdos", ["pods"])).to.equal("pods");
+  });
 });
 
 describe("suggestKey(word, known): string", () => {

@@ -1,16 +1,16 @@
 /**
  * Returns the word in `known` that is most similar to `word`, or undefined if no word is similar.
  *
- * @param maxSlips - number of allowed edits: insertions, deletions, replacements, and swaps of neighbours. By default
+ * @param maxDistance - number of allowed edits: insertions, deletions, replacements, and swaps of neighbours. By default
  *   one for each three letters of `word`, and at least one
  */
 export function closestMatch(
   word: string,
   known: Iterable<string>,
-  maxSlips: number = Math.max(1, Math.floor(word.length / 3)),
+  maxDistance: number = Math.max(1, Math.floor(word.length / 3)),
 ): string | undefined {
   let best: string | undefined;
-  let bestDistance = maxSlips + 1;
+  let bestDistance = maxDistance + 1;
   for (const candidate of known) {
     const distance = candidate.toLowerCase() === word.toLowerCase() ? 0 : editDistance(word, candidate);
     if (distance < bestDistance) {
@@ -25,14 +25,14 @@ export function closestMatch(
  * Returns a hint for an unknown word, such as ` (did you mean "pods"?)`. Returns an empty string if no known word is
  * similar.
  */
-export function suggestKey(word: string, known: Iterable<string>, maxSlips?: number): string {
-  const meant = closestMatch(word, known, maxSlips);
-  return meant === undefined ? "" : ` (did you mean "${meant}"?)`;
+export function suggestKey(word: string, known: Iterable<string>, maxDistance?: number): string {
+  const suggestion = closestMatch(word, known, maxDistance);
+  return suggestion === undefined ? "" : ` (did you mean "${suggestion}"?)`;
 }
 
 /**
  * Counts the edits that turn one word into another. A swap of two neighbouring letters is one edit (optimal string
- * alignment).
+ * alignment). Libraries such as leven count two, and so would not find `pods` for `pdos`.
  */
 function editDistance(a: string, b: string): number {
   const rows = [Array.from({ length: b.length + 1 }, (_, index) => index)];

@@ -108,10 +108,10 @@ export function rolloutRolePolicyRules(name: string): {
     verbs: [verb],
     resourceNames: [role],
   });
-  const own = getRolloutRoleName(name);
+  const rolloutRole = getRolloutRoleName(name);
   return {
-    cluster: [allow("patch", "clusterroles", own)],
-    namespace: [allow("get", "roles", name), allow("patch", "roles", own)],
+    cluster: [allow("patch", "clusterroles", rolloutRole)],
+    namespace: [allow("get", "roles", name), allow("patch", "roles", rolloutRole)],
   };
 }
 

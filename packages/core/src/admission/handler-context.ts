@@ -84,10 +84,10 @@ export function createContext(
     if (!hasEnded) return;
     const { aborted: hasTimedOut } = abort.signal;
     callAfterEnd(method, hasTimedOut);
-    const why = hasTimedOut
+    const advice = hasTimedOut
       ? "after its review had timed out: pass the signal of the context to slow calls"
       : "after the end of its review: use await for all promises";
-    throw new GatewrightError("GW_CONTEXT_ENDED", `plugin "${plugin.name}" called ${method}() ${why}`);
+    throw new GatewrightError("GW_CONTEXT_ENDED", `plugin "${plugin.name}" called ${method}() ${advice}`);
   };
   // Rounded down, because a deadline that is less than a millisecond early does no harm.
   const deadline = Math.floor(Date.now() + until - performance.now());

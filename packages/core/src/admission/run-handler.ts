@@ -87,12 +87,15 @@ export async function runHandler(
   try {
     // Without `aroundHandler`, this is `hook.handle(request, context)`. `plugin.run` only notes whose code runs.
     let returned = plugin.run(
-      () => around({ plugin: plugin.name, phase, request, context }, (given) => hook.handle(request, given)),
+      () =>
+        around({ plugin: plugin.name, phase, request, context }, (handlerContext) =>
+          hook.handle(request, handlerContext),
+        ),
       request.uid,
     );
     const isPromise = typeof (returned as Partial<Promise<unknown>> | undefined)?.then === "function";
     if (isPromise) returned = await waitFor(returned, plugin, timeoutMs);
-    expectNoResult(returned, request, phase);
+    assertNoResult(returned, request, phase);
   } catch (cause) {
     error = toPluginError(plugin, cause, "GW_PLUGIN_ERROR", phase);
     if (error.code === "GW_PLUGIN_TIMEOUT") reason = cause as Error;
@@ -129,7 +132,7 @@ async function waitFor(returned: unknown, { name }: LoadedPlugin, timeoutMs: num
  * Throws a TypeError if a handler tried to allow, deny or change a request by its return value, such as `false`. Such a
  * value has no effect.
  */
-function expectNoResult(returned: unknown, request: AdmissionRequest, phase: Phase): void {
+function assertNoResult(returned: unknown, request: AdmissionRequest, phase: Phase): void {
   // A mutator can be an arrow function that returns the assigned value: `({ object }) => (object.a = 1)`.
   const isDecision =
     phase === "mutate" ? returned === false || (isRecord(returned) && "allowed" in returned) : returned !== undefined;

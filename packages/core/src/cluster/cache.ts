@@ -61,26 +61,26 @@ export function startCaches({ connection, reads, log, clock, registry }: CachesO
     };
     return read.selections.map((selection) => startCache({ ...options, selection }));
   };
-  const ofRead = new Map(reads.map((read) => [read, start(read)]));
-  const caches = [...ofRead.values()].flat();
+  const cachesByRead = new Map(reads.map((read) => [read, start(read)]));
+  const caches = [...cachesByRead.values()].flat();
   const byResource = Map.groupBy(caches, ({ resource }) => resource);
-  const gauge = (name: string, help: string, getValue: (own: readonly Cache[]) => number) =>
+  const gauge = (name: string, help: string, getValue: (resourceCaches: readonly Cache[]) => number) =>
     new Gauge({
       name: `gatewright_cluster_cache_${name}`,
       help,
       labelNames: ["resource"],
       registers: [registry],
       collect() {
-        for (const [resource, own] of byResource) this.set({ resource }, getValue(own));
+        for (const [resource, resourceCaches] of byResource) this.set({ resource }, getValue(resourceCaches));
       },
     });
-  gauge("synced", "1 if all objects of a resource were listed", (own) =>
-    Number(own.every((cache) => cache.isSynced())),
+  gauge("synced", "1 if all objects of a resource were listed", (resourceCaches) =>
+    Number(resourceCaches.every((cache) => cache.isSynced())),
   );
-  gauge("stale", "1 if a cache has been out of date for more than 8 s", (own) =>
-    Number(own.some((cache) => cache.isStale())),
+  gauge("stale", "1 if a cache has been out of date for more than 8 s", (resourceCaches) =>
+    Number(resourceCaches.some((cache) => cache.isStale())),
   );
-  gauge("objects", "Number of objects in the cache of a resource", (own) => sum(own, "size"));
+  gauge("objects", "Number of objects in the cache of a resource", (resourceCaches) => sum(resourceCaches, "size"));
   new Counter({
     name: "gatewright_cluster_cache_lists_total",
     help: "Number of successful lists of a resource",
@@ -88,11 +88,11 @@ export function startCaches({ connection, reads, log, clock, registry }: CachesO
     registers: [registry],
     collect() {
       this.reset();
-      for (const [resource, own] of byResource) this.inc({ resource }, sum(own, "lists"));
+      for (const [resource, resourceCaches] of byResource) this.inc({ resource }, sum(resourceCaches, "lists"));
     },
   });
   return {
-    of: (read) => ofRead.get(read) ?? [],
+    of: (read) => cachesByRead.get(read) ?? [],
     async close() {
       await Promise.all(caches.map((cache) => cache.close()));
     },

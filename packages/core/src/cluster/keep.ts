@@ -17,7 +17,7 @@ class CachedObject implements KubernetesObject {
     try {
       const { managedFields: _, ...metadata } = object.metadata ?? {};
       const kept = keep({ ...object, metadata });
-      expectJson(kept);
+      assertJson(kept);
       this.kept = toFrozenData(kept);
     } catch (cause) {
       // The cache must not get this error, because it would list all objects again.
@@ -51,11 +51,11 @@ export function isIgnored(object: KubernetesObject): boolean {
 }
 
 /** Refuses values such as a Map, whose frozen copy would be an empty object. */
-function expectJson(value: unknown): void {
+function assertJson(value: unknown): void {
   const type = Object.prototype.toString.call(value).slice(8, -1);
   if (["Undefined", "Null", "Boolean", "Number", "String"].includes(type)) return;
   if (type !== "Object" && type !== "Array") {
     throw new TypeError(`the function must return JSON data, not a ${type}`);
   }
-  for (const member of Object.values(value as object)) expectJson(member);
+  for (const member of Object.values(value as object)) assertJson(member);
 }

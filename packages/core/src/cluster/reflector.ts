@@ -47,7 +47,7 @@ const LIST_MS = 60_000;
 const BACKOFF_MS = 250;
 const MAX_BACKOFF_MS = 5_000;
 /** Milliseconds after which an open watch counts as successful, even if it has received no events. */
-const SOUND_MS = 10_000;
+const HEALTHY_WATCH_MS = 10_000;
 /** A watch counts as failed if it ends within this time without any event, as in client-go (`VeryShortWatchError`). */
 const SHORT_WATCH_MS = 1_000;
 
@@ -117,7 +117,7 @@ export function startReflector(options: ReflectorOptions): Reflector {
     backoff = 0;
   };
 
-  const lostTouch = (): void => {
+  const markDisconnected = (): void => {
     freshUntil = Math.min(freshUntil, clock.now() + GRACE_MS);
   };
 
@@ -135,9 +135,10 @@ export function startReflector(options: ReflectorOptions): Reflector {
     let events = 0;
     const watchdog = async (): Promise<void> => {
       while (!watch.signal.aborted) {
-        const left = deadline - clock.now();
-        if (left <= 0) watch.abort(openedAt !== undefined ? SILENT : new Error("the watch did not start in time"));
-        else await clock.delay(left, watch.signal);
+        const remainingMs = deadline - clock.now();
+        if (remainingMs <= 0)
+          watch.abort(openedAt !== undefined ? SILENT : new Error("the watch did not start in time"));
+        else await clock.delay(remainingMs, watch.signal);
       }
     };
     const guarded = watchdog();
@@ -174,7 +175,7 @@ export function startReflector(options: ReflectorOptions): Reflector {
       }
     } catch (error) {
       // The watch worked before it broke, so this is the first failure of a new series.
-      if (openedAt !== undefined && clock.now() - openedAt >= SOUND_MS) onEvent();
+      if (openedAt !== undefined && clock.now() - openedAt >= HEALTHY_WATCH_MS) onEvent();
       if (error !== SILENT) throw error;
     } finally {
       stopping.signal.removeEventListener("abort", stop);
@@ -182,16 +183,16 @@ export function startReflector(options: ReflectorOptions): Reflector {
       await guarded;
     }
     onEvent();
-    lostTouch();
+    markDisconnected();
   };
 
   /** Logs the error of a list or watch call. Returns the milliseconds to wait before the next attempt. */
   const failed = (error: unknown): number => {
     const { status, retryAfterSeconds = 0 } = (error ?? {}) as Partial<ClusterError>;
-    if (!canGoOn(error)) version = undefined;
+    if (!canResume(error)) version = undefined;
     // After a 410, a new list can start without a long delay, unless the last list was a moment ago and did not help.
-    if (status === 410 && clock.now() - listedAt >= SOUND_MS) backoff = 0;
-    lostTouch();
+    if (status === 410 && clock.now() - listedAt >= HEALTHY_WATCH_MS) backoff = 0;
+    markDisconnected();
     const first = status === 403 ? "error" : "warn";
     const level = failures === 0 ? first : "debug";
     log[level]({ resource, err: error }, "cannot watch the resource; retrying");
@@ -240,7 +241,7 @@ function isLower(revision: string, other: string): boolean {
  * Returns whether a watch can continue from its last `resourceVersion` after an error. This is possible if the API
  * server was only unreachable or overloaded.
  */
-function canGoOn(error: unknown): boolean {
+function canResume(error: unknown): boolean {
   // Checks the fields and not the class, because an adapter can have another copy of `@gatewright/core`.
   const { code, status } = (error ?? {}) as Partial<ClusterError>;
   if (code !== "GW_CLUSTER" || status === undefined) return false;

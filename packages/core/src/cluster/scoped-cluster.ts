@@ -36,7 +36,7 @@ const CALL_MS = 5_000;
 /**
  * Returns a function that creates `context.cluster` for the handlers of one plugin.
  *
- * @param behind - the shared connection and caches; undefined only for a plugin that declares no resources
+ * @param backend - the shared connection and caches; undefined only for a plugin that declares no resources
  */
 export function createScopedCluster(
   plugin: string,
@@ -143,8 +143,8 @@ class ScopedCluster {
     this.#expectName("delete", resource, name);
     const { logWrite } = this.#scope;
     if (logWrite) return Promise.resolve(logWrite("delete", resource, { name, namespace }));
-    const which = { ...options, namespace: namespace || undefined };
-    return connection.delete(resource, name, { ...which, ...this.#limits() });
+    const callOptions = { ...options, namespace: namespace || undefined };
+    return connection.delete(resource, name, { ...callOptions, ...this.#limits() });
   };
 
   get namespace() {
@@ -162,12 +162,12 @@ class ScopedCluster {
     { resource, selection, transform }: Pick<Cache, "resource" | "selection" | "transform">,
     namespace: string | undefined,
   ): Promise<readonly KubernetesObject[]> {
-    const which = { ...selection, namespace: selection.namespace ?? (namespace || undefined) };
-    const key = JSON.stringify([resource, which]);
+    const callOptions = { ...selection, namespace: selection.namespace ?? (namespace || undefined) };
+    const key = JSON.stringify([resource, callOptions]);
     const known = this.#running.get(key);
     if (known !== undefined) return untilAborted(known, this.#scope.signal);
     const listed = connection
-      .list(resource, { ...which, transform, timeoutMs: CALL_MS, plugin: this.#plugin })
+      .list(resource, { ...callOptions, transform, timeoutMs: CALL_MS, plugin: this.#plugin })
       .then(({ items }) => items.map(transform))
       .finally(() => this.#running.delete(key));
     this.#running.set(key, listed);
@@ -176,16 +176,16 @@ class ScopedCluster {
 
   #put(verb: "create" | "update" | "apply", needed: readonly WriteVerb[], resource: string, object: KubernetesObject) {
     const { connection } = this.#openForWriting(verb, resource, needed);
-    const wrong = unusableName(object, verb === "create");
-    if (wrong !== undefined) return rejected(422, "Invalid", `${verb} ${resource}: ${wrong}`);
+    const nameMistake = unusableName(object, verb === "create");
+    if (nameMistake !== undefined) return rejected(422, "Invalid", `${verb} ${resource}: ${nameMistake}`);
     if (verb !== "create") this.#expectName(verb, resource, object.metadata?.name);
     const { logWrite } = this.#scope;
     if (logWrite) {
       logWrite(verb, resource, object.metadata ?? {});
       return Promise.resolve(freezeShared(object));
     }
-    const as: WriteOptions = { fieldManager: `gatewright-${this.#plugin}`, ...this.#limits() };
-    return connection[verb](resource, object, as).then(freezeShared);
+    const writeOptions: WriteOptions = { fieldManager: `gatewright-${this.#plugin}`, ...this.#limits() };
+    return connection[verb](resource, object, writeOptions).then(freezeShared);
   }
 
   #limits(): { signal: AbortSignal; timeoutMs: number } {

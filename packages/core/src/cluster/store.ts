@@ -22,7 +22,7 @@ export interface Store {
    *
    * @returns a function that ends the subscription
    */
-  subscribe(changed: OnObjectChanged): () => void;
+  subscribe(listener: OnObjectChanged): () => void;
 }
 
 /** Kubernetes objects by their namespace, and then by their name. Cluster-scoped objects have the namespace `""`. */
@@ -31,44 +31,43 @@ type Namespaces = Map<string, Map<string, KubernetesObject>>;
 /** @param transform - converts each object before it is stored, and returns a converted object as it is */
 export function createStore(transform: Transform = freezeShared): Store {
   let namespaces: Namespaces = new Map();
-  let everything: readonly KubernetesObject[] | undefined;
-  const all = () =>
-    (everything ??= Object.freeze([...namespaces.values()].flatMap((objects) => [...objects.values()])));
+  let snapshot: readonly KubernetesObject[] | undefined;
+  const all = () => (snapshot ??= Object.freeze([...namespaces.values()].flatMap((objects) => [...objects.values()])));
   const subscribers = new Set<OnObjectChanged>();
-  const tell: OnObjectChanged = (before, after) => {
+  const notify: OnObjectChanged = (before, after) => {
     // Most objects of a new list have not changed. After a restore of etcd, a resourceVersion can have another content.
     if (before && after && isEqualData(before, after)) return;
-    for (const changed of subscribers) changed(before, after);
+    for (const listener of subscribers) listener(before, after);
   };
   return {
     get: (name, namespace = "") => namespaces.get(namespace)?.get(name),
     list(namespace, matches) {
-      const within = namespace === undefined ? all() : [...(namespaces.get(namespace)?.values() ?? [])];
-      if (matches === undefined) return Object.freeze(within);
-      return Object.freeze(within.filter(({ metadata }) => matches(metadata?.labels)));
+      const objects = namespace === undefined ? all() : [...(namespaces.get(namespace)?.values() ?? [])];
+      if (matches === undefined) return Object.freeze(objects);
+      return Object.freeze(objects.filter(({ metadata }) => matches(metadata?.labels)));
     },
     size: () => all().length,
     replace(items) {
       const replaced: Namespaces = new Map();
       const stored = items.map(transform);
       for (const item of stored) put(replaced, item);
-      const gone = namespaces;
+      const previous = namespaces;
       namespaces = replaced;
-      everything = undefined;
+      snapshot = undefined;
       if (subscribers.size === 0) return;
-      for (const item of stored) tell(remove(gone, item), item);
-      for (const within of gone.values()) for (const object of within.values()) tell(object, undefined);
+      for (const item of stored) notify(remove(previous, item), item);
+      for (const objects of previous.values()) for (const object of objects.values()) notify(object, undefined);
     },
     apply({ type, object }) {
       if (type === "BOOKMARK") return;
-      everything = undefined;
+      snapshot = undefined;
       const item = transform(object);
-      if (type === "DELETED") tell(remove(namespaces, item) ?? item, undefined);
-      else tell(put(namespaces, item), item);
+      if (type === "DELETED") notify(remove(namespaces, item) ?? item, undefined);
+      else notify(put(namespaces, item), item);
     },
-    subscribe(changed) {
-      subscribers.add(changed);
-      return () => void subscribers.delete(changed);
+    subscribe(listener) {
+      subscribers.add(listener);
+      return () => void subscribers.delete(listener);
     },
   };
 }
@@ -83,23 +82,23 @@ export function freezeShared(object: KubernetesObject): KubernetesObject {
 /** Stores an object, and returns the previous version of the object. */
 function put(namespaces: Namespaces, object: KubernetesObject): KubernetesObject | undefined {
   const { name, namespace } = getKey(object);
-  let within = namespaces.get(namespace);
-  if (within === undefined) {
-    within = new Map();
-    namespaces.set(namespace, within);
+  let objects = namespaces.get(namespace);
+  if (objects === undefined) {
+    objects = new Map();
+    namespaces.set(namespace, objects);
   }
-  const before = within.get(name);
-  within.set(name, object);
+  const before = objects.get(name);
+  objects.set(name, object);
   return before;
 }
 
 /** Removes an object from the store, and returns its stored version. */
 function remove(namespaces: Namespaces, object: KubernetesObject): KubernetesObject | undefined {
   const { name, namespace } = getKey(object);
-  const within = namespaces.get(namespace);
-  const before = within?.get(name);
-  within?.delete(name);
-  if (within?.size === 0) namespaces.delete(namespace);
+  const objects = namespaces.get(namespace);
+  const before = objects?.get(name);
+  objects?.delete(name);
+  if (objects?.size === 0) namespaces.delete(namespace);
   return before;
 }
 

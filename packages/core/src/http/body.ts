@@ -92,9 +92,9 @@ export function readBody(ctx: Context, maxBytes: number, buffers: Buffers): Prom
 function getRawBody({ req, request }: Context): Buffer {
   // Google's Functions Framework and NestJS set `rawBody`, `express.raw()` sets `body`, and Koa's parsers use `request`.
   const { rawBody, body } = req as { rawBody?: unknown; body?: unknown };
-  for (const kept of [rawBody, (request as { rawBody?: unknown }).rawBody, body]) {
-    if (Buffer.isBuffer(kept)) return kept;
-    if (typeof kept === "string") return Buffer.from(kept);
+  for (const candidate of [rawBody, (request as { rawBody?: unknown }).rawBody, body]) {
+    if (Buffer.isBuffer(candidate)) return candidate;
+    if (typeof candidate === "string") return Buffer.from(candidate);
   }
   const message = "a middleware has already read the body: add the webhooks before body parsers";
   throw new BadRequestError(500, message);

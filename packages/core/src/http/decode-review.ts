@@ -57,18 +57,18 @@ export function decodeReview(body: Buffer): DecodedReview {
   const hasTooMany = largeIntegers > MAX_LARGE_INTEGERS;
   if (largeIntegers > 0 && !hasTooMany) ({ value: review, digits } = parse(text, parseJson));
   const { apiVersion, kind, request } = isRecord(review) ? review : {};
-  if (kind !== "AdmissionReview") throw bad("the body is not an AdmissionReview");
+  if (kind !== "AdmissionReview") throw badRequest("the body is not an AdmissionReview");
   if (apiVersion !== "admission.k8s.io/v1" && apiVersion !== "admission.k8s.io/v1beta1") {
-    throw bad("apiVersion must be admission.k8s.io/v1 or admission.k8s.io/v1beta1");
+    throw badRequest("apiVersion must be admission.k8s.io/v1 or admission.k8s.io/v1beta1");
   }
-  if (!isRequest(request)) throw bad("the AdmissionReview has no request");
+  if (!isRequest(request)) throw badRequest("the AdmissionReview has no request");
   expectName("uid", request.uid);
   expectName("namespace", request.namespace);
   expectName("username", request.userInfo.username);
   for (const field of ["object", "oldObject", "options"] as const) {
     // Go omits an empty object or writes null. Plugins get null in both cases.
     const value = (request[field] ??= null);
-    if (value !== null && !isRecord(value)) throw bad(`${field} must be an object or null`);
+    if (value !== null && !isRecord(value)) throw badRequest(`${field} must be an object or null`);
   }
   const memory = 3 * body.length + CONTAINER_BYTES * containers;
   const decoded: DecodedReview = { apiVersion, request, digits, memory };
@@ -95,11 +95,11 @@ function withoutObjects(decoded: DecodedReview, limit: string): DecodedReview {
   return { ...decoded, tooComplex: { reason: `it has more than ${limit}`, onlyRemovesFinalizers } };
 }
 
-const bad = (message: string) => new BadRequestError(400, message);
+const badRequest = (message: string) => new BadRequestError(400, message);
 
 function expectName(field: string, name: unknown): void {
   if (name === undefined || (typeof name === "string" && name.length <= MAX_NAME_LENGTH)) return;
-  throw bad(`${field} must be a string of at most ${MAX_NAME_LENGTH} characters`);
+  throw badRequest(`${field} must be a string of at most ${MAX_NAME_LENGTH} characters`);
 }
 
 function parse<T>(text: string, parser: (text: string) => T): T {
@@ -107,7 +107,7 @@ function parse<T>(text: string, parser: (text: string) => T): T {
     return parser(text);
   } catch {
     // V8's message quotes the body, which may be a Secret.
-    throw bad("the body is not JSON");
+    throw badRequest("the body is not JSON");
   }
 }
 

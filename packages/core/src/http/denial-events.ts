@@ -47,10 +47,10 @@ export function recordDenials(
 function createEvent(request: AdmissionRequest, { plugin, message }: PluginDenial) {
   const { operation, resource, userInfo, object, oldObject } = request;
   const name = request.name || (object ?? oldObject)?.metadata?.generateName || "";
-  const about = findInvolvedObject(request);
-  const { namespace } = about;
+  const involved = findInvolvedObject(request);
+  const { namespace } = involved;
   const { username = "" } = userInfo;
-  const id = JSON.stringify([about, plugin, username, operation, resource.resource]);
+  const id = JSON.stringify([involved, plugin, username, operation, resource.resource]);
   const time = new Date().toISOString().replace(/\.\d+Z$/, "Z");
   return {
     apiVersion: "v1",
@@ -60,7 +60,7 @@ function createEvent(request: AdmissionRequest, { plugin, message }: PluginDenia
       // Events about cluster-scoped objects belong to this namespace.
       namespace: namespace ?? "default",
     },
-    involvedObject: about,
+    involvedObject: involved,
     type: "Warning",
     reason: "Denied",
     count: 1,
@@ -90,9 +90,9 @@ const KINDS: Readonly<Record<string, string>> = {
 function findInvolvedObject(request: AdmissionRequest): InvolvedObject {
   const { operation, resource, subResource, object, oldObject } = request;
   const namespace = resource.resource === "namespaces" ? undefined : request.namespace || undefined;
-  const within = namespace === undefined ? {} : { namespace };
+  const namespaceOption = namespace === undefined ? {} : { namespace };
   const workload = operation === "CREATE" ? findWorkload(request) : undefined;
-  if (workload !== undefined) return { ...workload, ...within };
+  if (workload !== undefined) return { ...workload, ...namespaceOption };
   const { metadata } = oldObject ?? object ?? {};
   // Admission runs before validation, so a new name can have any length.
   const name = (request.name || metadata?.name || "").slice(0, 253);
@@ -107,7 +107,7 @@ function findInvolvedObject(request: AdmissionRequest): InvolvedObject {
     apiVersion,
     kind: kind ?? request.kind.kind,
     name,
-    ...within,
+    ...namespaceOption,
     ...(typeof uid === "string" && { uid }),
   };
 }
@@ -119,12 +119,12 @@ const RESOURCES: Readonly<Record<string, string>> = {
 };
 
 /** Adds the uid of an existing object, because `kubectl describe` shows only Events with this uid. */
-async function addUid(about: InvolvedObject, cluster: Pick<ClusterConnection, "get">): Promise<InvolvedObject> {
-  const { apiVersion, kind, name, namespace } = about;
+async function addUid(involved: InvolvedObject, cluster: Pick<ClusterConnection, "get">): Promise<InvolvedObject> {
+  const { apiVersion, kind, name, namespace } = involved;
   const resource = RESOURCES[`${apiVersion}/${kind}`];
-  if (about.uid !== undefined || resource === undefined || namespace === undefined) return about;
+  if (involved.uid !== undefined || resource === undefined || namespace === undefined) return involved;
   // `kubectl events --for` also shows Events without a uid.
   const found = await cluster.get(resource, name, { namespace }).catch(() => undefined);
   const uid = found?.metadata?.uid;
-  return uid === undefined ? about : { ...about, uid };
+  return uid === undefined ? involved : { ...involved, uid };
 }

@@ -53,8 +53,8 @@ export function toAdmissionResponse(request: AdmissionRequest, outcome: Outcome)
 export function formatPluginErrors(request: AdmissionRequest, { errors: pluginErrors }: Outcome): string {
   const names = pluginErrors.map(({ plugin, code }) => `plugin "${plugin}" failed (${code})`);
   const { resource, subResource, operation, uid } = request;
-  const what = subResource ? `${resource.resource}/${subResource}` : resource.resource;
-  return `${names.join("; ")}: ${operation} ${what}, review ${uid}`;
+  const resourceName = subResource ? `${resource.resource}/${subResource}` : resource.resource;
+  return `${names.join("; ")}: ${operation} ${resourceName}, review ${uid}`;
 }
 
 /**
@@ -105,8 +105,8 @@ function asManyAsFit(lines: string[]): string[] {
   let end = 0;
   for (const line of lines) ends.push((end += length(line)));
   if (end <= TOTAL) return lines;
-  const fitting = ends.filter((reached) => reached <= TOTAL - ROOM_FOR_THE_COUNT).length;
-  return [...lines.slice(0, fitting), `and ${lines.length - fitting} more warnings`];
+  const fittingCount = ends.filter((reached) => reached <= TOTAL - ROOM_FOR_THE_COUNT).length;
+  return [...lines.slice(0, fittingCount), `and ${lines.length - fittingCount} more warnings`];
 }
 
 function escape(text: string): string {

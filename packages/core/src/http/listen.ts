@@ -35,8 +35,8 @@ export function limitConnections(server: Server, total: number): void {
     if (count > total / 2) return void socket.destroy();
     open.set(client, count);
     socket.once("close", () => {
-      const left = (open.get(client) ?? 1) - 1;
-      if (left > 0) open.set(client, left);
+      const remaining = (open.get(client) ?? 1) - 1;
+      if (remaining > 0) open.set(client, remaining);
       else open.delete(client);
     });
   });

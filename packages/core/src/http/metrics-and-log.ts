@@ -152,17 +152,17 @@ function getLevel({ kind, unenforced }: Outcome): "debug" | "info" | "error" {
 
 function logOutcome(log: Logger, request: AdmissionRequest, outcome: Outcome, milliseconds: number): void {
   const fields = { ...describeRequest(request), ms: Math.round(milliseconds * 100) / 100 };
-  const told = outcome.unenforced.map(({ error: pluginError, ...finding }) =>
-    pluginError === undefined ? finding : { ...finding, ...getLine(pluginError) },
+  const unenforcedFields = outcome.unenforced.map(({ error: pluginError, ...finding }) =>
+    pluginError === undefined ? finding : { ...finding, ...toErrorFields(pluginError) },
   );
-  const unenforced = told.length > 0 ? told : undefined;
+  const unenforced = unenforcedFields.length > 0 ? unenforcedFields : undefined;
   const denials = outcome.denials.map(({ plugin, message, field }) => ({ plugin, message, field }));
-  const errors = outcome.errors.map(getLine);
-  const said = outcome.kind === "allow" ? told : [...denials, ...errors];
-  const plugins = [...new Set(said.map(({ plugin }) => plugin))].join(",");
+  const errors = outcome.errors.map(toErrorFields);
+  const findings = outcome.kind === "allow" ? unenforcedFields : [...denials, ...errors];
+  const plugins = [...new Set(findings.map(({ plugin }) => plugin))].join(",");
   if (outcome.kind === "deny") {
-    const broken = errors.length > 0 ? { errors } : {};
-    log.info({ ...fields, plugin: plugins, denials, ...broken, unenforced }, "denied");
+    const errorFields = errors.length > 0 ? { errors } : {};
+    log.info({ ...fields, plugin: plugins, denials, ...errorFields, unenforced }, "denied");
   } else if (outcome.kind === "error") {
     log.error({ ...fields, plugin: plugins, errors, unenforced }, "plugin error");
   } else if (outcome.patch.length > 0) {
@@ -195,7 +195,7 @@ function describeRequest(request: AdmissionRequest) {
 }
 
 /** Returns the log fields for an error of a plugin, including its cause. */
-function getLine({ plugin, code, cause }: PluginError): {
+function toErrorFields({ plugin, code, cause }: PluginError): {
   plugin: string;
   code: string;
   cause: string;

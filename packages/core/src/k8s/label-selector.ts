@@ -47,11 +47,11 @@ export function chooseLabels(
   labels: Readonly<Record<string, string>> = {},
 ): Record<string, string> {
   const chosen = new Map(Object.entries(labels));
-  for (const [key, own] of Map.groupBy(requirements, (requirement) => requirement.key)) {
-    const listed = own.flatMap(({ values = [] }) => values);
+  for (const [key, keyRequirements] of Map.groupBy(requirements, (requirement) => requirement.key)) {
+    const listed = keyRequirements.flatMap(({ values = [] }) => values);
     // The last candidate is for `Exists` and `NotIn`.
     const value = [chosen.get(key), ...listed, "gatewright-self-test"].find((candidate) =>
-      matchesLabels(own, candidate === undefined ? {} : { [key]: candidate }),
+      matchesLabels(keyRequirements, candidate === undefined ? {} : { [key]: candidate }),
     );
     if (value === undefined) chosen.delete(key);
     else chosen.set(key, value);
@@ -63,11 +63,11 @@ export function chooseLabels(
 export function findSelectorMistake(requirements: readonly LabelRequirement[]): string | undefined {
   for (const { key, values = [] } of requirements) {
     if (!LABEL_KEY.test(key)) return `"${key}" is not a valid key of a label`;
-    const wrong = values.find((value) =>
+    const invalid = values.find((value) =>
       key === NAME_LABEL ? !NAMESPACE_NAME.test(value) : value.length > 63 || !VALUE.test(value),
     );
-    if (wrong !== undefined) {
-      return `the label ${key} is never "${wrong}": write a valid value, without wildcards`;
+    if (invalid !== undefined) {
+      return `the label ${key} is never "${invalid}": write a valid value, without wildcards`;
     }
   }
   const labels = chooseLabels(requirements);

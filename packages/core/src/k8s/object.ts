@@ -110,9 +110,9 @@ export function toValidatingRequest(request: AdmissionRequest): AdmissionRequest
   const { name, generateName } = object.metadata ?? {};
   if (!name && !generateName) return request;
   // The API server adds five random characters. The suffix is constant here, so that a test can name the object.
-  const given = name || `${generateName?.slice(0, 58)}x7k2p`;
+  const finalName = name || `${generateName?.slice(0, 58)}x7k2p`;
   const creationTimestamp = `${new Date().toISOString().slice(0, 19)}Z`;
   const uid = crypto.randomUUID();
-  const metadata = { ...object.metadata, name: given, uid, creationTimestamp };
-  return { ...request, name: given, object: { ...object, metadata } };
+  const metadata = { ...object.metadata, name: finalName, uid, creationTimestamp };
+  return { ...request, name: finalName, object: { ...object, metadata } };
 }

@@ -82,11 +82,11 @@ export function findResourceMistake(
   }
   const subresources = named.flatMap((entry) => entry.subresources);
   if (["", "*", ...subresources].includes(subresource)) return undefined;
-  const meant = closestMatch(subresource, subresources, 3);
+  const suggestion = closestMatch(subresource, subresources, 3);
   const problem = `${resource} have no subresource "${subresource}"`;
-  return meant === undefined
+  return suggestion === undefined
     ? { problem, instead: {}, severity: "warning" }
-    : { problem, instead: { subresource: meant }, severity: "error" };
+    : { problem, instead: { subresource: suggestion }, severity: "error" };
 }
 
 /**
@@ -103,8 +103,8 @@ function findSimilar(group: string, resource: string, served: readonly ServedRes
   if (same !== undefined) return { resource: same.resource };
   if (isCustomGroup(group)) {
     const groups = found.map((entry) => entry.group);
-    const meant = groups.find((candidate) => `${candidate}.k8s.io` === group) ?? closestMatch(group, groups, 2);
-    if (meant !== undefined) return { group: meant };
+    const suggestion = groups.find((candidate) => `${candidate}.k8s.io` === group) ?? closestMatch(group, groups, 2);
+    if (suggestion !== undefined) return { group: suggestion };
     if (word === resource) return {};
     return { resource: word.endsWith("s") ? word : getPlural(word) };
   }
@@ -112,12 +112,12 @@ function findSimilar(group: string, resource: string, served: readonly ServedRes
   if (first !== undefined) return { group: first.group, resource: first.resource };
   const inGroup = served.filter((entry) => entry.group === group).map((entry) => entry.resource);
   if (inGroup.length > 0) {
-    const meant = closestMatch(word, inGroup, 2);
-    return meant === undefined ? {} : { resource: meant };
+    const suggestion = closestMatch(word, inGroup, 2);
+    return suggestion === undefined ? {} : { resource: suggestion };
   }
   const short = bare.replace(/^core$/, "");
-  const meant = [...builtinGroups].find((candidate) => candidate === short || candidate.startsWith(`${short}.`));
-  return meant === undefined ? {} : { group: meant };
+  const suggestion = [...builtinGroups].find((candidate) => candidate === short || candidate.startsWith(`${short}.`));
+  return suggestion === undefined ? {} : { group: suggestion };
 }
 
 /**
@@ -133,8 +133,8 @@ export function correctResourceKey(key: string): string | undefined {
   const [name = "", group] = key.split("/").toReversed();
   const { resource } = findSimilar("*", name, builtinResources);
   const found = builtinResources.filter((entry) => entry.resource === resource);
-  const meant = found.find((entry) => entry.group === group) ?? found[0];
-  return meant && resourceKey(meant, meant.versions[0] ?? "v1");
+  const suggestion = found.find((entry) => entry.group === group) ?? found[0];
+  return suggestion && resourceKey(suggestion, suggestion.versions[0] ?? "v1");
 }
 
 /** Returns the operations for which the API server calls webhooks: for example, only CONNECT for `pods/exec`. */

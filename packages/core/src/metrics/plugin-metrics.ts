@@ -46,8 +46,8 @@ export function createPluginMetrics(registry: Registry, owner: Owner): PluginMet
     const series = new Set<string>();
     let isLogged = false;
     return (call: (labels: object, value?: number) => void, isRemoval = false) =>
-      (...given: unknown[]): void => {
-        const [labels, value] = typeof given[0] === "object" ? given : [{}, given[0]];
+      (...args: unknown[]): void => {
+        const [labels, value] = typeof args[0] === "object" ? args : [{}, args[0]];
         const key = JSON.stringify(Object.entries(labels ?? {}).toSorted(([a], [b]) => (a < b ? -1 : 1)));
         if (isRemoval) series.delete(key);
         else if (series.size < MAX_SERIES) series.add(key);

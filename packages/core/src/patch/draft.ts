@@ -236,10 +236,10 @@ function expectPlain(value: object, path: readonly (string | number)[]): void {
   throw invalidValueError(path, `an instance of ${value.constructor?.name ?? "a class"}`);
 }
 
-function invalidValueError(path: readonly (string | number)[], what: string): GatewrightError {
+function invalidValueError(path: readonly (string | number)[], description: string): GatewrightError {
   return new GatewrightError(
     "GW_PATCH_NOT_JSON",
-    `${toJsonPointer(...path)} was set to ${what}, which JSON does not support`,
+    `${toJsonPointer(...path)} was set to ${description}, which JSON does not support`,
   );
 }
 

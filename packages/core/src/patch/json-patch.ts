@@ -81,16 +81,16 @@ export function restoreDigits(value: unknown, digits: IntegerDigits): void {
 }
 
 /** Maximum number of changes in the text that `formatPatch` returns. */
-const NAMED = 20;
+const MAX_LISTED_CHANGES = 20;
 
 /**
  * Returns the changes of a JSON Patch as text, such as `add /spec/securityContext`. The option `withValues` adds the
  * new values. Never log these values, because they can be secret.
  */
 export function formatPatch(patch: readonly PatchOperation[], withValues = false): string {
-  const named = patch.slice(0, NAMED).map((operation) => {
-    const what = `${operation.op} ${operation.path}`;
-    return operation.op === "remove" || !withValues ? what : `${what} ${shorten(JSON.stringify(operation.value))}`;
+  const named = patch.slice(0, MAX_LISTED_CHANGES).map((operation) => {
+    const change = `${operation.op} ${operation.path}`;
+    return operation.op === "remove" || !withValues ? change : `${change} ${shorten(JSON.stringify(operation.value))}`;
   });
   const more = patch.length - named.length;
   return [...named, ...(more > 0 ? [`and ${more} more`] : [])].join("; ");

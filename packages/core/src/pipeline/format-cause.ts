@@ -34,23 +34,24 @@ export function describeError(error: unknown): string {
   const reason = cause.message || (cause.code ?? "");
   const message = error.message.includes(reason) ? error.message : `${error.message}: ${reason}`;
   const lines = String(error.stack).split("\n");
-  const places = lines.flatMap((line) => {
-    const [, scheme, path] = PLACE.exec(line) ?? [];
+  const frames = lines.flatMap((line) => {
+    const [, scheme, path] = STACK_FRAME.exec(line) ?? [];
     if (path === undefined) return [];
     return scheme === undefined ? path : unescape(path);
   });
   // The plugin's frames are between those of functions that it has called, and those of its caller.
-  const start = places.findIndex((frame) => !OURS.test(frame));
-  const end = places.findIndex((frame, index) => index > start && OURS.test(frame));
-  const own = places.slice(start, end === -1 ? undefined : end);
-  const place = own.find((frame) => !frame.includes("/node_modules/")) ?? (start === 0 ? own[0] : undefined);
+  const start = frames.findIndex((frame) => !GATEWRIGHT_SOURCE.test(frame));
+  const end = frames.findIndex((frame, index) => index > start && GATEWRIGHT_SOURCE.test(frame));
+  const ownFrames = frames.slice(start, end === -1 ? undefined : end);
+  const place =
+    ownFrames.find((frame) => !frame.includes("/node_modules/")) ?? (start === 0 ? ownFrames[0] : undefined);
   if (place === undefined) return message;
   const inFolder = relative(process.cwd(), place);
   return `${message} (${inFolder.startsWith("..") ? place : inFolder})`;
 }
 
 /** Matches a line of a stack, such as `at handle (file:///app/plugins/team.ts:12:5)`. */
-const PLACE = /(?:^| at |async |\()(file:\/\/)?(\/.+?:\d+(?::\d+)?)\)?$/;
+const STACK_FRAME = /(?:^| at |async |\()(file:\/\/)?(\/.+?:\d+(?::\d+)?)\)?$/;
 
 /** Matches the source files of Gatewright itself, which are not the reason of a plugin's error. */
-const OURS = /(?:\/node_modules\/gatewright|\/(?:@gatewright|packages)\/(?:cli|core|kubernetes))\//;
+const GATEWRIGHT_SOURCE = /(?:\/node_modules\/gatewright|\/(?:@gatewright|packages)\/(?:cli|core|kubernetes))\//;

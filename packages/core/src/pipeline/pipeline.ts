@@ -89,7 +89,7 @@ export interface PipelineOptions {
  *   were set up.
  */
 export async function createPipeline(options: PipelineOptions): Promise<Pipeline> {
-  expectSupportedNode();
+  assertSupportedNode();
   const { log = silentLogger, observer = {}, registry = new Registry() } = options;
   const loaded = await loadWebhooks(options.webhooks, log);
   const cluster = await openCluster(loaded, options.cluster, log, registry);
@@ -148,7 +148,7 @@ function addExceptionMetrics(registry: Registry, plugins: readonly LoadedPlugin[
   });
 }
 
-function expectSupportedNode(): void {
+function assertSupportedNode(): void {
   // Without this check, an older version of Node.js fails later with an unclear error.
   const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
   if (major > 22 || (major === 22 && minor >= 18)) return;

@@ -20,9 +20,9 @@ export function createReadiness(
   staleReads: (access: ClusterAccess) => string[],
 ): () => Promise<string[]> {
   // Until a plugin has answered, its `ready` function is not called again.
-  const asked = new Map<LoadedPlugin, Promise<boolean>>();
+  const pendingChecks = new Map<LoadedPlugin, Promise<boolean>>();
   const loggers = new Map<Logger, ReturnType<typeof limitErrors>>();
-  const ask = async ({ definition, state, log, run }: LoadedPlugin): Promise<boolean> => {
+  const callReady = async ({ definition, state, log, run }: LoadedPlugin): Promise<boolean> => {
     try {
       return (await run(() => definition.ready?.(state))) !== false;
     } catch (error) {
@@ -34,10 +34,10 @@ export function createReadiness(
   };
   const isReady = async (plugin: LoadedPlugin): Promise<boolean> => {
     if (plugin.definition.ready === undefined) return true;
-    let answer = asked.get(plugin);
+    let answer = pendingChecks.get(plugin);
     if (answer === undefined) {
-      answer = ask(plugin).finally(() => asked.delete(plugin));
-      asked.set(plugin, answer);
+      answer = callReady(plugin).finally(() => pendingChecks.delete(plugin));
+      pendingChecks.set(plugin, answer);
     }
     return Promise.race([answer, delay(READY_WAIT_MS, false, { ref: false })]);
   };

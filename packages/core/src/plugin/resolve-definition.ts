@@ -228,15 +228,15 @@ function isOutOfScope({ group, resource }: ResourceParts, scope: Rule["scope"] =
 function findKeyMistake(key: string): Pick<ResourceMistake, "problem" | "severity"> | undefined {
   const parts = parseResourcePattern(key);
   if (parts === undefined) {
-    const meant = correctResourceKey(key);
-    const hint = meant === undefined ? "" : ` (did you mean "${meant}"?)`;
+    const suggestion = correctResourceKey(key);
+    const hint = suggestion === undefined ? "" : ` (did you mean "${suggestion}"?)`;
     const problem = `write a resource as "v1/pods" or "apps/v1/deployments"${hint}`;
     return { problem, severity: "error" };
   }
   const mistake = findResourceMistake(parts);
   if (mistake === undefined || Object.keys(mistake.instead).length === 0) return mistake;
-  const meant = formatResourceKey({ ...parts, ...mistake.instead });
-  return { ...mistake, problem: `${mistake.problem}; write "${meant}"` };
+  const suggestion = formatResourceKey({ ...parts, ...mistake.instead });
+  return { ...mistake, problem: `${mistake.problem}; write "${suggestion}"` };
 }
 
 /** Finds mistakes in the name of a resource that a plugin reads or writes. */

@@ -149,8 +149,8 @@ export async function handleObject(
     assertActive(verb) {
       const pluginCall = `plugin "${plugin.name}" called ${verb}()`;
       if (ended) {
-        const why = "after the end of reconcile.handle: use await for all promises";
-        throw new GatewrightError("GW_CONTEXT_ENDED", `${pluginCall} ${why}`);
+        const reason = "after the end of reconcile.handle: use await for all promises";
+        throw new GatewrightError("GW_CONTEXT_ENDED", `${pluginCall} ${reason}`);
       }
       if (term.signal.aborted || !term.isHeld()) throw leadershipLostError(pluginCall);
     },
@@ -179,14 +179,14 @@ export async function handleObject(
  * @param pluginCall - the beginning of the message: the plugin and its call
  */
 export function leadershipLostError(pluginCall: string): GatewrightError {
-  const why = "after this server lost the Lease or was closed; another server may reconcile now";
-  return new GatewrightError("GW_RECONCILE_ENDED", `${pluginCall} ${why}`);
+  const reason = "after this server lost the Lease or was closed; another server may reconcile now";
+  return new GatewrightError("GW_RECONCILE_ENDED", `${pluginCall} ${reason}`);
 }
 
 function toSeconds(result: void | ReconcileResult): number {
-  const strange = Object.keys(result ?? {}).find((key) => key !== "requeueAfterSeconds");
-  if (strange !== undefined) {
-    throw new TypeError(`reconcile.handle returned ${strange}: return { requeueAfterSeconds } or nothing`);
+  const unknownKey = Object.keys(result ?? {}).find((key) => key !== "requeueAfterSeconds");
+  if (unknownKey !== undefined) {
+    throw new TypeError(`reconcile.handle returned ${unknownKey}: return { requeueAfterSeconds } or nothing`);
   }
   const seconds: unknown = result?.requeueAfterSeconds ?? 0;
   if (typeof seconds === "number" && seconds >= 0 && seconds < Number.POSITIVE_INFINITY) {
@@ -213,11 +213,11 @@ export interface MappedKeys {
   /** Returns the keys for all existing objects. */
   all(): string[];
   /**
-   * Calls `concern` after each change, with the key of each object to reconcile.
+   * Calls `enqueue` after each change, with the key of each object to reconcile.
    *
    * @returns a function that ends these calls
    */
-  follow(concern: (key: string) => void): () => void;
+  follow(enqueue: (key: string) => void): () => void;
 }
 
 /** Finds the objects that a plugin must reconcile, in the caches of the resources that the plugin watches. */
@@ -225,7 +225,7 @@ export function createConcernedKeys(plugin: ReconcilingPlugin, getCaches: GetCac
   const { reconcile, log, run } = plugin;
   const broken = new Set<string>();
   type KeysOf = (object: KubernetesObject) => string[];
-  const own: KeysOf = (object) => (isIgnored(object) ? [] : keysIn(object.metadata as ObjectKey));
+  const getOwnKeys: KeysOf = (object) => (isIgnored(object) ? [] : keysIn(object.metadata as ObjectKey));
   const watched = Object.entries(reconcile.watches ?? {}).map(([resource, concerned]): [string, KeysOf] => [
     resource,
     (object) => {
@@ -247,20 +247,20 @@ export function createConcernedKeys(plugin: ReconcilingPlugin, getCaches: GetCac
       }
     },
   ]);
-  const sources = [[reconcile.resource, own] as const, ...watched];
+  const sources = [[reconcile.resource, getOwnKeys] as const, ...watched];
   return {
     all: () => [
       ...new Set(
         sources.flatMap(([resource, getKeys]) => getCaches(resource).flatMap((cache) => cache.list().flatMap(getKeys))),
       ),
     ],
-    follow(concern) {
+    follow(enqueue) {
       const stops = sources.flatMap(([resource, getKeys]) =>
         getCaches(resource).map((cache) =>
           cache.subscribe((before, after) => {
             const objects = [before, after].filter((object) => object !== undefined);
             // The objects that the old state concerned must be reconciled, too.
-            for (const key of new Set(objects.flatMap(getKeys))) concern(key);
+            for (const key of new Set(objects.flatMap(getKeys))) enqueue(key);
           }),
         ),
       );

@@ -34,10 +34,10 @@ export function startLeaderElection(options: ElectionOptions): HeldLease {
 
   /** Gets or renews the Lease. Returns whether this server holds the Lease now, or undefined if the call failed. */
   const hold = async (timeoutMs: number): Promise<boolean | undefined> => {
-    const asked = clock.now();
+    const attemptedAt = clock.now();
     try {
       const held = await lock.hold({ timeoutMs, signal });
-      if (held) heldUntil = asked + RENEW_DEADLINE_MS;
+      if (held) heldUntil = attemptedAt + RENEW_DEADLINE_MS;
       failures = 0;
       return held;
     } catch (err) {
@@ -62,9 +62,9 @@ export function startLeaderElection(options: ElectionOptions): HeldLease {
     for (;;) {
       const wait = Math.min(RETRY_PERIOD_MS, heldUntil - clock.now());
       await clock.delay(Math.max(0, wait), signal);
-      const left = heldUntil - clock.now();
-      if (signal.aborted || left <= 0) return;
-      if ((await hold(Math.min(left, CALL_MS))) === false) return;
+      const remainingMs = heldUntil - clock.now();
+      if (signal.aborted || remainingMs <= 0) return;
+      if ((await hold(Math.min(remainingMs, CALL_MS))) === false) return;
     }
   };
   const release = async (): Promise<void> => {
@@ -89,11 +89,11 @@ export function startLeaderElection(options: ElectionOptions): HeldLease {
         await Promise.race([ended, once(signal, "abort")]);
       }
       if (!signal.aborted) continue;
-      const over = new AbortController();
-      const late = clock.delay(STOP_TIMEOUT_MS, over.signal).then(() => "late");
-      const how = await Promise.race([ended, late]);
-      over.abort();
-      if (how === "late")
+      const timeout = new AbortController();
+      const late = clock.delay(STOP_TIMEOUT_MS, timeout.signal).then(() => "late");
+      const result = await Promise.race([ended, late]);
+      timeout.abort();
+      if (result === "late")
         log.warn(
           "this server is no longer the leader, but its work as the leader has not ended in time; another server takes over when the Lease expires",
         );

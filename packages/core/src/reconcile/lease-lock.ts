@@ -44,19 +44,19 @@ export function createLeaseLock(options: LeaseLockOptions): LeaseLock {
   let observedAt = Number.NEGATIVE_INFINITY;
   let mayBeHeld = false;
   const observe = (lease: Lease): void => {
-    const isNews = JSON.stringify(lease.spec) !== JSON.stringify(observed?.spec);
-    if (isNews) observedAt = clock.now();
+    const hasChanged = JSON.stringify(lease.spec) !== JSON.stringify(observed?.spec);
+    if (hasChanged) observedAt = clock.now();
     observed = lease;
   };
   const getHolder = (lease: Lease | undefined) => lease?.spec?.holderIdentity || undefined;
   /** Returns whether the Lease of another server has expired, by this server's clock. Clocks of servers differ. */
-  const isOver = () => clock.now() >= observedAt + LEASE_DURATION_MS;
+  const hasExpired = () => clock.now() >= observedAt + LEASE_DURATION_MS;
 
   const write = async (lease: Lease, spec: LeaseSpec, limits: CallOptions): Promise<void> => {
     const verb = lease.metadata?.resourceVersion === undefined ? "create" : "update";
     const whole = { ...lease, spec: { ...lease.spec, ...spec, renewTime: microTime() } };
-    const as = { fieldManager: "gatewright", ...limits };
-    observe((await connection[verb](LEASES, whole, as)) as Lease);
+    const writeOptions = { fieldManager: "gatewright", ...limits };
+    observe((await connection[verb](LEASES, whole, writeOptions)) as Lease);
   };
   const take = async (lease: Lease, limits: CallOptions): Promise<void> => {
     const { leaseTransitions = 0 } = lease.spec ?? {};
@@ -97,7 +97,7 @@ export function createLeaseLock(options: LeaseLockOptions): LeaseLock {
       observe(lease);
       const holder = getHolder(lease);
       mayBeHeld = holder === identity;
-      if (holder !== undefined && holder !== identity && !isOver()) return false;
+      if (holder !== undefined && holder !== identity && !hasExpired()) return false;
       await take(lease, limits);
       return true;
     },

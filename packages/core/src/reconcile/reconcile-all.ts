@@ -7,7 +7,7 @@ import { createConcernedKeys, createGetCaches, type ReconcilingPlugin, formatKey
  * Maximum number of times that a plugin can reconcile one object in a test. After that, the test fails, because the
  * plugin probably never stops.
  */
-const MOST_HANDLES = 100;
+const MAX_RECONCILES = 100;
 
 /**
  * Reconciles all objects in a test of plugins, until no more objects change. Leaves out calls that
@@ -20,7 +20,7 @@ export async function reconcileAll(plugins: readonly ReconcilingPlugin[], backen
     const { resource, watches = {} } = plugin.reconcile;
     return [resource, ...Object.keys(watches)].flatMap(createGetCaches(plugin, backend));
   });
-  const isInStep = async (cache: (typeof caches)[number]): Promise<boolean> => {
+  const isUpToDate = async (cache: (typeof caches)[number]): Promise<boolean> => {
     const { items } = await backend.connection.list(cache.resource, cache.selection);
     return (
       cache.isSynced() &&
@@ -33,7 +33,7 @@ export async function reconcileAll(plugins: readonly ReconcilingPlugin[], backen
   };
   /** Waits until the caches have the same objects as the API server. */
   const catchUp = async (): Promise<void> => {
-    for (const cache of new Set(caches)) while (!(await isInStep(cache))) await setImmediate();
+    for (const cache of new Set(caches)) while (!(await isUpToDate(cache))) await setImmediate();
   };
   const term = { signal: new AbortController().signal, isHeld: () => true };
   await catchUp();
@@ -55,14 +55,14 @@ export async function reconcileAll(plugins: readonly ReconcilingPlugin[], backen
       queue.delete(key);
       const count = (handles.get(key) ?? 0) + 1;
       handles.set(key, count);
-      if (count > MOST_HANDLES) {
+      if (count > MAX_RECONCILES) {
         throw new Error(
-          `plugin "${plugin.name}" reconciled ${formatKey(key)} ${MOST_HANDLES} times, because its own writes started it again: ` +
+          `plugin "${plugin.name}" reconciled ${formatKey(key)} ${MAX_RECONCILES} times, because its own writes started it again: ` +
             "write only if the object differs from the desired state",
         );
       }
-      const own = createGetCaches(plugin, backend)(plugin.reconcile.resource);
-      await handleObject(plugin, key, own, term);
+      const resourceCaches = createGetCaches(plugin, backend)(plugin.reconcile.resource);
+      await handleObject(plugin, key, resourceCaches, term);
       if (next() === undefined) await catchUp();
     }
   } finally {

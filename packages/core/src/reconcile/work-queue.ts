@@ -55,18 +55,18 @@ export function startWorkQueue({ work, concurrency, clock, signal }: WorkQueueOp
   // A Set preserves the order, and contains each key once.
   const first = new Set<string>();
   const last = new Set<string>();
-  const again = new Set<string>();
+  const dirty = new Set<string>();
   const active = new Set<string>();
   const running = new Set<Promise<void>>();
   const delayed = new Map<string, number>();
   const failures = new Map<string, number>();
 
   const depth = () => first.size + last.size;
-  let isTurnOfLast = false;
+  let isLowPriorityTurn = false;
   const take = (): string | undefined => {
     // The lists take turns, so that a user with constant changes does not delay the objects of others.
-    const keys = (isTurnOfLast && last.size > 0) || first.size === 0 ? last : first;
-    isTurnOfLast = keys === first;
+    const keys = (isLowPriorityTurn && last.size > 0) || first.size === 0 ? last : first;
+    isLowPriorityTurn = keys === first;
     const [key] = keys;
     if (key !== undefined) keys.delete(key);
     return key;
@@ -79,7 +79,7 @@ export function startWorkQueue({ work, concurrency, clock, signal }: WorkQueueOp
     active.add(key);
     await work(key);
     active.delete(key);
-    if (again.delete(key)) first.add(key);
+    if (dirty.delete(key)) first.add(key);
   };
   const fill = (): void => {
     // Each running worker has a key, or is about to take one.
@@ -92,7 +92,7 @@ export function startWorkQueue({ work, concurrency, clock, signal }: WorkQueueOp
     }
   };
   const add = (key: string): void => {
-    if (active.has(key)) again.add(key);
+    if (active.has(key)) dirty.add(key);
     else {
       last.delete(key);
       first.add(key);

@@ -15,8 +15,8 @@ export function createLogger(level: LogLevel = "info"): Logger {
   };
   const options = { level, base: null, timestamp: pino.stdTimeFunctions.isoTime, serializers };
   // Lines are written together, because each write costs a tenth of a small review's CPU time.
-  const together = { minLength: 4_096, periodicFlush: 100 };
-  if (!process.stdout.isTTY) return pino(options, pino.destination({ dest: 1, ...together }));
+  const buffering = { minLength: 4_096, periodicFlush: 100 };
+  if (!process.stdout.isTTY) return pino(options, pino.destination({ dest: 1, ...buffering }));
   return pino(options, { write: (line) => void process.stdout.write(formatLine(line)) });
 }
 

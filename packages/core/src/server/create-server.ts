@@ -147,8 +147,8 @@ export async function createServer(options: ServerOptions): Promise<Server> {
     };
     source.onChange((changed) => void useCertificate(changed).catch(onCertificateError));
 
-    const taken = await listen(https, { port, host });
-    url = `https://${formatHost(host)}:${taken}`;
+    const boundPort = await listen(https, { port, host });
+    url = `https://${formatHost(host)}:${boundPort}`;
     https.on("error", (err) => log.error({ err }, "cannot accept a connection"));
     let isStarted = false;
     // A server that could not start has no clients, and needs no grace period.
@@ -156,7 +156,7 @@ export async function createServer(options: ServerOptions): Promise<Server> {
     registration = await options.registration?.({
       connection: cluster.connection,
       endpoints,
-      port: taken,
+      port: boundPort,
       certificate: source,
       log,
       registry: metrics.registry,
@@ -167,7 +167,7 @@ export async function createServer(options: ServerOptions): Promise<Server> {
     started.resolve();
     let closing: Promise<void> | undefined;
     return {
-      port: taken,
+      port: boundPort,
       url,
       caFile,
       endpoints,

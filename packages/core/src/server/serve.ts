@@ -23,8 +23,8 @@ export async function serve(options: ServerOptions): Promise<Server | undefined>
   // Ctrl-C has no listener yet, so that it also ends a plugin that blocks the process.
   const signals = process.pid === 1 ? SIGNALS : (["SIGTERM"] as const);
   for (const name of signals) process.on(name, endStart);
-  const { log: given = "info" } = options;
-  const log = typeof given === "string" ? createLogger(given) : given;
+  const { log: logOption = "info" } = options;
+  const log = typeof logOption === "string" ? createLogger(logOption) : logOption;
   // Plugins can cause such errors during their `setup`, too.
   logUncaughtErrors(log);
   let server: Server;
@@ -45,8 +45,8 @@ export async function serve(options: ServerOptions): Promise<Server | undefined>
   };
   const exit = (): void => {
     // These are standard output and a write of the log, which a plugin need not close.
-    const ours = ["PipeWrap", "TTYWrap", "FSReqCallback"];
-    const open = process.getActiveResourcesInfo().filter((type) => !ours.includes(type));
+    const expectedResources = ["PipeWrap", "TTYWrap", "FSReqCallback"];
+    const open = process.getActiveResourcesInfo().filter((type) => !expectedResources.includes(type));
     log.warn(
       { open },
       "the process cannot end, because these resources are still open; close them in the plugin's close()",

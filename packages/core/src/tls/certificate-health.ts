@@ -33,10 +33,10 @@ export function addCertificateMetrics(registry: Registry, source: CertificateSou
     labelNames: ["certificate"],
     registers,
     collect() {
-      const left = (until: Date) => (until.getTime() - Date.now()) / DAY_MS;
+      const daysUntil = (until: Date) => (until.getTime() - Date.now()) / DAY_MS;
       this.reset();
-      this.set({ certificate: "leaf" }, left(source.current().notAfter));
-      for (const until of caEnds(source)) this.set({ certificate: "ca" }, left(until));
+      this.set({ certificate: "leaf" }, daysUntil(source.current().notAfter));
+      for (const until of caEnds(source)) this.set({ certificate: "ca" }, daysUntil(until));
     },
   });
 }

@@ -76,7 +76,7 @@ export function readCertificates(pem: string): {
   certificates: X509Certificate[];
   damaged: number;
 } {
-  const begun = pem.match(/-----BEGIN CERTIFICATE-----/g)?.length ?? 0;
+  const blockCount = pem.match(/-----BEGIN CERTIFICATE-----/g)?.length ?? 0;
   // As in Go, each marker must be on its own line.
   const blocks = pem.matchAll(/^-----BEGIN CERTIFICATE-----\s([^-]*)^-----END CERTIFICATE-----\s*$/gm);
   const certificates = Array.from(blocks).flatMap(([, base64 = ""]) => {
@@ -86,7 +86,7 @@ export function readCertificates(pem: string): {
       return [];
     }
   });
-  return { certificates, damaged: begun - certificates.length };
+  return { certificates, damaged: blockCount - certificates.length };
 }
 
 /** Returns whether a text contains a private key in PEM format. */

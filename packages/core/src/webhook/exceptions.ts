@@ -60,8 +60,8 @@ export async function findCronJob(
     const owner = job && findWorkload({ object: job as AdmissionObject, oldObject: null });
     return owner?.kind === "CronJob" ? owner.name : undefined;
   } catch (error) {
-    const facts = { job: `${namespace}/${workload.name}`, cause: String(error) };
-    plugin?.log.warn(facts, "cannot read a Job, so the exceptions for its CronJob do not apply");
+    const fields = { job: `${namespace}/${workload.name}`, cause: String(error) };
+    plugin?.log.warn(fields, "cannot read a Job, so the exceptions for its CronJob do not apply");
     return undefined;
   }
 }

@@ -54,8 +54,8 @@ export async function loadWebhooks(
     if (!isRecord(options) || !Array.isArray(options.plugins)) continue;
     const isValid = !issues.some(({ pointer }) => pointer.startsWith(`${at}/`));
     if (isValid) {
-      const wrong = [...validateConditions(options, at)];
-      issues.push(...(wrong.length > 0 ? wrong : findWebhookIssues(options, at)));
+      const mistakes = [...validateConditions(options, at)];
+      issues.push(...(mistakes.length > 0 ? mistakes : findWebhookIssues(options, at)));
     }
     const { plugins: listed, enforcement, podTemplates, exceptions = [], ...others } = options;
     const plugins: LoadedPlugin[] = [];
@@ -136,8 +136,8 @@ function loadPlugin(
   const { enforcement = webhook.enforcement ?? "enforce" } = entry;
   const { podTemplates = webhook.podTemplates ?? "off" } = entry;
   const invalidPlugin = (message: string) => ({ code: "GW_PLUGIN_INVALID", pointer: at, message }) as const;
-  const wrong = findPluginMistakes(plugin);
-  if (wrong.length > 0) return wrong.map(invalidPlugin);
+  const mistakes = findPluginMistakes(plugin);
+  if (mistakes.length > 0) return mistakes.map(invalidPlugin);
   const { name } = plugin;
   const definition = toCurrentDefinition(plugin);
   const issues = validateSchema(entrySchema, entry, at);

@@ -55,10 +55,10 @@ export function createProvider(options: SelfManagedCertificateOptions): Certific
   return async ({ connection: connect, log, onReload, onError }) => {
     const connection = await connect();
     const { service, secret: secretName } = getCertificateNames(options);
-    const ofService = options.service?.namespace;
-    const namespace = options.secret?.namespace ?? ofService ?? connection.namespace;
+    const serviceNamespace = options.service?.namespace;
+    const namespace = options.secret?.namespace ?? serviceNamespace ?? connection.namespace;
     const secret = { name: secretName, namespace };
-    const serviceHosts = getServiceHosts(service, ofService ?? namespace);
+    const serviceHosts = getServiceHosts(service, serviceNamespace ?? namespace);
     const hosts = canonicalHosts([...serviceHosts, ...(options.hosts ?? [])]);
     const listeners = new Set<(certificate: Certificate) => void>();
     let current: Current | undefined;

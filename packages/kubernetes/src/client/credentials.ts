@@ -41,7 +41,7 @@ export async function openServiceAccount(folder = "/var/run/secrets/kubernetes.i
     );
   }
   return {
-    what: "the Pod's service account",
+    description: "the Pod's service account",
     // Other tools that mount a token can omit this file.
     namespace: await readFile(join(folder, "namespace"), "utf8").catch(() => "default"),
     server: `https://${isIPv6(host) ? `[${host}]` : host}:${port}`,
@@ -82,7 +82,7 @@ export async function createCredentialProvider(
   log: Logger,
 ): Promise<CredentialProvider> {
   let credentials = await getCredentials(login).catch((error: unknown) => {
-    throw invalid(`${login.what}: ${getErrorMessage(error)}`, error);
+    throw invalid(`${login.description}: ${getErrorMessage(error)}`, error);
   });
   let readAt = performance.now();
   let lastWarning = "";
@@ -98,7 +98,7 @@ export async function createCredentialProvider(
         login = opened;
         lastWarning = "";
       } catch (err) {
-        const warning = `cannot renew the login of ${login.what}; continuing with the old one: ${getErrorMessage(err)}`;
+        const warning = `cannot renew the login of ${login.description}; continuing with the old one: ${getErrorMessage(err)}`;
         if (warning !== lastWarning) log.warn({ err }, warning);
         lastWarning = warning;
         // A copy, so that other refused calls do not run the login program again.

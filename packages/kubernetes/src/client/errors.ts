@@ -29,19 +29,19 @@ export function parseJson(text: string): unknown {
 /**
  * Creates a `ClusterError` from an error response of the API server or a proxy, with the message of this response.
  *
- * @param what - the call, such as `GET https://…/api/v1/pods`
+ * @param apiCall - the call, such as `GET https://…/api/v1/pods`
  * @param code - the HTTP status, or the code of the Status in an ERROR event
  */
-export function toClusterError(what: string, code: number, text: string, retryAfter?: string): ClusterError {
+export function toClusterError(apiCall: string, code: number, text: string, retryAfter?: string): ClusterError {
   const body = parseJson(text);
   const status: Partial<Status> = isStatus(body) ? body : {};
   // A proxy sends no reason. For most codes, Kubernetes' reason is the HTTP status text without spaces.
   const reason = status.reason || (STATUS_CODES[code]?.replaceAll(" ", "") ?? "Unknown");
-  const said = status.message || firstLine(text);
-  const missing = code === 403 ? missingRight(what, said) : undefined;
+  const detail = status.message || firstLine(text);
+  const missing = code === 403 ? missingRight(apiCall, detail) : undefined;
   if (missing !== undefined) return missing;
   const seconds = Number(status.details?.retryAfterSeconds ?? retryAfter);
-  return new ClusterError(`${what}: ${code} ${reason}${said === "" ? "" : `: ${said}`}`, {
+  return new ClusterError(`${apiCall}: ${code} ${reason}${detail === "" ? "" : `: ${detail}`}`, {
     status: code,
     reason,
     cause: body,
@@ -84,24 +84,24 @@ function firstLine(text: string): string {
 }
 
 /** Creates a `ClusterError` for a request without a complete response, for example after a broken connection. */
-export function unreachable(what: string, cause: unknown): ClusterError {
+export function unreachable(apiCall: string, cause: unknown): ClusterError {
   if (cause instanceof ClusterError) return cause;
-  return new ClusterError(`${what}: ${getErrorMessage(cause)}`, {
+  return new ClusterError(`${apiCall}: ${getErrorMessage(cause)}`, {
     status: 0,
     reason: "Unreachable",
     cause,
   });
 }
 
-export function timedOut(what: string, timeoutMs: number): ClusterError {
-  return new ClusterError(`${what}: no complete response within ${timeoutMs / 1000} s`, {
+export function timedOut(apiCall: string, timeoutMs: number): ClusterError {
+  return new ClusterError(`${apiCall}: no complete response within ${timeoutMs / 1000} s`, {
     status: 0,
     reason: "Timeout",
   });
 }
 
-export function closedError(what: string): ClusterError {
-  return new ClusterError(`${what}: the connection to the cluster is closed`, {
+export function closedError(apiCall: string): ClusterError {
+  return new ClusterError(`${apiCall}: the connection to the cluster is closed`, {
     status: 0,
     reason: "Unreachable",
   });
@@ -128,17 +128,18 @@ const IN_ROLE = /^(?:deployments|namespaces|pods|secrets)$/;
  * Creates an error that says which RBAC right a ServiceAccount lacks, and which role needs this right. Returns
  * undefined for all other messages of the API server.
  *
- * @param what - the call, such as `GET https://…/api/v1/pods`
+ * @param apiCall - the call, such as `GET https://…/api/v1/pods`
  * @param message - the message in the API server's Status
  */
-export function missingRight(what: string, message: string): ClusterError | undefined {
-  const [found, home = "", name = "", verb = "", resource = "", namespace] = FORBIDDEN_MESSAGE.exec(message) ?? [];
+export function missingRight(apiCall: string, message: string): ClusterError | undefined {
+  const [found, accountNamespace = "", name = "", verb = "", resource = "", namespace] =
+    FORBIDDEN_MESSAGE.exec(message) ?? [];
   if (found === undefined) return undefined;
-  const isInRole = resource === "leases" || (namespace === home && IN_ROLE.test(resource));
+  const isInRole = resource === "leases" || (namespace === accountNamespace && IN_ROLE.test(resource));
   const role = namespace !== undefined && isInRole ? `Role ${namespace}/${name}` : `ClusterRole ${name}`;
   const where = namespace === undefined ? "" : ` in namespace ${namespace}`;
   const error = new ClusterError(
-    `${what}: 403 Forbidden: ServiceAccount ${home}/${name} may not ${verb} ${resource}${where}. Add this right to ${role}, or apply the output of gatewright manifests again.`,
+    `${apiCall}: 403 Forbidden: ServiceAccount ${accountNamespace}/${name} may not ${verb} ${resource}${where}. Add this right to ${role}, or apply the output of gatewright manifests again.`,
     { status: 403, reason: "Forbidden" },
   );
   // The place in the code does not matter for a missing right, so the error has no stack.

@@ -32,7 +32,7 @@ export interface HttpClient {
 }
 
 /** Error codes for a broken connection to the API server, such as `ECONNRESET`. */
-const GIVEN_UP = new Set(["UND_ERR_SOCKET", "ECONNRESET", "EPIPE"]);
+const BROKEN_CONNECTION_CODES = new Set(["UND_ERR_SOCKET", "ECONNRESET", "EPIPE"]);
 
 /**
  * Creates the client for HTTP requests to the API server. After a 401, the client renews its credentials and sends the
@@ -66,8 +66,8 @@ export function createHttpClient(url: string, credentials: CredentialProvider, p
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException;
       // For example, the API server can close an idle connection while a new request is sent.
-      const harmless = request.method === "GET" && code !== undefined && GIVEN_UP.has(code);
-      if (!harmless || signal.aborted) throw error;
+      const canRetry = request.method === "GET" && code !== undefined && BROKEN_CONNECTION_CODES.has(code);
+      if (!canRetry || signal.aborted) throw error;
       return await sendOnce(access, request, signal);
     }
   };

@@ -10,7 +10,7 @@ import { getErrorMessage } from "./errors.ts";
 /** An API server and a user, from a kubeconfig or the Pod's service account. */
 export interface Login {
   /** Describes the login in messages, such as `context "dev" of ~/.kube/config`. */
-  readonly what: string;
+  readonly description: string;
   /** The context's name. Undefined for a service account. */
   readonly context?: string;
   /** The namespace of the Pod or the context, else `default`, as in kubectl. */
@@ -92,8 +92,10 @@ export async function openKubeconfig(kubeconfig?: string | LoadedKubeconfig, con
   if (exec) {
     // `KubeConfig` does not set this variable, and some login programs fail without it.
     const entry = content.clusters?.find((candidate) => candidate.name === cluster.name)?.cluster;
-    const own = entry?.extensions?.find((extension) => extension.name === "client.authentication.k8s.io/exec");
-    const info = exec.provideClusterInfo && { cluster: { ...entry, config: own?.extension } };
+    const execExtension = entry?.extensions?.find(
+      (extension) => extension.name === "client.authentication.k8s.io/exec",
+    );
+    const info = exec.provideClusterInfo && { cluster: { ...entry, config: execExtension?.extension } };
     const spec = { interactive: false, ...info };
     const value = JSON.stringify({ apiVersion: exec.apiVersion, kind: "ExecCredential", spec });
     exec.env = [...(exec.env ?? []), { name: "KUBERNETES_EXEC_INFO", value }];
@@ -101,7 +103,7 @@ export async function openKubeconfig(kubeconfig?: string | LoadedKubeconfig, con
   const { tokenFile, ...ignored } = content.users?.find((candidate) => candidate.name === user.name)?.user ?? {};
   const extra = Object.entries(ignored["as-user-extra"] ?? {});
   return {
-    what: `context "${name}" of ${where}`,
+    description: `context "${name}" of ${where}`,
     context: name,
     namespace: config.getContextObject(name)?.namespace ?? "default",
     server: cluster.server,

@@ -205,16 +205,16 @@ function getCode(object: unknown): number {
 export async function* readLines(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<string, void, undefined> {
   // A chunk can end in the middle of a character, and a line can have many chunks.
   const decoder = new TextDecoder();
-  let begun: string[] = [];
+  let partialLine: string[] = [];
   for await (const chunk of chunks) {
     const lines = decoder.decode(chunk, { stream: true }).split("\n");
     const rest = lines.pop() ?? "";
     for (const line of lines) {
-      const whole = begun.length === 0 ? line : begun.join("") + line;
-      begun = [];
+      const whole = partialLine.length === 0 ? line : partialLine.join("") + line;
+      partialLine = [];
       if (whole !== "") yield whole;
     }
-    if (rest !== "") begun.push(rest);
+    if (rest !== "") partialLine.push(rest);
   }
-  if (begun.length > 0) throw new Error("the API server closed the connection in the middle of a watch event");
+  if (partialLine.length > 0) throw new Error("the API server closed the connection in the middle of a watch event");
 }

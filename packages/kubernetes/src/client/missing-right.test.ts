@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { describe, it } from "mocha";
 import { toClusterError } from "./errors.ts";
 
-describe("toClusterError(what, code, text) for a missing right", () => {
+describe("toClusterError(apiCall, code, text) for a missing right", () => {
   const refused = (cannot: string) => {
     const message = `x is forbidden: User "system:serviceaccount:gates:hook" cannot ${cannot}`;
     return toClusterError("GET https://a", 403, JSON.stringify({ kind: "Status", code: 403, message }));

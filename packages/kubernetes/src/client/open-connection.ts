@@ -48,7 +48,7 @@ export async function connect(
 ): Promise<ClusterConnection> {
   const { log = silentLogger, timeoutMs = 5_000 } = options;
   const login = await findLogin(options, serviceAccountFolder);
-  const { what, server: url, namespace, context } = login;
+  const { description, server: url, namespace, context } = login;
   // After `kubectl config use-context`, this process must not change to another cluster.
   const pinned = context === undefined ? options : { ...options, context };
   const reopen = () => findLogin(pinned, serviceAccountFolder);
@@ -60,12 +60,12 @@ export async function connect(
     const version = await withTimeout(httpClient.describe(request), { timeoutMs }, (running) =>
       call(httpClient, request, running),
     );
-    log.info({ url, version }, `connected to the cluster with ${what}`);
+    log.info({ url, version }, `connected to the cluster with ${description}`);
   } catch (error) {
     // A 403 means that the login works. The user may have rights on other resources.
     if (!(error instanceof ClusterError && error.status === 403)) {
       await pools.destroy();
-      throw named(what, error);
+      throw addLoginToError(description, error);
     }
   }
   return createConnection({
@@ -78,10 +78,10 @@ export async function connect(
 }
 
 /** Adds the name of the kubeconfig context or service account to an error's message. */
-function named(what: string, error: unknown): unknown {
+function addLoginToError(description: string, error: unknown): unknown {
   if (!(error instanceof ClusterError)) return error;
   const { message, status, reason } = error;
   const hint = status === 401 ? ". The token or certificate may have expired: log in again" : "";
   // The user may expect another login.
-  return new ClusterError(`${what}: ${message}${hint}`, { status, reason, cause: error });
+  return new ClusterError(`${description}: ${message}${hint}`, { status, reason, cause: error });
 }

@@ -24,18 +24,18 @@ export interface ActiveTimeouts {
  * Runs `work` with a time limit. Also rejects if the caller's signal aborts, or if the connection to the cluster is
  * closed.
  *
- * @param what - the call, for messages
+ * @param apiCall - the call, for messages
  */
 export async function withTimeout<T>(
-  what: string,
+  apiCall: string,
   { timeoutMs, ...options }: AbortOptions,
   work: (running: ActiveTimeouts) => Promise<T>,
 ): Promise<T> {
-  const aborter = createAborter(what, options);
+  const aborter = createAborter(apiCall, options);
   const { signal } = aborter;
   try {
     signal.throwIfAborted();
-    aborter.abortAfter(timeoutMs, timedOut(what, timeoutMs));
+    aborter.abortAfter(timeoutMs, timedOut(apiCall, timeoutMs));
     return await abortable(work({ signal, endsAt: performance.now() + timeoutMs }), signal);
   } catch (error) {
     // After an abort, `work` may throw another error. The caller needs the reason of the abort.
@@ -60,9 +60,9 @@ export interface Aborter {
 }
 
 /** Creates an `Aborter`. The request is also aborted if the caller's signal aborts, or if the connection is closed. */
-export function createAborter(what: string, { signal, closing }: Omit<AbortOptions, "timeoutMs">): Aborter {
+export function createAborter(apiCall: string, { signal, closing }: Omit<AbortOptions, "timeoutMs">): Aborter {
   // `AbortSignal.any` would leak memory, because a long-lived signal would refer to each call.
-  const over = new AbortController();
+  const controller = new AbortController();
   let timer: NodeJS.Timeout | undefined;
   const cancel = () => clearTimeout(timer);
   const release = () => {
@@ -72,19 +72,19 @@ export function createAborter(what: string, { signal, closing }: Omit<AbortOptio
   };
   const abort = (reason?: unknown) => {
     release();
-    over.abort(reason);
+    controller.abort(reason);
   };
   const onSignal = () => abort(signal?.reason);
-  const onClosing = () => abort(closedError(what));
+  const onClosing = () => abort(closedError(apiCall));
   signal?.addEventListener("abort", onSignal, { once: true });
   closing?.addEventListener("abort", onClosing, { once: true });
   if (closing?.aborted) onClosing();
   if (signal?.aborted) onSignal();
   return {
-    signal: over.signal,
+    signal: controller.signal,
     abortAfter(ms, reason) {
       cancel();
-      if (!over.signal.aborted) timer = setTimeout(abort, ms, reason);
+      if (!controller.signal.aborted) timer = setTimeout(abort, ms, reason);
     },
     cancel,
     abort,

@@ -92,10 +92,10 @@ export function findUntrusting(
   if (ca === undefined || getTrustError(certificate, settings) !== undefined) return [];
   const { cert } = certificate.current();
   return (live.webhooks ?? []).filter((webhook) => {
-    const given = webhook.clientConfig?.caBundle;
+    const registeredBundle = webhook.clientConfig?.caBundle;
     // Without a `caBundle`, the API server trusts the system's roots. An added CA would replace them.
-    if (given === undefined || !isCallTo(webhook, clientConfig)) return false;
-    return findTrustError(cert, { caBundle: decodeCaBundle(given) }) !== undefined;
+    if (registeredBundle === undefined || !isCallTo(webhook, clientConfig)) return false;
+    return findTrustError(cert, { caBundle: decodeCaBundle(registeredBundle) }) !== undefined;
   });
 }
 

@@ -109,8 +109,8 @@ export async function waitForOtherReplica(
   { deployment, namespace, settleMs }: RegistrationSettings,
   pod: string,
 ): Promise<void> {
-  const own = await connection.get("v1/pods", pod, { namespace });
-  if (own?.metadata?.deletionTimestamp === undefined) return;
+  const ownPod = await connection.get("v1/pods", pod, { namespace });
+  if (ownPod?.metadata?.deletionTimestamp === undefined) return;
   const end = performance.now() + REPLACEMENT_SECONDS * 1_000;
   const intervalMs = Math.min(Math.max(settleMs / 2, 100), 5_000);
   // The status can be old, and kube-proxy needs some seconds to send requests to a new replica.

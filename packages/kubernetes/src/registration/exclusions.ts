@@ -114,17 +114,17 @@ const NAMESPACES: ReachedResource = { group: "", resource: "namespaces", scope: 
  */
 export function excludingSelector(
   rules: readonly Rule[],
-  given: LabelSelector | undefined,
+  configured: LabelSelector | undefined,
   disableDefaultExclusions: readonly DefaultExclusion[],
   environment: InstallationRef,
 ): LabelSelector {
   const values = excludedNamespaces(disableDefaultExclusions, environment);
   // If rules match Namespaces, a match condition excludes these namespaces instead. With `generateName`, a Namespace
   // has no name yet when mutating webhooks are selected. So users could choose the label and bypass the webhooks.
-  if (values.length === 0 || rules.some((rule) => matchesResource(rule, NAMESPACES))) return given ?? {};
+  if (values.length === 0 || rules.some((rule) => matchesResource(rule, NAMESPACES))) return configured ?? {};
   // The API server sets this label on each Namespace (pkg/apis/core/v1/defaults.go).
   const others = { key: NAME_LABEL, operator: "NotIn", values } as const;
-  return { ...given, matchExpressions: [...(given?.matchExpressions ?? []), others] };
+  return { ...configured, matchExpressions: [...(configured?.matchExpressions ?? []), others] };
 }
 
 function excludedNamespaces(
@@ -139,7 +139,7 @@ function excludedNamespaces(
 /** Returns a webhook's `matchConditions`: Gatewright's default exclusions, and the given conditions. */
 export function excludingConditions(
   rules: readonly Rule[],
-  given: readonly MatchCondition[],
+  configured: readonly MatchCondition[],
   {
     disableDefaultExclusions: include = [],
     mustReceive: { resources: needed = [] } = {},
@@ -172,9 +172,9 @@ export function excludingConditions(
     });
   }
   for (const { name, resources } of EXCLUSIONS) {
-    const of = reached(resources);
-    if (of.length === 0 || include.includes(name)) continue;
-    const isOther = `!(${matchAny(of)})`;
+    const reachedResources = reached(resources);
+    if (reachedResources.length === 0 || include.includes(name)) continue;
+    const isOther = `!(${matchAny(reachedResources)})`;
     conditions.push({
       name: `gatewright-not-${name}`,
       expression:
@@ -217,7 +217,7 @@ export function excludingConditions(
       expression: 'request.userInfo.username != "system:apiserver"',
     });
   }
-  return [...conditions, ...given];
+  return [...conditions, ...configured];
 }
 
 /** Returns the match condition that excludes the requests of exempt users, unless another hook needs the resource. */

@@ -130,8 +130,8 @@ export class Registrar {
     const rollout = this.#checkRollout(deployment);
     if (rollout.state === "leaving") return this.#unregister(rollout.reason);
     const { namespace } = settings;
-    const home = await connection.get("v1/namespaces", namespace).catch(ignoreMissingRole);
-    if (home === undefined || home.metadata?.deletionTimestamp !== undefined) {
+    const ownNamespace = await connection.get("v1/namespaces", namespace).catch(ignoreMissingRole);
+    if (ownNamespace === undefined || ownNamespace.metadata?.deletionTimestamp !== undefined) {
       await this.#unregister(`namespace ${namespace} is being deleted`);
     }
   }

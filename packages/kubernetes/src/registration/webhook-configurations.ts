@@ -127,11 +127,11 @@ export function webhookConfigurations(
     ({ mustReceive, allowExclusions }) => mustReceive !== undefined && allowExclusions !== true,
   );
   const phases = (["mutate", "validate"] as const).map((phase) => {
-    const ofPhase = endpoints.filter((endpoint) => endpoint.phase === phase);
+    const phaseEndpoints = endpoints.filter((endpoint) => endpoint.phase === phase);
     return {
       phase,
-      webhooks: ofPhase.map((endpoint) => toRegisteredWebhook(endpoint, options, environment)),
-      notEnforced: ofPhase
+      webhooks: phaseEndpoints.map((endpoint) => toRegisteredWebhook(endpoint, options, environment)),
+      notEnforced: phaseEndpoints
         .filter(({ plugins, notEnforced: { length } = [] }) => length > 0 && length === plugins.length)
         .map((endpoint) => endpoint.name),
     };
@@ -172,8 +172,8 @@ export function toRegisteredWebhook(
 ): RegisteredWebhook {
   const { path, phase, rules, disableDefaultExclusions: include = [] } = endpoint;
   const { service, url } = clientConfig;
-  const given = endpoint.matchConditions ?? [];
-  const matchConditions = excludingConditions(rules, given, endpoint, environment);
+  const configured = endpoint.matchConditions ?? [];
+  const matchConditions = excludingConditions(rules, configured, endpoint, environment);
   return {
     name: endpoint.name,
     clientConfig: {

@@ -73,8 +73,8 @@ export async function writeConfigurations(
     if (wanted !== undefined) {
       // Another version can have exclusions that the operator has removed from the configuration file.
       const complete = keepExclusions(wanted, isSameVersion(before, wanted) ? before : undefined);
-      const as = { fieldManager: "gatewright" };
-      const applied = await connection.apply(CONFIGURATIONS[phase], complete, as);
+      const writeOptions = { fieldManager: "gatewright" };
+      const applied = await connection.apply(CONFIGURATIONS[phase], complete, writeOptions);
       // The API server writes nothing if nothing differs.
       isChanged ||= applied.metadata?.resourceVersion !== resourceVersion;
       isTooOld ||= hasMatchConditions(complete) && !hasMatchConditions(applied);
