@@ -25,7 +25,7 @@ export type LogLevel = "debug" | "info" | "warn" | "error" | "silent";
 /** Maximum number of lines in a minute from a function of `limitErrors`. */
 const ERRORS_PER_MINUTE = 10;
 
-/** Returns a function that logs errors which can occur thousands of times in a second. Most of them are not logged. */
+/** Returns a function that logs at most `ERRORS_PER_MINUTE` errors in a minute, and drops the others. */
 export function limitErrors(log: Logger): (fields: object, message: string) => void {
   let logged = 0;
   let resetAt = 0;

@@ -2,7 +2,7 @@
 
 const DEFAULT_NAME = "gatewright";
 
-/** The options of `registerWebhooks` that decide about its RBAC rules. */
+/** The options of `registerWebhooks` that determine its RBAC rules. */
 export interface RegistrationAccess {
   /** Name of both webhook configurations. @default the name of `deployment` */
   readonly name?: string | undefined;
@@ -12,7 +12,7 @@ export interface RegistrationAccess {
   readonly service?: { readonly name: string; readonly namespace?: string };
 }
 
-/** The options of `selfManagedCertificate` that decide about its RBAC rules. */
+/** The options of `selfManagedCertificate` that determine its RBAC rules. */
 export interface CertificateAccess {
   /** @default the Service `gatewright` */
   readonly service?: {

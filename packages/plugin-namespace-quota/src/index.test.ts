@@ -141,7 +141,7 @@ PluginTester.run("namespace-quota", plugin, {
     },
     {
       config: { rules: [{ quota: { "limits.cpu": "4 cores" } }] },
-      message: '"4 cores" is no number of CPUs: use a quantity such as 500m or 2',
+      message: '"4 cores" is not a number of CPUs: use a quantity such as 500m or 2',
       pointer: "/rules/0/quota/limits.cpu",
     },
     {

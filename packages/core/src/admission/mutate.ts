@@ -45,7 +45,10 @@ export function freezeFields(request: AdmissionRequest): AdmissionRequest {
   return { ...toFrozenData({ ...request, object: null }), object: request.object };
 }
 
-/** Returns a plugin that is not enforced as two plugins, if only some of its hooks for a request have `alwaysApply`. */
+/**
+ * Splits a plugin that is not enforced in two: the hooks with `alwaysApply`, and the others. Returns one plugin if all
+ * hooks for the request are of the same kind.
+ */
 export function separateApplied(plugin: LoadedPlugin, request: AdmissionRequest): LoadedPlugin[] {
   if (isApplied(plugin) || plugin.exception !== undefined) return [plugin];
   const hooks = listHooks(plugin.mutate).filter(({ rules }) => matches(rules, request));
@@ -92,12 +95,15 @@ export async function runMutator(
 /** The definitions of the plugins for which `warnOfSharedValue` has logged its line. */
 const warned = new WeakSet<object>();
 
-/** The draft cannot see a change that a plugin makes in a constant before it first adds the constant. */
+/**
+ * Logs once that a mutator adds the same value in several reviews. The draft cannot detect changes that the plugin made
+ * to this value before it was first added.
+ */
 function warnOfSharedValue({ definition, log }: LoadedPlugin, path: string): void {
   if (warned.has(definition)) return;
   warned.add(definition);
   log.warn(
     { path },
-    "the mutator adds the same value in several reviews, so data that it wrote into the value reaches other objects; add a copy: clone(value), of @gatewright/core",
+    "the mutator adds the same value in several reviews, so data of one object can leak into others; add a copy with clone(value) from @gatewright/core",
   );
 }

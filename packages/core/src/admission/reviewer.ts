@@ -22,7 +22,7 @@ export interface TooComplex {
   readonly onlyRemovesFinalizers: boolean;
 }
 
-/** Options for the review of one admission request, such as the time limit. */
+/** The time limit of one review, and what `decodeReview` has found out about its request. */
 export interface ReviewOptions {
   /**
    * Time for the review, in milliseconds.

@@ -26,7 +26,7 @@ export type AroundHandler = (
   call: {
     readonly plugin: string;
     readonly phase: Phase;
-    /** The request as the handler gets it. A mutator's object can be used only until the mutator's end. */
+    /** The request as the handler gets it. A mutator's object can be used only until the mutator has ended. */
     readonly request: AdmissionRequest;
     readonly context: ReviewContext;
   },
@@ -187,9 +187,9 @@ const FROZEN = /^Cannot (?:assign to read only property|(?:add|define) property 
 const READ_ONLY = "only mutate can change the object of a request, and everything else is read-only";
 const READ_ONLY_IN_MUTATE =
   "config, the rest of the request, results of cluster, and values that a mutator has added in another review are read-only";
-const CLONE = "clone(value) of @gatewright/core";
+const CLONE = "clone(value) from @gatewright/core";
 
-/** Adds advice to errors whose reason is that the objects of a review are frozen, or have no inherited methods. */
+/** Adds advice to a TypeError that occurs because the objects of a review are frozen, or have no prototype. */
 function explain(cause: unknown, phase: Phase | undefined): unknown {
   if (!(cause instanceof Error)) return cause;
   const { message, stack = "" } = cause;

@@ -15,7 +15,7 @@ export interface Cache extends Pick<Store, "get" | "list" | "size" | "subscribe"
   readonly transform: Transform;
 }
 
-/** Options of `startCache`, such as the connection to the API server and the resource to cache. */
+/** Which objects a cache holds. Each cache has one resource, and its own watch. */
 export interface CacheOptions extends Omit<ReflectorOptions, "store" | "clock" | "transform"> {
   /** @default the cache stores whole objects */
   readonly transform?: Transform;
@@ -42,13 +42,13 @@ export interface CachesOptions {
   readonly reads: readonly DeclaredRead[];
   readonly log: Logger;
   readonly clock: Clock;
-  /** Gets the metrics `gatewright_cluster_cache_*`. */
+  /** The registry for the metrics `gatewright_cluster_cache_*`. */
   readonly registry: Registry;
 }
 
 /**
- * Starts the caches for all that plugins read, and returns before they are filled. Each plugin has its own caches, so
- * that its functions cannot change what another plugin reads.
+ * Starts the caches for the `reads` of all plugins, and returns before they are filled. Each plugin has its own caches,
+ * so that its functions cannot change what another plugin reads.
  */
 export function startCaches({ connection, reads, log, clock, registry }: CachesOptions): Caches {
   const start = (read: DeclaredRead) => {

@@ -2,7 +2,7 @@ import { setTimeout } from "node:timers/promises";
 
 /** Provides the time, delays and random numbers. Tests use a fake clock, so that they do not have to wait. */
 export interface Clock {
-  /** Returns milliseconds of a clock that never goes back. */
+  /** Returns the time of a monotonic clock, in milliseconds. */
   now(): number;
   /** Resolves after the given milliseconds, or when the signal aborts. */
   delay(milliseconds: number, signal: AbortSignal): Promise<void>;

@@ -1,7 +1,7 @@
 import type { DeletionOptions, NamespaceOption, ObjectSelection } from "./cluster.ts";
 import type { KubernetesObject } from "../k8s/object.ts";
 
-/** Options of a call to the API server, such as a time limit and an abort signal. */
+/** Options that all calls of a `ClusterConnection` accept, except `watch`. */
 export interface CallOptions {
   /** Ends the call when this signal aborts. The call then rejects with the signal's reason. */
   signal?: AbortSignal | undefined;

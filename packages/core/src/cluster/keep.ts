@@ -50,7 +50,7 @@ export function isIgnored(object: KubernetesObject): boolean {
   return kept === undefined && error === undefined;
 }
 
-/** Refuses values such as a Map, whose frozen copy would be an empty object. */
+/** Throws a TypeError for a value that is not JSON. The frozen copy of a Map would be an empty object. */
 function assertJson(value: unknown): void {
   const type = Object.prototype.toString.call(value).slice(8, -1);
   if (["Undefined", "Null", "Boolean", "Number", "String"].includes(type)) return;

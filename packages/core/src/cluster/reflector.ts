@@ -15,7 +15,7 @@ export interface Reflector {
   isCurrent(): boolean;
   /** Returns whether the store has been out of date for more than 8 s. */
   isStale(): boolean;
-  /** Returns the number of successful lists. */
+  /** Returns the number of successful list calls. */
   lists(): number;
   /** Ends the watch and any other running call. */
   close(): Promise<void>;

@@ -50,7 +50,9 @@ export function createScopedCluster(
 /** The lists that a plugin currently reads from the API server. */
 type RunningLists = Map<string, Promise<readonly KubernetesObject[]>>;
 
-/** The methods are fields, so that plugins can write `const { get } = cluster`. */
+/**
+ * Implements `context.cluster`. The methods are arrow functions, so that plugins can write `const { get } = cluster`.
+ */
 class ScopedCluster {
   readonly #plugin: string;
   readonly #access: ClusterAccess;
@@ -266,14 +268,14 @@ class ScopedCluster {
     this.#refuse("GW_UNDECLARED_ACCESS", `may not ${verb} "${resource}": ${advice}`);
   }
 
-  /** The call throws and does not reject, so that a missing `await` does not hide the error. */
+  /** Throws an error at once instead of rejecting, so that a missing `await` does not hide the error. */
   #refuse(code: "GW_UNDECLARED_ACCESS" | "GW_DRY_RUN_WRITE", text: string): never {
     const error = new GatewrightError(code, `plugin "${this.#plugin}" ${text}`);
     throw this.#scope.recordMisuse(error);
   }
 }
 
-/** Returns the options that end a plugin's call to the API server with its handler. */
+/** Returns the signal and the time limit that abort a plugin's call to the API server when its handler times out. */
 export function getLimits({ signal, deadline }: Pick<HandlerScope, "signal" | "deadline">) {
   return { signal, timeoutMs: Math.max(1, Math.min(CALL_MS, deadline - Date.now())) };
 }
@@ -310,7 +312,7 @@ function rejected(status: number, reason: string, message: string): Promise<neve
   return Promise.reject(new ClusterError(message, { status, reason }));
 }
 
-/** Rejects as soon as the signal aborts, although the promise goes on. */
+/** Rejects as soon as the signal aborts, even if the promise is still pending. */
 function untilAborted<T>(promise: Promise<T>, signal: AbortSignal): Promise<T> {
   return new Promise((resolve, reject) => {
     const stop = () => reject(signal.reason);

@@ -18,7 +18,7 @@ export interface Store {
   replace(items: readonly KubernetesObject[]): void;
   apply(event: WatchEvent): void;
   /**
-   * Calls `changed` after each change that an event or a list brings.
+   * Calls `listener` for each object that a watch event or a new list changes.
    *
    * @returns a function that ends the subscription
    */
@@ -28,7 +28,9 @@ export interface Store {
 /** Kubernetes objects by their namespace, and then by their name. Cluster-scoped objects have the namespace `""`. */
 type Namespaces = Map<string, Map<string, KubernetesObject>>;
 
-/** @param transform - converts each object before it is stored, and returns a converted object as it is */
+/**
+ * @param transform - converts each object before it is stored. It must not change an object that is already converted
+ */
 export function createStore(transform: Transform = freezeShared): Store {
   let namespaces: Namespaces = new Map();
   let snapshot: readonly KubernetesObject[] | undefined;

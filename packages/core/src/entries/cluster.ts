@@ -1,4 +1,4 @@
-/** Builds on a `ClusterConnection`: caches, leader election, and the part of a cluster that a plugin may use. */
+/** Tools for a `ClusterConnection`: caches, leader election, and the part of a cluster that a plugin may use. */
 export { ACCESS_REVIEWS } from "../cluster/access-review.ts";
 export { type Cache, type CacheOptions, startCache } from "../cluster/cache.ts";
 export type { Clock } from "../cluster/clock.ts";

@@ -12,8 +12,8 @@ export const DEFAULT_MAX_REQUEST_BYTES = 20 * 1024 * 1024;
 const CHUNK_BYTES = 1_024;
 
 /**
- * Memory for the bodies and answers of all requests. If there is not enough, the connection that takes most is closed.
- * Otherwise, a few clients that send or read slowly could fill the server's memory.
+ * Memory for the bodies and answers of all requests. If there is not enough, the connection that uses the most memory
+ * is closed. Otherwise, a few clients that send or read slowly could fill the server's memory.
  */
 export class Buffers {
   #free: number;
@@ -50,7 +50,7 @@ export class Buffers {
 }
 
 /**
- * Reads the body of a review. Returns undefined if the client closes the connection before.
+ * Reads the body of a review. Returns undefined if the client closes the connection first.
  *
  * @throws BadRequestError
  * - 413: the body is larger than `maxBytes`

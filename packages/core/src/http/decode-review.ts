@@ -16,12 +16,12 @@ export interface DecodedReview {
   readonly tooComplex?: TooComplex;
 }
 
-/** Maximum number of JSON values in a review for plugins. Few reviews of ordinary objects have half of them. */
+/** Maximum number of JSON values in a review for plugins. Ordinary objects rarely reach half of this limit. */
 export const MAX_VALUES = 2 ** 18;
 
 /**
- * The same for an UPDATE, which has the old object, too, and the managed fields of both. So users can change each object
- * that they could create.
+ * Maximum number of JSON values in the review of an UPDATE. It also has the old object and managed fields, and users
+ * must be able to update each object that they could create.
  */
 const MAX_UPDATE_VALUES = 3 * MAX_VALUES;
 
@@ -125,7 +125,10 @@ function countValues(json: Buffer): number {
   return values;
 }
 
-/** Counts the objects and lists, and the integers that JavaScript has rounded. Looks for too many levels. */
+/**
+ * Counts the objects and lists, and the integers that JavaScript has rounded. Also detects nesting deeper than
+ * `MAX_LEVELS`.
+ */
 function inspectJson(json: unknown) {
   const found = { isDeep: false, largeIntegers: 0, containers: 0 };
   const visit = (value: unknown, level: number): void => {

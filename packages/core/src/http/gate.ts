@@ -58,7 +58,7 @@ export class Gate {
     });
   }
 
-  /** Adds to the memory of a review that has entered. Call `leave` with the sum. */
+  /** Reserves more memory for a running review. Call `leave` with the sum. */
   add(bytes: number): void {
     this.#used += bytes;
   }

@@ -13,7 +13,10 @@ import { formatCause } from "../pipeline/format-cause.ts";
 import type { WebhookEndpoint } from "../webhook/endpoint.ts";
 import { currentCode } from "./current-plugin.ts";
 
-/** A plugin that needs more time for a review is logged. The API server also logs requests from 500 ms on. */
+/**
+ * A plugin is logged as slow if its review takes more than this many milliseconds. The API server also logs requests
+ * from 500 ms on.
+ */
 const SLOW_MS = 500;
 
 /**

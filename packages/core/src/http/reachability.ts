@@ -3,7 +3,10 @@ import { ALLOWED, type Outcome } from "../admission/outcome.ts";
 /** URL path of the webhook with which the registration checks whether API servers can call this server. */
 export const REACHABILITY_PATH = "/validate/reachable.gatewright.dev";
 
-/** The warning in the answer. If a request is allowed without this warning, no server has received it. */
+/**
+ * The warning that the server sends in its answer to the check. If the check is allowed without this warning, the API
+ * server has not reached the server.
+ */
 export const REACHED = "the API server can call the webhooks";
 
 /** Allows the request of the check. */

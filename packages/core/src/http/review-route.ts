@@ -1,4 +1,4 @@
-/** The way of a review: authorize > read the body > gate > decode > plugins > encode > answer. */
+/** The steps of a review: authorize > read the body > gate > decode > plugins > encode > answer. */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import type { Context } from "koa";

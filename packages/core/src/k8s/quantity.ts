@@ -13,7 +13,7 @@ const DECIMAL_SUFFIXES: Readonly<Record<string, string>> = {
   E: "e18",
 };
 
-/** No container starts with less memory, so a number such as 2048 means MiB. */
+/** Smallest plausible amount, in bytes. No container starts with less memory, so 2048 is a mistake for `2048Mi`. */
 const MIN_BYTES = 2 ** 20;
 
 /**
@@ -49,14 +49,14 @@ function findMistake(resource: string, text: string): string | undefined {
   if ((amount ?? 0) < 0) return `"${text}" is negative`;
   if (/(^|\.)cpu$/.test(resource)) {
     if (amount !== undefined && !/[MGTPE]$|i$/.test(text)) return undefined;
-    return `"${text}" is no number of CPUs: use a quantity such as 500m or 2`;
+    return `"${text}" is not a number of CPUs: use a quantity such as 500m or 2`;
   }
   if (/(^|\.)(memory|(ephemeral-)?storage|hugepages-\w+)$/.test(resource)) {
     if (amount === 0 || (amount ?? 0) >= MIN_BYTES) return undefined;
     const [, number = "128", unit = "M"] = /^([\d.]+) *([KMGTP])?/i.exec(text) ?? [];
     const sameUnit = `${number}${unit.toUpperCase()}i`;
     const right = (parseQuantity(sameUnit) ?? 0) >= MIN_BYTES ? sameUnit : `${number}Mi`;
-    const problem = amount === undefined ? "no quantity" : `only ${amount} bytes`;
+    const problem = amount === undefined ? "not a quantity" : `only ${amount} bytes`;
     return `"${text}" is ${problem}: use ${right}`;
   }
   return Number.isInteger(amount) ? undefined : `"${text}" is not a whole number`;

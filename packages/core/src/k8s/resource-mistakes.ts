@@ -11,7 +11,7 @@ import {
 } from "./builtin-resources.ts";
 import { formatResourceKey, parseResourcePattern, type ResourceParts } from "./resource.ts";
 
-/** A reason why no request can be for a resource, and the resource that was probably meant. */
+/** A reason why no request can match a resource name, and the resource that was probably meant. */
 export interface ResourceMistake {
   readonly problem: string;
   /** The parts to correct. Empty if no known resource is similar. */

@@ -76,8 +76,8 @@ function getCronJob(job: string): Workload | undefined {
 }
 
 /**
- * Returns whether a kubelet creates the mirror Pod of a static Pod. The static Pod is a file on the node and runs
- * already.
+ * Returns whether a request is a kubelet's creation of a mirror Pod. A mirror Pod shows a static Pod, which already
+ * runs from a file on the node.
  */
 export function isMirrorPod(request: AdmissionRequest): boolean {
   const { operation, resource, subResource = "", userInfo, object } = request;

@@ -52,7 +52,7 @@ export function createPluginMetrics(registry: Registry, owner: Owner): PluginMet
         if (isRemoval) series.delete(key);
         else if (series.size < MAX_SERIES) series.add(key);
         else if (!series.has(key)) {
-          const message = "the metric has too many series, and drops others; use labels with few values";
+          const message = "the metric has too many series, so new series are dropped; use labels with few values";
           if (!isLogged) owner.log.warn({ metric }, message);
           isLogged = true;
           return;

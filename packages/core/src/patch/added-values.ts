@@ -75,7 +75,7 @@ function listMembers(value: object): unknown[] {
   return Object.keys(value).flatMap((key) => [key, Object.getOwnPropertyDescriptor(value, key)?.value]);
 }
 
-/** Returns whether an object is no instance of a class. */
+/** Returns whether an object is plain data, and not an instance of a class. */
 export function isPlain(value: object): boolean {
   const prototype: unknown = Object.getPrototypeOf(value);
   // The prototype of a plain object has no prototype. This is also true for objects of another realm, as in Jest.

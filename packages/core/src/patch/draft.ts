@@ -112,7 +112,7 @@ class Part implements ProxyHandler<Members> {
     if (!this.draft.hasEnded) return;
     throw new GatewrightError(
       "GW_READ_ONLY",
-      "the mutator's object was used after the mutator's end or timeout: use await for all promises, and copy values that you need later",
+      "the mutator's object was used after the mutator had ended or timed out: use await for all promises, and copy values that you need later",
     );
   }
 }
@@ -173,7 +173,7 @@ function toJson(value: unknown, before: unknown, progress: Progress): unknown {
   if (use === "changed" || (part !== undefined && part.draft !== progress.draft)) {
     throw new GatewrightError(
       "GW_READ_ONLY",
-      `${toJsonPointer(...path)} has data of another review, because the mutator changed a value that its reviews share: add a copy, clone(value) of @gatewright/core. A spread such as { ...value } copies only the first level`,
+      `${toJsonPointer(...path)} has data of another review, because the mutator changed a value that its reviews share: add a copy with clone(value) from @gatewright/core. A spread such as { ...value } copies only the first level`,
     );
   }
   if (use === "unchanged" && Object.keys(value).length > 0) progress.onShared?.(toJsonPointer(...path), value);

@@ -53,5 +53,5 @@ export function describeError(error: unknown): string {
 /** Matches a line of a stack, such as `at handle (file:///app/plugins/team.ts:12:5)`. */
 const STACK_FRAME = /(?:^| at |async |\()(file:\/\/)?(\/.+?:\d+(?::\d+)?)\)?$/;
 
-/** Matches the source files of Gatewright itself, which are not the reason of a plugin's error. */
+/** Matches the source files of Gatewright itself, which are not the cause of a plugin's error. */
 const GATEWRIGHT_SOURCE = /(?:\/node_modules\/gatewright|\/(?:@gatewright|packages)\/(?:cli|core|kubernetes))\//;

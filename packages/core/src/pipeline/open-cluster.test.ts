@@ -60,7 +60,7 @@ describe("createPipeline({ webhooks, cluster })", () => {
         pointer: "/webhooks/pods.example.com/plugins/1",
         message:
           'plugin "quota" needs a cluster for v1/namespaces, v1/resourcequotas: add cluster: {} to the ' +
-          "configuration file, or in code createServer({ cluster: () => connectCluster() }), of @gatewright/kubernetes",
+          "configuration file, or call createServer({ cluster: () => connectCluster() }) with @gatewright/kubernetes",
       },
     ]);
     expect(setUps).to.equal(0);

@@ -46,8 +46,7 @@ export function missingCluster(webhooks: readonly LoadedWebhook[]): Configuratio
       if (needed.length === 0) return [];
       const message =
         `plugin "${name}" needs a cluster for ${needed.join(", ")}: add cluster: {} to the ` +
-        "configuration file, or in code createServer({ cluster: () => connectCluster() }), " +
-        "of @gatewright/kubernetes";
+        "configuration file, or call createServer({ cluster: () => connectCluster() }) with @gatewright/kubernetes";
       return createIssue(toJsonPointer("webhooks", webhook.name, "plugins", index), message);
     }),
   );
@@ -134,7 +133,7 @@ export function shareConnection(source: ClusterSource | undefined): LazyConnecti
       if (source === undefined) {
         const message =
           "a certificate in a Secret and a registration need a cluster: add cluster: {} to the configuration " +
-          "file, or in code createServer({ cluster: () => connectCluster() }), of @gatewright/kubernetes";
+          "file, or call createServer({ cluster: () => connectCluster() }) with @gatewright/kubernetes";
         throw new GatewrightError("GW_CLUSTER_CONFIG", message);
       }
       return (connecting ??= connect(source).catch((error: unknown) => {

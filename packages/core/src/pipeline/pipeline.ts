@@ -47,7 +47,7 @@ export interface Pipeline {
   close(): Promise<void>;
 }
 
-/** Options of `createPipeline`, such as the webhooks with their plugins and the connection to the cluster. */
+/** Only `webhooks` is required. Plugins that read or write objects also need `cluster`. */
 export interface PipelineOptions {
   webhooks: Readonly<Record<string, WebhookOptions>>;
   /** As in the options of `createServer`. */
@@ -127,7 +127,7 @@ function observePlugin(plugin: LoadedPlugin, { runCode }: HandlerObserver): Load
   return { ...plugin, run: (code, uid) => plugin.run(() => runCode(plugin, code, uid)) };
 }
 
-/** Adds a metric with the days until the exceptions of all plugins end. It lacks exceptions that have ended. */
+/** Adds a metric with the days until the exceptions of all plugins end. Expired exceptions are left out. */
 function addExceptionMetrics(registry: Registry, plugins: readonly LoadedPlugin[]): void {
   new Gauge({
     name: "gatewright_exception_days_left",
@@ -188,7 +188,7 @@ async function setUpPlugin(
   namespaceSelectors: Readonly<Record<string, LabelSelector>>,
 ): Promise<LoadedPlugin> {
   const { name, config, log, definition, webhook } = plugin;
-  const slow = setTimeout(() => log.warn("setup() has not ended after 10 s"), 10_000);
+  const slow = setTimeout(() => log.warn("setup() is still running after 10 s; the server waits for it"), 10_000);
   try {
     const state: unknown = await plugin.run(() =>
       definition.setup?.({ config, log, webhook, namespaceSelectors, metrics: createPluginMetrics(registry, plugin) }),
@@ -211,7 +211,7 @@ async function closeAll(plugins: readonly LoadedPlugin[]): Promise<void> {
     const { definition, state, run } = plugin;
     try {
       const tooLate = new Promise<never>((_, reject) => {
-        setTimeout(reject, CLOSE_MS, new Error(`no end after ${CLOSE_MS} ms`)).unref();
+        setTimeout(reject, CLOSE_MS, new Error(`timed out after ${CLOSE_MS} ms`)).unref();
       });
       await Promise.race([run(() => definition.close?.(state)), tooLate]);
     } catch (error) {

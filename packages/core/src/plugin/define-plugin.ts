@@ -85,7 +85,10 @@ export interface SetupContext<Config = unknown> {
   readonly namespaceSelectors: Readonly<Record<string, LabelSelector>>;
 }
 
-/** Requests without which a plugin protects nothing, although an operator or Gatewright could exclude them. */
+/**
+ * Requests that a plugin must receive to protect anything. Otherwise, the operator or a default exclusion could keep
+ * them from the webhook.
+ */
 export interface MustReceive {
   /**
    * Resources that Gatewright excludes by default. The webhook then cannot have selectors or match conditions.
@@ -312,7 +315,7 @@ export interface PluginDefinition<
 }
 
 /**
- * Type of `context.state`: undefined without `setup`. If `undefined` was the default of the type parameter itself, the
+ * Type of `context.state`: undefined without `setup`. If `undefined` were the default of the type parameter itself, the
  * compiler would report a mistake in `on` as a mistake in `setup`.
  */
 type StateOf<State> = 0 extends 1 & State ? State : unknown extends State ? undefined : State;

@@ -61,8 +61,7 @@ const usernamesSchema = {
     // Excludes the groups of Kubernetes, and service accounts without a namespace or a name.
     pattern:
       "^(?!group:|system:(?:serviceaccounts(?::|$)|(?:masters|nodes|authenticated|unauthenticated)$|serviceaccount:(?![^:]+:[^:]+$)))[^*]+$",
-    errorMessage:
-      "must be the full name of a user, without wildcards, and no group: system:serviceaccount:shop:deployer",
+    errorMessage: "must be the full name of a user, not a group or a wildcard: system:serviceaccount:shop:deployer",
   },
 };
 
@@ -126,7 +125,7 @@ const policyRulesSchema = {
 /** Messages for the author of a plugin. */
 export interface Findings {
   readonly mistakes: string[];
-  /** About resources that only a newer Kubernetes can have. */
+  /** Unknown resources that a newer Kubernetes version may have. */
   readonly warnings: string[];
 }
 

@@ -72,7 +72,7 @@ const definitionSchema = {
 /**
  * Returns the mistakes in the definition of a plugin. Each mistake is a message with advice for the plugin's author.
  *
- * @param plugin - any value that a user listed, even if it is no plugin
+ * @param plugin - any value that a user listed, even if it is not a plugin
  */
 export function findPluginMistakes(plugin: unknown): string[] {
   if (!isPlugin(plugin)) return [`is not a plugin: ${describeMistake(plugin)}`];

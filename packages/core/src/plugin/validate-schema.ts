@@ -2,12 +2,12 @@ import { Ajv, type ErrorObject, type Options, type ValidateFunction } from "ajv"
 import { type ConfigurationIssue, createIssue, toJsonPointer } from "../errors.ts";
 import { suggestKey } from "../suggest.ts";
 
-/** An object without other keys than its `properties`. */
+/** JSON Schema of an object that allows only the keys in its `properties`. */
 export const closed = { type: "object", additionalProperties: false } as const;
 
 export const text = { type: "string", minLength: 1 } as const;
 
-/** A function in options from code. JSON Schema has no such type. */
+/** Schema of an option that is a function. It uses a custom keyword, because JSON Schema has no such type. */
 export const callback = { isFunction: true, errorMessage: "must be a function" } as const;
 
 /** JSON Schema for the name of a Service, a namespace or a similar object. */

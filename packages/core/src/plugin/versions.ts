@@ -4,8 +4,8 @@ import type { AnyPluginDefinition, Plugin } from "./define-plugin.ts";
 export type InterfaceVersions = ReadonlyMap<number, (definition: AnyPluginDefinition) => AnyPluginDefinition>;
 
 /**
- * The versions that this server runs, the oldest first. A published plugin has its own copy of `@gatewright/core`, so a
- * row stays until the next major release after its successor.
+ * The versions that this server runs, the oldest first. A published plugin has its own copy of `@gatewright/core`, so
+ * an old version stays supported until the first major release after its replacement.
  */
 const VERSIONS: InterfaceVersions = new Map([[1, (definition) => definition]]);
 

@@ -4,8 +4,8 @@ export type PluginCodeListener = (plugin: string | undefined) => void;
 let codeRuns: PluginCodeListener | undefined;
 
 /**
- * For `gatewright dev`, which names plugins that do not end. Calls `listener` with the plugin's name before code of a plugin runs, and with undefined after its end. An endless loop
- * or a promise that never settles can be in any code of a plugin.
+ * Lets `gatewright dev` name a plugin that hangs. Calls `listener` with the plugin's name before code of a plugin runs,
+ * and with undefined after its end. An endless loop or a promise that never settles can be in any code of a plugin.
  */
 export function onPluginCode(listener: PluginCodeListener | undefined): void {
   codeRuns = listener;

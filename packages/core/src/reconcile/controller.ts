@@ -51,7 +51,7 @@ export function createReconcileMetrics(registry: Registry, plugins: readonly str
  * Calls one plugin's `reconcile.handle` for existing and changed objects, while this server holds the plugin's Lease.
  */
 export interface Controller {
-  /** Returns the number of objects in the queue. */
+  /** Returns the number of objects that wait in the queue. */
   depth(): number;
   /** Aborts running calls and starts no new ones. Resolves when all calls have ended. */
   end(): Promise<void>;

@@ -49,7 +49,10 @@ export function createLeaseLock(options: LeaseLockOptions): LeaseLock {
     observed = lease;
   };
   const getHolder = (lease: Lease | undefined) => lease?.spec?.holderIdentity || undefined;
-  /** Returns whether the Lease of another server has expired, by this server's clock. Clocks of servers differ. */
+  /**
+   * Returns whether the Lease of another server has expired, by this server's clock. The Lease's own timestamps are
+   * ignored, because the clocks of servers differ.
+   */
   const hasExpired = () => clock.now() >= observedAt + LEASE_DURATION_MS;
 
   const write = async (lease: Lease, spec: LeaseSpec, limits: CallOptions): Promise<void> => {

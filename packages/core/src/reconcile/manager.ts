@@ -30,7 +30,7 @@ export interface ControllerManagerOptions {
   /** Leader elections begin when this promise resolves. @default immediately */
   started?: Promise<void> | undefined;
   leaderElection?: LeaderElectionOptions | undefined;
-  /** Gets the metrics `gatewright_reconcile_*`. */
+  /** The registry for the metrics `gatewright_reconcile_*`. */
   registry: Registry;
 }
 

@@ -47,7 +47,10 @@ const BACKOFF_MS = 5;
 // client-go's `DefaultTypedControllerRateLimiter` waits up to 1,000 s, and allows only ten retries a second for all
 // keys. Here, only a retry notices that RBAC or an API server is repaired, because there is no periodic resync.
 const MAX_BACKOFF_MS = 60_000;
-/** Maximum duration of Node's timers, in milliseconds: 24 days. A longer delay ends then, which does no harm. */
+/**
+ * Maximum duration of Node's timers, in milliseconds: 24 days. A longer delay is cut to this value, so the key is only
+ * processed early.
+ */
 const MAX_DELAY_MS = 2 ** 31 - 1;
 
 /** Starts a queue and the workers that process its keys, like client-go's workqueue (util/workqueue). */

@@ -191,7 +191,7 @@ async function closeInReverse(opened: readonly (() => Promise<void>)[], log: Log
     try {
       await close();
     } catch (err) {
-      log.error({ err }, "the server shuts down, but an error occurred: see err");
+      log.error({ err }, "a step of the shutdown failed; the shutdown continues");
     }
   }
 }

@@ -28,7 +28,10 @@ export interface StartedPlugins {
   review(path: string, request: AdmissionRequest): Promise<Outcome>;
 }
 
-/** Options of `createServer`, such as the webhooks with their plugins, the port and the TLS certificate. */
+/**
+ * Only `webhooks` is required. By default, the server listens on port 8443 with a development certificate, and does not
+ * register its webhooks.
+ */
 export interface ServerOptions {
   /** Webhooks by name: `{ "pods.example.com": { plugins: [noHostNetwork()] } }`. */
   webhooks: Readonly<Record<string, WebhookOptions>>;

@@ -21,7 +21,7 @@ export interface RegistrationContext {
   readonly port: number;
   readonly certificate: CertificateSource;
   readonly log: Logger;
-  /** Gets the metrics of the registration. */
+  /** The registry for the metrics of the registration. */
   readonly registry: Registry;
   /** Namespace of the plugins' Leases. @default the server's namespace */
   readonly leaseNamespace?: string | undefined;

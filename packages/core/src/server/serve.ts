@@ -14,7 +14,7 @@ const SIGNALS = ["SIGTERM", "SIGINT"] as const;
 
 /**
  * Starts a server, and ends the process after the server has shut down. SIGTERM or SIGINT starts the shutdown. A second
- * signal ends the grace period. Errors that nobody catches are logged, and the server continues.
+ * signal ends the grace period. Uncaught errors are logged, and the server continues.
  *
  * @returns undefined if the server cannot start. The reason is then printed, and the exit code is 1.
  */
@@ -69,8 +69,8 @@ export async function serve(options: ServerOptions): Promise<Server | undefined>
 let logError: ReturnType<typeof limitErrors> | undefined;
 
 /**
- * Logs the errors that nobody catches with their plugin, and continues. Without a listener, Node would end the process.
- * A later call replaces the logger.
+ * Logs uncaught errors with the name of their plugin, and keeps the process running. Without a listener, Node would end
+ * the process. A later call replaces the logger.
  */
 export function logUncaughtErrors(log: Logger): void {
   const isFirst = logError === undefined;
@@ -81,7 +81,7 @@ export function logUncaughtErrors(log: Logger): void {
     const { plugin, onError } = currentCode.getStore() ?? {};
     if (onError !== undefined) return onError(error);
     const fields = { plugin, cause: formatCause(error) };
-    logError?.(fields, "nobody caught this error; check the code for promises without await");
+    logError?.(fields, "uncaught error; check the code for promises without await");
   });
 }
 

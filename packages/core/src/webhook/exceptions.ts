@@ -40,7 +40,7 @@ export function readsJobs({ exceptions = [] }: Partial<Pick<LoadedPlugin, "excep
 }
 
 /**
- * Returns the name of the CronJob behind a Pod whose Job was created by `kubectl create job --from=cronjob/report now`.
+ * Returns the name of the CronJob of a Pod whose Job was created by `kubectl create job --from=cronjob/report now`.
  * The Pod has only the name of the Job. Returns undefined if no exception depends on the CronJob.
  */
 export async function findCronJob(

@@ -58,7 +58,10 @@ export function* findEntryIssues(
   }
 }
 
-/** An exception that has ended must not stop a server. */
+/**
+ * Returns whether an exception still applies. An expired exception is not checked, so that it cannot prevent the start
+ * of a server.
+ */
 function isCurrent({ until }: PluginException): boolean {
   return getEnd(until) > Date.now();
 }

@@ -4,7 +4,7 @@ import { type CertificateData, readCertificate, readSigningCa } from "@gatewrigh
 /** The resource name of Secrets, for calls of a `ClusterConnection`. */
 export const SECRETS = "v1/secrets";
 
-/** A Secret. The values of `data` are in base64. */
+/** The values of `data` are in base64. */
 export type Secret = KubernetesObject & { readonly type?: string; readonly data?: CertificateData };
 
 /** Name of the label on Secrets that Gatewright manages. */

@@ -50,7 +50,7 @@ const RETRY_MS = 2_000;
 /** Time between two checks of the certificate, in milliseconds. The server also checks it after each change. */
 const CHECK_MS = 10_000;
 
-/** Creates the `CertificateProvider` of `selfManagedCertificate`. */
+/** Implements `selfManagedCertificate`. */
 export function createProvider(options: SelfManagedCertificateOptions): CertificateProvider {
   return async ({ connection: connect, log, onReload, onError }) => {
     const connection = await connect();

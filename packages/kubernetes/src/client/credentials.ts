@@ -19,7 +19,6 @@ export interface Credentials {
   key: string;
 }
 
-/** Provides the current credentials for requests to the API server. */
 export interface CredentialProvider {
   current(): Promise<Credentials>;
   /** Tries to renew credentials that the API server refused with 401. */

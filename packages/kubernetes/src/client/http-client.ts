@@ -31,7 +31,6 @@ export interface HttpClient {
   send(request: ApiRequest, signal: AbortSignal): Promise<Dispatcher.ResponseData>;
 }
 
-/** Error codes for a broken connection to the API server, such as `ECONNRESET`. */
 const BROKEN_CONNECTION_CODES = new Set(["UND_ERR_SOCKET", "ECONNRESET", "EPIPE"]);
 
 /**

@@ -59,7 +59,7 @@ interface Kubeconfig {
 }
 
 /**
- * Opens a context of a kubeconfig.
+ * Returns the login for a context of a kubeconfig.
  *
  * @param kubeconfig - by default the files in `KUBECONFIG`, else `~/.kube/config`
  * @throws GatewrightError `GW_CLUSTER_CONFIG`

@@ -6,7 +6,7 @@ import { call, createHttpClient, createConnectionPools } from "./http-client.ts"
 import { type LoadedKubeconfig, type Login, openKubeconfig } from "./kubeconfig.ts";
 import { withTimeout } from "./timeouts.ts";
 
-/** Options of `connectCluster`, such as the kubeconfig, the context, and the time limit for requests. */
+/** Without options, `connectCluster` tries `KUBECONFIG`, then the Pod's service account, then `~/.kube/config`. */
 export interface ConnectClusterOptions {
   /**
    * Path of a kubeconfig, or a `KubeConfig` of `@kubernetes/client-node`.

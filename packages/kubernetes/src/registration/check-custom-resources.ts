@@ -26,7 +26,7 @@ export async function checkCustomResources(
       if (existing.length === 0 || existing.includes(resource)) continue;
       log.warn(
         { resource: `${group}/${version}/${resource}`, existing },
-        "a plugin is for a resource that the cluster does not have, so it gets no requests; correct the key in `on`",
+        "a plugin gets no requests for a resource, because the cluster does not have this resource; correct the key in `on`",
       );
     }
   } catch (err) {

@@ -37,7 +37,7 @@ interface Deployment extends KubernetesObject {
  * Creates a function that returns the state of the server's rollout, by rules similar to those of `kubectl rollout
  * status`. A rollout is complete only after `settleSeconds`, because kube-proxy can still send requests to old Pods.
  *
- * @param now - returns milliseconds of a clock that never goes back
+ * @param now - returns the time of a monotonic clock, in milliseconds
  */
 export function createRolloutCheck(
   settings: Pick<RegistrationSettings, "deployment" | "namespace" | "isDeploymentOptional" | "settleMs">,
@@ -84,7 +84,7 @@ function getRolloutStatus(object: KubernetesObject | undefined, label: string): 
   return waiting(`${availableReplicas} of ${desired} replicas of Deployment ${label} are available`);
 }
 
-/** Returns whether a pod belongs to a rollout that has never ended, so that old replicas still serve. */
+/** Returns whether a pod belongs to a rollout that is not complete yet, so that old replicas still serve. */
 export function isRollingOut(deployment: KubernetesObject, pod: string): boolean {
   const { conditions = [] } = (deployment as Deployment).status ?? {};
   const { reason, message = "" } = conditions.find(({ type }) => type === "Progressing") ?? {};

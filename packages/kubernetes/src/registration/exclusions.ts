@@ -22,7 +22,7 @@ export interface InstallationRef {
 }
 
 /**
- * Resources that our webhook configurations exclude by default, such as Nodes. The option `disableDefaultExclusions`
+ * Resources that the webhook configurations exclude by default, such as Nodes. The option `disableDefaultExclusions`
  * includes them.
  */
 interface Exclusion {

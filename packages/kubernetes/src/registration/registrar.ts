@@ -21,9 +21,9 @@ import {
 export const TIMES = {
   /** Time until the next attempt, if the webhooks cannot be registered yet. */
   retryMs: 2_000,
-  /** Time between two checks of everything while no watch reports a change. */
+  /** Time between two full checks, if no watch reports a change. */
   checkMs: 30_000,
-  /** Time between two repairs, because each API server builds its webhooks again after a write. */
+  /** Minimum time between two repairs, because each write makes all API servers reload their webhooks. */
   repairMs: 10_000,
   /** How long the CA of another replica stays registered. */
   overlapMs: OVERLAP_MS,
@@ -74,7 +74,7 @@ export class Registrar {
   /**
    * Registers the webhooks, or reverts changes by other clients. Returns the reason if this must wait.
    *
-   * @throws Error if the webhooks cannot be registered until somebody changes the installation
+   * @throws Error if the webhooks cannot be registered until an administrator changes the installation
    */
   async register(isLeader: () => boolean): Promise<string | undefined> {
     const { connection, settings, certificate, unready } = this.#task;

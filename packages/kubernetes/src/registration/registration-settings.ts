@@ -2,7 +2,7 @@ import type { ClusterConnection } from "@gatewright/core";
 import { getRegistrationNames } from "../names.ts";
 import type { WebhookClient } from "./webhook-configurations.ts";
 
-/** Options of `registerWebhooks`, such as the Service that the API server calls, and the server's Deployment. */
+/** The defaults fit a Deployment and a Service that are both named `gatewright`, in the server's namespace. */
 export interface RegisterWebhooksOptions {
   /**
    * Name of both webhook configurations. API servers call mutating webhooks in the order of these names.

@@ -25,7 +25,7 @@ export function createRoleUpdate(
 ): (deployment: KubernetesObject | undefined) => Promise<void> {
   let done: string | undefined;
   let reported: string | undefined;
-  /** Returns false if the role is still that of another version. */
+  /** Copies the rules of one role. Returns false if the role still has the rules of another version. */
   const copyRules = async (hash: string, kind: string, scope: { namespace?: string } = {}): Promise<boolean> => {
     const apiVersion = `${RBAC}/v1`;
     const resource = `${apiVersion}/${kind.toLowerCase()}s`;

@@ -31,8 +31,8 @@ export async function readConfigurations(
 }
 
 /**
- * Returns the installation or the `another client` that has registered other webhooks under the same name. Returns
- * undefined if the name is free or ours.
+ * Returns the other owner of webhook configurations with this name: an installation, or the text `another client`.
+ * Returns undefined if they do not exist, or belong to this installation.
  */
 export function findOtherOwner(live: LiveConfigurations, installation: string): string | undefined {
   const all = [live.mutate, live.validate].filter((configuration) => configuration !== undefined);
@@ -40,7 +40,10 @@ export function findOtherOwner(live: LiveConfigurations, installation: string): 
   return other && (other.metadata?.annotations?.[INSTALLATION_ANNOTATION] ?? "another client");
 }
 
-/** Returns whether other webhooks are registered than the desired ones, or none. Ignores changes by other clients. */
+/**
+ * Returns whether the registered webhooks are missing, or differ from the desired ones. Ignores changes by other
+ * clients.
+ */
 export function hasOtherContent(desired: readonly WebhookConfiguration[], live: LiveConfigurations): boolean {
   const contentOf = ({ metadata }: KubernetesObject) => metadata?.annotations?.[CONTENT_ANNOTATION];
   const all = [live.mutate, live.validate].filter((configuration) => configuration !== undefined);
