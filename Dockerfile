@@ -1,4 +1,4 @@
-# The server and the gatewright command, with every plugin of this repository:
+# The server, with every plugin of this repository:
 #
 #     docker build -t registry.example.com/gatewright:0.1.0 .
 #
@@ -8,12 +8,10 @@
 FROM --platform=$BUILDPLATFORM node:24-trixie-slim@sha256:0820eaa85e07d0490446dd01d14707e17e6108a36988cf374899cd057eb3812d AS build
 WORKDIR /build
 COPY . .
-RUN npx -y pnpm@12.21.0 install --frozen-lockfile --filter '!@gatewright/site' --filter '!@gatewright/playground' --filter '!@gatewright/recipes'
-RUN npx -y pnpm@12.21.0 run build
-# Files instead of links, and flat: a configuration's plugins are found from wherever the command looks.
-RUN npx -y pnpm@12.21.0 --filter @gatewright/image deploy --prod --config.node-linker=hoisted /app
-# For compilers and debuggers alone.
-RUN find /app/node_modules -type f \( -name "*.map" -o -name "*.d.ts" -o -name "*.d.mts" -o -name "*.d.cts" \) -delete
+# The root has the compiler.
+RUN npx -y pnpm@12.21.0 install --frozen-lockfile --filter gatewright-workspace --filter '@gatewright/image...'
+RUN npx tsc -b packages/image && node packages/inspector/build.ts
+RUN node packages/image/build.ts /app
 
 # No shell, no package manager: Node, its libraries, certificates of public authorities, and a user "nonroot".
 FROM gcr.io/distroless/nodejs24-debian13:nonroot@sha256:6abfcb367ebc291572c774c1592a986be2ab26a2486f73093401327495a5962a
@@ -27,5 +25,5 @@ ENV TMPDIR=/dev/shm
 # By number, or a kubelet could not tell that it is not root.
 USER 65532:65532
 EXPOSE 8443 9090
-ENTRYPOINT ["/nodejs/bin/node", "/app/node_modules/gatewright/dist/main.js"]
-CMD ["serve", "--config", "/etc/gatewright/config/gatewright.yaml"]
+ENTRYPOINT ["/nodejs/bin/node", "/app/node_modules/@gatewright/server/dist/main.js"]
+CMD ["--config", "/etc/gatewright/config/gatewright.yaml"]

@@ -122,43 +122,19 @@ importers:
       '@gatewright/plugin-run-as-nonroot':
         specifier: workspace:^
         version: link:../../packages/plugin-run-as-nonroot
+      '@gatewright/server':
+        specifier: workspace:^
+        version: link:../../packages/server
       '@gatewright/testing':
         specifier: workspace:^
         version: link:../../packages/testing
+    devDependencies:
       gatewright:
         specifier: workspace:^
         version: link:../../tools/cli
-    devDependencies:
       yaml:
         specifier: 2.9.1
         version: 2.9.1
-
-  image:
-    dependencies:
-      '@gatewright/core':
-        specifier: workspace:^
-        version: link:../packages/core
-      '@gatewright/kubernetes':
-        specifier: workspace:^
-        version: link:../packages/kubernetes
-      '@gatewright/plugin-etcd-leader-guard':
-        specifier: workspace:^
-        version: link:../packages/plugin-etcd-leader-guard
-      '@gatewright/plugin-image-signatures':
-        specifier: workspace:^
-        version: link:../packages/plugin-image-signatures
-      '@gatewright/plugin-namespace-quota':
-        specifier: workspace:^
-        version: link:../packages/plugin-namespace-quota
-      '@gatewright/plugin-namespace-tenancy':
-        specifier: workspace:^
-        version: link:../packages/plugin-namespace-tenancy
-      '@gatewright/plugin-run-as-nonroot':
-        specifier: workspace:^
-        version: link:../packages/plugin-run-as-nonroot
-      gatewright:
-        specifier: workspace:^
-        version: link:../tools/cli
 
   packages/core:
     dependencies:
@@ -220,6 +196,37 @@ importers:
       zod:
         specifier: 4.6.7
         version: 4.6.7
+
+  packages/image:
+    dependencies:
+      '@gatewright/core':
+        specifier: workspace:^
+        version: link:../core
+      '@gatewright/kubernetes':
+        specifier: workspace:^
+        version: link:../kubernetes
+      '@gatewright/plugin-etcd-leader-guard':
+        specifier: workspace:^
+        version: link:../plugin-etcd-leader-guard
+      '@gatewright/plugin-image-signatures':
+        specifier: workspace:^
+        version: link:../plugin-image-signatures
+      '@gatewright/plugin-namespace-quota':
+        specifier: workspace:^
+        version: link:../plugin-namespace-quota
+      '@gatewright/plugin-namespace-tenancy':
+        specifier: workspace:^
+        version: link:../plugin-namespace-tenancy
+      '@gatewright/plugin-run-as-nonroot':
+        specifier: workspace:^
+        version: link:../plugin-run-as-nonroot
+      '@gatewright/server':
+        specifier: workspace:^
+        version: link:../server
+    devDependencies:
+      esbuild:
+        specifier: 0.28.2
+        version: 0.28.2
 
   packages/inspector:
     dependencies:
@@ -443,6 +450,21 @@ importers:
         specifier: ^2.9.1
         version: 2.9.1
     devDependencies:
+      '@gatewright/plugin-etcd-leader-guard':
+        specifier: workspace:*
+        version: link:../plugin-etcd-leader-guard
+      '@gatewright/plugin-image-signatures':
+        specifier: workspace:*
+        version: link:../plugin-image-signatures
+      '@gatewright/plugin-namespace-quota':
+        specifier: workspace:*
+        version: link:../plugin-namespace-quota
+      '@gatewright/plugin-namespace-tenancy':
+        specifier: workspace:*
+        version: link:../plugin-namespace-tenancy
+      '@gatewright/plugin-run-as-nonroot':
+        specifier: workspace:*
+        version: link:../plugin-run-as-nonroot
       '@gatewright/testing':
         specifier: workspace:*
         version: link:../testing
@@ -532,6 +554,9 @@ importers:
       '@gatewright/plugin-run-as-nonroot':
         specifier: workspace:^
         version: link:../../packages/plugin-run-as-nonroot
+      '@gatewright/server':
+        specifier: workspace:^
+        version: link:../../packages/server
       '@gatewright/testing':
         specifier: workspace:^
         version: link:../../packages/testing
@@ -550,6 +575,9 @@ importers:
 
   test/helpers:
     dependencies:
+      '@gatewright/core':
+        specifier: workspace:^
+        version: link:../../packages/core
       '@gatewright/testing':
         specifier: workspace:^
         version: link:../../packages/testing
@@ -583,9 +611,6 @@ importers:
       fast-json-patch:
         specifier: ^3.1.1
         version: 3.1.1
-      import-meta-resolve:
-        specifier: ^4.2.0
-        version: 4.2.0
       koa:
         specifier: ^3.3.0
         version: 3.3.0

@@ -5,8 +5,6 @@ packages:
   - examples/server
   - examples/recipes
   - "test/*"
-  # What goes into the container image: see Dockerfile.
-  - image
 
 # Only packages named here may run an install script. `node` puts the Node that
 # this project develops on first on the PATH of every pnpm script.

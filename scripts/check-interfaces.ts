@@ -21,17 +21,19 @@ const ENTRIES = {
   "testing-control-plane": "packages/testing/dist/control-plane/index.d.ts",
   simulator: "packages/simulator/dist/index.d.ts",
   server: "packages/server/dist/index.d.ts",
-  gatewright: "tools/cli/dist/index.d.ts",
+  "server-config": "packages/server/dist/entries/config.d.ts",
+  "server-policies": "packages/server/dist/entries/policies.d.ts",
+  "server-program": "packages/server/dist/entries/program.d.ts",
+  "server-scan": "packages/server/dist/entries/scan.d.ts",
   inspector: "packages/inspector/dist/index.d.ts",
   "create-gatewright": "tools/create-gatewright/dist/index.d.ts",
   "gatewright-cli": "tools/cli/dist/cli.d.ts",
-  "gatewright-config-file": "tools/cli/dist/config-file.d.ts",
 };
 
 /** Declarations that only compute other types. Users do not write their names. */
 const HELPERS: Record<string, string[]> = {
   "create-gatewright": ["templates"],
-  gatewright: ["configFileSchema"],
+  server: ["configFileSchema"],
   core: [
     "Advice",
     "brand",

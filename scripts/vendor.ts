@@ -90,7 +90,7 @@ function useTarballs(manifest: Manifest, added: readonly string[]): Manifest {
     if (name in dependencies) dependencies[name] = toSpec(name);
     else if (name in devDependencies || name in peerDependencies) devDependencies[name] = toSpec(name);
     else if (added.includes(name)) {
-      (name === "@gatewright/testing" ? devDependencies : dependencies)[name] = toSpec(name);
+      (name === "@gatewright/testing" || name === "gatewright" ? devDependencies : dependencies)[name] = toSpec(name);
     }
   }
   // npm's scripts and npx find this Node first, so the project also runs on a machine with an older one.

@@ -48,6 +48,12 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with: { persist-credentials: false }
       - uses: sigstore/cosign-installer@6f9f17788090df1f26f669e9d70d6ae9567deba6 # v4.1.2
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with: { node-version: 24, package-manager-cache: false }
+      - name: Write the Helm chart
+        run: |
+          npm run setup
+          node tools/cli/dist/main.js manifests -c packages/image/gatewright.yaml -o helm --output-dir chart
       - run: echo "$TOKEN" | docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin
         env: { TOKEN: "${{ github.token }}" }
       - name: Build, push and sign the image
@@ -57,11 +63,9 @@ jobs:
           docker buildx build --push --tag "$image:${GITHUB_REF_NAME#v}" --metadata-file image.json \
             --platform linux/amd64,linux/arm64 --sbom=true --provenance=mode=max .
           cosign sign --yes "$image@$(jq -r '."containerimage.digest"' image.json)"
-      - name: Push the Helm chart, which the new image writes
+      - name: Push the Helm chart
         run: |
           version=${GITHUB_REF_NAME#v}
-          docker run --rm --user "$(id -u)" --volume "$PWD:/work" --workdir /work "$REGISTRY/gatewright:$version" \
-            manifests -c image/gatewright.yaml -o helm --output-dir chart
           helm package chart
           helm push "gatewright-$version.tgz" "oci://$REGISTRY/charts"
 

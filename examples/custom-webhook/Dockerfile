@@ -11,7 +11,6 @@ ENV NODE_ENV=production
 ENV TMPDIR=/dev/shm
 USER 65532:65532
 EXPOSE 8443 9090
-# Serves gatewright.config.ts. To start a program of your own, replace the last two lines by:
+# Serves gatewright.config.ts. To start a program of your own, replace the last line by:
 #   ENTRYPOINT ["/nodejs/bin/node", "main.ts"]
-ENTRYPOINT ["/nodejs/bin/node", "/app/node_modules/gatewright/dist/main.js"]
-CMD ["serve"]
+ENTRYPOINT ["/nodejs/bin/node", "/app/node_modules/@gatewright/server/dist/main.js"]

@@ -1,4 +1,4 @@
-import { defineConfig } from "gatewright";
+import { defineConfig } from "@gatewright/server";
 import injectSidecar from "./src/inject-sidecar.ts";
 import { requestLog } from "./src/request-log.ts";
 import requiredLabels from "./src/required-labels.ts";

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { processTerminal, runGatewright } from "gatewright/cli";
-import { loadConfigFile } from "gatewright/config-file";
+import { loadConfigFile } from "@gatewright/server";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { parseAllDocuments } from "yaml";

@@ -28,7 +28,7 @@ describe("the review in a browser", () => {
   });
 
   it("needs no module of Node, and no global variable that browsers lack", async () => {
-    const resolveDir = fileURLToPath(new URL("../../../tools/cli", import.meta.url));
+    const resolveDir = fileURLToPath(new URL("../../policies", import.meta.url));
     const { outputFiles } = await build({
       stdin: { contents: PAGE, resolveDir },
       bundle: true,

@@ -11,7 +11,7 @@ import { requireProgram } from "@gatewright/test-helpers";
 import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
 import { type ControlPlane, findControlPlane, registerServer } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
-import { loadConfigFile } from "gatewright/config-file";
+import { loadConfigFile } from "@gatewright/server";
 import { after, before, describe, it } from "mocha";
 import { findCommands } from "../../../scripts/snippets.ts";
 import { gatewright } from "./plugins/gatewright-command.ts";

@@ -6,7 +6,7 @@ import { createServer, definePlugin, type Logger } from "@gatewright/core";
 import runAsNonRoot from "@gatewright/plugin-run-as-nonroot";
 import { createFakeCluster } from "@gatewright/testing";
 import { expect } from "chai";
-import { loadConfigFile } from "gatewright/config-file";
+import { loadConfigFile } from "@gatewright/server";
 import * as jq from "jq-wasm";
 import { before, describe, it } from "mocha";
 import { parseAllDocuments } from "yaml";

@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import type { ClusterConnection } from "@gatewright/core";
 import type { Command } from "commander";
-import { DEFAULT_CONFIG, findConfig } from "./config-file/find-config.ts";
+import { DEFAULT_CONFIG, findConfig } from "@gatewright/server/program";
 import { readServerNames, type ServerNames } from "./config-file/server-names.ts";
 import { type Print, withProgress } from "./terminal/progress.ts";
 import type { Terminal } from "./terminal/terminal.ts";

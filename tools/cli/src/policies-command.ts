@@ -1,5 +1,5 @@
 import { Command } from "commander";
-import { readPolicies, readPolicyPage, suggestPolicy } from "@gatewright/server";
+import { readPolicies, readPolicyPage, suggestPolicy } from "@gatewright/server/policies";
 import { CommandError, exitCodes } from "./terminal/errors.ts";
 import { addExamples } from "./terminal/program.ts";
 import { type OutputFormat, outputOption, writeOutput } from "./terminal/output.ts";

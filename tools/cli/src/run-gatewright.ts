@@ -1,5 +1,5 @@
 import { certsCommand } from "./certs/command.ts";
-import { findConfig } from "./config-file/find-config.ts";
+import { findConfig, nameSlowPlugins } from "@gatewright/server/program";
 import { devCommand } from "./dev/command.ts";
 import { doctorCommand } from "./doctor/command.ts";
 import { inspectCommand } from "./inspect/command.ts";
@@ -47,8 +47,7 @@ export async function runGatewright(args: readonly string[], terminal: Terminal)
       if (command.getOptionValueSource("config") === "default" && !isNamed) {
         command.setOptionValueWithSource("config", findConfig(terminal.cwd), "default");
       }
-      const { nameSlowPlugins } = await import("./config-file/name-slow-plugins.ts");
-      stopNaming = nameSlowPlugins();
+      stopNaming = await nameSlowPlugins();
     });
     await program.parseAsync(args, { from: "user" });
     return 0;

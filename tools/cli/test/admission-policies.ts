@@ -1,5 +1,5 @@
 import { createAdmissionPolicies } from "../src/api-server/admission-policies.ts";
-import { parseConfig } from "@gatewright/server";
+import { parseConfig } from "@gatewright/server/config";
 
 /**
  * Returns the admission policies that `gatewright manifests` writes, and the same plugins as webhooks.

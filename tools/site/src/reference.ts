@@ -64,7 +64,7 @@ function describeKeys(schema: Schema, path: string): string[] {
 }
 
 export function createConfigurationPage(): Page {
-  const source = "tools/cli/gatewright.schema.json";
+  const source = "packages/server/gatewright.schema.json";
   const markdown = [
     "# Keys of gatewright.yaml",
     "This page lists all keys of the [JSON Schema](gatewright.schema.json) of the configuration file.",
@@ -87,7 +87,11 @@ const ENTRIES: Record<string, string> = {
   "packages/kubernetes/dist": "@gatewright/kubernetes",
   "packages/simulator/dist": "@gatewright/simulator",
   "packages/server/dist": "@gatewright/server",
-  "tools/cli/dist": "gatewright",
+  "packages/server/dist/entries/config": "@gatewright/server/config",
+  "packages/server/dist/entries/policies": "@gatewright/server/policies",
+  "packages/server/dist/entries/program": "@gatewright/server/program",
+  "packages/server/dist/entries/scan": "@gatewright/server/scan",
+  "tools/cli/dist/cli": "gatewright/cli",
 };
 
 /** Returns a page for each entry. TypeDoc needs TypeScript 6, so it reads the built declarations. */
@@ -110,7 +114,7 @@ export async function createApiPages(): Promise<Page[]> {
     plugin: ["markdown", "missing-exports"].map((name) => import.meta.resolve(`typedoc-plugin-${name}`)),
     externalPattern: ["**/node_modules/**", "**/kubernetes-types/**"],
     entryPoints: Object.keys(ENTRIES).map((module) =>
-      join(ROOT, module.includes("/entries/") ? `${module}.d.ts` : `${module}/index.d.ts`),
+      join(ROOT, existsSync(join(ROOT, `${module}.d.ts`)) ? `${module}.d.ts` : `${module}/index.d.ts`),
     ),
     tsconfig: join(ROOT, "tools/site/src/api.tsconfig.json"),
     out: join(ROOT, out),
@@ -131,6 +135,8 @@ export async function createApiPages(): Promise<Page[]> {
   return Object.values(ENTRIES).map((name) => {
     // TypeDoc numbers the file of `core/cluster`, because the type `Cluster` of core has reserved this name.
     const source = `${out}/${name}${existsSync(join(ROOT, out, `${name}.md`)) ? "" : "-1"}.md`;
-    return { route: `reference/${posix.basename(name)}`, source, markdown: read(source) };
+    // Core has an entry `config`, too.
+    const route = `reference/${posix.basename(name.replace("/server/", "/server-"))}`;
+    return { route, source, markdown: read(source) };
   });
 }

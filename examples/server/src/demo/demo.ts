@@ -128,7 +128,7 @@ Remove them before you stop:  kubectl delete -f ${formatPath(file)}`);
 }
 
 async function loadFile(path: string): Promise<ServerOptions> {
-  const { loadConfigFile } = await import("gatewright/config-file");
+  const { loadConfigFile } = await import("@gatewright/server");
   return loadConfigFile(path, { importPlugin: (name) => import(name) });
 }
 

@@ -70,6 +70,7 @@ export async function parseYaml(text: string, env: Environment = {}): Promise<Pa
   }
 }
 
+/** Environment variables, such as `process.env`. */
 export type Environment = Readonly<Record<string, string | undefined>>;
 
 const VARIABLES = "write a variable with its value for the cluster, as in ${NAME:-value}; for the text ${, write $${";

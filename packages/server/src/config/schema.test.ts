@@ -1,16 +1,12 @@
-import { readFile, writeFile } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import type { LogLevel, PluginEntry, ServerOptions, TlsOptions, WebhookOptions } from "@gatewright/core";
 import { Ajv } from "ajv";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { addDescriptions } from "../../../../tools/cli/test/config-descriptions.ts";
-import { describePlugins } from "../../../../tools/cli/test/plugin-configs.ts";
-import { type ConfigFile, configFileSchema } from "./schema.ts";
+import type { ConfigFile } from "./schema.ts";
 
 type Same<A, B> = (<T>() => T extends A ? 1 : 2) extends <T>() => T extends B ? 1 : 2 ? true : false;
 type Fits<A, B> = [A] extends [B] ? ([B] extends [A] ? true : false) : false;
-
-const ADVICE = "run: UPDATE_SNAPSHOTS=1 mocha tools/cli/src/config-file/schema.test.ts";
 
 /** Options that a file describes by plain data. */
 type Made = "webhooks" | "tls" | "log" | "cluster" | "registration";
@@ -68,11 +64,9 @@ function* propertiesOf(schema: object, pointer = ""): Generator<Property> {
   if (typeof additionalProperties === "object") yield* propertiesOf(additionalProperties, `${pointer}/*`);
 }
 
-const entry = await describePlugins();
+const published: object = JSON.parse(await readFile(new URL("../../gatewright.schema.json", import.meta.url), "utf8"));
 
-describe("configFileSchema", () => {
-  const published = addDescriptions(configFileSchema);
-  Object.assign(published.properties.webhooks.additionalProperties.properties.plugins.items, entry);
+describe("gatewright.schema.json", () => {
   // Label selectors are the same as in Kubernetes.
   const properties = [...propertiesOf(published)].filter(({ pointer }) => !pointer.includes("Selector/match"));
   const ajv = new Ajv({ allErrors: true, strict: true, strictRequired: false });
@@ -96,15 +90,6 @@ describe("configFileSchema", () => {
     const mistake = { registry: "a.example.com" };
     expect(isValid(file(mistake))).to.equal(false);
     expect(isValid(file(mistake, "./own.ts"))).to.equal(true);
-  });
-
-  it("equals gatewright.schema.json, which editors use", async () => {
-    const file = new URL("../../../../tools/cli/gatewright.schema.json", import.meta.url);
-    if (process.env["UPDATE_SNAPSHOTS"] === "1") {
-      await writeFile(file, `${JSON.stringify(published, undefined, 2)}\n`);
-    }
-    const written: unknown = JSON.parse(await readFile(file, "utf8"));
-    expect(written, ADVICE).to.deep.equal(JSON.parse(JSON.stringify(published)));
   });
 
   it("has the keys and defaults that docs/configuration.md lists", async () => {

@@ -36,6 +36,7 @@ export function toServerOptions(file: ConfigFile, webhooks: ServerOptions["webho
   };
 }
 
+/** Returns the `namespaceSelector` of each webhook that has one, by the name of the webhook. */
 export function getNamespaceSelectors({ webhooks }: ConfigFile): Record<string, LabelSelector> {
   return Object.fromEntries(
     Object.entries(webhooks).flatMap(([name, { namespaceSelector }]) =>

@@ -7,7 +7,7 @@ import {
 } from "@gatewright/core";
 import { includesValue, isCustomGroup, isExempt, isStored, parseResourceKey } from "@gatewright/core/k8s";
 import { excludedByName, getReportsName, REPORT_APIS } from "@gatewright/kubernetes/registration";
-import { type FileEntry, joinEntries } from "../config/load-plugins.ts";
+import { type FileEntry, joinEntries } from "../plugins/load-plugins.ts";
 import { WORKLOADS } from "../scan/future-pods.ts";
 import { creationRules, selectsResource, selectWebhooks } from "../scan/select-webhooks.ts";
 

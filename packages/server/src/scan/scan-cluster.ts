@@ -72,6 +72,7 @@ export interface UnlistedResource {
   readonly message: string;
 }
 
+/** The results of `scanCluster`, grouped by plugin and message. */
 export interface ScanReport {
   /** Number of objects that at least one webhook would receive. */
   readonly checked: number;
@@ -84,6 +85,7 @@ export interface ScanReport {
   readonly unlisted: readonly UnlistedResource[];
 }
 
+/** Selects the plugins that `scanCluster` runs, and the objects that they get. */
 export interface ScanOptions {
   readonly webhooks: Readonly<Record<string, WebhookOptions>>;
   /** The webhook configurations of `webhooks`. */

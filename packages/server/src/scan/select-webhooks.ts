@@ -12,6 +12,7 @@ import type { ClusterObjects } from "@gatewright/simulator";
 
 type Webhooks = Readonly<Record<string, WebhookOptions>>;
 
+/** Returns an item of `plugins` in its long form, `{ plugin, enforcement, … }`. */
 export const getEntry = (entry: WebhookOptions["plugins"][number]): PluginEntry =>
   "plugin" in entry ? entry : { plugin: entry };
 

@@ -70,9 +70,11 @@ describe("projects with the packages of a clone", () => {
     const allowed = listed.filter((name) => fs.existsSync(join(root, "moved", name)));
     await sh("moved", `mkdir ../image && cp -r ${allowed.join(" ")} ../image`);
     await sh("image", "npm ci --omit=dev");
-    const main = join(root, "image/node_modules/gatewright/dist/main.js");
-    const args = "manifests --image a/b:1";
-    expect(await sh("image", `'${process.execPath}' '${main}' ${args}`)).to.include("image: a/b:1");
+    expect(fs.existsSync(join(root, "image/node_modules/gatewright"))).to.equal(false);
+    const [, main] = /^ENTRYPOINT .*"\/app\/(.+)"\]$/m.exec(read("moved/Dockerfile")) ?? [];
+    // The server has loaded the project's configuration and plugins, and then finds that it is not in a Pod.
+    const start = `env -u KUBERNETES_SERVICE_HOST '${process.execPath}' ${main} 2>&1 || true`;
+    expect(await sh("image", start)).to.include("[GW_CLUSTER_CONFIG]");
   });
 
   it("get new packages and updates from npm run vendor", async () => {

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../../../../tools/cli/gatewright.schema.json
+# yaml-language-server: $schema=../../../../packages/server/gatewright.schema.json
 apiVersion: gatewright.dev/v1
 kind: Configuration
 

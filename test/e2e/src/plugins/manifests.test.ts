@@ -7,7 +7,7 @@ import { certificatePolicyRules, registrationPolicyRules } from "@gatewright/kub
 import { rolloutRolePolicyRules } from "@gatewright/kubernetes/registration";
 import { type ControlPlane, findControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
-import { loadConfigFile } from "gatewright/config-file";
+import { loadConfigFile } from "@gatewright/server";
 import { after, before, describe, it } from "mocha";
 import { parseAllDocuments } from "yaml";
 import { sharedCluster } from "../shared-control-plane.ts";

@@ -6,7 +6,7 @@ import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
 import { type ControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { afterEach, before, describe, it } from "mocha";
-import { configFolders } from "../../test/config-folder.ts";
+import { configFolders } from "@gatewright/test-helpers/config-folder";
 import { testCa } from "../../test/test-ca.ts";
 import { createTestTerminal } from "../../test/test-terminal.ts";
 import { loadConfigFile } from "@gatewright/server";

@@ -4,7 +4,7 @@ import type { PolicyRule } from "@gatewright/core";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { parse, parseAllDocuments, stringify } from "yaml";
-import { configFolders, pluginModule } from "../../test/config-folder.ts";
+import { configFolders, pluginModule } from "@gatewright/test-helpers/config-folder";
 import { createTestTerminal } from "../../test/test-terminal.ts";
 import { loadConfigFile } from "@gatewright/server";
 import { runGatewright } from "../run-gatewright.ts";

@@ -4,16 +4,9 @@ import { createIssue, loadWebhooks } from "@gatewright/core/config";
 import { isRecord, workloadRules } from "@gatewright/core/k8s";
 import { forbiddenExclusions, registrationSettings, toRegisteredWebhook } from "@gatewright/kubernetes/registration";
 import { DEFAULT_NAMESPACE } from "../cluster.ts";
-import {
-  type CelSource,
-  type FileEntry,
-  hasServer,
-  type InspectedConfigFile,
-  type NamedExpression,
-  readCelSource,
-  toLiteral,
-  toRegularExpression,
-} from "@gatewright/server";
+import { type FileEntry, hasServer, type InspectedConfigFile } from "@gatewright/server/config";
+import { type CelSource, type NamedExpression, readCelSource } from "@gatewright/server/policies";
+import { toLiteral, toRegularExpression } from "./cel-literals.ts";
 import { clusterScoped, type ManifestObject } from "../manifests/manifest.ts";
 
 type LoadedPlugin = Awaited<ReturnType<typeof loadWebhooks>>[number]["plugins"][number];

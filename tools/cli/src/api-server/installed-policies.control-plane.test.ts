@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { configFolders } from "../../test/config-folder.ts";
+import { configFolders } from "@gatewright/test-helpers/config-folder";
 import { createTestTerminal } from "../../test/test-terminal.ts";
 import { runGatewright } from "../run-gatewright.ts";
 

@@ -3,7 +3,7 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { configFolders } from "../../test/config-folder.ts";
+import { configFolders } from "@gatewright/test-helpers/config-folder";
 import { checkTypes } from "./check-types.ts";
 
 const { signal } = new AbortController();

@@ -8,7 +8,7 @@ import { type ClusterOptions, openCluster } from "../cluster.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import { shellQuote } from "../terminal/output.ts";
 import type { Terminal } from "../terminal/terminal.ts";
-import { getInstallAdvice } from "@gatewright/server";
+import { getInstallAdvice } from "@gatewright/server/program";
 
 const NAME = "gatewright-dev";
 

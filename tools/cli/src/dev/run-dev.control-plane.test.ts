@@ -10,7 +10,7 @@ import { connectCluster } from "@gatewright/kubernetes";
 import { type ControlPlane, startControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
-import { configFolders } from "../../test/config-folder.ts";
+import { configFolders } from "@gatewright/test-helpers/config-folder";
 
 const MAIN = fileURLToPath(new URL("../../dist/main.js", import.meta.url));
 

@@ -14,7 +14,6 @@ import {
   removeConfigurations,
   writeConfigurations,
 } from "@gatewright/kubernetes/registration";
-import { endOnSignals } from "../end-on-signals.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { checkTypes } from "./check-types.ts";
@@ -38,7 +37,6 @@ export async function runDev(terminal: Terminal, options: DevOptions): Promise<v
   const opened: (() => unknown)[] = [];
   let isStarted = false;
   try {
-    endOnSignals(false);
     const ended = Promise.race([once(process, "SIGINT"), once(process, "SIGTERM")]);
     const starting = start(terminal, options, folder, opened).then((text) => {
       isStarted = true;

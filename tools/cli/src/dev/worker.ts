@@ -22,7 +22,7 @@ import { createLogger, logUncaughtErrors, onPluginCode } from "@gatewright/core/
 import { type RecordedReview, recordReviews } from "@gatewright/inspector";
 import { connectCluster } from "@gatewright/kubernetes";
 import Koa from "koa";
-import { inspectConfigFile } from "@gatewright/server";
+import { inspectConfigFile } from "@gatewright/server/config";
 import type { DevCluster } from "./open-cluster.ts";
 import { rememberPlugin, startWatchdog } from "./watchdog.ts";
 

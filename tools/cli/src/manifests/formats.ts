@@ -41,7 +41,7 @@ export async function render(
         throw new CommandError(message, exitCodes.wrongUsage);
       }
       const { helmChart } = await import("./helm/helm-chart.ts");
-      const { readPolicies } = await import("@gatewright/server");
+      const { readPolicies } = await import("@gatewright/server/policies");
       const addable = [...(await readPolicies())].filter(
         ([, { reads, writes }]) => reads === undefined && writes === undefined,
       );

@@ -1,13 +1,13 @@
 import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { describeServer } from "@gatewright/core";
-import { inspectConfigFile } from "@gatewright/server";
+import { inspectConfigFile } from "@gatewright/server/config";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { createInstallation } from "./plan-installation.ts";
 
 const LEAST = fileURLToPath(new URL("../../test/configurations/least.yaml", import.meta.url));
-const SCHEMA = new URL("../../gatewright.schema.json", import.meta.url);
+const SCHEMA = new URL(import.meta.resolve("@gatewright/server/gatewright.schema.json"));
 
 describe("createInstallation(inspected, description, image)", () => {
   it("uses the defaults of the schema for missing keys", async () => {

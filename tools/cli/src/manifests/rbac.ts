@@ -1,7 +1,8 @@
 import type { PolicyRule, ServerDescription } from "@gatewright/core";
 import { certificateClusterPolicyRules, certificatePolicyRules, registrationPolicyRules } from "@gatewright/kubernetes";
 import { rolloutRolePolicyRules } from "@gatewright/kubernetes/registration";
-import { getReportAccess, type InspectedConfigFile } from "@gatewright/server";
+import type { InspectedConfigFile } from "@gatewright/server/config";
+import { getReportAccess } from "@gatewright/server/scan";
 import type { Installation } from "./installation.ts";
 
 /**

@@ -45,7 +45,7 @@ export function registerCommand(terminal: Terminal): Command {
 
 async function run(terminal: Terminal, options: Options): Promise<void> {
   if (options.dryRun === true) return registerWebhooks(terminal, options);
-  const { inspectConfigFile } = await import("@gatewright/server");
+  const { inspectConfigFile } = await import("@gatewright/server/config");
   const { compareWithFile } = await import("../status/compare-with-file.ts");
   const { config } = options;
   const { file, server } = await inspectConfigFile(resolve(terminal.cwd, config), {

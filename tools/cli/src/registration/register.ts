@@ -19,7 +19,7 @@ import {
   setUnregistered,
   writeConfigurations,
 } from "@gatewright/kubernetes/registration";
-import { inspectConfigFile, type InspectedConfigFile, requireServer } from "@gatewright/server";
+import { inspectConfigFile, type InspectedConfigFile, requireServer } from "@gatewright/server/config";
 import { readCaFile } from "./read-ca-file.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Print } from "../terminal/progress.ts";

@@ -20,7 +20,8 @@ import {
 } from "@gatewright/simulator";
 import { type RecordedReview, redactPatch } from "@gatewright/inspector";
 import jsonPatch from "fast-json-patch";
-import { createReceiverCheck, filterPlugins, type InspectedConfigFile } from "@gatewright/server";
+import type { InspectedConfigFile } from "@gatewright/server/config";
+import { createReceiverCheck, filterPlugins } from "@gatewright/server/scan";
 import { registeredConfigurations } from "../doctor/input/read-config.ts";
 import { createSubjects, type ReviewMessage, toMessages } from "@gatewright/simulator/manifests";
 import { toCommandError } from "../review/review-objects.ts";

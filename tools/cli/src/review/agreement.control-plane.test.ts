@@ -2,7 +2,7 @@ import { join } from "node:path";
 import type { KubernetesObject, UserInfo } from "@gatewright/core";
 import { isCustomGroup } from "@gatewright/core/k8s";
 import { formatDenial } from "@gatewright/core/review";
-import { inspectConfigFile } from "@gatewright/server";
+import { inspectConfigFile } from "@gatewright/server/config";
 import { expect } from "chai";
 import jsonPatch from "fast-json-patch";
 import { after, before, describe, it } from "mocha";

@@ -105,7 +105,7 @@ async function run(terminal: Terminal, files: readonly string[], options: Option
     const { replayReviews } = await import("../replay/replay-reviews.ts");
     return replayReviews(terminal, files, options);
   }
-  const { inspectConfigFile } = await import("@gatewright/server");
+  const { inspectConfigFile } = await import("@gatewright/server/config");
   const config = await inspectConfigFile(resolve(terminal.cwd, options.config), {
     importPlugin: (name) => import(name),
     env: terminal.env,

@@ -8,13 +8,8 @@ import {
   parseHooks,
   type RequestReview,
 } from "@gatewright/simulator";
-import {
-  createReceiverCheck,
-  filterPlugins,
-  getEntry,
-  getNamespaceSelectors,
-  type InspectedConfigFile,
-} from "@gatewright/server";
+import { getNamespaceSelectors, type InspectedConfigFile } from "@gatewright/server/config";
+import { createReceiverCheck, filterPlugins, getEntry } from "@gatewright/server/scan";
 import { registeredConfigurations } from "../doctor/input/read-config.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Print } from "../terminal/progress.ts";

@@ -1,11 +1,6 @@
 import { type ClusterOptions, withCluster } from "../cluster.ts";
-import {
-  type InspectedConfigFile,
-  scanCluster,
-  type ScanReport,
-  type ScanWarning,
-  type Violation,
-} from "@gatewright/server";
+import type { InspectedConfigFile } from "@gatewright/server/config";
+import { scanCluster, type ScanReport, type ScanWarning, type Violation } from "@gatewright/server/scan";
 import { registeredConfigurations } from "../doctor/input/read-config.ts";
 import { type Output, writeOutputs } from "../review/output/write-report.ts";
 import { CommandError, exitWith, exitCodes } from "../terminal/errors.ts";

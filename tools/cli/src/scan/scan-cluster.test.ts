@@ -11,7 +11,7 @@ import { createFakeCluster } from "@gatewright/testing";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { widgets } from "../../test/doctor/cluster.ts";
-import { scanCluster } from "@gatewright/server";
+import { scanCluster } from "@gatewright/server/scan";
 
 const namespace = (name: string): KubernetesObject => ({
   apiVersion: "v1",

@@ -1,6 +1,6 @@
 import { Command } from "commander";
 import { addServerOptions, selectServer, type ServerSelection, withCluster } from "../cluster.ts";
-import { findConfig } from "../config-file/find-config.ts";
+import { findConfig } from "@gatewright/server/program";
 import { readServerNames } from "../config-file/server-names.ts";
 import { exitCodes, exitWith } from "../terminal/errors.ts";
 import { createColors, type OutputFormat, outputOption, writeOutput } from "../terminal/output.ts";
@@ -30,7 +30,7 @@ async function run(terminal: Terminal, options: StatusOptions): Promise<void> {
   const { readStatus } = await import("./read-status.ts");
   const { connectToPods } = await import("./pod-client.ts");
   const { compareWithFile } = await import("./compare-with-file.ts");
-  const { hasServer } = await import("@gatewright/server");
+  const { hasServer } = await import("@gatewright/server/config");
   const server = await selectServer(terminal, options);
   const { config, file } = await readOwnFile(terminal, server);
   const rows = await withCluster(terminal, options, async (connection, say) => {

@@ -3,7 +3,7 @@ import type { ClusterConnection } from "@gatewright/core";
 import { CONFIGURATIONS, DEPLOYMENTS, INSTALLATION_ANNOTATION } from "@gatewright/kubernetes/registration";
 import { createAdmissionPolicies } from "../api-server/admission-policies.ts";
 import { comparePolicies, listInstalled, toDeleteCommand } from "../api-server/installed-policies.ts";
-import { hasServer, inspectConfigFile } from "@gatewright/server";
+import { hasServer, inspectConfigFile } from "@gatewright/server/config";
 import type { ServerNames } from "../config-file/server-names.ts";
 import { toLabelSelector } from "../manifests/manifest.ts";
 import type { Terminal } from "../terminal/terminal.ts";

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { Command, InvalidArgumentError, Option } from "commander";
-import { DEFAULT_CONFIG } from "../config-file/find-config.ts";
+import { DEFAULT_CONFIG } from "@gatewright/server/program";
 import type { Terminal } from "./terminal.ts";
 
 /** The subcommands, by their heading in `gatewright --help`. */

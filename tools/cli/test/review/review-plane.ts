@@ -16,7 +16,7 @@ import {
   startControlPlane,
   waitUntil,
 } from "@gatewright/testing/control-plane";
-import type { InspectedConfigFile } from "@gatewright/server";
+import type { InspectedConfigFile } from "@gatewright/server/config";
 import type { WebhookCall } from "@gatewright/simulator";
 
 /** The API server's answer to a write request, and the webhook calls that this request caused. */

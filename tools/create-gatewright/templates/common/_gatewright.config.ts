@@ -1,4 +1,4 @@
-import { defineConfig } from "gatewright";
+import { defineConfig } from "@gatewright/server";
 import teamLabel from "./plugins/team-label.ts";
 
 export default defineConfig({

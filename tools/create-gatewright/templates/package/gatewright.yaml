@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=./node_modules/gatewright/gatewright.schema.json
+# yaml-language-server: $schema=./node_modules/@gatewright/server/gatewright.schema.json
 # For npm run dev. This file is not part of the package.
 cluster: {}
 webhooks:

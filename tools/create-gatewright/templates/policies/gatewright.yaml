@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=./node_modules/gatewright/gatewright.schema.json
+# yaml-language-server: $schema=./node_modules/@gatewright/server/gatewright.schema.json
 apiVersion: gatewright.dev/v1
 kind: Configuration
 cluster: {} # the server connects to the API server

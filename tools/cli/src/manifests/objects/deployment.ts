@@ -100,7 +100,7 @@ function createContainer(installation: Installation) {
     imagePullPolicy,
     // With a module, the image's own command starts the server.
     ...(installation.configText !== undefined && {
-      args: ["serve", "--config", `${paths.config}/${paths.configFile}`],
+      args: ["--config", `${paths.config}/${paths.configFile}`],
     }),
     ...(env.length > 0 && { env }),
     ports: [

@@ -197,7 +197,6 @@ spec:
           image: registry.example.com/gatewright:1.2.3
           imagePullPolicy: IfNotPresent
           args:
-            - serve
             - --config
             - /etc/gatewright/config/gatewright.yaml
           env:

@@ -1,0 +1,22 @@
+/**
+ * Writes gatewright.schema.json, which editors use: `node packages/server/scripts/generate-schema.ts`.
+ * With `--check`, fails if the file is not current. The plugins must be built.
+ */
+import { readFileSync, writeFileSync } from "node:fs";
+import { parseArgs } from "node:util";
+import { configFileSchema } from "../src/config/schema.ts";
+import { addDescriptions } from "./config-descriptions.ts";
+import { describePlugins } from "./plugin-configs.ts";
+
+const { values } = parseArgs({ options: { check: { type: "boolean" } } });
+const schema = addDescriptions(configFileSchema);
+Object.assign(schema.properties.webhooks.additionalProperties.properties.plugins.items, await describePlugins());
+const text = `${JSON.stringify(schema, undefined, 2)}\n`;
+const file = new URL("../gatewright.schema.json", import.meta.url);
+
+if (!values.check) {
+  writeFileSync(file, text);
+} else if (readFileSync(file, "utf8") !== text) {
+  console.error("gatewright.schema.json is not current: run npm run generate:schema");
+  process.exitCode = 1;
+}

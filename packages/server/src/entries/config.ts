@@ -1,0 +1,11 @@
+/**
+ * Reads a configuration file for a tool, without starting its server.
+ *
+ * @packageDocumentation
+ */
+export { hasServer } from "../config/check-config.ts";
+export type { Environment } from "../config/parse-yaml.ts";
+export { type FileRegistration, getNamespaceSelectors } from "../config/to-server-options.ts";
+export { inspectConfigFile, readUncheckedConfig, requireServer } from "../loader/load-config-file.ts";
+export { type InspectedConfigFile, type InspectOptions, parseConfig } from "../loader/parse-config.ts";
+export type { FileEntry } from "../plugins/load-plugins.ts";

@@ -1,0 +1,10 @@
+/**
+ * The parts of the program `gatewright-server`, for other programs that behave like it, such as `gatewright`.
+ *
+ * @packageDocumentation
+ */
+export { getInstallAdvice } from "../plugins/install-advice.ts";
+export { CommandError, type ExitCode, exitCodes, formatError, getExitCode } from "../program/errors.ts";
+export { DEFAULT_CONFIG, findConfig } from "../program/find-config.ts";
+export { nameSlowPlugins } from "../program/name-slow-plugins.ts";
+export { runServer, type RunServerOptions } from "../program/run-server.ts";

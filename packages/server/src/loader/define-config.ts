@@ -1,0 +1,154 @@
+import {
+  ConfigurationError,
+  type ConfigurationIssue,
+  type Plugin,
+  type PluginEntry,
+  type ServerOptions,
+  type WebhookOptions,
+} from "@gatewright/core";
+import { createIssue, isPlugin, toJsonPointer, validateSchema } from "@gatewright/core/config";
+import { isRecord } from "@gatewright/core/k8s";
+import { findContradictions, withDefaults } from "../config/check-config.ts";
+import { type ConfigFile, configFileSchema } from "../config/schema.ts";
+import { toServerOptions } from "../config/to-server-options.ts";
+import { withFeatures } from "./with-features.ts";
+
+/** A plugin with the operator's settings, such as `enforcement`. */
+export interface ConfigEntry extends PluginEntry {
+  /**
+   * With `api-server`, `gatewright manifests` writes a policy of `@gatewright/policies` as an admission policy, and the
+   * server does not run it.
+   * @default "server"
+   */
+  runs?: "server" | "api-server";
+}
+
+/** A webhook of `defineConfig`. */
+export interface ConfigWebhook extends Omit<WebhookOptions, "plugins"> {
+  /** The plugins, in the order in which they mutate and in which their denials are listed. */
+  plugins: readonly (Plugin | ConfigEntry)[];
+}
+
+/** The options that YAML cannot express. */
+export type CodeOptions = Pick<ServerOptions, "middleware" | "aroundReview" | "aroundHandler" | "onStart" | "log">;
+
+/** The keys of `gatewright.yaml`, with imported plugins, and with the options that are functions. */
+export interface Config extends Omit<ConfigFile, "webhooks" | "log">, CodeOptions {
+  /** Webhooks by name: `{ "pods.example.com": { plugins: [noHostNetwork()] } }`. */
+  webhooks: Readonly<Record<string, ConfigWebhook>>;
+}
+
+/** The argument of `defineConfig`, divided into data and code. */
+export interface Declaration {
+  /** The data as in a YAML file, with the names of the plugins. */
+  readonly file: ConfigFile;
+  /** The plugins by their places, such as `/webhooks/a.example.com/plugins/0`. */
+  readonly plugins: ReadonlyMap<string, Plugin>;
+  readonly code: CodeOptions;
+}
+
+// The command and the module can use different copies of this package.
+const DECLARATION = Symbol.for("gatewright.declaration");
+
+/**
+ * Checks a configuration, and returns the options for `serve` or `createServer`. As the default export of
+ * `gatewright.config.ts`, the result also works with each command of `gatewright`. The function connects to nothing.
+ *
+ * With `deployment` and without `tls`, the server stores its certificate in a Secret, logs in with its Pod's service
+ * account, and registers its webhooks.
+ *
+ * @throws ConfigurationError with all mistakes, each with a JSON pointer. The server checks the plugins when it starts.
+ * @example
+ * export default defineConfig({
+ *   webhooks: { "pods.example.com": { plugins: [noHostNetwork()] } },
+ *   deployment: { name: "shop-hook", image: "registry.example.com/shop-hook:1" },
+ * });
+ */
+export function defineConfig(config: Config): Readonly<ServerOptions> {
+  const declaration = toDeclaration(config);
+  const { file, code } = declaration;
+  const served = selectPlugins(config, (runs) => runs !== "api-server");
+  const all = selectPlugins(config, () => true);
+  const options = withFeatures({ ...toServerOptions(file, served, "."), ...code }, file, all);
+  // A changed object or a copy would start another server than the one that the commands see.
+  return Object.freeze(Object.defineProperty(options, DECLARATION, { value: declaration }));
+}
+
+/** Returns undefined for a value that is not the result of `defineConfig`. */
+export function getDeclaration(value: unknown): Declaration | undefined {
+  return (value as { [DECLARATION]?: Declaration } | null | undefined)?.[DECLARATION];
+}
+
+function toDeclaration(config: Config): Declaration {
+  const { middleware, aroundReview, aroundHandler, onStart, log, ...data } = { ...config };
+  const isLogger = isRecord(log) && typeof log["child"] === "function";
+  const functions = { middleware, aroundReview, aroundHandler, onStart };
+  const code = withoutUndefined({ ...functions, log: isLogger ? log : undefined });
+  const issues = validateSchema(functionsSchema, functions, "");
+  const plugins = new Map<string, Plugin>();
+  const toFileEntry = (item: unknown, pointer: string): object => {
+    const entry = isRecord(item) && !isPlugin(item) ? item : { plugin: item };
+    const { plugin } = entry;
+    if ("config" in entry) {
+      const message = "is a key of YAML files: pass the configuration to the plugin, as in myPlugin({ … })";
+      issues.push(createIssue(`${pointer}/config`, message));
+    }
+    if (isPlugin(plugin)) plugins.set(pointer, plugin);
+    else issues.push(createIssue(pointer, describeNonPlugin(plugin)));
+    // The server reports an invalid name.
+    return { ...entry, plugin: (isPlugin(plugin) && plugin.name) || "unnamed" };
+  };
+  const toFileWebhook = ([name, webhook]: [string, unknown]) => {
+    if (!isRecord(webhook) || !Array.isArray(webhook["plugins"])) return [name, webhook];
+    const entries = webhook["plugins"].map((item, index) =>
+      toFileEntry(item, toJsonPointer("webhooks", name, "plugins", index)),
+    );
+    return [name, { ...webhook, plugins: entries }];
+  };
+  const webhooks: unknown = isRecord(data.webhooks)
+    ? Object.fromEntries(Object.entries(data.webhooks).map(toFileWebhook))
+    : data.webhooks;
+  const written = withoutUndefined({ ...data, webhooks, log: isLogger ? undefined : log });
+  const file = withDefaults(written) as ConfigFile;
+  issues.push(...validateSchema(configFileSchema, file, ""));
+  const found: ConfigurationIssue[] = issues.length > 0 ? issues : [...findContradictions(file)];
+  if (found.length > 0) throw new ConfigurationError(found);
+  return { file, plugins, code };
+}
+
+const callback = { isFunction: true, errorMessage: "must be a function" };
+const functionsSchema = {
+  type: "object",
+  properties: {
+    middleware: { type: "array", items: callback },
+    aroundReview: callback,
+    aroundHandler: callback,
+    onStart: callback,
+  },
+};
+
+function describeNonPlugin(value: unknown): string {
+  if (typeof value === "function") return `must be a plugin: call the function, as in ${value.name || "myPlugin"}()`;
+  return "must be a plugin: import the plugin and call it, as in plugins: [myPlugin()]";
+}
+
+function withoutUndefined(options: object): object {
+  return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
+}
+
+/** Returns the webhooks for `createServer` with the selected plugins. Leaves out webhooks without a plugin. */
+function selectPlugins(
+  { webhooks }: Config,
+  isSelected: (runs: ConfigEntry["runs"]) => boolean,
+): ServerOptions["webhooks"] {
+  const selected: Record<string, WebhookOptions> = {};
+  for (const [name, webhook] of Object.entries(webhooks)) {
+    const plugins = webhook.plugins.flatMap((item): (Plugin | PluginEntry)[] => {
+      if (isPlugin(item)) return isSelected("server") ? [item] : [];
+      const { runs, ...entry } = item;
+      return isSelected(runs) ? [entry] : [];
+    });
+    if (plugins.length > 0) selected[name] = { ...webhook, plugins };
+  }
+  return selected;
+}

@@ -1,0 +1,38 @@
+import { existsSync } from "node:fs";
+import { resolve } from "node:path";
+import { pathToFileURL } from "node:url";
+import { ConfigurationError, type ErrorCode } from "@gatewright/core";
+import { describeError } from "@gatewright/core/diagnostics";
+import { type Declaration, getDeclaration } from "./define-config.ts";
+import { importUrl } from "../plugins/import-plugin.ts";
+
+/** Returns whether a configuration file is TypeScript or JavaScript, and not YAML. */
+export function isModule(path: string): boolean {
+  return /\.[cm]?[jt]s$/.test(path);
+}
+
+/**
+ * Imports a configuration module, and returns the declaration of its default export.
+ *
+ * @throws ConfigurationError with the file's name
+ */
+export async function importConfig(path: string): Promise<Declaration> {
+  const refuse = (code: ErrorCode, message: string) => new ConfigurationError([{ code, pointer: "", message }], path);
+  if (!existsSync(path)) throw refuse("GW_CONFIG_UNREADABLE", "the file does not exist");
+  let namespace: { default?: unknown };
+  try {
+    namespace = (await importUrl(pathToFileURL(resolve(path)).href)) as typeof namespace;
+  } catch (error) {
+    // The module can use another copy of the class.
+    const { name, issues } = (error ?? {}) as ConfigurationError;
+    if (name === "ConfigurationError") throw new ConfigurationError(issues, path);
+    const reason = describeError(error).replaceAll("\n", " ");
+    throw refuse("GW_CONFIG_UNREADABLE", `cannot be imported: ${reason}`);
+  }
+  const declaration = getDeclaration(namespace.default);
+  if (declaration !== undefined) return declaration;
+  throw refuse(
+    "GW_CONFIG_INVALID",
+    "the default export is not the result of defineConfig(): write export default defineConfig({ … })",
+  );
+}

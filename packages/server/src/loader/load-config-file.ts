@@ -1,0 +1,106 @@
+import { readFile } from "node:fs/promises";
+import { fileURLToPath } from "node:url";
+import { ConfigurationError, type ServerOptions } from "@gatewright/core";
+import { replaceVariables } from "../config/parse-yaml.ts";
+import { importConfig, isModule } from "./import-config.ts";
+import { type InspectedConfigFile, inspectModule, type InspectOptions, parseConfig } from "./parse-config.ts";
+import { withFeatures } from "./with-features.ts";
+
+/** Options of `loadConfigFile`: a function that imports the plugins' packages. */
+export interface LoadConfigOptions {
+  /**
+   * Imports a package that cannot be found from the file's folder, which may be `/etc`. `(name) => import(name)` finds
+   * the dependencies of the calling module. Other packages are searched from the working directory.
+   * @default packages are searched only from the file's folder and the working directory
+   */
+  importPlugin?: (specifier: string) => Promise<unknown>;
+}
+
+/**
+ * Reads a configuration file (YAML, or a module with `defineConfig`), imports its plugins, and returns the options for `createServer`. Plugins and
+ * relative paths are resolved from the file's folder. `gatewright.schema.json` describes each key. Plugins with
+ * `runs: api-server` run only for `reports`.
+ *
+ * @throws ConfigurationError with all mistakes, each with file, line, column and pointer
+ * @example
+ * const options = await loadConfigFile("gatewright.yaml", { importPlugin: (name) => import(name) });
+ * await serve(options);
+ */
+export async function loadConfigFile(path: string | URL, options: LoadConfigOptions = {}): Promise<ServerOptions> {
+  const inspected = await inspectConfigFile(path, { env: process.env, ...options });
+  return withFeatures(requireServer(inspected), inspected.file, inspected.options.webhooks);
+}
+
+/**
+ * Returns the options of the server of a configuration file.
+ *
+ * @throws ConfigurationError if the API server runs all plugins
+ */
+export function requireServer({ server, path, locate }: InspectedConfigFile): ServerOptions {
+  if (server !== undefined) return server;
+  const message =
+    "all plugins have runs: api-server, so there is no server and no webhook: apply the output of gatewright manifests";
+  throw new ConfigurationError([locate({ code: "GW_CONFIG_INVALID", pointer: "/webhooks", message })], path);
+}
+
+/**
+ * Reads a configuration file, for example in a command-line tool. Returns the file's content and the options for
+ * `createServer`.
+ *
+ * @throws ConfigurationError as `loadConfigFile`
+ */
+export async function inspectConfigFile(
+  path: string | URL,
+  options: InspectOptions = {},
+): Promise<InspectedConfigFile> {
+  const named = path instanceof URL ? fileURLToPath(path) : path;
+  if (isModule(named)) return inspectModule(named, options);
+  return parseConfig(await readConfigFile(named), named, options);
+}
+
+/**
+ * Returns the data in a configuration file, with the cluster's values for variables. A YAML file is not checked, and its
+ * plugins are not imported. So a tool can find an installation even if the file has mistakes. An empty file gives null.
+ *
+ * @throws ConfigurationError if the file cannot be read, parsed or imported
+ */
+export async function readUncheckedConfig(path: string): Promise<unknown> {
+  if (isModule(path)) return (await importConfig(path)).file;
+  const yaml = await import("yaml");
+  const text = await readConfigFile(path);
+  try {
+    const document = yaml.parseDocument(text);
+    if (document.errors.length > 0) throw document.errors[0];
+    replaceVariables(yaml, document, {});
+    return document.toJS();
+  } catch (error) {
+    // The first line of the parser's message gives the reason. The other lines quote the file.
+    const [reason = ""] = (error as Error).message.split("\n");
+    throw unreadable(path, `is not valid YAML: ${reason.replace(/:$/, "")}`);
+  }
+}
+
+/**
+ * Returns the text of a configuration file. The path can also be a pipe, as in `--config <(generate)`.
+ *
+ * @throws ConfigurationError `GW_CONFIG_UNREADABLE`
+ */
+async function readConfigFile(path: string): Promise<string> {
+  let bytes: Buffer;
+  try {
+    bytes = await readFile(path);
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    const why = code === "ENOENT" ? "the file does not exist" : `cannot be read: ${message}`;
+    throw unreadable(path, why);
+  }
+  try {
+    return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
+  } catch {
+    throw unreadable(path, "is not UTF-8: save the file as UTF-8");
+  }
+}
+
+function unreadable(file: string, message: string): ConfigurationError {
+  return new ConfigurationError([{ code: "GW_CONFIG_UNREADABLE", pointer: "", message }], file);
+}

@@ -1,0 +1,152 @@
+import { dirname, resolve } from "node:path";
+import { ConfigurationError, type ConfigurationIssue, type Plugin, type ServerOptions } from "@gatewright/core";
+import { toJsonPointer, validateSchema } from "@gatewright/core/config";
+import { findContradictions, hasServer, withDefaults } from "../config/check-config.ts";
+import type { CodeOptions } from "./define-config.ts";
+import { importConfig } from "./import-config.ts";
+import { importPlugin } from "../plugins/import-plugin.ts";
+import { type FileEntry, joinEntries, type LoadPlugin, loadFileWebhooks } from "../plugins/load-plugins.ts";
+import { type Environment, parseYaml } from "../config/parse-yaml.ts";
+import { findPolicy } from "../plugins/policies.ts";
+import { type ConfigFile, configFileSchema } from "../config/schema.ts";
+import {
+  certificateSettings,
+  type FileRegistration,
+  registrationSettings,
+  toServerOptions,
+} from "../config/to-server-options.ts";
+
+/** The result of `inspectConfigFile`: the content of a configuration file, and the options for `createServer`. */
+export interface InspectedConfigFile {
+  /** The text of a YAML file. Undefined for a module, which is part of the server's image. */
+  readonly text: string | undefined;
+  /** The absolute path of the file. */
+  readonly path: string;
+  /** The checked content, with only the defaults of `withDefaults`. For a module, plugins have no `config` here. */
+  readonly file: ConfigFile;
+  /** The options of `createServer` with all plugins, for commands that review objects themselves. */
+  readonly options: ServerOptions;
+  /** The options of the server in a cluster, without the plugins that the API server runs. Undefined if none remains. */
+  readonly server: ServerOptions | undefined;
+  readonly entries: readonly FileEntry[];
+  /** How the webhooks are registered, by the server or by another tool. */
+  readonly registration: FileRegistration;
+  /** The Secret in which the server stores its certificate; undefined for other kinds of certificates. */
+  readonly secretName: string | undefined;
+  /** Adds to an issue the line and column of its `pointer`, or of the nearest existing parent. */
+  locate(issue: ConfigurationIssue): ConfigurationIssue;
+}
+
+/** Selects where plugins and variables come from, and which plugins are loaded. */
+export interface InspectOptions {
+  /** As in `loadConfigFile`. */
+  readonly importPlugin?: ((specifier: string) => Promise<unknown>) | undefined;
+  /** Variables for `${NAME:-value}`, if the plugins run on this machine. @default `value`, as in the cluster */
+  readonly env?: Environment;
+  /** Plugins to leave out, by their names in the file or in reports. */
+  readonly skip?: readonly string[] | undefined;
+}
+
+/**
+ * Parses the text of a configuration file, imports its plugins, and checks everything.
+ *
+ * @param named - the file's path in error messages. Plugins are resolved from its folder. The file need not exist.
+ * @throws ConfigurationError with all mistakes
+ */
+export async function parseConfig(
+  text: string,
+  named: string,
+  { importPlugin: importPackage, env, skip = [] }: InspectOptions = {},
+): Promise<InspectedConfigFile> {
+  const parsed = await parseYaml(text, env);
+  if (parsed.value === undefined) throw new ConfigurationError(parsed.issues, named);
+  if (parsed.value === null) {
+    const message = "is empty; the minimum is: webhooks: { pods.example.com: { plugins: [{ plugin: … }] } }";
+    throw new ConfigurationError([{ code: "GW_CONFIG_INVALID", pointer: "", message }], named);
+  }
+  const source = { file: resolve(named), importPlugin: importPackage };
+  const load: LoadPlugin = (specifier, config) => importPlugin(specifier, config, source);
+  const value = withDefaults(parsed.value);
+  return inspect(named, { text, value, load, code: {}, locate: parsed.locate }, skip);
+}
+
+/**
+ * Imports a configuration module, and checks everything.
+ *
+ * @throws ConfigurationError with all mistakes
+ */
+export async function inspectModule(named: string, { skip = [] }: InspectOptions = {}): Promise<InspectedConfigFile> {
+  const { file, plugins, code } = await importConfig(named);
+  const webhooks: Record<string, object> = {};
+  for (const [name, webhook] of Object.entries(file.webhooks)) {
+    const entries = webhook.plugins.map(async (entry, index) => {
+      const plugin = plugins.get(toJsonPointer("webhooks", name, "plugins", index)) as Plugin;
+      return { ...entry, plugin: (await findPolicy(plugin)) ?? entry.plugin };
+    });
+    webhooks[name] = { ...webhook, plugins: await Promise.all(entries) };
+  }
+  const load: LoadPlugin = async (_name, _config, pointer) => plugins.get(pointer) as Plugin;
+  const value = { ...file, webhooks };
+  return inspect(named, { text: undefined, value, load, code, locate: (issue) => issue }, skip);
+}
+
+/** A configuration from YAML or from a module, before the checks. */
+interface Source extends Pick<InspectedConfigFile, "text" | "locate"> {
+  readonly value: unknown;
+  readonly load: LoadPlugin;
+  readonly code: CodeOptions;
+}
+
+async function inspect(
+  named: string,
+  { text, value, load, code, locate }: Source,
+  skip: readonly string[],
+): Promise<InspectedConfigFile> {
+  const path = resolve(named);
+  const { entries: listed, issues } = await loadFileWebhooks(value, load, skip);
+  const found = validateSchema(configFileSchema, value, "").map(explainCodeOption);
+  const reported = new Set(found.map(({ pointer }) => pointer));
+  found.push(...issues.filter(({ pointer }) => !reported.has(pointer)));
+  const file = value as ConfigFile;
+  if (found.length === 0) found.push(...findContradictions(file));
+  if (found.length === 0 && listed.some(({ inApiServer }) => inApiServer)) {
+    const { findApiServerIssues } = await import("../plugins/find-issues.ts");
+    found.push(...(await findApiServerIssues(listed)));
+  }
+  if (found.length > 0) throw new ConfigurationError(found.map(locate).toSorted(byPlace), named);
+  const entries = hasServer(file) ? listed : listed.map(includeOwnNamespace);
+  const toOptions = (selected: readonly FileEntry[]) => ({
+    ...toServerOptions(file, joinEntries(selected), dirname(path)),
+    ...code,
+  });
+  const served = entries.filter(({ inApiServer }) => !inApiServer);
+  return {
+    text,
+    path,
+    file,
+    options: toOptions(entries),
+    server: served.length === 0 ? undefined : toOptions(served),
+    entries,
+    registration: registrationSettings(file),
+    secretName: certificateSettings(file)?.secret.name,
+    locate,
+  };
+}
+
+/** Without a server, its namespace does not exist. A user could create it to escape the policies. */
+function includeOwnNamespace(entry: FileEntry): FileEntry {
+  const webhooks = Object.entries(entry.alone).map(([name, webhook]) => {
+    const included = new Set(webhook.disableDefaultExclusions).add("own-namespace");
+    return [name, { ...webhook, disableDefaultExclusions: [...included] }] as const;
+  });
+  return { ...entry, alone: Object.fromEntries(webhooks) };
+}
+
+function explainCodeOption(issue: ConfigurationIssue): ConfigurationIssue {
+  if (!/^\/(?:middleware|aroundReview|aroundHandler|onStart)$/.test(issue.pointer)) return issue;
+  return { ...issue, message: "is code, which YAML cannot contain: use gatewright.config.ts" };
+}
+
+function byPlace(a: ConfigurationIssue, b: ConfigurationIssue): number {
+  return (a.line ?? 0) - (b.line ?? 0) || (a.column ?? 0) - (b.column ?? 0);
+}

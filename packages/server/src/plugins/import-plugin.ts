@@ -1,0 +1,173 @@
+import { spawnSync } from "node:child_process";
+import { existsSync } from "node:fs";
+import { type RegisterHooksOptions, registerHooks } from "node:module";
+import { dirname, isAbsolute, join, resolve } from "node:path";
+import { pathToFileURL } from "node:url";
+import type { ErrorCode, Plugin } from "@gatewright/core";
+import { isPlugin } from "@gatewright/core/config";
+import { currentCode, describeError, watchPluginCode } from "@gatewright/core/diagnostics";
+import { suggestPolicy } from "./policies.ts";
+import { getInstallAdvice } from "./install-advice.ts";
+
+/** The places where the server looks for the plugins of a configuration file. */
+export interface PluginSource {
+  /** The absolute path of the configuration file. Paths and packages are resolved from its folder. */
+  readonly file: string;
+  /** Imports packages that cannot be resolved from the file's folder. */
+  readonly importPlugin: ((specifier: string) => Promise<unknown>) | undefined;
+}
+
+export interface ImportProblem {
+  code: ErrorCode;
+  message: string;
+}
+
+/**
+ * Imports a plugin and passes the plugin's configuration to it, without checking the configuration. If this fails,
+ * returns an `ImportProblem` instead of throwing.
+ */
+export async function importPlugin(
+  specifier: string,
+  config: unknown,
+  source: PluginSource,
+): Promise<Plugin | ImportProblem> {
+  const module = await watchPluginCode(specifier, () =>
+    currentCode.run({ plugin: specifier }, () => importModule(specifier, source)),
+  );
+  if ("code" in module) return module;
+  const { default: found } = (module.namespace ?? {}) as { default?: unknown };
+  try {
+    const plugin = isFactory(found) ? found(config) : undefined;
+    if (isPlugin(plugin)) return plugin;
+  } catch {
+    // A factory of definePlugin() never throws, so this is another function.
+  }
+  const mistake =
+    found === undefined ? "it has no default export" : "its default export is not the result of definePlugin()";
+  const message = `${JSON.stringify(specifier)} is not a plugin: ${mistake}; write: export default definePlugin({ … })`;
+  return { code: "GW_PLUGIN_INVALID", message };
+}
+
+function isFactory(value: unknown): value is (config: unknown) => unknown {
+  const { definition } = (value ?? {}) as { definition?: unknown };
+  return typeof value === "function" && typeof definition === "object" && definition !== null;
+}
+
+/**
+ * Imports a package, or a file such as `./plugin.ts`. If this fails, returns an `ImportProblem` instead of throwing.
+ */
+async function importModule(specifier: string, source: PluginSource): Promise<{ namespace: unknown } | ImportProblem> {
+  const folder = dirname(source.file);
+  const path = resolve(folder, specifier);
+  const isPath = /^\.{1,2}(?:[/\\]|$)/.test(specifier) || isAbsolute(specifier);
+  if (isPath && !existsSync(path)) return notFound(`the file ${path} does not exist`);
+  if (!isPath && /^[a-z][a-z0-9+.-]+:/i.test(specifier)) {
+    return notFound('must be the name of a package, or a path that starts with "./" or "/"');
+  }
+  try {
+    if (isPath) {
+      offerCore();
+      return { namespace: await importUrl(pathToFileURL(path).href) };
+    }
+    const namespace =
+      (await importPackage(specifier, folder)) ??
+      (await importFromCaller(specifier, source)) ??
+      (await importPackage(specifier, process.cwd()));
+    if (namespace !== undefined) return { namespace };
+  } catch (error) {
+    return describeImportError(specifier, error);
+  }
+  const hint = suggestPolicy(specifier);
+  if (hint !== "") return notFound(`there is no package ${specifier}${hint}`);
+  const start = `the package ${JSON.stringify(specifier)} is not installed`;
+  if (existsSync(path)) {
+    return notFound(`${start}; for a file in the same folder, write "./${specifier}"`);
+  }
+  const name = packageName(specifier);
+  // Anyone can publish a package with the name of a private project.
+  const advice = name.startsWith("@gatewright/")
+    ? getInstallAdvice(name)
+    : `if ${name} is your own project, run the server in its folder or its image; if it is a published package that you trust, run npm install ${name}`;
+  return notFound(`${start} for ${folder}: ${advice}`);
+}
+
+// Codes of Node's errors for a missing package or file.
+const NOT_FOUND = /^(?:ERR_)?(?:MODULE|PACKAGE|INVALID_PACKAGE|INVALID_MODULE|UNSUPPORTED_DIR|UNKNOWN_FILE)_/;
+
+function describeImportError(specifier: string, error: unknown): ImportProblem {
+  const message = `cannot import ${JSON.stringify(specifier)}: ${describeError(error).replaceAll("\n", " ")}`;
+  const isMissing = NOT_FOUND.test((error as NodeJS.ErrnoException | null)?.code ?? "");
+  if (!isMissing) return { code: "GW_PLUGIN_INVALID", message };
+  const hint = suggestPolicy(specifier);
+  return notFound(hint === "" ? message : `there is no ${specifier}${hint}`);
+}
+
+/** Imports a module. Adds the place of a syntax error to its stack, as Node does only at the end of a program. */
+export async function importUrl(url: string): Promise<unknown> {
+  try {
+    return await import(url);
+  } catch (error) {
+    const { stack = "" } = (error ?? {}) as Partial<Error>;
+    if (/^SyntaxError.*\n +at .*\(node:internal\/modules\//.test(stack)) {
+      const args = ["--input-type=module", "--eval", `import ${JSON.stringify(url)};`];
+      const { stderr } = spawnSync(process.execPath, args, { encoding: "utf8", timeout: 10_000 });
+      (error as Error).stack = `${/^file:.*:\d+$/m.exec(stderr)?.[0]}\n${stack}`;
+    }
+    throw error;
+  }
+}
+
+let isOffered = false;
+
+/** Makes the package `@gatewright/core` available to plugin files in any folder, such as files from a ConfigMap. */
+function offerCore(): void {
+  if (isOffered) return;
+  isOffered = true;
+  const resolveModule: RegisterHooksOptions["resolve"] = (specifier, context, next) => {
+    try {
+      return next(specifier, context);
+    } catch (error) {
+      if (packageName(specifier) !== "@gatewright/core") throw error;
+      return next(specifier, { ...context, parentURL: import.meta.url });
+    }
+  };
+  registerHooks({ resolve: resolveModule });
+}
+
+/** Imports the package that a file in `folder` would import. Returns undefined if the package is not installed. */
+async function importPackage(specifier: string, folder: string): Promise<unknown> {
+  // Node's own import.meta.resolve accepts another parent module only behind a flag. `require.resolve` does not find
+  // packages that support only `import`.
+  const { resolve: resolveModule } = await import("import-meta-resolve");
+  let url: string;
+  try {
+    url = resolveModule(specifier, pathToFileURL(join(folder, "configuration.js")).href);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === "ERR_MODULE_NOT_FOUND") return undefined;
+    throw error;
+  }
+  return importUrl(url);
+}
+
+/** Imports a package with the option `importPlugin`. Returns undefined if the package is not installed. */
+async function importFromCaller(specifier: string, source: PluginSource): Promise<unknown> {
+  try {
+    return await source.importPlugin?.(specifier);
+  } catch (error) {
+    const { code, message } = (error ?? {}) as { code?: unknown; message?: unknown };
+    const isMissing = code === "ERR_MODULE_NOT_FOUND" || code === "MODULE_NOT_FOUND";
+    // A dependency of the package can also be missing.
+    if (isMissing && String(message).includes(`'${packageName(specifier)}'`)) return undefined;
+    throw error;
+  }
+}
+
+/** Returns the name of the package from an import specifier, such as `@a/b` from `@a/b/c`. */
+function packageName(specifier: string): string {
+  const [scope, name] = specifier.split("/");
+  return specifier.startsWith("@") ? `${scope}/${name}` : (scope ?? specifier);
+}
+
+function notFound(message: string): ImportProblem {
+  return { code: "GW_PLUGIN_NOT_FOUND", message };
+}

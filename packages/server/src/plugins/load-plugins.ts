@@ -1,0 +1,188 @@
+import { parse } from "node:path";
+import {
+  ConfigurationError,
+  type ConfigurationIssue,
+  type Plugin,
+  type PluginEntry,
+  type ServerOptions,
+  type WebhookOptions,
+} from "@gatewright/core";
+import { createIssue, loadWebhooks, missingCluster, toJsonPointer } from "@gatewright/core/config";
+import { silentLogger } from "@gatewright/core/diagnostics";
+import { isRecord } from "@gatewright/core/k8s";
+import type { ImportProblem } from "./import-plugin.ts";
+import jsonPatch from "fast-json-patch";
+
+/** One item in the list `plugins` of a webhook, with its imported plugin. */
+export interface FileEntry {
+  /** The place in the file, such as `/webhooks/a.example.com/plugins/0`. */
+  readonly pointer: string;
+  /** The value of the key `plugin`. */
+  readonly specifier: string;
+  /** Whether the plugin has `runs: api-server`. */
+  readonly inApiServer: boolean;
+  /** The plugin's webhook, without other plugins. */
+  readonly alone: ServerOptions["webhooks"];
+}
+
+/** The plugins of a configuration file, and the issues that were found in them. */
+export interface FileWebhooks {
+  /** Valid only if there are no issues. */
+  readonly entries: readonly FileEntry[];
+  readonly issues: readonly ConfigurationIssue[];
+}
+
+/** Returns the plugin of the entry at `pointer`, from the entry's keys `plugin` and `config`. */
+export type LoadPlugin = (specifier: string, config: unknown, pointer: string) => Promise<Plugin | ImportProblem>;
+
+/**
+ * Imports the plugins of a configuration file, and replaces their names by the plugins. Checks the webhooks, the plugins
+ * and their configurations, as `createServer` does.
+ *
+ * @param skip - names of plugins to leave out
+ */
+export async function loadFileWebhooks(
+  file: unknown,
+  load: LoadPlugin,
+  skip: readonly string[] = [],
+): Promise<FileWebhooks> {
+  const { webhooks: listed, cluster } = isRecord(file) ? file : {};
+  const issues: ConfigurationIssue[] = [];
+  // The file's schema reports this mistake.
+  if (!isRecord(listed)) return { entries: [], issues };
+  // The JSON Schemas of the plugins' configurations, by the pointer of the plugin.
+  const schemas = new Map<string, unknown>();
+  const skipped = new Set<string>();
+  const known = new Set<string>();
+  const isSkipped = (...names: string[]) => {
+    const name = names.find((candidate) => skip.includes(candidate));
+    if (name !== undefined) skipped.add(name);
+    return name !== undefined;
+  };
+  const loadEntry = async (entry: unknown, pointer: string): Promise<unknown> => {
+    const { plugin: specifier, config, runs: _runs, ...settings } = isRecord(entry) ? entry : {};
+    // The file's schema reports entries without a plugin.
+    if (typeof specifier !== "string" || specifier === "") return undefined;
+    // The package of a skipped plugin can be missing on this machine.
+    if (isSkipped(specifier, parse(specifier).name)) return undefined;
+    const plugin = await load(specifier, config, pointer);
+    if ("code" in plugin) {
+      issues.push({ ...plugin, pointer: `${pointer}/plugin` });
+      return undefined;
+    }
+    if (isSkipped(plugin.name)) return undefined;
+    known.add(plugin.name);
+    schemas.set(pointer, plugin.definition.config);
+    return { ...settings, plugin };
+  };
+  const entries: FileEntry[] = [];
+  const pairs: [string, unknown][] = [];
+  for (const [name, webhook] of Object.entries(listed)) {
+    if (!isRecord(webhook) || !Array.isArray(webhook["plugins"])) {
+      pairs.push([name, webhook]);
+      continue;
+    }
+    const plugins: unknown[] = [];
+    for (const [index, entry] of webhook["plugins"].entries()) {
+      const pointer = toJsonPointer("webhooks", name, "plugins", index);
+      const loaded = await loadEntry(entry, pointer);
+      plugins.push(loaded);
+      if (loaded === undefined) continue;
+      const { plugin: specifier, runs } = entry as { plugin: string; runs?: string };
+      const alone = { [name]: { ...webhook, plugins: [loaded as PluginEntry] } };
+      entries.push({ pointer, specifier, inApiServer: runs === "api-server", alone });
+    }
+    pairs.push([name, { ...webhook, plugins }]);
+  }
+  const webhooks = Object.fromEntries(pairs) as ServerOptions["webhooks"];
+  try {
+    const loaded = await loadWebhooks(webhooks, silentLogger);
+    if (cluster === undefined) issues.push(...missingCluster(loaded));
+  } catch (error) {
+    if (!(error instanceof ConfigurationError)) throw error;
+    const { stringify } = await import("yaml");
+    for (const [index, issue] of error.issues.entries()) {
+      const [, entry = "", inEntry = ""] = /^(.*?\/plugins\/\d+)(.*)$/s.exec(issue.pointer) ?? [];
+      // This entry was already reported.
+      if (entry !== "" && !schemas.has(entry)) continue;
+      // Only the last of several issues at one place gets the example.
+      const isLast = error.issues[index + 1]?.pointer !== issue.pointer;
+      const [, inConfig] = /^\/config(.*)$/s.exec(inEntry) ?? [];
+      const example = inConfig === undefined || !isLast ? undefined : schemaExampleAt(schemas.get(entry), inConfig);
+      if (example === undefined) issues.push(issue);
+      else {
+        const { key = "config", value } = example;
+        const text = stringify(value, { collectionStyle: "flow", lineWidth: 0 }).trimEnd();
+        issues.push({ ...issue, message: `${issue.message}; for example ${key}: ${text}` });
+      }
+    }
+  }
+  for (const name of skip.filter((skipName) => !skipped.has(skipName))) {
+    issues.push(
+      createIssue(
+        "/webhooks",
+        `no webhook has the plugin ${name} of --skip: use one of ${[...known, ...skipped].join(", ")}`,
+      ),
+    );
+  }
+  return { entries, issues };
+}
+
+export function joinEntries(entries: readonly FileEntry[]): ServerOptions["webhooks"] {
+  const webhooks: Record<string, WebhookOptions> = {};
+  for (const [name, webhook] of entries.flatMap(({ alone }) => Object.entries(alone))) {
+    webhooks[name] = { ...webhook, plugins: [...(webhooks[name]?.plugins ?? []), ...webhook.plugins] };
+  }
+  return webhooks;
+}
+
+/** An example value from a plugin's JSON Schema, and the configuration key of this value. */
+export interface SchemaExample {
+  /** The example's key; undefined for an example of the whole configuration. */
+  readonly key: string | undefined;
+  readonly value: unknown;
+}
+
+/**
+ * Returns an example for a value in a plugin's configuration, from the `examples` in the plugin's JSON Schema. If the
+ * value has no example, returns the example of its nearest parent.
+ *
+ * @param pointer - RFC 6901 pointer to the value in the configuration
+ */
+export function schemaExampleAt(schema: unknown, pointer: string): SchemaExample | undefined {
+  const segments = pointer.split("/").slice(1);
+  let at = schema;
+  // The example of the whole configuration does not help with a mistake in one key.
+  let nearest = segments.length === 0 ? (getExample(at, undefined) ?? combineExamples(at)) : undefined;
+  let key: string | undefined;
+  for (const segment of segments) {
+    const name = jsonPatch.unescapePathComponent(segment);
+    at = within(at, name);
+    if (!isRecord(at)) return undefined;
+    if (!/^\d+$/.test(name)) key = name;
+    nearest = getExample(at, key) ?? nearest;
+  }
+  return nearest;
+}
+
+function within(schema: unknown, name: string): unknown {
+  if (!isRecord(schema)) return undefined;
+  const { properties, items, additionalProperties } = schema;
+  if (isRecord(properties) && Object.hasOwn(properties, name)) return properties[name];
+  return isRecord(items) ? items : additionalProperties;
+}
+
+/** Returns an example with all required keys, if each of them has an example. */
+function combineExamples(schema: unknown): SchemaExample | undefined {
+  const { required } = isRecord(schema) ? schema : {};
+  if (!Array.isArray(required) || required.length === 0) return undefined;
+  const entries = required.map((key: string) => [key, getExample(within(schema, key), key)?.value]);
+  if (entries.some(([, value]) => value === undefined)) return undefined;
+  return { key: undefined, value: Object.fromEntries(entries) as unknown };
+}
+
+function getExample(schema: unknown, key: string | undefined): SchemaExample | undefined {
+  const examples = isRecord(schema) ? schema["examples"] : undefined;
+  if (!Array.isArray(examples) || examples.length === 0) return undefined;
+  return { key, value: examples[0] as unknown };
+}

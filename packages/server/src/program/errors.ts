@@ -1,0 +1,69 @@
+/** Exit codes of `gatewright-server` and `gatewright`. docs/cli.md explains them. */
+export const exitCodes = {
+  /** Success. For `doctor`, `review` and `status`: no problem was found. */
+  done: 0,
+  /** The command found a problem or could not do its work, or the server could not start. */
+  refused: 1,
+  /** The command line or the configuration is invalid. Nothing was done. */
+  wrongUsage: 2,
+  /** The API server cannot be reached, or refused a call that the command needs. */
+  cluster: 3,
+  /** A bug in Gatewright. The command prints a stack trace. */
+  internal: 4,
+} as const;
+
+/** One of `exitCodes`. */
+export type ExitCode = (typeof exitCodes)[keyof typeof exitCodes];
+
+/**
+ * An error that ends a program with an exit code. The message says what is wrong and what to do. It is empty if the
+ * program has already printed this.
+ *
+ * @example
+ * throw new CommandError('there is no webhook "pods": gatewright.yaml has pods.example.com', exitCodes.wrongUsage);
+ */
+export class CommandError extends Error {
+  readonly exitCode: ExitCode;
+
+  constructor(message: string, exitCode: ExitCode, options?: ErrorOptions) {
+    super(message, options);
+    this.name = "CommandError";
+    this.exitCode = exitCode;
+  }
+}
+
+/** Error codes for which a program ends with exit code 2 (wrong usage). */
+const OF_CONFIGURATION = new Set([
+  "GW_NODE_TOO_OLD",
+  "GW_CONFIG_INVALID",
+  "GW_CONFIG_UNREADABLE",
+  "GW_PLUGIN_INVALID",
+  "GW_PLUGIN_NOT_FOUND",
+  "GW_CLUSTER_CONFIG",
+]);
+
+/** Returns the lines for standard error, without a final line break. Only unexpected errors have a stack trace. */
+export function formatError(error: unknown): string {
+  if (error instanceof CommandError) return error.message;
+  const code = gatewrightCode(error);
+  if (code === undefined) return error instanceof Error ? (error.stack ?? error.message) : String(error);
+  const { message } = error as Error;
+  // Each line of a ConfigurationError already contains its code.
+  const text = message.endsWith(`[${code}]`) ? message : `${message} [${code}]`;
+  return code === "GW_CONFIG_UNREADABLE" ? `${text}\nto use another configuration file, use -c FILE` : text;
+}
+
+/** Returns the exit code for any thrown value. */
+export function getExitCode(error: unknown): ExitCode {
+  if (error instanceof CommandError) return error.exitCode;
+  const code = gatewrightCode(error);
+  if (code === undefined) return exitCodes.internal;
+  if (code === "GW_CLUSTER") return exitCodes.cluster;
+  return OF_CONFIGURATION.has(code) ? exitCodes.wrongUsage : exitCodes.refused;
+}
+
+// The code is checked instead of the class, because plugins and the program can load different copies of the core.
+function gatewrightCode(error: unknown): string | undefined {
+  const code = error instanceof Error ? (error as { code?: unknown }).code : undefined;
+  return typeof code === "string" && code.startsWith("GW_") ? code : undefined;
+}

@@ -1,0 +1,21 @@
+import { existsSync } from "node:fs";
+import { resolve } from "node:path";
+import { CommandError, exitCodes } from "./errors.ts";
+
+const YAML_FILE = "gatewright.yaml";
+const FILES = ["gatewright.config.ts", "gatewright.config.js", "gatewright.config.mjs", YAML_FILE];
+
+/** The default of `--config`, for help texts. */
+export const DEFAULT_CONFIG = "gatewright.config.{ts,js,mjs} or gatewright.yaml";
+
+/**
+ * Returns the name of the configuration file in a folder, or `gatewright.yaml` if the folder has none.
+ *
+ * @throws CommandError if the folder has several
+ */
+export function findConfig(folder: string): string {
+  const found = FILES.filter((name) => existsSync(resolve(folder, name)));
+  if (found.length <= 1) return found[0] ?? YAML_FILE;
+  const message = `this folder has several configurations, ${found.join(" and ")}: keep one, or choose one with -c FILE`;
+  throw new CommandError(message, exitCodes.wrongUsage);
+}

@@ -1,0 +1,112 @@
+import { type ChildProcess, execFile, spawn } from "node:child_process";
+import { generateKeyPairSync } from "node:crypto";
+import { once } from "node:events";
+import { globSync, lstatSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { type ControlPlane, freePorts, startControlPlane, waitUntil } from "@gatewright/testing/control-plane";
+import { expect } from "chai";
+import { after, before, describe, it } from "mocha";
+
+const ROOT = join(import.meta.dirname, "../../..");
+const run = promisify(execFile);
+
+const { publicKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
+const signedBy = [{ publicKey: publicKey.export({ type: "spki", format: "pem" }) }];
+const members = Object.fromEntries([1, 2, 3].map((port) => [`etcd-${port}`, `http://127.0.0.1:${port}`]));
+const plugins = [
+  { plugin: "@gatewright/policies/no-latest-tag" },
+  // The server reads the CEL of this policy from the sources of its package.
+  { plugin: "@gatewright/policies/no-node-ports", runs: "api-server" },
+  { plugin: "@gatewright/plugin-run-as-nonroot" },
+  { plugin: "@gatewright/plugin-namespace-tenancy" },
+  { plugin: "@gatewright/plugin-namespace-quota", config: { rules: [{ quota: { pods: 50 } }] } },
+  { plugin: "@gatewright/plugin-etcd-leader-guard", config: { clusters: [{ name: "a", namespace: "etcd", members }] } },
+  {
+    plugin: "@gatewright/plugin-image-signatures",
+    config: { rules: [{ images: ["registry.example.com/shop"], signedBy }], allowUnsigned: ["*"] },
+  },
+];
+
+describe("the folder /app of the container image", () => {
+  let folder: string;
+  let app: string;
+  let plane: ControlPlane | undefined;
+  let server: ChildProcess | undefined;
+  const find = (pattern: string) => globSync(pattern, { cwd: join(app, "node_modules") });
+
+  before(async () => {
+    folder = mkdtempSync(join(tmpdir(), "gatewright-image-"));
+    app = join(folder, "app");
+    await run(process.execPath, [join(ROOT, "packages/image/build.ts"), app]);
+  });
+  after(async () => {
+    server?.kill("SIGKILL");
+    await plane?.stop();
+    rmSync(folder, { recursive: true, force: true });
+  });
+
+  it("has at most 30 MB", () => {
+    const files = find("**/*").map((file) => lstatSync(join(app, "node_modules", file)));
+    const bytes = files.filter((file) => file.isFile()).reduce((sum, { size }) => sum + size, 0);
+    expect(bytes).to.be.within(1e6, 30e6);
+  });
+
+  it("has no command line, and no tools for tests", () => {
+    expect(find("**/{gatewright,commander,@gatewright/testing}/package.json")).to.deep.equal([]);
+  });
+
+  it("has licenses, also in Markdown", () => {
+    expect(find("**/{LICENSE,LICENSE.md}")).to.include.members(["@kubernetes/client-node/LICENSE", "jose/LICENSE.md"]);
+  });
+
+  it("can import each of our modules and dependencies, because the server imports some only when it needs them", async () => {
+    const manifests = find("@gatewright/*/package.json").map(
+      (file) => JSON.parse(readFileSync(join(app, "node_modules", file), "utf8")) as { dependencies?: object },
+    );
+    const dependencies = manifests
+      .flatMap((manifest) => Object.keys(manifest.dependencies ?? {}))
+      .filter((name) => !/^@(?:gatewright|types)\//.test(name));
+    const modules = find("@gatewright/*/dist/**/*.js").filter((file) => !file.endsWith("/main.js"));
+    expect(modules).to.include.members([
+      "@gatewright/server/dist/reports/start-reports.js",
+      "@gatewright/inspector/dist/page/files.js",
+    ]);
+    // @peculiar/x509 needs reflect-metadata first.
+    const names = ["reflect-metadata", ...dependencies, ...modules.map((file) => `./node_modules/${file}`)];
+    const script = `for (const name of ${JSON.stringify(names)}) await import(name);`;
+    await run(process.execPath, ["--input-type=module", "--eval", script], { cwd: app });
+  });
+
+  it("starts with all plugins, reports and the inspector, by the Dockerfile's ENTRYPOINT", async () => {
+    plane = await startControlPlane();
+    const [port = 0] = await freePorts(1);
+    const config = join(folder, "gatewright.yaml");
+    const settings = {
+      host: "127.0.0.1",
+      cluster: {},
+      tls: { secret: {} },
+      reports: {},
+      inspector: { port },
+      shutdown: { gracePeriodSeconds: 0 },
+      webhooks: Object.fromEntries(plugins.map((plugin, index) => [`p${index}.example.com`, { plugins: [plugin] }])),
+    };
+    writeFileSync(config, JSON.stringify(settings));
+    const [, main = ""] = /^ENTRYPOINT .*"\/app\/(.+)"\]$/m.exec(readFileSync(join(ROOT, "Dockerfile"), "utf8")) ?? [];
+    const args = [main, "--config", config, "--port", "0", "--kubeconfig", plane.kubeconfig];
+    const child = spawn(process.execPath, args, { cwd: app, env: { NODE_ENV: "production" } });
+    server = child;
+    const closed = once(child, "close");
+    let output = "";
+    for (const stream of [child.stdout, child.stderr]) stream.on("data", (chunk: Buffer) => (output += chunk));
+
+    const hasStarted = () => output.includes('"listening"') && /"(?:msg|message)":"[^"]*reports/.test(output);
+    await waitUntil(() => hasStarted() || child.exitCode !== null, { what: "the server", timeoutMs: 120_000 });
+    expect(child.exitCode, output).to.equal(null);
+    expect(await (await fetch(`http://127.0.0.1:${port}/`)).text()).to.include("<html");
+    child.kill("SIGTERM");
+    expect(await closed, output).to.deep.equal([0, null]);
+    expect(output).not.to.include("MODULE_NOT_FOUND");
+  });
+});

@@ -1,2 +1,0 @@
-export { loadConfigFile, type LoadConfigOptions } from "@gatewright/server";
-export type { ServerOptions } from "@gatewright/core";
