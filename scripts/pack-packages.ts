@@ -26,7 +26,12 @@ export function packPackages(folder: string): string[] {
   mkdirSync(folder, { recursive: true });
   const tarballs = `${folder}/{create-,}gatewright-*.tgz`;
   for (const old of globSync(tarballs)) rmSync(old);
-  const published = ["--filter=./packages/*", "--filter=!./packages/image", "--filter=./tools/cli", "--filter=./tools/create-gatewright"];
+  const published = [
+    "--filter=./packages/*",
+    "--filter=!./packages/image",
+    "--filter=./tools/cli",
+    "--filter=./tools/create-gatewright",
+  ];
   const pack = ["-r", ...published, "pack", "--pack-destination", resolve(folder)];
   execFileSync("npx", ["-y", "pnpm@12.21.0", ...pack], { stdio: ["ignore", "ignore", "inherit"] });
   const packed = globSync(tarballs).toSorted();

@@ -1,7 +1,7 @@
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { generateKeyPairSync } from "node:crypto";
 import { once } from "node:events";
-import { globSync, lstatSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { globSync, lstatSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
@@ -48,7 +48,10 @@ describe("the folder /app of the container image", () => {
   });
 
   it("has at most 30 MB", () => {
-    const files = find("**/*").map((file) => lstatSync(join(app, "node_modules", file)));
+    const modules = join(app, "node_modules");
+    const files = readdirSync(modules, { recursive: true, encoding: "utf8" }).map((file) =>
+      lstatSync(join(modules, file)),
+    );
     const bytes = files.filter((file) => file.isFile()).reduce((sum, { size }) => sum + size, 0);
     expect(bytes).to.be.within(1e6, 30e6);
   });

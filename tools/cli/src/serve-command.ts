@@ -13,7 +13,9 @@ export function serveCommand(terminal: Terminal): Command {
     .option("--kubeconfig <file>", "kubeconfig of the cluster, for plugins that need one; overrides the file")
     .option("--context <name>", "context of the kubeconfig; by default the current one")
     .option("--port <number>", "port to listen on; overrides the file; 0 selects a free port", wholeNumber(0, 65_535))
-    .action((options: RunServerOptions) => runServer({ ...options, cwd: terminal.cwd, importPlugin: (name) => import(name) }));
+    .action((options: RunServerOptions) =>
+      runServer({ ...options, cwd: terminal.cwd, importPlugin: (name) => import(name) }),
+    );
   addExamples(command, [
     ["gatewright serve -c gatewright.yaml", "run the server"],
     [

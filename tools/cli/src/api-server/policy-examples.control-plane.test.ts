@@ -13,7 +13,9 @@ const LABEL = "gatewright.dev/example";
 /** A namespace without policies. */
 const PLAIN = "plain";
 const policies = (await readPolicies()).filter(({ celText }) => celText !== undefined);
-const edgeCases = parse(readFileSync(new URL("../../../../packages/policies/test/edge-cases.yaml", import.meta.url), "utf8")) as {
+const edgeCases = parse(
+  readFileSync(new URL("../../../../packages/policies/test/edge-cases.yaml", import.meta.url), "utf8"),
+) as {
   images: string[];
   pods: object[];
   services: object[];
