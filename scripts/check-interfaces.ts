@@ -139,11 +139,16 @@ for (const [name, entry] of Object.entries(ENTRIES)) {
 // The entries for tools can name the types of all entries of core.
 const coreEntries = Object.keys(ENTRIES).filter((name) => /^core\b/.test(name));
 const coreTypes = coreEntries.flatMap((name) => [...getExports(readReport(name)), ...(HELPERS[name] ?? [])]);
+// Those of the server can also name the types of its other entries, and of the package kubernetes.
+const serverTypes = Object.keys(ENTRIES)
+  .filter((name) => /^(?:core|server|kubernetes)\b/.test(name))
+  .flatMap((name) => [...getExports(readReport(name)), ...(HELPERS[name] ?? [])]);
 for (const [name, entry] of Object.entries(ENTRIES)) {
   for (const type of findMissingExports(readReport(name))) {
     if (HELPERS[name]?.includes(type)) continue;
     // API Extractor numbers types that have the same name.
     if (name.startsWith("core-") && coreTypes.includes(type.replace(/_\d$/, ""))) continue;
+    if (name.startsWith("server-") && serverTypes.includes(type)) continue;
     console.error(`${entry}: a public signature names ${type}; export it from this entry`);
     process.exitCode = 1;
   }

@@ -65,7 +65,7 @@ export function getEnforcement(webhooks: Webhooks, registered: string, plugin: s
  * names of the registered webhooks, because a plugin that selects other versions has a webhook of its own.
  */
 export async function filterPlugins(
-  webhooks: Webhooks,
+  webhooks: Readonly<Record<string, WebhookOptions>>,
   isSelected: (entry: PluginEntry, description: ServerDescription) => boolean,
 ): Promise<Record<string, WebhookOptions>> {
   const selected: Record<string, WebhookOptions> = {};

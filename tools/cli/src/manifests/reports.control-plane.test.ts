@@ -13,7 +13,7 @@ import { runGatewright } from "../run-gatewright.ts";
 
 interface Report extends KubernetesObject {
   readonly summary?: Readonly<Record<string, number>>;
-  readonly results?: readonly Record<string, unknown>[];
+  readonly results?: readonly { message: string; timestamp?: { seconds: number }; [key: string]: unknown }[];
 }
 
 const REPORTS = "reports: { intervalSeconds: 1 }";
