@@ -13,7 +13,11 @@ import { runGatewright } from "../run-gatewright.ts";
 
 interface Report extends KubernetesObject {
   readonly summary?: Readonly<Record<string, number>>;
-  readonly results?: readonly { message: string; timestamp?: { seconds: number }; [key: string]: unknown }[];
+  readonly results?: readonly {
+    message: string;
+    timestamp?: { seconds: number };
+    properties: { enforcement?: string };
+  }[];
 }
 
 const REPORTS = "reports: { intervalSeconds: 1 }";
