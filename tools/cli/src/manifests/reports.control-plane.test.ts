@@ -17,6 +17,9 @@ interface Report extends KubernetesObject {
     message: string;
     timestamp?: { seconds: number };
     properties: { enforcement?: string };
+    policy: string;
+    result: string;
+    resources: { kind?: string; name?: string }[];
   }[];
 }
 
