@@ -33,7 +33,7 @@ describe("examples/custom-webhook, installed from a registry", () => {
     };
     const ours = Object.keys(lock.packages).filter((path) => path.includes("@gatewright/"));
     expect(ours).to.have.members(
-      ["core", "doctor", "inspector", "kubernetes", "kubernetes-types", "policies", "testing"].map(
+      ["core", "inspector", "kubernetes", "kubernetes-types", "policies", "server", "simulator", "testing"].map(
         (name) => `node_modules/@gatewright/${name}`,
       ),
     );
