@@ -498,6 +498,9 @@ importers:
       '@gatewright/kubernetes-types':
         specifier: workspace:*
         version: link:../kubernetes-types
+      '@gatewright/simulator':
+        specifier: workspace:*
+        version: link:../simulator
       fast-json-patch:
         specifier: ^3.1.1
         version: 3.1.1

@@ -34,7 +34,7 @@ export const packageImports: Readonly<Record<string, readonly string[]>> = {
   "kubernetes-types": [],
   core: ["kubernetes-types"],
   kubernetes: ["core"],
-  testing: ["core", "kubernetes", "kubernetes-types"],
+  testing: ["core", "kubernetes", "kubernetes-types", "simulator"],
   doctor: ["core", "kubernetes"],
   inspector: ["core"],
   cli: ["core", "doctor", "inspector", "kubernetes", "policies", "testing"],

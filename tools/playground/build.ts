@@ -22,7 +22,7 @@ const withoutNode: Plugin = {
       importer.endsWith("no-external-ips.js") ? { path: join(root, "src/sandbox/net.ts") } : undefined,
     );
     onResolve({ filter: /\/match-conditions\.js$/ }, ({ importer }) =>
-      importer.endsWith("matches-request.js") ? { path: join(root, "src/sandbox/late-libraries.ts") } : undefined,
+      importer.endsWith("match-request.js") ? { path: join(root, "src/sandbox/late-libraries.ts") } : undefined,
     );
     onResolve({ filter: FOR_NODE }, () => ({ external: true, sideEffects: false }));
     onResolve({ filter: /^\..*\.js$/ }, ({ path, resolveDir }) =>

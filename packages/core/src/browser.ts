@@ -15,6 +15,7 @@ export {
   parseLabelSelector,
 } from "./k8s/label-selector.ts";
 export { toValidatingRequest } from "./k8s/object.ts";
+export { isFromPodTemplate } from "./k8s/pod-template.ts";
 export { findQuantityMistakes, parseQuantity } from "./k8s/quantity.ts";
 export { SYSTEM_CONTROLLERS } from "./k8s/system-controllers.ts";
 export { clone } from "./patch/clone.ts";

@@ -111,6 +111,7 @@ describe("image-signatures without a registry", () => {
     expect((await admit(webhooks, creates(toDeployment("auto")))).status).to.equal(undefined);
     expect((await admit(webhooks, creates(toDeployment("auto:1")))).status?.code).to.equal(403);
     expect((await admit(webhooks, creates(toPod("auto")))).status?.code).to.equal(403);
+    expect((await admit(webhooks, creates(toPod("auto"), { dryRun: true }))).status?.code).to.equal(403);
   });
 
   it("uses the rule with the longest path", () => {

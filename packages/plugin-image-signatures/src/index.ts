@@ -1,4 +1,11 @@
-import { type Cluster, type DeepReadonly, definePlugin, type Kinds, type ReviewContext } from "@gatewright/core";
+import {
+  type Cluster,
+  type DeepReadonly,
+  definePlugin,
+  isFromPodTemplate,
+  type Kinds,
+  type ReviewContext,
+} from "@gatewright/core";
 import {
   allowsUnsigned,
   type Config,
@@ -92,7 +99,7 @@ export default definePlugin({
     async handle(request, context) {
       const { config, deny } = context;
       // The review of a Pod template is a dry run. A Pod that still has the placeholder would run an image of that name.
-      const skipsPlaceholder = request.dryRun === true;
+      const skipsPlaceholder = isFromPodTemplate(request);
       const images = await checkImages(request, context, { skipsPlaceholder });
       for (const { field, reference, image, result } of images) {
         if (image === undefined) {

@@ -1,36 +1,27 @@
+/** Decides which webhooks get an admission request, and calls them as the API server does. */
 export {
   type AdmissionHook,
-  getDisplayName,
-  getServer,
+  type Client,
+  type HookKind,
   type HookRule,
-  isLoopback,
-  isNotEnforced,
-  isValidating,
-  isWebhook,
   type MatchCondition,
   parseHooks,
-  type Webhook,
 } from "./match/admission-hooks.ts";
-export { evaluateMatchConditions, missingField, type TriState } from "./match/match-conditions.ts";
-export { matchesHookRule, matchesRequest } from "./match/matches-request.ts";
-export { type Request, requestFor, requestText } from "./match/request.ts";
-export {
-  type ClusterObjects,
-  findBackend,
-  findEndpointSlices,
-  getReadyAddresses,
-  indexClusterObjects,
-  NAME_LABEL,
-  type NamedObject,
-  type Workload,
-} from "./objects/cluster-objects.ts";
-export { asArray, asNumber, asObject, asString, asStrings, getPath, uniqueBy } from "./objects/fields.ts";
+export { type ConditionsResult, evaluateMatchConditions, type UnknownData } from "./match/match-conditions.ts";
+export { type Match, matchRequest, matchRules } from "./match/match-request.ts";
+export { type ClusterObjects, indexClusterObjects, type NamedObject } from "./objects/cluster-objects.ts";
 export { type Labels, type Selector, selectorText, toSelector } from "./objects/label-selector.ts";
-export type { Snapshot, SourceObject } from "./objects/snapshot.ts";
+export type { SourceObject } from "./objects/source-object.ts";
 export { applyDefaults } from "./review/defaults.ts";
-export { createGivenCluster } from "./review/given-cluster.ts";
 export {
-  createRequest,
+  type Dispatch,
+  type DispatchOptions,
+  dispatchRequest,
+  type Invocation,
+  type SkippedHook,
+  type WebhookAnswer,
+} from "./review/dispatch-request.ts";
+export {
   createRequestReview,
   type RequestReview,
   type RequestReviewOptions,

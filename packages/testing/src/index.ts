@@ -2,10 +2,9 @@ export {
   type AdmissionResult,
   admit,
   type AdmitOptions,
+  type SkippedWebhook,
   type Webhooks,
 } from "./admission/admit.ts";
-export { createFakeCluster, type FakeClusterOptions } from "./fake-cluster/fake-cluster.ts";
-export type { FakeCustomResource } from "./fake-cluster/served-resources.ts";
 export type { JsonPatchOperation } from "./admission/json.ts";
 export { reconcile, type ReconcileOptions } from "./admission/reconcile.ts";
 export {
@@ -23,6 +22,7 @@ export type { AdmissionError, AdmissionRecord, WebhookPatch } from "./admission/
 export type { UserOptions } from "./admission/requests.ts";
 export type {
   AllowCase,
+  CaseWebhookOptions,
   DenyCase,
   ExpectedDenial,
   ErrorCase,
@@ -52,5 +52,6 @@ export type {
   UserInfo,
   WebhookOptions,
 } from "@gatewright/core";
+export { createFakeCluster, type FakeClusterOptions, type FakeCustomResource } from "@gatewright/simulator/cluster";
 export { setDefaultRequests } from "@gatewright/core/k8s";
 export { createPipeline, type Pipeline, type PipelineOptions } from "@gatewright/core/review";

@@ -2,7 +2,7 @@ import { type ClusterConnection, definePlugin } from "@gatewright/core";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { admit } from "./admission/admit.ts";
-import { createFakeCluster } from "./fake-cluster/fake-cluster.ts";
+import { createFakeCluster } from "@gatewright/simulator/cluster";
 import { PluginTester } from "./plugin-tester/plugin-tester.ts";
 import { toDryRun, creates } from "./admission/requests.ts";
 

@@ -4,6 +4,7 @@ import { addPodDefaults, findNewPodTemplate } from "../k8s/pod-template.ts";
 import { applyExceptions } from "../webhook/exceptions.ts";
 import type { LoadedPlugin, LoadedWebhook } from "../webhook/loaded-plugin.ts";
 import { getsPods, mutatesNewPods, needsLabels } from "../webhook/template-mutators.ts";
+import { callMutatingWebhooks } from "./admission-order.ts";
 import { freezeFields, isApplied, runMutator, separateApplied } from "./mutate.ts";
 import type { HandlerObserver, PluginResult } from "./run-handler.ts";
 import { validate } from "./validate.ts";
@@ -53,26 +54,35 @@ async function reviewPod(
   deadline: number,
   observer: HandlerObserver,
 ): Promise<readonly PluginResult[]> {
-  let mutated = freezeFields(request);
-  for (const webhook of webhooks) {
-    if (!selects(webhook, mutated)) continue;
-    const mutators = applyExceptions(webhook.plugins.filter(mutatesNewPods), request, Date.now())
-      .flatMap((plugin) => separateApplied(plugin, request))
-      .filter(isApplied);
-    for (const mutator of mutators) {
-      const { result, object } = await runMutator(mutator, mutated, deadline, observer);
-      // After a denial or an error of a mutator, the validators do not run, because they would get an incomplete Pod.
-      const hasFailed = result.denials.length > 0 || result.error !== undefined;
-      if (hasFailed && mutator.enforcement === "enforce") {
-        const own = validators.filter(({ definition }) => definition === mutator.definition);
-        const concerned = result.denials.length > 0 ? own : validators;
-        return concerned.map((plugin) => ({ ...result, plugin, changes: [] }));
-      }
-      // The API server also adds its defaults after each mutating webhook.
-      mutated = { ...mutated, object: object && addPodDefaults(object) };
-    }
-  }
-  return validate(validators, mutated, deadline, observer);
+  let failure: PluginResult[] = [];
+  const { mutated, isRejected } = await callMutatingWebhooks(
+    webhooks.map((webhook) => ({ webhook, reinvocationPolicy: webhook.registration.reinvocationPolicy })),
+    freezeFields(request),
+    {
+      match: ({ webhook }, current) => (selects(webhook, current) ? webhook : "skipped"),
+      async call(webhook: LoadedWebhook, current) {
+        const mutators = applyExceptions(webhook.plugins.filter(mutatesNewPods), request, Date.now())
+          .flatMap((plugin) => separateApplied(plugin, request))
+          .filter(isApplied);
+        let { object } = current;
+        for (const mutator of mutators) {
+          const { result, object: changed } = await runMutator(mutator, { ...current, object }, deadline, observer);
+          const hasFailed = result.denials.length > 0 || result.error !== undefined;
+          if (hasFailed && mutator.enforcement === "enforce") {
+            const own = validators.filter(({ definition }) => definition === mutator.definition);
+            const concerned = result.denials.length > 0 ? own : validators;
+            failure = concerned.map((plugin) => ({ ...result, plugin, changes: [] }));
+            return "rejected";
+          }
+          object = changed;
+        }
+        return object;
+      },
+      applyDefaults: addPodDefaults,
+    },
+  );
+  // After a denial or an error of a mutator, the validators do not run, because they would get an incomplete Pod.
+  return isRejected ? failure : validate(validators, mutated, deadline, observer);
 }
 
 /** Returns the labels of a namespace; undefined if the server has no cluster, or cannot read the Namespace. */

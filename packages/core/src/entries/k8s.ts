@@ -1,6 +1,7 @@
 /** The API server's own rules, as functions: resources, webhook rules, label selectors, Pod templates and objects. */
 export { getPlural, isCustomGroup, isExempt, isStored, resourceKey } from "../k8s/builtin-resources.ts";
-export { matchesLabels } from "../k8s/label-selector.ts";
+export { createRequest, type RequestContent } from "../k8s/create-request.ts";
+export { matchesLabels, NAME_LABEL } from "../k8s/label-selector.ts";
 export { isEqualData, isRecord, toValidatingRequest } from "../k8s/object.ts";
 export {
   createPod,
@@ -14,10 +15,10 @@ export { findResourceMistake, listOperations, type ResourceMistake } from "../k8
 export { parseResourceKey, type ResourceParts } from "../k8s/resource.ts";
 export {
   type AnyRule,
+  getAttributes,
   includesValue,
   matchesResource,
   matchesRule,
   type RequestAttributes,
-  toSelectedVersion,
 } from "../k8s/rule.ts";
 export { applyPatch } from "../patch/json-patch.ts";

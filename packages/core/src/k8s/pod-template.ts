@@ -1,4 +1,5 @@
 import type { AdmissionObject, AdmissionRequest } from "./admission-review.ts";
+import { createRequest } from "./create-request.ts";
 import { isRecord, isEqualData } from "./object.ts";
 import { parseQuantity, toQuantity } from "./quantity.ts";
 import { matches, type RequestAttributes, type Rule } from "./rule.ts";
@@ -86,26 +87,26 @@ function createPodRequest(
   { uid, namespace = "", resource: workload }: AdmissionRequest,
   object: AdmissionObject,
 ): AdmissionRequest {
-  const kind = { group: "", version: "v1", kind: "Pod" };
-  const resource = { group: "", version: "v1", resource: "pods" };
-  return {
-    uid,
-    kind,
-    resource,
-    requestKind: kind,
-    requestResource: resource,
-    name: object.metadata?.name ?? "",
-    namespace,
-    operation: "CREATE",
-    userInfo: {
-      username: `system:serviceaccount:kube-system:${CONTROLLERS[workload.resource]}`,
-      groups: ["system:serviceaccounts", "system:serviceaccounts:kube-system", "system:authenticated"],
-    },
-    object,
-    oldObject: null,
-    dryRun: true,
-    options: { kind: "CreateOptions", apiVersion: "meta.k8s.io/v1", dryRun: ["All"] },
+  const userInfo = {
+    username: `system:serviceaccount:kube-system:${CONTROLLERS[workload.resource]}`,
+    groups: ["system:serviceaccounts", "system:serviceaccounts:kube-system", "system:authenticated"],
   };
+  return createRequest({ uid, operation: "CREATE", resource: "v1/pods", namespace, userInfo, object, oldObject: null });
+}
+
+/** The API server adds five random characters instead. */
+const toPodName = (generateName: string) => `${generateName.slice(0, 58)}xxxxx`;
+
+/**
+ * Returns whether a request is for a Pod that Gatewright has made from the template of a workload. The real Pod is
+ * reviewed later, with the changes by other webhooks such as Istio's. Always false for a request that stores a Pod.
+ */
+export function isFromPodTemplate(request: {
+  readonly dryRun?: boolean | undefined;
+  readonly object: { readonly metadata?: { readonly name?: string; readonly generateName?: string } } | null;
+}): boolean {
+  const { name, generateName } = request.object?.metadata ?? {};
+  return request.dryRun === true && generateName !== undefined && name === toPodName(generateName);
 }
 
 /** Returns the Pod that a Kubernetes controller would create from the template of a workload. */
@@ -121,8 +122,7 @@ export function createPod(workload: AdmissionObject): AdmissionObject {
     apiVersion: "v1",
     kind: "Pod",
     metadata: {
-      // The API server adds five random characters.
-      name: `${generateName.slice(0, 58)}xxxxx`,
+      name: toPodName(generateName),
       generateName,
       namespace,
       labels,

@@ -1,4 +1,4 @@
-import type { AdmissionObject, AdmissionRequest, Operation } from "./admission-review.ts";
+import type { AdmissionRequest, Operation } from "./admission-review.ts";
 import { parseResourcePattern } from "./resource.ts";
 
 /** The attributes of a request that decide whether a webhook rule matches, such as the operation and the resource. */
@@ -57,6 +57,7 @@ export function matchesResource(patterns: readonly string[], resource: string, s
   });
 }
 
+/** Returns the fields of a request that `matchesRule` compares. */
 export function getAttributes(request: AdmissionRequest): RequestAttributes {
   const { group, version, resource } = request.resource;
   // The `namespace` of a Namespace is its own name, although a Namespace is cluster-scoped.
@@ -74,31 +75,6 @@ export function getAttributes(request: AdmissionRequest): RequestAttributes {
 export function matches(rules: readonly Rule[], request: AdmissionRequest): boolean {
   const attributes = getAttributes(request);
   return rules.some((rule) => matchesRule(rule, attributes));
-}
-
-/**
- * Returns a request in the version that the rules of a webhook select, as with `matchPolicy: Equivalent`. Changes only
- * the `apiVersion` of its objects. Returns the request itself if the API server would not convert it.
- */
-export function toSelectedVersion(rules: readonly AnyRule[], request: AdmissionRequest): AdmissionRequest {
-  const attributes = getAttributes(request);
-  const selected = rules
-    .filter((rule) => matchesRule({ ...rule, apiVersions: ["*"] }, attributes))
-    .flatMap(({ apiVersions }) => apiVersions);
-  const [version] = selected;
-  if (version === undefined || includesValue(selected, attributes.version)) return request;
-  const resource = { ...request.resource, version };
-  // The object of a subresource such as `scale` has the same kind in all versions.
-  if (request.kind.group !== resource.group) return { ...request, resource };
-  const apiVersion = [resource.group, version].filter(Boolean).join("/");
-  const convert = (object: AdmissionObject | null) => object && { ...object, apiVersion };
-  return {
-    ...request,
-    resource,
-    kind: { ...request.kind, version },
-    object: convert(request.object),
-    oldObject: convert(request.oldObject),
-  };
 }
 
 /**

@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
-import type { AdmissionObject, AdmissionRequest, Operation } from "../k8s/admission-review.ts";
+import type { AdmissionObject, AdmissionRequest } from "../k8s/admission-review.ts";
 import { builtinResources } from "../k8s/builtin-resources.ts";
+import { createRequest } from "../k8s/create-request.ts";
 import { addPodDefaults } from "../k8s/pod-template.ts";
 import { parseResourcePattern } from "../k8s/resource.ts";
 
@@ -206,7 +207,6 @@ const objects: Readonly<Record<string, AdmissionObject>> = {
 export const sampleRequests: readonly AdmissionRequest[] = Object.entries(objects).flatMap(
   ([key, { kind = "", ...fields }]) => {
     const { group = "", version = "", resource = "" } = parseResourcePattern(key) ?? {};
-    const isNamespace = kind === "Namespace";
     const isNamespaced = builtinResources.some((builtin) => builtin.resource === resource && builtin.namespaced);
     const name = labels.app;
     const object: AdmissionObject = {
@@ -221,17 +221,14 @@ export const sampleRequests: readonly AdmissionRequest[] = Object.entries(object
       },
       ...fields,
     };
-    return (["CREATE", "UPDATE", "DELETE"] as const).map((operation: Operation) => ({
-      uid: randomUUID(),
-      kind: { group, version, kind },
-      resource: { group, version, resource },
-      name,
-      ...((isNamespace || isNamespaced) && { namespace: isNamespace ? name : "default" }),
-      operation,
-      dryRun: true,
-      userInfo: { username: "gatewright:self-test", groups: ["system:authenticated"] },
-      object: operation === "DELETE" ? null : object,
-      oldObject: operation === "CREATE" ? null : object,
-    }));
+    return (["CREATE", "UPDATE", "DELETE"] as const).map((operation) =>
+      createRequest({
+        operation,
+        resource: key,
+        userInfo: { username: "gatewright:self-test", groups: ["system:authenticated"] },
+        object: operation === "DELETE" ? null : object,
+        oldObject: operation === "CREATE" ? null : object,
+      }),
+    );
   },
 );

@@ -72,10 +72,10 @@ PluginTester.run(plugin, {
 });
 
 describe("allowed-registries with Istio's image auto", () => {
-  it("denies a Pod that would run it, but allows a dry run, as for a template", async () => {
+  it("denies a Pod that would run it, also in a dry run", async () => {
     const webhooks = { "a.example.com": { plugins: [plugin({ registries: ["quay.io"] })] } };
     const request = creates(pod({ image: "auto" }));
     expect((await admit(webhooks, request)).status?.message).to.contain("docker.io/library/auto is not allowed");
-    expect((await admit(webhooks, { ...request, dryRun: true })).allowed).to.equal(true);
+    expect((await admit(webhooks, { ...request, dryRun: true })).allowed).to.equal(false);
   });
 });

@@ -1,4 +1,4 @@
-import type { DeepReadonly, Kinds } from "@gatewright/core";
+import { type DeepReadonly, isFromPodTemplate, type Kinds } from "@gatewright/core";
 import { listContainers } from "../containers.ts";
 
 type Pod = DeepReadonly<Kinds["v1/pods"]>;
@@ -27,8 +27,7 @@ export function listImagesToMutate(request: PodRequest): PodImage[] {
 
 /** Lists the new images for a validator. A Pod that still has Istio's placeholder would run an image of that name. */
 export function listImagesToValidate(request: PodRequest): PodImage[] {
-  // The review of a Pod template is a dry run.
-  return request.dryRun === true ? listImagesToMutate(request) : listNewImages(request);
+  return isFromPodTemplate(request) ? listImagesToMutate(request) : listNewImages(request);
 }
 
 /**

@@ -10,10 +10,9 @@ import {
   type WebhookOptions,
 } from "@gatewright/core";
 import { ACCESS_REVIEWS } from "@gatewright/core/cluster";
-import { createPod, isCustomGroup } from "@gatewright/core/k8s";
+import { createPod, createRequest, isCustomGroup } from "@gatewright/core/k8s";
 import { createPipeline, formatDenial, type Pipeline } from "@gatewright/core/review";
 import {
-  createRequest,
   createRequestReview,
   indexClusterObjects,
   parseHooks,

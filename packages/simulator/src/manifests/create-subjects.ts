@@ -1,15 +1,14 @@
 import type { AdmissionRequest, KubernetesObject, UserInfo } from "@gatewright/core";
-import { isRecord } from "@gatewright/core/k8s";
+import { createRequest, isRecord } from "@gatewright/core/k8s";
 import { decodeReview } from "@gatewright/core/review";
 import type { AdmissionHook } from "../match/admission-hooks.ts";
-import { asArray, asObject, getPath } from "../objects/fields.ts";
-import type { SourceObject } from "../objects/snapshot.ts";
+import { asArray, asObject, getPath } from "../objects/unstructured.ts";
+import type { SourceObject } from "../objects/source-object.ts";
 import type { Place } from "./parse-manifests.ts";
 import { applyDefaults } from "../review/defaults.ts";
 import { findManifestMistake } from "./find-manifest-mistake.ts";
-import { createResourceLookup, type GivenCluster } from "../review/given-cluster.ts";
+import { createResourceLookup, type GivenCluster } from "../cluster/given-cluster.ts";
 import type { Changes, ReviewMessage } from "./report.ts";
-import { createRequest } from "../review/review-request.ts";
 import { toPointer } from "./to-messages.ts";
 
 export interface SubjectOptions {

@@ -1,7 +1,7 @@
 /** Finds common mistakes for which the API server refuses an object. Plugins would allow such objects, or throw. */
 import { builtinResources, type KubernetesObject } from "@gatewright/core";
 import { getPlural, isRecord } from "@gatewright/core/k8s";
-import { asArray, getPath } from "../objects/fields.ts";
+import { asArray, getPath } from "../objects/unstructured.ts";
 import { OBJECTS } from "../review/defaults-table.ts";
 import { getTemplatePath } from "../review/defaults.ts";
 

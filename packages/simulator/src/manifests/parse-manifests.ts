@@ -1,6 +1,6 @@
 import { isRecord } from "@gatewright/core/k8s";
-import { asArray, asObject, asString, getPath } from "../objects/fields.ts";
-import type { SourceObject } from "../objects/snapshot.ts";
+import { asArray, asObject, asString, getPath } from "../objects/unstructured.ts";
+import type { SourceObject } from "../objects/source-object.ts";
 import jsonPatch from "fast-json-patch";
 import {
   type Alias,

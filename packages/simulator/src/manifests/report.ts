@@ -1,5 +1,5 @@
 import type { Operation, PatchOperation } from "@gatewright/core";
-import type { SourceObject } from "../objects/snapshot.ts";
+import type { SourceObject } from "../objects/source-object.ts";
 import type { FileError, Place } from "./parse-manifests.ts";
 
 /** A plugin's message about a reviewed object, or the reason why the plugin could not decide. */

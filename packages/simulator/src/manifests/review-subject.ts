@@ -2,7 +2,7 @@ import type { AdmissionObject, AdmissionRequest, KubernetesObject } from "@gatew
 import { findNewPodTemplate } from "@gatewright/core/k8s";
 import type { Subject } from "./create-subjects.ts";
 import { applyDefaults } from "../review/defaults.ts";
-import type { GivenCluster } from "../review/given-cluster.ts";
+import type { GivenCluster } from "../cluster/given-cluster.ts";
 import type { RequestReview } from "../review/review-request.ts";
 
 interface Review extends RequestReview {

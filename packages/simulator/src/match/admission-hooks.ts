@@ -1,7 +1,7 @@
 import { type AnyRule, isRecord } from "@gatewright/core/k8s";
 import { type Selector, toSelector } from "../objects/label-selector.ts";
-import type { SourceObject } from "../objects/snapshot.ts";
-import { getPath, asObject, getLabels, asArray, asNumber, asString, asStrings } from "../objects/fields.ts";
+import type { SourceObject } from "../objects/source-object.ts";
+import { getPath, asObject, getLabels, asArray, asNumber, asString, asStrings } from "../objects/unstructured.ts";
 
 /**
  * A rule that selects requests for a webhook or policy (`RuleWithOperations` in the Kubernetes API), and the location
@@ -28,11 +28,6 @@ export interface Client {
   readonly caBundle: string;
 }
 
-/** Matches host names and IP addresses of the local machine, such as `localhost` and `127.0.0.1`. */
-const LOOPBACK = /^(?:localhost|.*\.localhost|127(?:\.\d+){3}|\[?::1\]?|0\.0\.0\.0|\[?::\]?)$/;
-
-export const isLoopback = (hostname: string): boolean => LOOPBACK.test(hostname);
-
 /** The kind of the object that declares an admission hook. */
 export type HookKind = "MutatingWebhookConfiguration" | "ValidatingWebhookConfiguration" | "ValidatingAdmissionPolicy";
 
@@ -58,19 +53,6 @@ export interface AdmissionHook {
   readonly matchConditions: readonly MatchCondition[];
   /** Undefined for a policy, which the API server evaluates itself. */
   readonly client: Client | undefined;
-}
-
-/**
- * A webhook from a webhook configuration. Unlike a policy, a webhook has a server, so calls of the webhook can fail.
- */
-export type Webhook = AdmissionHook & { readonly client: Client };
-
-/**
- * Returns whether a Gatewright webhook denies no requests, because all its plugins have the enforcement `warn` or
- * `audit`.
- */
-export function isNotEnforced({ annotations, name }: AdmissionHook): boolean {
-  return (annotations["gatewright.dev/not-enforced"] ?? "").split(",").includes(name);
 }
 
 /** Webhook with which Gatewright checks its own registration. It has no plugins, and receives only this check. */
@@ -165,30 +147,4 @@ function getClient(value: unknown): Client {
     url: asString(getPath(value, "url")) ?? "",
     caBundle: asString(getPath(value, "caBundle")) ?? "",
   };
-}
-
-export function isWebhook(hook: AdmissionHook): hook is Webhook {
-  return hook.client !== undefined;
-}
-
-export function isValidating(hook: AdmissionHook): boolean {
-  return hook.kind !== "MutatingWebhookConfiguration";
-}
-
-/**
- * Returns an identifier for the server of a webhook: its Service, or the origin of its URL. A policy has no server, and
- * is identified by its name.
- */
-export function getServer({ client, kind, configuration }: AdmissionHook): string {
-  if (client?.service) return `service ${client.service.namespace}/${client.service.name}`;
-  if (client !== undefined && URL.canParse(client.url)) return new URL(client.url).origin;
-  return `${kind} ${configuration}`;
-}
-
-/**
- * Returns the name of a webhook or policy for messages, such as `webhook pods.example.com
- * (ValidatingWebhookConfiguration/pods)`.
- */
-export function getDisplayName({ kind, configuration, name, client }: AdmissionHook): string {
-  return client === undefined ? `${kind}/${configuration}` : `webhook ${name} (${kind}/${configuration})`;
 }

@@ -1,12 +1,26 @@
+import type { AdmissionRequest } from "@gatewright/core";
+import { isRecord } from "@gatewright/core/k8s";
 import { Environment } from "@marcbachmann/cel-js";
 import type { MatchCondition } from "./admission-hooks.ts";
-import type { Request } from "./request.ts";
 
 /**
- * Answer `yes`, `no` or `maybe`. The answer is `maybe` if it depends on unknown data, such as the object's spec or a
- * user's permissions.
+ * Data that can be different in a cluster. A match condition that depends on such data has the answer `maybe`.
+ * - `object`: all fields of the objects except their name, namespace and labels
+ * - `missing-fields`: fields that the request does not have, because the API server could add them
+ * - `kind`: the kind of the request
+ * - `rbac`: the permissions of users. Otherwise, only the group `system:masters` has permissions
  */
-export type TriState = "yes" | "no" | "maybe";
+export type UnknownData = "object" | "missing-fields" | "kind" | "rbac";
+
+/** Whether all match conditions of a webhook are true, and otherwise why not. */
+export type ConditionsResult =
+  | { readonly answer: "yes" }
+  | {
+      /** `error`: a condition also fails in a cluster, because it reads the missing field `missingKey`. */
+      readonly answer: "no" | "maybe" | "error";
+      readonly reason: string;
+      readonly missingKey?: string;
+    };
 
 const environment = new Environment({
   unlistedVariablesAreDyn: true,
@@ -18,9 +32,8 @@ const environment = new Environment({
 class Authorizer {
   readonly isAuthorized: boolean | undefined;
 
-  constructor({ groups, isAuthorized }: Request) {
-    // RBAC is not evaluated, so by default only the permissions of administrators are known.
-    this.isAuthorized = groups.includes("system:masters") || isAuthorized;
+  constructor(isAuthorized: boolean | undefined) {
+    this.isAuthorized = isAuthorized;
   }
 }
 
@@ -52,71 +65,68 @@ function compiled(expression: string): ReturnType<Environment["parse"]> {
   return program;
 }
 
-/** Names of the admission request fields that some requests do not have. */
-const SOMETIMES = ["subResource", "requestSubResource", "namespace", "name"];
-
-/** Returns `yes` if all match conditions are true for a request, `no` if one is false, and otherwise `maybe`. */
-export function evaluateMatchConditions(conditions: readonly MatchCondition[], request: Request): TriState {
-  let answer: TriState = "yes";
-  for (const { expression } of conditions) {
-    const held = holds(expression, request);
-    // One false condition is enough, even if other conditions fail (KEP-3716).
-    if (held === "no") return "no";
-    if (held === "maybe") answer = "maybe";
-  }
-  return answer;
+/**
+ * Evaluates the match conditions of a webhook for a request. An expression with a function of Kubernetes' own CEL
+ * libraries, such as `quantity`, has the answer `maybe`.
+ *
+ * Source: apiserver/pkg/admission/plugin/webhook/matchconditions/matcher.go
+ */
+export function evaluateMatchConditions(
+  conditions: readonly MatchCondition[],
+  request: AdmissionRequest,
+  unknown: readonly UnknownData[] = [],
+): ConditionsResult {
+  const results = conditions.map((condition) => evaluate(condition, request, unknown));
+  const find = (wanted: string) => results.find(({ answer }) => answer === wanted);
+  // One false condition is enough, even if other conditions fail (KEP-3716).
+  return find("no") ?? find("maybe") ?? find("error") ?? { answer: "yes" };
 }
 
-/** Returns the name of a field, such as `namespace`, that a match condition reads but the request does not have. */
-export function missingField(expression: string, request: Request): string | undefined {
+function evaluate(
+  { name, expression }: MatchCondition,
+  request: AdmissionRequest,
+  unknown: readonly UnknownData[],
+): ConditionsResult {
+  const maybe = (why: string) => ({ answer: "maybe", reason: `the match condition ${name} ${why}` }) as const;
+  const known = unknown.includes("object") ? KNOWN_OF_OBJECTS : OBJECT;
+  if (OF_OBJECTS.test(withoutStrings(expression).replaceAll(known, ""))) {
+    return maybe("needs data that only the cluster has");
+  }
   try {
-    compiled(expression)(getVariables(request));
-    return undefined;
+    const result: unknown = compiled(expression)(getVariables(request, unknown, OF_OBJECTS.test(expression)));
+    if (result === true) return { answer: "yes" };
+    if (result !== false) return maybe("returns no boolean");
+    return { answer: "no", reason: `the match condition ${name} excludes the request: ${expression}` };
   } catch (error) {
-    const key = /^No such key: (\w+)/.exec(error instanceof Error ? error.message : "")?.[1];
-    return key !== undefined && SOMETIMES.includes(key) && expression.includes(`request.${key}`) ? key : undefined;
+    const [message = ""] = (error instanceof Error ? error.message : String(error)).split("\n");
+    const missingKey = /^No such key: (.+)/.exec(message)?.[1];
+    if (missingKey === undefined || unknown.includes("missing-fields")) {
+      return maybe(`cannot be evaluated without a cluster: ${message}`);
+    }
+    const reason = `expression '${expression}' resulted in error: no such key: ${missingKey}`;
+    return { answer: "error", reason, missingKey };
   }
 }
 
-function holds(expression: string, request: Request): TriState {
-  const known = request.object === undefined ? KNOWN_OF_OBJECTS : OBJECT;
-  if (OF_OBJECTS.test(expression.replaceAll(known, ""))) return "maybe";
-  try {
-    const result: unknown = compiled(expression)(getVariables(request));
-    return result === true ? "yes" : result === false ? "no" : "maybe";
-  } catch {
-    return "maybe";
-  }
+function withoutStrings(expression: string): string {
+  return expression.replaceAll(/"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'/g, "''");
 }
 
-/** Returns the variables of match conditions, such as `request` and `object`. */
-function getVariables(given: Request): Record<string, unknown> {
-  const { operation, group, version, resource, subresource, name } = given;
-  const namespace = group === "" && resource === "namespaces" ? name : given.namespace;
-  const metadata = {
-    name,
-    ...(given.namespace !== "" && { namespace }),
-    ...(given.labels !== undefined && { labels: given.labels }),
-  };
-  const object = given.object ?? (given.labels === undefined ? {} : { metadata });
-  const oldObject = given.oldObject ?? object;
-  const kind = given.kind === undefined ? undefined : { group, version, kind: given.kind };
+function getVariables(request: AdmissionRequest, unknown: readonly UnknownData[], needsObjects: boolean) {
+  const { uid: _, object, oldObject, kind, requestKind = kind, ...fields } = request;
+  const isAdministrator = request.userInfo.groups?.includes("system:masters") === true;
   return {
-    // Like the API server, this leaves out empty fields of the request (`omitempty` in `admission/v1`). Without `kind`,
-    // the result of an expression that reads `kind` is unknown.
-    request: {
-      operation,
-      ...(kind !== undefined && { kind, requestKind: kind }),
-      resource: { group, version, resource },
-      requestResource: { group, version, resource },
-      ...(subresource !== "" && { subResource: subresource, requestSubResource: subresource }),
-      ...(namespace !== "" && { namespace }),
-      ...(name !== "" && { name }),
-      dryRun: false,
-      userInfo: { username: given.username, groups: given.groups },
-    },
-    authorizer: new Authorizer(given),
-    object: operation === "DELETE" ? null : object,
-    oldObject: operation === "UPDATE" || operation === "DELETE" ? oldObject : null,
+    request: toCel({ ...fields, ...(!unknown.includes("kind") && { kind, requestKind }) }),
+    authorizer: new Authorizer(isAdministrator || (unknown.includes("rbac") ? undefined : false)),
+    ...(needsObjects && { object: toCel(object), oldObject: toCel(oldObject) }),
   };
+}
+
+/** Copies JSON for CEL, which has different types for integers and other numbers. */
+function toCel(value: unknown): unknown {
+  if (Number.isSafeInteger(value)) return BigInt(value as number);
+  if (Array.isArray(value)) return value.map(toCel);
+  if (!isRecord(value)) return value;
+  const entries = Object.entries(value).filter(([, member]) => member !== undefined);
+  return Object.fromEntries(entries.map(([key, member]) => [key, toCel(member)]));
 }

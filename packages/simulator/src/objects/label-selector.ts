@@ -1,5 +1,5 @@
 import type { LabelRequirement } from "@gatewright/core";
-import { getPath, asObject, getLabels, asArray, asString, asStrings } from "./fields.ts";
+import { getPath, asObject, getLabels, asArray, asString, asStrings } from "./unstructured.ts";
 
 /**
  * A Kubernetes LabelSelector as a list of requirements. All requirements must match, so an empty list matches

@@ -1,6 +1,6 @@
 import type { KubernetesObject } from "@gatewright/core";
 import { isRecord, setDefaultRequests, toQuantity } from "@gatewright/core/k8s";
-import { asArray, asObject, getPath } from "../objects/fields.ts";
+import { asArray, asObject, getPath } from "../objects/unstructured.ts";
 import { CONTAINER, type Defaults, OBJECTS, POD_SPEC } from "./defaults-table.ts";
 
 type Fields = Record<string, unknown>;

@@ -2,20 +2,16 @@ import type {
   AdmissionObject,
   AdmissionRequest,
   KubernetesObject,
-  Operation,
   Outcome,
   PatchOperation,
-  UserInfo,
   WebhookEndpoint,
 } from "@gatewright/core";
-import { parseResourceKey, toSelectedVersion, toValidatingRequest } from "@gatewright/core/k8s";
-import { callMutatingWebhooks, type Reviewer } from "@gatewright/core/review";
-import { matchesRequest } from "../match/matches-request.ts";
+import type { Reviewer } from "@gatewright/core/review";
 import type { AdmissionHook } from "../match/admission-hooks.ts";
-import { type ClusterObjects, NAME_LABEL } from "../objects/cluster-objects.ts";
-import { getPath } from "../objects/fields.ts";
-import type { Request } from "../match/request.ts";
+import type { ClusterObjects } from "../objects/cluster-objects.ts";
+import { getPath } from "../objects/unstructured.ts";
 import { applyDefaults } from "./defaults.ts";
+import { dispatchRequest, type Invocation, type SkippedHook, type WebhookAnswer } from "./dispatch-request.ts";
 
 /** The result of a webhook for one admission request. */
 export interface WebhookCall {
@@ -25,14 +21,18 @@ export interface WebhookCall {
   readonly uncertainty: string | undefined;
 }
 
+/** The results of all plugins for one request. */
 export interface RequestReview {
   /** Empty if no webhook receives the request. */
   readonly calls: readonly WebhookCall[];
   /** The object after all changes. */
   readonly object: AdmissionObject | null;
   readonly patch: readonly PatchOperation[];
+  /** The webhooks that do not receive the request, and why. */
+  readonly skipped: readonly SkippedHook[];
 }
 
+/** The plugins, their webhooks and the cluster for `createRequestReview`. */
 export interface RequestReviewOptions {
   readonly reviewers: readonly Reviewer[];
   /** Entries of the webhook configurations. Their rules, selectors and conditions select the requests. */
@@ -55,156 +55,52 @@ export function createRequestReview({
   request: AdmissionRequest,
   toValidating?: (mutated: AdmissionRequest, patch: readonly PatchOperation[]) => AdmissionRequest,
 ) => Promise<RequestReview> {
-  const webhooks = reviewers.flatMap((reviewer) => {
-    const { name, phase } = reviewer.endpoint;
-    const kind = phase === "mutate" ? "MutatingWebhookConfiguration" : "ValidatingWebhookConfiguration";
-    const hook = hooks.find((candidate) => candidate.kind === kind && candidate.name === name);
-    return hook === undefined ? [] : [{ ...reviewer, hook }];
-  });
-  const validating = webhooks.filter(({ endpoint }) => endpoint.phase === "validate");
-
-  return async (request, toValidating = toValidatingRequest) => {
-    const calls: WebhookCall[] = [];
-    const patch: PatchOperation[] = [];
-    const call = async ({ endpoint, review, hook }: (typeof webhooks)[number], current: AdmissionRequest) => {
-      const match = matchHook(hook, current, objects);
-      if (match === undefined) return "skipped";
-      const converted = convertVersion(hook, current, objects);
-      const uncertainty = match.uncertainty ?? converted.uncertainty;
-      const outcome = await review(converted.request);
-      calls.push({ endpoint, outcome, uncertainty });
-      if (uncertainty !== undefined) return "skipped";
-      patch.push(...outcome.patch);
-      return outcome.kind === "allow" ? outcome.patch : "rejected";
+  const served = new Map(
+    hooks.flatMap((hook) => {
+      const phase = hook.kind === "MutatingWebhookConfiguration" ? "mutate" : "validate";
+      const reviewer = reviewers.find(({ endpoint }) => endpoint.phase === phase && endpoint.name === hook.name);
+      return reviewer === undefined ? [] : [[hook, reviewer] as const];
+    }),
+  );
+  return async (request, toValidating) => {
+    const call = async (invocation: Invocation): Promise<WebhookCall & WebhookAnswer> => {
+      const { endpoint, review } = served.get(invocation.hook) as Reviewer;
+      const uncertainty = findUncertainty(invocation, request, objects);
+      const outcome = await review(invocation.request);
+      if (uncertainty !== undefined) return { endpoint, outcome, uncertainty, effect: "skipped" };
+      return { endpoint, outcome, uncertainty, effect: outcome.kind === "allow" ? outcome.patch : "rejected" };
     };
-    const { mutated, isRejected } = await callMutatingWebhooks(webhooks, request, call, applyDefaults);
-    if (!isRejected) {
-      const validated = toValidating(mutated, patch);
-      for (const webhook of validating) await call(webhook, validated);
-    }
-    return { calls, object: mutated.object, patch };
-  };
-}
-
-/** Returns undefined if the API server would not call the webhook for this request. */
-function matchHook(
-  hook: AdmissionHook,
-  request: AdmissionRequest,
-  objects: ClusterObjects,
-): Pick<WebhookCall, "uncertainty"> | undefined {
-  const { group, resource } = request.resource;
-  const namespace = group === "" && resource === "namespaces" ? "" : (request.namespace ?? "");
-  const hasUnknownLabels =
-    namespace !== "" &&
-    !objects.complete &&
-    objects.get("Namespace", "", namespace) === undefined &&
-    hook.namespaceSelector.some(({ key }) => key !== NAME_LABEL);
-  const known = hasUnknownLabels
-    ? { ...hook, namespaceSelector: hook.namespaceSelector.filter(({ key }) => key === NAME_LABEL) }
-    : hook;
-  // An objectSelector matches if it matches the new or the stored object (predicates/object/matcher.go).
-  const answers = [request.object, request.oldObject]
-    .filter((object) => object !== null)
-    .map(({ metadata }) => {
-      const labels = metadata === undefined ? undefined : (metadata.labels ?? {});
-      return matchesRequest(known, { ...toMatchRequest(request), namespace, labels }, objects);
+    const { answers, object, patch, skipped } = await dispatchRequest(request, {
+      hooks: [...served.keys()],
+      objects,
+      call,
+      applyDefaults,
+      toValidating,
+      // A manifest does not have all fields that a cluster adds, so a failed condition proves nothing.
+      unknown: ["missing-fields"],
     });
-  const isCalled = answers.includes("yes");
-  if (!isCalled && !answers.includes("maybe")) return undefined;
-  if (hasUnknownLabels) {
-    const uncertainty = `the namespaceSelector of ${hook.name} needs the labels of namespace ${namespace}: --objects FILE`;
-    return { uncertainty };
-  }
-  return {
-    uncertainty: isCalled ? undefined : `the match conditions of ${hook.name} need data that only the cluster has`,
+    return { calls: answers.map(({ effect: _, ...result }) => result), object, patch, skipped };
   };
 }
 
-/**
- * Converts a request to the version that the webhook selects, as the API server does with `matchPolicy: Equivalent`.
- * Only changes `apiVersion`. If the versions can have other differences, the result of the review is uncertain.
- */
-function convertVersion(
-  { rules }: AdmissionHook,
-  request: AdmissionRequest,
+/** Returns why the webhook possibly gets another request in a cluster, or none. */
+function findUncertainty(
+  { hook, match, request }: Invocation,
+  original: AdmissionRequest,
   objects: ClusterObjects,
-): { request: AdmissionRequest; uncertainty?: string } {
-  const converted = toSelectedVersion(rules, request);
-  if (converted === request) return { request };
-  const { group, version, resource } = converted.resource;
-  const apiVersion = [group, version].filter(Boolean).join("/");
+): string | undefined {
+  if (match.answer === "maybe") {
+    return match.field === "namespaceSelector"
+      ? `${match.reason}: --objects FILE`
+      : `the match conditions of ${hook.name} need data that only the cluster has`;
+  }
+  const { group, version, resource } = request.resource;
+  if (group === original.resource.group && version === original.resource.version) return undefined;
+  // Only the versions of a custom resource without a conversion webhook differ in nothing but `apiVersion`.
   const definition = objects.get("CustomResourceDefinition", "", `${resource}.${group}`)?.object;
-  const hasConverter = getPath(definition, "spec", "conversion", "strategy") === "Webhook";
-  if (definition !== undefined && !hasConverter) return { request: converted };
-  const uncertainty = `the API server converts the object to ${apiVersion}: use this version in the file`;
-  return { request: converted, uncertainty };
-}
-
-function toMatchRequest(request: AdmissionRequest): Omit<Request, "namespace" | "labels"> {
-  const { operation, resource, subResource = "", name = "", userInfo, object, oldObject } = request;
-  return {
-    operation,
-    ...resource,
-    subresource: subResource,
-    name,
-    kind: request.kind.kind,
-    object: object ?? oldObject,
-    oldObject,
-    username: userInfo.username ?? "",
-    groups: userInfo.groups ?? [],
-    // Match conditions ask for rare permissions, such as deleting webhook configurations.
-    isAuthorized: false,
-  };
-}
-
-/** Input of `createRequest`: the fields of an admission request that differ between requests. */
-export interface RequestContent {
-  readonly operation: Exclude<Operation, "CONNECT">;
-  /** `apps/v1/deployments` */
-  readonly resource: string;
-  /** Null on DELETE. */
-  readonly object: KubernetesObject | null;
-  /** Null on CREATE. */
-  readonly oldObject: KubernetesObject | null;
-  readonly userInfo: UserInfo;
-}
-
-const OPTIONS = { CREATE: "CreateOptions", UPDATE: "UpdateOptions", DELETE: "DeleteOptions" };
-
-/**
- * Creates an admission request as the API server would send it. The request is a dry run, so that plugins write
- * nothing.
- */
-export function createRequest(content: RequestContent): AdmissionRequest {
-  const { operation, object, oldObject, userInfo } = content;
-  const { group, version, resource } = parseResourceKey(content.resource) ?? {
-    group: "",
-    version: "",
-    resource: content.resource,
-  };
-  const { kind = "", metadata } = object ?? oldObject ?? {};
-  const { name = "", namespace = "" } = metadata ?? {};
-  const ofNamespace = group === "" && resource === "namespaces" ? name : namespace;
-  const [ofKind, ofResource] = [
-    { group, version, kind },
-    { group, version, resource },
-  ];
-  return {
-    uid: crypto.randomUUID(),
-    kind: ofKind,
-    resource: ofResource,
-    requestKind: ofKind,
-    requestResource: ofResource,
-    // As from the API server, mutators get no name for an object with `generateName`.
-    ...(name !== "" && { name }),
-    ...(ofNamespace !== "" && { namespace: ofNamespace }),
-    operation,
-    userInfo,
-    object: object as AdmissionObject | null,
-    oldObject: oldObject as AdmissionObject | null,
-    dryRun: true,
-    options: { kind: OPTIONS[operation], apiVersion: "meta.k8s.io/v1", dryRun: ["All"] },
-  };
+  if (definition !== undefined && getPath(definition, "spec", "conversion", "strategy") !== "Webhook") return undefined;
+  const apiVersion = [group, version].filter(Boolean).join("/");
+  return `the API server converts the object to ${apiVersion}: use this version in the file`;
 }
 
 const WRITTEN_BY_SERVER = ["uid", "resourceVersion", "generation", "creationTimestamp", "managedFields"];

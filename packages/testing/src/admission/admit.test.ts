@@ -49,6 +49,7 @@ describe("admit(webhooks, request, options)", () => {
       allowed: true,
       object: pod("web", { priorityClassName: "gold" }),
       status: undefined,
+      skipped: [],
       warnings: [],
       auditAnnotations: { "plugins.gatewright.dev/class": "gold" },
       patches: [{ webhook: "plugins.gatewright.dev", patch, reinvocation: false }],

@@ -3,16 +3,25 @@ import type {
   AdmissionRequest,
   AdmissionStatus,
   ClusterSource,
-  PatchOperation,
   Plugin,
   PluginEntry,
   WebhookOptions,
 } from "@gatewright/core";
-import { toValidatingRequest } from "@gatewright/core/k8s";
-import { callMutatingWebhooks, createPipeline, type Pipeline, type Reviewer } from "@gatewright/core/review";
-import { createFakeCluster } from "../fake-cluster/fake-cluster.ts";
-import { callWebhook, type WebhookCall } from "./call-webhook.ts";
+import { NAME_LABEL } from "@gatewright/core/k8s";
+import { createPipeline, type Pipeline } from "@gatewright/core/review";
+import { createFakeCluster } from "@gatewright/simulator/cluster";
 import { type AdmissionRecord, getRejection, toRecord } from "./result.ts";
+import { getPhase, listHooks, sendRequest } from "./send-request.ts";
+
+/** A webhook to which the API server would not send a request. */
+export interface SkippedWebhook {
+  readonly webhook: string;
+  readonly phase: "mutate" | "validate";
+  /** The field of the registered webhook that excludes the request. */
+  readonly field: "rules" | "namespaceSelector" | "objectSelector" | "matchConditions";
+  /** Such as `the objectSelector "app in (web)" excludes the labels of the object`. */
+  readonly reason: string;
+}
 
 /** The result of an admission request in a test: whether the request was allowed, and the object after mutation. */
 export interface AdmissionResult extends AdmissionRecord {
@@ -21,6 +30,8 @@ export interface AdmissionResult extends AdmissionRecord {
   readonly object: AdmissionObject | null;
   /** The reason for the rejection, with the `message` that the user reads. Undefined if the request is allowed. */
   readonly status: AdmissionStatus | undefined;
+  /** The webhooks that did not get the request because of their rules, selectors, conditions or default exclusions. */
+  readonly skipped: readonly SkippedWebhook[];
 }
 
 /**
@@ -39,6 +50,11 @@ export interface AdmitOptions {
    * @default an empty `createFakeCluster()`
    */
   cluster?: ClusterSource;
+  /**
+   * The labels of the request's namespace, for the `namespaceSelector` of webhooks.
+   * @default the labels of the Namespace in `cluster`; without such a Namespace, only the label with its name
+   */
+  namespaceLabels?: Readonly<Record<string, string>> | undefined;
 }
 
 /** Name of the webhook in which `admit` runs a plugin that has no webhook. */
@@ -46,35 +62,65 @@ export const PLUGINS_WEBHOOK = "plugins.gatewright.dev";
 
 /**
  * Sends an admission request through webhooks as kube-apiserver does, but without an API server.
+ * A webhook gets the request only if its registration selects it: by default, `kube-system` is excluded, for example.
  * The validating webhooks get the object that the mutating webhooks have changed.
  * `admit` runs the code of the webhook server, except HTTP and TLS.
  *
  * @throws ConfigurationError, GatewrightError as `createServer` does at its start
  * @throws BadRequestError if a server would not accept `request`
+ * @throws Error if only a cluster can evaluate a match condition
  * @example
  * const { allowed, object } = await admit([runAsNonRoot()], creates(pod));
  */
 export async function admit(
   webhooks: Webhooks,
   request: AdmissionRequest,
-  { cluster }: AdmitOptions = {},
+  options: AdmitOptions = {},
 ): Promise<AdmissionResult> {
   if (isPipeline(webhooks)) {
-    if (cluster === undefined) return admitThrough(webhooks, request);
+    if (options.cluster === undefined) return admitThrough(webhooks, request, options.namespaceLabels);
     throw new TypeError(
       "admit() cannot take both a pipeline and a cluster: pass the cluster to createPipeline() instead",
     );
   }
-  const pipeline = await createPipeline({
-    webhooks: isList(webhooks) ? { [PLUGINS_WEBHOOK]: { plugins: webhooks } } : webhooks,
-    cluster: cluster ?? (() => createFakeCluster()),
-    reconcile: false,
-  });
+  const named = isList(webhooks) ? { [PLUGINS_WEBHOOK]: { plugins: webhooks } } : webhooks;
+  const { cluster, namespaceLabels, close } = await openNamespace(named, request, options);
   try {
-    return await admitThrough(pipeline, request);
+    const pipeline = await createPipeline({ webhooks: named, cluster, reconcile: false });
+    return await admitThrough(pipeline, request, namespaceLabels).finally(() => pipeline.close());
   } finally {
-    await pipeline.close();
+    await close();
   }
+}
+
+/** Returns the labels of a request's namespace, and the cluster for the plugins. Call `close` after the pipeline's. */
+export async function openNamespace(
+  webhooks: Readonly<Record<string, WebhookOptions>>,
+  { namespace: name, kind }: AdmissionRequest,
+  { cluster, namespaceLabels }: { cluster?: ClusterSource | undefined } & Pick<AdmitOptions, "namespaceLabels">,
+): Promise<{ cluster: ClusterSource; close(): Promise<void> } & Pick<AdmitOptions, "namespaceLabels">> {
+  const close = async () => {};
+  if (cluster === undefined) {
+    // Plugins and the review of Pod templates must read the same labels.
+    const isStated = name && namespaceLabels && kind.kind !== "Namespace";
+    const objects = isStated
+      ? [{ apiVersion: "v1", kind: "Namespace", metadata: { name, labels: namespaceLabels } }]
+      : [];
+    return { cluster: () => createFakeCluster({ objects }), namespaceLabels, close };
+  }
+  if (!name || namespaceLabels || !Object.values(webhooks).some(selectsByLabels))
+    return { cluster, namespaceLabels, close };
+  const connection = typeof cluster === "function" ? await cluster() : cluster;
+  const closeOwn = connection === cluster ? close : () => connection.close();
+  const namespace = await connection.get("v1/namespaces", name).catch(async (error: unknown) => {
+    await closeOwn();
+    throw error;
+  });
+  return { cluster: connection, namespaceLabels: namespace?.metadata?.labels, close: closeOwn };
+}
+
+function selectsByLabels({ namespaceSelector: { matchLabels = {}, matchExpressions = [] } = {} }: WebhookOptions) {
+  return [...Object.keys(matchLabels), ...matchExpressions.map(({ key }) => key)].some((key) => key !== NAME_LABEL);
 }
 
 function isPipeline(webhooks: Webhooks): webhooks is Pipeline {
@@ -85,32 +131,33 @@ function isList(webhooks: Webhooks): webhooks is readonly (Plugin | PluginEntry)
   return Array.isArray(webhooks);
 }
 
-async function admitThrough(pipeline: Pipeline, request: AdmissionRequest): Promise<AdmissionResult> {
-  const { calls, object } = await callMutators(pipeline, request);
-  let status = calls.map(getRejection).find((rejection) => rejection !== undefined);
-  if (status === undefined) {
-    const validated = toValidatingRequest({ ...request, object });
-    const validators = [...pipeline.reviewers.values()].filter(({ endpoint }) => endpoint.phase === "validate");
-    const answers = await Promise.all(validators.map((validator) => callWebhook(validator, validated)));
-    calls.push(...answers);
-    // kube-apiserver returns the rejection that arrives first. Here, denials come before errors.
-    const denied = answers.filter(({ response }) => response?.allowed === false);
-    status = [...denied, ...answers].map(getRejection).find((rejection) => rejection !== undefined);
-  }
-  return { allowed: status === undefined, object, status, ...toRecord(calls) };
+async function admitThrough(
+  pipeline: Pipeline,
+  request: AdmissionRequest,
+  namespaceLabels: AdmitOptions["namespaceLabels"],
+): Promise<AdmissionResult> {
+  const dispatch = await sendRequest(pipeline, listHooks(pipeline), request, namespaceLabels);
+  const { answers, object, conditionError } = dispatch;
+  // kube-apiserver returns the rejection that arrives first. Here, denials come before errors.
+  const denials = answers.filter(({ response }) => response?.allowed === false);
+  const status =
+    conditionError === undefined
+      ? [...denials, ...answers].map(getRejection).find((rejection) => rejection !== undefined)
+      : toForbidden(request, conditionError);
+  const skipped = dispatch.skipped.map(
+    ({ hook, field, reason }) =>
+      ({
+        webhook: hook.name,
+        phase: getPhase(hook),
+        field,
+        reason,
+      }) as const,
+  );
+  return { allowed: status === undefined, object, status, skipped, ...toRecord(answers) };
 }
 
-/** Sends a request through the mutating webhooks only. */
-export async function callMutators(
-  { reviewers }: Pipeline,
-  request: AdmissionRequest,
-): Promise<{ calls: WebhookCall[]; object: AdmissionObject | null }> {
-  const calls: WebhookCall[] = [];
-  const mutate = async (reviewer: Reviewer, current: AdmissionRequest, reinvocation: boolean) => {
-    const call = { ...(await callWebhook(reviewer, current)), reinvocation };
-    calls.push(call);
-    return getRejection(call) === undefined ? (call.patch as PatchOperation[]) : "rejected";
-  };
-  const { mutated } = await callMutatingWebhooks([...reviewers.values()], request, mutate);
-  return { calls, object: mutated.object };
+/** As `apierrors.NewForbidden`. */
+function toForbidden({ resource: { group, resource }, name }: AdmissionRequest, why: string): AdmissionStatus {
+  const subject = [group ? `${resource}.${group}` : resource, name && `"${name}"`].filter(Boolean).join(" ");
+  return { status: "Failure", reason: "Forbidden", code: 403, message: `${subject} is forbidden: ${why}` };
 }

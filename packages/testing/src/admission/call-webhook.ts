@@ -1,6 +1,5 @@
 import { randomUUID } from "node:crypto";
 import type { AdmissionRequest, AdmissionResponse, PluginError, WebhookEndpoint } from "@gatewright/core";
-import { toSelectedVersion } from "@gatewright/core/k8s";
 import {
   decodeReview,
   encodeReview,
@@ -30,9 +29,8 @@ export interface WebhookCall {
  * @throws BadRequestError if a server would not accept the request
  */
 export async function callWebhook({ endpoint, review }: Reviewer, about: AdmissionRequest): Promise<WebhookCall> {
-  const selected = endpoint.matchPolicy === "Exact" ? about : toSelectedVersion(endpoint.rules, about);
   // The API server creates a new uid for each call: `uuid.NewUUID()` in apiserver/pkg/admission/plugin/webhook/request.
-  const sent = { ...selected, uid: randomUUID() };
+  const sent = { ...about, uid: randomUUID() };
   const envelope = { apiVersion: "admission.k8s.io/v1", kind: "AdmissionReview", request: sent };
   const { apiVersion, request, ...decoded } = decodeReview(Buffer.from(JSON.stringify(envelope)));
   const timeoutMs = endpoint.timeoutSeconds * 1_000;

@@ -1,7 +1,7 @@
 import { definePlugin, type KubernetesObject } from "@gatewright/core";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { createFakeCluster } from "../fake-cluster/fake-cluster.ts";
+import { createFakeCluster } from "@gatewright/simulator/cluster";
 import { reconcile } from "./reconcile.ts";
 
 const writes = {

@@ -1,7 +1,7 @@
 import type { ClusterSource, Plugin } from "@gatewright/core";
 import { createPipeline } from "@gatewright/core/review";
 import { PLUGINS_WEBHOOK } from "./admit.ts";
-import { createFakeCluster } from "../fake-cluster/fake-cluster.ts";
+import { createFakeCluster } from "@gatewright/simulator/cluster";
 
 /** Options of `reconcile`, which tests how a plugin reconciles objects. */
 export interface ReconcileOptions {

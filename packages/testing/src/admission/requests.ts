@@ -1,7 +1,7 @@
-import { randomUUID } from "node:crypto";
 import type { AdmissionObject, AdmissionRequest, Operation, UserInfo } from "@gatewright/core";
+import { createRequest } from "@gatewright/core/k8s";
 import { copyJson } from "./json.ts";
-import { parseResource, resourceOfKind, splitApiVersion } from "./resources.ts";
+import { parseResource, resourceOfKind } from "./resources.ts";
 
 /** A Kubernetes object of any type. */
 export interface AnyObject {
@@ -61,7 +61,7 @@ export interface EvictionOptions extends Omit<RequestOptions, "subResource" | "r
  * creates(binding, { resource: "v1/pods", subResource: "binding" })
  */
 export function creates<T extends AnyObject>(object: T, facts: RequestOptions = {}): AdmissionRequest {
-  return build("CREATE", object, { object }, "CreateOptions", facts);
+  return build("CREATE", object, { object }, facts);
 }
 
 /**
@@ -76,7 +76,7 @@ export function updates<T extends AnyObject, U extends AnyObject>(
   object: U,
   facts: RequestOptions = {},
 ): AdmissionRequest {
-  return build("UPDATE", object, { object, oldObject }, "UpdateOptions", facts);
+  return build("UPDATE", object, { object, oldObject }, facts);
 }
 
 /**
@@ -87,7 +87,7 @@ export function updates<T extends AnyObject, U extends AnyObject>(
  * deletes(pod, { name: "" })                             // as an item of a deletecollection
  */
 export function deletes<T extends AnyObject>(oldObject: T, facts: RequestOptions = {}): AdmissionRequest {
-  return build("DELETE", oldObject, { oldObject }, "DeleteOptions", facts);
+  return build("DELETE", oldObject, { oldObject }, facts);
 }
 
 /**
@@ -132,10 +132,7 @@ export function connects<T extends AnyObject>(to: T, facts: ConnectOptions): Adm
   if (kind === undefined) {
     throw new Error(`no ${to.kind}/${facts.subResource}: ${Object.keys(connectKinds).join(", ")}`);
   }
-  const request = build("CONNECT", to, {}, undefined, rest);
-  const object = { kind, apiVersion: "v1", ...copyJson(options ?? {}) };
-  const asked = { group: "", version: "v1", kind };
-  return { ...request, kind: asked, requestKind: asked, object };
+  return build("CONNECT", to, { object: { kind, apiVersion: "v1", ...options } }, rest);
 }
 
 export function toDryRun(request: AdmissionRequest): AdmissionRequest {
@@ -151,13 +148,10 @@ function build(
   operation: Operation,
   about: AnyObject,
   objects: { object?: AnyObject; oldObject?: AnyObject },
-  optionsKind: string | undefined,
   facts: RequestOptions,
 ): AdmissionRequest {
   const { apiVersion, kind, metadata = {} } = about;
   if (!apiVersion || !kind) throw new Error(`${operation}: the object needs apiVersion and kind`);
-  const [group, version] = splitApiVersion(apiVersion);
-  const asked = { group, version, kind };
   const { namespaced, ...resource } =
     facts.resource === undefined
       ? resourceOfKind(apiVersion, kind)
@@ -166,34 +160,24 @@ function build(
   if (operation === "CREATE" && name === "" && !metadata.generateName) {
     throw new Error(`CREATE: the ${kind} needs metadata.name or metadata.generateName`);
   }
-  const own = group === "" && kind === "Namespace";
-  const inNamespace = own || namespaced === false ? "" : (facts.namespace ?? metadata.namespace ?? "default");
-  const namespace = own ? name : inNamespace;
-  const place = (object: AnyObject | undefined): AdmissionObject | null =>
-    object === undefined ? null : withNamespace(object, inNamespace);
-  const { subResource = "", dryRun = false } = facts;
-  const request: AdmissionRequest = {
-    uid: facts.uid ?? randomUUID(),
-    kind: asked,
-    resource,
-    ...(subResource === "" ? {} : { subResource }),
-    requestKind: asked,
-    requestResource: resource,
-    ...(subResource === "" ? {} : { requestSubResource: subResource }),
-    // Empty fields are omitted, as by Go's `omitempty`.
-    ...(name === "" ? {} : { name }),
-    ...(namespace === "" ? {} : { namespace }),
+  const isNamespace = apiVersion === "v1" && kind === "Namespace";
+  const namespace = isNamespace || namespaced === false ? "" : (facts.namespace ?? metadata.namespace ?? "default");
+  // The options of a CONNECT have no metadata.
+  const place = (object: AnyObject | undefined) =>
+    object === undefined ? null : withNamespace(object, operation === "CONNECT" ? "" : namespace);
+  return createRequest({
+    uid: facts.uid,
     operation,
+    resource,
+    subResource: facts.subResource,
+    name,
+    namespace,
     userInfo: createUserInfo(facts),
     object: place(objects.object),
     oldObject: place(objects.oldObject),
-    dryRun,
-    options:
-      optionsKind === undefined
-        ? null
-        : { kind: optionsKind, apiVersion: "meta.k8s.io/v1", ...copyJson(facts.options ?? {}) },
-  };
-  return dryRun ? toDryRun(request) : request;
+    dryRun: facts.dryRun ?? false,
+    options: copyJson(facts.options),
+  });
 }
 
 /**

@@ -51,12 +51,12 @@ export function parseResource(
 }
 
 /** Splits an apiVersion such as `apps/v1` into group and version. For `v1`, the group is empty. */
-export function splitApiVersion(apiVersion: string): [group: string, version: string] {
+function splitApiVersion(apiVersion: string): [group: string, version: string] {
   const slash = apiVersion.indexOf("/");
   return slash === -1 ? ["", apiVersion] : [apiVersion.slice(0, slash), apiVersion.slice(slash + 1)];
 }
 
 /** Returns whether the objects of a built-in resource are in namespaces. Returns undefined for a custom resource. */
-export function isNamespaced(group: string, resource: string): boolean | undefined {
+function isNamespaced(group: string, resource: string): boolean | undefined {
   return builtinResources.find((builtin) => builtin.group === group && builtin.resource === resource)?.namespaced;
 }

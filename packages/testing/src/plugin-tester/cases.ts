@@ -1,8 +1,21 @@
-import type { AdmissionObject, AdmissionRequest, ClusterConnection, ErrorCode, PluginEntry } from "@gatewright/core";
+import type {
+  AdmissionObject,
+  AdmissionRequest,
+  ClusterConnection,
+  ErrorCode,
+  PluginEntry,
+  WebhookOptions,
+} from "@gatewright/core";
 import type { JsonPatchOperation } from "../admission/json.ts";
 
 /** A text that a test case expects: a string that must be equal, or a pattern that must match. */
 export type ExpectedText = string | RegExp;
+
+/** The settings of the plugin's webhook that decide which requests the plugin gets. */
+export type CaseWebhookOptions = Pick<
+  WebhookOptions,
+  "namespaceSelector" | "objectSelector" | "matchConditions" | "matchPolicy" | "disableDefaultExclusions"
+>;
 
 /** The common fields of all test cases that send a request to a plugin. */
 export interface RequestCase<Config> {
@@ -14,6 +27,10 @@ export interface RequestCase<Config> {
   config?: Config;
   /** Creates the cluster of this case, for plugins with `reads` or `writes`. @default the suite's `cluster` */
   cluster?: () => ClusterConnection | Promise<ClusterConnection>;
+  /** Such as `{ disableDefaultExclusions: ["kube-system"] }`. @default the suite's `webhook` */
+  webhook?: CaseWebhookOptions;
+  /** The labels of the request's namespace, for a `namespaceSelector`. @default those of the Namespace in `cluster` */
+  namespaceLabels?: Readonly<Record<string, string>>;
   /**
    * Results for calls of the plugin, as "Copy as test" of the inspector writes them. Other calls go to `cluster`.
    * @default none
@@ -110,6 +127,8 @@ export interface PluginSuite<Config = unknown> {
    * @default an empty `createFakeCluster()`
    */
   cluster?: () => ClusterConnection | Promise<ClusterConnection>;
+  /** The settings of the webhook for all cases without their own. @default only the default exclusions */
+  webhook?: CaseWebhookOptions;
   allows?: readonly (AdmissionRequest | AllowCase<Config>)[];
   denies?: readonly DenyCase<Config>[];
   patches?: readonly PatchCase<Config>[];
@@ -136,13 +155,15 @@ export function listCases(suite: PluginSuite): ListedCase[] {
     ...(suite.patches ?? []).map((item) => ({ list: "patches" as const, ...item })),
     ...(suite.errors ?? []).map((item) => ({ list: "errors" as const, ...item })),
   ];
-  const { config, cluster } = suite;
-  return cases.map((item) => ({ config, ...(cluster && { cluster }), ...item }));
+  const { config, cluster, webhook } = suite;
+  return cases.map((item) => ({ config, ...(cluster && { cluster }), ...(webhook && { webhook }), ...item }));
 }
 
-const suiteKeys = ["config", "cluster", "allows", "denies", "patches", "errors", "rejectsConfig"];
+const suiteKeys = ["config", "cluster", "webhook", "allows", "denies", "patches", "errors", "rejectsConfig"];
 const requestKeys =
-  "list name request config cluster recordedReads warnings auditAnnotations timeoutSeconds podTemplates".split(" ");
+  "list name request config cluster recordedReads warnings auditAnnotations timeoutSeconds podTemplates webhook namespaceLabels".split(
+    " ",
+  );
 const ownKeys: Readonly<Record<ListedCase["list"], readonly string[]>> = {
   allows: [],
   denies: ["message", "field", "reason", "messages", "code"],

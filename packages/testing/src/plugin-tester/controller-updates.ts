@@ -1,6 +1,5 @@
 import type { AdmissionRequest } from "@gatewright/core";
-import type { Pipeline } from "@gatewright/core/review";
-import { admit, type AdmissionResult } from "../admission/admit.ts";
+import type { AdmissionResult } from "../admission/admit.ts";
 import type { Problem } from "./assertions.ts";
 import { updates } from "../admission/requests.ts";
 import { findImmutableChange } from "./immutable-fields.ts";
@@ -58,7 +57,7 @@ const ADVICE =
  * @param result - the result of `request`
  */
 export async function checkUpdates(
-  pipeline: Pipeline,
+  send: (request: AdmissionRequest) => Promise<AdmissionResult>,
   request: AdmissionRequest,
   result: AdmissionResult,
 ): Promise<Problem[]> {
@@ -67,7 +66,7 @@ export async function checkUpdates(
     return [{ message: `the plugin changed ${changed}, ${IMMUTABLE}` }];
   }
   for (const [change, update] of Object.entries(listControllerUpdates(request))) {
-    const answer = await admit(pipeline, update);
+    const answer = await send(update);
     const path = findImmutableChange(update, answer);
     const problem = answer.allowed
       ? path && `changed ${path} in an update that only ${change}, ${IMMUTABLE}`

@@ -5,7 +5,7 @@ import { expect } from "chai";
 import { describe, it } from "mocha";
 import { pod, pods, wellBehaved } from "../../test/pods.ts";
 import { onlyFailure, runSuite } from "../../test/run-suite.ts";
-import { createFakeCluster } from "../fake-cluster/fake-cluster.ts";
+import { createFakeCluster } from "@gatewright/simulator/cluster";
 import { creates, updates } from "../admission/requests.ts";
 import { PluginTester } from "./plugin-tester.ts";
 

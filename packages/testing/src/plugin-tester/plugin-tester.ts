@@ -24,7 +24,7 @@ export interface PluginTester {
    * Declares a test for each case. Each test runs a new instance of the plugin, from setup to close.
    *
    * In addition to the fields of the case, a test checks that:
-   * - the plugin's rules match the request
+   * - the API server would send the request to the plugin
    * - a second mutation does not change the patched object again
    * - controllers can update finalizers, annotations and status of a denied or patched object
    * - updates do not change immutable fields
@@ -130,8 +130,8 @@ function configTests(factory: AnyFactory, { rejectsConfig = [], cluster }: Plugi
 
 function isSame(a: ListedCase, b: ListedCase): boolean {
   const key = (testCase: ListedCase): unknown => {
-    const { request, config, timeoutSeconds, podTemplates, recordedReads } = testCase;
-    return [{ ...request, uid: "" }, config, timeoutSeconds, podTemplates, recordedReads];
+    const { request, config, timeoutSeconds, podTemplates, recordedReads, webhook, namespaceLabels } = testCase;
+    return [{ ...request, uid: "" }, config, timeoutSeconds, podTemplates, recordedReads, webhook, namespaceLabels];
   };
   return a.cluster === b.cluster && isEqualJson(key(a), key(b));
 }

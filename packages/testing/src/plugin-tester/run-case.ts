@@ -1,8 +1,8 @@
 import { type ClusterSource, ConfigurationError, GatewrightError, type Plugin } from "@gatewright/core";
 import { resourceKey } from "@gatewright/core/k8s";
 import { createPipeline } from "@gatewright/core/review";
-import { PLUGINS_WEBHOOK } from "../admission/admit.ts";
-import { createFakeCluster } from "../fake-cluster/fake-cluster.ts";
+import { PLUGINS_WEBHOOK, type SkippedWebhook } from "../admission/admit.ts";
+import { createFakeCluster } from "@gatewright/simulator/cluster";
 import { findProblem, matchesText, type Problem } from "./assertions.ts";
 import { describeRequest, type ListedCase, type RejectedConfigCase } from "./cases.ts";
 import { type AnyFactory, getMessage, type PluginRun, runPlugin } from "./run-plugin.ts";
@@ -22,12 +22,50 @@ export async function runCase(factory: AnyFactory, testCase: ListedCase): Promis
     return [{ message: `the case could not run: ${getMessage(error)}` }];
   }
   // The plugin did not receive the request, so the result says nothing about the plugin.
-  if (!ran.covered) return [notCovered(factory(testCase.config), testCase)];
+  if (!ran.covered) {
+    const excluded = ran.real.skipped.find(({ field }) => field !== "rules");
+    if (excluded === undefined) return [notCovered(factory(testCase.config), testCase, ran.real.status?.message)];
+    // `exemptUsernames` is the plugin's own way to allow a request.
+    const isExempt = testCase.list === "allows" && excluded.reason.includes("gatewright-not-exempt-users");
+    if (!isExempt) return [notSent(testCase, excluded)];
+  }
   const wrong = await findResultProblems(factory, testCase, ran);
   return [...ran.uncaught, ...wrong, ...ran.others];
 }
 
-function notCovered({ definition, config }: Plugin, { request }: ListedCase): Problem {
+function notSent({ request }: ListedCase, { field, reason }: SkippedWebhook): Problem {
+  const advice = findAdvice(field, reason);
+  return {
+    message: `the API server would not send ${describeRequest(request)} to the plugin: ${reason}${advice ? `; ${advice}` : ""}`,
+  };
+}
+
+function findAdvice(field: SkippedWebhook["field"], reason: string): string | undefined {
+  const include = (name: string) =>
+    `this is a default exclusion; if your server disables it, set webhook: { disableDefaultExclusions: ["${name}"] }`;
+  const namespace =
+    /namespace (kube-system|kube-node-lease|gatewright-system), by "kubernetes.io\/metadata.name notin/.exec(
+      reason,
+    )?.[1];
+  if (namespace !== undefined) return include(namespace === "gatewright-system" ? "own-namespace" : "kube-system");
+  if (field === "namespaceSelector") return "set the labels of the namespace in namespaceLabels";
+  const name = /^the match condition gatewright-not-([\w-]+)/.exec(reason)?.[1] ?? "";
+  const exclusion = EXCLUSIONS.get(name);
+  return exclusion && include(exclusion);
+}
+
+/** The values of `disableDefaultExclusions`, by the end of the match condition's name. */
+const EXCLUSIONS = new Map([
+  ["system-namespaces", "kube-system"],
+  ["kubelets", "nodes"],
+  ["ended-pods", "nodes"],
+  ...["nodes", "certificatesigningrequests", "leases", "reviews"].map((name) => [name, name] as const),
+]);
+
+/** @param rejection - the message of the API server, if it rejects the request without a call */
+function notCovered({ definition, config }: Plugin, { request }: ListedCase, rejection: string | undefined): Problem {
+  if (rejection !== undefined)
+    return { message: `a match condition failed, so the plugin was not called: ${rejection}` };
   if (definition.mutate === undefined && definition.validate === undefined) {
     return {
       message: "the plugin has no mutate or validate: test it with reconcile(plugin, { cluster })",

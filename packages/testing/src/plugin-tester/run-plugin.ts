@@ -1,9 +1,9 @@
 import { setImmediate } from "node:timers/promises";
-import { definePlugin, type Plugin } from "@gatewright/core";
+import { type AdmissionRequest, definePlugin, type Plugin } from "@gatewright/core";
 import { createPipeline, type PipelineOptions, toFrozenData, wrapReads } from "@gatewright/core/review";
-import { type AdmissionResult, admit, callMutators, PLUGINS_WEBHOOK } from "../admission/admit.ts";
+import { type AdmissionResult, admit, openNamespace, PLUGINS_WEBHOOK } from "../admission/admit.ts";
 import { toDryRun } from "../admission/requests.ts";
-import { createFakeCluster } from "../fake-cluster/fake-cluster.ts";
+import { getPhase, listHooks, sendRequest } from "../admission/send-request.ts";
 import { findProblem, type Problem } from "./assertions.ts";
 import type { ListedCase } from "./cases.ts";
 import { checkUpdates } from "./controller-updates.ts";
@@ -18,7 +18,7 @@ export interface PluginRun {
   /** The result of the dry run, which is sent before the real request. */
   dry: AdmissionResult | undefined;
   real: AdmissionResult;
-  /** Whether a hook of the plugin is for the request. */
+  /** Whether a hook of the plugin got the request. */
   covered: boolean;
   /** Promises without `await` and other errors that the plugin did not catch. They can be the reason of a wrong result. */
   uncaught: readonly Problem[];
@@ -37,7 +37,7 @@ export async function runPlugin(
   { dryRunFirst, isFirstRun = false }: { dryRunFirst: boolean; isFirstRun?: boolean },
 ): Promise<PluginRun> {
   const { list, request, config, timeoutSeconds, podTemplates = "off" } = testCase;
-  const { cluster = () => createFakeCluster(), recordedReads = [] } = testCase;
+  const { webhook, recordedReads = [] } = testCase;
   const others: Problem[] = [];
   // A handler can make the same mistake for each container, and runs several times.
   const uncaught = new Set<string>();
@@ -71,38 +71,40 @@ export async function runPlugin(
     others.push({ message: `close() threw: ${getMessage(error)}` }),
   );
   const entry = { plugin, ...(timeoutSeconds !== undefined && { timeoutSeconds }) };
-  const pipeline = await createPipeline({
-    webhooks: { [PLUGINS_WEBHOOK]: { podTemplates, plugins: [entry] } },
-    cluster,
-    observer,
-    reconcile: false,
-  }).catch(async (error: unknown) => {
-    await resources.listOpen();
-    throw error;
-  });
+  const webhooks = { [PLUGINS_WEBHOOK]: { ...webhook, podTemplates, plugins: [entry] } };
+  const { cluster, namespaceLabels, close } = await openNamespace(webhooks, request, testCase);
+  const pipeline = await createPipeline({ webhooks, cluster, observer, reconcile: false }).catch(
+    async (error: unknown) => {
+      await close();
+      await resources.listOpen();
+      throw error;
+    },
+  );
   // A test runner starts the timeout of a test only after the test has returned its promise.
   await setImmediate();
   const active = listActive();
+  const send = (sent: AdmissionRequest) => admit(pipeline, sent, { namespaceLabels });
   let ran: Pick<PluginRun, "dry" | "real" | "covered">;
   try {
-    const dry = dryRunFirst ? await admit(pipeline, toDryRun(request)) : undefined;
-    const real = await admit(pipeline, request);
+    const dry = dryRunFirst ? await send(toDryRun(request)) : undefined;
+    const real = await send(request);
     ran = { dry, real, covered: reviews > 0 };
     if (real.allowed && real.patches.length > 0) {
-      const { calls } = await callMutators(pipeline, { ...request, object: real.object });
-      const patch = calls.flatMap((call) => call.patch);
+      const mutating = listHooks(pipeline).filter((hook) => getPhase(hook) === "mutate");
+      const { patch } = await sendRequest(pipeline, mutating, { ...request, object: real.object }, namespaceLabels);
       const message =
         "a second call of mutate changed the object again; kube-apiserver can call it twice, so the result must stay the same";
       if (patch.length > 0) others.push({ message, actual: patch, expected: [] });
     }
     if (list === "denies" || list === "patches") {
-      others.push(...(await checkUpdates(pipeline, request, real)));
+      others.push(...(await checkUpdates(send, request, real)));
     }
     // Late calls can be the reason of a wrong result. Further runs need not find them again.
     const isWrong = isFirstRun && real.errors.length === 0 && findProblem(testCase, real) !== undefined;
     await waitForLateWork(active, () => isWrong && uncaught.size === 0);
   } finally {
     await pipeline.close();
+    await close();
   }
   if (shared !== undefined) others.push(shared);
   const open = (await resources.listOpen()).join(", ");

@@ -1,14 +1,8 @@
 import type { X509Certificate } from "node:crypto";
 import { hasPrivateKey, readCertificates } from "@gatewright/core/tls";
-import {
-  asArray,
-  asString,
-  asStrings,
-  type ClusterObjects,
-  findBackend,
-  getPath,
-  type Webhook,
-} from "@gatewright/simulator";
+import { asArray, asString, asStrings, getPath } from "@gatewright/simulator/unstructured";
+import { type Inventory, findBackend } from "./inventory.ts";
+import type { Webhook } from "./webhooks.ts";
 
 /** Annotations that make another program, such as cert-manager, write the `caBundle` of a webhook configuration. */
 const INJECTORS = [
@@ -64,7 +58,7 @@ export function servedKey({ client: { service, url } }: Webhook): string {
 }
 
 /** Returns the PEM chains of webhook servers by `servedKey`, from the Secrets that the servers' Pods mount. */
-export function findMountedCertificates(webhooks: readonly Webhook[], objects: ClusterObjects): Map<string, string> {
+export function findMountedCertificates(webhooks: readonly Webhook[], objects: Inventory): Map<string, string> {
   const served = new Map<string, string>();
   for (const webhook of webhooks) {
     const serving = findBackend(webhook, objects);

@@ -1,14 +1,7 @@
 import type { Severity, Location } from "./finding.ts";
-import {
-  type AdmissionHook,
-  type ClusterObjects,
-  getDisplayName,
-  indexClusterObjects,
-  isWebhook,
-  parseHooks,
-  type Snapshot,
-  type Webhook,
-} from "@gatewright/simulator";
+import { type AdmissionHook, parseHooks } from "@gatewright/simulator";
+import { type Inventory, createInventory, type Snapshot } from "./inventory.ts";
+import { getDisplayName, isWebhook, type Webhook } from "./webhooks.ts";
 import { getLocation } from "./location.ts";
 import { findMountedCertificates } from "./certificates.ts";
 import { createScenarios, type Scenario } from "./outage/scenarios.ts";
@@ -18,7 +11,7 @@ export interface CheckContext {
   readonly hooks: readonly AdmissionHook[];
   /** Only the webhooks among `hooks`. The API server calls webhooks over the network, so the calls can fail. */
   readonly webhooks: readonly Webhook[];
-  readonly objects: ClusterObjects;
+  readonly objects: Inventory;
   readonly snapshot: Snapshot;
   readonly served: ReadonlyMap<string, string>;
   readonly now: Date;
@@ -78,7 +71,7 @@ export function createProblem(
 export function createCheckContext(snapshot: Snapshot): CheckContext {
   const hooks = parseHooks(snapshot.objects);
   const webhooks = hooks.filter(isWebhook);
-  const objects = indexClusterObjects(snapshot);
+  const objects = createInventory(snapshot);
   return {
     hooks,
     webhooks,

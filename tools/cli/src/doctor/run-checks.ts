@@ -14,7 +14,7 @@ import { subresourceChecks } from "./checks/subresources.ts";
 import { timeoutChecks, trafficChecks } from "./checks/timeouts.ts";
 import { type Finding, severities } from "./finding.ts";
 import { createOutageRow, type OutageRow } from "./outage/outage-report.ts";
-import type { Snapshot } from "@gatewright/simulator";
+import type { Snapshot } from "./inventory.ts";
 
 /** All checks of `gatewright doctor`, in the groups of `docs/doctor/checks.md`. Each group is sorted by id. */
 export const families = [

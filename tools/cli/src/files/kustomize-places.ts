@@ -3,7 +3,8 @@ import { resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { parseLabelSelector } from "@gatewright/core";
 import { isRecord } from "@gatewright/core/k8s";
-import { asArray, asObject, asString, getPath, type SourceObject } from "@gatewright/simulator";
+import type { SourceObject } from "@gatewright/simulator";
+import { asArray, asObject, asString, getPath } from "@gatewright/simulator/unstructured";
 import jsonPatch from "fast-json-patch";
 import { parseManifests, type Place } from "@gatewright/simulator/manifests";
 

@@ -4,7 +4,8 @@ import { tmpdir } from "node:os";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import { promisify } from "node:util";
 import type { KubernetesObject } from "@gatewright/core";
-import { asArray, asObject, asString, getPath, type SourceObject } from "@gatewright/simulator";
+import type { SourceObject } from "@gatewright/simulator";
+import { asArray, asObject, asString, getPath } from "@gatewright/simulator/unstructured";
 import { createPlaceFinder } from "./kustomize-places.ts";
 import { type FileError, ManifestError, parseManifests, type Place } from "@gatewright/simulator/manifests";
 

@@ -1,7 +1,8 @@
 import { readdir, readFile, stat } from "node:fs/promises";
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import { asObject, getPath, type SourceObject } from "@gatewright/simulator";
+import type { SourceObject } from "@gatewright/simulator";
+import { asObject, getPath } from "@gatewright/simulator/unstructured";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import { oneLine, shellQuote } from "../terminal/output.ts";
 import { readStdin, type Terminal } from "../terminal/terminal.ts";

@@ -3,7 +3,7 @@ import { basename, dirname, join, resolve } from "node:path";
 import { ConfigurationError, type ConfigurationIssue, describeServer, type ServerDescription } from "@gatewright/core";
 import { createIssue } from "@gatewright/core/config";
 import { forbiddenExclusions } from "@gatewright/kubernetes/registration";
-import { asObject } from "@gatewright/simulator";
+import { asObject } from "@gatewright/simulator/unstructured";
 import { createAdmissionPolicies } from "../api-server/admission-policies.ts";
 import { inspectConfigFile, type InspectedConfigFile } from "@gatewright/server/config";
 import { PUBLISHED_IMAGE } from "./published-image.ts";

@@ -12,12 +12,12 @@ import { applyPatch, isEqualData, toValidatingRequest } from "@gatewright/core/k
 import { createPipeline } from "@gatewright/core/review";
 import {
   applyDefaults,
-  createGivenCluster,
   createRequestReview,
   indexClusterObjects,
   parseHooks,
   type SourceObject,
 } from "@gatewright/simulator";
+import { createGivenCluster } from "@gatewright/simulator/cluster";
 import { type RecordedReview, redactPatch } from "@gatewright/inspector";
 import jsonPatch from "fast-json-patch";
 import type { InspectedConfigFile } from "@gatewright/server/config";

@@ -1,4 +1,5 @@
-import { asObject, asString, getPath, type SourceObject } from "@gatewright/simulator";
+import type { SourceObject } from "@gatewright/simulator";
+import { asObject, asString, getPath } from "@gatewright/simulator/unstructured";
 import { type Manifests, type ReadOptions, readManifests } from "../files/read-manifests.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Terminal } from "../terminal/terminal.ts";

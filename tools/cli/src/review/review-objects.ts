@@ -141,7 +141,7 @@ export async function reviewObjects(options: ReviewOptions): Promise<ObjectRevie
 
 function toObjectReview(
   { request, placeOf }: Pick<Subject, "request" | "placeOf">,
-  { object: after, patch }: Omit<RequestReview, "calls">,
+  { object: after, patch }: Pick<RequestReview, "object" | "patch">,
   messages: ObjectReview["messages"],
   { diff = false }: ReviewOptions,
 ): ObjectReview {

@@ -1,6 +1,6 @@
 import { type ClusterConnection, describeServer, type KubernetesObject, type WebhookOptions } from "@gatewright/core";
 import { isCustomGroup, parseResourceKey } from "@gatewright/core/k8s";
-import { asArray, asObject } from "@gatewright/simulator";
+import { asArray, asObject } from "@gatewright/simulator/unstructured";
 import type { Print } from "../terminal/progress.ts";
 import { yamlText } from "@gatewright/simulator/manifests";
 

@@ -1,6 +1,6 @@
 import { inspectWebhooks } from "../../src/doctor/run-checks.ts";
 import type { Finding } from "../../src/doctor/finding.ts";
-import type { Snapshot } from "@gatewright/simulator";
+import type { Snapshot } from "../../src/doctor/inventory.ts";
 import { base64, issue } from "./certificates.ts";
 
 export type Loose = Record<string, unknown>;

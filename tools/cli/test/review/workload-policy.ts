@@ -1,5 +1,5 @@
 import { definePlugin } from "@gatewright/core";
-import { getPath } from "@gatewright/simulator";
+import { getPath } from "@gatewright/simulator/unstructured";
 
 const on = { "apps/v1/*": ["CREATE", "UPDATE"], "batch/v1/*": ["CREATE", "UPDATE"] } as const;
 

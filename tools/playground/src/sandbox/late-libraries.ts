@@ -21,6 +21,6 @@ export function getLibraries(): typeof Libraries {
   return libraries;
 }
 
-/** Replaces the doctor's function in the bundle, so that only webhooks with match conditions need CEL. */
-export const evaluateMatchConditions: typeof Libraries.evaluateMatchConditions = (conditions, request) =>
-  conditions.length === 0 ? "yes" : getLibraries().evaluateMatchConditions(conditions, request);
+/** Replaces the simulator's function in the bundle, so that only webhooks with match conditions need CEL. */
+export const evaluateMatchConditions: typeof Libraries.evaluateMatchConditions = (...parameters) =>
+  getLibraries().evaluateMatchConditions(...parameters);

@@ -2,15 +2,10 @@
 import policies from "bundled:policies";
 import type { AdmissionRequest, ClusterConnection, Plugin, UserInfo } from "@gatewright/core";
 import { ACCESS_REVIEWS } from "@gatewright/core/cluster";
-import { includesValue, isRecord, matchesResource } from "@gatewright/core/k8s";
-import {
-  type AdmissionHook,
-  createGivenCluster,
-  createRequestReview,
-  getPath,
-  indexClusterObjects,
-  type SourceObject,
-} from "@gatewright/simulator";
+import { isRecord } from "@gatewright/core/k8s";
+import { type SkippedHook, createRequestReview, indexClusterObjects, type SourceObject } from "@gatewright/simulator";
+import { createGivenCluster } from "@gatewright/simulator/cluster";
+import { getPath } from "@gatewright/simulator/unstructured";
 import {
   createSubjects,
   ManifestError,
@@ -111,7 +106,7 @@ export async function reviewState(state: State): Promise<Answer> {
     } else if (reviewed?.calls.length === 0 && !reviewed.pods?.calls.length) {
       results[index] = {
         ...result,
-        ...explainUnchecked(subject.request, reviewed.pods?.request, hooks),
+        ...explainUnchecked(subject.request, [...reviewed.skipped, ...(reviewed.pods?.skipped ?? [])]),
       };
     }
   }
@@ -129,25 +124,14 @@ export async function reviewState(state: State): Promise<Answer> {
 /** Returns why no webhook receives a request, or the request for the Pods of a workload. */
 function explainUnchecked(
   request: AdmissionRequest,
-  ofPods: AdmissionRequest | undefined,
-  hooks: readonly AdmissionHook[],
+  skipped: readonly SkippedHook[],
 ): Pick<ObjectResult, "unchecked" | "isExcluded"> {
-  const hasRule = ({ operation, resource: { group, resource } }: AdmissionRequest) =>
-    hooks
-      .flatMap(({ rules }) => rules)
-      .some(
-        ({ apiGroups, operations, resources }) =>
-          includesValue(apiGroups, group) &&
-          includesValue(operations, operation) &&
-          matchesResource(resources, resource, ""),
-      );
   const { operation, resource, namespace } = request;
-  if (!hasRule(request) && !(ofPods && hasRule(ofPods))) {
-    return { unchecked: `No selected policy is for ${operation} of ${resource.resource}.` };
-  }
+  const excluded = skipped.find(({ field }) => field !== "rules");
+  if (excluded === undefined) return { unchecked: `No selected policy is for ${operation} of ${resource.resource}.` };
   const unchecked = ["kube-system", "kube-node-lease", INSTALLATION.namespace].includes(namespace ?? "")
     ? `By default, the webhook excludes the namespace ${namespace}.`
-    : "The webhook excludes this request, by a selector, a match condition or a default exclusion.";
+    : `The webhook does not get this request: ${excluded.reason}.`;
   return { unchecked, isExcluded: true };
 }
 

@@ -2,7 +2,7 @@ import type { X509Certificate } from "node:crypto";
 import { canIssue } from "@gatewright/core/tls";
 import { type CaBundle, parseCaBundle, getInjector } from "../certificates.ts";
 import { type Check, type CheckContext, createProblem } from "../check.ts";
-import type { Webhook } from "@gatewright/simulator";
+import type { Webhook } from "../webhooks.ts";
 
 const CA_BUNDLE =
   "kubernetes.io/docs/reference/kubernetes-api/extend-resources/validating-webhook-configuration-v1/ (clientConfig.caBundle)";

@@ -1,5 +1,5 @@
 import { type Check, createProblem } from "../check.ts";
-import { isLoopback, type Webhook } from "@gatewright/simulator";
+import { isLoopback, type Webhook } from "../webhooks.ts";
 
 /** Finds the webhook servers with a URL. Several webhooks of one server are returned together, for one finding. */
 function* findUrls(webhooks: readonly Webhook[]) {

@@ -1,13 +1,9 @@
 import { type Check, type CheckContext, createProblem, type Problem } from "../check.ts";
 import { joinExamples } from "../finding.ts";
-import {
-  type AdmissionHook,
-  findBackend,
-  type MatchCondition,
-  NAME_LABEL,
-  type Request,
-  type Selector,
-} from "@gatewright/simulator";
+import { NAME_LABEL } from "@gatewright/core/k8s";
+import type { AdmissionHook, MatchCondition, Selector } from "@gatewright/simulator";
+import { findBackend } from "../inventory.ts";
+import type { Request } from "../request.ts";
 import { createLocation } from "../location.ts";
 import { findBlockedRequests, placedText, type Refusal } from "../outage/outage-report.ts";
 import { demandingQuotas } from "../outage/refused-pods.ts";

@@ -1,5 +1,7 @@
 import { type Check, type CheckContext, createProblem } from "../check.ts";
-import { findBackend, getDisplayName, getServer, uniqueBy, type Webhook } from "@gatewright/simulator";
+import { findBackend } from "../inventory.ts";
+import { uniqueBy } from "../unique-by.ts";
+import { getDisplayName, getServer, type Webhook } from "../webhooks.ts";
 import { findBlockedRequests } from "../outage/outage-report.ts";
 import { podRequests } from "../outage/scenarios.ts";
 import { excludeNamespaces, GOOD_PRACTICES, selectorYaml } from "./cluster-recovery.ts";

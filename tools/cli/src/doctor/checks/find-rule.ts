@@ -1,12 +1,7 @@
 import type { CheckContext } from "../check.ts";
-import {
-  type AdmissionHook,
-  getServer,
-  type HookRule,
-  isValidating,
-  matchesHookRule,
-  type Request,
-} from "@gatewright/simulator";
+import type { AdmissionHook, HookRule } from "@gatewright/simulator";
+import { matchesHookRule, type Request } from "../request.ts";
+import { getServer, isValidating } from "../webhooks.ts";
 
 /** Groups the validating webhooks and the policies by their server. */
 export function groupByServer({ hooks }: CheckContext): AdmissionHook[][] {

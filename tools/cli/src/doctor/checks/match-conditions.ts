@@ -1,13 +1,7 @@
 import { type Check, type CheckContext, createProblem } from "../check.ts";
-import {
-  type AdmissionHook,
-  evaluateMatchConditions,
-  isValidating,
-  missingField,
-  type Request,
-  requestFor,
-  requestText,
-} from "@gatewright/simulator";
+import type { AdmissionHook } from "@gatewright/simulator";
+import { meetsCondition, missingField, type Request, requestFor, requestText } from "../request.ts";
+import { isValidating } from "../webhooks.ts";
 import { ruleFor } from "./find-rule.ts";
 import { conditionsYaml } from "./cluster-recovery.ts";
 import { getEssentialNamespaces } from "../outage/scenarios.ts";
@@ -69,7 +63,7 @@ export const conditionChecks: readonly Check[] = [
           // Users cannot change the label with the name of a namespace.
           if (!OF_USERS.test(expression.replaceAll(NAMESPACE_NAME, ""))) continue;
           const predicate = `has the match condition ${name}, which uses labels or annotations that users can set`;
-          const isOptIn = evaluateMatchConditions([condition], requestFor("v1/pods")) !== "yes";
+          const isOptIn = !meetsCondition(condition, requestFor("v1/pods"));
           const other = selectByNamespace(name, isOptIn, getEssentialNamespaces(scenarios));
           const fix = conditionsYaml(
             hook.matchConditions.map((candidate) => (candidate === condition ? other : candidate)),
@@ -92,10 +86,11 @@ export const conditionChecks: readonly Check[] = [
     *find(context) {
       for (const hook of context.hooks) {
         const requests = exampleRequests(hook, context);
-        for (const { name, expression, pointer } of hook.matchConditions) {
-          const request = requests.find((candidate) => missingField(expression, candidate) !== undefined);
+        for (const condition of hook.matchConditions) {
+          const { name, pointer } = condition;
+          const request = requests.find((candidate) => missingField(condition, candidate) !== undefined);
           if (request === undefined) continue;
-          const field = missingField(expression, request);
+          const field = missingField(condition, request);
           const predicate = `has the match condition ${name}, which reads request.${field}, but ${describe(request)} has no such field`;
           yield createProblem(hook, pointer, predicate);
         }

@@ -1,6 +1,7 @@
 import { ruleFor } from "./find-rule.ts";
 import { type Check, type CheckContext, createProblem } from "../check.ts";
-import { getDisplayName, getServer, isValidating, requestFor } from "@gatewright/simulator";
+import { requestFor } from "../request.ts";
+import { getDisplayName, getServer, isValidating } from "../webhooks.ts";
 
 const REINVOCATION =
   "kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#reinvocation-policy";

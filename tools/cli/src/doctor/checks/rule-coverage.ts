@@ -1,7 +1,10 @@
 import { type Check, createProblem } from "../check.ts";
 import { groupByServer, ruleFor, ruleYaml } from "./find-rule.ts";
 import { isCustomGroup } from "@gatewright/core/k8s";
-import { getPath, type HookRule, isNotEnforced, isValidating, isWebhook, requestFor } from "@gatewright/simulator";
+import type { HookRule } from "@gatewright/simulator";
+import { getPath } from "@gatewright/simulator/unstructured";
+import { requestFor } from "../request.ts";
+import { isNotEnforced, isValidating, isWebhook } from "../webhooks.ts";
 import { findBlockedRequests } from "../outage/outage-report.ts";
 import { getEssentialRequests } from "../outage/scenarios.ts";
 import { exceptRequests } from "./cluster-recovery.ts";

@@ -1,13 +1,9 @@
 import { matchesResource, resourceKey } from "@gatewright/core/k8s";
 import { type Check, createProblem } from "../check.ts";
 import { joinExamples } from "../finding.ts";
-import {
-  type AdmissionHook,
-  type ClusterObjects,
-  type HookRule,
-  matchesHookRule,
-  requestFor,
-} from "@gatewright/simulator";
+import type { AdmissionHook, HookRule } from "@gatewright/simulator";
+import type { Inventory } from "../inventory.ts";
+import { matchesHookRule, requestFor } from "../request.ts";
 import { ruleYaml } from "./find-rule.ts";
 import { GOOD_PRACTICES } from "./cluster-recovery.ts";
 import { findRuleMistakes, type RuleMistake } from "./rule-mistakes.ts";
@@ -15,7 +11,7 @@ import { findRuleMistakes, type RuleMistake } from "./rule-mistakes.ts";
 const API_RULES = "kubernetes.io/docs/reference/kubernetes-api/extend-resources/validating-webhook-configuration-v1/";
 
 /** Finds the resources in the rules of webhooks and policies, except wildcards such as `*`. */
-export function* namedResources(hooks: readonly AdmissionHook[], objects: ClusterObjects) {
+export function* namedResources(hooks: readonly AdmissionHook[], objects: Inventory) {
   for (const { hook, rule } of getRules(hooks)) {
     for (const group of rule.apiGroups) {
       for (const pattern of rule.resources) {
@@ -37,7 +33,7 @@ function* getRules(hooks: readonly AdmissionHook[]): Iterable<{ hook: AdmissionH
 }
 
 /** Returns the stable API versions of a resource, such as `v1`. If no version is stable, returns all versions. */
-function stableVersions(objects: ClusterObjects, group: string, resource: string): readonly string[] {
+function stableVersions(objects: Inventory, group: string, resource: string): readonly string[] {
   const versions = objects.resource(group, resource)?.versions ?? [];
   // Kubernetes disables beta versions by default.
   const stable = versions.filter((version) => /^v\d+$/.test(version));

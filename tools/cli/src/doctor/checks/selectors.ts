@@ -1,22 +1,17 @@
-import { matchesLabels } from "@gatewright/core/k8s";
+import { matchesLabels, NAME_LABEL } from "@gatewright/core/k8s";
 import { type Check, type CheckContext, createProblem, type Problem } from "../check.ts";
 import type { Location } from "../finding.ts";
 import {
   type AdmissionHook,
-  getDisplayName,
-  getPath,
   type HookRule,
-  isValidating,
-  matchesHookRule,
-  NAME_LABEL,
   type NamedObject,
-  type Request,
-  requestFor,
-  requestText,
   type Selector,
   selectorText,
   toSelector,
 } from "@gatewright/simulator";
+import { getPath } from "@gatewright/simulator/unstructured";
+import { matchesHookRule, type Request, requestFor, requestText } from "../request.ts";
+import { getDisplayName, isValidating } from "../webhooks.ts";
 import { createLocation, getLocation } from "../location.ts";
 import { ruleFor } from "./find-rule.ts";
 import { getEssentialNamespaces } from "../outage/scenarios.ts";

@@ -1,7 +1,8 @@
 import type { X509Certificate } from "node:crypto";
 import { findTrustError, readCertificates, type TrustError } from "@gatewright/core/tls";
 import { getCalledHost } from "@gatewright/kubernetes/certificates";
-import { uniqueBy, type Webhook } from "@gatewright/simulator";
+import { uniqueBy } from "../unique-by.ts";
+import type { Webhook } from "../webhooks.ts";
 import { parseCaBundle, servedKey } from "../certificates.ts";
 import { type Check, type CheckContext, createProblem, type Problem } from "../check.ts";
 import { getDate, daysLeft } from "./ca-bundles.ts";

@@ -1,23 +1,11 @@
 import { matchesLabels } from "@gatewright/core/k8s";
 import { type Check, type CheckContext, createProblem } from "../check.ts";
 import { createLocation } from "../location.ts";
-import {
-  asArray,
-  asNumber,
-  asObject,
-  asString,
-  type ClusterObjects,
-  findBackend,
-  findEndpointSlices,
-  getDisplayName,
-  getPath,
-  getReadyAddresses,
-  type NamedObject,
-  toSelector,
-  uniqueBy,
-  type Webhook,
-  type Workload,
-} from "@gatewright/simulator";
+import { type NamedObject, toSelector } from "@gatewright/simulator";
+import { asArray, asNumber, asObject, asString, getPath } from "@gatewright/simulator/unstructured";
+import { type Inventory, findBackend, findEndpointSlices, getReadyAddresses, type Workload } from "../inventory.ts";
+import { uniqueBy } from "../unique-by.ts";
+import { getDisplayName, type Webhook } from "../webhooks.ts";
 import { servedKey } from "../certificates.ts";
 import { GOOD_PRACTICES } from "./cluster-recovery.ts";
 
@@ -72,12 +60,12 @@ function portProblem(service: NamedObject, port: number, workloads: readonly Wor
 }
 
 /** Returns the number of ready addresses of a Service. Undefined if they are not known. */
-function countReady(service: NamedObject, objects: ClusterObjects): number | undefined {
+function countReady(service: NamedObject, objects: Inventory): number | undefined {
   if (!objects.complete || objects.unread.has("EndpointSlice")) return undefined;
   return findEndpointSlices(objects, service).flatMap(getReadyAddresses).length;
 }
 
-function isGuarded({ labels, namespace }: Workload, objects: ClusterObjects): boolean {
+function isGuarded({ labels, namespace }: Workload, objects: Inventory): boolean {
   if (objects.unread.has("PodDisruptionBudget")) return true;
   return objects
     .all("PodDisruptionBudget")

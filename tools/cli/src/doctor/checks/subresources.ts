@@ -1,6 +1,6 @@
 import { type Check, createProblem } from "../check.ts";
 import { groupByServer, ruleFor, ruleYaml } from "./find-rule.ts";
-import { type Request, requestFor, requestText } from "@gatewright/simulator";
+import { type Request, requestFor, requestText } from "../request.ts";
 
 /** Two requests with a similar effect, such as the deletion and the eviction of a pod. */
 interface OpenSubresource {

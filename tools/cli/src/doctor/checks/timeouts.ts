@@ -1,12 +1,6 @@
 import { type Check, type CheckContext, createProblem } from "../check.ts";
-import {
-  isValidating,
-  matchesRequest,
-  type Request,
-  requestFor,
-  requestText,
-  type Webhook,
-} from "@gatewright/simulator";
+import { matchesRequest, type Request, requestFor, requestText } from "../request.ts";
+import { isValidating, type Webhook } from "../webhooks.ts";
 import { namedResources } from "./rules.ts";
 
 /**

@@ -1,6 +1,8 @@
 import type { ClusterConnection } from "@gatewright/core";
 import type { Print } from "../../terminal/progress.ts";
-import { isWebhook, parseHooks, type Snapshot, type SourceObject } from "@gatewright/simulator";
+import { parseHooks, type SourceObject } from "@gatewright/simulator";
+import type { Snapshot } from "../inventory.ts";
+import { isWebhook } from "../webhooks.ts";
 
 const TIMEOUT_MS = 30_000;
 

@@ -1,14 +1,8 @@
 import type { CheckContext } from "../check.ts";
-import {
-  getDisplayName,
-  matchesRequest,
-  type Request,
-  requestText,
-  selectorText,
-  type TriState,
-  type Webhook,
-  type Workload,
-} from "@gatewright/simulator";
+import { selectorText } from "@gatewright/simulator";
+import type { Workload } from "../inventory.ts";
+import { matchesRequest, type Request, requestText, type TriState } from "../request.ts";
+import { getDisplayName, type Webhook } from "../webhooks.ts";
 import { demandingQuotas } from "./refused-pods.ts";
 import type { Scenario } from "./scenarios.ts";
 

@@ -1,15 +1,7 @@
 import { matchesLabels } from "@gatewright/core/k8s";
-import {
-  asArray,
-  asObject,
-  asString,
-  type ClusterObjects,
-  getPath,
-  type Labels,
-  type NamedObject,
-  toSelector,
-  type Workload,
-} from "@gatewright/simulator";
+import { type Labels, type NamedObject, toSelector } from "@gatewright/simulator";
+import { asArray, asObject, asString, getPath } from "@gatewright/simulator/unstructured";
+import type { Inventory, Workload } from "../inventory.ts";
 
 /** A ResourceQuota that refuses Pods if they do not specify their CPU or memory, and the affected workloads. */
 export interface DemandingQuota {
@@ -24,7 +16,7 @@ export interface DemandingQuota {
 }
 
 /** Returns the ResourceQuotas that refuse Pods if they do not specify their CPU or memory. */
-export function demandingQuotas(objects: ClusterObjects): DemandingQuota[] {
+export function demandingQuotas(objects: Inventory): DemandingQuota[] {
   // Like `validationSet` in Kubernetes' `pkg/quota/v1/evaluator/core/pods.go`.
   return objects.all("ResourceQuota").flatMap((quota) => {
     const { namespace, object } = quota;
@@ -50,7 +42,7 @@ function getAmount(key: string): ["requests" | "limits", string] | undefined {
 }
 
 /** Returns the default `resources` of containers from the LimitRanges of a namespace. */
-function defaultsIn(namespace: string, objects: ClusterObjects) {
+function defaultsIn(namespace: string, objects: Inventory) {
   // Like `SetDefaults_LimitRangeItem` in Kubernetes' `pkg/apis/core/v1/defaults.go`.
   const items = objects
     .all("LimitRange")

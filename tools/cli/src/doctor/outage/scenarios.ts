@@ -1,13 +1,8 @@
 import { isCustomGroup, resourceKey } from "@gatewright/core/k8s";
-import {
-  type ClusterObjects,
-  findBackend,
-  type Labels,
-  type Request,
-  requestFor,
-  type Webhook,
-  type Workload,
-} from "@gatewright/simulator";
+import type { Labels } from "@gatewright/simulator";
+import { type Inventory, findBackend, type Workload } from "../inventory.ts";
+import { type Request, requestFor } from "../request.ts";
+import type { Webhook } from "../webhooks.ts";
 import { recordedWrites } from "./recorded-writes.ts";
 
 /**
@@ -116,7 +111,7 @@ export function getEssentialNamespaces(scenarios: readonly Scenario[]): string[]
 }
 
 /** Returns all operations of the outage table, in the order in which a cluster recovers. */
-export function createScenarios(webhooks: readonly Webhook[], objects: ClusterObjects): Scenario[] {
+export function createScenarios(webhooks: readonly Webhook[], objects: Inventory): Scenario[] {
   const services = webhooks.flatMap(({ client }) => client.service?.namespace ?? []);
   const serving = [...new Set(services)].sort();
   const inNamespaces = (namespaces: readonly string[]) =>
@@ -251,7 +246,7 @@ export function createScenarios(webhooks: readonly Webhook[], objects: ClusterOb
 }
 
 /** Returns the row of the outage table that shows whether the webhook servers in a namespace can start. */
-function servingScenario(namespace: string, webhooks: readonly Webhook[], objects: ClusterObjects): Scenario {
+function servingScenario(namespace: string, webhooks: readonly Webhook[], objects: Inventory): Scenario {
   const found = webhooks.flatMap((webhook) => {
     const serving = findBackend(webhook, objects);
     return serving?.namespace === namespace ? serving.workloads : [];
@@ -267,7 +262,7 @@ function servingScenario(namespace: string, webhooks: readonly Webhook[], object
 }
 
 /** Returns the namespaced custom resources of the snapshot, and the custom resources in a webhook's rules. */
-function customResources({ rules }: Webhook, { resources }: ClusterObjects): string[] {
+function customResources({ rules }: Webhook, { resources }: Inventory): string[] {
   const known = resources.filter(({ group, namespaced }) => namespaced && isCustomGroup(group));
   const named = rules.flatMap(({ apiGroups, apiVersions: [version = "*"], resources: patterns }) =>
     apiGroups

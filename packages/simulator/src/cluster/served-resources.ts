@@ -1,6 +1,5 @@
 import { builtinResources, type KubernetesObject } from "@gatewright/core";
 import { getPlural, parseResourceKey } from "@gatewright/core/k8s";
-import { isNamespaced, resourceOfKind } from "../admission/resources.ts";
 import { badRequest, notServed, formatResource } from "./errors.ts";
 
 /** The definition of a custom resource in a fake Kubernetes cluster. */
@@ -68,7 +67,12 @@ export function createDirectory(custom: Readonly<Record<string, FakeCustomResour
       const own = Object.entries(custom).find(
         ([key, definition]) => definition.kind === kind && key.startsWith(`${apiVersion}/`),
       );
-      return own?.[0] ?? `${apiVersion}/${resourceOfKind(apiVersion, kind).resource}`;
+      return own?.[0] ?? `${apiVersion}/${getPlural(kind)}`;
     },
   };
+}
+
+/** Returns undefined for a resource that is not built in. */
+function isNamespaced(group: string, resource: string): boolean | undefined {
+  return builtinResources.find((builtin) => builtin.group === group && builtin.resource === resource)?.namespaced;
 }

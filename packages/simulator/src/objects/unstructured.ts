@@ -1,23 +1,30 @@
+/**
+ * Reads fields of Kubernetes objects that nobody has validated, like apimachinery's package `unstructured`. A value of
+ * the wrong type counts as missing.
+ */
 import { isRecord } from "@gatewright/core/k8s";
 
-// The functions in this file read data that can be invalid. They treat invalid values as missing.
-
+/** Returns `{}` for all other values, including arrays and null. */
 export function asObject(value: unknown): Readonly<Record<string, unknown>> {
   return isRecord(value) ? value : {};
 }
 
+/** Returns `[]` for all other values. */
 export function asArray(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? value : [];
 }
 
+/** Returns undefined for all other values. */
 export function asString(value: unknown): string | undefined {
   return typeof value === "string" ? value : undefined;
 }
 
+/** Returns the strings of an array, and `[]` for all other values. */
 export function asStrings(value: unknown): string[] {
   return asArray(value).filter((item) => typeof item === "string");
 }
 
+/** Returns undefined for all values that are not finite numbers. */
 export function asNumber(value: unknown): number | undefined {
   return typeof value === "number" && Number.isFinite(value) ? value : undefined;
 }
@@ -42,9 +49,4 @@ export function getPath(value: unknown, ...path: readonly string[]): unknown {
     found = fields[key];
   }
   return found;
-}
-
-/** Returns the first item of each key. */
-export function uniqueBy<T>(items: readonly T[], getKey: (item: T) => string): T[] {
-  return [...Map.groupBy(items, getKey).values()].flatMap((group) => group.slice(0, 1));
 }

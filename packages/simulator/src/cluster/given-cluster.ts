@@ -1,14 +1,9 @@
-import {
-  builtinResources,
-  type ClusterConnection,
-  ClusterError,
-  type KubernetesObject,
-  parseLabelSelector,
-} from "@gatewright/core";
-import { ACCESS_REVIEWS, createStore, type Store } from "@gatewright/core/cluster";
+import { builtinResources, type ClusterConnection, ClusterError, type KubernetesObject } from "@gatewright/core";
+import { ACCESS_REVIEWS } from "@gatewright/core/cluster";
 import { getPlural } from "@gatewright/core/k8s";
-import { asObject, asString, getPath } from "../objects/fields.ts";
-import type { SourceObject } from "../objects/snapshot.ts";
+import { asObject, asString, getPath } from "../objects/unstructured.ts";
+import type { SourceObject } from "../objects/source-object.ts";
+import { createObjectStore } from "./object-store.ts";
 
 export interface ObjectResource {
   /** `apps/v1/deployments` */
@@ -68,15 +63,10 @@ export interface GivenCluster {
  * @param isNew - whether the cluster has no other objects than the given ones
  */
 export function createGivenCluster(username: string, namespace: string, isNew = false): GivenCluster {
-  const stores = new Map<string, Store>();
+  const store = createObjectStore();
   const complete = new Set<string>();
   const removed = new Set<string>();
   let missing = new Map<string, Set<string>>();
-  const getStore = (resource: string): Store => {
-    const store = stores.get(resource) ?? createStore();
-    stores.set(resource, store);
-    return store;
-  };
   const toKey = (resource: string, name = "", within = "") => `${resource} ${within}/${name}`;
   const isComplete = (resource: string, within?: string) =>
     isNew || complete.has(resource) || (within !== undefined && complete.has(`/${within}`));
@@ -87,16 +77,16 @@ export function createGivenCluster(username: string, namespace: string, isNew = 
   };
   const refuse = () => Promise.reject(new Error("gatewright review writes nothing"));
   return {
-    find: (resource, { metadata }) => stores.get(resource)?.get(metadata?.name ?? "", metadata?.namespace),
+    find: (resource, { metadata }) => store.get(resource, metadata?.name, metadata?.namespace),
     put(resource, object) {
       // With `generateName`, an object has no name yet, so plugins cannot know it.
       if (object.metadata?.name === undefined) return;
-      getStore(resource).apply({ type: "ADDED", object });
+      store.put(resource, object);
       removed.delete(toKey(resource, object.metadata?.name, object.metadata?.namespace));
     },
     remove(resource, object) {
       if (object.metadata?.name === undefined) return;
-      getStore(resource).apply({ type: "DELETED", object });
+      store.remove(resource, object);
       removed.add(toKey(resource, object.metadata?.name, object.metadata?.namespace));
     },
     isComplete,
@@ -112,7 +102,7 @@ export function createGivenCluster(username: string, namespace: string, isNew = 
       username: async () => username,
       listResources: async () => [],
       async get(resource, name, { namespace: within, plugin } = {}) {
-        const found = stores.get(resource)?.get(name, within);
+        const found = store.get(resource, name, within);
         if (found !== undefined || isComplete(resource, within)) return found;
         if (removed.has(toKey(resource, name, within))) return undefined;
         throw notGiven(resource, plugin);
@@ -121,10 +111,7 @@ export function createGivenCluster(username: string, namespace: string, isNew = 
         // Without a filled cache, the server asks this connection for each read.
         if (plugin === undefined) return untilAborted(signal);
         if (!isComplete(resource, within)) throw notGiven(resource, plugin);
-        const matches = labelSelector === undefined ? undefined : parseLabelSelector(labelSelector);
-        const items = getStore(resource)
-          .list(within, matches)
-          .filter(({ metadata }) => name === undefined || metadata?.name === name);
+        const items = [...store.list(resource, { namespace: within, name, labelSelector })];
         return { items, resourceVersion: "1" };
       },
       watch: (_resource, { signal }) => untilAborted(signal),

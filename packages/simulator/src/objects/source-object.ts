@@ -12,16 +12,3 @@ export interface SourceObject {
     pointer: string,
   ) => { readonly file?: string; readonly line: number; readonly column: number } | undefined;
 }
-
-/**
- * Input of `gatewright doctor`: the known Kubernetes objects of a cluster or of files.
- */
-export interface Snapshot {
-  readonly objects: readonly SourceObject[];
-  /** Whether these are all objects, as in a cluster. Files can contain only some of them. */
-  readonly complete: boolean;
-  /** Kinds that could not be read, such as `Service`. */
-  readonly unread?: ReadonlySet<string>;
-  /** @default now */
-  readonly now?: Date;
-}

@@ -2,7 +2,6 @@ import {
   type CallOptions,
   type ClusterConnection,
   type KubernetesObject,
-  parseLabelSelector,
   type ResourceAttributes,
   type UserInfo,
   type WatchEvent,
@@ -13,7 +12,7 @@ import { createEventLog } from "./watch-log.ts";
 import { createObjects, type StoredObject } from "./objects.ts";
 import { closed, conflict, notAllowed, notServed } from "./errors.ts";
 import { createDirectory, type FakeCustomResource, type ServedResource } from "./served-resources.ts";
-import { copyJson } from "../admission/json.ts";
+import { copyJson } from "./object-store.ts";
 
 /** Options of `createFakeCluster`, which creates a Kubernetes cluster in memory for tests. */
 export interface FakeClusterOptions {
@@ -99,12 +98,7 @@ export function createFakeCluster(options: FakeClusterOptions = {}): ClusterConn
     async list(resource, { namespace, name, labelSelector = "", limit, transform, ...rest } = {}) {
       const list = await call(rest, () => {
         const served = directory.find(resource);
-        const matches = parseLabelSelector(labelSelector);
-        const all = objects
-          .all(served)
-          .filter(({ metadata }) => namespace === undefined || metadata.namespace === namespace)
-          .filter(({ metadata }) => name === undefined || metadata.name === name)
-          .filter(({ metadata }) => matches(metadata.labels));
+        const all = objects.list(served, { namespace, name, labelSelector });
         const start = Number(rest.continue ?? 0);
         const end = start + (limit ?? all.length);
         return {

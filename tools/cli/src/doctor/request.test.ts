@@ -1,17 +1,8 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import {
-  allPods,
-  condition,
-  notIn,
-  rule,
-  createSnapshot,
-  validating,
-  webhook,
-} from "../../../../tools/cli/test/doctor/cluster.ts";
-import { createCheckContext } from "../../../../tools/cli/src/doctor/check.ts";
-import { requestFor } from "./request.ts";
-import { matchesRequest } from "./matches-request.ts";
+import { allPods, condition, notIn, rule, createSnapshot, validating, webhook } from "../../test/doctor/cluster.ts";
+import { createCheckContext } from "./check.ts";
+import { matchesRequest, requestFor } from "./request.ts";
 
 /** Returns whether the API server would call a webhook with these changes. */
 function asked(changes: Record<string, unknown>, request: ReturnType<typeof requestFor>, ...others: unknown[]) {

@@ -1,7 +1,6 @@
-import { EventEmitter, once } from "node:events";
 import { type KubernetesObject, parseLabelSelector, type WatchEvent, type WatchOptions } from "@gatewright/core";
 import { expired } from "./errors.ts";
-import { copyJson } from "../admission/json.ts";
+import { copyJson } from "./object-store.ts";
 
 /** Stores the watch events of all objects in a fake Kubernetes cluster. */
 export interface EventLog {
@@ -34,7 +33,21 @@ export function createEventLog(): EventLog {
   const events: LoggedEvent[] = [];
   /** The newest state of each object, by its uid. */
   const latest = new Map<string | undefined, KubernetesObject>();
-  const changes = new EventEmitter().setMaxListeners(0);
+  /** A function for each watch that waits for an event. */
+  const waiting = new Set<() => void>();
+  const waitForEvent = (timeoutMs: number, signal: AbortSignal) =>
+    new Promise<void>((resolve) => {
+      const wake = () => {
+        clearTimeout(timer);
+        waiting.delete(wake);
+        signal.removeEventListener("abort", wake);
+        resolve();
+      };
+      const timer = setTimeout(wake, timeoutMs);
+      waiting.add(wake);
+      signal.addEventListener("abort", wake);
+      if (signal.aborted) wake();
+    });
   return {
     version: () => String(newest),
     append(resource, toEvent) {
@@ -43,7 +56,7 @@ export function createEventLog(): EventLog {
       const uid = event.object.metadata?.uid;
       events.push({ version: newest, resource, event, before: latest.get(uid) });
       latest.set(uid, event.object);
-      changes.emit("change");
+      for (const wake of waiting) wake();
     },
     async *watch(resource, options, closing) {
       const { namespace, name, labelSelector, resourceVersion, timeoutSeconds, signal } = options;
@@ -64,12 +77,7 @@ export function createEventLog(): EventLog {
           if (event !== undefined) yield copyJson(event);
         }
         const left = end - performance.now();
-        if (left > 0) {
-          const timer = setTimeout(() => changes.emit("change"), Math.min(left, BOOKMARK_MS));
-          // The next lines throw the reason of an aborted signal.
-          await once(changes, "change", { signal: AbortSignal.any([signal, closing]) }).catch(() => {});
-          clearTimeout(timer);
-        }
+        if (left > 0) await waitForEvent(Math.min(left, BOOKMARK_MS), AbortSignal.any([signal, closing]));
         if (signal.aborted) throw signal.reason;
         if (closing.aborted) throw closing.reason;
         if (next < events.length) continue;

@@ -1,9 +1,9 @@
-import { randomUUID } from "node:crypto";
 import type { DeletionOptions, KubernetesObject } from "@gatewright/core";
+import { isEqualData } from "@gatewright/core/k8s";
 import type { EventLog } from "./watch-log.ts";
 import { alreadyExists, conflict, invalid, noNamespace, notAllowed, notFound, terminating } from "./errors.ts";
 import type { ServedResource } from "./served-resources.ts";
-import { copyJson, isEqualJson } from "../admission/json.ts";
+import { copyJson, createObjectStore, type Selection } from "./object-store.ts";
 
 export type StoredObject = KubernetesObject & {
   metadata: NonNullable<KubernetesObject["metadata"]>;
@@ -12,7 +12,7 @@ export type StoredObject = KubernetesObject & {
 /** Stores the objects of a fake Kubernetes cluster. Changes follow the rules of the API server. */
 export interface Objects {
   get(served: ServedResource, name: string, namespace: string | undefined): StoredObject | undefined;
-  all(served: ServedResource): StoredObject[];
+  list(served: ServedResource, selection: Selection): readonly StoredObject[];
   /** @param created - the creationTimestamp, by default now */
   create(served: ServedResource, object: KubernetesObject, created?: string): StoredObject;
   /** @throws ClusterError 404 if the object does not exist, 409 if it has changed */
@@ -25,31 +25,26 @@ const NAMESPACES = "/namespaces";
 const ALPHABET = "bcdfghjklmnpqrstvwxz2456789";
 
 export function createObjects(events: EventLog): Objects {
-  const stored = new Map<string, { served: ServedResource; objects: Map<string, StoredObject> }>();
-  const objectsOf = (served: ServedResource): Map<string, StoredObject> => {
-    let of = stored.get(served.id);
-    if (of === undefined) {
-      of = { served, objects: new Map() };
-      stored.set(served.id, of);
-    }
-    return of.objects;
-  };
-  const find = (served: ServedResource, name: string | undefined, namespace: string | undefined) =>
-    objectsOf(served).get(getKey(name, namespace));
-  const getNamespace = (name: string) => stored.get(NAMESPACES)?.objects.get(getKey(name, undefined));
+  const store = createObjectStore();
+  /** The resources that have had objects, by their id. */
+  const used = new Map<string, ServedResource>();
+  const find = ({ id }: ServedResource, name: string | undefined, namespace: string | undefined) =>
+    store.get(id, name, namespace) as StoredObject | undefined;
+  const list: Objects["list"] = ({ id }, selection) => store.list(id, selection) as readonly StoredObject[];
+  const getNamespace = (name: string) => store.get(NAMESPACES, name, undefined) as StoredObject | undefined;
 
   const put = (served: ServedResource, type: "ADDED" | "MODIFIED", object: StoredObject): StoredObject => {
-    const { name, namespace } = object.metadata;
     events.append(served.id, (resourceVersion) => {
       object.metadata.resourceVersion = resourceVersion;
       return { type, object: copyJson(object) };
     });
-    objectsOf(served).set(getKey(name, namespace), object);
+    used.set(served.id, served);
+    store.put(served.id, object);
     return object;
   };
   const remove = (served: ServedResource, object: StoredObject): void => {
-    const { name, namespace } = object.metadata;
-    objectsOf(served).delete(getKey(name, namespace));
+    const { namespace } = object.metadata;
+    store.remove(served.id, object);
     events.append(served.id, (resourceVersion) => {
       const last = copyJson(object);
       last.metadata.resourceVersion = resourceVersion;
@@ -59,15 +54,11 @@ export function createObjects(events: EventLog): Objects {
     if (namespace !== undefined) emptied(namespace);
   };
   const getContent = (namespace: string) =>
-    [...stored.values()].flatMap(({ served, objects }) =>
-      [...objects.values()]
-        .filter(({ metadata }) => metadata.namespace === namespace)
-        .map((object) => ({ served, object })),
-    );
+    [...used.values()].flatMap((served) => list(served, { namespace }).map((object) => ({ served, object })));
   /** Removes a namespace if it is being deleted and contains no more objects, as the namespace controller does. */
   const emptied = (name: string): void => {
     const namespace = getNamespace(name);
-    const served = stored.get(NAMESPACES)?.served;
+    const served = used.get(NAMESPACES);
     if (namespace?.metadata.deletionTimestamp === undefined || served === undefined) return;
     if (getContent(name).length > 0 || hasFinalizers(namespace)) return;
     remove(served, namespace);
@@ -93,7 +84,7 @@ export function createObjects(events: EventLog): Objects {
 
   return {
     get: find,
-    all: (served) => [...objectsOf(served).values()],
+    list,
     create(served, given, created = now()) {
       if (served.subresource !== undefined) throw notAllowed();
       const object = copyObject(given, served);
@@ -111,7 +102,7 @@ export function createObjects(events: EventLog): Objects {
       }
       if (find(served, name, namespace) !== undefined) throw alreadyExists(served.groupResource, name);
       delete metadata.deletionTimestamp;
-      object.metadata = { ...metadata, uid: randomUUID(), creationTimestamp: created };
+      object.metadata = { ...metadata, uid: crypto.randomUUID(), creationTimestamp: created };
       if (served.id === NAMESPACES) {
         const labels = { ...metadata.labels, "kubernetes.io/metadata.name": name };
         object.metadata.labels = labels;
@@ -134,7 +125,7 @@ export function createObjects(events: EventLog): Objects {
       }
       const after = inPlaceOf(before, object, served);
       // As in the API server, an update without changes creates no event and no new resourceVersion.
-      if (isEqualJson(after, before)) return before;
+      if (isEqualData(copyJson(after), before)) return before;
       const saved = put(served, "MODIFIED", after);
       if (after.metadata.deletionTimestamp !== undefined && !hasFinalizers(after)) {
         if (served.id === NAMESPACES) emptied(name);
@@ -185,10 +176,6 @@ function copyObject(given: KubernetesObject, { apiVersion, namespaced }: ServedR
 
 function hasFinalizers({ metadata }: StoredObject): boolean {
   return (metadata.finalizers ?? []).length > 0;
-}
-
-function getKey(name: string | undefined, namespace: string | undefined): string {
-  return `${namespace ?? ""}/${name ?? ""}`;
 }
 
 function now(): string {

@@ -1,0 +1,140 @@
+import type { AdmissionObject, AdmissionRequest } from "@gatewright/core";
+import { type AnyRule, getAttributes, isExempt, matchesLabels, matchesRule, NAME_LABEL } from "@gatewright/core/k8s";
+import type { ClusterObjects } from "../objects/cluster-objects.ts";
+import { type Labels, type Selector, selectorText } from "../objects/label-selector.ts";
+import type { AdmissionHook } from "./admission-hooks.ts";
+import { evaluateMatchConditions, type UnknownData } from "./match-conditions.ts";
+
+/** Whether the API server calls a webhook for a request. */
+export type Match =
+  | {
+      readonly answer: "yes";
+      /** The request in the version that the webhook's rules select. */
+      readonly request: AdmissionRequest;
+    }
+  | {
+      /**
+       * `maybe`: the answer depends on data or on CEL functions that only a cluster has. `error`: a match condition
+       * fails, so the webhook's `failurePolicy` decides.
+       */
+      readonly answer: "maybe" | "error";
+      readonly request: AdmissionRequest;
+      readonly field: "namespaceSelector" | "matchConditions";
+      readonly reason: string;
+    }
+  | {
+      readonly answer: "no";
+      /** The first field of the webhook that excludes the request. */
+      readonly field: "rules" | "namespaceSelector" | "objectSelector" | "matchConditions";
+      /** Such as `the objectSelector "app in (web)" excludes the labels of the object`. */
+      readonly reason: string;
+    };
+
+/**
+ * Decides whether the API server sends a request to a webhook or policy, by its rules, selectors and match conditions.
+ *
+ * Source: `ShouldCallHook` in apiserver/pkg/admission/plugin/webhook/generic/webhook.go
+ *
+ * @param objects - for the labels of the namespace, and the versions of the resource
+ * @param unknown - the data that can be different in a cluster
+ */
+export function matchRequest(
+  hook: AdmissionHook,
+  original: AdmissionRequest,
+  objects: ClusterObjects,
+  unknown: readonly UnknownData[] = [],
+): Match {
+  // The order does not change the result. The rules are cheap to check, and exclude most requests.
+  const request = isExempt(original.resource) ? undefined : matchRules(hook, original, objects);
+  if (request === undefined) {
+    const resource = [original.resource.resource, original.subResource].filter(Boolean).join("/");
+    return { answer: "no", field: "rules", reason: `no rule is for ${original.operation} of ${resource}` };
+  }
+  const { namespace = "" } = request;
+  const { labels, isKnown } = getNamespaceLabels(request, objects);
+  const decidable = hook.namespaceSelector.filter(({ key }) => isKnown || key === NAME_LABEL);
+  const unmet = labels && decidable.find((requirement) => !matchesLabels([requirement], labels));
+  if (unmet !== undefined) {
+    const reason = `the namespaceSelector excludes the namespace ${namespace}, by "${selectorText([unmet])}"`;
+    return { answer: "no", field: "namespaceSelector", reason };
+  }
+  if (!matchesObjectSelector(hook.objectSelector, request)) {
+    const reason = `the objectSelector "${selectorText(hook.objectSelector)}" excludes the labels of the object`;
+    return { answer: "no", field: "objectSelector", reason };
+  }
+  // CEL gets the converted kind and objects, but the resource of the original request.
+  const conditions =
+    hook.matchConditions.length === 0
+      ? ({ answer: "yes" } as const)
+      : evaluateMatchConditions(hook.matchConditions, { ...request, resource: original.resource }, unknown);
+  if (conditions.answer === "no") return { answer: "no", field: "matchConditions", reason: conditions.reason };
+  if (decidable.length < hook.namespaceSelector.length) {
+    const reason = `the namespaceSelector of ${hook.name} needs the labels of namespace ${namespace}`;
+    return { answer: "maybe", request, field: "namespaceSelector", reason };
+  }
+  if (conditions.answer === "yes") return { answer: "yes", request };
+  return { answer: conditions.answer, request, field: "matchConditions", reason: conditions.reason };
+}
+
+/** Returns the labels for a namespaceSelector; undefined if all selectors match (predicates/namespace/matcher.go). */
+function getNamespaceLabels(request: AdmissionRequest, objects: ClusterObjects): { labels?: Labels; isKnown: boolean } {
+  const { resource, subResource, namespace = "", object, oldObject } = request;
+  if (resource.group === "" && resource.resource === "namespaces") {
+    // For CREATE and UPDATE of a Namespace, the labels in the request count. Otherwise, the stored labels count.
+    const { labels } = ((subResource ? null : object) ?? oldObject)?.metadata ?? {};
+    return { labels: { ...labels, ...(namespace !== "" && { [NAME_LABEL]: namespace }) }, isKnown: true };
+  }
+  if (namespace === "") return { isKnown: true };
+  const isKnown = objects.complete || objects.get("Namespace", "", namespace) !== undefined;
+  return { labels: objects.namespaceLabels(namespace), isKnown };
+}
+
+/** Returns whether the new or the stored object matches (predicates/object/matcher.go). */
+function matchesObjectSelector(selector: Selector, { object, oldObject }: AdmissionRequest): boolean {
+  // No requirement matches an object without metadata, not even `NotIn`.
+  const matches = (candidate: AdmissionObject | null) =>
+    candidate?.metadata !== undefined && matchesLabels(selector, candidate.metadata.labels);
+  return selector.length === 0 || matches(object) || matches(oldObject);
+}
+
+/** Events exist in two API groups. */
+const OTHER_EVENTS: Readonly<Record<string, string>> = { "": "events.k8s.io", "events.k8s.io": "" };
+
+/**
+ * Returns a request in the version that the rules select, or undefined if no rule matches. With `matchPolicy:
+ * Equivalent`, a rule for `autoscaling/v2` also matches `autoscaling/v1`. Of the objects, only `apiVersion` is converted.
+ */
+export function matchRules(
+  { rules, matchPolicy }: { readonly rules: readonly AnyRule[]; readonly matchPolicy: string },
+  request: AdmissionRequest,
+  objects: ClusterObjects,
+): AdmissionRequest | undefined {
+  const attributes = getAttributes(request);
+  if (rules.some((rule) => matchesRule(rule, attributes))) return request;
+  if (matchPolicy === "Exact") return undefined;
+  const { group, resource } = attributes;
+  const otherGroup = resource === "events" ? OTHER_EVENTS[group] : undefined;
+  for (const rule of rules) {
+    // An unknown custom resource probably has the versions in the rule.
+    const { versions = rule.apiVersions } = objects.resource(group, resource) ?? {};
+    const equivalents = versions.map((version) => ({ group, version }));
+    if (otherGroup !== undefined) equivalents.push({ group: otherGroup, version: "v1" });
+    const selected = equivalents.find((equivalent) => matchesRule(rule, { ...attributes, ...equivalent }));
+    if (selected !== undefined) return convert(request, selected);
+  }
+  return undefined;
+}
+
+function convert(request: AdmissionRequest, { group, version }: { group: string; version: string }): AdmissionRequest {
+  const { requestKind = request.kind, requestResource = request.resource } = request;
+  const converted = { ...request, requestKind, requestResource, resource: { ...request.resource, group, version } };
+  // The object of a subresource such as `scale` has the same kind in all versions.
+  if (request.kind.group !== request.resource.group) return converted;
+  const apiVersion = [group, version].filter(Boolean).join("/");
+  return {
+    ...converted,
+    kind: { ...request.kind, group, version },
+    object: request.object && { ...request.object, apiVersion },
+    oldObject: request.oldObject && { ...request.oldObject, apiVersion },
+  };
+}

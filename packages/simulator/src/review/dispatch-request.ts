@@ -1,0 +1,117 @@
+import type { AdmissionObject, AdmissionRequest, KubernetesObject, PatchOperation } from "@gatewright/core";
+import { applyPatch, toValidatingRequest } from "@gatewright/core/k8s";
+import { callMutatingWebhooks } from "@gatewright/core/review";
+import type { AdmissionHook } from "../match/admission-hooks.ts";
+import type { UnknownData } from "../match/match-conditions.ts";
+import { type Match, matchRequest } from "../match/match-request.ts";
+import type { ClusterObjects } from "../objects/cluster-objects.ts";
+
+/** One call of a webhook that `dispatchRequest` asks for. */
+export interface Invocation {
+  readonly hook: AdmissionHook;
+  /** The request in the version that the webhook selects, with the changes of earlier webhooks. */
+  readonly request: AdmissionRequest;
+  /** The answer is `yes` or `maybe`. */
+  readonly match: Match;
+  /** Whether the webhook is called again, because a later webhook changed the object. */
+  readonly isReinvocation: boolean;
+}
+
+/** The answer of a webhook, as far as the API server needs it to continue. */
+export interface WebhookAnswer {
+  /** The patch of an allowed request, which can be empty. `skipped` continues as if there were no such webhook. */
+  readonly effect: readonly PatchOperation[] | "rejected" | "skipped";
+}
+
+/** The webhooks and the cluster that `dispatchRequest` simulates. */
+export interface DispatchOptions<Answer extends WebhookAnswer> {
+  /** From `parseHooks`, which sorts them as the API server does. Policies are ignored. */
+  readonly hooks: readonly AdmissionHook[];
+  readonly objects: ClusterObjects;
+  /** The data that can be different in a cluster. @default none */
+  readonly unknown?: readonly UnknownData[];
+  call(invocation: Invocation): Promise<Answer>;
+  /** Adds default values to an object after each change. @default adds none */
+  readonly applyDefaults?: (object: KubernetesObject) => KubernetesObject;
+  /** Returns the request for validating webhooks. @default adds the name, uid and creationTimestamp of a new object */
+  readonly toValidating?:
+    | ((mutated: AdmissionRequest, patch: readonly PatchOperation[]) => AdmissionRequest)
+    | undefined;
+}
+
+/** A webhook that did not get a request. */
+export interface SkippedHook {
+  readonly hook: AdmissionHook;
+  readonly field: Exclude<Match, { answer: "yes" }>["field"];
+  readonly reason: string;
+}
+
+/** The result of `dispatchRequest`. */
+export interface Dispatch<Answer> {
+  /** Of mutating webhooks in the order of the calls, then of validating webhooks in the order of `hooks`. */
+  readonly answers: readonly Answer[];
+  /** The object after the mutating webhooks. */
+  readonly object: AdmissionObject | null;
+  /** All applied patches. */
+  readonly patch: readonly PatchOperation[];
+  /** Without the webhooks that a rejected request did not reach. */
+  readonly skipped: readonly SkippedHook[];
+  /** The error of a match condition with `failurePolicy: Fail`, for which the API server rejects the request. */
+  readonly conditionError: string | undefined;
+}
+
+/**
+ * Sends a request to the webhooks that match it, as the API server does: to mutating webhooks in order, and then to
+ * validating webhooks in parallel. A rejection by a mutating webhook ends the request.
+ *
+ * Source: apiserver/pkg/admission/plugin/webhook/{mutating,validating}/dispatcher.go
+ */
+export async function dispatchRequest<Answer extends WebhookAnswer>(
+  request: AdmissionRequest,
+  options: DispatchOptions<Answer>,
+): Promise<Dispatch<Answer>> {
+  const { hooks, objects, unknown, applyDefaults, toValidating = toValidatingRequest } = options;
+  const answers: Answer[] = [];
+  const patch: PatchOperation[] = [];
+  const skipped = new Map<AdmissionHook, SkippedHook>();
+  const seen = new Set<AdmissionHook>();
+  let conditionError: string | undefined;
+
+  const match = (hook: AdmissionHook, current: AdmissionRequest): Invocation | "skipped" | "rejected" => {
+    const result = matchRequest(hook, current, objects, unknown);
+    const isFirst = !seen.has(hook);
+    seen.add(hook);
+    if (result.answer === "yes" || result.answer === "maybe") {
+      return { hook, request: result.request, match: result, isReinvocation: !isFirst };
+    }
+    if (result.answer === "error" && hook.failurePolicy === "Fail") {
+      conditionError ??= result.reason;
+      return "rejected";
+    }
+    if (isFirst) skipped.set(hook, { hook, field: result.field, reason: result.reason });
+    return "skipped";
+  };
+
+  const mutating = hooks.filter(({ kind }) => kind === "MutatingWebhookConfiguration");
+  const { mutated, isRejected } = await callMutatingWebhooks(mutating, request, {
+    match,
+    async call(invocation: Invocation, { object }) {
+      const answer = await options.call(invocation);
+      answers.push(answer);
+      if (typeof answer.effect === "string") return answer.effect;
+      patch.push(...answer.effect);
+      return answer.effect.length === 0 ? object : (applyPatch(object, answer.effect) as unknown as AdmissionObject);
+    },
+    applyDefaults: applyDefaults as ((object: object) => AdmissionObject) | undefined,
+  });
+  if (!isRejected) {
+    const validated = toValidating(mutated, patch);
+    const matches = hooks
+      .filter(({ kind }) => kind === "ValidatingWebhookConfiguration")
+      .map((hook) => match(hook, validated));
+    // The API server matches all validating webhooks before it calls the first one.
+    const invocations = conditionError === undefined ? matches.filter((result) => typeof result === "object") : [];
+    answers.push(...(await Promise.all(invocations.map((invocation) => options.call(invocation)))));
+  }
+  return { answers, object: mutated.object, patch, skipped: [...skipped.values()], conditionError };
+}

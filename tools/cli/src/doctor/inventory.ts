@@ -1,0 +1,111 @@
+import { matchesLabels } from "@gatewright/core/k8s";
+import {
+  type ClusterObjects,
+  indexClusterObjects,
+  type Labels,
+  type NamedObject,
+  type SourceObject,
+  toSelector,
+} from "@gatewright/simulator";
+import { asArray, asNumber, asStrings, getLabels, getPath } from "@gatewright/simulator/unstructured";
+import type { Webhook } from "./webhooks.ts";
+
+/**
+ * Input of `gatewright doctor`: the known Kubernetes objects of a cluster or of files.
+ */
+export interface Snapshot {
+  readonly objects: readonly SourceObject[];
+  /** Whether these are all objects, as in a cluster. Files can contain only some of them. */
+  readonly complete: boolean;
+  /** Kinds that could not be read, such as `Service`. */
+  readonly unread?: ReadonlySet<string>;
+  /** @default now */
+  readonly now?: Date;
+}
+
+/** A Kubernetes object that creates pods, such as a Deployment, or a single Pod. */
+export interface Workload extends NamedObject {
+  /** Labels of the pods. */
+  readonly labels: Labels;
+  /** Spec of the pods, as written in the object. */
+  readonly podSpec: unknown;
+  /**
+   * Number of pods. 1 if the object does not specify the number. Undefined for a DaemonSet, which has one pod for each
+   * node.
+   */
+  readonly replicas: number | undefined;
+}
+
+const workloadKinds = ["Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "Pod"];
+
+/** Index of a snapshot, with the Services and workloads that webhooks depend on. */
+export interface Inventory extends ClusterObjects {
+  /**
+   * Returns whether all Services of a namespace are known. In files, they are known if the namespace has a Service or a
+   * workload.
+   */
+  knows(namespace: string): boolean;
+  /** Kinds that could not be read. */
+  readonly unread: ReadonlySet<string>;
+  workloads: readonly Workload[];
+}
+
+export function createInventory({ objects, complete, unread = new Set() }: Snapshot): Inventory {
+  const index = indexClusterObjects({ objects, complete });
+  const workloads = workloadKinds.flatMap((kind) => index.all(kind).map(getWorkload));
+  const namespaces = new Set([...index.all("Service"), ...workloads].map(({ namespace }) => namespace));
+  return {
+    ...index,
+    knows: (namespace) => !unread.has("Service") && (complete || namespaces.has(namespace)),
+    unread,
+    workloads,
+  };
+}
+
+export function findEndpointSlices(
+  { all }: Inventory,
+  { namespace, name }: Pick<NamedObject, "namespace" | "name">,
+): NamedObject[] {
+  return all("EndpointSlice").filter(
+    (slice) =>
+      slice.namespace === namespace &&
+      getPath(slice.object, "metadata", "labels", "kubernetes.io/service-name") === name,
+  );
+}
+
+export function getReadyAddresses({ object }: NamedObject): string[] {
+  return asArray(object["endpoints"])
+    .filter((endpoint) => getPath(endpoint, "conditions", "ready") !== false)
+    .flatMap((endpoint) => asStrings(getPath(endpoint, "addresses")));
+}
+
+function getWorkload(item: NamedObject): Workload {
+  const pod = item.kind === "Pod" ? item.object : getPath(item.object, "spec", "template");
+  const replicas = asNumber(getPath(item.object, "spec", "replicas")) ?? 1;
+  return {
+    ...item,
+    labels: getLabels(getPath(pod, "metadata", "labels")),
+    podSpec: getPath(pod, "spec"),
+    replicas: item.kind === "DaemonSet" ? undefined : replicas,
+  };
+}
+
+/** The namespace and the Service of a webhook, and the workloads whose pods the Service selects. */
+export interface Serving {
+  readonly namespace: string;
+  readonly service: NamedObject | undefined;
+  readonly workloads: readonly Workload[];
+}
+
+export function findBackend({ client }: Webhook, objects: Inventory): Serving | undefined {
+  if (client.service === undefined) return undefined;
+  const { namespace, name } = client.service;
+  const service = objects.get("Service", namespace, name);
+  const selector = getPath(service?.object, "spec", "selector");
+  const requirements = toSelector({ matchLabels: selector });
+  const workloads = objects.workloads.filter(
+    (workload) => workload.namespace === namespace && matchesLabels(requirements, workload.labels),
+  );
+  // A Service without a selector selects no pods.
+  return { namespace, service, workloads: requirements.length === 0 ? [] : workloads };
+}

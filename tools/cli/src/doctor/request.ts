@@ -1,0 +1,142 @@
+import { type AdmissionRequest, builtinResources } from "@gatewright/core";
+import { createRequest } from "@gatewright/core/k8s";
+import {
+  type AdmissionHook,
+  type ClusterObjects,
+  evaluateMatchConditions,
+  type HookRule,
+  type Labels,
+  type MatchCondition,
+  matchRequest,
+  matchRules,
+  type UnknownData,
+} from "@gatewright/simulator";
+import { asObject, getPath } from "@gatewright/simulator/unstructured";
+
+/** A possible request to the API server, with the fields that decide which webhooks are called. */
+export interface Request {
+  readonly operation: "CREATE" | "UPDATE" | "DELETE" | "CONNECT";
+  readonly group: string;
+  readonly version: string;
+  readonly resource: string;
+  /** `""` for the resource itself. */
+  readonly subresource: string;
+  /** `""` for a cluster-scoped resource, such as a Namespace. */
+  readonly namespace: string;
+  readonly name: string;
+  /** Undefined for an object without metadata, such as the options of a CONNECT. */
+  readonly labels: Labels | undefined;
+  /** The whole object, for match conditions. @default only its name, namespace and labels are known */
+  readonly object?: unknown;
+  readonly username: string;
+  readonly groups: readonly string[];
+}
+
+/**
+ * Creates an example request for a resource, such as `v1/pods` or `apps/v1/deployments/scale`. The default is a CREATE
+ * request from an administrator, in the namespace `default` if the resource is built-in and namespaced.
+ *
+ * @example
+ * requestFor("v1/pods/eviction", { namespace: "shop" })
+ */
+export function requestFor(resource: string, given: Partial<Request> = {}): Request {
+  const parts = resource.split("/");
+  const group = /^v\d/.test(parts[0] ?? "") ? "" : (parts.shift() ?? "");
+  const [version = "", plural = "", subresource = ""] = parts;
+  const operation = given.operation ?? "CREATE";
+  const served = builtinResources.find((builtin) => builtin.group === group && builtin.resource === plural);
+  const namespace = given.namespace ?? (served === undefined ? "" : "default");
+  return {
+    operation,
+    group,
+    version,
+    resource: plural,
+    subresource,
+    namespace: served?.namespaced === false ? "" : namespace,
+    name: given.name ?? "example",
+    labels: operation === "CONNECT" ? undefined : (given.labels ?? {}),
+    object: given.object,
+    username: given.username ?? "kubernetes-admin",
+    groups: given.groups ?? ["system:masters", "system:authenticated"],
+  };
+}
+
+/** Formats a request for messages, such as `CREATE pods/eviction`. */
+export function requestText({ operation, group, resource, subresource }: Request): string {
+  const of = group === "" ? resource : `${resource}.${group}`;
+  return `${operation} ${subresource === "" ? of : `${of}/${subresource}`}`;
+}
+
+/** The answer is `maybe` if it depends on unknown data, such as the object's spec or a user's permissions. */
+export type TriState = "yes" | "no" | "maybe";
+
+/** Asks the simulator whether a webhook or policy gets an example request. */
+export function matchesRequest(hook: AdmissionHook, request: Request, objects: ClusterObjects): TriState {
+  // A namespace that is not known has no labels.
+  const { answer } = matchRequest(
+    hook,
+    toAdmission(request, objects),
+    { ...objects, complete: true },
+    getUnknown(request),
+  );
+  return answer === "error" ? "maybe" : answer;
+}
+
+export function matchesHookRule(
+  rule: HookRule,
+  request: Request,
+  objects: ClusterObjects,
+  matchPolicy: string,
+): boolean {
+  return matchRules({ rules: [rule], matchPolicy }, toAdmission(request), objects) !== undefined;
+}
+
+/** Returns whether a match condition is certainly true for an example request. */
+export function meetsCondition(condition: MatchCondition, request: Request): boolean {
+  return evaluateMatchConditions([condition], toAdmission(request), getUnknown(request)).answer === "yes";
+}
+
+/** Names of the admission request fields that some requests do not have. */
+const SOMETIMES = ["subResource", "requestSubResource", "namespace", "name"];
+
+/** Returns the name of a field, such as `namespace`, that a match condition reads but the request does not have. */
+export function missingField(condition: MatchCondition, request: Request): string | undefined {
+  const result = evaluateMatchConditions([condition], toAdmission(request), ["kind", "rbac"]);
+  const key = result.answer === "error" ? result.missingKey : undefined;
+  return key !== undefined && SOMETIMES.includes(key) && condition.expression.includes(`request.${key}`)
+    ? key
+    : undefined;
+}
+
+function getUnknown({ object }: Request): UnknownData[] {
+  return object === undefined ? ["kind", "rbac", "object"] : ["kind", "rbac"];
+}
+
+/** @param objects - for the stored labels of a Namespace */
+function toAdmission(request: Request, objects?: ClusterObjects): AdmissionRequest {
+  const { operation, group, version, resource, subresource, name, namespace, labels, username, groups } = request;
+  const stored = group === "" && resource === "namespaces" ? objects?.namespaceLabels(name) : undefined;
+  const toObject = (own: Labels | undefined) => ({
+    ...(request.object as object | undefined),
+    ...(own !== undefined && {
+      metadata: {
+        name,
+        ...(namespace !== "" && { namespace }),
+        ...asObject(getPath(request.object, "metadata")),
+        labels: own,
+      },
+    }),
+  });
+  return createRequest({
+    uid: "example",
+    operation,
+    resource: { group, version, resource },
+    subResource: subresource,
+    name,
+    namespace,
+    userInfo: { username, groups: [...groups] },
+    dryRun: false,
+    object: operation === "DELETE" ? null : toObject(labels && { ...stored, ...labels }),
+    oldObject: operation === "UPDATE" || operation === "DELETE" ? toObject(stored ?? labels) : null,
+  });
+}
