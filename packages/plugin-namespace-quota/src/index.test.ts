@@ -34,7 +34,11 @@ PluginTester.run("namespace-quota", plugin, {
       cluster: () => createFakeCluster({ objects: [namespace("new")] }),
       request: creates(configMap("new", "kube-root-ca.crt")),
     },
-    { name: "a write in kube-system", request: creates(configMap("kube-system")) },
+    {
+      name: "a write in kube-system",
+      webhook: { disableDefaultExclusions: ["kube-system"] },
+      request: creates(configMap("kube-system")),
+    },
     {
       name: "a change of the quota by an administrator",
       request: updates(quota, { ...quota, spec: {} }, { user: "root", groups: ["system:masters"] }),

@@ -47,7 +47,7 @@ PluginTester.run("namespace-tenancy: objects in a namespace", namespaceTenancy, 
       request: creates(configMap("default"), bob),
     },
     deletes(configMap("team-a"), { serviceAccount: "kube-system:namespace-controller" }),
-    { name: "a write by a kubelet", request: creates(event, node) },
+    { name: "a write by a kubelet", webhook: { disableDefaultExclusions: ["nodes"] }, request: creates(event, node) },
     {
       name: "a write by a user in the option controllers",
       config: { controllers: ["system:serviceaccount:flux-system:kustomize-controller"] },

@@ -1,5 +1,5 @@
 import { definePlugin } from "@gatewright/core";
-import { admit, createPipeline, creates, deletes, PluginTester, updates } from "@gatewright/testing";
+import { admit, createPipeline, creates, deletes, type Pipeline, PluginTester, updates } from "@gatewright/testing";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { belongsTo, createCluster, CREATOR, MEMBERS, namespace, OWNERS } from "../test/objects.ts";
@@ -49,7 +49,7 @@ describe("namespace-tenancy: namespaceSelectors of the server's webhooks", () =>
         labels: { [nameLabel]: name, ...labels },
       },
     );
-  const review = async (request: Parameters<typeof admit>[1]) => {
+  const withPipeline = async <T>(use: (pipeline: Pipeline) => Promise<T>) => {
     const cluster = createCluster();
     const plugins = [other()];
     const tenancy = { plugins: [namespaceTenancy()], allowExclusions: true };
@@ -59,9 +59,13 @@ describe("namespace-tenancy: namespaceSelectors of the server's webhooks", () =>
       "b.example.com": { plugins, namespaceSelector: { matchLabels: { guarded: "true" } } },
     };
     const pipeline = await createPipeline({ webhooks, cluster, reconcile: false });
-    const { allowed, status } = await admit(pipeline, request);
+    const result = await use(pipeline);
     await pipeline.close();
     await cluster.close();
+    return result;
+  };
+  const review = async (request: Parameters<typeof admit>[1]) => {
+    const { allowed, status } = await withPipeline((pipeline) => admit(pipeline, request));
     return allowed ? "allowed" : status?.message;
   };
 
@@ -76,7 +80,13 @@ describe("namespace-tenancy: namespaceSelectors of the server's webhooks", () =>
   });
 
   it("reserve the names of excluded namespaces", async () => {
-    expect(await review(creates(withLabels({}, "calico")))).to.include("reserved");
+    const request = creates(withLabels({}, "calico"));
+    // The API server does not send this request, which is why the plugin must not trust the owners of such a namespace.
+    expect(await review(request)).to.equal("allowed");
+    const outcome = await withPipeline(async ({ reviewers }) =>
+      reviewers.get("/validate/tenancy.example.com")?.review(request),
+    );
+    expect(outcome?.denials[0]?.message).to.include("reserved");
   });
 });
 

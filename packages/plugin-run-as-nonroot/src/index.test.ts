@@ -119,6 +119,7 @@ PluginTester.run("run-as-nonroot: options", plugin, {
     },
     {
       name: "a Pod in kube-system if skippedNamespaces does not list kube-system",
+      webhook: { disableDefaultExclusions: ["kube-system"] },
       request: creates(pod(), { namespace: "kube-system" }),
       object: pod({ runAsNonRoot: true, runAsUser: 10_001 }),
     },
@@ -130,6 +131,7 @@ PluginTester.run("run-as-nonroot: options", plugin, {
     },
     {
       name: "a Pod without a securityContext in kube-system by default",
+      webhook: { disableDefaultExclusions: ["kube-system"] },
       config: {},
       request: creates(pod(), { namespace: "kube-system" }),
     },

@@ -12,7 +12,11 @@ export interface MutatingSteps<Webhook, Match extends object> {
     isReinvocation: boolean,
   ): Promise<AdmissionObject | null | "skipped" | "rejected">;
   /** Adds the API server's default values to a changed object. @default adds none */
-  applyDefaults?: ((object: AdmissionObject) => AdmissionObject) | undefined;
+  applyDefaults?(object: AdmissionObject): AdmissionObject;
+  /** Returns whether a call has changed the object. `after` has no defaults yet. @default compares the JSON */
+  isChanged?(before: AdmissionObject, after: AdmissionObject): boolean;
+  /** Returns the object after the built-in admission plugins, which run again before the second round. @default none */
+  rerunAdmissionPlugins?(object: AdmissionObject): AdmissionObject;
 }
 
 /**
@@ -35,8 +39,19 @@ export async function callMutatingWebhooks<
   // The webhooks that were called since the last change, and those to call again.
   const upToDate = new Set<Webhook>();
   const outOfDate = new Set<Webhook>();
+  let hasChanged = false;
+  const change = (object: AdmissionObject) => {
+    mutated = { ...mutated, object };
+    hasChanged = true;
+    for (const earlier of upToDate) outOfDate.add(earlier);
+    upToDate.clear();
+  };
   for (const isReinvocation of [false, true]) {
-    if (isReinvocation && mutated === request) break;
+    if (isReinvocation) {
+      if (!hasChanged || mutated.object === null) break;
+      const object = steps.rerunAdmissionPlugins?.(mutated.object) ?? mutated.object;
+      if (!isEqualData(object, mutated.object)) change(object);
+    }
     for (const webhook of webhooks) {
       // In the second round, a match condition can also fail for a webhook that is not called again.
       const match = steps.match(webhook, mutated);
@@ -45,10 +60,10 @@ export async function callMutatingWebhooks<
       const object = await steps.call(match, mutated, isReinvocation);
       if (object === "rejected") return { mutated, isRejected: true };
       if (object === "skipped") continue;
-      if (object !== null && !isEqualData(object, mutated.object)) {
-        mutated = { ...mutated, object: steps.applyDefaults?.(object) ?? object };
-        for (const earlier of upToDate) outOfDate.add(earlier);
-        upToDate.clear();
+      const { object: before } = mutated;
+      if (object !== null && before !== null && object !== before) {
+        const isChanged = steps.isChanged?.(before, object) ?? !isEqualData(before, object);
+        if (isChanged) change(steps.applyDefaults?.(object) ?? object);
       }
       if (webhook.reinvocationPolicy !== "Never") upToDate.add(webhook);
     }

@@ -110,7 +110,7 @@ describe("podTemplates of a webhook", () => {
     expect(await kindOf({ podTemplates: "deny" }, off)).to.equal("deny");
   });
 
-  it("run the enforced mutators of all webhooks first, in order", async () => {
+  it("run the enforced mutators of all webhooks first, in order and with reinvocation", async () => {
     const adds = (name: string) =>
       plugin(name, {
         mutate({ object: { metadata } }) {
@@ -124,8 +124,11 @@ describe("podTemplates of a webhook", () => {
     const tried = { plugin: adds("x"), enforcement: "warn" } as const;
     const others = { "first.example.com": { plugins: [adds("a"), adds("b")] } };
     const outcome = await review([tried, adds("c"), look], deployment, {}, others);
-    expect(seen).to.deep.equal(["abc", true]);
+    expect(seen.splice(0)).to.deep.equal(["abcabc", true]);
     expect(outcome.patch).to.be.empty;
+    const never = { "first.example.com": { ...others["first.example.com"], reinvocationPolicy: "Never" as const } };
+    await review([adds("c"), look], deployment, {}, never);
+    expect(seen).to.deep.equal(["abc", true]);
   });
 
   it("add the API server's defaults to the changes of a mutator", async () => {

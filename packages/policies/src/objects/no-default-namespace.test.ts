@@ -22,8 +22,8 @@ PluginTester.run(plugin, {
     creates(pod(), { namespace: "shop" }),
     creates(endpoints, { user: "system:apiserver" }),
     creates(event, { serviceAccount: "cert-manager:cert-manager" }),
-    creates(lease, { serviceAccount: "default:web" }),
-    creates(review, { user: "alice" }),
+    { request: creates(lease, { serviceAccount: "default:web" }), webhook: { disableDefaultExclusions: ["leases"] } },
+    { request: creates(review, { user: "alice" }), webhook: { disableDefaultExclusions: ["reviews"] } },
     {
       name: "a Pod of an older ReplicaSet",
       request: creates({ ...pod(), metadata: { name: "web", ownerReferences: [owner] } }),

@@ -11,6 +11,7 @@ import { createResourceLookup, type GivenCluster } from "../cluster/given-cluste
 import type { Changes, ReviewMessage } from "./report.ts";
 import { toPointer } from "./to-messages.ts";
 
+/** The manifests for `createSubjects`, and who applies them. */
 export interface SubjectOptions {
   /** Kubernetes objects and recorded AdmissionReviews. */
   readonly objects: readonly SourceObject[];

@@ -1,3 +1,4 @@
+/** Turns YAML manifests into admission requests, and the results into messages with a line and a column. */
 export { createSubjects, type Subject, type SubjectOptions } from "./create-subjects.ts";
 export { type FileError, ManifestError, parseManifests, type Place } from "./parse-manifests.ts";
 export type { Changes, ObjectReview, ReviewMessage, ReviewReport } from "./report.ts";

@@ -33,6 +33,7 @@ export interface FileError {
   readonly place: Place;
 }
 
+/** Thrown for text that is not valid YAML, or not a Kubernetes object. */
 export class ManifestError extends Error implements FileError {
   readonly place: Place;
 

@@ -24,6 +24,7 @@ export interface ReviewMessage {
   readonly place: Place;
 }
 
+/** The result of `gatewright review` for one object. */
 export interface ObjectReview {
   /** `CONNECT` only for a recorded AdmissionReview. */
   readonly operation: Operation;
@@ -42,6 +43,7 @@ export interface ObjectReview {
   readonly diff?: readonly string[];
 }
 
+/** The output of `gatewright review --output json`. */
 export interface ReviewReport {
   readonly objects: readonly ObjectReview[];
   /** Files and folders that were skipped, and the reasons. */

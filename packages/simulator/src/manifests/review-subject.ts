@@ -10,6 +10,7 @@ interface Review extends RequestReview {
   readonly missing: ReadonlyMap<string, ReadonlySet<string>>;
 }
 
+/** The results of all plugins for an object, and for the Pods that it will create. */
 export interface SubjectReview extends Review {
   /** The review of a Pod that the workload will create. `path` is the field with the Pod template. */
   readonly pods?: Review & { readonly path: string; readonly request: AdmissionRequest };

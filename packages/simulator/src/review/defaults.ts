@@ -1,5 +1,5 @@
 import type { KubernetesObject } from "@gatewright/core";
-import { isRecord, setDefaultRequests, toQuantity } from "@gatewright/core/k8s";
+import { isEqualData, isRecord, setDefaultRequests, toQuantity } from "@gatewright/core/k8s";
 import { asArray, asObject, getPath } from "../objects/unstructured.ts";
 import { CONTAINER, type Defaults, OBJECTS, POD_SPEC } from "./defaults-table.ts";
 
@@ -20,6 +20,11 @@ export function applyDefaults(object: KubernetesObject): KubernetesObject {
   COMPUTED[type]?.(copy, asObject(copy["spec"]));
   setDefaults(copy, table);
   return copy as unknown as KubernetesObject;
+}
+
+/** Returns whether the API server decodes two objects to the same value. For example, `labels: {}` is no label. */
+export function isSameWhenDecoded(a: KubernetesObject, b: KubernetesObject): boolean {
+  return `${a.apiVersion} ${a.kind}` in OBJECTS ? isEqualData(normalize(a), normalize(b)) : isEqualData(a, b);
 }
 
 /** Path of the Pod template in an object, for kinds where this path is not `spec.template`. */
@@ -192,7 +197,28 @@ function setPodDefaults(_pod: Fields, spec: Fields): void {
   if (spec["automountServiceAccountToken"] !== false) mountToken(spec);
 }
 
+/**
+ * Returns a new Pod after the second run of the admission plugin ServiceAccount, which mounts the token into the
+ * containers that webhooks have added. Returns other objects unchanged.
+ */
+export function mountTokenAgain(object: KubernetesObject): KubernetesObject {
+  if (object.apiVersion !== "v1" || object.kind !== "Pod" || findTokenVolume(asObject(object.spec)) === undefined)
+    return object;
+  const pod = structuredClone(object);
+  const spec = asObject(pod.spec);
+  if (spec["automountServiceAccountToken"] !== false) mountToken(spec);
+  return pod;
+}
+
+function findTokenVolume(spec: Fields): string | undefined {
+  return listFields(spec["volumes"])
+    .map(({ name }) => String(name))
+    .find((name) => name.startsWith("kube-api-access-"));
+}
+
+/** Source: `mountServiceAccountToken` in kubernetes/plugin/pkg/admission/serviceaccount/admission.go */
 function mountToken(spec: Fields): void {
+  const existing = findTokenVolume(spec);
   const without = getContainers(spec).filter(
     ({ volumeMounts }) => !listFields(volumeMounts).some(({ mountPath }) => mountPath === TOKEN_PATH),
   );
@@ -200,9 +226,10 @@ function mountToken(spec: Fields): void {
   for (const container of without) {
     container["volumeMounts"] = [
       ...asArray(container["volumeMounts"]),
-      { name: TOKEN_VOLUME, readOnly: true, mountPath: TOKEN_PATH },
+      { name: existing ?? TOKEN_VOLUME, readOnly: true, mountPath: TOKEN_PATH },
     ];
   }
+  if (existing !== undefined) return;
   const fieldRef = { apiVersion: "v1", fieldPath: "metadata.namespace" };
   const sources = [
     { serviceAccountToken: { expirationSeconds: 3607, path: "token" } },

@@ -1,10 +1,12 @@
 import type { AdmissionObject, AdmissionRequest, KubernetesObject, PatchOperation } from "@gatewright/core";
-import { applyPatch, toValidatingRequest } from "@gatewright/core/k8s";
-import { callMutatingWebhooks } from "@gatewright/core/review";
+import { applyPatch, isCustomGroup, toValidatingRequest } from "@gatewright/core/k8s";
+import { callMutatingWebhooks, type MutatingSteps } from "@gatewright/core/review";
+import jsonPatch from "fast-json-patch";
 import type { AdmissionHook } from "../match/admission-hooks.ts";
 import type { UnknownData } from "../match/match-conditions.ts";
 import { type Match, matchRequest } from "../match/match-request.ts";
 import type { ClusterObjects } from "../objects/cluster-objects.ts";
+import { applyDefaults, isSameWhenDecoded, mountTokenAgain } from "./defaults.ts";
 
 /** One call of a webhook that `dispatchRequest` asks for. */
 export interface Invocation {
@@ -31,8 +33,12 @@ export interface DispatchOptions<Answer extends WebhookAnswer> {
   /** The data that can be different in a cluster. @default none */
   readonly unknown?: readonly UnknownData[];
   call(invocation: Invocation): Promise<Answer>;
-  /** Adds default values to an object after each change. @default adds none */
-  readonly applyDefaults?: (object: KubernetesObject) => KubernetesObject;
+  /**
+   * Whether the object has its default values, from `applyDefaults` or from a cluster. Then the changes of webhooks get
+   * their defaults, too.
+   * @default false
+   */
+  readonly hasDefaults?: boolean;
   /** Returns the request for validating webhooks. @default adds the name, uid and creationTimestamp of a new object */
   readonly toValidating?:
     | ((mutated: AdmissionRequest, patch: readonly PatchOperation[]) => AdmissionRequest)
@@ -70,7 +76,7 @@ export async function dispatchRequest<Answer extends WebhookAnswer>(
   request: AdmissionRequest,
   options: DispatchOptions<Answer>,
 ): Promise<Dispatch<Answer>> {
-  const { hooks, objects, unknown, applyDefaults, toValidating = toValidatingRequest } = options;
+  const { hooks, objects, unknown, hasDefaults = false, toValidating = toValidatingRequest } = options;
   const answers: Answer[] = [];
   const patch: PatchOperation[] = [];
   const skipped = new Map<AdmissionHook, SkippedHook>();
@@ -102,7 +108,7 @@ export async function dispatchRequest<Answer extends WebhookAnswer>(
       patch.push(...answer.effect);
       return answer.effect.length === 0 ? object : (applyPatch(object, answer.effect) as unknown as AdmissionObject);
     },
-    applyDefaults: applyDefaults as ((object: object) => AdmissionObject) | undefined,
+    ...(hasDefaults && createDefaultingSteps(request)),
   });
   if (!isRejected) {
     const validated = toValidating(mutated, patch);
@@ -114,4 +120,27 @@ export async function dispatchRequest<Answer extends WebhookAnswer>(
     answers.push(...(await Promise.all(invocations.map((invocation) => options.call(invocation)))));
   }
   return { answers, object: mutated.object, patch, skipped: [...skipped.values()], conditionError };
+}
+
+function createDefaultingSteps(
+  request: AdmissionRequest,
+): Omit<MutatingSteps<AdmissionHook, Invocation>, "match" | "call"> {
+  const typed = (object: AdmissionObject) => object as unknown as KubernetesObject;
+  const untyped = (object: KubernetesObject) => object as unknown as AdmissionObject;
+  return {
+    applyDefaults: (object) => untyped(applyDefaults(typed(object))),
+    isChanged: (before, after) =>
+      !isSameWhenDecoded(typed(before), typed(after)) || (before === request.object && hasNewTimestamp(request)),
+    rerunAdmissionPlugins: (object) =>
+      request.operation === "CREATE" ? untyped(mountTokenAgain(typed(object))) : object,
+  };
+}
+
+/**
+ * Returns whether the API server has written the current time into `managedFields` of a built-in object. The first patch
+ * cuts off the fraction of its second. So the API server sees a change, even if the patch changes nothing.
+ */
+function hasNewTimestamp({ resource, object, oldObject }: AdmissionRequest): boolean {
+  if (isCustomGroup(resource.group) || object === null) return false;
+  return oldObject === null || jsonPatch.compare(oldObject, object).some(({ op }) => op !== "remove");
 }

@@ -10,7 +10,6 @@ import type { Reviewer } from "@gatewright/core/review";
 import type { AdmissionHook } from "../match/admission-hooks.ts";
 import type { ClusterObjects } from "../objects/cluster-objects.ts";
 import { getPath } from "../objects/unstructured.ts";
-import { applyDefaults } from "./defaults.ts";
 import { dispatchRequest, type Invocation, type SkippedHook, type WebhookAnswer } from "./dispatch-request.ts";
 
 /** The result of a webhook for one admission request. */
@@ -74,7 +73,7 @@ export function createRequestReview({
       hooks: [...served.keys()],
       objects,
       call,
-      applyDefaults,
+      hasDefaults: true,
       toValidating,
       // A manifest does not have all fields that a cluster adds, so a failed condition proves nothing.
       unknown: ["missing-fields"],

@@ -1,5 +1,6 @@
 import { definePlugin, type WebhookOptions } from "@gatewright/core";
 import { createPipeline } from "@gatewright/core/review";
+import { createFakeCluster } from "@gatewright/simulator/cluster";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { pod, pods, wellBehaved } from "../../test/pods.ts";
@@ -175,5 +176,65 @@ describe("admit(webhooks, request, options)", () => {
     await admit(pipeline, creates(pod("a")));
     expect(closed).to.equal(1);
     await pipeline.close();
+  });
+});
+
+describe("admit(webhooks, request, options) with selectors, conditions and exclusions", () => {
+  const toWebhooks = (options: Partial<WebhookOptions>) => ({
+    "a.example.com": { ...options, plugins: [refusing("a", 403)] },
+  });
+  const podIn = (namespace: string, labels = {}) => ({ ...pod("web"), metadata: { name: "web", namespace, labels } });
+  /** Returns why the webhook was skipped, or else the message of the rejection. */
+  const send = async (options: Partial<WebhookOptions>, request = creates(pod("web")), admitOptions = {}) => {
+    const { allowed, skipped, status } = await admit(toWebhooks(options), request, admitOptions);
+    return allowed ? skipped[0]?.reason : status?.message;
+  };
+  const when = (expression: string) => ({ matchConditions: [{ name: "mine", expression }] });
+
+  it("excludes kube-system, unless the webhook disables this exclusion", async () => {
+    const request = creates(podIn("kube-system"));
+    expect(await send({}, request)).to.contain("the namespaceSelector excludes the namespace kube-system");
+    expect(await send({ disableDefaultExclusions: ["kube-system"] }, request)).to.contain("a says no");
+  });
+
+  it("compares the namespaceSelector with namespaceLabels, or with the Namespace in the cluster", async () => {
+    const options = { namespaceSelector: { matchLabels: { team: "a" } } };
+    expect(await send(options)).to.equal('the namespaceSelector excludes the namespace shop, by "team in (a)"');
+    expect(await send(options, undefined, { namespaceLabels: { team: "a" } })).to.contain("a says no");
+    const objects = [{ apiVersion: "v1", kind: "Namespace", metadata: { name: "shop", labels: { team: "a" } } }];
+    expect(await send(options, undefined, { cluster: () => createFakeCluster({ objects }) })).to.contain("a says no");
+  });
+
+  it("compares the objectSelector with the labels of the object", async () => {
+    const options = { objectSelector: { matchLabels: { app: "web" } } };
+    expect(await send(options)).to.equal('the objectSelector "app in (web)" excludes the labels of the object');
+    expect(await send(options, creates(podIn("shop", { app: "web" })))).to.contain("a says no");
+  });
+
+  it("evaluates match conditions, and applies the failurePolicy if a condition fails", async () => {
+    expect(await send(when('request.userInfo.username == "alice"'))).to.contain("a says no");
+    expect(await send(when("has(object.spec.nodeName)"))).to.contain("the match condition mine excludes the request");
+    expect(await send(when("object.spec.hostPID"))).to.equal(
+      `pods "web" is forbidden: expression 'object.spec.hostPID' resulted in error: no such key: hostPID`,
+    );
+    const ignored = await admit(
+      toWebhooks({ ...when("object.spec.hostPID"), failurePolicy: "Ignore" }),
+      creates(pod("a")),
+    );
+    expect(ignored.allowed).to.equal(true);
+  });
+
+  it("throws if only a cluster can evaluate a match condition", async () => {
+    const error = await send(when('quantity("1Gi").isInteger()')).catch((thrown: unknown) => thrown);
+    expect(String(error)).to.contain("cannot tell whether the webhook a.example.com gets the request");
+  });
+
+  it("does not send the requests of exempt users", async () => {
+    const plugin = definePlugin({
+      name: "exempting",
+      validate: { on: pods, exemptUsernames: ["bob"], handle: (_, { deny }) => deny("no") },
+    });
+    const { skipped } = await admit([plugin()], creates(pod("web"), { user: "bob" }));
+    expect(skipped[0]?.reason).to.contain("gatewright-not-exempt-users");
   });
 });

@@ -181,7 +181,7 @@ describe("PluginTester.run(plugin, { allows, denies, patches, errors, rejectsCon
         (PluginTester.run as unknown as (...given: unknown[]) => void)(...given);
     expect(run(wellBehaved(), {})).to.throw("needs the function from definePlugin()");
     expect(run(wellBehaved, { allow: [] })).to.throw(
-      'unknown key "allow" of a suite; known keys: config, cluster, allows',
+      'unknown key "allow" of a suite; known keys: config, cluster, webhook, allows',
     );
   });
 
@@ -196,7 +196,7 @@ describe("PluginTester.run(plugin, { allows, denies, patches, errors, rejectsCon
     expect(failures.map(({ message }) => message.replace(/^.*?, \w+ ".*?": /, ""))).to.deep.equal([
       "a case in denies needs message or messages",
       "a case in patches needs patch or object",
-      'unknown key "mesage" of a case in patches; known keys: name, request, config, cluster, recordedReads, warnings, auditAnnotations, timeoutSeconds, podTemplates, patch, object',
+      'unknown key "mesage" of a case in patches; known keys: name, request, config, cluster, recordedReads, warnings, auditAnnotations, timeoutSeconds, podTemplates, webhook, namespaceLabels, patch, object',
       "a case in errors needs message",
     ]);
   });

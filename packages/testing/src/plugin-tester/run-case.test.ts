@@ -228,3 +228,39 @@ describe("PluginTester.run(plugin, suite)", () => {
     expect(message).to.include("close() threw: closed badly");
   });
 });
+
+describe("PluginTester.run(plugin, suite) with a request that the API server does not send", () => {
+  const inSystem = creates({ ...pod("web"), metadata: { name: "web", namespace: "kube-system" } });
+  const hostPod = creates(pod("web", { hostNetwork: true, priorityClassName: "gold" }));
+
+  it("names the default exclusion, and the setting that disables it", async () => {
+    const { message } = await onlyFailure(wellBehaved, { allows: [inSystem] });
+    expect(message).to.contain("the API server would not send CREATE pods kube-system/web to the plugin");
+    expect(message).to.contain('set webhook: { disableDefaultExclusions: ["kube-system"] }');
+  });
+
+  it("names the selector, and passes with the labels of the namespace", async () => {
+    const webhook = { namespaceSelector: { matchLabels: { team: "a" } } };
+    const denial = { request: hostPod, message: "no host network" };
+    const { message } = await onlyFailure(wellBehaved, {
+      webhook,
+      denies: [
+        { name: "without labels", ...denial },
+        { name: "with labels", ...denial, namespaceLabels: { team: "a" } },
+      ],
+    });
+    expect(message).to.contain("without labels").and.to.contain('by "team in (a)"; set the labels of the namespace');
+  });
+
+  it("accepts an exempt user in allows, but names the exemption in denies", async () => {
+    const plugin = definePlugin({
+      name: "exempting",
+      validate: { on: pods, exemptUsernames: ["bob"], handle: (_, { deny }) => deny("no") },
+    });
+    const { message } = await onlyFailure(plugin, {
+      allows: [creates(pod("a"), { user: "bob" })],
+      denies: [{ request: creates(pod("b"), { user: "bob" }), message: "no" }],
+    });
+    expect(message).to.contain("shop/b by bob").and.to.contain("gatewright-not-exempt-users");
+  });
+});

@@ -28,6 +28,8 @@ export const coverageChecks: readonly Check[] = [
           // GWD122 reports resources that do not exist.
           const served = context.objects.resource(group, resource);
           if (served === undefined && !isCustomGroup(group)) continue;
+          // GWD123 reports a rule whose scope excludes its resource.
+          if (served?.namespaced === false && rule.scope === "Namespaced") continue;
           const update = requestFor(key, { operation: "UPDATE" });
           if (!rule.operations.includes("CREATE") || !canChange(group, resource)) continue;
           if (ruleFor(hooks, scoped(update, rule), context) !== undefined) continue;

@@ -1,0 +1,131 @@
+/** The objects of a cluster and random requests for them, for the comparison with a real API server. */
+import type { KubernetesObject, Operation } from "@gatewright/core";
+import fc from "fast-check";
+
+const LABELS = [undefined, { team: "a" }, { team: "b" }, { team: "a", tier: "web" }];
+const NAMESPACES = ["plain", "red", "blue", "green"];
+
+export const namespaces = NAMESPACES.map((name, index) => ({
+  apiVersion: "v1",
+  kind: "Namespace",
+  metadata: { name, labels: LABELS[index] ?? {} },
+}));
+
+export const definitions = (["Widget", "Gadget"] as const).map((kind) => ({
+  apiVersion: "apiextensions.k8s.io/v1",
+  kind: "CustomResourceDefinition",
+  metadata: { name: `${kind.toLowerCase()}s.example.com` },
+  spec: {
+    group: "example.com",
+    scope: kind === "Widget" ? "Namespaced" : "Cluster",
+    names: { kind, plural: `${kind.toLowerCase()}s` },
+    versions: ["v1", "v2"].map((name) => ({
+      name,
+      served: true,
+      storage: name === "v1",
+      schema: { openAPIV3Schema: { type: "object", "x-kubernetes-preserve-unknown-fields": true } },
+      subresources: {
+        status: {},
+        scale: { specReplicasPath: ".spec.replicas", statusReplicasPath: ".status.replicas" },
+      },
+    })),
+  },
+}));
+
+const podSpec = { containers: [{ name: "web", image: "nginx:1" }] };
+const app = { app: "web" };
+const scaling = { scaleTargetRef: { apiVersion: "apps/v1", kind: "Deployment", name: "web" }, maxReplicas: 3 };
+const event = {
+  eventTime: "2026-01-01T00:00:00.000000Z",
+  reportingInstance: "a",
+  action: "A",
+  reason: "A",
+  type: "Normal",
+};
+
+/** A resource in one version, and the fields of its valid objects. */
+export interface Type {
+  readonly apiVersion: string;
+  readonly resource: string;
+  readonly kind: string;
+  readonly isNamespaced: boolean;
+  readonly subresources: readonly string[];
+  getFields(namespace: string | undefined): object;
+}
+
+function type(key: string, kind: string, fields: object | Type["getFields"], ...subresources: string[]): Type {
+  const slash = key.lastIndexOf("/");
+  return {
+    apiVersion: key.slice(0, slash),
+    resource: key.slice(slash + 1),
+    kind,
+    isNamespaced: !["Namespace", "Gadget", "ValidatingWebhookConfiguration"].includes(kind),
+    subresources,
+    getFields: typeof fields === "function" ? (fields as Type["getFields"]) : () => fields,
+  };
+}
+
+export const types = [
+  type("v1/configmaps", "ConfigMap", { data: { key: "value" } }),
+  type("v1/pods", "Pod", { spec: podSpec }, "status", "eviction", "exec"),
+  type("v1/pods", "Pod", { spec: podSpec }),
+  type("v1/namespaces", "Namespace", {}, "status"),
+  type(
+    "apps/v1/deployments",
+    "Deployment",
+    { spec: { selector: { matchLabels: app }, template: { metadata: { labels: app }, spec: podSpec } } },
+    "scale",
+  ),
+  type("autoscaling/v1/horizontalpodautoscalers", "HorizontalPodAutoscaler", { spec: scaling }),
+  type("autoscaling/v2/horizontalpodautoscalers", "HorizontalPodAutoscaler", { spec: scaling }),
+  type("v1/events", "Event", (namespace) => ({ ...event, reportingComponent: "a", involvedObject: { namespace } })),
+  type("events.k8s.io/v1/events", "Event", (namespace) => ({
+    ...event,
+    reportingController: "a",
+    regarding: { namespace },
+  })),
+  type("example.com/v1/widgets", "Widget", { spec: { replicas: 1 } }, "status", "scale"),
+  type("example.com/v2/widgets", "Widget", { spec: { replicas: 1 } }, "status", "scale"),
+  type("example.com/v2/gadgets", "Gadget", { spec: { replicas: 2 } }),
+  type("admissionregistration.k8s.io/v1/validatingwebhookconfigurations", "ValidatingWebhookConfiguration", {}),
+];
+
+/** Returns the URL path of a collection. */
+export function getPath({ apiVersion, resource }: Type, namespace: string | undefined): string {
+  return [apiVersion === "v1" ? "/api" : "/apis", apiVersion, namespace && `namespaces/${namespace}`, resource]
+    .filter(Boolean)
+    .join("/");
+}
+
+export function createObject(of: Type, metadata: NonNullable<KubernetesObject["metadata"]>): KubernetesObject {
+  return { apiVersion: of.apiVersion, kind: of.kind, metadata, ...of.getFields(metadata.namespace) };
+}
+
+/** Returns the metadata of the objects that exist in the cluster. */
+export function listStored({ kind, isNamespaced }: Type): { name: string; namespace?: string }[] {
+  if (kind === "Namespace") return namespaces.map(({ metadata }) => metadata);
+  return NAMESPACES.flatMap((namespace, index) =>
+    [index, (index + 1) % LABELS.length].map((chosen) => ({
+      name: `stored-${namespace}-${chosen}`,
+      ...(isNamespaced && { namespace }),
+      ...(LABELS[chosen] && { labels: LABELS[chosen] }),
+    })),
+  );
+}
+
+const OPERATIONS: Readonly<Record<string, Operation>> = { eviction: "CREATE", exec: "CONNECT" };
+
+export const generatedRequest = fc.constantFrom(...types).chain((of) =>
+  fc.record({
+    type: fc.constant(of),
+    action: fc.constantFrom<{ operation: Operation; subResource?: string }[]>(
+      ...(["CREATE", "CREATE", "UPDATE", "DELETE"] as const).map((operation) => ({ operation })),
+      ...of.subresources.map((subResource) => ({ operation: OPERATIONS[subResource] ?? "UPDATE", subResource })),
+    ),
+    stored: fc.constantFrom(...listStored(of)),
+    labels: fc.constantFrom(...LABELS),
+    naming: fc.constantFrom({ name: "new" }, { name: "other" }, { generateName: "generated-" }),
+  }),
+);
+
+export type GeneratedRequest = typeof generatedRequest extends fc.Arbitrary<infer Value> ? Value : never;

@@ -1,0 +1,124 @@
+/** Random webhooks for the comparison with a real API server, and their answers. */
+import type { AdmissionRequest, PatchOperation } from "@gatewright/core";
+import fc from "fast-check";
+
+/** Returns `rare` in one of `times` cases. */
+const rarely = <A, B>(times: number, rare: fc.Arbitrary<A>, usual: fc.Arbitrary<B>) =>
+  fc.oneof({ arbitrary: rare, weight: 1 }, { arbitrary: usual, weight: times - 1 });
+const oneOf = fc.constantFrom;
+const none = fc.constant(undefined);
+
+/** An API group, its versions and valid lists of its resources. No group has the version `v9`. */
+const TARGETS: [string, string[], string[][]][] = [
+  ["", ["v1"], [["configmaps", "pods"], ["pods/*"], ["pods/eviction", "pods/exec"], ["events"], ["*"]]],
+  ["", ["v1", "v9"], [["namespaces", "namespaces/status"], ["*/status"], ["*/*"]]],
+  ["apps", ["v1"], [["deployments"], ["deployments/scale"], ["*/*"]]],
+  ["autoscaling", ["v1", "v2", "v9"], [["horizontalpodautoscalers"]]],
+  ["events.k8s.io", ["v1"], [["events"]]],
+  ["example.com", ["v1", "v2", "v9"], [["widgets"], ["widgets/*"], ["widgets/scale", "gadgets"], ["*"]]],
+  ["*", ["*", "v1", "v2"], [["*"], ["*/*"], ["*/scale", "*/status"]]],
+  ["*", ["*", "v1", "v2"], [["*"], ["*/*"]]],
+  ["*", ["*"], [["*/*"]]],
+];
+
+const rule = oneOf(...TARGETS).chain(([group, versions, resources]) =>
+  fc.record({
+    apiGroups: fc.constant([group]),
+    apiVersions: rarely(5, fc.constant(["*"]), oneOf(...versions.map((version) => [version]))),
+    resources: oneOf(...resources),
+    operations: rarely(2, fc.constant(["*"]), fc.subarray(["CREATE", "UPDATE", "DELETE", "CONNECT"], { minLength: 2 })),
+    scope: rarely(4, oneOf("Cluster", "Namespaced"), oneOf("*", undefined)),
+  }),
+);
+
+const selector = (...others: object[]) =>
+  rarely(
+    3,
+    oneOf(
+      { matchLabels: { team: "a" } },
+      { matchExpressions: [{ key: "team", operator: "In", values: ["a", "b"] }] },
+      { matchExpressions: [{ key: "team", operator: "NotIn", values: ["b"] }] },
+      { matchExpressions: [{ key: "tier", operator: "Exists" }] },
+      { matchExpressions: [{ key: "tier", operator: "DoesNotExist" }] },
+      { matchLabels: { team: "a" }, matchExpressions: [{ key: "tier", operator: "DoesNotExist" }] },
+      ...others,
+    ),
+    oneOf({}, undefined),
+  );
+
+const byName = (operator: string) => ({
+  matchExpressions: [{ key: "kubernetes.io/metadata.name", operator, values: ["red", "new"] }],
+});
+
+/** Some of them fail for requests without a field. */
+const EXPRESSIONS = [
+  'request.userInfo.username != "alice"',
+  '"developers" in request.userInfo.groups || request.operation == "DELETE"',
+  "!has(request.subResource)",
+  'request.subResource != "status"',
+  'request.namespace != "blue"',
+  '!request.name.startsWith("stored")',
+  'request.resource.version == "v1"',
+  'request.kind.version == "v1"',
+  "request.requestKind.version == request.kind.version",
+  'request.requestResource.group != ""',
+  "request.dryRun",
+  "oldObject == null",
+  'object != null && object.apiVersion.endsWith("v1")',
+  'object.metadata.labels.team == "a"',
+  "!has(object.metadata.labels) || !has(object.metadata.labels.tier)",
+  'oldObject.?metadata.?labels.?team.orValue("") != "b"',
+  "object == null || !has(object.spec) || !has(object.spec.replicas) || object.spec.replicas % 2 == 1",
+  '!authorizer.group("admissionregistration.k8s.io").resource("validatingwebhookconfigurations").check("delete").allowed()',
+];
+
+export type Behavior = "allow" | "deny" | "fail" | "trace" | "set-team" | "set-tier" | "remove-team" | "add-sidecar";
+
+const webhook = (behavior: fc.Arbitrary<Behavior>, reinvocationPolicy: fc.Arbitrary<string | undefined>) =>
+  fc.record({
+    behavior,
+    reinvocationPolicy,
+    rules: fc.array(rule, { minLength: 1, maxLength: 3 }),
+    matchPolicy: oneOf("Exact", "Equivalent", undefined),
+    failurePolicy: oneOf("Fail", "Ignore", "Ignore", undefined),
+    namespaceSelector: selector(byName("In"), byName("NotIn")),
+    objectSelector: selector(),
+    expressions: rarely(3, fc.uniqueArray(oneOf(...EXPRESSIONS), { minLength: 1, maxLength: 2 }), fc.constant([])),
+  });
+
+const rejections = oneOf<Behavior[]>("deny", "fail");
+const changes = oneOf<Behavior[]>("allow", "trace", "trace", "set-team", "set-tier", "remove-team", "add-sidecar");
+
+export const mutatingWebhook = webhook(
+  rarely(12, rejections, changes),
+  oneOf("IfNeeded", "IfNeeded", "Never", undefined),
+);
+export const validatingWebhook = webhook(rarely(6, rejections, fc.constant<Behavior>("allow")), none);
+
+/** Returns the patch of a webhook. `trace` changes the object in each call, and the others only once. */
+export function getPatch(
+  name: string,
+  behavior: Behavior,
+  { object, subResource }: AdmissionRequest,
+): PatchOperation[] {
+  if (object?.metadata === undefined || ["allow", "deny", "fail"].includes(behavior)) return [];
+  const set = (path: string, value: unknown) => [{ op: "add", path, value }] as PatchOperation[];
+  const spec = object["spec"] as { replicas: number; containers?: { name: string }[] } | undefined;
+  // The API server discards the metadata of most subresources.
+  if (subResource === "scale") return set("/spec/replicas", (spec?.replicas ?? 0) + 1);
+  if (subResource === "status") return [];
+  const { labels: { team, ...labels } = {}, annotations = {} } = object.metadata;
+  switch (behavior) {
+    case "set-team":
+      return set("/metadata/labels", { ...labels, team: "a" });
+    case "set-tier":
+      return set("/metadata/labels", { ...labels, ...(team && { team }), tier: "web" });
+    case "remove-team":
+      return set("/metadata/labels", labels);
+    case "add-sidecar":
+      if (object.metadata["resourceVersion"] !== undefined || spec?.containers?.length !== 1) return [];
+      return set("/spec/containers/-", { name: "sidecar", image: "proxy:1", resources: { limits: { cpu: "1" } } });
+    default:
+      return set("/metadata/annotations", { ...annotations, trace: `${annotations["trace"] ?? ""} ${name}` });
+  }
+}
