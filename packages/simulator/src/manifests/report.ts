@@ -43,7 +43,7 @@ export interface ObjectReview {
   readonly diff?: readonly string[];
 }
 
-/** The output of `gatewright review --output json`. */
+/** The results of `gatewright review` for all files. */
 export interface ReviewReport {
   readonly objects: readonly ObjectReview[];
   /** Files and folders that were skipped, and the reasons. */

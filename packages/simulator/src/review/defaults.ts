@@ -1,5 +1,5 @@
 import type { KubernetesObject } from "@gatewright/core";
-import { isEqualData, isRecord, setDefaultRequests, toQuantity } from "@gatewright/core/k8s";
+import { isCustomGroup, isEqualData, isRecord, setDefaultRequests, toQuantity } from "@gatewright/core/k8s";
 import { asArray, asObject, getPath } from "../objects/unstructured.ts";
 import { CONTAINER, type Defaults, OBJECTS, POD_SPEC } from "./defaults-table.ts";
 
@@ -12,7 +12,7 @@ type Fields = Record<string, unknown>;
 export function applyDefaults(object: KubernetesObject): KubernetesObject {
   const type = `${object.apiVersion} ${object.kind}`;
   const table = OBJECTS[type];
-  const copy = (table === undefined ? structuredClone(object) : normalize(object)) as Fields;
+  const copy = decode(object);
   // The defaults of custom resources are not known.
   if (table === undefined) return copy as unknown as KubernetesObject;
   const template = asObject(getPath(copy, ...getTemplatePath(type)));
@@ -24,7 +24,15 @@ export function applyDefaults(object: KubernetesObject): KubernetesObject {
 
 /** Returns whether the API server decodes two objects to the same value. For example, `labels: {}` is no label. */
 export function isSameWhenDecoded(a: KubernetesObject, b: KubernetesObject): boolean {
-  return `${a.apiVersion} ${a.kind}` in OBJECTS ? isEqualData(normalize(a), normalize(b)) : isEqualData(a, b);
+  return isEqualData(decode(a), decode(b));
+}
+
+/** Returns a copy of an object as the API server has it after decoding. Custom resources stay as they are written. */
+function decode(object: KubernetesObject): Fields {
+  const { apiVersion, kind, metadata } = object;
+  if (`${apiVersion} ${kind}` in OBJECTS) return normalize(object) as Fields;
+  const isBuiltIn = metadata !== undefined && !isCustomGroup(String(apiVersion).split("/")[0] ?? "");
+  return { ...structuredClone(object), ...(isBuiltIn && { metadata: normalize(metadata) }) };
 }
 
 /** Path of the Pod template in an object, for kinds where this path is not `spec.template`. */
