@@ -1,10 +1,10 @@
-import {
-  type CallOptions,
-  type ClusterConnection,
-  type KubernetesObject,
-  type ResourceAttributes,
-  type UserInfo,
-  type WatchEvent,
+import type {
+  CallOptions,
+  ClusterConnection,
+  KubernetesObject,
+  ResourceAttributes,
+  UserInfo,
+  WatchEvent,
 } from "@gatewright/core";
 import { ACCESS_REVIEWS } from "@gatewright/core/cluster";
 import { applied } from "./server-side-apply.ts";

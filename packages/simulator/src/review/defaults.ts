@@ -29,9 +29,10 @@ export function isSameWhenDecoded(a: KubernetesObject, b: KubernetesObject): boo
 
 /** Returns a copy of an object as the API server has it after decoding. Custom resources stay as they are written. */
 function decode(object: KubernetesObject): Fields {
-  const { apiVersion, kind, metadata } = object;
+  // The object of a recorded review can lack any field.
+  const { apiVersion = "", kind, metadata } = object as Partial<KubernetesObject>;
   if (`${apiVersion} ${kind}` in OBJECTS) return normalize(object) as Fields;
-  const isBuiltIn = metadata !== undefined && !isCustomGroup(String(apiVersion).split("/")[0] ?? "");
+  const isBuiltIn = metadata !== undefined && !isCustomGroup(apiVersion.split("/")[0] ?? "");
   return { ...structuredClone(object), ...(isBuiltIn && { metadata: normalize(metadata) }) };
 }
 

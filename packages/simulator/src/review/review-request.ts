@@ -78,7 +78,12 @@ export function createRequestReview({
       // A manifest does not have all fields that a cluster adds, so a failed condition proves nothing.
       unknown: ["missing-fields"],
     });
-    return { calls: answers.map(({ effect: _, ...result }) => result), object, patch, skipped };
+    return {
+      calls: answers.map(({ endpoint, outcome, uncertainty }) => ({ endpoint, outcome, uncertainty })),
+      object,
+      patch,
+      skipped,
+    };
   };
 }
 

@@ -85,10 +85,12 @@ export async function admit(
   }
   const named = isList(webhooks) ? { [PLUGINS_WEBHOOK]: { plugins: webhooks } } : webhooks;
   const { cluster, namespaceLabels, close } = await openNamespace(named, request, options);
+  let pipeline: Pipeline | undefined;
   try {
-    const pipeline = await createPipeline({ webhooks: named, cluster, reconcile: false });
-    return await admitThrough(pipeline, request, namespaceLabels).finally(() => pipeline.close());
+    pipeline = await createPipeline({ webhooks: named, cluster, reconcile: false });
+    return await admitThrough(pipeline, request, namespaceLabels);
   } finally {
+    await pipeline?.close();
     await close();
   }
 }
