@@ -1,13 +1,8 @@
 import { setImmediate } from "node:timers/promises";
 import { GatewrightError, type Logger } from "@gatewright/core";
 import { createPipeline } from "@gatewright/core/review";
-import {
-  createGivenCluster,
-  createRequestReview,
-  indexClusterObjects,
-  parseHooks,
-  type RequestReview,
-} from "@gatewright/simulator";
+import { createRequestReview, indexClusterObjects, parseHooks, type RequestReview } from "@gatewright/simulator";
+import { createGivenCluster } from "@gatewright/simulator/cluster";
 import { getNamespaceSelectors, type InspectedConfigFile } from "@gatewright/server/config";
 import { createReceiverCheck, filterPlugins, getEntry } from "@gatewright/server/scan";
 import { registeredConfigurations } from "../doctor/input/read-config.ts";
