@@ -11,7 +11,7 @@ import { reviewCommand } from "./review/command.ts";
 import { serveCommand } from "./serve-command.ts";
 import { statusCommand } from "./status/command.ts";
 import type { ExitCode } from "./terminal/errors.ts";
-import { type CommandGroups, createProgram } from "./terminal/program.ts";
+import { type CommandGroups, createProgram } from "./arguments/program.ts";
 import { reportError } from "./terminal/report-error.ts";
 import type { Terminal } from "./terminal/terminal.ts";
 

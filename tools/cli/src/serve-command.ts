@@ -1,6 +1,6 @@
 import { runServer, type RunServerOptions } from "@gatewright/server/program";
 import { Command } from "commander";
-import { configOption, addExamples, wholeNumber } from "./terminal/program.ts";
+import { configOption, addExamples, wholeNumber } from "./arguments/program.ts";
 import type { Terminal } from "./terminal/terminal.ts";
 
 export function serveCommand(terminal: Terminal): Command {

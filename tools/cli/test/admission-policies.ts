@@ -1,4 +1,4 @@
-import { createAdmissionPolicies } from "../src/api-server/admission-policies.ts";
+import { createAdmissionPolicies } from "../src/manifests/objects/admission-policies.ts";
 import { parseConfig } from "@gatewright/server/config";
 
 /**

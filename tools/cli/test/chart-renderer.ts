@@ -9,7 +9,7 @@ import { after, before } from "mocha";
 import { parseAllDocuments } from "yaml";
 import { helmChart } from "../src/manifests/helm/helm-chart.ts";
 import type { Installation } from "../src/manifests/installation.ts";
-import type { ManifestObject } from "../src/manifests/manifest.ts";
+import type { ManifestObject } from "../src/manifests/objects/metadata.ts";
 
 /** The only plugin that users of the charts can add. */
 const POLICY = "@gatewright/policies/no-latest-tag";

@@ -1,5 +1,5 @@
 import { Command } from "commander";
-import { addExamples } from "../terminal/program.ts";
+import { addExamples } from "../arguments/program.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { createClientCommand } from "./create-client-command.ts";
 import { rotateCommand } from "./rotate-command.ts";

@@ -1,11 +1,11 @@
 import { posix } from "node:path";
 import { Command } from "commander";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
-import { configOption, addExamples, wholeNumber } from "../terminal/program.ts";
+import { configOption, addExamples, wholeNumber } from "../arguments/program.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { yamlText } from "@gatewright/simulator/manifests";
-import { DEFAULT_NAMESPACE } from "../cluster.ts";
-import { readServerNames, type ServerNames } from "../config-file/server-names.ts";
+import { DEFAULT_NAMESPACE } from "../arguments/cluster.ts";
+import { readServerNames, type ServerNames } from "../arguments/server-names.ts";
 
 interface Options {
   readonly config: string;
@@ -41,7 +41,7 @@ async function run(terminal: Terminal, { config, outputDir, path, days }: Option
   const notAfter = new Date(Date.now() + days * 86_400_000);
   const { createClientFiles } = await import("./create-client.ts");
   const { ca, files } = await createClientFiles(host, folder, notAfter);
-  const { writeFiles } = await import("../manifests/write-files.ts");
+  const { writeFiles } = await import("../files/write-files.ts");
   await writeFiles(terminal, outputDir, files, true);
   terminal.stderr.write(`
 The certificate is valid for calls to ${host} until ${notAfter.toISOString().slice(0, 10)}.

@@ -1,6 +1,6 @@
 import { Command } from "commander";
-import { addClusterOptions, type ClusterOptions, withCluster } from "../cluster.ts";
-import { addExamples, wholeNumber } from "../terminal/program.ts";
+import { addClusterOptions, type ClusterOptions, withCluster } from "../arguments/cluster.ts";
+import { addExamples, wholeNumber } from "../arguments/program.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import {
   addCertificateOptions,

@@ -1,6 +1,6 @@
 import type { Command } from "commander";
-import { DEFAULT_NAMESPACE } from "../cluster.ts";
-import { readServerNames, type ServerNames } from "../config-file/server-names.ts";
+import { DEFAULT_NAMESPACE } from "../arguments/cluster.ts";
+import { readServerNames, type ServerNames } from "../arguments/server-names.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 
 export interface CertificateOptions {

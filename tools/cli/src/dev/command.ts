@@ -1,6 +1,6 @@
 import { Command } from "commander";
-import { addClusterOptions } from "../cluster.ts";
-import { addExamples, configOption, skipOption, wholeNumber } from "../terminal/program.ts";
+import { addClusterOptions } from "../arguments/cluster.ts";
+import { addExamples, configOption, skipOption, wholeNumber } from "../arguments/program.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import type { DevOptions } from "./open-cluster.ts";
 

@@ -4,7 +4,7 @@ import { networkInterfaces, userInfo } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { createInterface } from "node:readline/promises";
 import type { ClusterConnection, WebhookEndpoint } from "@gatewright/core";
-import { type ClusterOptions, openCluster } from "../cluster.ts";
+import { type ClusterOptions, openCluster } from "../arguments/cluster.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import { shellQuote } from "../terminal/output.ts";
 import type { Terminal } from "../terminal/terminal.ts";

@@ -17,7 +17,7 @@ import {
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { checkTypes } from "./check-types.ts";
-import { explainMatch } from "./explain-match.ts";
+import { explainMatch } from "../inspect/explain-match.ts";
 import { formatReview } from "./format-review.ts";
 import { type Forwarder, forwardRequests } from "./forward-requests.ts";
 import { type DevCluster, type DevOptions, openUserCluster, startOwnCluster } from "./open-cluster.ts";

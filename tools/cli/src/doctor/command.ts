@@ -1,11 +1,11 @@
 import { Command, Option } from "commander";
 import { createColors, type OutputFormat, outputOption, writeOutput } from "../terminal/output.ts";
 import { CommandError, exitWith, exitCodes } from "../terminal/errors.ts";
-import { addExamples, excludeOption } from "../terminal/program.ts";
+import { addExamples, excludeOption } from "../arguments/program.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { isAtLeast, type Severity } from "./finding.ts";
-import { type ClusterOptions, withCluster } from "../cluster.ts";
-import type { DoctorInput } from "./input/read-cluster.ts";
+import { type ClusterOptions, withCluster } from "../arguments/cluster.ts";
+import type { DoctorInput } from "./read-cluster.ts";
 import { type Report, reportText } from "./report.ts";
 
 interface DoctorOptions extends ClusterOptions {
@@ -88,7 +88,7 @@ async function readSnapshot(
     );
   }
   if (!isOffline) {
-    const { readCluster } = await import("./input/read-cluster.ts");
+    const { readCluster } = await import("./read-cluster.ts");
     return withCluster(terminal, options, readCluster);
   }
   const { readManifests } = await import("../files/read-manifests.ts");
@@ -99,7 +99,7 @@ async function readSnapshot(
   }
   const notes = [...unread, ...found.notes];
   const isPartial = unread.length > 0;
-  const { readConfig } = await import("./input/read-config.ts");
+  const { readConfig } = await import("./read-config.ts");
   const own = config === undefined ? { objects: [], notes: [] } : await readConfig(terminal, config);
   return {
     snapshot: { objects: [...objects, ...own.objects], complete: false },

@@ -5,7 +5,7 @@ import { createTestTerminal } from "../../test/test-terminal.ts";
 import { inspectWebhooks } from "./run-checks.ts";
 import type { SourceObject } from "@gatewright/simulator";
 import { readManifests } from "../files/read-manifests.ts";
-import { readConfig } from "./input/read-config.ts";
+import { readConfig } from "./read-config.ts";
 
 const cwd = fileURLToPath(new URL("../../test/doctor/", import.meta.url));
 const terminal = createTestTerminal({ cwd });

@@ -1,6 +1,6 @@
 import { Command, Option } from "commander";
-import { addServerOptions, selectServer, type ServerSelection } from "../cluster.ts";
-import { addExamples, wholeNumber } from "../terminal/program.ts";
+import { addServerOptions, selectServer, type ServerSelection } from "../arguments/cluster.ts";
+import { addExamples, wholeNumber } from "../arguments/program.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 
 interface Options extends ServerSelection {
@@ -27,7 +27,7 @@ export function inspectCommand(terminal: Terminal): Command {
       wholeNumber(1, 65_535),
     )
     .action(async (options: Options) => {
-      const { runInspect, runRecord } = await import("./run.ts");
+      const { runInspect, runRecord } = await import("./run-inspect.ts");
       const { output, ...server } = await selectServer(terminal, options);
       if (output === undefined) await runInspect(terminal, server);
       else await runRecord(terminal, { ...server, output });

@@ -6,7 +6,7 @@ import { isLoopback } from "../doctor/webhooks.ts";
 import type { ConfigFile } from "@gatewright/server";
 import type { InspectedConfigFile } from "@gatewright/server/config";
 import { getEntry } from "@gatewright/server/scan";
-import { DEFAULT_NAMESPACE } from "../cluster.ts";
+import { DEFAULT_NAMESPACE } from "../arguments/cluster.ts";
 import { type Installation, monitoringKeys } from "./installation.ts";
 import { isImageReference } from "./resources.ts";
 

@@ -1,6 +1,6 @@
 import { Command, Option } from "commander";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
-import { configOption, addExamples } from "../terminal/program.ts";
+import { configOption, addExamples } from "../arguments/program.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import type { Format } from "./formats.ts";
 
@@ -57,6 +57,6 @@ async function write(terminal: Terminal, { config, image, output, outputDir }: M
     for (const text of files.values()) terminal.stdout.write(text);
     return;
   }
-  const { writeFiles } = await import("./write-files.ts");
+  const { writeFiles } = await import("../files/write-files.ts");
   await writeFiles(terminal, outputDir, files);
 }

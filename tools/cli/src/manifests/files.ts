@@ -1,5 +1,5 @@
 import { yamlText } from "@gatewright/simulator/manifests";
-import type { ManifestObject } from "./manifest.ts";
+import type { ManifestObject } from "./objects/metadata.ts";
 
 const NAME_REFERENCES = "name-references.yaml";
 

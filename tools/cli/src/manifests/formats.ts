@@ -1,5 +1,5 @@
 import { CommandError, exitCodes } from "../terminal/errors.ts";
-import { version } from "../terminal/program.ts";
+import { version } from "../arguments/program.ts";
 import { type Files, kustomizeBase, yamlStream } from "./files.ts";
 import { manifests } from "./manifests.ts";
 import { configMapPrefix } from "./objects/config-map.ts";

@@ -10,7 +10,7 @@ import { after, before, describe, it } from "mocha";
 import { parseAllDocuments, stringify } from "yaml";
 import { createTestTerminal } from "../../test/test-terminal.ts";
 import { runGatewright } from "../run-gatewright.ts";
-import type { ManifestObject } from "./manifest.ts";
+import type { ManifestObject } from "./objects/metadata.ts";
 
 const run = promisify(execFile);
 const cwd = fileURLToPath(new URL("../../test/configurations/", import.meta.url));

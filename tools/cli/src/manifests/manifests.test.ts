@@ -9,7 +9,7 @@ import { useConfigurations } from "../../test/configuration-folder.ts";
 import { expectSnapshot } from "../../test/snapshot.ts";
 import { createTestTerminal } from "../../test/test-terminal.ts";
 import { runGatewright } from "../run-gatewright.ts";
-import type { ManifestObject } from "./manifest.ts";
+import type { ManifestObject } from "./objects/metadata.ts";
 
 const CONFIGURATIONS = fileURLToPath(new URL("../../test/configurations/", import.meta.url));
 

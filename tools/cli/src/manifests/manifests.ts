@@ -1,5 +1,5 @@
 import type { Installation } from "./installation.ts";
-import type { ManifestObject } from "./manifest.ts";
+import type { ManifestObject } from "./objects/metadata.ts";
 import { certificateObject } from "./objects/certificate.ts";
 import { configMapObject } from "./objects/config-map.ts";
 import { deploymentObject, podDisruptionBudgetObject } from "./objects/deployment.ts";

@@ -4,18 +4,18 @@ import { ConfigurationError, type ConfigurationIssue, describeServer, type Serve
 import { createIssue } from "@gatewright/core/config";
 import { forbiddenExclusions } from "@gatewright/kubernetes/registration";
 import { asObject } from "@gatewright/simulator/unstructured";
-import { createAdmissionPolicies } from "../api-server/admission-policies.ts";
+import { createAdmissionPolicies } from "./objects/admission-policies.ts";
 import { inspectConfigFile, type InspectedConfigFile } from "@gatewright/server/config";
 import { PUBLISHED_IMAGE } from "./published-image.ts";
-import { DEFAULT_NAMESPACE, DEFAULT_PORT } from "../cluster.ts";
+import { DEFAULT_NAMESPACE, DEFAULT_PORT } from "../arguments/cluster.ts";
 import { shellQuote } from "../terminal/output.ts";
-import { version } from "../terminal/program.ts";
+import { version } from "../arguments/program.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { DASHBOARD_LABELS, type Installation, type Labelled } from "./installation.ts";
-import type { ManifestObject } from "./manifest.ts";
+import type { ManifestObject } from "./objects/metadata.ts";
 import { getConfigMapName } from "./objects/config-map.ts";
 import { egressRules, listProxies } from "./objects/network-policy.ts";
-import { getAccess } from "./rbac.ts";
+import { getAccess } from "./permissions.ts";
 import { MEASURED_RESOURCES } from "./resources.ts";
 import { checkInstallation, checkPluginFiles, checkPluginConfigs, isBeside } from "./check-installation.ts";
 

@@ -1,11 +1,11 @@
 import { resolve } from "node:path";
 import { Command } from "commander";
 import type { WebhookConfiguration } from "@gatewright/kubernetes";
-import { configOption, addExamples, wholeNumber } from "../terminal/program.ts";
+import { configOption, addExamples, wholeNumber } from "../arguments/program.ts";
 import { type OutputFormat, outputOption, writeOutput } from "../terminal/output.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Terminal } from "../terminal/terminal.ts";
-import { DEFAULT_NAMESPACE, addClusterOptions, type ClusterOptions, withCluster } from "../cluster.ts";
+import { DEFAULT_NAMESPACE, addClusterOptions, type ClusterOptions, withCluster } from "../arguments/cluster.ts";
 
 interface Options extends ClusterOptions {
   readonly config: string;

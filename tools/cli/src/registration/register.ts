@@ -24,7 +24,7 @@ import { readCaFile } from "./read-ca-file.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Print } from "../terminal/progress.ts";
 import type { Terminal } from "../terminal/terminal.ts";
-import { DEFAULT_NAMESPACE, DEFAULT_PORT } from "../cluster.ts";
+import { DEFAULT_NAMESPACE, DEFAULT_PORT } from "../arguments/cluster.ts";
 
 /**
  * Options of the function `register`. Without `timeoutSeconds`, the function does not wait for the rollout of the

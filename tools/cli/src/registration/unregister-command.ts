@@ -2,10 +2,10 @@ import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { Command } from "commander";
 import { exitWith, exitCodes } from "../terminal/errors.ts";
-import { configOption, addExamples } from "../terminal/program.ts";
+import { configOption, addExamples } from "../arguments/program.ts";
 import { type OutputFormat, outputOption, writeOutput } from "../terminal/output.ts";
 import type { Terminal } from "../terminal/terminal.ts";
-import { addClusterOptions, type ClusterOptions, withCluster } from "../cluster.ts";
+import { addClusterOptions, type ClusterOptions, withCluster } from "../arguments/cluster.ts";
 
 interface Options extends ClusterOptions {
   readonly config: string;
@@ -46,7 +46,7 @@ async function run(terminal: Terminal, options: Options, isMissing: boolean): Pr
   const result = await withCluster(terminal, options, async (connection) => {
     if (isMissing && options.name === undefined) await checkOnlyServer(connection);
     const result = await unregister(connection, named, dryRun);
-    const { listInstalled, toDeleteCommand } = await import("../api-server/installed-policies.ts");
+    const { listInstalled, toDeleteCommand } = await import("../manifests/installed-policies.ts");
     // The webhooks are unregistered, so an error here must not fail the command.
     const policies = await listInstalled(connection, named.installation?.split("/")[1] ?? named.name).catch(() => []);
     if (policies.length === 0) return result;

@@ -9,8 +9,8 @@ import {
 } from "@gatewright/kubernetes/registration";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Terminal } from "../terminal/terminal.ts";
-import { DEFAULT_NAMESPACE } from "../cluster.ts";
-import { readServerNames } from "../config-file/server-names.ts";
+import { DEFAULT_NAMESPACE } from "../arguments/cluster.ts";
+import { readServerNames } from "../arguments/server-names.ts";
 
 export interface Unregistered {
   readonly deleted: readonly RemovedConfiguration[];

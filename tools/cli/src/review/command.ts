@@ -1,10 +1,10 @@
 import { basename, dirname, resolve } from "node:path";
 import type { KubernetesObject, UserInfo } from "@gatewright/core";
 import { Command, Option } from "commander";
-import { writeFiles } from "../manifests/write-files.ts";
-import { addClusterOptions, type ClusterOptions, withCluster } from "../cluster.ts";
+import { writeFiles } from "../files/write-files.ts";
+import { addClusterOptions, type ClusterOptions, withCluster } from "../arguments/cluster.ts";
 import { CommandError, exitCodes, exitWith } from "../terminal/errors.ts";
-import { addExamples, collect, configOption, excludeOption, failOnOption, skipOption } from "../terminal/program.ts";
+import { addExamples, collect, configOption, excludeOption, failOnOption, skipOption } from "../arguments/program.ts";
 import { withProgress } from "../terminal/progress.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { isWarning } from "./output/format-text.ts";
@@ -102,7 +102,7 @@ async function run(terminal: Terminal, files: readonly string[], options: Option
     if (skip !== undefined) {
       throw new CommandError("--skip needs manifests, not recorded reviews", exitCodes.wrongUsage);
     }
-    const { replayReviews } = await import("../replay/replay-reviews.ts");
+    const { replayReviews } = await import("./replay/replay-reviews.ts");
     return replayReviews(terminal, files, options);
   }
   const { inspectConfigFile } = await import("@gatewright/server/config");
@@ -112,7 +112,7 @@ async function run(terminal: Terminal, files: readonly string[], options: Option
     skip,
   });
   if (cluster) {
-    const { reviewCluster } = await import("../scan/review-cluster.ts");
+    const { reviewCluster } = await import("./review-cluster.ts");
     return reviewCluster(terminal, config, options);
   }
   if (snapshot !== undefined) {

@@ -1,10 +1,10 @@
 import { Command } from "commander";
-import { addServerOptions, selectServer, type ServerSelection, withCluster } from "../cluster.ts";
+import { addServerOptions, selectServer, type ServerSelection, withCluster } from "../arguments/cluster.ts";
 import { findConfig } from "@gatewright/server/program";
-import { readServerNames } from "../config-file/server-names.ts";
+import { readServerNames } from "../arguments/server-names.ts";
 import { exitCodes, exitWith } from "../terminal/errors.ts";
 import { createColors, type OutputFormat, outputOption, writeOutput } from "../terminal/output.ts";
-import { addExamples } from "../terminal/program.ts";
+import { addExamples } from "../arguments/program.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 
 interface StatusOptions extends ServerSelection {

@@ -1,11 +1,11 @@
 import { resolve } from "node:path";
 import type { ClusterConnection } from "@gatewright/core";
 import { CONFIGURATIONS, DEPLOYMENTS, INSTALLATION_ANNOTATION } from "@gatewright/kubernetes/registration";
-import { createAdmissionPolicies } from "../api-server/admission-policies.ts";
-import { comparePolicies, listInstalled, toDeleteCommand } from "../api-server/installed-policies.ts";
+import { createAdmissionPolicies } from "../manifests/objects/admission-policies.ts";
+import { comparePolicies, listInstalled, toDeleteCommand } from "../manifests/installed-policies.ts";
 import { hasServer, inspectConfigFile } from "@gatewright/server/config";
-import type { ServerNames } from "../config-file/server-names.ts";
-import { toLabelSelector } from "../manifests/manifest.ts";
+import type { ServerNames } from "../arguments/server-names.ts";
+import { toLabelSelector } from "../manifests/objects/metadata.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { attempt, type StatusRow } from "./read-status.ts";
 

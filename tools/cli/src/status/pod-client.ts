@@ -14,7 +14,7 @@ import {
   type V1ContainerStatus,
   type V1Pod,
 } from "@kubernetes/client-node";
-import type { ClusterOptions } from "../cluster.ts";
+import type { ClusterOptions } from "../arguments/cluster.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 
 /** Reads the Pods of a server, and connects to them. A refused call is an Error with the API server's message. */

@@ -8,7 +8,7 @@ import {
   plainInstallation,
   withConfiguration,
 } from "../../../test/installations.ts";
-import type { ManifestObject } from "../manifest.ts";
+import type { ManifestObject } from "../objects/metadata.ts";
 import { manifests } from "../manifests.ts";
 
 describe("Helm chart, rendered by helm", () => {

@@ -1,4 +1,4 @@
-import { namespaced } from "../manifest.ts";
+import { namespaced } from "./metadata.ts";
 import type { Installation } from "../installation.ts";
 
 /**

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import type { ObjectToWrite } from "@gatewright/core";
-import { namespaced } from "../manifest.ts";
+import { namespaced } from "./metadata.ts";
 import { type Installation, paths } from "../installation.ts";
 
 // Annotations that prevent Argo CD and Flux from deleting a ConfigMap that is no longer in the manifests. Replicas of

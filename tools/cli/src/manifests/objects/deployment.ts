@@ -1,7 +1,7 @@
 import type { ObjectToWrite } from "@gatewright/core";
 import { REPLACEMENT_SECONDS } from "@gatewright/kubernetes/registration";
 import { type Installation, paths } from "../installation.ts";
-import { namespaced, objectLabels, selectorLabels } from "../manifest.ts";
+import { namespaced, objectLabels, selectorLabels } from "./metadata.ts";
 import { heapMebibytes } from "../resources.ts";
 import { rulesAnnotation } from "./rbac.ts";
 

@@ -1,7 +1,7 @@
 import type { ObjectToWrite } from "@gatewright/core";
-import { namespaced } from "../manifest.ts";
+import { namespaced } from "./metadata.ts";
 import type { Installation } from "../installation.ts";
-import { monitoringQueries } from "../monitoring-queries.ts";
+import { monitoringQueries } from "./monitoring-queries.ts";
 
 export function grafanaDashboardObject(
   installation: Installation,

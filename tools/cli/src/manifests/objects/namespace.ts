@@ -1,6 +1,6 @@
 import type { ObjectToWrite } from "@gatewright/core";
 import type { Installation } from "../installation.ts";
-import { clusterScoped, namespaced } from "../manifest.ts";
+import { clusterScoped, namespaced } from "./metadata.ts";
 
 /** Returns the strictest Pod Security level that allows the server's Pods. */
 export function getPodSecurityLevel({ hostNetwork }: Pick<Installation, "hostNetwork">): string {

@@ -1,7 +1,7 @@
 import { isIP } from "node:net";
 import type { ObjectToWrite, ServerDescription } from "@gatewright/core";
 import type { Installation } from "../installation.ts";
-import { namespaced, selectorLabels } from "../manifest.ts";
+import { namespaced, selectorLabels } from "./metadata.ts";
 
 const TCP = { protocol: "TCP" } as const;
 // Ports of the API servers behind the Service `kubernetes`, in most clouds and with kubeadm.

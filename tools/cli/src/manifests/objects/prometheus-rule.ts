@@ -1,6 +1,6 @@
-import { namespaced } from "../manifest.ts";
+import { namespaced } from "./metadata.ts";
 import type { Installation } from "../installation.ts";
-import { monitoringQueries } from "../monitoring-queries.ts";
+import { monitoringQueries } from "./monitoring-queries.ts";
 
 /** Returns the server's alerts as a PrometheusRule. docs/operations.md says what to do for each alert. */
 export function prometheusRuleObject(

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import type { ObjectToWrite } from "@gatewright/core";
 import { getReportsName, getRolloutRoleName, RULES_ANNOTATION } from "@gatewright/kubernetes/registration";
 import type { Installation } from "../installation.ts";
-import { clusterScoped, type ManifestObject, namespaced } from "../manifest.ts";
+import { clusterScoped, type ManifestObject, namespaced } from "./metadata.ts";
 
 const API = "rbac.authorization.k8s.io";
 

@@ -1,6 +1,6 @@
 import type { ObjectToWrite } from "@gatewright/core";
 import type { Installation } from "../installation.ts";
-import { namespaced, selectorLabels } from "../manifest.ts";
+import { namespaced, selectorLabels } from "./metadata.ts";
 
 export function serviceObject(installation: Installation) {
   const { servicePort, metricsPort } = installation;

@@ -1,5 +1,5 @@
 import { jsonText } from "../../terminal/output.ts";
-import { version } from "../../terminal/program.ts";
+import { version } from "../../arguments/program.ts";
 import { listProblems } from "./list-problems.ts";
 import type { ReviewReport } from "@gatewright/simulator/manifests";
 

@@ -1,6 +1,6 @@
 import { basename, dirname, relative, resolve } from "node:path";
 import { InvalidArgumentError } from "commander";
-import { writeFiles } from "../../manifests/write-files.ts";
+import { writeFiles } from "../../files/write-files.ts";
 import { createColors, jsonText } from "../../terminal/output.ts";
 import type { Terminal } from "../../terminal/terminal.ts";
 import { formatGithub } from "./format-github.ts";

@@ -6,15 +6,15 @@ import { type ApiResponse, type ControlPlane, waitUntil } from "@gatewright/test
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import { parse } from "yaml";
-import { loadBothWays } from "../../test/admission-policies.ts";
-import { type Policy, readPolicies } from "../../../../packages/policies/test/policies.ts";
+import { loadBothWays } from "../../../test/admission-policies.ts";
+import { type Policy, readPolicies } from "../../../../../packages/policies/test/policies.ts";
 
 const LABEL = "gatewright.dev/example";
 /** A namespace without policies. */
 const PLAIN = "plain";
 const policies = (await readPolicies()).filter(({ celText }) => celText !== undefined);
 const edgeCases = parse(
-  readFileSync(new URL("../../../../packages/policies/test/edge-cases.yaml", import.meta.url), "utf8"),
+  readFileSync(new URL("../../../../../packages/policies/test/edge-cases.yaml", import.meta.url), "utf8"),
 ) as {
   images: string[];
   pods: object[];

@@ -1,8 +1,8 @@
 import type { ClusterConnection } from "@gatewright/core";
-import type { Print } from "../../terminal/progress.ts";
+import type { Print } from "../terminal/progress.ts";
 import { parseHooks, type SourceObject } from "@gatewright/simulator";
-import type { Snapshot } from "../inventory.ts";
-import { isWebhook } from "../webhooks.ts";
+import type { Snapshot } from "./inventory.ts";
+import { isWebhook } from "./webhooks.ts";
 
 const TIMEOUT_MS = 30_000;
 

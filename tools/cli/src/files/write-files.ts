@@ -3,7 +3,7 @@ import { lstat, mkdir, rm, writeFile } from "node:fs/promises";
 import { dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Terminal } from "../terminal/terminal.ts";
-import type { Files } from "./files.ts";
+import type { Files } from "../manifests/files.ts";
 
 /**
  * Writes files into a folder, and prints their paths on standard error. Existing files and links are replaced. Other

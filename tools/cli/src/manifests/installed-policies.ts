@@ -1,7 +1,7 @@
 import { type ClusterConnection, ClusterError, type KubernetesObject } from "@gatewright/core";
 import { getPlural } from "@gatewright/core/k8s";
-import { type ManifestObject, toLabelSelector } from "../manifests/manifest.ts";
-import { CONTENT, ORIGINAL_NAME } from "./admission-policies.ts";
+import { type ManifestObject, toLabelSelector } from "./objects/metadata.ts";
+import { CONTENT, ORIGINAL_NAME } from "./objects/admission-policies.ts";
 
 type Named = Pick<KubernetesObject, "kind" | "metadata">;
 

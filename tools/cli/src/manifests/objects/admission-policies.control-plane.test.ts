@@ -7,10 +7,10 @@ import { type ControlPlane, waitUntil } from "@gatewright/testing/control-plane"
 import { expect } from "chai";
 import { afterEach, before, describe, it } from "mocha";
 import { configFolders } from "@gatewright/test-helpers/config-folder";
-import { testCa } from "../../test/test-ca.ts";
-import { createTestTerminal } from "../../test/test-terminal.ts";
+import { testCa } from "../../../test/test-ca.ts";
+import { createTestTerminal } from "../../../test/test-terminal.ts";
 import { loadConfigFile } from "@gatewright/server";
-import { runGatewright } from "../run-gatewright.ts";
+import { runGatewright } from "../../run-gatewright.ts";
 
 const moved = (name: string, settings: object = {}) => ({
   plugin: `@gatewright/policies/${name}`,

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { Command, InvalidArgumentError, Option } from "commander";
 import { DEFAULT_CONFIG } from "@gatewright/server/program";
-import type { Terminal } from "./terminal.ts";
+import type { Terminal } from "../terminal/terminal.ts";
 
 /** The subcommands, by their heading in `gatewright --help`. */
 export type CommandGroups = Readonly<Record<string, readonly ((terminal: Terminal) => Command)[]>>;

@@ -4,7 +4,7 @@ import { expect } from "chai";
 import { describe, it } from "mocha";
 import { parseAllDocuments } from "yaml";
 import { createTestTerminal } from "../../test/test-terminal.ts";
-import { selectServer } from "../cluster.ts";
+import { selectServer } from "./cluster.ts";
 import { namedInstallation } from "../registration/unregister.ts";
 import { runGatewright } from "../run-gatewright.ts";
 

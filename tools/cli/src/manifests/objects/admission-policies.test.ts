@@ -5,9 +5,9 @@ import { expect } from "chai";
 import { describe, it } from "mocha";
 import { parse, parseAllDocuments, stringify } from "yaml";
 import { configFolders, pluginModule } from "@gatewright/test-helpers/config-folder";
-import { createTestTerminal } from "../../test/test-terminal.ts";
+import { createTestTerminal } from "../../../test/test-terminal.ts";
 import { loadConfigFile } from "@gatewright/server";
-import { runGatewright } from "../run-gatewright.ts";
+import { runGatewright } from "../../run-gatewright.ts";
 
 const policy = (name: string, settings: object = {}) => ({
   plugin: `@gatewright/policies/${name}`,

@@ -5,9 +5,9 @@ import { createInterface } from "node:readline";
 import { isRecord } from "@gatewright/core/k8s";
 import type { RecordedReview } from "@gatewright/inspector";
 import jsonPatch from "fast-json-patch";
-import { CommandError, exitCodes } from "../terminal/errors.ts";
-import type { Print } from "../terminal/progress.ts";
-import type { Terminal } from "../terminal/terminal.ts";
+import { CommandError, exitCodes } from "../../terminal/errors.ts";
+import type { Print } from "../../terminal/progress.ts";
+import type { Terminal } from "../../terminal/terminal.ts";
 
 /** A request to the API server, with its reviews by all webhooks. */
 export interface RecordedRequest {

@@ -2,7 +2,7 @@ import type { Readable } from "node:stream";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { configFolders, pluginModule } from "@gatewright/test-helpers/config-folder";
-import { startGatewright } from "../../test/serve-process.ts";
+import { startGatewright } from "../test/serve-process.ts";
 
 const LOOP = "for (;;);";
 

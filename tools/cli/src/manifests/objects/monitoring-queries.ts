@@ -1,4 +1,4 @@
-import type { Installation } from "./installation.ts";
+import type { Installation } from "../installation.ts";
 
 /** Returns the PromQL queries that both the Prometheus alerts and the Grafana dashboard use. */
 export function monitoringQueries({ name, webhookNames }: Pick<Installation, "name" | "webhookNames">) {

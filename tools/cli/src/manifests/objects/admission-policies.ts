@@ -3,11 +3,11 @@ import { ConfigurationError, type ConfigurationIssue, describeServer, type Label
 import { createIssue, loadWebhooks } from "@gatewright/core/config";
 import { isRecord, workloadRules } from "@gatewright/core/k8s";
 import { forbiddenExclusions, registrationSettings, toRegisteredWebhook } from "@gatewright/kubernetes/registration";
-import { DEFAULT_NAMESPACE } from "../cluster.ts";
+import { DEFAULT_NAMESPACE } from "../../arguments/cluster.ts";
 import { type FileEntry, hasServer, type InspectedConfigFile } from "@gatewright/server/config";
 import { type CelSource, type NamedExpression, readCelSource } from "@gatewright/server/policies";
 import { toLiteral, toRegularExpression } from "./cel-literals.ts";
-import { clusterScoped, type ManifestObject } from "../manifests/manifest.ts";
+import { clusterScoped, type ManifestObject } from "./metadata.ts";
 
 type LoadedPlugin = Awaited<ReturnType<typeof loadWebhooks>>[number]["plugins"][number];
 

@@ -1,8 +1,8 @@
-import { type ClusterOptions, withCluster } from "../cluster.ts";
+import { type ClusterOptions, withCluster } from "../arguments/cluster.ts";
 import type { InspectedConfigFile } from "@gatewright/server/config";
 import { scanCluster, type ScanReport, type ScanWarning, type Violation } from "@gatewright/server/scan";
-import { registeredConfigurations } from "../doctor/input/read-config.ts";
-import { type Output, writeOutputs } from "../review/output/write-report.ts";
+import { registeredConfigurations } from "../doctor/read-config.ts";
+import { type Output, writeOutputs } from "./output/write-report.ts";
 import { CommandError, exitWith, exitCodes } from "../terminal/errors.ts";
 import { formatTable, jsonText, oneLine } from "../terminal/output.ts";
 import { createPluginLogger } from "../terminal/plugin-log.ts";

@@ -1,4 +1,4 @@
-import type { Installation } from "./installation.ts";
+import type { Installation } from "../installation.ts";
 
 export interface ManifestObject {
   readonly apiVersion: string;

@@ -2,13 +2,13 @@ import { resolve } from "node:path";
 import { describeServer } from "@gatewright/core";
 import { type WebhookConfiguration, webhookConfigurations } from "@gatewright/kubernetes";
 import { registrationSettings } from "@gatewright/kubernetes/registration";
-import { createAdmissionPolicies, selectConditions } from "../../api-server/admission-policies.ts";
+import { createAdmissionPolicies, selectConditions } from "../manifests/objects/admission-policies.ts";
 import { inspectConfigFile, type InspectedConfigFile } from "@gatewright/server/config";
 import { listMovable } from "@gatewright/server/policies";
-import type { Terminal } from "../../terminal/terminal.ts";
-import { manifests } from "../../manifests/manifests.ts";
-import { planInstallation } from "../../manifests/plan-installation.ts";
-import { DEFAULT_NAMESPACE } from "../../cluster.ts";
+import type { Terminal } from "../terminal/terminal.ts";
+import { manifests } from "../manifests/manifests.ts";
+import { planInstallation } from "../manifests/plan-installation.ts";
+import { DEFAULT_NAMESPACE } from "../arguments/cluster.ts";
 import type { SourceObject } from "@gatewright/simulator";
 
 /**

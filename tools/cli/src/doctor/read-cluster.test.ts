@@ -2,8 +2,8 @@ import { type ClusterConnection, ClusterError, type KubernetesObject } from "@ga
 import { createFakeCluster } from "@gatewright/testing";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { getIds, server, validating, webhook } from "../../../test/doctor/cluster.ts";
-import { inspectWebhooks } from "../run-checks.ts";
+import { getIds, server, validating, webhook } from "../../test/doctor/cluster.ts";
+import { inspectWebhooks } from "./run-checks.ts";
 import { readCluster } from "./read-cluster.ts";
 
 const nobody = (): void => {};

@@ -5,8 +5,8 @@ import { isDeepStrictEqual } from "node:util";
 import { isRecord } from "@gatewright/core/k8s";
 import { findOrBuildControlPlane } from "@gatewright/test-helpers";
 import { startControlPlane } from "@gatewright/testing/control-plane";
-import { recordRequests } from "./record-requests.ts";
-import { samples } from "./samples.ts";
+import { recordRequests } from "../test/review/record-requests.ts";
+import { samples } from "../test/review/samples.ts";
 
 /** An object before and after the API server added default values. */
 type Pair = readonly [sent: unknown, received: unknown];
@@ -115,4 +115,4 @@ export const POD_SPEC: Defaults = ${JSON.stringify(omit(podSpec, (path) => /^(?:
 /** Default values for each kind of object, without the fields of Pod templates. */
 export const OBJECTS: Readonly<Record<string, Defaults>> = ${JSON.stringify(Object.fromEntries(objects))};
 `;
-await writeFile(join(import.meta.dirname, "../../../../packages/simulator/src/review/defaults-table.ts"), text);
+await writeFile(join(import.meta.dirname, "../../../packages/simulator/src/review/defaults-table.ts"), text);

@@ -6,10 +6,10 @@ import { createFakeCluster, creates } from "@gatewright/testing";
 import { applyPatch } from "@gatewright/core/k8s";
 import { expect } from "chai";
 import { before, describe, it } from "mocha";
-import { useConfigurations } from "../../test/configuration-folder.ts";
-import { createTestTerminal } from "../../test/test-terminal.ts";
+import { useConfigurations } from "../../../test/configuration-folder.ts";
+import { createTestTerminal } from "../../../test/test-terminal.ts";
 import { loadConfigFile } from "@gatewright/server";
-import { runGatewright } from "../run-gatewright.ts";
+import { runGatewright } from "../../run-gatewright.ts";
 import type { ReplayReport } from "./compare-policies.ts";
 
 const CORE = import.meta.resolve("@gatewright/core");

@@ -1,4 +1,4 @@
-import { type createColors, oneLine, type Style } from "../terminal/output.ts";
+import { type createColors, oneLine, type Style } from "../../terminal/output.ts";
 import type { Effect, ReplayReport } from "./compare-policies.ts";
 
 const EFFECTS: Readonly<Record<Effect, readonly [title: string, style: Style]>> = {

@@ -3,9 +3,9 @@ import { resolve } from "node:path";
 import type { ClusterConnection } from "@gatewright/core";
 import type { Command } from "commander";
 import { DEFAULT_CONFIG, findConfig } from "@gatewright/server/program";
-import { readServerNames, type ServerNames } from "./config-file/server-names.ts";
-import { type Print, withProgress } from "./terminal/progress.ts";
-import type { Terminal } from "./terminal/terminal.ts";
+import { readServerNames, type ServerNames } from "./server-names.ts";
+import { type Print, withProgress } from "../terminal/progress.ts";
+import type { Terminal } from "../terminal/terminal.ts";
 
 /** Namespace in which `gatewright manifests` installs the server by default. */
 export const DEFAULT_NAMESPACE = "gatewright-system";

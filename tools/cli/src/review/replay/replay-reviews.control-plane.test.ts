@@ -6,10 +6,10 @@ import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
 import { type ControlPlane, registerServer } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { before, describe, it } from "mocha";
-import { useConfigurations } from "../../test/configuration-folder.ts";
-import { createTestTerminal } from "../../test/test-terminal.ts";
+import { useConfigurations } from "../../../test/configuration-folder.ts";
+import { createTestTerminal } from "../../../test/test-terminal.ts";
 import { loadConfigFile } from "@gatewright/server";
-import { runGatewright } from "../run-gatewright.ts";
+import { runGatewright } from "../../run-gatewright.ts";
 import type { ReplayReport } from "./compare-policies.ts";
 
 /** Adds a container to Pods, and denies Pods with the host's network. */
