@@ -5,7 +5,7 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { build } from "esbuild";
-import { readLicenses } from "./read-licenses.ts";
+import { readLicenses } from "../ui/src/read-licenses.ts";
 
 const source = join(import.meta.dirname, "page");
 const target = join(import.meta.dirname, "dist/page");

@@ -5,7 +5,7 @@ import { basename, join } from "node:path";
 import type { KubernetesObject, Plugin } from "@gatewright/core";
 import runAsNonRoot from "@gatewright/plugin-run-as-nonroot";
 import { parse } from "yaml";
-import { toYaml } from "../../packages/inspector/page/yaml.ts";
+import { toYaml } from "../../packages/ui/src/yaml.ts";
 import { type Example as ExampleFile, readPolicies } from "../../packages/policies/test/policies.ts";
 import type { Entry, Example } from "./src/catalog.ts";
 import { toConfigTexts } from "./src/config-texts.ts";

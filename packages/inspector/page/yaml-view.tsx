@@ -1,6 +1,6 @@
 import { useMemo } from "preact/hooks";
-import { Diff, MarkedYaml, type MarkedYamlProps } from "./marked-yaml.tsx";
-import { diffYaml, toYamlLines } from "./yaml.ts";
+import { Diff, MarkedYaml, type MarkedYamlProps } from "../../ui/src/marked-yaml.tsx";
+import { diffYaml, toYamlLines } from "../../ui/src/yaml.ts";
 
 type YamlViewProps = { value: unknown } & Pick<MarkedYamlProps, "findings" | "target">;
 

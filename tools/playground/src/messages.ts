@@ -1,5 +1,5 @@
 /** The messages between the page and its worker. */
-import type { Hunk, YamlLine } from "../../../packages/inspector/page/yaml.ts";
+import type { Hunk, YamlLine } from "../../../packages/ui/src/yaml.ts";
 import type { RecordedFinding } from "../../../packages/inspector/src/recorded-review.ts";
 import type { State } from "./state.ts";
 

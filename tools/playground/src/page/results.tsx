@@ -1,5 +1,5 @@
-import { Diff, MarkedYaml } from "../../../../packages/inspector/page/marked-yaml.tsx";
-import { Findings, ResultIcon, resultNames, shorten } from "../../../../packages/inspector/page/review-parts.tsx";
+import { Diff, MarkedYaml } from "../../../../packages/ui/src/marked-yaml.tsx";
+import { Findings, ResultIcon, resultNames, shorten } from "../../../../packages/ui/src/review-parts.tsx";
 import type { Answer, Mistake, ObjectResult } from "../messages.ts";
 import type { State } from "../state.ts";
 import { DocsLink } from "./navigation.tsx";

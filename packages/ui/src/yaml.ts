@@ -1,7 +1,7 @@
 import { structuredPatch } from "diff";
 import { immutableJSONPatch } from "immutable-json-patch";
 import { isMap, isSeq, LineCounter, parse, parseDocument, stringify, visit } from "yaml";
-import type { RecordedChange } from "../src/recorded-review.ts";
+import type { RecordedChange } from "../../inspector/src/recorded-review.ts";
 
 export interface YamlLine {
   /** Indentation and dashes. */

@@ -1,6 +1,6 @@
 /** Shows YAML that is already divided into lines. The playground uses these parts without a YAML library. */
 import { useEffect, useRef, useState } from "preact/hooks";
-import type { RecordedFinding } from "../src/recorded-review.ts";
+import type { RecordedFinding } from "../../inspector/src/recorded-review.ts";
 import { shorten } from "./review-parts.tsx";
 import type { Hunk, YamlLine } from "./yaml.ts";
 

@@ -1,4 +1,4 @@
-import type { RecordedFinding, RecordedReview } from "../src/recorded-review.ts";
+import type { RecordedFinding, RecordedReview } from "../../inspector/src/recorded-review.ts";
 
 export const resultNames = {
   denied: "Denied",
