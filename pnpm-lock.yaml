@@ -49,6 +49,9 @@ importers:
       chai:
         specifier: 6.3.0
         version: 6.3.0
+      create-gatewright:
+        specifier: workspace:*
+        version: link:tools/create-gatewright
       dependency-cruiser:
         specifier: 18.7.2
         version: 18.7.2
@@ -243,18 +246,12 @@ importers:
         specifier: ^3.0.2
         version: 3.0.2
     devDependencies:
-      '@codemirror/lang-yaml':
-        specifier: 6.1.3
-        version: 6.1.3
-      '@codemirror/language':
-        specifier: 6.13.1
-        version: 6.13.1
       '@codemirror/view':
         specifier: 6.44.3
         version: 6.44.3
-      '@lezer/highlight':
-        specifier: 1.2.5
-        version: 1.2.5
+      '@gatewright/ui':
+        specifier: workspace:*
+        version: link:../ui
       '@sparticuz/chromium':
         specifier: 158.0.1
         version: 158.0.1
@@ -264,27 +261,15 @@ importers:
       axe-core:
         specifier: 4.14.1
         version: 4.14.1
-      codemirror:
-        specifier: 6.0.2
-        version: 6.0.2
-      diff:
-        specifier: 9.0.0
-        version: 9.0.0
       esbuild:
         specifier: 0.28.2
         version: 0.28.2
-      immutable-json-patch:
-        specifier: 6.0.3
-        version: 6.0.3
       playwright-core:
         specifier: 1.66.1
         version: 1.66.1
       preact:
         specifier: 11.3.0
         version: 11.3.0
-      yaml:
-        specifier: 2.9.1
-        version: 2.9.1
 
   packages/kubernetes:
     dependencies:
@@ -509,6 +494,36 @@ importers:
         specifier: 5.1.1
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(vite@8.3.8(@types/node@24.19.2)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1))
 
+  packages/ui:
+    dependencies:
+      '@codemirror/lang-yaml':
+        specifier: 6.1.3
+        version: 6.1.3
+      '@codemirror/language':
+        specifier: 6.13.1
+        version: 6.13.1
+      '@codemirror/view':
+        specifier: 6.44.3
+        version: 6.44.3
+      '@lezer/highlight':
+        specifier: 1.2.5
+        version: 1.2.5
+      codemirror:
+        specifier: 6.0.2
+        version: 6.0.2
+      diff:
+        specifier: 9.0.0
+        version: 9.0.0
+      immutable-json-patch:
+        specifier: 6.0.3
+        version: 6.0.3
+      preact:
+        specifier: 11.3.0
+        version: 11.3.0
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
+
   test/bench:
     dependencies:
       '@gatewright/core':
@@ -699,6 +714,9 @@ importers:
       '@gatewright/simulator':
         specifier: workspace:*
         version: link:../../packages/simulator
+      '@gatewright/ui':
+        specifier: workspace:*
+        version: link:../../packages/ui
       ipaddr.js:
         specifier: 2.5.0
         version: 2.5.0
@@ -721,6 +739,9 @@ importers:
 
   tools/site:
     devDependencies:
+      '@gatewright/playground':
+        specifier: workspace:*
+        version: link:../playground
       github-slugger:
         specifier: 2.0.0
         version: 2.0.0

@@ -1,7 +1,7 @@
 /** Creates a project in another folder, and installs the packages of this clone in it: `npm run create`. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { runCreate } from "../tools/create-gatewright/src/run-create.ts";
+import { runCreate } from "create-gatewright";
 import { toUnreleased } from "./release-texts.ts";
 import { enterUsersFolder, vendorPackages } from "./vendor.ts";
 

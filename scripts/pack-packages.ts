@@ -29,6 +29,7 @@ export function packPackages(folder: string): string[] {
   const published = [
     "--filter=./packages/*",
     "--filter=!./packages/image",
+    "--filter=!./packages/ui",
     "--filter=./tools/cli",
     "--filter=./tools/create-gatewright",
   ];

@@ -5,14 +5,14 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { build } from "esbuild";
-import { readLicenses } from "../ui/src/read-licenses.ts";
+import { readLicenses } from "@gatewright/ui/licenses";
 
 const source = join(import.meta.dirname, "page");
 const target = join(import.meta.dirname, "dist/page");
 
 const { metafile, outputFiles } = await build({
   absWorkingDir: import.meta.dirname,
-  entryPoints: ["page/main.tsx", "page/main.css"],
+  entryPoints: ["page/main.tsx", { in: "@gatewright/ui/styles.css", out: "main" }],
   outdir: target,
   bundle: true,
   minify: true,
@@ -27,7 +27,8 @@ const inputs = Object.keys(metafile.inputs).map((file) => join(import.meta.dirna
 const licenses = readLicenses(inputs);
 const files = [
   ...outputFiles.map(({ path, text }) => [basename(path), text]),
-  ...["index.html", "icon.svg"].map((name) => [name, readFileSync(join(source, name), "utf8")]),
+  ["index.html", readFileSync(join(source, "index.html"), "utf8")],
+  ["icon.svg", readFileSync(new URL(import.meta.resolve("@gatewright/ui/icon.svg")), "utf8")],
   ["LICENSES.txt", licenses],
 ];
 

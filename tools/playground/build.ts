@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import { copyFileSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type BuildOptions, build, type Plugin } from "esbuild";
-import { readLicenses } from "../../packages/ui/src/read-licenses.ts";
+import { readLicenses } from "@gatewright/ui/licenses";
 import { readCatalog, readRecipes } from "./read-examples.ts";
 import { getExample, getModule } from "./src/catalog.ts";
 import type { Review } from "./src/messages.ts";
@@ -105,7 +105,7 @@ export async function buildPlayground(target: string): Promise<Review> {
   const entryPoints = ["src/page/main.tsx", "src/page/main.css"];
   await bundle({ entryPoints, outdir: target, splitting: true, format: "esm" });
   copyFileSync(join(root, "src/page/index.html"), join(target, "index.html"));
-  copyFileSync(join(root, "../../packages/ui/src/icon.svg"), join(target, "icon.svg"));
+  copyFileSync(new URL(import.meta.resolve("@gatewright/ui/icon.svg")), join(target, "icon.svg"));
 
   const [script, worker] = [await bundleScript("frame"), await bundleScript("worker")];
   const sandbox = readFileSync(join(root, "src/sandbox/sandbox.html"), "utf8")

@@ -2,11 +2,11 @@
 import { partialDeepStrictEqual } from "node:assert";
 import { globSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
+import { fileURLToPath } from "node:url";
 import type { KubernetesObject, Plugin } from "@gatewright/core";
 import runAsNonRoot from "@gatewright/plugin-run-as-nonroot";
 import { parse } from "yaml";
-import { toYaml } from "../../packages/ui/src/yaml.ts";
-import { type Example as ExampleFile, readPolicies } from "../../packages/policies/test/policies.ts";
+import { toYaml } from "@gatewright/ui/yaml";
 import type { Entry, Example } from "./src/catalog.ts";
 import { toConfigTexts } from "./src/config-texts.ts";
 
@@ -15,10 +15,32 @@ export const NAMESPACE = "example";
 
 const read = (file: string) => readFileSync(file, "utf8");
 
+/** The fields of a file `NAME.example.yaml` that the playground shows. */
+interface ExampleFile {
+  config?: object;
+  webhook?: object;
+  namespaceLabels?: Record<string, string>;
+  existing?: KubernetesObject[];
+  allowed?: KubernetesObject[];
+  denied?: { apply?: KubernetesObject; delete?: KubernetesObject; message: string }[];
+  changed?: { apply: KubernetesObject; to: object }[];
+}
+
 interface ReadyPolicy {
   name: string;
   plugin(config?: object): Plugin;
   example: ExampleFile;
+}
+
+async function readPolicies(): Promise<ReadyPolicy[]> {
+  const folder = fileURLToPath(new URL(".", import.meta.resolve("@gatewright/policies/package.json")));
+  return Promise.all(
+    globSync("src/*/*.example.yaml", { cwd: folder }).map(async (file) => {
+      const name = basename(file, ".example.yaml");
+      const { default: plugin } = (await import(`@gatewright/policies/${name}`)) as { default: ReadyPolicy["plugin"] };
+      return { name, plugin, example: parse(read(join(folder, file))) as ExampleFile };
+    }),
+  );
 }
 
 /** Returns the policies of `@gatewright/policies`, and run-as-nonroot. */

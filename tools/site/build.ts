@@ -1,8 +1,8 @@
 /** Builds the site into `tools/site/dist`: `npm run site`. The packages must be built. */
 import { cpSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { buildPlayground } from "@gatewright/playground";
 import { build } from "vitepress";
-import { buildPlayground } from "../playground/build.ts";
 import { readDocuments } from "./src/documents.ts";
 import { createAlertPages, createErrorPages } from "./src/errors-and-alerts.ts";
 import { addExample } from "./src/first-page.ts";

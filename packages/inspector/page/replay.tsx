@@ -4,8 +4,8 @@ import type { ReplayRequest, ReplayResult, WebhookMatch } from "../src/api.ts";
 import type { RecordedReview } from "../src/recorded-review.ts";
 import { post } from "./connection.ts";
 import { RequestForm } from "./request-form.tsx";
-import { Findings, formatTime, ResultIcon, resultNames } from "../../ui/src/review-parts.tsx";
-import { applyPatch } from "../../ui/src/yaml.ts";
+import { Findings, formatTime, ResultIcon, resultNames } from "@gatewright/ui";
+import { applyPatch } from "@gatewright/ui/yaml";
 import { DiffView } from "./yaml-view.tsx";
 
 function Result({ title, review }: { title: string; review: RecordedReview }) {

@@ -2,7 +2,7 @@ import type { EditorView } from "@codemirror/view";
 import type { ComponentChildren } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { RecordedReview } from "../src/recorded-review.ts";
-import { parseYaml, toYamlLines } from "../../ui/src/yaml.ts";
+import { parseYaml, toYamlLines } from "@gatewright/ui/yaml";
 
 type Request = RecordedReview["request"];
 
@@ -96,7 +96,7 @@ export function RequestForm(props: RequestFormProps) {
   useEffect(() => {
     const element = form.current as HTMLFormElement;
     let isClosed = false;
-    void import("../../ui/src/editor.ts").then(({ createEditor }) => {
+    void import("@gatewright/ui/editor").then(({ createEditor }) => {
       if (isClosed) return;
       const parent = place.current as HTMLElement;
       const onSubmit = () => element.requestSubmit();

@@ -3,9 +3,9 @@ import type { RecordedPlugin, RecordedRead, RecordedReview } from "../src/record
 import type { ReplayResult } from "../src/api.ts";
 import { describeObject } from "./model.ts";
 import { ExplainReview, Replay } from "./replay.tsx";
-import { Findings, formatClock, formatTime, ResultIcon, resultNames, shorten } from "../../ui/src/review-parts.tsx";
+import { Findings, formatClock, formatTime, ResultIcon, resultNames, shorten } from "@gatewright/ui";
 import { toTestCases } from "./test-case.ts";
-import { applyPatch } from "../../ui/src/yaml.ts";
+import { applyPatch } from "@gatewright/ui/yaml";
 import { DiffView, YamlView } from "./yaml-view.tsx";
 
 /** The time of each plugin as a part of the webhook's timeout. */

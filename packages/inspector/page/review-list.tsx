@@ -3,7 +3,7 @@ import { memo } from "preact/compat";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { RecordedReview } from "../src/recorded-review.ts";
 import { type Count, describeObject, type Filter, filterReviews, type Model, noFilter } from "./model.ts";
-import { formatClock, formatTime, ResultIcon, resultNames } from "../../ui/src/review-parts.tsx";
+import { formatClock, formatTime, ResultIcon, resultNames } from "@gatewright/ui";
 
 /** Not rendered again when other reviews arrive. */
 const Row = memo(function Row(props: { review: RecordedReview; isSelected: boolean }) {

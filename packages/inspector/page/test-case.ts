@@ -1,6 +1,6 @@
 import type { RecordedFinding, RecordedPlugin, RecordedReview } from "../src/recorded-review.ts";
 import { describeObject } from "./model.ts";
-import { applyPatch } from "../../ui/src/yaml.ts";
+import { applyPatch } from "@gatewright/ui/yaml";
 
 type Request = RecordedReview["request"];
 

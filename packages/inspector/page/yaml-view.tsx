@@ -1,6 +1,6 @@
 import { useMemo } from "preact/hooks";
-import { Diff, MarkedYaml, type MarkedYamlProps } from "../../ui/src/marked-yaml.tsx";
-import { diffYaml, toYamlLines } from "../../ui/src/yaml.ts";
+import { Diff, MarkedYaml, type MarkedYamlProps } from "@gatewright/ui";
+import { diffYaml, toYamlLines } from "@gatewright/ui/yaml";
 
 type YamlViewProps = { value: unknown } & Pick<MarkedYamlProps, "findings" | "target">;
 

@@ -1,8 +1,7 @@
 /** Shows YAML that is already divided into lines. The playground uses these parts without a YAML library. */
 import { useEffect, useRef, useState } from "preact/hooks";
-import type { RecordedFinding } from "../../inspector/src/recorded-review.ts";
 import { shorten } from "./review-parts.tsx";
-import type { Hunk, YamlLine } from "./yaml.ts";
+import type { Finding, Hunk, YamlLine } from "./yaml.ts";
 
 /** A browser needs seconds for objects of a megabyte. */
 const MAX_LINES = 1000;
@@ -12,7 +11,7 @@ export interface MarkedYamlProps {
   /** Returns the index of the line of a field. */
   lineOf: (field: string) => number;
   /** Shown below the lines of their fields. */
-  findings?: readonly RecordedFinding[];
+  findings?: readonly Finding[];
   /** The field to scroll to. A new object scrolls again. @default the field of the first finding */
   target?: { readonly field: string } | undefined;
   /** Adds a button to each finding, which calls this function. */

@@ -1,4 +1,4 @@
-import type { RecordedFinding, RecordedReview } from "../../inspector/src/recorded-review.ts";
+import type { Finding } from "./yaml.ts";
 
 export const resultNames = {
   denied: "Denied",
@@ -9,7 +9,7 @@ export const resultNames = {
 } as const;
 
 /** The result as a colored symbol, with a name for screen readers. */
-export function ResultIcon({ result }: { result: RecordedReview["result"] }) {
+export function ResultIcon({ result }: { result: keyof typeof resultNames }) {
   const symbols = { denied: "✕", error: "!", changed: "~", allowed: "✓", running: "…" };
   return (
     <span class={`icon ${result}`} role="img" aria-label={resultNames[result]}>
@@ -49,7 +49,7 @@ const unenforced = {
 };
 
 interface FindingsProps {
-  findings: readonly RecordedFinding[];
+  findings: readonly Finding[];
   /** Called when the user selects the field of a finding. Without it, the field is text. */
   onField?: (field: string) => void;
 }

@@ -1,7 +1,18 @@
 import { structuredPatch } from "diff";
 import { immutableJSONPatch } from "immutable-json-patch";
 import { isMap, isSeq, LineCounter, parse, parseDocument, stringify, visit } from "yaml";
-import type { RecordedChange } from "../../inspector/src/recorded-review.ts";
+
+/** A denial, warning or error of a plugin, as the pages show it. */
+export interface Finding {
+  readonly plugin: string;
+  /** `change`: a plugin without enforcement would have changed the object. */
+  readonly kind: "denial" | "warning" | "error" | "change";
+  readonly message: string;
+  /** Path of the field that is marked in the YAML: `spec.hostNetwork`. */
+  readonly field?: string;
+  /** Set if the finding has no effect on the request. */
+  readonly enforcement?: "warn" | "audit";
+}
 
 export interface YamlLine {
   /** Indentation and dashes. */
@@ -90,7 +101,7 @@ export function toYamlLines(value: unknown) {
 }
 
 /** Applies a JSON Patch. Ignores changes of fields that were removed from the record, such as secrets. */
-export function applyPatch(object: unknown, patch: readonly RecordedChange[]): unknown {
+export function applyPatch(object: unknown, patch: readonly { op: string; path: string }[]): unknown {
   return patch.reduce((result, change) => {
     try {
       return immutableJSONPatch(result, [change as never]);

@@ -1,2 +1,3 @@
 export { createProject, type ProjectOptions, type Template } from "./create-project.ts";
 export type { Resource } from "./resource.ts";
+export { runCreate } from "./run-create.ts";

@@ -8,7 +8,7 @@ import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import type { Page } from "playwright-core";
 import { getWarnings } from "../../cli/test/review/review-plane.ts";
-import { parseYaml, toYaml } from "../../../packages/ui/src/yaml.ts";
+import { parseYaml, toYaml } from "@gatewright/ui/yaml";
 import { listExisting, NAMESPACE, readCatalog, readReadyPolicies, readRecipes } from "../read-examples.ts";
 import { getResult, waitForResult } from "../test/page.ts";
 import { usePlayground } from "../test/use-playground.ts";

@@ -1,5 +1,5 @@
 /** Converts between a plugin's configuration and the texts in its form. */
-import { parseYaml, toYaml } from "../../../packages/ui/src/yaml.ts";
+import { parseYaml, toYaml } from "@gatewright/ui/yaml";
 import type { Schema } from "./messages.ts";
 import type { ConfigTexts } from "./state.ts";
 

@@ -1,6 +1,5 @@
 /** The messages between the page and its worker. */
-import type { Hunk, YamlLine } from "../../../packages/ui/src/yaml.ts";
-import type { RecordedFinding } from "../../../packages/inspector/src/recorded-review.ts";
+import type { Finding as ShownFinding, Hunk, YamlLine } from "@gatewright/ui/yaml";
 import type { State } from "./state.ts";
 
 export interface Question {
@@ -32,7 +31,7 @@ export interface Mistake {
   readonly line?: number | undefined;
 }
 
-export interface Finding extends RecordedFinding {
+export interface Finding extends ShownFinding {
   /** The line of `field` in the editor. Starts at 1. */
   readonly manifestLine?: number;
   /** The index of the line of `field` in `ObjectResult.lines`. */

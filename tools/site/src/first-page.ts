@@ -1,6 +1,5 @@
 /** The example on the first page: the plugin of the playground, with the answers of real reviews. */
-import type { Review } from "../../playground/src/messages.ts";
-import { initialState, type State, toFragment } from "../../playground/src/state.ts";
+import { initialState, type Review, type State, toFragment } from "@gatewright/playground";
 import { type Page, toBlock } from "./page.ts";
 
 const withoutLabel = initialState.manifest.replace(/^ *securityContext:[^]*/m, "");

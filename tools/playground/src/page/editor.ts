@@ -3,7 +3,7 @@ import { javascript } from "@codemirror/lang-javascript";
 import { yaml } from "@codemirror/lang-yaml";
 import { Annotation, StateEffect, StateField } from "@codemirror/state";
 import { Decoration, type DecorationSet, EditorView, lineNumbers } from "@codemirror/view";
-import { createView, focusLine } from "../../../../packages/ui/src/editor.ts";
+import { createView, focusLine } from "@gatewright/ui/editor";
 
 export interface Mark {
   /** Starts at 1. */

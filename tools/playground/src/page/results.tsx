@@ -1,5 +1,4 @@
-import { Diff, MarkedYaml } from "../../../../packages/ui/src/marked-yaml.tsx";
-import { Findings, ResultIcon, resultNames, shorten } from "../../../../packages/ui/src/review-parts.tsx";
+import { Diff, Findings, MarkedYaml, ResultIcon, resultNames, shorten } from "@gatewright/ui";
 import type { Answer, Mistake, ObjectResult } from "../messages.ts";
 import type { State } from "../state.ts";
 import { DocsLink } from "./navigation.tsx";

@@ -13,7 +13,7 @@ import {
   reviewSubject,
   sortSubjects,
 } from "@gatewright/simulator/manifests";
-import { parseYaml, toYaml } from "../../../../packages/ui/src/yaml.ts";
+import { parseYaml, toYaml } from "@gatewright/ui/yaml";
 import { getModule } from "../catalog.ts";
 import { parseConfig } from "../config-texts.ts";
 import type { Answer, Mistake, ObjectResult, Schema } from "../messages.ts";

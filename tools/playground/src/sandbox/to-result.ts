@@ -3,7 +3,7 @@ import type { AdmissionRequest } from "@gatewright/core";
 import { formatPluginErrors, toAdmissionResponse } from "@gatewright/core/review";
 import type { RequestReview, SourceObject, WebhookCall } from "@gatewright/simulator";
 import { type Subject, type SubjectReview, toPointer } from "@gatewright/simulator/manifests";
-import { diffYaml, toYamlLines } from "../../../../packages/ui/src/yaml.ts";
+import { diffYaml, toYamlLines } from "@gatewright/ui/yaml";
 import type { Finding, ObjectResult } from "../messages.ts";
 import { findCodeLine, getMessage } from "./mistakes.ts";
 
