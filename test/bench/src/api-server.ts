@@ -17,9 +17,9 @@ const variants = [
 export async function benchApiServer(
   { certFile, keyFile }: Certificate,
   rounds: number,
-  say: (line: string) => void,
+  log: (line: string) => void,
 ): Promise<string> {
-  const plane = await startControlPlane({ controllerManager: false, log: say });
+  const plane = await startControlPlane({ controllerManager: false, log });
   const caBundle = readFileSync(certFile, "utf8");
   const times = variants.map((): { p50: number[]; p99: number[] } => ({ p50: [], p99: [] }));
   try {
@@ -29,7 +29,7 @@ export async function benchApiServer(
     });
     for (let round = 0; round <= rounds; round++) {
       for (const [index, { name, script }] of variants.entries()) {
-        say(`API server, ${name}: round ${round} of ${rounds}`);
+        log(`API server, ${name}: round ${round} of ${rounds}`);
         const port = 19_463 + index;
         const server =
           script === undefined

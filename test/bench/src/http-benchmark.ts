@@ -1,7 +1,6 @@
 import { once } from "node:events";
 import type { IncomingMessage } from "node:http";
 import { request } from "node:https";
-import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import type { Certificate } from "./certificate.ts";
 import type { OtherCheckout } from "./other-checkout.ts";
@@ -31,7 +30,7 @@ const own: readonly Variant[] = [
 /** Returns the compared servers, with run-as-nonroot from another checkout. */
 export function listVariants(checkout: OtherCheckout | undefined): readonly Variant[] {
   if (checkout === undefined) return own;
-  const script = join(checkout.folder, "test/bench/src/gatewright-server.ts");
+  const script = checkout.serverScript;
   return [...own, { name: `run-as-nonroot at ${checkout.name}`, script, extra: "0", beside: 0 }];
 }
 
@@ -58,7 +57,7 @@ export async function benchDirect(
   variants: readonly Variant[],
   certificate: Certificate,
   { rounds, seconds }: Amount,
-  say: (line: string) => void,
+  log: (line: string) => void,
 ): Promise<string> {
   const tables: string[] = [];
   for (const { name, body } of sizes) {
@@ -66,10 +65,10 @@ export async function benchDirect(
     while (results.length < rounds) {
       const servers = await startAll(variants, certificate, results.length + 1);
       try {
-        say(`${name}: round ${results.length + 1} of ${rounds}, warming up`);
+        log(`${name}: round ${results.length + 1} of ${rounds}, warming up`);
         await measureAll(servers, body, WARM_UP_SECONDS);
         for (let round = 0; round < ROUNDS_OF_A_PROCESS && results.length < rounds; round++) {
-          say(`${name}: round ${results.length + 1} of ${rounds}`);
+          log(`${name}: round ${results.length + 1} of ${rounds}`);
           results.push(await measureAll(servers, body, seconds));
         }
       } finally {
@@ -79,7 +78,7 @@ export async function benchDirect(
     tables.push(table(name, variants, results));
   }
   const amount = { path: PATH, rounds: Math.ceil(rounds / 2) };
-  tables.push(await benchMemory(variants, certificate, amount, say));
+  tables.push(await benchMemory(variants, certificate, amount, log));
   return tables.join("\n");
 }
 
@@ -126,11 +125,11 @@ function table(what: string, variants: readonly Variant[], results: readonly num
 export async function benchColdStart(
   certificate: Certificate,
   rounds: number,
-  say: (line: string) => void,
+  log: (line: string) => void,
 ): Promise<string> {
   const times: [bare: number, ours: number][] = [];
   for (let round = 0; round <= rounds; round++) {
-    say(`cold start: round ${round} of ${rounds}`);
+    log(`cold start: round ${round} of ${rounds}`);
     const pair: number[] = [];
     for (const [index, { script, extra }] of own.slice(0, 2).entries()) {
       const port = 19_453 + index;

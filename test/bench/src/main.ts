@@ -39,18 +39,18 @@ if (values.help) {
 
 async function bench(rounds: number, seconds: number): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), "gatewright-bench-"));
-  const say = (line: string) => console.error(line);
+  const log = (line: string) => console.error(line);
   try {
     const certificate = makeCertificate(folder);
     const other = values.against === undefined ? undefined : buildCommit(values.against, join(folder, "other"));
     const variants = listVariants(other);
     const sections = [
-      await benchColdStart(certificate, rounds * 2, say),
-      await benchDirect(variants, certificate, { rounds, seconds }, say),
+      await benchColdStart(certificate, rounds * 2, log),
+      await benchDirect(variants, certificate, { rounds, seconds }, log),
     ];
-    if (values["api-server"]) sections.push(await benchApiServer(certificate, rounds, say));
+    if (values["api-server"]) sections.push(await benchApiServer(certificate, rounds, log));
     writeFileSync(values.out, `${heading(rounds, seconds)}\n${sections.join("\n")}\n`);
-    say(`written to ${values.out}`);
+    log(`written to ${values.out}`);
   } finally {
     rmSync(folder, { recursive: true });
     execFileSync("git", ["worktree", "prune"]);

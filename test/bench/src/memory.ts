@@ -21,11 +21,11 @@ export async function benchMemory(
   variants: readonly Variant[],
   { certFile, keyFile }: Certificate,
   { path, rounds }: { path: string; rounds: number },
-  say: (line: string) => void,
+  log: (line: string) => void,
 ): Promise<string> {
   const peaks = variants.map((): number[] => []);
   for (let round = 1; round <= rounds; round++) {
-    say(`peak memory: round ${round} of ${rounds}`);
+    log(`peak memory: round ${round} of ${rounds}`);
     for (const [index, { name, script, extra }] of variants.entries()) {
       const port = 19_448 + index;
       const server = await startServer(name, script, [certFile, keyFile, String(port), extra], port);
