@@ -1,4 +1,4 @@
-/** Generates `src/review/defaults-table.ts` from a real API server: `pnpm generate:defaults`. */
+/** Generates the simulator's `defaults-table.ts` from a real API server: `pnpm generate:defaults`. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";

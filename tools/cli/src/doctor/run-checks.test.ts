@@ -118,3 +118,12 @@ describe("inspectWebhooks(snapshot)", () => {
     fc.assert(check, { numRuns: 300 });
   });
 });
+
+describe("allChecks", () => {
+  it("has the checks in the order of their unique numbers", () => {
+    const numbers = allChecks.map(({ id }) => /^GWD\d{3}(?=-[a-z-]+$)/.exec(id)?.[0] ?? "");
+    expect(new Set(numbers).size).to.equal(allChecks.length);
+    expect(numbers).not.to.include("");
+    expect(numbers).to.deep.equal(numbers.toSorted());
+  });
+});

@@ -1,0 +1,39 @@
+/** Writes the parts of `docs/` that come from the command line's code. With `--check`, only compares them. */
+import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { writeGeneratedFiles } from "@gatewright/test-helpers/generated-files";
+import type { Check } from "../src/doctor/check.ts";
+import { families } from "../src/doctor/run-checks.ts";
+
+const CLI_PAGE = join(import.meta.dirname, "../../../docs/cli.md");
+const CHECKS_PAGE = join(import.meta.dirname, "../../../docs/doctor/checks.md");
+
+/** Returns `docs/cli.md` with the output of `gatewright --help` in its first block of text. */
+function createCliPage(): string {
+  const main = join(import.meta.dirname, "../src/main.ts");
+  const help = execFileSync(process.execPath, [main, "--help", "--no-color"], { encoding: "utf8" });
+  const page = readFileSync(CLI_PAGE, "utf8");
+  const block = /(?<=```text\n).*?(?=```)/s;
+  if (!block.test(page)) throw new Error(`${CLI_PAGE} has no block of text for the help.`);
+  return page.replace(block, () => help);
+}
+
+function createChecksPage(): string {
+  const head = `# What \`gatewright doctor\` finds
+
+For each finding, \`gatewright doctor\` also shows the location and a fix. See also [doctor.md](../doctor.md).
+`;
+  return [head, ...families.flatMap(({ title, checks }) => [`## ${title}\n`, ...checks.map(toSection)])].join("\n");
+}
+
+function toSection({ id, severity, title, why, source }: Check): string {
+  return `### ${id}
+
+**${severity}**: ${title}. ${why}
+
+Source: ${source}
+`;
+}
+
+writeGeneratedFiles({ [CLI_PAGE]: createCliPage(), [CHECKS_PAGE]: createChecksPage() });
