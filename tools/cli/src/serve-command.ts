@@ -1,6 +1,7 @@
 import { runServer, type RunServerOptions } from "@gatewright/server/program";
 import { Command } from "commander";
-import { configOption, addExamples, wholeNumber } from "./arguments/program.ts";
+import { configOption, wholeNumber } from "./arguments/options.ts";
+import { addExamples } from "./arguments/program.ts";
 import type { Terminal } from "./terminal/terminal.ts";
 
 export function serveCommand(terminal: Terminal): Command {

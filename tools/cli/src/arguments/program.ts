@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs";
-import { Command, InvalidArgumentError, Option } from "commander";
-import { DEFAULT_CONFIG } from "@gatewright/server/program";
+import { Command } from "commander";
 import type { Terminal } from "../terminal/terminal.ts";
 
 /** The subcommands, by their heading in `gatewright --help`. */
@@ -95,37 +94,4 @@ export function addExamples(command: Command, examples: readonly (readonly [line
 export function version(): string {
   const file = new URL("../../package.json", import.meta.url);
   return (JSON.parse(readFileSync(file, "utf8")) as { version: string }).version;
-}
-
-export function configOption(): Option {
-  return new Option("-c, --config <file>", "the configuration file").default("gatewright.yaml", DEFAULT_CONFIG);
-}
-
-/** Adds the value of an option that may be repeated to the earlier values. */
-export const collect = (value: string, previous: readonly string[] = []): string[] => [...previous, value];
-
-export function skipOption(): Option {
-  return new Option("--skip <plugin>", "leave out this plugin; may be repeated").argParser(collect);
-}
-
-export function failOnOption(): Option {
-  return new Option("--fail-on <result>", "the least result that exits with 1")
-    .choices(["denied", "warning"])
-    .default("denied");
-}
-
-export function excludeOption(): Option {
-  return new Option(
-    "--exclude <path>",
-    "skip files, folders and URLs: old, k8s/*-test.yaml, github.com; may be repeated",
-  ).argParser(collect);
-}
-
-/** Returns a parser for options whose value must be a whole number from `min` to `max`. */
-export function wholeNumber(min: number, max: number): (text: string) => number {
-  return (text) => {
-    const number = Number(text);
-    if (/^\d+$/.test(text) && number >= min && number <= max) return number;
-    throw new InvalidArgumentError(`It must be a whole number from ${min} to ${max}.`);
-  };
 }

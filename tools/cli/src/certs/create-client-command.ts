@@ -1,7 +1,8 @@
 import { posix } from "node:path";
 import { Command } from "commander";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
-import { configOption, addExamples, wholeNumber } from "../arguments/program.ts";
+import { configOption, wholeNumber } from "../arguments/options.ts";
+import { addExamples } from "../arguments/program.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { yamlText } from "@gatewright/simulator/manifests";
 import { DEFAULT_NAMESPACE } from "../arguments/cluster.ts";

@@ -1,6 +1,7 @@
 import { Command } from "commander";
 import { addClusterOptions, type ClusterOptions, withCluster } from "../arguments/cluster.ts";
-import { addExamples, wholeNumber } from "../arguments/program.ts";
+import { wholeNumber } from "../arguments/options.ts";
+import { addExamples } from "../arguments/program.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import {
   addCertificateOptions,

@@ -1,6 +1,7 @@
 import { Command } from "commander";
 import { addClusterOptions } from "../arguments/cluster.ts";
-import { addExamples, configOption, skipOption, wholeNumber } from "../arguments/program.ts";
+import { configOption, skipOption, wholeNumber } from "../arguments/options.ts";
+import { addExamples } from "../arguments/program.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import type { DevOptions } from "./open-cluster.ts";
 

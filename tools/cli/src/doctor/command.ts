@@ -1,7 +1,8 @@
 import { Command, Option } from "commander";
 import { createColors, type OutputFormat, outputOption, writeOutput } from "../terminal/output.ts";
 import { CommandError, exitWith, exitCodes } from "../terminal/errors.ts";
-import { addExamples, excludeOption } from "../arguments/program.ts";
+import { excludeOption } from "../arguments/options.ts";
+import { addExamples } from "../arguments/program.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { isAtLeast, type Severity } from "./finding.ts";
 import { type ClusterOptions, withCluster } from "../arguments/cluster.ts";

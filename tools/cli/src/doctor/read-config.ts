@@ -1,14 +1,11 @@
 import { resolve } from "node:path";
-import { describeServer } from "@gatewright/core";
-import { type WebhookConfiguration, webhookConfigurations } from "@gatewright/kubernetes";
-import { registrationSettings } from "@gatewright/kubernetes/registration";
-import { createAdmissionPolicies, selectConditions } from "../manifests/objects/admission-policies.ts";
-import { inspectConfigFile, type InspectedConfigFile } from "@gatewright/server/config";
+import { createAdmissionPolicies } from "../manifests/objects/admission-policies.ts";
+import { inspectConfigFile } from "@gatewright/server/config";
 import { listMovable } from "@gatewright/server/policies";
 import type { Terminal } from "../terminal/terminal.ts";
 import { manifests } from "../manifests/manifests.ts";
 import { planInstallation } from "../manifests/plan-installation.ts";
-import { DEFAULT_NAMESPACE } from "../arguments/cluster.ts";
+import { registeredConfigurations } from "../manifests/webhook-configurations.ts";
 import type { SourceObject } from "@gatewright/simulator";
 
 /**
@@ -41,23 +38,6 @@ export async function readConfig(
     notes:
       movable.length === 0 ? [] : [`these policies need no webhook if you add runs: api-server: ${movable.join(", ")}`],
   };
-}
-
-/**
- * Returns the webhook configurations that a server with this configuration file registers, without the field
- * `caBundle`.
- */
-export async function registeredConfigurations(config: InspectedConfigFile): Promise<WebhookConfiguration[]> {
-  const { registration, options } = config;
-  // With `--skip`, no plugin can remain.
-  if (Object.keys(options.webhooks).length === 0) return [];
-  const { endpoints } = await describeServer(options);
-  const settings = registrationSettings(registration, { namespace: DEFAULT_NAMESPACE });
-  const configurations = webhookConfigurations(endpoints, settings);
-  for (const webhook of configurations.flatMap(({ webhooks }) => webhooks)) {
-    webhook.matchConditions &&= selectConditions(config, webhook.matchConditions);
-  }
-  return configurations;
 }
 
 async function installedObjects(terminal: Terminal, path: string): Promise<object[]> {

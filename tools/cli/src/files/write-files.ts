@@ -3,7 +3,9 @@ import { lstat, mkdir, rm, writeFile } from "node:fs/promises";
 import { dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Terminal } from "../terminal/terminal.ts";
-import type { Files } from "../manifests/files.ts";
+
+/** Contents of files, by path within the output folder. */
+export type Files = ReadonlyMap<string, string>;
 
 /**
  * Writes files into a folder, and prints their paths on standard error. Existing files and links are replaced. Other
@@ -36,9 +38,9 @@ export async function writeFiles(terminal: Terminal, folder: string, files: File
       if (isLink && !absolute.startsWith("/dev/")) await rm(absolute);
       await writeFile(absolute, text, isPrivate ? { mode: 0o600, flag: "wx" } : {});
     } catch (cause) {
-      const { code, message: why } = cause as NodeJS.ErrnoException;
-      const said = code === "EEXIST" || code === "ENOTDIR" ? `${folder} is a file: choose a folder` : why;
-      const message = `cannot write ${file}: ${said}`;
+      const { code, message: detail } = cause as NodeJS.ErrnoException;
+      const reason = code === "EEXIST" || code === "ENOTDIR" ? `${folder} is a file: choose a folder` : detail;
+      const message = `cannot write ${file}: ${reason}`;
       throw new CommandError(message, exitCodes.refused, { cause });
     }
     terminal.stderr.write(`${file}\n`);

@@ -1,10 +1,8 @@
 import { yamlText } from "@gatewright/simulator/manifests";
+import type { Files } from "../files/write-files.ts";
 import type { ManifestObject } from "./objects/metadata.ts";
 
 const NAME_REFERENCES = "name-references.yaml";
-
-/** Contents of files, by path within the output folder. */
-export type Files = ReadonlyMap<string, string>;
 
 /**
  * Formats Kubernetes objects as one YAML text with a document for each object. `heading` becomes a comment at the top.

@@ -1,6 +1,7 @@
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import { version } from "../arguments/program.ts";
-import { type Files, kustomizeBase, yamlStream } from "./files.ts";
+import type { Files } from "../files/write-files.ts";
+import { kustomizeBase, yamlStream } from "./files.ts";
 import { manifests } from "./manifests.ts";
 import { configMapPrefix } from "./objects/config-map.ts";
 import type { Plan } from "./plan-installation.ts";

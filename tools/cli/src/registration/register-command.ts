@@ -1,7 +1,8 @@
 import { resolve } from "node:path";
 import { Command } from "commander";
 import type { WebhookConfiguration } from "@gatewright/kubernetes";
-import { configOption, addExamples, wholeNumber } from "../arguments/program.ts";
+import { configOption, wholeNumber } from "../arguments/options.ts";
+import { addExamples } from "../arguments/program.ts";
 import { type OutputFormat, outputOption, writeOutput } from "../terminal/output.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Terminal } from "../terminal/terminal.ts";

@@ -5,7 +5,7 @@ import { createRequestReview, indexClusterObjects, parseHooks, type RequestRevie
 import { createGivenCluster } from "@gatewright/simulator/cluster";
 import { getNamespaceSelectors, type InspectedConfigFile } from "@gatewright/server/config";
 import { createReceiverCheck, filterPlugins, getEntry } from "@gatewright/server/scan";
-import { registeredConfigurations } from "../doctor/read-config.ts";
+import { registeredConfigurations } from "../manifests/webhook-configurations.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Print } from "../terminal/progress.ts";
 import {

@@ -1,10 +1,14 @@
-import type { CheckContext } from "../check.ts";
 import { selectorText } from "@gatewright/simulator";
-import type { Workload } from "../inventory.ts";
+import type { Inventory, Workload } from "../inventory.ts";
 import { matchesRequest, type Request, requestText, type TriState } from "../request.ts";
 import { getDisplayName, type Webhook } from "../webhooks.ts";
 import { demandingQuotas } from "./refused-pods.ts";
 import type { Scenario } from "./scenarios.ts";
+
+interface OutageContext {
+  readonly webhooks: readonly Webhook[];
+  readonly objects: Inventory;
+}
 
 /** A webhook or ResourceQuota that blocks an operation of the cluster, and the blocked requests. */
 export interface BlockedBy {
@@ -49,7 +53,7 @@ export interface Refusal {
 export function findBlockedRequests(
   webhooks: readonly Webhook[],
   requests: readonly Request[],
-  { objects }: CheckContext,
+  { objects }: OutageContext,
 ): Refusal[] {
   return webhooks.flatMap((webhook) => {
     if (webhook.failurePolicy === "Ignore") return [];
@@ -61,7 +65,7 @@ export function findBlockedRequests(
 }
 
 /** Returns the ResourceQuotas that refuse the Pods of at least one of these workloads. */
-function quotaBlocks(workloads: readonly Workload[], { objects }: CheckContext): BlockedBy[] {
+function quotaBlocks(workloads: readonly Workload[], { objects }: OutageContext): BlockedBy[] {
   return demandingQuotas(objects)
     .filter(({ refused }) => refused.some((workload) => workloads.includes(workload)))
     .map(({ quota: { namespace, name } }) => ({
@@ -90,7 +94,7 @@ function ignoreLabels(webhook: Webhook, varying: keyof typeof VARYING): Webhook 
 const WITHOUT_LABELS = ["binding", "eviction", "scale", "token"];
 
 /** Finds webhooks that block the requests of an operation only for certain objects or namespaces. */
-function findOtherBlocks(scenario: Scenario, context: CheckContext): BlockedBy[] {
+function findOtherBlocks(scenario: Scenario, context: OutageContext): BlockedBy[] {
   const { requests, customRequests, varying } = scenario;
   if (varying === undefined) return [];
   const labelled = requests.filter((request) => !WITHOUT_LABELS.includes(request.subresource));
@@ -115,7 +119,7 @@ function describeSelectors(webhook: Webhook, varying: keyof typeof VARYING): str
 }
 
 /** Returns whether an operation of the cluster would still work if all webhook servers were down. */
-export function createOutageRow(scenario: Scenario, context: CheckContext): OutageRow {
+export function createOutageRow(scenario: Scenario, context: OutageContext): OutageRow {
   const { id, title, requests, workloads = [] } = scenario;
   const blocks = findBlockedRequests(context.webhooks, requests, context);
   const quotas = quotaBlocks(workloads, context);

@@ -1,5 +1,6 @@
 import { yamlText } from "@gatewright/simulator/manifests";
-import { comment, type Files, nameFiles } from "../files.ts";
+import type { Files } from "../../files/write-files.ts";
+import { comment, nameFiles } from "../files.ts";
 import type { Installation } from "../installation.ts";
 import { manifests } from "../manifests.ts";
 import { configMapPrefix } from "../objects/config-map.ts";

@@ -22,7 +22,7 @@ import { type RecordedReview, redactPatch } from "@gatewright/inspector";
 import jsonPatch from "fast-json-patch";
 import type { InspectedConfigFile } from "@gatewright/server/config";
 import { createReceiverCheck, filterPlugins } from "@gatewright/server/scan";
-import { registeredConfigurations } from "../../doctor/read-config.ts";
+import { registeredConfigurations } from "../../manifests/webhook-configurations.ts";
 import { createSubjects, type ReviewMessage, toMessages } from "@gatewright/simulator/manifests";
 import { toCommandError } from "../review-objects.ts";
 import { collectReads, playBack, watchRemoved } from "./play-back.ts";
