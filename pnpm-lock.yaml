@@ -738,19 +738,13 @@ importers:
         version: 1.66.1
 
   tools/site:
-    devDependencies:
+    dependencies:
       '@gatewright/playground':
         specifier: workspace:*
         version: link:../playground
       github-slugger:
         specifier: 2.0.0
         version: 2.0.0
-      playwright-core:
-        specifier: 1.66.1
-        version: 1.66.1
-      sirv:
-        specifier: 3.0.2
-        version: 3.0.2
       typedoc:
         specifier: 0.28.20
         version: 0.28.20(typescript@6.0.3)
@@ -772,6 +766,13 @@ importers:
       yaml:
         specifier: 2.9.1
         version: 2.9.1
+    devDependencies:
+      playwright-core:
+        specifier: 1.66.1
+        version: 1.66.1
+      sirv:
+        specifier: 3.0.2
+        version: 3.0.2
 
 packages:
 

@@ -1,45 +1,117 @@
-/**
- * Checks the imports against `architecture.ts`: `pnpm check:imports`.
- * Also checks that `architecture.ts` lists all packages, and all folders of core.
- */
-import { globSync, readdirSync, readFileSync } from "node:fs";
-import { cruise, format, type ICruiseResult } from "dependency-cruiser";
-import { coreFolders, packageImports } from "./architecture.ts";
-import { importRules } from "./import-rules.ts";
+/** Checks the imports of all packages: `npm run check:imports`. `docs/architecture.md` lists the rules. */
+import { globSync, readFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import type { Statement, VariableDeclarator } from "@swc/core";
+import { Visitor } from "@swc/core/Visitor.js";
+import { cruise, type ICruiseResult, type IModule } from "dependency-cruiser";
+import { coreFolders } from "./architecture.ts";
+import { findFolderCycles, type Import } from "./folder-cycles.ts";
+import { importRules, packageFolder, packageSource, tests } from "./import-rules.ts";
 
-/** Returns whether a file has `await using`, at which dependency-cruiser's parser stops. Only tests use this syntax. */
-function hasUsing(file: string): boolean {
-  return file.endsWith(".test.ts") && /\bawait using\b/.test(readFileSync(file, "utf8"));
+export interface Violation {
+  readonly rule: string;
+  /** The imports that break the rule, as `from → to`, or the folder. */
+  readonly where: readonly string[];
+  readonly advice: string;
 }
 
-const unlisted = readdirSync("packages").filter((name) => !(name in packageImports));
-const unlistedFolders = readdirSync("packages/core/src", { withFileTypes: true })
-  .filter((entry) => entry.isDirectory())
-  .map(({ name }) => name)
-  .filter((name) => !(coreFolders as readonly string[]).includes(name));
-const sources = globSync([
-  "packages/*/src/**/*.{ts,tsx}",
-  "examples/{recipes,server}/src/**/*.ts",
-  "{e2e,bench,scripts,test-infra}/**/*.ts",
-  "tools/site/{.,src,.vitepress}/*.ts",
-]).filter((file) => !hasUsing(file));
+// swc parses `await using`, but throws for it in the visitor with which dependency-cruiser finds imports.
+const { visitStatement } = Visitor.prototype;
+Visitor.prototype.visitStatement = function (statement) {
+  const node = statement as Statement | { type: "UsingDeclaration"; decls: VariableDeclarator[] };
+  if (node.type !== "UsingDeclaration") return visitStatement.call(this, statement);
+  this.visitVariableDeclarators(node.decls);
+  return statement;
+};
 
-const { output } = await cruise(sources, {
-  parser: "swc",
-  validate: true,
-  ruleSet: { forbidden: importRules() },
-  doNotFollow: { path: ["node_modules", "/dist/"] },
-  combinedDependencies: false,
-  enhancedResolveOptions: { exportsFields: ["exports"], conditionNames: ["import", "node"] },
-});
-const result = output as ICruiseResult;
-const { output: report, exitCode } = await format(result, { outputType: "err-long" });
-if (exitCode !== 0) console.error((report as string).trimEnd());
+const isTest = (file: string) => tests.some((pattern) => new RegExp(pattern).test(file));
+const getPackage = (file: string) => new RegExp(packageFolder).exec(file)?.[1];
+const formatImport = ({ from, to }: Import) => `${from} → ${to}`;
 
-const errors = [
-  ...unlisted.map((name) => `packages/${name}: say in scripts/architecture.ts what it may import`),
-  ...unlistedFolders.map((name) => `packages/core/src/${name}: list it in scripts/architecture.ts`),
-];
-for (const error of errors) console.error(`  error ${error}`);
-console.log(`${result.summary.totalCruised} modules, ${result.summary.error + errors.length} errors`);
-if (exitCode !== 0 || errors.length > 0) process.exitCode = 1;
+/** Checks the workspace in the folder `root`. Its packages must be built. */
+export async function checkImports(root: string): Promise<{ files: string[]; violations: Violation[] }> {
+  const files = globSync("{packages,tools,test,examples,scripts}/**/{,.vitepress/}*.{ts,tsx}", {
+    cwd: root,
+    // The templates and the project made from them have their dependencies only after an installation.
+    exclude: ["**/node_modules", "**/dist", "tools/create-gatewright/templates", "examples/custom-webhook"],
+  });
+  const rules = importRules();
+  const { output } = await cruise(files, {
+    baseDir: root,
+    parser: "swc",
+    validate: true,
+    ruleSet: { forbidden: rules },
+    doNotFollow: { path: ["node_modules", "/dist/"] },
+    combinedDependencies: false,
+    enhancedResolveOptions: { exportsFields: ["exports"], conditionNames: ["import", "node"] },
+  });
+  const { modules, summary } = output as ICruiseResult;
+  const sources = modules.filter(({ source }) => !isTest(source));
+  const violations = [
+    ...summary.violations.map((violation) => ({
+      rule: violation.rule.name,
+      where: [formatImport(violation)],
+      advice: rules.find(({ name }) => name === violation.rule.name)?.comment ?? "",
+    })),
+    ...checkFolders(sources),
+    ...checkWorkspaceDependencies(root, sources),
+    ...checkCoreFolders(root),
+  ];
+  return { files, violations };
+}
+
+function checkFolders(modules: readonly IModule[]): Violation[] {
+  const imports = modules
+    .flatMap(({ source, dependencies }) => dependencies.map(({ resolved }) => ({ from: source, to: resolved })))
+    // The scripts of a package can use `test/helpers`, which imports packages. So top folders are not compared.
+    .filter(({ from, to }) => getPackage(to) !== undefined && from.split("/")[0] === to.split("/")[0])
+    .filter(({ to }) => !to.includes("node_modules/") && !isTest(to));
+  return findFolderCycles(imports).map((cycle) => ({
+    rule: "no-folder-cycle",
+    where: cycle.map(formatImport),
+    advice: "These folders import each other. Move the shared part to one of them, or to another folder.",
+  }));
+}
+
+/** dependency-cruiser follows the link to a package of the workspace, and then does not read package.json. */
+function checkWorkspaceDependencies(root: string, modules: readonly IModule[]): Violation[] {
+  const readManifest = (folder: string) =>
+    JSON.parse(readFileSync(join(root, folder, "package.json"), "utf8")) as {
+      name: string;
+      dependencies?: object;
+      peerDependencies?: object;
+    };
+  return modules.flatMap(({ source, dependencies }) => {
+    const folder = getPackage(source);
+    if (folder === undefined || !new RegExp(packageSource).test(source)) return [];
+    const manifest = readManifest(folder);
+    const listed = { [manifest.name]: "", ...manifest.dependencies, ...manifest.peerDependencies };
+    return dependencies
+      .filter(({ resolved }) => {
+        const other = getPackage(resolved);
+        return other !== undefined && other !== "scripts" && !(readManifest(other).name in listed);
+      })
+      .map(({ resolved }) => ({
+        rule: "not-in-package-json",
+        where: [formatImport({ from: source, to: resolved })],
+        advice: "Add the other package to the dependencies in the package.json of this package.",
+      }));
+  });
+}
+
+function checkCoreFolders(root: string): Violation[] {
+  return globSync("packages/core/src/*/", { cwd: root })
+    .filter((folder) => !(coreFolders as readonly string[]).includes(basename(folder)))
+    .map((folder) => ({
+      rule: "core-folder-not-listed",
+      where: [folder],
+      advice: "Add the folder to scripts/architecture.ts.",
+    }));
+}
+
+if (import.meta.main) {
+  const { files, violations } = await checkImports(join(import.meta.dirname, ".."));
+  for (const { rule, where, advice } of violations) console.error(`${rule}: ${advice}\n  ${where.join("\n  ")}\n`);
+  console.log(`${files.length} files, ${violations.length} errors`);
+  if (violations.length > 0) process.exitCode = 1;
+}

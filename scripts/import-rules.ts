@@ -1,24 +1,27 @@
-/** The rules of `architecture.ts`, in the format of dependency-cruiser. */
+/** The rules for single imports, in the format of dependency-cruiser. `docs/architecture.md` lists them. */
 import { builtinModules } from "node:module";
 import type { IForbiddenRuleType } from "dependency-cruiser";
-import { coreFolders, packageImports, reviewFolders } from "./architecture.ts";
+import { coreFolders, reviewFolders } from "./architecture.ts";
+
+/** Matches the folder of a package in a path. A rule can refer to the folder as `$1`. */
+export const packageFolder = "^((?:packages|tools|test|examples)/[^/]+|scripts)/";
+
+/** Matches the code of a package that runs without the devDependencies. */
+export const packageSource = "^(?:packages|tools|examples)/[^/]+/src/";
 
 const coreSource = "^packages/core/src/";
 const testFile = "\\.test\\.ts$";
+const fixtures = "^(?:packages|tools|examples)/[^/]+/test/";
+const scripts = "^scripts/|^(?:packages|tools)/[^/]+/scripts/";
 
-/** Paths of tests and of files that only tests and builds use. Published files must not import them. */
-const testOnly = [
-  testFile,
-  "^packages/[^/]+/test/",
-  "^tools/playground/[^/]+\\.ts$",
-  "^(?:e2e|bench|scripts|site|test-infra)/",
-];
+/** Tests, and the files that tests share. */
+export const tests = [testFile, fixtures];
 
 const escape = (text: string) => text.replaceAll(/[.*+?^${}()|[\]\\/]/g, "\\$&");
 
 const matchAny = (names: readonly string[]) => `(?:${names.map(escape).join("|")})`;
 
-function folderRules(): IForbiddenRuleType[] {
+function coreRules(): IForbiddenRuleType[] {
   const entries = ["index.ts", "browser.ts"].map((file) => `${coreSource}${file}$`);
   const folders = coreFolders.map((folder) => `${coreSource}${folder}/`);
   const innermost = ["errors.ts", "logger.ts", "suggest.ts"].map((file) => `${coreSource}${file}$`);
@@ -31,29 +34,9 @@ function folderRules(): IForbiddenRuleType[] {
   }));
 }
 
-function packageRules(): IForbiddenRuleType[] {
-  return Object.entries(packageImports).map(([name, allowed]) => ({
-    name: `${name}-imports`,
-    comment: `Of this workspace, packages/${name} imports only: ${allowed.join(", ") || "nothing"}.`,
-    severity: "error",
-    from: { path: `^packages/${escape(name)}/src/`, pathNot: testFile },
-    to: {
-      path: "^(?:packages|examples|e2e|bench|scripts|test-infra)/",
-      pathNot: [
-        `^packages/${escape(name)}/src/`,
-        // The build of the inspector writes its page as a module.
-        `^packages/${escape(name)}/dist/page/`,
-        ...allowed.map((other) => `^packages/${escape(other)}/`),
-      ],
-    },
-  }));
-}
-
-/** Returns all rules that dependency-cruiser checks for each import. */
 export function importRules(): IForbiddenRuleType[] {
   return [
-    ...folderRules(),
-    ...packageRules(),
+    ...coreRules(),
     {
       name: "review-without-node",
       comment: "The review and the plugin interface also run in browsers, so they import nothing from Node.",
@@ -62,15 +45,15 @@ export function importRules(): IForbiddenRuleType[] {
       to: { path: `^(?:node:)?${matchAny(builtinModules)}$|/prom-client/` },
     },
     {
-      name: "no-circle",
-      comment: "Two files that need each other are one file, or hide a third.",
+      name: "no-file-cycle",
+      comment: "These files import each other. Merge them, or move the shared part to another file.",
       severity: "error",
       from: {},
       to: { circular: true },
     },
     {
       name: "not-found",
-      comment: "The import leads nowhere. If it names a package of this workspace, build first.",
+      comment: "The import cannot be resolved. If it names a package of this workspace, build first.",
       severity: "error",
       from: {},
       // The build of the playground generates the modules `bundled:…`.
@@ -78,35 +61,44 @@ export function importRules(): IForbiddenRuleType[] {
     },
     {
       name: "not-in-package-json",
-      comment: "Published source imports only what its own package.json lists for its users.",
+      comment: "Add the library to the dependencies in the package.json of this package.",
       severity: "error",
-      from: { path: "^(?:packages|examples)/[^/]+/src/", pathNot: testFile },
+      from: { path: packageSource, pathNot: testFile },
       to: {
         dependencyTypes: ["npm-no-pkg", "npm-unknown", "npm-dev"],
       },
     },
     {
-      name: "no-path-into-another-package",
-      comment: "Another package is imported by its name: its entry is all it promises. Tests share fixtures.",
+      name: "no-tool-in-a-package",
+      comment: "Nothing in packages/ imports from tools/, not even a test.",
       severity: "error",
-      from: {
-        path: "^((?:packages|examples)/[^/]+|e2e|bench|scripts|test-infra)/",
-        // The playground is not published. It bundles source files that the other packages do not export.
-        // scripts/create.ts is the command of create-gatewright for a clone.
-        pathNot: ["^tools/playground/", "^scripts/create\\.ts$"],
-      },
+      from: { path: "^packages/" },
+      to: { path: "^tools/" },
+    },
+    {
+      name: "no-path-into-another-package",
+      comment: "Import another package by its name. Only the fixtures in a folder test/ are shared by path.",
+      severity: "error",
+      from: { path: packageFolder },
       to: {
-        path: "^(?:packages|examples)/",
-        pathNot: ["^$1/", "^packages/[^/]+/test/"],
+        path: "^(?:packages|tools|test|examples)/",
+        pathNot: ["^$1/", fixtures],
         dependencyTypes: ["local"],
       },
     },
     {
-      name: "no-import-of-a-test",
-      comment: "Only tests import tests, and what tests share.",
+      name: "plugin-imports-only-core",
+      comment: "Of this workspace, a plugin imports only the main entry of core, so that anybody can copy the plugin.",
       severity: "error",
-      from: { pathNot: testOnly },
-      to: { path: testOnly },
+      from: { path: "^(packages/(?:plugin-[^/]+|policies))/src/", pathNot: testFile },
+      to: { path: packageFolder, pathNot: ["^$1/", "^packages/core/dist/index\\.js$"] },
+    },
+    {
+      name: "no-import-of-a-test",
+      comment: "Only tests and scripts import tests, their helpers, and scripts.",
+      severity: "error",
+      from: { pathNot: [...tests, "^test/", scripts] },
+      to: { path: [...tests, "^test/", scripts] },
     },
   ];
 }

@@ -1,0 +1,45 @@
+/** Draws the packages and their dependencies in `docs/architecture.md`. With `--check`, only compares the picture. */
+import { globSync, readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { writeGeneratedFiles } from "@gatewright/test-helpers/generated-files";
+
+interface Manifest {
+  name: string;
+  private?: boolean;
+  dependencies?: object;
+  peerDependencies?: object;
+  devDependencies?: object;
+}
+
+const ROOT = join(import.meta.dirname, "..");
+const PAGE = join(ROOT, "docs/architecture.md");
+
+function drawPackages(): string {
+  const packages = globSync("{packages,tools}/*/package.json", { cwd: ROOT })
+    .toSorted()
+    .map((file) => {
+      const [group = "", folder = ""] = dirname(file).split("/");
+      // All plugins have one box.
+      const id = folder.replace(/^plugin-.*/, "plugins");
+      return { group, id, manifest: JSON.parse(readFileSync(join(ROOT, file), "utf8")) as Manifest };
+    });
+  const groups = ["tools", "packages"].flatMap((name) => [
+    `subgraph ${name}`,
+    ...new Set(packages.filter(({ group }) => group === name).map(({ id }) => `  ${id}`)),
+    "end",
+  ]);
+  const arrows = packages.flatMap(({ id, manifest: { dependencies, peerDependencies, devDependencies = {} } }) => {
+    const needed = { ...dependencies, ...peerDependencies };
+    const targets = packages
+      // A private package is bundled, so it is a devDependency of a published one.
+      .filter(({ manifest }) => manifest.name in needed || (manifest.private && manifest.name in devDependencies))
+      .map((target) => target.id);
+    return targets.length === 0 ? [] : [`${id} --> ${[...new Set(targets)].join(" & ")}`];
+  });
+  return ["flowchart TD", ...groups, ...new Set(arrows)].join("\n  ");
+}
+
+const page = readFileSync(PAGE, "utf8");
+const picture = /(?<=```mermaid\n).*?(?=\n```)/s;
+if (!picture.test(page)) throw new Error(`${PAGE} has no block of Mermaid.`);
+writeGeneratedFiles({ [PAGE]: page.replace(picture, drawPackages) });
