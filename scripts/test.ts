@@ -115,7 +115,7 @@ async function run({ name, command, args }: Job): Promise<boolean> {
  */
 async function findPrograms(): Promise<void> {
   // These modules need the built packages.
-  const { findOrBuildControlPlane, findProgram } = await import("../test/helpers/src/programs.ts");
+  const { findOrBuildControlPlane, findProgram } = await import("@gatewright/test-helpers");
   const { ControlPlaneUnavailable, findControlPlane, getSkipReason } = await import(
     "@gatewright/testing/control-plane"
   );

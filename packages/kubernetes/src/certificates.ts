@@ -1,5 +1,6 @@
 /** Certificate functions for the `gatewright` command. */
-export { getCalledHost, registeredBundles } from "./certificates/ca-bundles.ts";
+export { registeredBundles } from "./certificates/ca-bundles.ts";
+export { getCalledHost } from "./registration/called-host.ts";
 export {
   decodeSecret,
   encodeSecret,

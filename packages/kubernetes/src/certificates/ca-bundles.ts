@@ -1,4 +1,5 @@
 import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
+import { type ClientConfig, getCalledHost } from "../registration/called-host.ts";
 import { CONFIGURATIONS } from "../registration/webhook-configurations.ts";
 
 type Configuration = KubernetesObject & {
@@ -13,13 +14,6 @@ export interface RegisteredBundle {
   readonly host: string;
   /** The registered CAs in PEM. If the text is empty, the API server uses the system's CAs. */
   readonly caBundle: string;
-}
-
-/** The `clientConfig` of a webhook, with a Service or a URL. */
-export interface ClientConfig {
-  service?: { name?: string; namespace?: string };
-  url?: string;
-  caBundle?: string;
 }
 
 /**
@@ -43,14 +37,4 @@ export async function registeredBundles(
       }))
       .filter(({ host }) => hosts.includes(host)),
   );
-}
-
-/**
- * Returns the host that the API server calls for a webhook, such as `gatewright.default.svc`. Returns an empty string
- * if the URL is invalid.
- */
-export function getCalledHost({ service, url = "" }: ClientConfig): string {
-  if (service !== undefined) return `${service.name}.${service.namespace}.svc`;
-  // An IPv6 address has brackets in a URL, but not in a certificate.
-  return URL.canParse(url) ? new URL(url).hostname.replace(/^\[|\]$/g, "") : "";
 }

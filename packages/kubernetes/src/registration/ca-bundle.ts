@@ -1,7 +1,7 @@
 import { X509Certificate } from "node:crypto";
 import type { CertificateSource, ClusterConnection } from "@gatewright/core";
 import { findTrustError, readCertificates } from "@gatewright/core/tls";
-import { getCalledHost } from "../certificates/ca-bundles.ts";
+import { getCalledHost } from "./called-host.ts";
 import type { RegistrationSettings } from "./registration-settings.ts";
 import {
   CONFIGURATIONS,
