@@ -1,9 +1,9 @@
 import { type ChildProcess, fork } from "node:child_process";
-import { type FSWatcher, watch } from "node:fs";
-import { basename, dirname, resolve, sep } from "node:path";
+import { basename, dirname, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import type { WebhookEndpoint } from "@gatewright/core";
 import type { RecordedReview } from "@gatewright/inspector";
+import { type FileWatcher, watchFiles } from "./watch-files.ts";
 import type { FromWorker, LoadMessage, ToWorker } from "./worker.ts";
 
 /** Time in which an editor writes all files of one change, in milliseconds. */
@@ -52,7 +52,7 @@ interface Worker {
 export class PluginRunner {
   readonly #options: PluginRunnerOptions;
   readonly #files = new Set<string>();
-  readonly #watchers = new Map<string, FSWatcher>();
+  readonly #watcher: FileWatcher;
   /** A started process without plugins, so that the next change needs less time. */
   #spare: Worker;
   /** The current worker, and those that still answer. */
@@ -67,6 +67,11 @@ export class PluginRunner {
   constructor(options: PluginRunnerOptions) {
     this.#options = options;
     this.#spare = this.#fork();
+    this.#watcher = watchFiles(
+      dirname(resolve(options.config)),
+      (file) => this.#onChange(file),
+      (error) => console.error(`Cannot watch all files for changes: ${error.message}`),
+    );
     this.#watch(resolve(options.config));
   }
 
@@ -99,7 +104,7 @@ export class PluginRunner {
 
   async close(): Promise<void> {
     this.#isClosed = true;
-    for (const watcher of this.#watchers.values()) watcher.close();
+    await this.#watcher.close();
     // This also ends plugins that are being loaded.
     this.#spare.child.kill("SIGKILL");
     await this.#settle();
@@ -208,40 +213,16 @@ export class PluginRunner {
     };
   }
 
-  /** Watches the folder of a file, because many editors replace a file instead of changing it. */
   #watch(file: string): void {
+    if (this.#isClosed || this.#files.has(file)) return;
     this.#files.add(file);
-    // git removes folders and creates them again. Then only the folder above still reports events.
-    for (let folder = dirname(file); ; folder = dirname(folder)) {
-      this.#watchFolder(folder);
-      if (this.#options.config.startsWith(`${folder}${sep}`) || folder === dirname(folder)) return;
-    }
+    this.#watcher.add(file);
   }
 
-  #watchFolder(folder: string): void {
-    if (this.#watchers.has(folder)) return;
-    try {
-      const onEvent = (event: string, name: string | null) => this.#onEvent(event, resolve(folder, name ?? ""));
-      this.#watchers.set(folder, watch(folder, onEvent));
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw error;
-    }
-  }
-
-  #onEvent(event: string, changed: string): void {
-    const isInside = (path: string) => path.startsWith(`${changed}${sep}`);
-    const moved = event === "rename" ? [...this.#files].filter(isInside) : [];
-    if (moved.length > 0) {
-      for (const [path, watcher] of this.#watchers) {
-        if (!isInside(`${path}${sep}`)) continue;
-        watcher.close();
-        this.#watchers.delete(path);
-      }
-      for (const file of moved) this.#watch(file);
-    }
-    // After a failed import, the missing file is not known.
+  #onChange(changed: string): void {
+    // After a failed import, the missing file is not always known.
     const isPossible = this.#hasFailed && /\.(?:[cm]?[jt]s|json|ya?ml)$/.test(changed);
-    if (!this.#files.has(changed) && !isPossible && moved.length === 0) return;
+    if (!this.#files.has(changed) && !isPossible) return;
     if (this.#saved === undefined) {
       setTimeout(() => {
         const saved = this.#saved;

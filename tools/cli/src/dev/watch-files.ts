@@ -1,0 +1,42 @@
+import { existsSync } from "node:fs";
+import { dirname, sep } from "node:path";
+import { watch } from "chokidar";
+
+export interface FileWatcher {
+  /** Also watches the folder of this file. The path is absolute. The file and its folder can be created later. */
+  add(file: string): void;
+  close(): Promise<void>;
+}
+
+/**
+ * Reports new, changed and removed files in `root`, and in the folders from there to each added file. Other folders,
+ * such as `node_modules`, are not read.
+ */
+export function watchFiles(
+  root: string,
+  onChange: (file: string) => void,
+  onError: (error: Error) => void,
+): FileWatcher {
+  // chokidar does not notice a missing file in a missing folder, so it gets a folder that exists, and a filter.
+  const folders = new Set([root]);
+  const watcher = watch(root, {
+    ignoreInitial: true,
+    ignorePermissionErrors: true,
+    ignored: (path, stats) =>
+      stats !== undefined && !folders.has(path) && (stats.isDirectory() || !folders.has(dirname(path))),
+  });
+  watcher.on("add", onChange).on("change", onChange).on("unlink", onChange);
+  watcher.on("error", (error) => onError(error as Error));
+  return {
+    add(file) {
+      let top: string | undefined;
+      for (let folder = dirname(file); !folders.has(folder); folder = dirname(folder)) {
+        folders.add(folder);
+        top = folder;
+        if (root.startsWith(`${folder}${sep}`)) break;
+      }
+      if (top !== undefined && existsSync(top)) watcher.add(top);
+    },
+    close: () => watcher.close(),
+  };
+}
