@@ -199,6 +199,6 @@ async function readJson<Body extends object>(ctx: Koa.Context): Promise<Body> {
 
 function isEqual(authorization: string, token: string | undefined): boolean {
   if (token === undefined) return true;
-  const [given, expected] = [Buffer.from(authorization), Buffer.from(`Bearer ${token}`)];
-  return given.length === expected.length && timingSafeEqual(given, expected);
+  const [actual, expected] = [Buffer.from(authorization), Buffer.from(`Bearer ${token}`)];
+  return actual.length === expected.length && timingSafeEqual(actual, expected);
 }

@@ -50,12 +50,12 @@ export async function runCreate(
 
   /** Asks until `parse` accepts the answer. Without a terminal, uses the fallback. */
   async function choose<T>(
-    given: string | undefined,
+    argument: string | undefined,
     prompt: string,
     fallback: string,
     parse: (text: string) => T,
   ): Promise<T> {
-    if (given !== undefined || terminal === undefined) return parse(given ?? fallback);
+    if (argument !== undefined || terminal === undefined) return parse(argument ?? fallback);
     const text = fallback === "" ? `${prompt}: ` : `${prompt} (${fallback}): `;
     for (;;) {
       const answer = await terminal.question(text, { signal: closed.signal });

@@ -17,7 +17,7 @@ export interface ClusterOptions {
 
 export function addClusterOptions(command: Command): Command {
   return command
-    .option("--kubeconfig <file>", "kubeconfig of the cluster; by default that of kubectl")
+    .option("--kubeconfig <file>", "kubeconfig of the cluster; by default the one that kubectl uses")
     .option("--context <name>", "context of the kubeconfig; by default the current one");
 }
 
@@ -32,9 +32,9 @@ export function addServerOptions(command: Command): Command {
     .option("-c, --config <file>", `the configuration file; by default ${DEFAULT_CONFIG}, if it exists`)
     .option(
       "-n, --namespace <namespace>",
-      `namespace of the server; by default that of the file, or ${DEFAULT_NAMESPACE}`,
+      `namespace of the server; by default from the configuration file, or ${DEFAULT_NAMESPACE}`,
     )
-    .option("--name <name>", "name of the server's Deployment; by default that of the file, or gatewright");
+    .option("--name <name>", "name of the server's Deployment; by default from the configuration file, or gatewright");
   return addClusterOptions(command);
 }
 

@@ -14,7 +14,7 @@ export function skipOption(): Option {
 }
 
 export function failOnOption(): Option {
-  return new Option("--fail-on <result>", "the least result that exits with 1")
+  return new Option("--fail-on <result>", "exit with 1 if an object has this result or a worse one")
     .choices(["denied", "warning"])
     .default("denied");
 }

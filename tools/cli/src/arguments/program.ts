@@ -9,7 +9,7 @@ const FOOTER = `
 Most commands read gatewright.yaml, or the file of -c FILE. A new project: see Gatewright's README
 Options and examples: gatewright COMMAND --help. Other options: --version, --no-color`;
 
-/** What to do instead of an unknown command, by its words after `gatewright`. */
+/** Advice for unknown commands. A key is the command line after `gatewright`. */
 const HINTS: ReadonlyMap<string, string> = new Map([
   ["scan", "to review existing objects, run gatewright review --cluster"],
   ["record", "to record reviews, run gatewright inspect --output FILE"],

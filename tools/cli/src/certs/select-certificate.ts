@@ -23,10 +23,13 @@ export function addCertificateOptions(command: Command): Command {
     .option("-c, --config <file>", "the configuration file, for the names of Secret and Service")
     .option(
       "--namespace <name>",
-      `namespace of the Secret and the Service; by default that of the file, or gatewright-system`,
+      `namespace of the Secret and the Service; by default from the configuration file, or gatewright-system`,
     )
-    .option("--secret <name>", "name of the Secret; by default that of the file, or the Service's name with -tls")
-    .option("--service <name>", "name of the Service; by default that of the file, or gatewright");
+    .option(
+      "--secret <name>",
+      "name of the Secret; by default from the configuration file, or the Service's name with -tls",
+    )
+    .option("--service <name>", "name of the Service; by default from the configuration file, or gatewright");
 }
 
 /** Reads the names of a server's objects from the configuration file, if the user named one. */

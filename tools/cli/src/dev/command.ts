@@ -21,9 +21,9 @@ export function devCommand(terminal: Terminal): Command {
     .option("--sample <file...>", "create the objects of these files at the start")
     .option("--reset", "delete the state of the API server on this machine")
     .addOption(skipOption())
-    .option("-n, --namespace <name>", "namespace in an existing cluster; by default the context's")
+    .option("-n, --namespace <name>", "namespace in an existing cluster; by default the namespace of the context")
     .option("--host <address>", "address at which an existing cluster reaches this machine")
-    .option("--yes", "register the webhooks in an existing cluster without a question")
+    .option("--yes", "register the webhooks in an existing cluster without asking for confirmation")
     .action(async (options: DevOptions) => {
       const { runDev } = await import("./run-dev.ts");
       await runDev(terminal, options);

@@ -10,7 +10,7 @@ const SYMBOLS = {
   running: { text: "…", colour: "yellow" },
 } as const;
 
-/** Formats a review as lines for the terminal: what was requested, and what each plugin said, changed and logged. */
+/** Formats a review as lines for the terminal: the request, and the findings, changes and log lines of the plugins. */
 export function formatReview(review: RecordedReview, colours: boolean): string {
   const { result, request, findings, patch, plugins, milliseconds } = review;
   const { text, colour } = SYMBOLS[result];
@@ -21,21 +21,21 @@ export function formatReview(review: RecordedReview, colours: boolean): string {
   // The API server does not check the object before it calls mutating webhooks.
   const generated = typeof generateName === "string" ? generateName : "";
   const named = [namespace, name || `${generated}*`].filter(Boolean).join("/");
-  const what = [resource.resource, subResource].filter(Boolean).join("/");
-  const told = findings.map(({ plugin, message, field, enforcement }) => {
+  const resourceName = [resource.resource, subResource].filter(Boolean).join("/");
+  const details = findings.map(({ plugin, message, field, enforcement }) => {
     const place = field === undefined || message.includes(field) ? "" : `${field}: `;
     return `${plugin}${enforcement === undefined ? "" : " (not enforced)"}: ${place}${message}`;
   });
   if (patch.length > 0) {
     const changes = patch.map(({ op, path }) => `${op} ${path}`);
-    told.push([...changes.slice(0, 3), ...(changes.length > 3 ? ["…"] : [])].join(", "));
+    details.push([...changes.slice(0, 3), ...(changes.length > 3 ? ["…"] : [])].join(", "));
   }
   const log = plugins.flatMap(({ name: plugin, log: lines }) =>
     lines.map(({ level, message }) => `${plugin} ${level}: ${message}`),
   );
   const time = style("dim", `${Math.max(1, Math.round(milliseconds))} ms`);
-  const head = `${operation} ${what} ${named} by ${userInfo.username}`;
-  const [first = "", ...more] = [...told, ...log].map(oneLine);
+  const head = `${operation} ${resourceName} ${named} by ${userInfo.username}`;
+  const [first = "", ...more] = [...details, ...log].map(oneLine);
   const line = [`${style(colour, text)} ${oneLine(head)}`, first, time].filter(Boolean).join("   ");
   return [line, ...more.map((detail) => `    ${detail}`), ""].join("\n");
 }

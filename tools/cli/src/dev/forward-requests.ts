@@ -35,7 +35,7 @@ export async function forwardRequests(
     const port = path.startsWith(secretPath) ? getPort(path.slice(secretPath.length)) : undefined;
     if (port === undefined) {
       request.resume();
-      return refuse("gatewright dev has no plugins that run: look at its terminal");
+      return refuse("the plugins are not running: see the output of gatewright dev");
     }
     const forwarded = send({ host: "127.0.0.1", port, path: url, method, headers });
     // The API server does not wait longer than the timeout of the webhook.

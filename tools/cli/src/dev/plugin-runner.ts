@@ -59,7 +59,7 @@ export class PluginRunner {
   #workers: Worker[] = [];
   #hasFailed = false;
   #isClosed = false;
-  /** The worker that is loading plugins, which possibly never ends. */
+  /** The worker that is loading plugins. A plugin can block the load forever. */
   #pending: Worker | undefined;
   #lastLoad: Promise<void> = Promise.resolve();
   #saved: string | undefined;

@@ -29,7 +29,7 @@ export function doctorCommand(terminal: Terminal): Command {
     )
     .argument("[files...]", "manifests in YAML or JSON, folders, or - for standard input")
     .option("-c, --config <file>", "check the webhooks of a Gatewright configuration file")
-    .option("--kubeconfig <file>", "kubeconfig of the cluster; by default that of kubectl")
+    .option("--kubeconfig <file>", "kubeconfig of the cluster; by default the one that kubectl uses")
     .option("--context <name>", "context of the kubeconfig; by default the current one")
     .addOption(excludeOption())
     .addOption(

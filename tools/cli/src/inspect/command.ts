@@ -24,7 +24,7 @@ export function inspectCommand(terminal: Terminal): Command {
     )
     .option(
       "--inspector-port <number>",
-      "port of the server's inspector; by default that of the file, or 8400",
+      "port of the server's inspector; by default from the configuration file, or 8400",
       wholeNumber(1, 65_535),
     )
     .action(async (options: Options) => {

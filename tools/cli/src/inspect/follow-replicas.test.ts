@@ -61,7 +61,7 @@ describe("followReplicas(options)", () => {
         },
       },
       reviewed: ({ id, replica }) => void seen.push(`${replica}: ${id}`),
-      say: (line) => void lines.push(line),
+      log: (line) => void lines.push(line),
     });
     followed = replicas;
     await until("the review of the old replica", () => seen.length === 1);

@@ -27,7 +27,7 @@ export interface FollowOptions {
   /** Called after a replica was connected or lost. */
   changed?(): void;
   /** Prints a line for the user. */
-  say(line: string): void;
+  log(line: string): void;
 }
 
 /** The running replicas of a server, whose reviews are followed. */
@@ -49,11 +49,11 @@ interface Replica {
 
 /** Follows the reviews of all replicas, also of those that start later. */
 export function followReplicas(options: FollowOptions): FollowedReplicas {
-  const { client, namespace, labelSelector, port, say, changed = () => {} } = options;
+  const { client, namespace, labelSelector, port, log, changed = () => {} } = options;
   const closed = new AbortController();
   const replicas = new Map<string, Replica>();
   const connected = () => [...replicas.values()].filter(({ plugins }) => plugins !== undefined);
-  const sayOnce = createSayOnce(say);
+  const logOnce = createLogOnce(log);
 
   const updateReplicas = async (): Promise<void> => {
     const pods = (await client.list(namespace, labelSelector)).filter(isStarted);
@@ -71,7 +71,7 @@ export function followReplicas(options: FollowOptions): FollowedReplicas {
       replicas.set(uid, replica);
       void follow(replica);
     }
-    if (pods.length === 0) sayOnce("", `no Pod runs in ${namespace} with ${labelSelector}`);
+    if (pods.length === 0) logOnce("", `no Pod runs in ${namespace} with ${labelSelector}`);
   };
 
   const follow = async (replica: Replica): Promise<void> => {
@@ -81,7 +81,7 @@ export function followReplicas(options: FollowOptions): FollowedReplicas {
     const receive = (event: InspectorEvent): void => {
       if (event.type === "state") {
         replica.plugins = event.state.plugins;
-        sayOnce(name, `${name}: connected`);
+        logOnce(name, `${name}: connected`);
         changed();
       }
       if (event.type !== "review") return;
@@ -100,7 +100,7 @@ export function followReplicas(options: FollowOptions): FollowedReplicas {
       );
       if (signal.aborted) return;
       replica.plugins = undefined;
-      sayOnce(name, `${name}: ${reason}`);
+      logOnce(name, `${name}: ${reason}`);
       changed();
       await delay(RETRY_MS, undefined, { signal }).catch(() => {});
     }
@@ -139,7 +139,7 @@ export function followReplicas(options: FollowOptions): FollowedReplicas {
 
   const run = async (): Promise<void> => {
     while (!closed.signal.aborted) {
-      await updateReplicas().catch((error: Error) => sayOnce("", error.message));
+      await updateReplicas().catch((error: Error) => logOnce("", error.message));
       await delay(RETRY_MS, undefined, { signal: closed.signal }).catch(() => {});
     }
   };
@@ -162,10 +162,10 @@ export function followReplicas(options: FollowOptions): FollowedReplicas {
 }
 
 /** Returns a function that prints a line about a subject only if the line has changed. */
-function createSayOnce(say: (line: string) => void): (subject: string, line: string) => void {
+function createLogOnce(log: (line: string) => void): (subject: string, line: string) => void {
   const last = new Map<string, string>();
   return (subject, line) => {
-    if (last.get(subject) !== line) say(line);
+    if (last.get(subject) !== line) log(line);
     last.set(subject, line);
   };
 }

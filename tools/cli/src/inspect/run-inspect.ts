@@ -48,7 +48,7 @@ export async function runInspect(terminal: Terminal, options: InspectOptions): P
         waiting.push(review);
       },
       changed: () => inspector?.stateChanged(),
-      say: (line) => void terminal.stderr.write(`${line}\n`),
+      log: (line) => void terminal.stderr.write(`${line}\n`),
     });
     inspector = await startInspector({
       store,
@@ -62,7 +62,7 @@ export async function runInspect(terminal: Terminal, options: InspectOptions): P
         return explainMatch(connection, configurations, request);
       },
     }).catch((error: Error) => {
-      const message = `cannot listen: ${error.message}; choose another port with --port`;
+      const message = `cannot serve the page: ${error.message}; choose another port with --port`;
       throw new CommandError(message, exitCodes.refused);
     });
     terminal.stdout.write(`Inspector: ${inspector.url}\n`);
@@ -98,7 +98,7 @@ export async function runRecord(terminal: Terminal, options: RecordOptions): Pro
             count++;
             if (isTTY.stderr) show(`${count} reviews from ${replicas.count()} replicas`);
           },
-          say: (line) => void stderr.write(`${clear}${line}\n`),
+          log: (line) => void stderr.write(`${clear}${line}\n`),
         });
         await ended;
       },
@@ -116,7 +116,7 @@ async function withServer(
   options: ServerReference,
   work: (
     connection: ClusterConnection,
-    follow: (listener: Pick<FollowOptions, "reviewed" | "changed" | "say">) => FollowedReplicas,
+    follow: (listener: Pick<FollowOptions, "reviewed" | "changed" | "log">) => FollowedReplicas,
   ) => Promise<void>,
 ): Promise<void> {
   const connection = await openCluster(terminal, options);

@@ -137,8 +137,8 @@ describe("registration of the webhooks", () => {
       const deployment = await connection.get("apps/v1/deployments", "gatewright", scope);
       return deployment?.metadata?.annotations?.["gatewright.dev/unregistered"];
     };
-    const { deleted, told } = await unregister(connection, named);
-    expect([deleted.length, told, await getAnnotation()]).to.deep.equal([2, true, "true"]);
+    const { deleted, isMarked } = await unregister(connection, named);
+    expect([deleted.length, isMarked, await getAnnotation()]).to.deep.equal([2, true, "true"]);
     await register(connection, await plan(), options);
     expect(await getAnnotation()).to.equal("false");
   });
@@ -147,8 +147,8 @@ describe("registration of the webhooks", () => {
     const connection = cluster();
     await register(connection, await plan(), options);
     const apply = () => Promise.reject(new Error("forbidden"));
-    const { deleted, told, notes } = await unregister({ ...connection, apply }, named);
-    expect([deleted.length, told]).to.deep.equal([2, false]);
+    const { deleted, isMarked, notes } = await unregister({ ...connection, apply }, named);
+    expect([deleted.length, isMarked]).to.deep.equal([2, false]);
     expect(notes).to.deep.equal([
       "the server may register its webhooks again, because its Deployment cannot be changed (forbidden)",
     ]);

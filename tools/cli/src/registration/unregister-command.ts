@@ -63,7 +63,7 @@ async function run(terminal: Terminal, options: Options, isMissing: boolean): Pr
         "to list all, run kubectl get mutatingwebhookconfigurations,validatingwebhookconfigurations -l app.kubernetes.io/managed-by=gatewright",
       );
     }
-    if (result.told) {
+    if (result.isMarked) {
       lines.push("the server does not register its webhooks again until you run gatewright register");
     }
     return lines.join("\n");

@@ -15,7 +15,7 @@ import { readServerNames } from "../arguments/server-names.ts";
 export interface Unregistered {
   readonly deleted: readonly RemovedConfiguration[];
   /** Whether an annotation on the Deployment now prevents servers from registering the webhooks again. */
-  readonly told: boolean;
+  readonly isMarked: boolean;
   /** Errors that did not prevent the deletion. */
   readonly notes: readonly string[];
 }
@@ -62,15 +62,15 @@ export async function unregister(
   const { name, installation } = named;
   const found = await findRegistered(connection, named);
   if (isDryRun) {
-    return { deleted: found.map(({ kind }) => ({ kind, name })), told: false, notes: [] };
+    return { deleted: found.map(({ kind }) => ({ kind, name })), isMarked: false, notes: [] };
   }
   const notes: string[] = [];
-  let told = false;
+  let isMarked = false;
   const owner = found[0]?.metadata?.annotations?.[INSTALLATION_ANNOTATION] ?? installation;
   const [namespace = "", deployment = ""] = (owner ?? `${DEFAULT_NAMESPACE}/${name}`).split("/");
   try {
-    told = await setUnregistered(connection, { namespace, deployment }, true);
-    if (!told && found.length > 0) {
+    isMarked = await setUnregistered(connection, { namespace, deployment }, true);
+    if (!isMarked && found.length > 0) {
       notes.push("if a server without a Deployment still runs, stop it: it registers its webhooks again");
     }
   } catch (error) {
@@ -78,7 +78,7 @@ export async function unregister(
     const { message } = error as Error;
     notes.push(`the server may register its webhooks again, because its Deployment cannot be changed (${message})`);
   }
-  return { deleted: await removeConfigurations(connection, name, installation), told, notes };
+  return { deleted: await removeConfigurations(connection, name, installation), isMarked, notes };
 }
 
 /**

@@ -23,13 +23,13 @@ export function createPluginLogger(
       const isText = typeof first === "string";
       const inner = first instanceof Error ? { err: first } : isText ? {} : (first as object);
       const { plugin, webhook: _webhook, uid: _uid, ...fields } = { ...inner, ...outer };
-      // The others are about the connection to the cluster.
+      // Lines without a plugin are about the connection to the cluster.
       if (typeof plugin !== "string") return;
       const details = Object.entries(fields).map(([key, value]) =>
         value instanceof Error ? describeError(value) : `${key}=${toText(value)}`,
       );
-      const said = format(...(isText ? line : rest));
-      const text = oneLine([`${plugin} ${level}: ${said}`, ...details].join("  "));
+      const message = format(...(isText ? line : rest));
+      const text = oneLine([`${plugin} ${level}: ${message}`, ...details].join("  "));
       const key = `${plugin} ${level}`;
       const lines = printed.get(key) ?? new Set();
       printed.set(key, lines);

@@ -7,7 +7,7 @@ const REDRAW_MILLISECONDS = 250;
  * Function that shows the current step of a command, such as "waiting for 2 of 3 replicas". The new text replaces the
  * previous one.
  */
-export type Print = (what: string) => void;
+export type Print = (step: string) => void;
 
 /**
  * Runs `work`, and shows the current step on standard error if the work takes long. On a terminal, the progress is one
@@ -17,22 +17,22 @@ export type Print = (what: string) => void;
  */
 export async function withProgress<T>(
   { stderr, isTTY }: Terminal,
-  what: string,
-  work: (say: Print) => Promise<T>,
+  step: string,
+  work: (setStep: Print) => Promise<T>,
   delayMilliseconds = DELAY_MILLISECONDS,
 ): Promise<T> {
   const began = Date.now();
-  let saying = what;
+  let currentStep = step;
   let lastText: string | undefined;
   const show = (): void => {
     if (isTTY.stderr) {
       // `\r` moves to the start of the line. `\u001B[K` erases the rest of a longer old text.
-      stderr.write(`\r${saying} … ${Math.floor((Date.now() - began) / 1000)} s\u001B[K`);
-    } else if (lastText !== saying) {
+      stderr.write(`\r${currentStep} … ${Math.floor((Date.now() - began) / 1000)} s\u001B[K`);
+    } else if (lastText !== currentStep) {
       // Without a terminal, each step gets its own line.
-      stderr.write(`${saying} …\n`);
+      stderr.write(`${currentStep} …\n`);
     }
-    lastText = saying;
+    lastText = currentStep;
   };
   let redraw: NodeJS.Timeout | undefined;
   const first = setTimeout(() => {
@@ -40,8 +40,8 @@ export async function withProgress<T>(
     if (isTTY.stderr) redraw = setInterval(show, REDRAW_MILLISECONDS);
   }, delayMilliseconds);
   try {
-    return await work((now) => {
-      saying = now;
+    return await work((nextStep) => {
+      currentStep = nextStep;
       if (lastText !== undefined) show();
     });
   } finally {

@@ -24,9 +24,9 @@ const fromPage = Annotation.define<true>();
 const marks = StateField.define<DecorationSet>({
   create: () => Decoration.none,
   update(old, { effects, changes, newDoc }) {
-    const given = effects.find((effect) => effect.is(setMarks))?.value as Mark[] | undefined;
-    if (given === undefined) return old.map(changes);
-    const ranges = given
+    const newMarks = effects.find((effect) => effect.is(setMarks))?.value as Mark[] | undefined;
+    if (newMarks === undefined) return old.map(changes);
+    const ranges = newMarks
       .filter(({ line }) => line >= 1 && line <= newDoc.lines)
       .map(({ line, isWarning }) =>
         Decoration.line({ class: isWarning ? "warning" : "denial" }).range(newDoc.line(line).from),
@@ -63,8 +63,8 @@ export function createEditor(parent: HTMLElement, { text, label, language, onCha
         annotations: fromPage.of(true),
       });
     },
-    setMarks(given: readonly Mark[]) {
-      view.dispatch({ effects: setMarks.of(given) });
+    setMarks(newMarks: readonly Mark[]) {
+      view.dispatch({ effects: setMarks.of(newMarks) });
       const first = view.state.field(marks).iter();
       if (hasScrolled || first.value === null) return;
       hasScrolled = true;

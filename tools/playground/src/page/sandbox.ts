@@ -81,8 +81,8 @@ export function createSandbox(): Sandbox {
   }
 
   return {
-    review(...given) {
-      next = given;
+    review(...args) {
+      next = args;
       if (!isBusy) void work();
     },
     reset: () => reset?.(),

@@ -13,10 +13,10 @@ captureConsole();
 
 // The Content-Security-Policy blocks each request, and the browser's error does not say why.
 const { fetch: blockedFetch } = globalThis;
-globalThis.fetch = (...given) => {
+globalThis.fetch = (...args) => {
   // Only an error from before the request has the plugin's line in its stack.
   const error = new TypeError("fetch failed: the playground has no network");
-  return blockedFetch(...given).catch(() => Promise.reject(error));
+  return blockedFetch(...args).catch(() => Promise.reject(error));
 };
 
 addEventListener("message", ({ data, ports: [port] }: MessageEvent<Question>) => {

@@ -27,8 +27,8 @@ export function rbacObjects(installation: Installation): ManifestObject[] {
   const annotations = rulesAnnotation(installation);
   return [{ namespace: undefined, rules: clusterRules }, ...namespacedRules]
     .filter(({ rules }) => rules.length > 0)
-    .flatMap((given) => {
-      const { namespace } = given;
+    .flatMap((scope) => {
+      const { namespace } = scope;
       const kind = namespace === undefined ? "ClusterRole" : "Role";
       const pair = (role: string, more: object, content: object) => {
         const metadata =
@@ -40,7 +40,7 @@ export function rbacObjects(installation: Installation): ManifestObject[] {
         ];
       };
       return [
-        ...pair(name, registers ? { annotations } : {}, { rules: given.rules }),
+        ...pair(name, registers ? { annotations } : {}, { rules: scope.rules }),
         ...(registers ? pair(getRolloutRoleName(name), {}, {}) : []),
         ...(namespace === undefined && reportRules !== undefined
           ? pair(getReportsName(name), {}, { rules: reportRules })

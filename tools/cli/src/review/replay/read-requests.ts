@@ -127,7 +127,7 @@ function groupReviews(lines: readonly Line[]): RecordedRequest[] {
     open.push(reviews);
     requests.push({ place, reviews });
   }
-  // A busy server leaves out reviews. After a denial by a mutating webhook, the others are not called.
+  // A busy server leaves out reviews. After a denial by a mutating webhook, the later webhooks are not called.
   return requests.map((request) => {
     const { reviews } = request;
     const isDenied = reviews.some((review) => isMutating(review) && review.result === "denied");
