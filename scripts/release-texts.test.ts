@@ -43,7 +43,9 @@ describe("the texts that a release switches", () => {
     ];
     const pattern = new RegExp(published.map(({ source }) => source).join("|"));
     // Users do not read tests. npm's provenance needs the repository's URL in each package.json.
-    const files = findFiles("gatewright").filter((file) => !/\.test\.ts$|^packages\/[\w-]+\/package\.json$/.test(file));
+    const files = findFiles("gatewright").filter(
+      (file) => !/\.test\.ts$|^(?:packages|tools)\/[\w-]+\/package\.json$/.test(file),
+    );
     expect(files).to.include("README.md");
     expect(findLines(files, pattern)).to.deep.equal([]);
   });
