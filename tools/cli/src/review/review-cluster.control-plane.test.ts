@@ -153,6 +153,12 @@ Denied Pods keep running, but cannot be created again, for example after a node 
     }
   });
 
+  it("exits with 2 for a namespace that does not exist", async () => {
+    const { code, err } = await scan("-n", "shpo");
+    expect(code).to.equal(2);
+    expect(err).to.include('the namespace "shpo" does not exist');
+  });
+
   it("exits with 3 for a user without permission to list the objects", async () => {
     const terminal = createTestTerminal({ cwd: folder.path() });
     const args = ["review", "--cluster", "--kubeconfig", plane.kubeconfigFor("alice")];

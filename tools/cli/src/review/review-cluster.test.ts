@@ -145,7 +145,7 @@ describe("scanCluster(connection, options)", () => {
 
   it("reads only the namespace that the user names, which must exist", async () => {
     const error = await scan(objects, [needsTeam()], { within: "shpo" }).catch((thrown: Error) => thrown);
-    expect(error).to.include({ message: 'the namespace "shpo" does not exist', exitCode: 2 });
+    expect(error).to.include({ message: 'the namespace "shpo" does not exist' });
     const report = await scan(objects, [needsTeam()], {
       within: "shop",
       around: (cluster) => ({
