@@ -9,7 +9,7 @@ const NOT_DOCUMENTS = /\/templates\/|\/template\.md$/;
 
 /** The first matching pattern gives the route of a file. */
 const ROUTES: [RegExp, string][] = [
-  [/^site\/index\.md$/, "index"],
+  [/^tools\/site\/index\.md$/, "index"],
   [/^README\.md$/, "start"],
   [/^packages\/policies\/README\.md$/, "policies/index"],
   [/^packages\/policies\/docs\/(.*)\.md$/, "policies/$1"],

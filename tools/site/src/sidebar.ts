@@ -5,17 +5,17 @@ import { type Page, read } from "./page.ts";
 /** The groups in their order, with patterns of routes. A page belongs to the last group that matches. */
 const GROUPS: [string, RegExp][] = [
   ["Start", /^(start|docs\/is-this-for-you)$/],
-  ["Library", /^packages\/(core|kubernetes|kubernetes-types|testing)\//],
+  ["Library", /^packages\/(core|kubernetes|kubernetes-types|server|simulator|testing)\//],
   ["Recipes", /^recipes\//],
   ["Examples", /^examples\//],
   ["Reference plugins", /^packages\/plugin-/],
   ["Ready policies", /^policies\//],
   ["Guides", /^docs\/(?!is-this-for-you$)/],
-  ["Tools", /^packages\/(?!plugin-|(core|kubernetes|kubernetes-types|testing)\/)/],
+  ["Tools", /^tools\/|^packages\/(?!plugin-|(core|kubernetes|kubernetes-types|server|simulator|testing)\/)/],
   ["Reference", /^reference\//],
   ["Error codes", /^errors\//],
   ["Alerts", /^alerts\//],
-  ["Project", /^(?!start$|index$)[^/]+$|^bench\/|^docs\/(architecture|decisions\/index)$/],
+  ["Project", /^(?!start$|index$)[^/]+$|^test\/bench\/|^docs\/(architecture|decisions\/index)$/],
 ];
 
 /** The names of the pages that begin a group, by route. */
