@@ -144,8 +144,8 @@ describe("the site", () => {
     ] as const) {
       expect(Math.max(...(await getOverflows(route, selector))), route).to.equal(0);
     }
-    const [picture] = await getOverflows("docs/architecture.html", ".language-text pre");
-    expect(picture).to.be.above(0);
+    // The README has a picture, and its other blocks of text wrap.
+    expect(Math.max(...(await getOverflows("start.html", ".language-text pre")))).to.be.above(0);
   });
 
   it("begins the page of the policies with their list", async () => {
