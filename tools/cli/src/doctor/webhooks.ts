@@ -1,10 +1,5 @@
 import type { AdmissionHook, Client } from "@gatewright/simulator";
 
-/** Matches host names and IP addresses of the local machine, such as `localhost` and `127.0.0.1`. */
-const LOOPBACK = /^(?:localhost|.*\.localhost|127(?:\.\d+){3}|\[?::1\]?|0\.0\.0\.0|\[?::\]?)$/;
-
-export const isLoopback = (hostname: string): boolean => LOOPBACK.test(hostname);
-
 /**
  * A webhook from a webhook configuration. Unlike a policy, a webhook has a server, so calls of the webhook can fail.
  */

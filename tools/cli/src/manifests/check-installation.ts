@@ -2,7 +2,7 @@ import { basename, isAbsolute, posix } from "node:path";
 import { type ConfigurationIssue, findQuantityMistakes } from "@gatewright/core";
 import { toJsonPointer } from "@gatewright/core/config";
 import { asObject, asString } from "@gatewright/simulator/unstructured";
-import { isLoopback } from "../doctor/webhooks.ts";
+import { isLoopback } from "./loopback.ts";
 import type { ConfigFile } from "@gatewright/server";
 import type { InspectedConfigFile } from "@gatewright/server/config";
 import { getEntry } from "@gatewright/server/scan";

@@ -1,5 +1,6 @@
 import { type Check, createProblem } from "../check.ts";
-import { isLoopback, type Webhook } from "../webhooks.ts";
+import { isLoopback } from "../../manifests/loopback.ts";
+import type { Webhook } from "../webhooks.ts";
 
 /** Finds the webhook servers with a URL. Several webhooks of one server are returned together, for one finding. */
 function* findUrls(webhooks: readonly Webhook[]) {
