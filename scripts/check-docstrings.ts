@@ -3,10 +3,12 @@
  * Reads the built declarations, because editors show these to users.
  */
 import { globSync, readFileSync } from "node:fs";
+import { listEntries } from "./entries.ts";
 
 const errors: string[] = [];
 let total = 0;
-for (const entry of globSync("{packages/*,tools/cli,tools/create-gatewright}/dist/{index,entries/*}.d.ts").toSorted()) {
+const plugins = globSync("packages/plugin-*/dist/index.d.ts");
+for (const entry of [...listEntries().map(({ types }) => types), ...plugins]) {
   const files = globSync(entry.replace(/(?<=dist.).*/, "**/*.d.ts"));
   const declarations = files.map((file) => readFileSync(file, "utf8")).join("\n");
   const lists = readFileSync(entry, "utf8").matchAll(/^export (?:type )?\{([^}]*)\} from "\./gm);

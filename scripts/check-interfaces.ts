@@ -6,29 +6,9 @@
 import { mkdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { Extractor, ExtractorConfig, ExtractorLogLevel } from "@microsoft/api-extractor";
+import { listEntries } from "./entries.ts";
 
-/** Entries with a promise of stability. The plugins export only their factory. */
-const ENTRIES = {
-  core: "packages/core/dist/index.d.ts",
-  "core-cluster": "packages/core/dist/entries/cluster.d.ts",
-  "core-config": "packages/core/dist/entries/config.d.ts",
-  "core-diagnostics": "packages/core/dist/entries/diagnostics.d.ts",
-  "core-k8s": "packages/core/dist/entries/k8s.d.ts",
-  "core-review": "packages/core/dist/entries/review.d.ts",
-  "core-tls": "packages/core/dist/entries/tls.d.ts",
-  kubernetes: "packages/kubernetes/dist/index.d.ts",
-  testing: "packages/testing/dist/index.d.ts",
-  "testing-control-plane": "packages/testing/dist/control-plane/index.d.ts",
-  simulator: "packages/simulator/dist/index.d.ts",
-  server: "packages/server/dist/index.d.ts",
-  "server-config": "packages/server/dist/entries/config.d.ts",
-  "server-policies": "packages/server/dist/entries/policies.d.ts",
-  "server-program": "packages/server/dist/entries/program.d.ts",
-  "server-scan": "packages/server/dist/entries/scan.d.ts",
-  inspector: "packages/inspector/dist/index.d.ts",
-  "create-gatewright": "tools/create-gatewright/dist/index.d.ts",
-  "gatewright-cli": "tools/cli/dist/cli.d.ts",
-};
+const entries = listEntries();
 
 /** Declarations that only compute other types. Users do not write their names. */
 const HELPERS: Record<string, string[]> = {
@@ -87,15 +67,15 @@ const isUpdate = process.argv.includes("--update");
 const reportFolder = resolve("interfaces");
 mkdirSync(reportFolder, { recursive: true });
 let changed = 0;
-for (const [name, entry] of Object.entries(ENTRIES)) {
-  const projectFolder = resolve(entry.replace(/\/dist\/.*/, ""));
+for (const { name, folder, types } of entries) {
+  const projectFolder = resolve(folder);
   const quiet = { default: { logLevel: ExtractorLogLevel.None } };
   const config = ExtractorConfig.prepare({
     configObjectFullPath: undefined,
     packageJsonFullPath: join(projectFolder, "package.json"),
     configObject: {
       projectFolder,
-      mainEntryPointFilePath: resolve(entry),
+      mainEntryPointFilePath: resolve(types),
       compiler: {
         overrideTsconfig: {
           compilerOptions: {
@@ -107,7 +87,7 @@ for (const [name, entry] of Object.entries(ENTRIES)) {
             strict: true,
             skipLibCheck: true,
           },
-          files: [resolve(entry)],
+          files: [resolve(types)],
         },
       },
       apiReport: {
@@ -133,23 +113,19 @@ for (const [name, entry] of Object.entries(ENTRIES)) {
     showVerboseMessages: false,
   });
   if (apiReportChanged && !isUpdate) changed++;
-  console.log(`${apiReportChanged ? "changed" : "same   "}  interfaces/${name}.api.md`);
+  const count = new Set(getExports(readReport(name))).size;
+  console.log(`${apiReportChanged ? "changed" : "same   "}  interfaces/${name}.api.md: ${count} names`);
 }
 
-// The entries for tools can name the types of all entries of core.
-const coreEntries = Object.keys(ENTRIES).filter((name) => /^core\b/.test(name));
-const coreTypes = coreEntries.flatMap((name) => [...getExports(readReport(name)), ...(HELPERS[name] ?? [])]);
-// Those of the server can also name the types of its other entries, and of the package kubernetes.
-const serverTypes = Object.keys(ENTRIES)
-  .filter((name) => /^(?:core|server|kubernetes)\b/.test(name))
-  .flatMap((name) => [...getExports(readReport(name)), ...(HELPERS[name] ?? [])]);
-for (const [name, entry] of Object.entries(ENTRIES)) {
+// These entries are for all users, who must find each type in them. The entries for tools can name the types of others.
+const SELF_CONTAINED = ["core", "kubernetes", "testing", "testing-control-plane", "server", "inspector"];
+const allTypes = entries.flatMap(({ name }) => [...getExports(readReport(name)), ...(HELPERS[name] ?? [])]);
+for (const { name, specifier } of entries) {
   for (const type of findMissingExports(readReport(name))) {
     if (HELPERS[name]?.includes(type)) continue;
     // API Extractor numbers types that have the same name.
-    if (name.startsWith("core-") && coreTypes.includes(type.replace(/_\d$/, ""))) continue;
-    if (name.startsWith("server-") && serverTypes.includes(type)) continue;
-    console.error(`${entry}: a public signature names ${type}; export it from this entry`);
+    if (!SELF_CONTAINED.includes(name) && allTypes.includes(type.replace(/_\d$/, ""))) continue;
+    console.error(`${specifier}: a public signature names ${type}; export it from this entry`);
     process.exitCode = 1;
   }
 }

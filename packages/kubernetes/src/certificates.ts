@@ -1,6 +1,6 @@
-/** Certificate functions for the `gatewright` command. */
-export { registeredBundles } from "./certificates/ca-bundles.ts";
-export { getCalledHost } from "./registration/called-host.ts";
+/** Reads and writes the Secret with a server's certificate, and finds the CAs that API servers trust, for tools. */
+export { type RegisteredBundle, registeredBundles } from "./certificates/ca-bundles.ts";
+export { type ClientConfig, getCalledHost } from "./registration/called-host.ts";
 export {
   decodeSecret,
   encodeSecret,

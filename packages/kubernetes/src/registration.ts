@@ -1,4 +1,4 @@
-/** Registration functions for the `gatewright` command and `@gatewright/testing`. */
+/** Reads, checks, writes and removes the webhook configurations of an installation, for tools. */
 export { toApplyPatch } from "./client/apply-patch.ts";
 export { checkCustomResources } from "./registration/check-custom-resources.ts";
 export {
@@ -6,11 +6,12 @@ export {
   DEPLOYMENTS,
   isUnregistered,
   REPLACEMENT_SECONDS,
+  type Rollout,
   setUnregistered,
 } from "./registration/deployment.ts";
-export { excludedByName, forbiddenExclusions } from "./registration/exclusions.ts";
-export { findOwner, findRegistrationOwner } from "./registration/find-owner.ts";
-export { getServiceError, getTemplate } from "./registration/service.ts";
+export { excludedByName, forbiddenExclusions, type InstallationRef } from "./registration/exclusions.ts";
+export { findOwner, findRegistrationOwner, type InstallationNames } from "./registration/find-owner.ts";
+export { getServiceError, getTemplate, type Pod } from "./registration/service.ts";
 export {
   type RegistrationSettings,
   registrationSettings,
@@ -27,13 +28,15 @@ export {
   CONFIGURATIONS,
   INSTALLATION_ANNOTATION,
   isOurs,
+  type LiveConfiguration,
+  toRegisteredWebhook,
   webhookConfigurations,
 } from "./registration/webhook-configurations.ts";
 export {
   findOtherOwner,
+  type LiveConfigurations,
   readConfigurations,
   type RemovedConfiguration,
   removeConfigurations,
   writeConfigurations,
 } from "./registration/write-configurations.ts";
-export { toRegisteredWebhook } from "./registration/webhook-configurations.ts";

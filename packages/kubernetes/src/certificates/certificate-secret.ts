@@ -15,6 +15,7 @@ export function isManagedByGatewright({ metadata }: KubernetesObject): boolean {
   return metadata?.labels?.[MANAGED_BY] === "gatewright";
 }
 
+/** Returns the data of a certificate Secret as text, by key. A missing Secret has no keys. */
 export function decodeSecret(secret: Secret | undefined): CertificateData {
   return convert(secret?.data ?? {}, (text) => Buffer.from(text, "base64").toString());
 }

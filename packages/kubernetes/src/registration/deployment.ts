@@ -4,6 +4,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
 import type { RegistrationSettings } from "./registration-settings.ts";
 
+/** The key of Deployments in the calls of a `ClusterConnection`. */
 export const DEPLOYMENTS = "apps/v1/deployments";
 
 export function getDeployment(
@@ -131,6 +132,7 @@ export async function waitForOtherReplica(
 /** Annotation that `gatewright unregister` sets to `true` on the Deployment, so that its servers register nothing. */
 const UNREGISTERED = "gatewright.dev/unregistered";
 
+/** Returns whether `gatewright unregister` has marked the server's Deployment, so that no replica registers again. */
 export function isUnregistered(deployment: KubernetesObject | undefined): boolean {
   return deployment?.metadata?.annotations?.[UNREGISTERED] === "true";
 }

@@ -16,6 +16,7 @@ export interface Pod extends Pick<KubernetesObject, "metadata"> {
   spec?: { containers?: { ports?: { name?: string; containerPort: number }[] }[] };
 }
 
+/** Returns `spec.template` of a Deployment, for `getServiceError`. */
 export function getTemplate(deployment: KubernetesObject | undefined): Pod | undefined {
   return (deployment as { spec?: { template?: Pod } } | undefined)?.spec?.template;
 }

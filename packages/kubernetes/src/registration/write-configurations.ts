@@ -22,6 +22,7 @@ const PHASES = ["mutate", "validate"] as const;
 /** The registered mutating and validating configuration. */
 export type LiveConfigurations = Readonly<Record<Phase, LiveConfiguration | undefined>>;
 
+/** Reads the mutating and the validating webhook configuration with this name. A missing one is undefined. */
 export async function readConfigurations(
   connection: Pick<ClusterConnection, "get">,
   name: string,

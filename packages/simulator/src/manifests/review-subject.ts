@@ -5,15 +5,16 @@ import { applyDefaults } from "../review/defaults.ts";
 import type { GivenCluster } from "../cluster/given-cluster.ts";
 import type { RequestReview } from "../review/review-request.ts";
 
-interface Review extends RequestReview {
+/** A review with the objects of a `GivenCluster`. */
+export interface OfflineReview extends RequestReview {
   /** The resources that plugins tried to read, and that are not given, by plugin. */
   readonly missing: ReadonlyMap<string, ReadonlySet<string>>;
 }
 
 /** The results of all plugins for an object, and for the Pods that it will create. */
-export interface SubjectReview extends Review {
+export interface SubjectReview extends OfflineReview {
   /** The review of a Pod that the workload will create. `path` is the field with the Pod template. */
-  readonly pods?: Review & { readonly path: string; readonly request: AdmissionRequest };
+  readonly pods?: OfflineReview & { readonly path: string; readonly request: AdmissionRequest };
 }
 
 /** Returns the subjects with Namespaces first, because plugins read them in the reviews of other objects. */

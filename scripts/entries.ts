@@ -1,0 +1,38 @@
+import { globSync, readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+
+export interface Entry {
+  /** What users import: `@gatewright/core/tls`. */
+  readonly specifier: string;
+  /** The name of the report in `interfaces/`: `core-tls`. */
+  readonly name: string;
+  /** The folder of the package: `packages/core`. */
+  readonly folder: string;
+  /** The built declarations: `packages/core/dist/entries/tls.d.ts`. */
+  readonly types: string;
+}
+
+interface Manifest {
+  name: string;
+  private?: boolean;
+  exports?: Record<string, string | { types: string }>;
+}
+
+/** Plugins and policies export only their factory, and the types of Kubernetes are generated. */
+const WITHOUT_REPORT = /^@gatewright\/(?:plugin-|policies|kubernetes-types)/;
+
+/** Returns the entries of all published packages, from their `exports`. So no entry is without a report. */
+export function listEntries(): Entry[] {
+  return globSync("{packages,tools}/*/package.json")
+    .toSorted()
+    .flatMap((file) => {
+      const manifest = JSON.parse(readFileSync(file, "utf8")) as Manifest;
+      if (manifest.private === true || WITHOUT_REPORT.test(manifest.name)) return [];
+      return Object.entries(manifest.exports ?? {}).flatMap(([subpath, target]) => {
+        if (typeof target === "string") return [];
+        const specifier = join(manifest.name, subpath);
+        const name = specifier.replace("@gatewright/", "").replaceAll("/", "-");
+        return { specifier, name, folder: dirname(file), types: join(dirname(file), target.types) };
+      });
+    });
+}
