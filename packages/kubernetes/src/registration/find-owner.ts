@@ -13,15 +13,15 @@ type Connection = Pick<ClusterConnection, "get" | "apply">;
 export type InstallationNames = Pick<RegistrationSettings, "deployment" | "namespace">;
 
 /**
- * Returns the owner for an installation's cluster-scoped objects: its ClusterRole, or the InstallationNamespace if there is no
- * ClusterRole. Kubernetes deletes the objects after their owner, even if no replica runs. Also makes the InstallationNamespace the
+ * Returns the owner for an installation's cluster-scoped objects: its ClusterRole, or the Namespace if there is no
+ * ClusterRole. Kubernetes deletes the objects after their owner, even if no replica runs. Also makes the Namespace the
  * owner of the ClusterRole.
  *
- * @throws Error if the ClusterRole or the InstallationNamespace is being deleted, or if the ClusterRole belongs to an installation
- *   in another InstallationNamespace
+ * @throws Error if the ClusterRole or the Namespace is being deleted, or if the ClusterRole belongs to an installation
+ *   in another Namespace
  */
 export async function findOwner(connection: Connection, names: InstallationNames): Promise<OwnerReference> {
-  const namespace = await getInstallationNamespace(connection, names);
+  const namespace = await getNamespace(connection, names);
   const role = await connection.get(CLUSTER_ROLES, names.deployment);
   if (role === undefined) return namespace;
   checkOwners(role, names);
@@ -30,7 +30,7 @@ export async function findOwner(connection: Connection, names: InstallationNames
 
 /**
  * Returns the owner of the webhook configurations, like `findOwner`, but with the ClusterRoleBinding between the
- * InstallationNamespace and the ClusterRole. A server without its binding cannot unregister, so Kubernetes must do it. One owner
+ * Namespace and the ClusterRole. A server without its binding cannot unregister, so Kubernetes must do it. One owner
  * for each object is necessary, because Kubernetes deletes an object only after all of its owners.
  *
  * @param deployment - the server's Deployment
@@ -42,7 +42,7 @@ export async function findRegistrationOwner(
   deployment: KubernetesObject | undefined,
 ): Promise<OwnerReference> {
   const name = names.deployment;
-  const namespace = await getInstallationNamespace(connection, names);
+  const namespace = await getNamespace(connection, names);
   const role = await connection.get(CLUSTER_ROLES, name);
   const binding = await connection.get(BINDINGS, name);
   // The roles for old replicas can still give the server its rights.
@@ -59,25 +59,22 @@ export async function findRegistrationOwner(
   return setOwner(connection, CLUSTER_ROLES, role, owner);
 }
 
-async function getInstallationNamespace(
-  connection: Connection,
-  { namespace }: InstallationNames,
-): Promise<OwnerReference> {
+async function getNamespace(connection: Connection, { namespace }: InstallationNames): Promise<OwnerReference> {
   const found = await connection.get("v1/namespaces", namespace);
   if (found === undefined || found.metadata?.deletionTimestamp !== undefined) {
-    throw new Error(`InstallationNamespace ${namespace} does not exist or is being deleted`);
+    throw new Error(`Namespace ${namespace} does not exist or is being deleted`);
   }
-  return { apiVersion: "v1", kind: "InstallationNamespace", name: namespace, uid: found.metadata?.uid ?? "" };
+  return { apiVersion: "v1", kind: "Namespace", name: namespace, uid: found.metadata?.uid ?? "" };
 }
 
-/** Throws if an object is being deleted, or belongs to another InstallationNamespace. */
+/** Throws if an object is being deleted, or belongs to another Namespace. */
 function checkOwners({ kind, metadata }: KubernetesObject, { namespace }: InstallationNames): void {
   const { name, deletionTimestamp, ownerReferences = [] } = metadata ?? {};
   if (deletionTimestamp !== undefined) throw new Error(`${kind} ${name} is being deleted`);
-  const other = ownerReferences.find((owner) => owner.kind === "InstallationNamespace" && owner.name !== namespace);
+  const other = ownerReferences.find((owner) => owner.kind === "Namespace" && owner.name !== namespace);
   if (other !== undefined) {
     throw new Error(
-      `${kind} ${name} belongs to another Gatewright installation, in InstallationNamespace ${other.name}. Choose another deployment.name, or delete the other installation and apply the manifests again`,
+      `${kind} ${name} belongs to another Gatewright installation, in Namespace ${other.name}. Choose another deployment.name, or delete the other installation and apply the manifests again`,
     );
   }
 }
