@@ -11,7 +11,7 @@ export type {
   ResourceKey,
   WriteVerb,
 } from "./cluster/cluster.ts";
-export type { ResourceAttributes } from "./cluster/access-review.ts";
+export type { AccessSubject, NonResourceAttributes, ResourceAttributes } from "./cluster/access-review.ts";
 export type {
   CallOptions,
   ClusterConnection,

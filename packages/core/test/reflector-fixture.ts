@@ -16,15 +16,16 @@ export const MINUTE = 60 * SECOND;
 export async function watchedSource(
   test: (parts: ReturnType<typeof start>) => Promise<void>,
   prepare: (cluster: ReturnType<typeof createScriptedCluster>) => void = () => {},
+  optional = false,
 ): Promise<void> {
-  const parts = start(prepare);
+  const parts = start(prepare, optional);
   await settled();
   await test(parts);
   await parts.reflector.close();
   expect(parts.clock.waiting()).to.equal(0);
 }
 
-function start(prepare: (cluster: ReturnType<typeof createScriptedCluster>) => void) {
+function start(prepare: (cluster: ReturnType<typeof createScriptedCluster>) => void, optional: boolean) {
   const [clock, cluster, store, log] = [
     createFakeClock(),
     createScriptedCluster(),
@@ -34,7 +35,7 @@ function start(prepare: (cluster: ReturnType<typeof createScriptedCluster>) => v
   cluster.listed = { items: [namespace("a", "7")], resourceVersion: "10" };
   prepare(cluster);
   const options = { connection: cluster, resource: "v1/namespaces", store, log, clock };
-  const reflector = startReflector({ ...options, transform: freezeShared });
+  const reflector = startReflector({ ...options, optional, transform: freezeShared });
   const names = () => store.list().map(({ metadata }) => metadata?.name);
   return { clock, cluster, store, log, reflector, names };
 }

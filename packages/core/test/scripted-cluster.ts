@@ -21,7 +21,9 @@ export interface ScriptedWatch {
 /** Answer of a fake API server to a list or watch call. With `hang`, the server never answers. */
 type Answer<T> = T | Promise<T> | Error | "hang";
 
-export interface ScriptedCluster extends Pick<ClusterConnection, "list" | "watch"> {
+export interface ScriptedCluster extends Pick<ClusterConnection, "list" | "watch" | "listResources"> {
+  /** The resources in the discovery of each API version. */
+  served: string[];
   /** The answer to all lists from now on. */
   listed: Answer<ObjectList>;
   /** The current `resourceVersion`, for lists with the option `limit`. */
@@ -56,6 +58,8 @@ export function createScriptedCluster(): ScriptedCluster {
     listed: { items: [], resourceVersion: "10" } as Answer<ObjectList>,
     revision: "1000" as Answer<string>,
     opened: "ok" as Answer<"ok">,
+    served: [] as string[],
+    listResources: async () => cluster.served,
     lists: 0,
     watches,
     newest: () => {

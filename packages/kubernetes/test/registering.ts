@@ -54,7 +54,7 @@ export interface RegisteringOptions extends RegisterWebhooksOptions {
   certificate: TestCertificate;
   endpoints?: readonly WebhookEndpoint[];
   unready?: string[];
-  leaseNamespace?: string;
+  roleNamespaces?: string[];
   overlapMs?: number;
   /** @default longer than a test */
   checkMs?: number;
@@ -65,7 +65,7 @@ export interface RegisteringOptions extends RegisterWebhooksOptions {
 
 /** Starts the registration of webhooks for a test, with short times between the checks. */
 export async function startRegistering(given: RegisteringOptions): Promise<Registering> {
-  const { connection, certificate, unready = [], leaseNamespace, ...options } = given;
+  const { connection, certificate, unready = [], roleNamespaces, ...options } = given;
   const { endpoints = [endpoint("a.example.com", "validate")] } = given;
   const lines: string[] = [];
   const log = recorder(lines);
@@ -91,7 +91,7 @@ export async function startRegistering(given: RegisteringOptions): Promise<Regis
       log,
       registry,
       unready: async () => unready,
-      leaseNamespace,
+      roleNamespaces,
     },
     { pod: `pod-${randomUUID()}`, retryMs: 50, ...options },
   );

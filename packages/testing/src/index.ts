@@ -44,6 +44,7 @@ export type {
   ConfigSchema,
   ErrorCode,
   KubernetesObject,
+  NonResourceAttributes,
   Plugin,
   PluginEntry,
   PluginError,

@@ -2,6 +2,7 @@ import { type ClusterConnection, definePlugin } from "@gatewright/core";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { admit } from "./admission/admit.ts";
+import { reconcile } from "./admission/reconcile.ts";
 import { createFakeCluster } from "@gatewright/simulator/cluster";
 import { PluginTester } from "./plugin-tester/plugin-tester.ts";
 import { toDryRun, creates } from "./admission/requests.ts";
@@ -120,5 +121,62 @@ describe("createFakeCluster({ can })", () => {
     });
     expect(await isAllowed([], cluster)).to.equal(true);
     expect(calls).to.deep.equal([["jane", action]]);
+  });
+
+  it("passes a path, and the subject in `as` with its groups", async () => {
+    const calls: unknown[] = [];
+    const cluster = createFakeCluster({ can: (...call) => calls.push(call) > 0 });
+    const metrics = { verb: "get", path: "/metrics" };
+    const plugin = definePlugin({
+      name: "asking",
+      validate: {
+        on,
+        async handle(_request, { can }) {
+          await can({ ...metrics, as: { serviceAccount: "web", namespace: "shop" } });
+          await can({ ...metrics, as: { username: "system:anonymous" } });
+        },
+      },
+    });
+    await admit([plugin()], creates(configMap("shop")), { cluster });
+    const groups = ["system:serviceaccounts", "system:serviceaccounts:shop", "system:authenticated"];
+    expect(JSON.parse(JSON.stringify(calls))).to.deep.equal([
+      [{ username: "system:serviceaccount:shop:web", groups }, metrics],
+      [{ username: "system:anonymous", groups: ["system:unauthenticated"] }, metrics],
+    ]);
+  });
+});
+
+describe("an optional resource in a fake cluster", () => {
+  const WIDGETS = "example.com/v1/widgets";
+  const seen: unknown[] = [];
+  const counter = definePlugin({
+    name: "counter",
+    reads: { [WIDGETS]: { keep: ({ metadata }) => metadata?.name, optional: true } },
+    validate: {
+      on,
+      async handle(_request, { cluster, warn }) {
+        warn(`${(await cluster.list(WIDGETS)).length} ${await cluster.get(WIDGETS, "a", { namespace: "default" })}`);
+      },
+    },
+    reconcile: { resource: WIDGETS, handle: ({ object }) => void seen.push(object) },
+  });
+  const installed = () =>
+    createFakeCluster({
+      customResources: { [WIDGETS]: { kind: "Widget" } },
+      objects: [{ ...configMap("default"), apiVersion: "example.com/v1", kind: "Widget" }],
+    });
+  const request = creates(configMap("default"));
+
+  PluginTester.run(counter, {
+    allows: [
+      { name: "without customResources", request, warnings: [/0 undefined/] },
+      { name: "with customResources", request, cluster: installed, warnings: [/1 a/] },
+    ],
+  });
+
+  it("is reconciled only if it is installed", async () => {
+    await reconcile(counter());
+    await reconcile(counter(), { cluster: installed });
+    expect(seen).to.deep.equal(["a"]);
   });
 });

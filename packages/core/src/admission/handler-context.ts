@@ -1,4 +1,4 @@
-import { reviewAccess, toResourceAttributes } from "../cluster/access-review.ts";
+import { reviewAccess, toAccessReviewSpec } from "../cluster/access-review.ts";
 import { getLimits } from "../cluster/scoped-cluster.ts";
 import { GatewrightError } from "../errors.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
@@ -108,13 +108,13 @@ export function createContext(
     can(action) {
       assertActive("can");
       // As with `cluster`, a mistake throws and does not reject, so that a missing `await` does not hide it.
-      const attributes = toResourceAttributes(action);
+      const spec = toAccessReviewSpec(action, userInfo);
       if (plugin.connect === undefined) {
         const message = `plugin "${plugin.name}" needs a cluster for can(): add cluster: {} to the configuration file`;
         throw new GatewrightError("GW_CLUSTER_CONFIG", message);
       }
       const options = { ...getLimits(context), plugin: plugin.name };
-      return plugin.connect().then((connection) => reviewAccess(connection, userInfo, attributes, options));
+      return plugin.connect().then((connection) => reviewAccess(connection, spec, options));
     },
     deny(message, details) {
       assertActive("deny");

@@ -11,6 +11,8 @@ import { createStore, freezeShared, type Store } from "./store.ts";
 export interface Cache extends Pick<Store, "get" | "list" | "size" | "subscribe">, Reflector {
   readonly resource: string;
   readonly selection: ObjectSelection;
+  /** Whether the cluster can lack the resource. */
+  readonly optional: boolean;
   /** Converts an object from the API server to the object that the cache stores. */
   readonly transform: Transform;
 }
@@ -26,19 +28,19 @@ export interface CacheOptions extends Omit<ReflectorOptions, "store" | "clock" |
 /** Starts to cache the objects of a Kubernetes resource. A watch keeps the cache up to date until `close` is called. */
 export function startCache({ clock = systemClock, transform = freezeShared, ...options }: CacheOptions): Cache {
   const store = createStore(transform);
-  const { resource, selection = {} } = options;
+  const { resource, selection = {}, optional = false } = options;
   const reflector = startReflector({ ...options, transform, clock, store });
-  return { ...store, ...reflector, resource, selection, transform };
+  return { ...store, ...reflector, resource, selection, optional, transform };
 }
 
 export interface Caches {
-  /** Returns the caches for one of the given `reads`: one for each of its selections. */
+  /** Returns the caches for one of the given `reads`: one for each of its selections, or none with `cache: false`. */
   of(read: DeclaredRead): readonly Cache[];
   close(): Promise<void>;
 }
 
 export interface CachesOptions {
-  readonly connection: Pick<ClusterConnection, "list" | "watch">;
+  readonly connection: Pick<ClusterConnection, "list" | "watch" | "listResources">;
   readonly reads: readonly DeclaredRead[];
   readonly log: Logger;
   readonly clock: Clock;
@@ -52,9 +54,11 @@ export interface CachesOptions {
  */
 export function startCaches({ connection, reads, log, clock, registry }: CachesOptions): Caches {
   const start = (read: DeclaredRead) => {
+    if (read.cache === false) return [];
     const options = {
       connection,
       resource: read.resource,
+      optional: read.optional,
       transform: createTransform(read),
       log,
       clock,

@@ -69,7 +69,8 @@ export interface DeletionOptions extends NamespaceOption {
 export interface Cluster<Kept = Record<never, never>> {
   /**
    * Returns what the plugin keeps of one object, or undefined if there is none. The result comes from a cache. If the cache does not have the
-   * object, or has no working watch, the API server is asked.
+   * object, or has no working watch, the API server is asked. With `names` in `reads`, it is asked only once for a missing
+   * object. With `cache: false`, it is always asked.
    *
    * @param name - can be undefined, such as the namespace of a request for a cluster-scoped object
    * @throws GatewrightError `GW_UNDECLARED_ACCESS` if `reads` does not include the object
@@ -83,7 +84,7 @@ export interface Cluster<Kept = Record<never, never>> {
    * Returns what the plugin keeps of all objects of a resource, in no particular order. The results come from a cache,
    * which is some milliseconds behind. If the cache has no working watch, the API server is asked.
    *
-   * @throws GatewrightError `GW_UNDECLARED_ACCESS` if `reads` does not include the objects
+   * @throws GatewrightError `GW_UNDECLARED_ACCESS` if `reads` does not include the objects, or has `cache: false`
    */
   list<Key extends keyof Kept>(
     resource: Key,
@@ -165,6 +166,10 @@ export interface DeclaredRead {
   keep(object: KubernetesObject): unknown;
   /** The objects. Each selection has its own cache, and no object is in two of them. */
   readonly selections: readonly ObjectSelection[];
+  /** Whether the cluster can lack the resource. @default false */
+  readonly optional?: boolean | undefined;
+  /** With false, the selections have no caches. @default true */
+  readonly cache?: boolean | undefined;
 }
 
 /** The Kubernetes resources that a plugin declares in `reads` and `writes`, by names such as `apps/v1/deployments`. */

@@ -41,6 +41,43 @@ describe("startReflector(options): Reflector", () => {
       },
     ));
 
+  const notFound = new ClusterError("no such resource", { status: 404, reason: "NotFound" });
+
+  it("is empty and current while an optional resource is removed, and lists it again after 5 s", () =>
+    watchedSource(
+      async ({ cluster, clock, reflector, names, log }) => {
+        cluster.listed = cluster.revision = notFound;
+        await clock.advance(MINUTE);
+        cluster.newest().end();
+        for (let seconds = 0; seconds < 60; seconds++) {
+          await clock.advance(SECOND);
+          expect([names(), reflector.isCurrent(), reflector.isInstalled()]).to.deep.equal([[], true, false]);
+        }
+        expect(cluster.lists).to.be.within(11, 14);
+        expect(log.lines.map(({ level }) => level)).to.deep.equal(["info"]);
+        cluster.listed = { items: [namespace("b", "20")], resourceVersion: "20" };
+        await clock.advance(5 * SECOND);
+        expect([names(), reflector.isInstalled()]).to.deep.equal([["b"], true]);
+      },
+      undefined,
+      true,
+    ));
+
+  for (const [optional, served] of [
+    [false, []],
+    [true, ["namespaces"]],
+  ] as const) {
+    it(`is stale after a 404 if the resource is ${optional ? "in the discovery" : "not optional"}`, () =>
+      watchedSource(
+        async ({ clock, reflector }) => {
+          await clock.advance(MINUTE);
+          expect([reflector.isSynced(), reflector.isStale()]).to.deep.equal([false, true]);
+        },
+        (cluster) => Object.assign(cluster, { listed: notFound, served }),
+        optional,
+      ));
+  }
+
   it("is not current if the list took 5 s", () => {
     const listed = Promise.withResolvers<ObjectList>();
     return watchedSource(

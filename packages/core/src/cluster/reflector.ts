@@ -3,6 +3,7 @@ import type { ClusterConnection, Transform } from "./connection.ts";
 import { ClusterError } from "../errors.ts";
 import type { Logger } from "../logger.ts";
 import type { Clock } from "./clock.ts";
+import { ignoreNotInstalled } from "./not-installed.ts";
 import type { Store } from "./store.ts";
 
 /** Copies a resource's objects from the API server to a store, and reports whether the store is up to date. */
@@ -15,6 +16,8 @@ export interface Reflector {
   isCurrent(): boolean;
   /** Returns whether the store has been out of date for more than 8 s. */
   isStale(): boolean;
+  /** Returns false if the last call showed that the cluster does not have an optional resource. */
+  isInstalled(): boolean;
   /** Returns the number of successful list calls. */
   lists(): number;
   /** Ends the watch and any other running call. */
@@ -23,8 +26,10 @@ export interface Reflector {
 
 /** The objects that a reflector lists and watches, and the store that it keeps current. */
 export interface ReflectorOptions {
-  readonly connection: Pick<ClusterConnection, "list" | "watch">;
+  readonly connection: Pick<ClusterConnection, "list" | "watch" | "listResources">;
   readonly resource: string;
+  /** With true, the store is empty and up to date while the cluster does not have the resource. @default false */
+  readonly optional?: boolean | undefined;
   /** @default all objects of the resource */
   readonly selection?: ObjectSelection;
   /** Converts each object of a list as soon as it arrives. */
@@ -44,6 +49,8 @@ const STALE_AFTER_MS = 8_000;
 const OPEN_MS = 15_000;
 /** Time limit for each page of a list, in milliseconds. */
 const LIST_MS = 60_000;
+/** Milliseconds between two checks whether an optional resource was installed. A watch of CRDs would need more rights. */
+const INSTALL_CHECK_MS = 5_000;
 const BACKOFF_MS = 250;
 const MAX_BACKOFF_MS = 5_000;
 /** Milliseconds after which an open watch counts as successful, even if it has received no events. */
@@ -61,6 +68,7 @@ export function startReflector(options: ReflectorOptions): Reflector {
   let version: string | undefined;
   const first = Promise.withResolvers<void>();
   let synced = false;
+  let installed = true;
   let lists = 0;
   let freshUntil = Number.NEGATIVE_INFINITY;
   let listedAt = Number.NEGATIVE_INFINITY;
@@ -76,6 +84,8 @@ export function startReflector(options: ReflectorOptions): Reflector {
       timeoutMs: LIST_MS,
       transform,
     });
+    if (!installed) log.info({ resource }, "the cluster now has the optional resource");
+    installed = true;
     store.replace(items);
     lists++;
     synced = true;
@@ -201,13 +211,32 @@ export function startReflector(options: ReflectorOptions): Reflector {
     return Math.max(wait, Math.min(retryAfterSeconds * 1000, LIST_MS));
   };
 
+  const listAndWatch = async (): Promise<void> => {
+    if (version !== undefined) await checkRevision();
+    version ??= await list();
+    stopping.signal.throwIfAborted();
+    await follow(version);
+  };
+
+  /** Empties the store until the next check, if the cluster does not have an optional resource. Throws other errors. */
+  const waitForInstallation = async (error: unknown): Promise<void> => {
+    await ignoreNotInstalled(options, connection, { signal: stopping.signal })(error);
+    if (installed) log.info({ resource }, "the cluster does not have the optional resource; plugins see no objects");
+    installed = false;
+    version = undefined;
+    failures = 0;
+    backoff = 0;
+    store.replace([]);
+    synced = true;
+    first.resolve();
+    freshUntil = clock.now() + INSTALL_CHECK_MS + GRACE_MS;
+    await clock.delay(INSTALL_CHECK_MS, stopping.signal);
+  };
+
   const run = async (): Promise<void> => {
     while (!stopping.signal.aborted) {
       try {
-        if (version !== undefined) await checkRevision();
-        version ??= await list();
-        stopping.signal.throwIfAborted();
-        await follow(version);
+        await listAndWatch().catch(waitForInstallation);
       } catch (error) {
         if (stopping.signal.aborted) return;
         await clock.delay(failed(error), stopping.signal);
@@ -220,6 +249,7 @@ export function startReflector(options: ReflectorOptions): Reflector {
     synced: first.promise,
     isCurrent: () => clock.now() <= freshUntil,
     isStale: () => clock.now() > freshUntil + STALE_AFTER_MS,
+    isInstalled: () => installed,
     lists: () => lists,
     close() {
       stopping.abort(new ClusterError("the cache is closed", { status: 0, reason: "Unreachable" }));

@@ -23,17 +23,19 @@ function open(
     resource = "v1/resourcequotas",
     current = true,
     selection = {},
+    isCached = true,
   }: {
     verbs?: WriteVerb[];
     /** The resource that the plugin can write. */
     resource?: string;
     current?: boolean;
     selection?: ObjectSelection;
+    isCached?: boolean;
   } = {},
 ) {
   const connection = createRecordedCluster();
   const keep = ({ metadata }: KubernetesObject) => metadata;
-  const read = { resource: "v1/namespaces", keep, selections: [selection] };
+  const read = { resource: "v1/namespaces", keep, selections: [selection], cache: isCached };
   const transform = createTransform(read);
   const store = createStore(transform);
   store.replace([namespace("a", "1")]);
@@ -45,6 +47,8 @@ function open(
     isCurrent: () => current,
     isStale: () => !current,
     isSynced: () => true,
+    isInstalled: () => true,
+    optional: false,
     synced: Promise.resolve(),
     lists: () => 1,
   };
@@ -54,7 +58,7 @@ function open(
   };
   const backend = {
     connection,
-    getCaches: () => [cache],
+    getCaches: () => (isCached ? [cache] : []),
     username: () => connection.username(),
   };
   const misused: Error[] = [];
@@ -108,6 +112,29 @@ describe("createScopedCluster(plugin, access, backend): (scope) => Cluster", () 
     const [listed] = await cluster.list("v1/namespaces");
     expect(Object.isFrozen(listed)).to.equal(true);
     expect(connection.calls).to.deep.equal(["get v1/namespaces a", "list v1/namespaces"]);
+  });
+
+  it("remembers a missing object only in names, with a current cache, and if the plugin cannot write it", async () => {
+    const countCalls = async (options: Parameters<typeof open>[1]) => {
+      const { cluster, connection } = open({}, options);
+      for (let count = 0; count < 3; count++) await cluster.get(NAMESPACES, "b");
+      return connection.calls.length;
+    };
+    const selection = { name: "b" };
+    expect(await countCalls({ selection })).to.equal(1);
+    expect(await countCalls({})).to.equal(3);
+    expect(await countCalls({ selection, current: false })).to.equal(3);
+    expect(await countCalls({ selection, resource: NAMESPACES })).to.equal(3);
+    expect(await countCalls({ selection, isCached: false })).to.equal(3);
+  });
+
+  it("gets with the review's signal, and refuses a list and other names, with cache: false", async () => {
+    const { cluster, connection, signal } = open({}, { isCached: false, selection: { name: "a" } });
+    connection.objects["a"] = namespace("a", "9");
+    expect(await cluster.get(NAMESPACES, "a")).to.include({ resourceVersion: "9" });
+    expect(connection.last).to.include({ signal });
+    expectRefusal(() => cluster.list(NAMESPACES), "use get, or remove cache: false from reads");
+    expectRefusal(() => cluster.get(NAMESPACES, "b"), "add it to names in reads");
   });
 
   it("rejects a list with a labelSelector, which would return too many objects", () => {

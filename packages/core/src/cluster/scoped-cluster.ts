@@ -16,7 +16,8 @@ import type { Cache } from "./cache.ts";
 import { parseLabelSelector } from "../k8s/label-selector.ts";
 import { getWholeResource } from "../k8s/resource.ts";
 import { correctResourceKey } from "../k8s/resource-mistakes.ts";
-import { getKept } from "./keep.ts";
+import { createTransform, getKept } from "./keep.ts";
+import { ignoreNotInstalled } from "./not-installed.ts";
 import { freezeShared } from "./store.ts";
 
 /** The caches of a server, and its connection to the API server. All plugins of the server share them. */
@@ -32,6 +33,8 @@ export interface ClusterBackend {
  * has less time left.
  */
 const CALL_MS = 5_000;
+/** Maximum number of missing objects that are remembered for a plugin. Users can choose their namespaces. */
+const MAX_MISSING = 10_000;
 
 /**
  * Returns a function that creates `context.cluster` for the handlers of one plugin.
@@ -44,7 +47,8 @@ export function createScopedCluster(
   backend: ClusterBackend | undefined,
 ): ScopedClusterFactory {
   const running: RunningLists = new Map();
-  return (scope) => new ScopedCluster(plugin, access, backend, scope, running) as unknown as AnyCluster;
+  const missing = new Set<string>();
+  return (scope) => new ScopedCluster(plugin, access, backend, scope, running, missing) as unknown as AnyCluster;
 }
 
 /** The lists that a plugin currently reads from the API server. */
@@ -59,6 +63,8 @@ class ScopedCluster {
   readonly #backend: ClusterBackend | undefined;
   readonly #scope: HandlerScope;
   readonly #running: RunningLists;
+  /** Objects in `names` that the API server did not have. When they are created, the watch adds them to the cache. */
+  readonly #missing: Set<string>;
 
   constructor(
     plugin: string,
@@ -66,39 +72,52 @@ class ScopedCluster {
     backend: ClusterBackend | undefined,
     scope: HandlerScope,
     running: RunningLists,
+    missing: Set<string>,
   ) {
     this.#plugin = plugin;
     this.#access = access;
     this.#backend = backend;
     this.#scope = scope;
     this.#running = running;
+    this.#missing = missing;
   }
 
   readonly get = (resource: string, name: string | undefined, { namespace }: NamespaceOption = {}) => {
-    const { connection, caches } = this.#openForReading("get", resource);
+    const { connection, read, caches } = this.#openForReading("get", resource);
     // The name can come from a user. No object has an invalid name, and a URL must not contain an invalid name.
     if (!isName(name) || (namespace && !isName(namespace))) return Promise.resolve(undefined);
-    const cache = caches.find(({ selection }) => isWithin(selection, namespace) && (selection.name ?? name) === name);
-    if (cache === undefined) {
-      const isInside = caches.some(({ selection }) => isWithin(selection, namespace));
-      if (isInside) this.#refuseOutside("get", resource, "name", name);
-      this.#refuseOutside("get", resource, "namespace", namespace);
+    const inside = read.selections.filter((selection) => isWithin(selection, namespace));
+    if (inside.length === 0) this.#refuseOutside("get", resource, "namespace", namespace);
+    const selection = inside.find((selection) => (selection.name ?? name) === name);
+    if (selection === undefined) this.#refuseOutside("get", resource, "name", name);
+    const cache = caches.find((cache) => cache.selection === selection);
+    const key = `${resource}/${namespace ?? ""}/${name}`;
+    if (cache?.isCurrent()) {
+      const known = cache.get(name, namespace || undefined);
+      if (known !== undefined) return Promise.resolve(known).then(getKept);
+      if (!cache.isInstalled() || this.#missing.has(key)) return Promise.resolve(undefined);
     }
-    const known = cache.isCurrent() ? cache.get(name, namespace || undefined) : undefined;
-    if (known !== undefined) return Promise.resolve(known).then(getKept);
-    const found = connection.get(resource, name, {
-      namespace: namespace || undefined,
-      ...this.#limits(),
-      plugin: this.#plugin,
-    });
-    const isSelected = parseLabelSelector(cache.selection.labelSelector ?? "");
-    return found.then((object) =>
-      object !== undefined && isSelected(object.metadata?.labels) ? getKept(cache.transform(object)) : undefined,
-    );
+    // The watch is some milliseconds behind, and a request often refers to an object that was just created. An object
+    // with a fixed name is different: it can be missing for ever. But a plugin must see its own writes.
+    const remembersMiss = cache !== undefined && selection.name !== undefined && !this.#access.writes.has(resource);
+    const options = { ...this.#limits(), plugin: this.#plugin };
+    const isSelected = parseLabelSelector(selection.labelSelector ?? "");
+    return connection
+      .get(resource, name, { namespace: namespace || undefined, ...options })
+      .catch(ignoreNotInstalled(read, connection, options))
+      .then((object) => {
+        if (object !== undefined && isSelected(object.metadata?.labels)) return getKept(createTransform(read)(object));
+        if (this.#missing.size >= MAX_MISSING) this.#missing.clear();
+        if (remembersMiss) this.#missing.add(key);
+        return undefined;
+      });
   };
 
   readonly list = (resource: string, { namespace, ...others }: NamespaceOption = {}) => {
-    const { connection, caches } = this.#openForReading("list", resource);
+    const { connection, read, caches } = this.#openForReading("list", resource);
+    if (read.cache === false) {
+      this.#refuse("GW_UNDECLARED_ACCESS", `may not list ${resource}: use get, or remove cache: false from reads`);
+    }
     if (namespace && !isName(namespace)) return Promise.resolve(Object.freeze([]));
     const selected = caches.filter(({ selection }) => !namespace || isWithin(selection, namespace));
     if (namespace && selected.length === 0) this.#refuseOutside("list", resource, "namespace", namespace);
@@ -161,16 +180,18 @@ class ScopedCluster {
    */
   #listDirectly(
     connection: ClusterConnection,
-    { resource, selection, transform }: Pick<Cache, "resource" | "selection" | "transform">,
+    { resource, selection, optional, transform }: Omit<Cache, "close">,
     namespace: string | undefined,
   ): Promise<readonly KubernetesObject[]> {
     const callOptions = { ...selection, namespace: selection.namespace ?? (namespace || undefined) };
     const key = JSON.stringify([resource, callOptions]);
     const known = this.#running.get(key);
     if (known !== undefined) return untilAborted(known, this.#scope.signal);
+    const options = { timeoutMs: CALL_MS, plugin: this.#plugin };
     const listed = connection
-      .list(resource, { ...callOptions, transform, timeoutMs: CALL_MS, plugin: this.#plugin })
-      .then(({ items }) => items.map(transform))
+      .list(resource, { ...callOptions, transform, ...options })
+      .catch(ignoreNotInstalled({ resource, optional }, connection, options))
+      .then((list) => list?.items.map(transform) ?? [])
       .finally(() => this.#running.delete(key));
     this.#running.set(key, listed);
     return untilAborted(listed, this.#scope.signal);
@@ -217,7 +238,7 @@ class ScopedCluster {
         `may not ${verb} ${resource}: add ${formatReadExample(resource)} to the plugin`,
       );
     }
-    return { connection: backend.connection, caches: backend.getCaches(read) };
+    return { connection: backend.connection, read, caches: backend.getCaches(read) };
   }
 
   /** Refuses to change objects that `reads` excludes by their names. */

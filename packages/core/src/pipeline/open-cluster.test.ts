@@ -214,6 +214,19 @@ describe("context.can", () => {
       [{ resource: "deployments" }, 'resource: "apps/v1/deployments"'],
       [{ verb: "GET" }, "a verb in lower case"],
       [{ subresource: "log" }, "has no key subresource"],
+      [{ path: "/metrics" }, "with a path has no key resource"],
+      [{ resource: undefined, path: "metrics" }, "begins with a slash"],
+      [{ user: "bob" }, "has no key user"],
+      [{ as: undefined }, "has an empty subject"],
+      [{ as: "bob" }, "has an empty subject"],
+      [{ as: { groups: [] } }, "has an empty subject"],
+      [{ as: { username: "", groups: ["a"] } }, "has an empty subject"],
+      [{ as: { user: "bob" } }, "has no key as.user"],
+      [{ as: { groups: "admins" } }, "a list of names in as.groups"],
+      [{ as: { serviceAccount: "web" } }, "needs a name in as.serviceAccount and in as.namespace"],
+      [{ as: { serviceAccount: "", namespace: "shop" } }, "needs a name in as.serviceAccount"],
+      [{ as: { serviceAccount: "web", namespace: "shop", username: "bob" } }, "has no key as.username"],
+      [{ as: { username: "system:serviceaccount:web" } }, "an incomplete service account"],
     ] as const) {
       const error = await ask({ ...action, ...mistake }, createRecordedCluster());
       expect(error).to.include("GW_INVALID_ARGUMENT").and.include(advice);

@@ -6,7 +6,7 @@ import { type Logger, silentLogger } from "../logger.ts";
 import { Gauge, Registry } from "prom-client";
 import { createPluginMetrics } from "../metrics/plugin-metrics.ts";
 import type { PolicyRule } from "../k8s/resource.ts";
-import { policyRules } from "../webhook/rbac.ts";
+import { namespacedPolicyRules, policyRules } from "../webhook/rbac.ts";
 import { createReadiness } from "./readiness.ts";
 import { type ClusterSource, openCluster } from "./open-cluster.ts";
 import { startControllers } from "../reconcile/manager.ts";
@@ -26,6 +26,10 @@ export interface Pipeline {
   readonly reviewers: ReadonlyMap<string, Reviewer>;
   /** RBAC rules that the plugins need. */
   readonly policyRules: readonly PolicyRule[];
+  /** More RBAC rules, for a Role in each of these namespaces. They allow `reads` with `cache: false` and `namespaces`. */
+  readonly namespacedPolicyRules: ReadonlyMap<string, readonly PolicyRule[]>;
+  /** Resources that a plugin reads with `optional: true`. */
+  readonly optionalResources: readonly string[];
   /**
    * Returns the names of the plugins that are not ready. A plugin that does not answer within 0.9 s is not ready. If
    * the caches of a plugin's `reads` are stale, the resources follow the plugin's name:
@@ -114,6 +118,10 @@ export async function createPipeline(options: PipelineOptions): Promise<Pipeline
     reviewers: createReviewers(webhooks, observer, cluster.backend?.connection),
     registry,
     policyRules: policyRules(plugins, options.cluster !== undefined, readsNamespaces(webhooks)),
+    namespacedPolicyRules: namespacedPolicyRules(plugins),
+    optionalResources: plugins.flatMap(({ access }) =>
+      [...access.reads.values()].filter(({ optional }) => optional).map(({ resource }) => resource),
+    ),
     unready: createReadiness(plugins, cluster.staleReads),
     reconcile: reconciling.reconcile,
     stopReconciling: reconciling.close,

@@ -1,5 +1,5 @@
 import type { SideEffects } from "../k8s/rule.ts";
-import type { ResourceAttributes } from "../cluster/access-review.ts";
+import type { AccessSubject, NonResourceAttributes, ResourceAttributes } from "../cluster/access-review.ts";
 import type { Cluster, ObjectOf, ResourceKey, WriteVerb } from "../cluster/cluster.ts";
 import type { ConfigMistake } from "../errors.ts";
 import type { DeepReadonly } from "../k8s/object.ts";
@@ -42,15 +42,18 @@ export interface ReviewContext<Config = unknown, State = unknown, Kept = Record<
   /** The cluster, limited to the plugin's `reads` and `writes`. */
   readonly cluster: Cluster<Kept>;
   /**
-   * Returns whether the user of the request may do something, by a SubjectAccessReview. It needs no `reads` or `writes`,
-   * and also works in a dry run. The server needs a cluster.
+   * Returns whether the user of the request, or the subject in `as`, may do something, by a SubjectAccessReview. It needs
+   * no `reads` or `writes`, and also works in a dry run. The server needs a cluster.
    *
-   * @throws GatewrightError `GW_INVALID_ARGUMENT` for a wrong name; `GW_CLUSTER_CONFIG` if the server has no cluster
+   * @throws GatewrightError `GW_INVALID_ARGUMENT` for a wrong name or an empty `as`; `GW_CLUSTER_CONFIG` if the server has no cluster
    * @throws ClusterError if the API server does not answer
    * @example
    * if (!(await can({ verb: "get", resource: "v1/secrets", namespace, name: "tls" }))) deny("you may not read it");
+   * await can({ verb: "get", path: "/metrics", as: { serviceAccount: "collector", namespace } });
    */
-  readonly can: (action: ResourceAttributes) => Promise<boolean>;
+  readonly can: (
+    action: (ResourceAttributes | NonResourceAttributes) & { readonly as?: AccessSubject },
+  ) => Promise<boolean>;
   /** The plugin's logger. Each line has the review's uid and the plugin's name. */
   readonly log: Logger;
   /** Aborts at this plugin's deadline, which is never later than the API server's timeout. */
@@ -173,6 +176,18 @@ export interface ReadSelection<Key, Kept> {
   readonly names?: readonly string[];
   /** As in `kubectl --selector`: `app=etcd`. @default all labels */
   readonly labelSelector?: string;
+  /**
+   * Whether the cluster can lack the resource, such as a custom resource without its CRD. The plugin is then ready, and
+   * sees no objects. The server checks every 5 s whether the resource was installed.
+   * @default false
+   */
+  readonly optional?: boolean;
+  /**
+   * With false, each `get` asks the API server, and the server needs only the RBAC verb `get`. The plugin cannot `list`
+   * or reconcile the resource.
+   * @default true
+   */
+  readonly cache?: boolean;
 }
 
 /** Resources that a plugin reads from the cluster. `Kept` has the result of each function, by resource. */

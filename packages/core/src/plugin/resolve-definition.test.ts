@@ -133,9 +133,27 @@ describe("resolveAccess(definition, config, mistakes)", () => {
           "v1/secrets": { names: ["a"] },
         },
       },
-      'reads["v1/pods"]: must be a function that returns what the plugin keeps of an object, or { keep, namespaces, names, labelSelector }',
+      'reads["v1/pods"]: must be a function that returns what the plugin keeps of an object, or { keep, namespaces, names, labelSelector, optional, cache }',
       'reads["v1/nodes"].keep: must be a function',
       'reads["v1/secrets"]: "keep" is missing',
+    ],
+    "optional for a resource that each cluster has": [
+      {
+        reads: {
+          "v1/configmaps": { keep, optional: true },
+          "resource.k8s.io/v1/resourceclaims": { keep, optional: true },
+          "example.com/v1/widgets": { keep, optional: true },
+        },
+      },
+      'reads["v1/configmaps"]: each cluster has configmaps: remove optional. For a missing object, get returns undefined',
+    ],
+    "reconcile of resources without a cache": [
+      {
+        reads: { "v1/secrets": { keep, cache: false }, "v1/pods": { keep, cache: false } },
+        reconcile: { resource: "v1/secrets", watches: { "v1/pods": keep } },
+      },
+      "reconcile needs a watch of v1/secrets: remove cache: false from reads",
+      "reconcile needs a watch of v1/pods: remove cache: false from reads",
     ],
     "selections that match nothing": [
       {

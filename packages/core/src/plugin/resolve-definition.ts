@@ -86,9 +86,11 @@ const readsSchema = {
         namespaces: namespacesSchema,
         names,
         labelSelector: { type: "string" },
+        optional: { type: "boolean" },
+        cache: { type: "boolean" },
       },
       errorMessage:
-        "must be a function that returns what the plugin keeps of an object, or { keep, namespaces, names, labelSelector }",
+        "must be a function that returns what the plugin keeps of an object, or { keep, namespaces, names, labelSelector, optional, cache }",
     },
   },
 } as const;
@@ -255,7 +257,7 @@ export function resolveAccess(
   const read = evaluate<AnyReads>("reads", reads ?? {}, config, readsSchema, mistakes) ?? {};
   const written = evaluate<Writes>("writes", writes ?? {}, config, writesSchema, mistakes) ?? {};
   const selections = Object.entries(read).map(([resource, keep]) => {
-    const selection = typeof keep === "function" ? { keep } : keep;
+    const selection: ReadSelection<string, unknown> = typeof keep === "function" ? { keep } : keep;
     const at = `reads["${resource}"]`;
     for (const mistake of findReadMistakes(resource, selection)) mistakes.push(`${at}: ${mistake}`);
     return [resource, selection] as const;
@@ -265,8 +267,9 @@ export function resolveAccess(
     if (mistake !== undefined) mistakes.push(`writes["${key}"]: ${mistake}`);
   }
   for (const key of reconcile ? [reconcile.resource, ...Object.keys(reconcile.watches ?? {})] : []) {
-    if (Object.hasOwn(read, key)) continue;
-    mistakes.push(`reconcile needs ${key} in reads: add ${formatReadExample(key)}`);
+    const [, selection] = selections.find(([resource]) => resource === key) ?? [];
+    if (selection === undefined) mistakes.push(`reconcile needs ${key} in reads: add ${formatReadExample(key)}`);
+    if (selection?.cache === false) mistakes.push(`reconcile needs a watch of ${key}: remove cache: false from reads`);
   }
   if (mistakes.length > 0) return { reads: new Map(), writes: new Map() };
   return {
@@ -280,23 +283,28 @@ function* findReadMistakes(resource: string, read: ReadSelection<string, unknown
   if (mistake !== undefined) yield mistake;
   const whole = getWholeResource(resource);
   if (whole !== resource) yield `a subresource cannot be read: use "${whole}"`;
-  const { group, resource: name } = parseResourceKey(resource) ?? {};
+  const { group, version = "", resource: name } = parseResourceKey(resource) ?? {};
   const found = builtinResources.find((builtin) => builtin.group === group && builtin.resource === name);
   if (read.namespaces !== undefined && found?.namespaced === false) {
     yield `${name} have no namespaces`;
+  }
+  // A resource that still has a beta version is new, so older clusters can lack it.
+  const isEverywhere = found?.versions.includes(version) && found.versions.every((known) => /^v\d+$/.test(known));
+  if (read.optional && isEverywhere) {
+    yield `each cluster has ${name}: remove optional. For a missing object, get returns undefined`;
   }
   for (const { message } of findLabelSelectorMistakes(read.labelSelector ?? "", [])) yield message;
 }
 
 function toDeclaredRead(
   resource: string,
-  { keep, namespaces, names, labelSelector }: ReadSelection<string, unknown>,
+  { keep, namespaces, names, labelSelector, optional, cache }: ReadSelection<string, unknown>,
 ): DeclaredRead {
   const all = [undefined];
   const selections = [...new Set(namespaces ?? all)].flatMap((namespace) =>
     [...new Set(names ?? all)].map((name) => ({ namespace, name, labelSelector })),
   );
-  return { resource, keep, selections };
+  return { resource, keep, selections, ...(optional && { optional }), ...(cache === false && { cache }) };
 }
 
 export function resolvePolicyRules(

@@ -1,4 +1,5 @@
 import { setImmediate } from "node:timers/promises";
+import { ignoreNotInstalled } from "../cluster/not-installed.ts";
 import type { ClusterBackend } from "../cluster/scoped-cluster.ts";
 import type { KubernetesObject } from "../k8s/object.ts";
 import { createConcernedKeys, createGetCaches, type ReconcilingPlugin, formatKey, handleObject } from "./controller.ts";
@@ -21,7 +22,9 @@ export async function reconcileAll(plugins: readonly ReconcilingPlugin[], backen
     return [resource, ...Object.keys(watches)].flatMap(createGetCaches(plugin, backend));
   });
   const isUpToDate = async (cache: (typeof caches)[number]): Promise<boolean> => {
-    const { items } = await backend.connection.list(cache.resource, cache.selection);
+    const { connection } = backend;
+    const list = await connection.list(cache.resource, cache.selection).catch(ignoreNotInstalled(cache, connection));
+    const items = list?.items ?? [];
     return (
       cache.isSynced() &&
       items.length === cache.size() &&

@@ -31,6 +31,8 @@ export interface Server {
   readonly endpoints: readonly WebhookEndpoint[];
   /** RBAC rules that the plugins need. */
   readonly policyRules: readonly PolicyRule[];
+  /** More RBAC rules, for a Role in each of these namespaces. They allow `reads` with `cache: false` and `namespaces`. */
+  readonly namespacedPolicyRules: ReadonlyMap<string, readonly PolicyRule[]>;
   readonly log: Logger;
   /**
    * Shuts the server down. The server answers reviews until the grace period ends. It then waits for open reviews and
@@ -161,7 +163,8 @@ export async function createServer(options: ServerOptions): Promise<Server> {
       log,
       registry: metrics.registry,
       unready: webhooks.unready,
-      leaseNamespace: options.leaderElection?.namespace,
+      roleNamespaces: [options.leaderElection?.namespace ?? [], ...pipeline.namespacedPolicyRules.keys()].flat(),
+      optionalResources: pipeline.optionalResources,
     });
     isStarted = true;
     started.resolve();
@@ -174,6 +177,7 @@ export async function createServer(options: ServerOptions): Promise<Server> {
       log,
       metricsPort: scrapes.port,
       policyRules: pipeline.policyRules,
+      namespacedPolicyRules: pipeline.namespacedPolicyRules,
       close() {
         if (closing === undefined) closing = closeInReverse(opened, log);
         else void drain.close(https);

@@ -24,6 +24,8 @@ export interface Webhooks extends HttpHandler {
   readonly endpoints: readonly WebhookEndpoint[];
   /** RBAC rules that the plugins need. */
   readonly policyRules: readonly PolicyRule[];
+  /** More RBAC rules, for a Role in each of these namespaces. They allow `reads` with `cache: false` and `namespaces`. */
+  readonly namespacedPolicyRules: ReadonlyMap<string, readonly PolicyRule[]>;
   /** Port of `/metrics`; undefined without the option `metrics`. */
   readonly metricsPort: number | undefined;
   /**
@@ -75,6 +77,7 @@ export async function createWebhooks(options: WebhooksOptions): Promise<Webhooks
     ...handler,
     endpoints: webhooks.endpoints,
     policyRules: pipeline.policyRules,
+    namespacedPolicyRules: pipeline.namespacedPolicyRules,
     metricsPort: scrapes.port,
     review: webhooks.review,
     notReady: async () => (isClosed ? ["shutting down"] : unready()),

@@ -1,6 +1,6 @@
 import { silentLogger } from "../logger.ts";
 import type { PolicyRule } from "../k8s/resource.ts";
-import { policyRules } from "../webhook/rbac.ts";
+import { namespacedPolicyRules, policyRules } from "../webhook/rbac.ts";
 import type { Connection } from "../plugin/resolve-definition.ts";
 import type { ServerOptions } from "./options.ts";
 import { loadWebhooks } from "../webhook/load-webhooks.ts";
@@ -20,6 +20,8 @@ export interface ServerDescription {
   readonly endpoints: readonly WebhookEndpoint[];
   /** RBAC rules that the plugins need. */
   readonly policyRules: readonly PolicyRule[];
+  /** More RBAC rules, for a Role in each of these namespaces. They allow `reads` with `cache: false` and `namespaces`. */
+  readonly namespacedPolicyRules: ReadonlyMap<string, readonly PolicyRule[]>;
   /** Resources that the plugins read, such as `v1/namespaces`. */
   readonly reads: readonly string[];
   /** Services that the plugins call, apart from the API server. */
@@ -43,6 +45,7 @@ export async function describeServer({
   return {
     endpoints: loaded.flatMap(listEndpoints),
     policyRules: policyRules(plugins, cluster !== undefined, readsNamespaces(loaded)),
+    namespacedPolicyRules: namespacedPolicyRules(plugins),
     reads: [...new Set(plugins.flatMap(({ access }) => [...access.reads.keys()]))],
     connections: plugins.flatMap(({ connections }) => connections),
     untested: loaded.flatMap(listUntested),

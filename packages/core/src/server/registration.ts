@@ -23,8 +23,10 @@ export interface RegistrationContext {
   readonly log: Logger;
   /** The registry for the metrics of the registration. */
   readonly registry: Registry;
-  /** Namespace of the plugins' Leases. @default the server's namespace */
-  readonly leaseNamespace?: string | undefined;
+  /** Namespaces in which the server has a Role for its plugins' Leases and `reads`, besides its own. @default none */
+  readonly roleNamespaces?: readonly string[] | undefined;
+  /** Resources that a plugin reads with `optional: true`, such as `example.com/v1/widgets`. @default none */
+  readonly optionalResources?: readonly string[] | undefined;
   /** Returns the plugins that are not ready; empty if all are ready. */
   unready(): Promise<string[]>;
 }

@@ -1,4 +1,5 @@
 import { ACCESS_REVIEWS } from "../cluster/access-review.ts";
+import type { DeclaredRead } from "../cluster/cluster.ts";
 import { readsJobs } from "./exceptions.ts";
 import type { LoadedPlugin } from "./loaded-plugin.ts";
 import { getWholeResource, type PolicyRule, parseResourceKey } from "../k8s/resource.ts";
@@ -12,6 +13,7 @@ const READ = ["get", "list", "watch"];
 /**
  * Returns the RBAC rules that a server needs for its plugins. The rules allow only the resources that the plugins
  * declare, SubjectAccessReviews for `context.can`, the Jobs for exceptions, and the Leases of plugins with a `reconcile` hook.
+ * The rules of `namespacedPolicyRules` are not included.
  *
  * @param hasCluster - whether the server is connected to a cluster
  * @param readsNamespaces - whether the review of Pod templates needs the labels of namespaces
@@ -40,11 +42,11 @@ export function policyRules(
     rules.set(id, rule);
   };
   for (const { access } of plugins) {
-    const getNames = (key: string) => {
-      const { selections = [] } = access.reads.get(getWholeResource(key)) ?? {};
-      return [...new Set(selections.flatMap(({ name }) => name ?? []))];
-    };
-    for (const key of access.reads.keys()) allow(key, READ, getNames(key));
+    const getNames = (key: string) => listNames(access.reads.get(getWholeResource(key)));
+    for (const [key, read] of access.reads) {
+      if (read.cache !== false) allow(key, READ, getNames(key));
+      else if (read.selections.some(({ namespace }) => namespace === undefined)) allow(key, ["get"], getNames(key));
+    }
     for (const [key, verbs] of access.writes) {
       // RBAC cannot limit `create` to a name.
       if (verbs.has("create")) allow(key, ["create"]);
@@ -58,6 +60,30 @@ export function policyRules(
   const leases = plugins.flatMap(({ name, reconcile }) => (reconcile === undefined ? [] : [`gatewright-${name}`]));
   const others = plugins.flatMap((plugin) => plugin.policyRules);
   return [...rules.values(), ...others, ...leaseRules(leases)];
+}
+
+/** Returns the RBAC rules for `reads` with `cache: false` and `namespaces`, by namespace. */
+export function namespacedPolicyRules(plugins: readonly Pick<LoadedPlugin, "access">[]): Map<string, PolicyRule[]> {
+  const rules = new Map<string, PolicyRule[]>();
+  for (const read of plugins.flatMap(({ access }) => [...access.reads.values()])) {
+    const parts = parseResourceKey(read.resource);
+    if (read.cache !== false || parts === undefined) continue;
+    const resourceNames = listNames(read);
+    const rule: PolicyRule = {
+      apiGroups: [parts.group],
+      resources: [parts.resource],
+      verbs: ["get"],
+      ...(resourceNames.length > 0 && { resourceNames }),
+    };
+    for (const namespace of new Set(read.selections.flatMap(({ namespace }) => namespace ?? []))) {
+      rules.set(namespace, [...(rules.get(namespace) ?? []), rule]);
+    }
+  }
+  return rules;
+}
+
+function listNames(read: DeclaredRead | undefined): string[] {
+  return [...new Set(read?.selections.flatMap(({ name }) => name ?? []))];
 }
 
 function leaseRules(resourceNames: readonly string[]): PolicyRule[] {

@@ -20,7 +20,7 @@ async function getWarnings(...keys: string[]): Promise<unknown[]> {
   const warnings: unknown[] = [];
   const log = { warn: (fields: unknown) => void warnings.push(fields) } as unknown as Logger;
   const endpoints = [endpoint("a.example.com", "validate", { rules })];
-  await checkCustomResources(endpoints, createFakeCluster({ customResources }), log);
+  await checkCustomResources(endpoints, createFakeCluster({ customResources }), log, ["example.com/v1/gadgets"]);
   return warnings;
 }
 
@@ -29,6 +29,10 @@ describe("checkCustomResources(endpoints, connection, log)", () => {
     expect(await getWarnings("example.com/v1/widget")).to.deep.equal([
       { resource: "example.com/v1/widget", existing: ["widgets"] },
     ]);
+  });
+
+  it("does not warn about a resource that a plugin reads as optional", async () => {
+    expect(await getWarnings("example.com/v1/gadgets", "example.com/v1/gadgets/status")).to.be.empty;
   });
 
   it("does not warn about existing resources, wildcards and groups that are not installed", async () => {

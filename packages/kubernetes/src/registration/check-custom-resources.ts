@@ -3,11 +3,14 @@ import { builtinResources, type ClusterConnection, type Logger, type WebhookEndp
 /**
  * Warns about custom resources that the cluster does not have, such as `widget` instead of `widgets`. The API server
  * accepts rules for them, but never calls the webhook.
+ *
+ * @param optionalResources - resources that plugins expect to be missing in some clusters
  */
 export async function checkCustomResources(
   endpoints: readonly WebhookEndpoint[],
   connection: Pick<ClusterConnection, "listResources">,
   log: Logger,
+  optionalResources: readonly string[] = [],
 ): Promise<void> {
   const keys = endpoints
     .flatMap(({ rules }) => rules)
@@ -21,6 +24,7 @@ export async function checkCustomResources(
       const [group = "", version = "", resource = ""] = key.split("/");
       const isBuiltin = builtinResources.some((builtin) => builtin.group === group);
       if (isBuiltin || [group, version, resource].includes("*")) continue;
+      if (optionalResources.includes(`${group}/${version}/${resource}`)) continue;
       const existing = await connection.listResources(`${group}/${version}`);
       // Without any resource, the CustomResourceDefinitions are not installed yet.
       if (existing.length === 0 || existing.includes(resource)) continue;

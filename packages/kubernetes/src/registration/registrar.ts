@@ -58,9 +58,9 @@ export class Registrar {
   readonly #deleted = new Set<string>();
 
   constructor(task: RegistrationTask) {
-    const { connection, settings, log, registry, leaseNamespace } = task;
+    const { connection, settings, log, registry } = task;
     const { namespace } = settings;
-    const roleNamespaces = new Set([namespace, leaseNamespace ?? namespace]);
+    const roleNamespaces = new Set([namespace, ...(task.roleNamespaces ?? [])]);
     this.#task = task;
     this.#checkRollout = createRolloutCheck(settings);
     this.#updateRoles = createRoleUpdate(connection, settings, roleNamespaces, log);

@@ -74,7 +74,7 @@ describe("startRegistration(options, context): the roles for old replicas", () =
     await connection.create("v1/namespaces", leases, AS_TEST);
     await applyRoles(connection, "1", "secrets");
     await applyPods(connection, "1");
-    await servers.start(connection, { checkMs: 20, leaseNamespace: "leases" });
+    await servers.start(connection, { checkMs: 20, roleNamespaces: ["leases"] });
     await untilReadable(connection, "secrets");
 
     // The API server can refuse the Deployment of the next version.

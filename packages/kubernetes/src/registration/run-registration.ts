@@ -38,7 +38,7 @@ export async function startRegistration(
   const log = context.log.child({ part: "registration" });
   const endpoints = [...context.endpoints, reachabilityEndpoint(settings.name)];
   checkExclusions(endpoints, settings.namespace, log);
-  void checkCustomResources(endpoints, connection, log);
+  void checkCustomResources(endpoints, connection, log, context.optionalResources);
   const parts = { ...context, connection, settings, log, endpoints, pod };
   const registration = new ReplicaRegistration({ ...parts, times: { ...TIMES, ...times } });
   // The API server can already call the webhooks of an earlier server that has crashed.

@@ -2,6 +2,7 @@ import type {
   CallOptions,
   ClusterConnection,
   KubernetesObject,
+  NonResourceAttributes,
   ResourceAttributes,
   UserInfo,
   WatchEvent,
@@ -30,10 +31,10 @@ export interface FakeClusterOptions {
    */
   username?: string;
   /**
-   * Answers `context.can` in place of RBAC.
+   * Answers `context.can` in place of RBAC. `user` is the user of the request, or the subject in `as` with all its groups.
    * @default only the group `system:masters` may do anything
    */
-  can?(user: UserInfo, action: ResourceAttributes): boolean;
+  can?(user: UserInfo, action: ResourceAttributes | NonResourceAttributes): boolean;
 }
 
 type Json = Record<string, unknown>;
@@ -178,13 +179,19 @@ export function createFakeCluster(options: FakeClusterOptions = {}): ClusterConn
 }
 
 function answerAccessReview(review: KubernetesObject, can: NonNullable<FakeClusterOptions["can"]>): KubernetesObject {
-  const { user, resourceAttributes, ...others } = review.spec as {
+  const {
+    user,
+    resourceAttributes = {},
+    nonResourceAttributes,
+    ...others
+  } = review.spec as {
     user: string;
-    resourceAttributes: Record<string, string>;
+    resourceAttributes?: Record<string, string>;
+    nonResourceAttributes?: NonResourceAttributes;
   };
   const { verb = "", group, version, resource, subresource, namespace, name } = resourceAttributes;
   const key = [group, version, resource, subresource].filter(Boolean).join("/");
-  const allowed = can({ username: user, ...others }, { verb, resource: key, namespace, name });
+  const allowed = can({ username: user, ...others }, nonResourceAttributes ?? { verb, resource: key, namespace, name });
   return { ...review, status: { allowed } };
 }
 

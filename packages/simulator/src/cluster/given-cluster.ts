@@ -52,6 +52,8 @@ export interface GivenCluster {
   isComplete(resource: string): boolean;
   /** Declares that all objects of a resource are given, in all namespaces or in one. */
   setComplete(resource: string | undefined, namespace?: string): void;
+  /** Declares that an API version has only these resources, such as `widgets`. Its other resources have no objects. */
+  setServed(apiVersion: string, names: readonly string[]): void;
   /** Returns the missing resources that plugins tried to read since the last call, by plugin. */
   takeMissing(): ReadonlyMap<string, ReadonlySet<string>>;
 }
@@ -68,8 +70,13 @@ export function createGivenCluster(username: string, namespace: string, isNew = 
   const removed = new Set<string>();
   let missing = new Map<string, Set<string>>();
   const toKey = (resource: string, name = "", within = "") => `${resource} ${within}/${name}`;
+  const served = new Map<string, readonly string[]>();
+  const isNotServed = (resource: string) => {
+    const slash = resource.lastIndexOf("/");
+    return served.get(resource.slice(0, slash))?.includes(resource.slice(slash + 1)) === false;
+  };
   const isComplete = (resource: string, within?: string) =>
-    isNew || complete.has(resource) || (within !== undefined && complete.has(`/${within}`));
+    isNew || isNotServed(resource) || complete.has(resource) || (within !== undefined && complete.has(`/${within}`));
   const notGiven = (resource: string, plugin = ""): ClusterError => {
     missing.set(plugin, (missing.get(plugin) ?? new Set()).add(resource));
     // The object can exist in the real cluster, so the answer "not found" could be wrong.
@@ -91,6 +98,7 @@ export function createGivenCluster(username: string, namespace: string, isNew = 
     },
     isComplete,
     setComplete: (resource, within) => void complete.add(resource ?? `/${within}`),
+    setServed: (apiVersion, names) => void served.set(apiVersion, names),
     takeMissing() {
       const taken = missing;
       missing = new Map();

@@ -78,6 +78,12 @@ export function createSubjects(
   };
   for (const { object } of given) {
     const { apiVersion, kind, metadata } = object as KubernetesObject;
+    if (apiVersion === "v1" && kind === "APIResourceList") {
+      const { groupVersion, resources } = asObject(object);
+      const names = asArray(resources).map((resource) => String(asObject(resource)["name"]));
+      cluster.setServed(String(groupVersion), names);
+      continue;
+    }
     if (metadata?.name === undefined && kind.endsWith("List")) {
       cluster.setComplete(findResource({ apiVersion, kind: kind.slice(0, -"List".length) }).resource);
       continue;

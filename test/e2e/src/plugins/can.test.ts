@@ -14,6 +14,7 @@ const asking = definePlugin({
   validate: {
     on: { "v1/configmaps": ["CREATE"] },
     async handle({ object: { data } }, { can, deny }) {
+      if (data?.["json"] !== undefined && !(await can(JSON.parse(data["json"])))) deny("you may not");
       if (data?.["verb"] === undefined) return;
       if (!(await can(data as unknown as ResourceAttributes))) deny("you may not");
     },
@@ -68,7 +69,7 @@ describe("context.can, in a server with the rights of its manifests", () => {
       server: { cluster: () => connectCluster({ kubeconfig }) },
     });
 
-  const ask = (data: ResourceAttributes, { group = "can-operators", query = "" } = {}) =>
+  const ask = (data: ResourceAttributes | { json: string }, { group = "can-operators", query = "" } = {}) =>
     bed.plane.request(`/api/v1/namespaces/${bed.namespace}/configmaps${query}`, {
       headers: { "Impersonate-User": "can-jane", "Impersonate-Group": group },
       body: { metadata: { generateName: "can-" }, data },
@@ -99,6 +100,35 @@ describe("context.can, in a server with the rights of its manifests", () => {
     for (const [allowed, refused] of pairs) {
       const answers = [await can(allowed), await can({ ...allowed, ...refused })];
       expect(answers, JSON.stringify([allowed, refused])).to.deep.equal([true, false]);
+    }
+  });
+
+  it("answers for another subject and for a path as the API server answers kubectl --as", async () => {
+    await serve("enforce");
+    const { namespace } = bed;
+    const allow = (path: string) => [{ nonResourceURLs: [path], verbs: ["get"] }];
+    await grant("ClusterRole", "Group", `system:serviceaccounts:${namespace}`, allow("/metrics"));
+    await grant("ClusterRole", "User", `system:serviceaccount:${namespace}:collector`, allow("/logs/*"));
+    const canAs = (as: object | undefined, action: object) => can({ json: JSON.stringify({ ...action, as }) });
+    const collector = { serviceAccount: "collector", namespace };
+    await waitUntil(() => canAs(collector, { verb: "get", path: "/logs/a" }), { what: "the roles to be in effect" });
+    const subjects: [as: object | undefined, flags: string, allowed: string[]][] = [
+      [undefined, "--as=can-jane --as-group=can-operators", ["/api", "nodes"]],
+      [collector, `--as=system:serviceaccount:${namespace}:collector`, ["/api", "/metrics", "/logs/a"]],
+      [{ ...collector, serviceAccount: "web" }, `--as=system:serviceaccount:${namespace}:web`, ["/api", "/metrics"]],
+      [{ ...collector, namespace: "other" }, "--as=system:serviceaccount:other:collector", ["/api"]],
+      [{ username: "bob" }, "--as=bob", ["/api"]],
+      [{ groups: ["can-operators"] }, "--as=bob --as-group=can-operators", ["/api", "nodes"]],
+    ];
+    for (const [as, flags, allowed] of subjects) {
+      for (const target of ["/api", "/metrics", "/logs/a", "nodes"]) {
+        const isPath = target.startsWith("/");
+        const action = { verb: "get", ...(isPath ? { path: target } : { resource: "v1/nodes/proxy" }) };
+        const command = `auth can-i get ${target}${isPath ? "" : " --subresource=proxy"} ${flags}`;
+        const { exitCode } = await bed.plane.kubectl(command.split(" "));
+        const expected = allowed.includes(target);
+        expect([await canAs(as, action), exitCode === 0], command).to.deep.equal([expected, expected]);
+      }
     }
   });
 

@@ -40,6 +40,9 @@ export async function getAccess(
   const byNamespace = new Map([[namespace, own]]);
   const elsewhere = file.leaderElection?.namespace ?? namespace;
   byNamespace.set(elsewhere, [...leases, ...(byNamespace.get(elsewhere) ?? [])]);
+  for (const [where, rules] of description.namespacedPolicyRules) {
+    byNamespace.set(where, [...(byNamespace.get(where) ?? []), ...rules]);
+  }
   const namespacedRules = [...byNamespace].map(([where, rules]) => ({
     namespace: where,
     rules: once([...rules, ...(file.registration === undefined ? [] : rolloutRoles.namespace)]),

@@ -104,6 +104,24 @@ describe("gatewright review --snapshot, on a real API server", () => {
     ]);
   });
 
+  it("records that the cluster does not have an optional resource", async () => {
+    const plugin = `import { definePlugin } from "${import.meta.resolve("@gatewright/core")}";
+      const read = { keep: ({ metadata }) => metadata.name, optional: true };
+      const reads = { "example.com/v1/staff": read, "example.com/v1/gadgets": read, "example.org/v1/widgets": read };
+      const handle = async (_, { cluster, warn }) =>
+        warn(JSON.stringify(await Promise.all(Object.keys(reads).map((resource) => cluster.list(resource)))));
+      export default definePlugin({ name: "optional", reads, validate: { on: { "v1/pods": ["CREATE"] }, handle } });`;
+    await folder.write("optional.mjs", plugin);
+    await folder.write("optional.yaml", CONFIG.replace("plugin.mjs", "optional.mjs"));
+    const config = ["-c", "optional.yaml"];
+    // The real cluster can have the resource.
+    expect((await review(...config, "-")).out).to.include("and none are given");
+    const { code, err } = await review(...config, "--snapshot", "o.yaml", "--kubeconfig", plane.kubeconfig);
+    expect(code, err).to.equal(0);
+    const reviewed = await review(...config, "-", "--objects", "o.yaml");
+    expect(reviewed.out, reviewed.err).to.include('[["alice"],[],[]]');
+  });
+
   it("writes the namespaces if --skip leaves out all plugins", async () => {
     const args = ["--snapshot", "c.yaml", "--skip", "./plugin.mjs"];
     const { code, err } = await review(...args, "--kubeconfig", plane.kubeconfig);

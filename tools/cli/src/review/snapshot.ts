@@ -1,4 +1,6 @@
-import { type ClusterConnection, describeServer, type KubernetesObject, type WebhookOptions } from "@gatewright/core";
+import type { ClusterConnection, KubernetesObject, WebhookOptions } from "@gatewright/core";
+import { loadWebhooks } from "@gatewright/core/config";
+import { silentLogger } from "@gatewright/core/diagnostics";
 import { isCustomGroup, parseResourceKey } from "@gatewright/core/k8s";
 import { asArray, asObject } from "@gatewright/simulator/unstructured";
 import type { Print } from "../terminal/progress.ts";
@@ -16,18 +18,30 @@ const LIST_TIMEOUT_MS = 300_000;
  * @throws ClusterError if the objects cannot be read
  */
 export async function createSnapshot(
-  connection: Pick<ClusterConnection, "get" | "list">,
+  connection: Pick<ClusterConnection, "get" | "list" | "listResources">,
   webhooks: Readonly<Record<string, WebhookOptions>>,
   say: Print,
 ): Promise<string> {
   // With `--skip`, no plugin can remain.
   const hasPlugins = Object.keys(webhooks).length > 0;
-  const { reads } = hasPlugins ? await describeServer({ webhooks }) : { reads: [] };
+  const loaded = hasPlugins ? await loadWebhooks(webhooks, silentLogger) : [];
+  const reads = loaded.flatMap(({ plugins }) => plugins).flatMap(({ access }) => [...access.reads.values()]);
   const documents: object[] = [];
   // Selectors of webhooks need the labels of namespaces.
-  for (const resource of new Set(["v1/namespaces", ...reads])) {
+  for (const resource of new Set(["v1/namespaces", ...reads.map((read) => read.resource)])) {
     say(`reading ${resource}`);
-    const { group = "", version, resource: plural } = parseResourceKey(resource) ?? {};
+    const { group = "", version = "", resource: plural = "" } = parseResourceKey(resource) ?? {};
+    const apiVersion = group === "" ? version : `${group}/${version}`;
+    const own = reads.filter((read) => read.resource === resource);
+    if (own.length > 0 && own.every(({ optional }) => optional)) {
+      const served = await connection.listResources(apiVersion);
+      if (!served.includes(plural)) {
+        // Without its definition, the resource has no kind for an empty list. Discovery says that it does not exist.
+        const resources = served.map((name) => ({ name }));
+        documents.push({ apiVersion: "v1", kind: "APIResourceList", groupVersion: apiVersion, resources });
+        continue;
+      }
+    }
     if (isCustomGroup(group)) {
       const definition = await connection.get(DEFINITIONS, `${plural}.${group}`);
       if (definition !== undefined) documents.push(withoutSchema(definition));
@@ -35,7 +49,7 @@ export async function createSnapshot(
     const { items, kind } = await connection.list(resource, { timeoutMs: LIST_TIMEOUT_MS });
     // Each resource has its own list, because an empty list says that the cluster has no such objects.
     documents.push({
-      apiVersion: group === "" ? version : `${group}/${version}`,
+      apiVersion,
       kind: `${kind}List`,
       items: items.map(withoutData),
     });

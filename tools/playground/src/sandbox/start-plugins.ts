@@ -60,7 +60,8 @@ export async function startPlugins(options: core.WebhookOptions, connection: cor
       getCaches: (read) =>
         read.selections.map((selection) => {
           const transform = createTransform(read);
-          return { resource: read.resource, selection, transform, isCurrent: () => false } as never;
+          const { resource, optional } = read;
+          return { resource, optional, selection, transform, isCurrent: () => false } as never;
         }),
     });
     const state: unknown = await definition.setup?.({ config, log, webhook, namespaceSelectors, metrics });

@@ -1,0 +1,184 @@
+import {
+  type ClusterConnection,
+  type DeepReadonly,
+  definePlugin,
+  type KubernetesObject,
+  type ReadSelection,
+} from "@gatewright/core";
+import type { AnyCluster } from "@gatewright/core/cluster";
+import { createPipeline } from "@gatewright/core/review";
+import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
+import { admit, creates } from "@gatewright/testing";
+import { type ControlPlane, waitUntil } from "@gatewright/testing/control-plane";
+import { expect } from "chai";
+import { afterEach, before, describe, it } from "mocha";
+import { connectCluster } from "./client/connect-cluster.ts";
+
+const CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
+const RBAC = "rbac.authorization.k8s.io";
+const WIDGETS = "example.com/v1/widgets";
+const inDefault = { namespace: "default" };
+const pod = { apiVersion: "v1", kind: "Pod", metadata: { name: "web" }, spec: { containers: [] } };
+
+describe("the options of reads, with a real API server", () => {
+  let plane: ControlPlane;
+  const closers: (() => Promise<void>)[] = [];
+  before(async () => {
+    plane = await useControlPlane(import.meta.filename, {
+      controllerManager: false,
+      users: { nobody: [], getter: [] },
+    });
+  });
+  afterEach(async () => {
+    for (const close of closers.splice(0)) await close();
+  });
+
+  async function create(path: string, body: object): Promise<void> {
+    const { status, text } = await plane.request(path, { body });
+    expect(status, text).to.equal(201);
+  }
+
+  const define = (plural: string, kind: string) =>
+    create(CRDS, {
+      metadata: { name: `${plural}.example.com` },
+      spec: {
+        group: "example.com",
+        scope: "Namespaced",
+        names: { plural, kind },
+        versions: [{ name: "v1", served: true, storage: true, schema: { openAPIV3Schema: { type: "object" } } }],
+      },
+    });
+
+  /** Starts a plugin that keeps the names of a resource's objects. `ask` calls a function in one of its reviews. */
+  async function start(
+    resource: string,
+    options: Omit<ReadSelection<string, unknown>, "keep">,
+    { user = "admin", wrap = (connection: ClusterConnection) => connection } = {},
+  ) {
+    let handle: (cluster: AnyCluster) => Promise<void>;
+    const plugin = definePlugin({
+      name: "reader",
+      reads: { [resource]: { keep: ({ metadata }: DeepReadonly<KubernetesObject>) => metadata?.name, ...options } },
+      validate: { on: { "v1/pods": ["CREATE"] }, handle: (_, { cluster }) => handle(cluster as AnyCluster) },
+    });
+    const pipeline = await createPipeline({
+      cluster: async () => wrap(await connectCluster({ kubeconfig: plane.kubeconfigFor(user) })),
+      webhooks: { "pods.example.com": { plugins: [plugin()] } },
+    });
+    closers.push(() => pipeline.close());
+    const ask = async (read: (cluster: AnyCluster) => Promise<unknown>) => {
+      let result: unknown = "the plugin was not called";
+      handle = async (cluster) => void (result = await read(cluster).catch((error: unknown) => error));
+      await admit(pipeline, creates(pod));
+      return result;
+    };
+    return {
+      pipeline,
+      ask,
+      get: (name: string, namespace = "default") => ask((cluster) => cluster.get(resource, name, { namespace })),
+      list: () => ask((cluster) => cluster.list(resource)),
+      untilReady: () => waitUntil(async () => (await pipeline.unready()).length === 0, { what: "the plugin" }),
+    };
+  }
+
+  /** Returns how many requests for single ConfigMaps the API server has answered with 404. */
+  async function countMisses(): Promise<number> {
+    const { text } = await plane.request("/metrics");
+    return Number(
+      /^apiserver_request_total\{code="404".*resource="configmaps".*verb="GET".* (\d+)$/m.exec(text)?.[1] ?? 0,
+    );
+  }
+
+  it("follows the installation and the removal of an optional resource, without a call for each review", async () => {
+    let calls = 0;
+    const wrap = (connection: ClusterConnection): ClusterConnection => ({
+      ...connection,
+      get: (...call) => (calls++, connection.get(...call)),
+      list: (resource, options) => (
+        (calls += Number(options?.plugin !== undefined)), connection.list(resource, options)
+      ),
+    });
+    const { get, list, untilReady, pipeline } = await start(WIDGETS, { optional: true }, { wrap });
+    const isFree = async () => {
+      calls = 0;
+      expect([await get("a"), await list(), calls, await pipeline.unready()]).to.deep.equal([undefined, [], 0, []]);
+      return true;
+    };
+    await untilReady();
+    await isFree();
+
+    await define("widgets", "Widget");
+    const widget = { apiVersion: "example.com/v1", kind: "Widget", metadata: { name: "a" } };
+    const path = "/apis/example.com/v1/namespaces/default/widgets";
+    await waitUntil(async () => (await plane.request(path, { body: widget })).status === 201, { what: "the CRD" });
+    await waitUntil(async () => (await get("a")) === "a", { what: "the Widget" });
+    expect(await list()).to.deep.equal(["a"]);
+
+    await plane.request(`${CRDS}/widgets.example.com`, { method: "DELETE" });
+    await waitUntil(isFree, { what: "the removal" });
+  });
+
+  it("does not take a missing right for a missing resource", async () => {
+    const { get, list, pipeline } = await start(WIDGETS, { optional: true }, { user: "nobody" });
+    expect([await get("a"), await list()]).to.containSubset([{ status: 403 }, { status: 403 }]);
+    expect(await pipeline.unready()).to.deep.equal([`reader (cannot watch ${WIDGETS})`]);
+  });
+
+  it("does not take a missing namespace for a missing resource", async () => {
+    const { get } = await start("example.com/v1/gadgets", { optional: true, cache: false });
+    expect(await get("a", "")).to.equal(undefined);
+    await define("gadgets", "Gadget");
+    const error = await waitUntil(() => get("a", ""), { what: "an error" });
+    expect(error).to.include({ status: 404 });
+  });
+
+  it("asks once for a missing object in names, and sees the object when it is created", async () => {
+    const { get, untilReady } = await start("v1/configmaps", { names: ["settings"] });
+    await untilReady();
+    const before = await countMisses();
+    for (let count = 0; count < 50; count++) expect(await get("settings")).to.equal(undefined);
+    expect((await countMisses()) - before).to.equal(1);
+    await create("/api/v1/namespaces/default/configmaps", { metadata: { name: "settings" } });
+    await waitUntil(async () => (await get("settings")) === "settings", { what: "the ConfigMap" });
+  });
+
+  it("finds a new object before the watch does", async () => {
+    const wrap = (connection: ClusterConnection): ClusterConnection => ({
+      ...connection,
+      watch: (resource, options) => connection.watch(resource, { ...options, labelSelector: "no-events" }),
+    });
+    const namespaces = await start("v1/namespaces", {}, { wrap });
+    const named = await start("v1/configmaps", { names: ["settings"] }, { wrap });
+    await Promise.all([namespaces.untilReady(), named.untilReady()]);
+    expect([await namespaces.get("new", ""), await named.get("settings", "other")]).to.deep.equal([
+      undefined,
+      undefined,
+    ]);
+    await create("/api/v1/namespaces", { metadata: { name: "new" } });
+    await create("/api/v1/namespaces/new/configmaps", { metadata: { name: "settings" } });
+    expect([await namespaces.get("new", ""), await named.get("settings", "new")]).to.deep.equal(["new", "settings"]);
+  });
+
+  it("reads the current object with cache: false, with a Role for one name", async () => {
+    const options = { cache: false, names: ["login"], namespaces: ["default"], labelSelector: "shared" };
+    const { ask, pipeline } = await start("v1/secrets", options, { user: "getter" });
+    const get = () => ask((cluster) => cluster.get("v1/secrets", "login", inDefault));
+    expect(await pipeline.unready()).to.deep.equal([]);
+    expect(pipeline.policyRules.flatMap(({ resources }) => resources)).to.not.include("secrets");
+    const rules = [{ apiGroups: [""], resources: ["secrets"], verbs: ["get"], resourceNames: ["login"] }];
+    expect([...pipeline.namespacedPolicyRules]).to.deep.equal([["default", rules]]);
+    const metadata = { name: "getter" };
+    await create(`/apis/${RBAC}/v1/namespaces/default/roles`, { metadata, rules });
+    await create(`/apis/${RBAC}/v1/namespaces/default/rolebindings`, {
+      metadata,
+      roleRef: { apiGroup: RBAC, kind: "Role", name: "getter" },
+      subjects: [{ kind: "User", name: "getter" }],
+    });
+    await waitUntil(async () => (await get()) === undefined, { what: "the Role" });
+    const path = "/api/v1/namespaces/default/secrets";
+    await create(path, { metadata: { name: "login", labels: { shared: "" } } });
+    expect(await get()).to.equal("login");
+    await plane.request(`${path}/login`, { method: "PUT", body: { metadata: { name: "login" } } });
+    expect(await get()).to.equal(undefined);
+  });
+});

@@ -1,0 +1,52 @@
+import type { PolicyRule } from "@gatewright/core";
+import { expect } from "chai";
+import { describe, it } from "mocha";
+import { parseAllDocuments } from "yaml";
+import { useConfigurations } from "../../test/configuration-folder.ts";
+import { createTestTerminal } from "../../test/test-terminal.ts";
+import { runGatewright } from "../run-gatewright.ts";
+
+const CONFIG = `
+cluster: {}
+tls: { secret: {} }
+registration: {}
+webhooks: { pods.example.com: { plugins: [plugin: ./plugin.mjs] } }
+`;
+const PLUGIN = `import { definePlugin } from "@gatewright/core";
+const read = { keep: () => true, cache: false };
+export default definePlugin({
+  name: "reader",
+  reads: {
+    "v1/configmaps": { ...read, names: ["settings"], namespaces: ["shop", "gatewright-system"] },
+    "v1/limitranges": read,
+    "v1/resourcequotas": { ...read, names: [] },
+  },
+  validate: { on: { "v1/pods": ["CREATE"] }, handle() {} },
+});
+`;
+
+describe("the roles of gatewright manifests", () => {
+  const folder = useConfigurations();
+
+  it("allow only get for reads with cache: false, limited by names and namespaces", async () => {
+    await folder.write("gatewright.yaml", CONFIG);
+    await folder.write("plugin.mjs", PLUGIN);
+    const terminal = createTestTerminal({ cwd: folder.path() });
+    const code = await runGatewright(["manifests", "-c", "gatewright.yaml", "--image", "a/b:1"], terminal);
+    expect(code, terminal.err()).to.equal(0);
+    const rights = parseAllDocuments(terminal.out())
+      .map((document) => document.toJS() as { metadata: { namespace?: string }; rules?: PolicyRule[] })
+      .flatMap(({ metadata, rules = [] }) =>
+        rules
+          .filter(({ resources }) => /configmaps|limitranges|resourcequotas/.test(resources[0]))
+          .map(({ verbs, resources, resourceNames }) =>
+            [metadata.namespace, verbs, resources, resourceNames].join(" "),
+          ),
+      );
+    expect(rights.map((right) => right.trim())).to.deep.equal([
+      "get limitranges",
+      "gatewright-system get configmaps settings",
+      "shop get configmaps settings",
+    ]);
+  });
+});
