@@ -60,7 +60,7 @@ export const schema = {
       default: [],
     },
     pullSecrets: {
-      description: "Logs in with the pull secrets of Pods. The server may then read all Secrets.",
+      description: "Logs in with the pull secrets of Pods. The server may then get any Secret by its name.",
       type: "boolean",
       default: false,
     },

@@ -1,4 +1,5 @@
 import { generateKeyPairSync } from "node:crypto";
+import { describeServer } from "@gatewright/core";
 import registryMirror from "@gatewright/policies/registry-mirror";
 import { admit, creates } from "@gatewright/testing";
 import { expect } from "chai";
@@ -6,7 +7,7 @@ import { describe, it } from "mocha";
 import { type Config, checkConfig, findSigners } from "./config.ts";
 import { parseImage } from "./images.ts";
 import imageSignatures from "./index.ts";
-import { keepLogins } from "./pull-secrets.ts";
+import { findLogins, keepLogins } from "./pull-secrets.ts";
 import { matchesIdentity } from "./signers.ts";
 import { readPackagedRoot } from "./trusted-root.ts";
 
@@ -209,6 +210,17 @@ describe("image-signatures without a registry", () => {
       { prefix: "docker.io", auth: "hub" },
       { prefix: "eu.example.com/shop", auth: btoa("a:b") },
     ]);
+  });
+
+  it("gets at most 16 Secrets for a Pod, and needs no right to list Secrets", async () => {
+    let calls = 0;
+    const imagePullSecrets = Array.from({ length: 100 }, (_, index) => ({ name: `login-${index}` }));
+    await findLogins({ get: async () => void calls++ } as never, "shop", { spec: { imagePullSecrets } } as never);
+    expect(calls).to.equal(16);
+    const plugins = [imageSignatures({ rules: [{ images: ["example.com/shop"], signedBy }], pullSecrets: true })];
+    const { policyRules } = await describeServer({ webhooks: { "images.example.com": { plugins } } });
+    const rules = policyRules.filter(({ resources }) => ["secrets", "serviceaccounts"].includes(resources[0]));
+    expect(rules.map(({ verbs }) => verbs)).to.deep.equal([["get"], ["get"]]);
   });
 
   it("skips Secrets above 48 KiB, and malformed logins", () => {

@@ -188,7 +188,7 @@ function denyUnchecked(
 
 function readPullSecrets(registries: readonly string[]) {
   return {
-    "v1/secrets": (secret: DeepReadonly<Kinds["v1/secrets"]>) => keepLogins(secret, registries),
-    "v1/serviceaccounts": keepSecretNames,
+    "v1/secrets": { keep: (secret: DeepReadonly<Kinds["v1/secrets"]>) => keepLogins(secret, registries), cache: false },
+    "v1/serviceaccounts": { keep: keepSecretNames, cache: false },
   };
 }

@@ -2,8 +2,10 @@ import { type Cluster, type DeepReadonly, type Kinds, matchesGlob } from "@gatew
 import { normalizeHost, type Pod } from "./images.ts";
 import { parseJson } from "./registry.ts";
 
-/** The server caches the logins of all pull secrets, and a Secret can have 1 MiB. */
+/** Each review parses the Pod's pull secrets, and a Secret can have 1 MiB. */
 const MAX_SECRET_LENGTH = 64 * 1024;
+/** Each pull secret costs a call to the API server, and a Pod can name thousands. */
+const MAX_SECRETS = 16;
 
 type Auths = Record<string, { auth?: unknown; username?: unknown; password?: unknown } | null>;
 
@@ -66,6 +68,8 @@ export async function findLogins(cluster: Cluster<PullSecrets>, namespace: strin
   const names = spec.imagePullSecrets?.length
     ? keepSecretNames(spec)
     : await cluster.get("v1/serviceaccounts", account, { namespace });
-  const secrets = await Promise.all((names ?? []).map((name) => cluster.get("v1/secrets", name, { namespace })));
+  const secrets = await Promise.all(
+    (names ?? []).slice(0, MAX_SECRETS).map((name) => cluster.get("v1/secrets", name, { namespace })),
+  );
   return secrets.flatMap((logins) => logins ?? []);
 }
