@@ -86,6 +86,25 @@ importers:
         specifier: 2.9.1
         version: 2.9.1
 
+  examples/injector:
+    dependencies:
+      '@gatewright/core':
+        specifier: workspace:^
+        version: link:../../packages/core
+    devDependencies:
+      '@gatewright/kubernetes':
+        specifier: workspace:^
+        version: link:../../packages/kubernetes
+      '@gatewright/testing':
+        specifier: workspace:^
+        version: link:../../packages/testing
+      gatewright:
+        specifier: workspace:^
+        version: link:../../tools/cli
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
+
   examples/recipes:
     dependencies:
       '@gatewright/core':

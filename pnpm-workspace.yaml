@@ -4,6 +4,7 @@ packages:
   # Not examples/custom-webhook: a stranger's project, which npm installs from packed tarballs.
   - examples/server
   - examples/recipes
+  - examples/injector
   - "test/*"
 
 # Only packages named here may run an install script. `node` puts the Node that

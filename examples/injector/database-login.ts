@@ -1,0 +1,38 @@
+import { definePlugin } from "@gatewright/core";
+
+const ANNOTATION = "example.com/database";
+const TYPE = "example.com/postgresql";
+/** The keys of the Secret, by the variables that PostgreSQL's clients read. */
+const KEYS = { PGHOST: "host", PGPORT: "port", PGDATABASE: "database", PGUSER: "username", PGPASSWORD: "password" };
+
+export default definePlugin({
+  name: "database-login",
+  description: "Pods get the database login of their service account",
+  reads: {
+    "v1/serviceaccounts": ({ metadata }) => ({ secret: metadata.annotations?.[ANNOTATION] }),
+    "v1/secrets": {
+      cache: false,
+      // The handler gets no values, so it cannot put them into a Pod, a message or a log.
+      keep: ({ type, data }) => (type === TYPE ? Object.entries(KEYS).filter(([, key]) => data?.[key]) : undefined),
+    },
+  },
+  mutate: {
+    on: { "v1/pods": ["CREATE"] },
+    async handle({ object: { spec }, namespace }, { cluster, deny }) {
+      const account = spec.serviceAccountName || "default";
+      const { secret } = (await cluster.get("v1/serviceaccounts", account, { namespace })) ?? {};
+      if (secret === undefined) return;
+      const variables = await cluster.get("v1/secrets", secret, { namespace });
+      if (variables === undefined) {
+        return deny(`service account ${account} needs the Secret "${secret}" of type ${TYPE}`);
+      }
+      for (const container of [...(spec.initContainers ?? []), ...(spec.containers ?? [])]) {
+        // With a host of its own, a container would send the password to another database.
+        if (container.env?.some(({ name }) => Object.hasOwn(KEYS, name))) continue;
+        const env = variables.map(([name, key]) => ({ name, valueFrom: { secretKeyRef: { name: secret, key } } }));
+        // A variable can refer only to earlier ones, as in `$(PGHOST)`.
+        container.env = [...env, ...(container.env ?? [])];
+      }
+    },
+  },
+});

@@ -1,0 +1,7 @@
+cluster: {}
+tls: { secret: {} }
+registration: {}
+webhooks:
+  databases.example.com:
+    plugins:
+      - plugin: ./database-login.ts
