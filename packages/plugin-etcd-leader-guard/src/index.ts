@@ -64,7 +64,7 @@ export default definePlugin({
       const refuse = (why: string) =>
         deny(`etcd cluster "${guarded.name}": pod ${name} ${why}`, {
           // `kubectl drain` tries again only after 429.
-          ...(operation === "CREATE" && { code: 429, reason: "TooManyRequests" }),
+          ...(operation === "CREATE" && { reason: "TooManyRequests" }),
         });
       if (state.reviews === MAX_REVIEWS) {
         refuse("was not checked, because there are too many requests. Try again.");

@@ -182,7 +182,7 @@ function denyUnchecked(
   { field, reference }: Omit<ImageField, "set">,
   { message }: RegistryError,
 ): void {
-  const details = { field, code: 503, reason: "ServiceUnavailable" };
+  const details = { field, reason: "ServiceUnavailable" };
   deny(`cannot check the signature of ${reference}: ${message}`, details);
 }
 

@@ -59,7 +59,6 @@ export default definePlugin({
       if (server.startsWith(`system:serviceaccount:${request.namespace}:`)) return;
       if (change === undefined) {
         deny(`the quota of namespace "${request.namespace}" does not count yet. Try again`, {
-          code: 429,
           reason: "TooManyRequests",
           retryAfterSeconds: 2,
         });

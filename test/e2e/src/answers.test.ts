@@ -1,4 +1,4 @@
-import { definePlugin } from "@gatewright/core";
+import { type DenialDetails, definePlugin, type ReviewContext } from "@gatewright/core";
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { describe, it } from "mocha";
@@ -71,6 +71,38 @@ describe("denials of plugins, printed by kubectl", () => {
     await bed.serve([denies("a", ["one", "two"]), denies("broken", []), denies("b", ["three"])]);
     const { stderr } = await bed.kubectl(["create", "-f", "-"], pod("denied"));
     expect(stderr).to.equal(denial("one; two; three"));
+  });
+
+  function deniesWith(phase: "mutate" | "validate", ...denials: DenialDetails[]) {
+    const handle = (_request: unknown, { deny }: Pick<ReviewContext, "deny">) => {
+      for (const [index, details] of denials.entries()) deny(`mistake ${index}`, details);
+    };
+    const hook = { on: createdPods, handle };
+    return definePlugin({ name: "denies", ...(phase === "mutate" ? { mutate: hook } : { validate: hook }) })();
+  }
+  const invalid = { field: "spec.hostname", reason: "Invalid" };
+  const create = async (object: object) => (await bed.kubectl(["create", "-f", "-"], object)).stderr;
+  const generated = { ...pod("unnamed"), metadata: { generateName: "web-" } };
+
+  it("with the reason Invalid name the object, also by its generated name", async () => {
+    await bed.serve([deniesWith("validate", invalid)]);
+    expect(await create(pod("x"))).to.equal('The Pod "x" is invalid: spec.hostname: mistake 0\n');
+    expect(await create(generated)).to.match(/^The Pod "web-\w{5}" is invalid: spec.hostname: mistake 0\n$/);
+  });
+
+  it("with the reason Invalid are all listed, under the generateName in a mutator", async () => {
+    await bed.serve([deniesWith("mutate", invalid, { reason: "Invalid" })]);
+    expect(await create(generated)).to.equal('The Pod "web-" is invalid: \n* spec.hostname: mistake 0\n* : mistake 1\n');
+  });
+
+  it("with mixed reasons are all listed, with the name of the webhook", async () => {
+    await bed.serve([deniesWith("validate", invalid, {})]);
+    expect(await create(pod("x"))).to.equal(denial("spec.hostname: mistake 0; mistake 1"));
+  });
+
+  it("with the reason Conflict are all listed", async () => {
+    await bed.serve([deniesWith("validate", { reason: "Conflict" }, invalid)]);
+    expect(await create(pod("x"))).to.match(/^Error from server \(Conflict\): .*: mistake 0; spec.hostname: mistake 1\n$/);
   });
 
   it("with code 429 and retryAfterSeconds make kubectl try again", async () => {

@@ -125,7 +125,9 @@ export function createContext(
       const shortField = field && { field: shorten(field) };
       const denial = { ...others, message: shorten(message), ...shortField };
       if (denials.length <= MAX_RESULTS) {
-        denials.push(denials.length < MAX_RESULTS ? denial : { message: "and more" });
+        // Without the reason, many `Invalid` denials would get another status than a few.
+        const rest = { message: "and more", ...(denial.reason && { reason: denial.reason }) };
+        denials.push(denials.length < MAX_RESULTS ? denial : rest);
       }
     },
     warn(message) {

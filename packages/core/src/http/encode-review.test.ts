@@ -63,6 +63,40 @@ describe("toAdmissionResponse(request, outcome): AdmissionResponse", () => {
     });
   });
 
+  it("has the standard code of a reason, unless the denial has a code", () => {
+    const codeOf = (details: object) =>
+      toAdmissionResponse(request, denied({ plugin: "a", message: "no", ...details })).status?.code;
+    const reasons = ["BadRequest", "Conflict", "Invalid", "TooManyRequests", "OurOwn", "constructor"];
+    expect(reasons.map((reason) => codeOf({ reason }))).to.deep.equal([400, 409, 422, 429, 403, 403]);
+    expect(codeOf({ reason: "Conflict", code: 400 })).to.equal(400);
+  });
+
+  const invalid = { plugin: "a", message: "is wrong", field: "spec.schedule", reason: "Invalid" };
+
+  it("names the object if all denials are Invalid", () => {
+    const kind = { group: "batch", version: "v1", kind: "CronJob" };
+    expect(toAdmissionResponse({ ...request, kind, name: "x" }, denied(invalid)).status).to.deep.equal({
+      status: "Failure",
+      message: 'CronJob.batch "x" is invalid: spec.schedule: is wrong',
+      reason: "Invalid",
+      code: 422,
+      details: {
+        group: "batch",
+        kind: "CronJob",
+        name: "x",
+        causes: [{ reason: "Invalid", message: "is wrong", field: "spec.schedule" }],
+      },
+    });
+  });
+
+  it("is Forbidden if Invalid comes before another reason, so that clients do not retry", () => {
+    const { status } = toAdmissionResponse(
+      request,
+      denied(invalid, { plugin: "b", message: "busy", reason: "TooManyRequests" }),
+    );
+    expect(status).to.include({ code: 403, reason: "Forbidden", message: "spec.schedule: is wrong; busy" });
+  });
+
   it("names the workload of an object that a controller creates, after the denials", () => {
     const ownerReferences = [{ kind: "StatefulSet", name: "db", controller: true }];
     const created = podRequest({ namespace: "shop", object: { metadata: { ownerReferences } } });

@@ -33,7 +33,7 @@ export function toAdmissionResponse(request: AdmissionRequest, outcome: Outcome)
     // If a controller creates the object, the message names the object's workload, such as a Deployment. Users find
     // this message in the events of a ReplicaSet or Job.
     const workload = request.operation === "CREATE" ? formatWorkload(request) : undefined;
-    response.status = getStatus(outcome, workload);
+    response.status = getStatus(request, outcome, workload);
   }
   if (outcome.patch.length > 0) {
     response.patchType = "JSONPatch";
@@ -57,11 +57,33 @@ export function formatPluginErrors(request: AdmissionRequest, { errors: pluginEr
   return `${names.join("; ")}: ${operation} ${resourceName}, review ${uid}`;
 }
 
+// Source: the `StatusReason` constants in apimachinery/pkg/apis/meta/v1/types.go
+const STATUS_CODES = new Map([
+  ["BadRequest", 400],
+  ["Unauthorized", 401],
+  ["Forbidden", 403],
+  ["NotFound", 404],
+  ["MethodNotAllowed", 405],
+  ["NotAcceptable", 406],
+  ["AlreadyExists", 409],
+  ["Conflict", 409],
+  ["Expired", 410],
+  ["Gone", 410],
+  ["RequestEntityTooLarge", 413],
+  ["UnsupportedMediaType", 415],
+  ["Invalid", 422],
+  ["TooManyRequests", 429],
+  ["InternalError", 500],
+  ["ServerTimeout", 500],
+  ["ServiceUnavailable", 503],
+  ["Timeout", 504],
+]);
+
 /**
  * Combines all denials of a request into the `status` of the answer. The HTTP code and the reason come from the first
- * denial.
+ * denial. `Invalid` counts as `Forbidden` if another denial has another reason.
  */
-function getStatus({ denials }: Outcome, workload: string | undefined): AdmissionStatus {
+function getStatus(request: AdmissionRequest, { denials }: Outcome, workload: string | undefined): AdmissionStatus {
   const [first] = denials;
   const causes: StatusCause[] = [];
   let text = "";
@@ -72,13 +94,29 @@ function getStatus({ denials }: Outcome, workload: string | undefined): Admissio
     text = text === "" ? formatDenial(denial) : `${text}; ${formatDenial(denial)}`;
     if (retryAfterSeconds !== undefined) wait = Math.max(wait ?? 0, retryAfterSeconds);
   }
+  let reason = first?.reason ?? "Forbidden";
+  // For `Invalid`, kubectl omits the name of the webhook, which users need for all other denials.
+  if (reason === "Invalid" && causes.some((cause) => cause.reason !== "Invalid")) reason = "Forbidden";
+  const subject = reason === "Invalid" ? getSubject(request) : undefined;
+  if (subject !== undefined) {
+    // Source: `NewInvalid` in apimachinery/pkg/api/errors/errors.go
+    const { group, kind, name } = subject;
+    text = `${group ? `${kind}.${group}` : kind} ${JSON.stringify(name)} is invalid: ${text}`;
+  }
   return {
     status: "Failure",
     message: workload === undefined ? text : `${text} (from ${workload})`,
-    reason: first?.reason ?? "Forbidden",
-    code: first?.code ?? 403,
-    details: wait === undefined ? { causes } : { causes, retryAfterSeconds: wait },
+    reason,
+    code: first?.code ?? STATUS_CODES.get(reason) ?? 403,
+    details: { ...subject, causes, ...(wait !== undefined && { retryAfterSeconds: wait }) },
   };
+}
+
+function getSubject({ kind: { group, kind }, name, object, oldObject }: AdmissionRequest) {
+  const metadata = (object ?? oldObject)?.metadata;
+  // The API server generates a name only after the mutating webhooks.
+  const names = [name, metadata?.name, metadata?.generateName];
+  return { ...(group && { group }), kind, name: names.find((text) => typeof text === "string" && text !== "") ?? "" };
 }
 
 // Limits of kube-apiserver, in characters: for all warnings together, and for each warning if the total is too long.

@@ -95,7 +95,8 @@ export interface AdmissionStatus {
   reason: string;
   /** HTTP status that the user gets. */
   code: number;
-  details?: { causes?: StatusCause[]; retryAfterSeconds?: number };
+  /** `group`, `kind` and `name` describe the object if the reason is `Invalid`. */
+  details?: { group?: string; kind?: string; name?: string; causes?: StatusCause[]; retryAfterSeconds?: number };
 }
 
 /** The answer of a webhook to an admission request, as the field `response` of an `AdmissionReview`. */

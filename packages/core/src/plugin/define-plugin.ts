@@ -17,12 +17,13 @@ export interface DenialDetails {
   field?: string;
   /**
    * A machine-readable reason. The response has it in `status.reason`, and in the `reason` of the denial's cause.
+   * If all denials of a request are `Invalid`, kubectl prints `The CronJob "x" is invalid: field: message`.
    * @default "Forbidden"
    */
   reason?: string;
   /**
    * The HTTP status of the response, from 400 to 599. `kubectl drain` retries only on 429.
-   * @default 403
+   * @default the code of a standard `reason`, such as 422 for `Invalid` and 409 for `Conflict`; otherwise 403
    */
   code?: number;
   /** With 429 or 5xx: the delay before a retry, in whole seconds (`status.details.retryAfterSeconds`). */
