@@ -1,5 +1,4 @@
-import { isDeepStrictEqual } from "node:util";
-import { type DeepReadonly, definePlugin, type KubernetesObject } from "@gatewright/core";
+import { type DeepReadonly, definePlugin, hasChanged, type KubernetesObject } from "@gatewright/core";
 
 /** An object with this annotation set to "false" is neither changed nor checked. */
 const ANNOTATION = "required-labels.example.com/enabled";
@@ -47,11 +46,11 @@ export default definePlugin({
   },
   validate: {
     on,
-    handle({ object, oldObject }, { deny }) {
-      const labels = object.metadata?.labels ?? {};
+    handle(request, { deny }) {
+      if (isLeftAlone(request.object)) return;
       // Controllers must be able to update objects that existed before this plugin.
-      const isUnchanged = isDeepStrictEqual(labels, oldObject?.metadata?.labels ?? {});
-      if (isLeftAlone(object) || (oldObject !== null && isUnchanged)) return;
+      if (!hasChanged(request, ({ metadata }) => metadata?.labels ?? {})) return;
+      const labels = request.object.metadata?.labels ?? {};
       for (const label of LABELS) {
         const field = `metadata.labels[${label}]`;
         const value = labels[label];

@@ -1,13 +1,19 @@
-import { type DeepReadonly, definePlugin, type KubernetesObject, SYSTEM_CONTROLLERS } from "@gatewright/core";
+import {
+  type DeepReadonly,
+  definePlugin,
+  hasChanged,
+  type KubernetesObject,
+  SYSTEM_CONTROLLERS,
+} from "@gatewright/core";
 
 const TRACKING_ID = "argocd.argoproj.io/tracking-id";
 const ARGO_CD = "system:serviceaccount:argocd:argocd-application-controller";
 
 /** Leaves out the status, finalizers and other annotations, which controllers change. */
-function getContent(object: DeepReadonly<KubernetesObject> | null) {
-  const { labels, annotations } = object?.metadata ?? {};
+function getContent(object: DeepReadonly<KubernetesObject>) {
+  const { labels, annotations } = object.metadata ?? {};
   const metadata = { labels, id: annotations?.[TRACKING_ID] };
-  return JSON.stringify({ ...object, metadata, status: undefined });
+  return { ...object, metadata, status: undefined };
 }
 
 export default definePlugin({
@@ -20,13 +26,14 @@ export default definePlugin({
       "v1/configmaps": ["UPDATE", "DELETE"],
     },
     exemptUsernames: [ARGO_CD, ...SYSTEM_CONTROLLERS],
-    handle({ object, oldObject, namespace, userInfo }, { deny }) {
+    handle(request, { deny }) {
+      const { oldObject, namespace, userInfo } = request;
       if (userInfo.groups?.includes("on-call")) return;
       const { name, annotations } = oldObject.metadata;
       const id = annotations?.[TRACKING_ID];
       // The copy of an object has the id of the original, and Argo CD ignores the copy.
       if (!id?.endsWith(`/${oldObject.kind}:${namespace}/${name}`)) return;
-      if (getContent(object) === getContent(oldObject)) return;
+      if (!hasChanged(request, getContent)) return;
       deny(`the Argo CD application ${id.split(":")[0]} manages ${name}: change it in Git`);
     },
   },

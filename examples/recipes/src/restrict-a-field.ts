@@ -1,4 +1,4 @@
-import { definePlugin, SYSTEM_CONTROLLERS } from "@gatewright/core";
+import { definePlugin, hasChanged, SYSTEM_CONTROLLERS } from "@gatewright/core";
 
 export default definePlugin({
   name: "restrict-a-field",
@@ -12,9 +12,9 @@ export default definePlugin({
     // `kubectl scale` updates the subresource, not the Deployment.
     on: { "apps/v1/deployments": ["UPDATE"], "apps/v1/deployments/scale": ["UPDATE"] },
     exemptUsernames: SYSTEM_CONTROLLERS,
-    handle({ object, oldObject, userInfo }, { config, deny }) {
-      if (object.spec?.replicas === oldObject.spec?.replicas) return;
-      if (userInfo.groups?.includes(config.group)) return;
+    handle(request, { config, deny }) {
+      if (!hasChanged(request, ({ spec }) => spec?.replicas)) return;
+      if (request.userInfo.groups?.includes(config.group)) return;
       deny(`only the group ${config.group} may change this field`, { field: "spec.replicas" });
     },
   },

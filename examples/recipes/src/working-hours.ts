@@ -1,4 +1,4 @@
-import { definePlugin } from "@gatewright/core";
+import { definePlugin, hasChanged } from "@gatewright/core";
 
 const REASON = "example.com/emergency";
 const DAYS = ["Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"];
@@ -24,21 +24,20 @@ export default definePlugin({
   setup: ({ config: { timeZone } }) => new Intl.DateTimeFormat("en-US", { ...FORMAT, timeZone }),
   validate: {
     on: { "apps/v1/deployments": ["CREATE", "UPDATE"] },
-    async handle({ object, oldObject, namespace }, { config, state: clock, can, deny, audit }) {
-      const template = JSON.stringify(object.spec?.template);
-      if (template === JSON.stringify(oldObject?.spec?.template)) return;
+    async handle(request, { config, state: clock, can, deny, audit }) {
+      if (!hasChanged(request, ({ spec }) => spec?.template)) return;
       const parts = clock.formatToParts(Date.now());
       const now = Object.fromEntries(parts.map(({ type, value }) => [type, value]));
       const [day, hour] = [now["weekday"] ?? "", Number(now["hour"])];
       if (config.days.includes(day) && hour >= config.fromHour && hour < config.untilHour) return;
       // The annotation stays on the Deployment, so only a new reason counts.
-      const reason = object.metadata.annotations?.[REASON];
-      const isNew = reason !== oldObject?.metadata.annotations?.[REASON];
+      const reason = request.object.metadata.annotations?.[REASON];
+      const isNew = hasChanged(request, ({ metadata }) => metadata.annotations?.[REASON]);
       const field = "metadata.annotations";
       if (!reason || !isNew) {
         return deny(`no rollouts now. In an emergency, set ${REASON} to a new reason`, { field });
       }
-      const action = { verb: "emergency-rollout", resource: "apps/v1/deployments", namespace };
+      const action = { verb: "emergency-rollout", resource: "apps/v1/deployments", namespace: request.namespace };
       if (await can(action)) audit("emergency", reason);
       else deny(`you need the verb ${action.verb} on deployments`, { field });
     },

@@ -9,6 +9,7 @@ export type { Outcome } from "./admission/outcome.ts";
 export { ClusterError, ConfigurationError, GatewrightError } from "./errors.ts";
 export type { AdmissionRequest } from "./k8s/admission-review.ts";
 export { builtinResources } from "./k8s/builtin-resources.ts";
+export { hasChanged } from "./k8s/has-changed.ts";
 export {
   findLabelSelectorMistakes,
   matchesLabelSelector,

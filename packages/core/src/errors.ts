@@ -25,7 +25,7 @@ export const errorCodes = {
   GW_PATCH_NOT_JSON: "A mutator set a value that JSON does not support.",
   GW_READ_ONLY: "A mutator used its object after its end, or added a value that it had changed in another review.",
   GW_CONTEXT_ENDED: "A plugin called `deny`, `warn`, `audit` or a method of `cluster` after the end of its review.",
-  GW_INVALID_ARGUMENT: "A plugin called `deny`, `warn` or `audit` with an argument that is not valid.",
+  GW_INVALID_ARGUMENT: "A plugin called `deny`, `warn`, `audit` or `hasChanged` with an argument that is not valid.",
   GW_BAD_METRIC: "A plugin declared or used one of its metrics with a value that is not valid.",
 } as const;
 

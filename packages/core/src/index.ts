@@ -48,6 +48,7 @@ export type {
   UserInfo,
 } from "./k8s/admission-review.ts";
 export { builtinResources, type ServedResource } from "./k8s/builtin-resources.ts";
+export { hasChanged } from "./k8s/has-changed.ts";
 export {
   findLabelSelectorMistakes,
   type LabelRequirement,

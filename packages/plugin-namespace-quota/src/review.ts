@@ -1,5 +1,10 @@
-import { isDeepStrictEqual } from "node:util";
-import { type AdmissionRequest, type DeepReadonly, type Operation, SYSTEM_CONTROLLERS } from "@gatewright/core";
+import {
+  type AdmissionRequest,
+  type DeepReadonly,
+  hasChanged,
+  type Operation,
+  SYSTEM_CONTROLLERS,
+} from "@gatewright/core";
 import { type Config, findRule } from "./config.ts";
 import { BUILT_IN, countsBuiltIn, getCounted, NAME } from "./limits.ts";
 import type { Namespace, QuotaCluster, ResourceQuota } from "./reads.ts";
@@ -54,14 +59,13 @@ export async function mustWaitForCount(
   startedAt: number,
   cluster: QuotaCluster,
 ): Promise<boolean> {
-  const { operation, object, oldObject } = request;
+  const { operation, object } = request;
   const resource = getResource(request);
   if (namespace === undefined || operation === "DELETE") return false;
   const { isEnding, name, createdAt } = namespace;
   if (operation === "UPDATE") {
     // Kubernetes deletes the quota before objects with finalizers, which could still grow.
-    const isSame = isDeepStrictEqual(getSpec(object), getSpec(oldObject));
-    return isEnding && !isSame && isCounted(resource, namespace);
+    return isEnding && hasChanged(request, getSpec) && isCounted(resource, namespace);
   }
   // The API server creates nothing in an ending namespace, so the cache still has an earlier one of the same name.
   if (isEnding) return true;

@@ -92,7 +92,9 @@ describe("denials of plugins, printed by kubectl", () => {
 
   it("with the reason Invalid are all listed, under the generateName in a mutator", async () => {
     await bed.serve([deniesWith("mutate", invalid, { reason: "Invalid" })]);
-    expect(await create(generated)).to.equal('The Pod "web-" is invalid: \n* spec.hostname: mistake 0\n* : mistake 1\n');
+    expect(await create(generated)).to.equal(
+      'The Pod "web-" is invalid: \n* spec.hostname: mistake 0\n* : mistake 1\n',
+    );
   });
 
   it("with mixed reasons are all listed, with the name of the webhook", async () => {
@@ -102,7 +104,9 @@ describe("denials of plugins, printed by kubectl", () => {
 
   it("with the reason Conflict are all listed", async () => {
     await bed.serve([deniesWith("validate", { reason: "Conflict" }, invalid)]);
-    expect(await create(pod("x"))).to.match(/^Error from server \(Conflict\): .*: mistake 0; spec.hostname: mistake 1\n$/);
+    expect(await create(pod("x"))).to.match(
+      /^Error from server \(Conflict\): .*: mistake 0; spec.hostname: mistake 1\n$/,
+    );
   });
 
   it("with code 429 and retryAfterSeconds make kubectl try again", async () => {

@@ -1,4 +1,4 @@
-import { definePlugin, matchesGlob } from "@gatewright/core";
+import { definePlugin, hasChanged, matchesGlob } from "@gatewright/core";
 
 export default definePlugin({
   name: "load-balancer-classes",
@@ -28,9 +28,10 @@ export default definePlugin({
   },
   validate: {
     on: { "v1/services": ["CREATE", "UPDATE"] },
-    handle({ object, oldObject }, { config, deny }) {
+    handle(request, { config, deny }) {
+      const { object } = request;
       // The class of a load balancer is immutable.
-      if (object.spec?.type !== "LoadBalancer" || oldObject?.spec?.type === "LoadBalancer") return;
+      if (object.spec?.type !== "LoadBalancer" || !hasChanged(request, ({ spec }) => spec?.type)) return;
       const { loadBalancerClass: name } = object.spec;
       const isAllowed = config.classes.some((pattern) => matchesGlob(pattern, name ?? ""));
       if (name === undefined ? config.allowDefault : isAllowed) return;

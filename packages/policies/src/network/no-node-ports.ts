@@ -1,4 +1,4 @@
-import { type DeepReadonly, definePlugin, type Kinds } from "@gatewright/core";
+import { type DeepReadonly, definePlugin, hasChanged, type Kinds } from "@gatewright/core";
 
 type Service = DeepReadonly<Kinds["v1/services"]>;
 
@@ -24,9 +24,10 @@ export default definePlugin({
   },
   validate: {
     on: { "v1/services": ["CREATE", "UPDATE"] },
-    handle({ object, oldObject }, { config: { allowLoadBalancers }, deny }) {
+    handle(request, { config: { allowLoadBalancers }, deny }) {
+      const { object } = request;
       if (!hasNodePorts(object, allowLoadBalancers)) return;
-      if (oldObject !== null && hasNodePorts(oldObject, allowLoadBalancers)) return;
+      if (!hasChanged(request, (service) => hasNodePorts(service, allowLoadBalancers))) return;
       if (object.spec?.type === "NodePort") {
         deny("NodePort is not allowed: use ClusterIP with an Ingress", { field: "spec.type" });
       } else {

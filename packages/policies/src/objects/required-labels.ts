@@ -1,4 +1,4 @@
-import { definePlugin, matchesGlob } from "@gatewright/core";
+import { definePlugin, hasChanged, matchesGlob } from "@gatewright/core";
 import { LABEL_NAME, LABELLED_RESOURCE } from "./schemas.ts";
 
 /** Objects that Kubernetes creates in each namespace, without labels. */
@@ -48,11 +48,12 @@ export default definePlugin({
     }),
     // An outage must not stop the deletion of namespaces.
     exemptUsernames: ["system:serviceaccount:kube-system:namespace-controller"],
-    handle({ object, oldObject }, { config, deny }) {
+    handle(request, { config, deny }) {
+      const { object } = request;
       if (OWN.includes(`${object.kind} ${object.metadata?.name}`)) return;
       for (const [label, allowed] of Object.entries(config.labels)) {
         const value = object.metadata?.labels?.[label];
-        const isOld = oldObject !== null && value === oldObject.metadata?.labels?.[label];
+        const isOld = !hasChanged(request, ({ metadata }) => metadata?.labels?.[label]);
         const isAllowed = allowed.some((pattern) => value && matchesGlob(pattern, value));
         if (isOld || isAllowed || (value === "" && allowed.includes(""))) continue;
         const problem = value ? `${value} is not allowed` : `the label ${label} is missing`;

@@ -1,10 +1,10 @@
-import { definePlugin } from "@gatewright/core";
+import { definePlugin, hasChanged } from "@gatewright/core";
 import { listContainers } from "../containers.ts";
 import type { Pod } from "./control.ts";
 import { findViolations } from "./standard.ts";
 
-function getImages(pod: Pod): string {
-  return JSON.stringify(listContainers(pod).map(({ container }) => container.image));
+function getImages(pod: Pod) {
+  return listContainers(pod).map(({ container }) => container.image);
 }
 
 export default definePlugin({
@@ -30,10 +30,10 @@ export default definePlugin({
   },
   validate: {
     on: { "v1/pods": ["CREATE", "UPDATE"], "v1/pods/ephemeralcontainers": ["UPDATE"] },
-    handle({ object, oldObject }, { config: { level, version }, deny }) {
+    handle(request, { config: { level, version }, deny }) {
       // Like Pod Security Admission of the API server, so that older Pods can still get labels and lose finalizers.
-      if (oldObject !== null && getImages(object) === getImages(oldObject)) return;
-      for (const { field, message } of findViolations(object, level, version)) {
+      if (!hasChanged(request, getImages)) return;
+      for (const { field, message } of findViolations(request.object, level, version)) {
         deny(`Pod Security "${level}" ${message}`, { field });
       }
     },

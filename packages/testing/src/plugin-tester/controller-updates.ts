@@ -48,7 +48,7 @@ function listControllerUpdates(request: AdmissionRequest): Record<string, Admiss
 
 const ADVICE =
   "Controllers must be able to update objects that are older than the plugin. Otherwise, Jobs do not complete, and " +
-  'objects are not deleted. Write only "CREATE" in on, or compare with oldObject and check only the changed fields';
+  'objects are not deleted. Write only "CREATE" in on, or check only the changed fields, with hasChanged()';
 
 /**
  * Checks that a plugin does not prevent updates of an object, especially those of Kubernetes controllers: the plugin must

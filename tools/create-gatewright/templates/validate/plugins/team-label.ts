@@ -1,14 +1,14 @@
-import { definePlugin } from "@gatewright/core";
+import { definePlugin, hasChanged } from "@gatewright/core";
 
 /** Denies each Deployment without the label `team`. */
 export default definePlugin({
   name: "team-label",
   validate: {
     on: { "apps/v1/deployments": ["CREATE", "UPDATE"] },
-    handle({ object, oldObject }, { deny }) {
+    handle(request, { deny }) {
       // Controllers must be able to update objects that are older than this plugin.
-      if (oldObject !== null && !oldObject.metadata?.labels?.["team"]) return;
-      if (!object.metadata?.labels?.["team"]) {
+      if (!hasChanged(request, ({ metadata }) => metadata.labels?.["team"])) return;
+      if (!request.object.metadata.labels?.["team"]) {
         deny("the label is required", { field: "metadata.labels[team]" });
       }
     },

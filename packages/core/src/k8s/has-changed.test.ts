@@ -1,0 +1,66 @@
+import { expect } from "chai";
+import { describe, it } from "mocha";
+import { openDraft } from "../patch/draft.ts";
+import { hasChanged } from "./has-changed.ts";
+import { toFrozenData } from "./object.ts";
+
+function differs(before: unknown, after: unknown): boolean {
+  return hasChanged({ oldObject: { spec: before, status: 1 }, object: { spec: after, status: 2 } }, ({ spec }) => spec);
+}
+
+describe("hasChanged(request, select)", () => {
+  it("is true for a request with only one object, also if the field is absent", () => {
+    const object: { spec?: string } = {};
+    expect(hasChanged({ object, oldObject: null }, ({ spec }) => spec)).to.equal(true);
+    expect(hasChanged({ object: null, oldObject: object }, ({ spec }) => spec)).to.equal(true);
+  });
+
+  const cases: [string, unknown, unknown, boolean][] = [
+    ["equal nested values", { a: [{ b: 1 }] }, toFrozenData({ a: [{ b: 1 }] }), false],
+    ["another order of keys", { a: 1, b: 2 }, { b: 2, a: 1 }, false],
+    ["null and an absent value", null, undefined, false],
+    ["null and an absent key", { a: { b: null, constructor: null } }, { a: {} }, false],
+    ["another nested value", { a: [{ b: 1 }] }, { a: [{ b: 2 }] }, true],
+    ["another key", { a: 1 }, { a: 1, b: 1 }, true],
+    ["another order of a list", [1, 2], [2, 1], true],
+    ["a further null in a list", [1], [1, null], true],
+    ["a list and an object", [], {}, true],
+    ["a number and its text", 1, "1", true],
+    ...[{}, [], "", 0, false].map((empty): [string, unknown, unknown, boolean] => {
+      return [`${JSON.stringify(empty)} and an absent value`, empty, undefined, true];
+    }),
+  ];
+  for (const [name, left, right, expected] of cases) {
+    it(`is ${expected} for ${name}`, () => {
+      expect([differs(left, right), differs(right, left)]).to.deep.equal([expected, expected]);
+    });
+  }
+
+  it("compares 10,000 levels", () => {
+    const nest = (leaf: number): unknown => JSON.parse(`${"[".repeat(10_000)}${leaf}${"]".repeat(10_000)}`);
+    expect([differs(nest(1), nest(1)), differs(nest(1), nest(2))]).to.deep.equal([false, true]);
+  });
+
+  it("sees the changes in a mutator's draft, and makes none", () => {
+    const oldObject = toFrozenData({ spec: { ports: [{ port: 80 }] } });
+    const untouched = openDraft(oldObject);
+    expect(hasChanged({ object: untouched.object, oldObject }, ({ spec }) => spec)).to.equal(false);
+    expect(untouched.finish()).to.equal(oldObject);
+    const { object } = openDraft(oldObject);
+    object.spec.ports.push({ port: 443 });
+    expect(hasChanged({ object, oldObject }, ({ spec }) => spec)).to.equal(true);
+  });
+
+  it("throws for values whose content it cannot see", () => {
+    expect(() => differs(new Set([1]), new Set([2]))).to.throw("cannot compare an instance of Set");
+    expect(() => differs([Promise.resolve(1)], [Promise.resolve(2)])).to.throw("an instance of Promise");
+  });
+
+  it("has a type that refuses unknown fields and a function without a result", () => {
+    const request = { object: { spec: 1 }, oldObject: { spec: 2 } };
+    // @ts-expect-error -- the field does not exist
+    expect(hasChanged(request, (object) => object.sepc)).to.equal(false);
+    // @ts-expect-error -- the function returns nothing
+    expect(hasChanged(request, (): void => {})).to.equal(false);
+  });
+});

@@ -1,0 +1,51 @@
+import { GatewrightError } from "../errors.ts";
+
+/**
+ * Returns whether a request changes a part of its object. It is true for CREATE, DELETE and CONNECT, which have only
+ * one object. In a mutator, the changes of all mutators so far count, too.
+ *
+ * The comparison is deep. The order of a list counts, and the order of keys does not. `null` equals an absent value.
+ * Empty values such as `{}` and `[]` differ from absent ones, because an empty selector selects everything.
+ * Integers above 2^53 are rounded, as in all objects that handlers get.
+ *
+ * @param select - gets the old and the new object in turn, and returns a field, or a list or an object of several fields
+ * @throws GatewrightError `GW_INVALID_ARGUMENT` if `select` returns an instance of a class, such as a `Set`
+ * @example
+ * if (!hasChanged(request, (pod) => pod.spec.containers)) return;
+ */
+export function hasChanged<Request extends { readonly object: object | null; readonly oldObject: object | null }>(
+  request: Request,
+  // Unlike `unknown`, this type refuses a function without `return`, for which nothing would ever change.
+  select: (object: NonNullable<Request["object"] | Request["oldObject"]>) => NonNullable<unknown> | null | undefined,
+): boolean {
+  const { object, oldObject } = request;
+  if (object === null || oldObject === null) return true;
+  const pairs: [unknown, unknown][] = [[select(oldObject), select(object)]];
+  // The loop also visits the pairs that it adds. Recursion would fail on deeply nested objects.
+  for (const [before, after] of pairs) {
+    if (isContainer(before) && isContainer(after)) {
+      if (getLength(before) !== getLength(after)) return true;
+      for (const key of new Set([...Object.keys(before), ...Object.keys(after)])) {
+        pairs.push([getOwn(before, key), getOwn(after, key)]);
+      }
+    } else if ((before ?? null) !== (after ?? null)) return true;
+  }
+  return false;
+}
+
+/** Throws for an instance of a class. A `Set` or a promise has no keys, so all of them would be equal. */
+function isContainer(value: unknown): value is object {
+  if (typeof value !== "object" || value === null) return false;
+  const prototype: unknown = Object.getPrototypeOf(value);
+  if (Array.isArray(value) || prototype === null || Object.getPrototypeOf(prototype) === null) return true;
+  const message = `hasChanged() cannot compare an instance of ${value.constructor.name}: return plain objects and lists`;
+  throw new GatewrightError("GW_INVALID_ARGUMENT", message);
+}
+
+function getLength(container: object): number | undefined {
+  return Array.isArray(container) ? container.length : undefined;
+}
+
+function getOwn(container: object, key: string): unknown {
+  return Object.hasOwn(container, key) ? Reflect.get(container, key) : undefined;
+}
