@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path/posix";
 import { parse, stringify } from "yaml";
+import { toJsonSchema } from "@gatewright/core/config";
 import { type Policy, readPolicies } from "../../packages/policies/test/policies.ts";
 
 const PACKAGE = "packages/policies";
@@ -54,7 +55,7 @@ interface Option {
 function toPage({ name, source, plugin, example, celText }: Policy): string {
   const { config = {}, namespaceLabels } = example;
   const { config: schema, description } = plugin.definition;
-  const { properties = {}, required = [] } = (schema ?? {}) as {
+  const { properties = {}, required = [] } = (schema ? toJsonSchema(schema) : {}) as {
     properties?: Record<string, Option>;
     required?: string[];
   };

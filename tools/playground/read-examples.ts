@@ -4,6 +4,7 @@ import { globSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { KubernetesObject, Plugin } from "@gatewright/core";
+import { toJsonSchema } from "@gatewright/core/config";
 import runAsNonRoot from "@gatewright/plugin-run-as-nonroot";
 import { parse } from "yaml";
 import { toYaml } from "@gatewright/ui/yaml";
@@ -60,7 +61,7 @@ export async function readCatalog(): Promise<Entry[]> {
       name,
       description,
       examples: listExamples(example),
-      ...(config && { schema: config }),
+      ...(config && { schema: toJsonSchema(config) }),
       state: { ...toSharedState(example), policies, runsCode: false },
     };
   });

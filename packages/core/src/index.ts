@@ -74,7 +74,14 @@ export type {
 export { clone, type DeepWritable } from "./patch/clone.ts";
 export type { PatchOperation } from "./patch/json-patch.ts";
 export type { ClusterSource } from "./pipeline/open-cluster.ts";
-export type { ConfigInput, ConfigOf, ConfigSchema, PropertySchema } from "./plugin/config-types.ts";
+export type {
+  ConfigInput,
+  ConfigOf,
+  ConfigSchema,
+  PropertySchema,
+  StandardConfigSchema,
+  StandardResult,
+} from "./plugin/config-types.ts";
 export {
   type AnyHook,
   type AnyPluginDefinition,

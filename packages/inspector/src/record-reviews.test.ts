@@ -3,6 +3,7 @@ import { type AdmissionRequest, createWebhooks, definePlugin, type Plugin } from
 import { createFakeCluster } from "@gatewright/testing";
 import { expect } from "chai";
 import { describe, it } from "mocha";
+import { z } from "zod";
 import type { RecordedReview } from "./recorded-review.ts";
 import { recordReviews } from "./record-reviews.ts";
 
@@ -63,6 +64,17 @@ async function record(
 }
 
 describe("recordReviews(options, record)", () => {
+  it("records the input of a Standard Schema, which a test case can use", async () => {
+    const plugin = definePlugin({
+      name: "sets",
+      config: z.object({ names: z.array(z.string()).transform((names) => new Set(names)) }),
+      validate: { on: { "v1/configmaps": ["CREATE"] }, handle() {} },
+    });
+    const request = creates({ apiVersion: "v1", kind: "ConfigMap", metadata: { name: "a" } });
+    const [review] = await record(request, plugin({ names: ["a"] }));
+    expect(review?.plugins[0]?.config).to.deep.equal({ names: ["a"] });
+  });
+
   it("names the plugins that still run", async () => {
     const shown: string[] = [];
     const create = (name: string, milliseconds: number) => {

@@ -1,4 +1,12 @@
-import type { AdmissionRequest, AroundHandler, AroundReview, Logger, Outcome, ServerOptions } from "@gatewright/core";
+import type {
+  AdmissionRequest,
+  AroundHandler,
+  AroundReview,
+  Logger,
+  Outcome,
+  Plugin,
+  ServerOptions,
+} from "@gatewright/core";
 import type { RecordedFinding, RecordedLine, RecordedPlugin, RecordedRead, RecordedReview } from "./recorded-review.ts";
 import { describeError } from "@gatewright/core/diagnostics";
 import { wrapReads } from "@gatewright/core/review";
@@ -41,7 +49,7 @@ export function recordReviews<Options extends Pick<ServerOptions, "webhooks" | "
   started?: (review: RecordedReview) => void,
 ): Options {
   /** Reviews whose plugins are running, by the request's `uid`. */
-  const running = new Map<string, { kind: string; plugins: RunningPlugin[]; showRunning(): void }>();
+  const running = new Map<string, { kind: string; webhook: string; plugins: RunningPlugin[]; showRunning(): void }>();
   const mayRecord = createBudget();
   const { aroundReview: around = (_review, next) => next() } = options;
   const aroundReview: AroundReview = async (review, next) => {
@@ -72,7 +80,8 @@ export function recordReviews<Options extends Pick<ServerOptions, "webhooks" | "
       const review = toRecordedReview(endpoint.path, request, outcome, plugins, getTimes());
       started({ ...review, result: "running" });
     };
-    if (spend !== undefined) running.set(request.uid, { kind: request.kind.kind, plugins, showRunning });
+    if (spend !== undefined)
+      running.set(request.uid, { kind: request.kind.kind, webhook: endpoint.name, plugins, showRunning });
     try {
       const outcome = await around(review, next);
       const times = getTimes();
@@ -96,7 +105,9 @@ export function recordReviews<Options extends Pick<ServerOptions, "webhooks" | "
     const { plugin: name, request, context } = call;
     const review = running.get(request.uid);
     if (review === undefined) return aroundInner(call, next);
-    const { config } = context;
+    const plugin = findPlugin(options.webhooks, review.webhook, name);
+    // A test case needs the input of a Standard Schema. Its output can have other keys, and values that are no JSON.
+    const { config } = plugin && "~standard" in Object(plugin.definition.config) ? plugin : context;
     const isPodTemplate = request.kind.kind !== review.kind;
     const pluginCall = {
       name,
@@ -249,6 +260,15 @@ function toRecordedReview(
     // The review is too complex.
   }
   return toShortReview(path, request, outcome, plugins, times);
+}
+
+/** Returns a plugin of an endpoint. The server can add a prefix to a webhook's name, for plugins with other versions. */
+function findPlugin(webhooks: ServerOptions["webhooks"], endpoint: string, name: string): Plugin | undefined {
+  return Object.entries(webhooks)
+    .filter(([webhook]) => `.${endpoint}`.endsWith(`.${webhook}`))
+    .toSorted(([a], [b]) => b.length - a.length)
+    .flatMap(([, { plugins }]) => plugins.map((entry) => ("plugin" in entry ? entry.plugin : entry)))
+    .find((plugin) => plugin.name === name);
 }
 
 function getResult({ kind, patch }: Outcome): RecordedReview["result"] {

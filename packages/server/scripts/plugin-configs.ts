@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import type { PluginFactory } from "@gatewright/core";
+import { toJsonSchema } from "@gatewright/core/config";
 
 const policies = JSON.parse(
   readFileSync(new URL(import.meta.resolve("@gatewright/policies/package.json")), "utf8"),
@@ -23,8 +24,8 @@ export async function describePlugins(): Promise<object> {
   const conditions = [];
   for (const plugin of specifiers) {
     const { default: factory } = (await import(plugin)) as { default: PluginFactory };
-    const { config = { type: "object", additionalProperties: false } } = factory.definition;
-    const isRequired = "required" in config && (config.required as unknown[]).length > 0;
+    const config = toJsonSchema(factory.definition.config ?? { type: "object", additionalProperties: false });
+    const isRequired = "required" in config && (config["required"] as unknown[]).length > 0;
     conditions.push({
       if: { properties: { plugin: { const: plugin } }, required: ["plugin"] },
       // oxlint-disable-next-line unicorn/no-thenable -- a keyword of JSON Schema

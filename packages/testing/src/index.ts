@@ -42,6 +42,8 @@ export type {
   ClusterSource,
   ConfigInput,
   ConfigSchema,
+  StandardConfigSchema,
+  StandardResult,
   ErrorCode,
   KubernetesObject,
   NonResourceAttributes,

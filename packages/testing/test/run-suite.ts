@@ -1,4 +1,4 @@
-import type { ConfigInput, ConfigSchema, PluginFactory } from "@gatewright/core";
+import type { ConfigInput, ConfigSchema, PluginFactory, StandardConfigSchema } from "@gatewright/core";
 import type { PluginSuite } from "../src/plugin-tester/cases.ts";
 import { PluginTester } from "../src/plugin-tester/plugin-tester.ts";
 
@@ -6,7 +6,7 @@ import { PluginTester } from "../src/plugin-tester/plugin-tester.ts";
 export type SuiteResult = Record<string, (Error & Record<string, unknown>) | undefined>;
 
 /** Runs the tests of a `PluginTester` suite without a test framework, and returns their errors. */
-export async function runSuite<Schema extends ConfigSchema | undefined>(
+export async function runSuite<Schema extends ConfigSchema | StandardConfigSchema | undefined>(
   plugin: PluginFactory<Schema>,
   suite: PluginSuite<ConfigInput<Schema>>,
 ): Promise<SuiteResult> {
@@ -42,7 +42,7 @@ export async function runSuite<Schema extends ConfigSchema | undefined>(
  * Runs a `PluginTester` suite in which exactly one case must fail, and returns the error of this case.
  * Ignores the test that checks the suite itself.
  */
-export async function onlyFailure<Schema extends ConfigSchema | undefined>(
+export async function onlyFailure<Schema extends ConfigSchema | StandardConfigSchema | undefined>(
   plugin: PluginFactory<Schema>,
   suite: PluginSuite<ConfigInput<Schema>>,
 ): Promise<Error & Record<string, unknown>> {

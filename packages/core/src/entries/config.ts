@@ -2,6 +2,7 @@
 export { createIssue, toJsonPointer } from "../errors.ts";
 export { missingCluster } from "../pipeline/open-cluster.ts";
 export { isPlugin } from "../plugin/define-plugin.ts";
+export { toJsonSchema } from "../plugin/standard-schema.ts";
 export { name as nameSchema, validateSchema } from "../plugin/validate-schema.ts";
 export { serverSchemas } from "../server/validate-options.ts";
 export { suggestKey } from "../suggest.ts";

@@ -17,19 +17,59 @@ export interface PropertySchema {
   readonly [keyword: string]: unknown;
 }
 
+/**
+ * Schema of a plugin's configuration from a library such as zod, Valibot or ArkType. It must implement both Standard
+ * Schema and Standard JSON Schema (https://standardschema.dev). For Valibot, use `toStandardJsonSchema()`.
+ */
+export interface StandardConfigSchema<Input = unknown, Output = unknown> {
+  readonly "~standard": {
+    readonly version: 1;
+    readonly vendor: string;
+    readonly types?: { readonly input: Input; readonly output: Output } | undefined;
+    readonly validate: (value: unknown) => StandardResult<Output> | Promise<StandardResult<Output>>;
+    readonly jsonSchema: {
+      readonly input: (options: {
+        readonly target: "draft-07";
+        readonly libraryOptions?: Record<string, unknown>;
+      }) => Record<string, unknown>;
+    };
+  };
+}
+
+/** Result of the validation by a Standard Schema: the output, or the mistakes. */
+export type StandardResult<Output> =
+  | { readonly value: Output; readonly issues?: undefined }
+  | {
+      readonly issues: readonly {
+        readonly message: string;
+        readonly path?: readonly (PropertyKey | { readonly key: PropertyKey })[] | undefined;
+      }[];
+    };
+
 type TypeName = "string" | "number" | "integer" | "boolean" | "null" | "array" | "object";
 
 /**
- * Type of the configuration that a plugin reads, inferred from the plugin's JSON Schema. Properties with a default
+ * Type of the configuration that a plugin reads, inferred from the plugin's schema. Properties with a default
  * value are always set.
  */
-export type ConfigOf<S> = S extends ConfigSchema ? TypeOf<S, "read"> : undefined;
+export type ConfigOf<S> = S extends StandardConfigSchema
+  ? Frozen<NonNullable<S["~standard"]["types"]>["output"]>
+  : S extends ConfigSchema
+    ? TypeOf<S, "read">
+    : undefined;
 
 /**
- * Type of the configuration that a user writes for a plugin, inferred from the plugin's JSON Schema. Properties with a
+ * Type of the configuration that a user writes for a plugin, inferred from the plugin's schema. Properties with a
  * default value are optional.
  */
-export type ConfigInput<S> = S extends ConfigSchema ? TypeOf<S, "write"> : undefined;
+export type ConfigInput<S> = S extends StandardConfigSchema
+  ? Frozen<NonNullable<S["~standard"]["types"]>["input"]>
+  : S extends ConfigSchema
+    ? TypeOf<S, "write">
+    : undefined;
+
+/** Unlike `DeepReadonly`, it leaves functions and instances of classes as they are. */
+type Frozen<T> = T extends readonly unknown[] | Record<string, unknown> ? { readonly [K in keyof T]: Frozen<T[K]> } : T;
 
 type Side = "read" | "write";
 

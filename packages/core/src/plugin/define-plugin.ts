@@ -3,7 +3,7 @@ import type { AccessSubject, NonResourceAttributes, ResourceAttributes } from ".
 import type { Cluster, ObjectOf, ResourceKey, WriteVerb } from "../cluster/cluster.ts";
 import type { ConfigMistake } from "../errors.ts";
 import type { DeepReadonly } from "../k8s/object.ts";
-import type { ConfigInput, ConfigOf, ConfigSchema } from "./config-types.ts";
+import type { ConfigInput, ConfigOf, ConfigSchema, StandardConfigSchema } from "./config-types.ts";
 import type { Logger } from "../logger.ts";
 import type { LabelSelector } from "../k8s/label-selector.ts";
 import type { PluginMetrics } from "../metrics/types.ts";
@@ -36,7 +36,7 @@ export interface DenialDetails {
  * the methods throw `GW_CONTEXT_ENDED`.
  */
 export interface ReviewContext<Config = unknown, State = unknown, Kept = Record<never, never>> {
-  /** The validated configuration, deeply frozen. */
+  /** The validated configuration, deeply frozen except for instances of classes, such as a `RegExp` of a transform. */
   readonly config: Config;
   /** The value that `setup` returned. */
   readonly state: State;
@@ -226,7 +226,7 @@ export type Writes = {
  * such as `enforcement`, are in the server's configuration instead.
  */
 export interface PluginDefinition<
-  Schema extends ConfigSchema | undefined,
+  Schema extends ConfigSchema | StandardConfigSchema | undefined,
   State,
   M extends ReviewedResources,
   V extends ReviewedResources,
@@ -239,7 +239,10 @@ export interface PluginDefinition<
   name: string;
   /** One sentence about the plugin without a full stop, for lists such as `gatewright policies`. @default none */
   description?: string;
-  /** The JSON Schema of the configuration, of type `object`. `additionalProperties: false` rejects unknown keys. */
+  /**
+   * The schema of the configuration: a JSON Schema of type `object`, in which `additionalProperties: false` rejects
+   * unknown keys. Or a schema of zod, Valibot or ArkType, for which all keys that it does not declare are rejected.
+   */
   config?: Schema;
   /**
    * Resources that `context.cluster` and `reconcile` can read. Each has a function that returns what the plugin keeps of
@@ -288,7 +291,7 @@ export interface PluginDefinition<
    */
   connects?: readonly string[] | ((config: ConfigOf<Schema>) => readonly string[]);
   /**
-   * Finds mistakes in the configuration that JSON Schema cannot express, before any plugin is set up.
+   * Finds mistakes in the configuration that the schema cannot express, before any plugin is set up.
    * `gatewright manifests` and `gatewright doctor` run this check, too.
    *
    * @returns all mistakes, or an empty list. With any other result, such as a promise, the server does not start.
@@ -343,7 +346,7 @@ export type AnyReads = Reads<Record<string, unknown>>;
 export interface AnyPluginDefinition {
   name: string;
   description?: string;
-  config?: ConfigSchema;
+  config?: ConfigSchema | StandardConfigSchema;
   reads?: AnyReads | ((config: unknown) => AnyReads);
   writes?: Writes | ((config: unknown) => Writes);
   policyRules?: readonly PolicyRule[] | ((config: unknown) => readonly PolicyRule[]);
@@ -387,11 +390,11 @@ export interface Plugin {
 
 /**
  * Function that takes the configuration of a plugin and returns the `Plugin` for a webhook. The configuration is
- * optional if its JSON Schema requires no property.
+ * optional if its schema requires no property.
  */
-export type PluginFactory<Schema extends ConfigSchema | undefined = undefined> = {
+export type PluginFactory<Schema extends ConfigSchema | StandardConfigSchema | undefined = undefined> = {
   (
-    ...config: Schema extends ConfigSchema
+    ...config: Schema extends ConfigSchema | StandardConfigSchema
       ? Record<never, never> extends ConfigInput<Schema>
         ? [config?: ConfigInput<Schema>]
         : [config: ConfigInput<Schema>]
@@ -416,7 +419,7 @@ export type PluginFactory<Schema extends ConfigSchema | undefined = undefined> =
  * });
  */
 export function definePlugin<
-  const Schema extends ConfigSchema | undefined = undefined,
+  const Schema extends ConfigSchema | StandardConfigSchema | undefined = undefined,
   State = unknown,
   const M extends ReviewedResources = Record<never, never>,
   const V extends ReviewedResources = Record<never, never>,

@@ -1,4 +1,5 @@
 import { type ConfigurationIssue, createIssue } from "../errors.ts";
+import { isPlain } from "../patch/added-values.ts";
 import { createValidator } from "./validate-schema.ts";
 
 const validateWithDefaults = createValidator({ useDefaults: true, strict: true });
@@ -17,15 +18,31 @@ export type Validated = { value: unknown } | { issues: ConfigurationIssue[] };
  * @throws Error if `schema` is not a valid JSON Schema
  */
 export function validateConfig(schema: object, input: unknown, pointer: string): Validated {
-  let value: unknown;
+  const copy = copyConfig(input, pointer);
+  if ("issues" in copy) return copy;
+  const issues = validateWithDefaults(schema, copy.value, pointer);
+  return issues.length > 0 ? { issues } : copy;
+}
+
+/** Returns a copy of a configuration that a validator may change. An absent configuration is an empty object. */
+export function copyConfig(input: unknown, pointer: string): Validated {
   try {
-    value = copyData(input ?? {});
+    return { value: copyData(input ?? {}) };
   } catch {
     const message = "must be plain data, without functions and class instances";
     return { issues: [createIssue(pointer, message)] };
   }
-  const issues = validateWithDefaults(schema, value, pointer);
-  return issues.length > 0 ? { issues } : { value };
+}
+
+/**
+ * Returns a frozen copy of a validated configuration, whose objects have no prototype. Instances of classes stay as they
+ * are: a copy would lose their content, and a frozen `RegExp` cannot set its `lastIndex`.
+ */
+export function freezeConfig(value: unknown): unknown {
+  if (Array.isArray(value)) return Object.freeze(value.map(freezeConfig));
+  if (typeof value !== "object" || value === null || !isPlain(value)) return value;
+  const copy = Object.fromEntries(Object.entries(value).map(([key, member]) => [key, freezeConfig(member)]));
+  return Object.freeze(Object.setPrototypeOf(copy, null));
 }
 
 /**

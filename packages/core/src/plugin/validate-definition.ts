@@ -1,5 +1,6 @@
 import { isPlugin } from "./define-plugin.ts";
 import { describeMistakes } from "./resolve-definition.ts";
+import { isStandardSchema } from "./standard-schema.ts";
 import { callback, closed, name, text } from "./validate-schema.ts";
 import { findVersionMistake, toCurrentDefinition } from "./versions.ts";
 
@@ -80,7 +81,9 @@ export function findPluginMistakes(plugin: unknown): string[] {
   const unknown = findVersionMistake(plugin.interfaceVersion);
   if (unknown !== undefined) return [`${label} ${unknown}`];
   const definition = toCurrentDefinition(plugin);
-  const mistakes = describeMistakes(definitionSchema, definition, "");
+  // `loadWebhooks` checks a Standard Schema when it uses the schema.
+  const checked = isStandardSchema(definition?.config) ? { ...definition, config: undefined } : definition;
+  const mistakes = describeMistakes(definitionSchema, checked, "");
   const { mutate, validate, reconcile } = (definition as typeof definition | null) ?? {};
   if (mistakes.length === 0 && (mutate ?? validate ?? reconcile) === undefined) {
     mistakes.push("needs mutate, validate or reconcile: add validate: { on, handle }");

@@ -108,7 +108,7 @@ function describeEnum(allowed: readonly unknown[], value: unknown): string {
   return `must be ${oneOf}${allowed.map((item) => JSON.stringify(item)).join(", ")}${hint}`;
 }
 
-function describeUnknownKey(key: string, known: readonly string[]): string {
+export function describeUnknownKey(key: string, known: readonly string[]): string {
   const list = known.length === 0 ? "it has no keys" : `known keys: ${known.join(", ")}`;
   return `unknown key "${key}"${suggestKey(key, known)}; ${list}`;
 }

@@ -1,7 +1,7 @@
 import { createScopedCluster } from "../cluster/scoped-cluster.ts";
 import { ConfigurationError, type ConfigurationIssue, createIssue, toJsonPointer } from "../errors.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
-import { isRecord, toFrozenData } from "../k8s/object.ts";
+import { isRecord } from "../k8s/object.ts";
 import { POD_CREATION } from "../k8s/pod-template.ts";
 import { matchesRule } from "../k8s/rule.ts";
 import { type Logger, silentLogger } from "../logger.ts";
@@ -14,9 +14,10 @@ import {
   resolvePolicyRules,
 } from "../plugin/resolve-definition.ts";
 import { runCheck } from "../plugin/run-check.ts";
+import { isStandardSchema, validateStandardConfig } from "../plugin/standard-schema.ts";
 import { toCurrentDefinition } from "../plugin/versions.ts";
 import { watchPluginCode } from "../plugin/watch-code.ts";
-import { type Validated, validateConfig } from "../plugin/validate-config.ts";
+import { freezeConfig, type Validated, validateConfig } from "../plugin/validate-config.ts";
 import { findPluginMistakes } from "../plugin/validate-definition.ts";
 import { closed, validateSchema } from "../plugin/validate-schema.ts";
 import { listEndpoints } from "./endpoint.ts";
@@ -63,7 +64,7 @@ export async function loadWebhooks(
       const pointer = `${at}/plugins/${index}`;
       const entry = "plugin" in Object(item) ? (item as PluginEntry) : { plugin: item as Plugin };
       const webhook = { name, enforcement, podTemplates, exceptions: isValid ? exceptions : [] };
-      const result = watchPluginCode(entry.plugin?.name, () =>
+      const result = await watchPluginCode(entry.plugin?.name, () =>
         loadPlugin(entry, webhook, pointer, log.child({ webhook: name })),
       );
       if (Array.isArray(result)) {
@@ -124,14 +125,14 @@ function listAddedNames(webhook: LoadedWebhook, configured: string): Map<string,
 
 const entrySchema = { ...closed, properties: { plugin: {}, ...pluginSettings } };
 
-function loadPlugin(
+async function loadPlugin(
   entry: PluginEntry,
   webhook: { name: string; exceptions: readonly PluginException[] } & {
     [Key in "enforcement" | "podTemplates"]: WebhookOptions[Key];
   },
   at: string,
   log: Logger,
-): LoadedPlugin | ConfigurationIssue[] {
+): Promise<LoadedPlugin | ConfigurationIssue[]> {
   const { plugin, timeoutSeconds = Infinity, exceptions = [] } = entry;
   const { enforcement = webhook.enforcement ?? "enforce" } = entry;
   const { podTemplates = webhook.podTemplates ?? "off" } = entry;
@@ -141,7 +142,7 @@ function loadPlugin(
   const { name } = plugin;
   const definition = toCurrentDefinition(plugin);
   const issues = validateSchema(entrySchema, entry, at);
-  const config = loadConfig({ ...plugin, definition }, at);
+  const config = await loadConfig({ ...plugin, definition }, at);
   if ("issues" in config) return [...issues, ...config.issues];
   const findings: Findings = { mistakes: [], warnings: [] };
   const load = (phase: "mutate" | "validate") => {
@@ -194,20 +195,24 @@ function loadPlugin(
   });
 }
 
-function loadConfig({ name, config, definition }: Plugin, at: string): Validated {
+async function loadConfig({ name, config, definition }: Plugin, at: string): Promise<Validated> {
   const pointer = `${at}/config`;
-  if (definition.config === undefined) {
+  const { config: schema } = definition;
+  if (schema === undefined) {
     if (config === undefined) return { value: undefined };
     return { issues: [createIssue(pointer, `plugin "${name}" has no configuration`)] };
   }
   try {
-    const result = validateConfig(definition.config, config, pointer);
+    const result = isStandardSchema(schema)
+      ? await validateStandardConfig(schema, config, pointer)
+      : validateConfig(schema, config, pointer);
     if (!("value" in result)) return result;
-    const value = toFrozenData(result.value);
+    const value = freezeConfig(result.value);
     const issues = runCheck(definition, "checkConfig", [value], at);
     return issues.length > 0 ? { issues } : { value };
   } catch (error) {
-    const message = `plugin "${name}": config is not a valid JSON Schema: ${(error as Error).message}`;
+    const problem = isStandardSchema(schema) ? "cannot be used" : "is not a valid JSON Schema";
+    const message = `plugin "${name}": config ${problem}: ${(error as Error).message}`;
     return { issues: [{ code: "GW_PLUGIN_INVALID", pointer: at, message }] };
   }
 }

@@ -66,6 +66,27 @@ describe("mistakes in a configuration file", () => {
     expect(refused).to.deep.equal(messages.map((message) => `mistakes.yaml:${message}`));
   });
 
+  it("are reported with their lines for a Standard Schema", async () => {
+    const schema = "z.object({ max: z.number('must be a count').meta({ examples: [3] }), mode: z.string('is needed') })";
+    const folder = await makeFolder({
+      "package.json": '{ "type": "module" }',
+      "limits.js": `import { z } from "${import.meta.resolve("zod")}";\n${pluginModule("limits", `config: ${schema}`)}`,
+      "a.yaml": `webhooks:
+  pods.example.com:
+    plugins:
+      - plugin: ./limits.js
+        config:
+          max: many
+          mdoe: hard`,
+    });
+    const at = "/webhooks/pods.example.com/plugins/0/config";
+    expect(await getConfigError(loadConfigFile(join(folder, "a.yaml")), folder)).to.deep.equal([
+      `a.yaml:5:9: ${at}/mode: is needed [GW_CONFIG_INVALID]`,
+      `a.yaml:6:11: ${at}/max: must be a count; for example max: 3 [GW_CONFIG_INVALID]`,
+      `a.yaml:7:11: ${at}/mdoe: unknown key "mdoe" (did you mean "mode"?); known keys: max, mode [GW_CONFIG_INVALID]`,
+    ]);
+  });
+
   it("are reported for exceptions of a plugin", async () => {
     const exceptions = `[{ namespace: Legacy, until: 2027-01-31 }, { reason: x, namespace: a, until: soon }]`;
     const folder = await makeFolder({

@@ -7,7 +7,7 @@ import {
   type ServerOptions,
   type WebhookOptions,
 } from "@gatewright/core";
-import { createIssue, loadWebhooks, missingCluster, toJsonPointer } from "@gatewright/core/config";
+import { createIssue, loadWebhooks, missingCluster, toJsonPointer, toJsonSchema } from "@gatewright/core/config";
 import { silentLogger } from "@gatewright/core/diagnostics";
 import { isRecord } from "@gatewright/core/k8s";
 import type { ImportProblem } from "./import-plugin.ts";
@@ -50,8 +50,8 @@ export async function loadFileWebhooks(
   const issues: ConfigurationIssue[] = [];
   // The file's schema reports this mistake.
   if (!isRecord(listed)) return { entries: [], issues };
-  // The JSON Schemas of the plugins' configurations, by the pointer of the plugin.
-  const schemas = new Map<string, unknown>();
+  // The schemas of the plugins' configurations, by the pointer of the plugin.
+  const schemas = new Map<string, Plugin["definition"]["config"]>();
   const skipped = new Set<string>();
   const known = new Set<string>();
   const isSkipped = (...names: string[]) => {
@@ -108,7 +108,9 @@ export async function loadFileWebhooks(
       // Only the last of several issues at one place gets the example.
       const isLast = error.issues[index + 1]?.pointer !== issue.pointer;
       const [, inConfig] = /^\/config(.*)$/s.exec(inEntry) ?? [];
-      const example = inConfig === undefined || !isLast ? undefined : schemaExampleAt(schemas.get(entry), inConfig);
+      const schema = schemas.get(entry);
+      const example =
+        inConfig === undefined || !isLast ? undefined : schemaExampleAt(schema && toJsonSchema(schema), inConfig);
       if (example === undefined) issues.push(issue);
       else {
         const { key = "config", value } = example;

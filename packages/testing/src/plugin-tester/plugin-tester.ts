@@ -1,4 +1,4 @@
-import type { ConfigInput, ConfigSchema, PluginFactory } from "@gatewright/core";
+import type { ConfigInput, ConfigSchema, PluginFactory, StandardConfigSchema } from "@gatewright/core";
 import {
   describeRequest,
   expectSuite,
@@ -38,12 +38,12 @@ export interface PluginTester {
    *
    * @param plugin - the function that `definePlugin` returns. Do not call this function.
    */
-  run<Schema extends ConfigSchema | undefined>(
+  run<Schema extends ConfigSchema | StandardConfigSchema | undefined>(
     plugin: PluginFactory<Schema>,
     suite: PluginSuite<ConfigInput<Schema>>,
   ): void;
   /** Declares the same tests with another title than the plugin's name. */
-  run<Schema extends ConfigSchema | undefined>(
+  run<Schema extends ConfigSchema | StandardConfigSchema | undefined>(
     title: string,
     plugin: PluginFactory<Schema>,
     suite: PluginSuite<ConfigInput<Schema>>,

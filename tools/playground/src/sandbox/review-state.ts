@@ -2,6 +2,7 @@
 import policies from "bundled:policies";
 import type { AdmissionRequest, ClusterConnection, Plugin, UserInfo } from "@gatewright/core";
 import { ACCESS_REVIEWS } from "@gatewright/core/cluster";
+import { toJsonSchema } from "@gatewright/core/config";
 import { isRecord } from "@gatewright/core/k8s";
 import { type SkippedHook, createRequestReview, indexClusterObjects, type SourceObject } from "@gatewright/simulator";
 import { createGivenCluster } from "@gatewright/simulator/cluster";
@@ -39,7 +40,7 @@ export async function reviewState(state: State): Promise<Answer> {
   const sources = await attempt("manifest", () => parseObjects(state.manifest));
   const existing = await attempt("existing", () => parseObjects(state.existing));
   const own = state.runsCode ? await attempt("code", () => importPlugin(state.code)) : undefined;
-  const plugin = own && { name: own().name, schema: own().definition.config as Schema | undefined };
+  const plugin = own && (await attempt("code", () => ({ name: own().name, schema: getSchema(own()) })));
 
   const { namespace: home, name } = INSTALLATION;
   const cluster = createGivenCluster(`system:serviceaccount:${home}:${name}`, home, true);
@@ -135,13 +136,17 @@ function explainUnchecked(
   return { unchecked, isExcluded: true };
 }
 
+function getSchema({ definition: { config } }: Plugin): Schema | undefined {
+  return config && toJsonSchema(config);
+}
+
 function configure(module: string, factory: (config?: object) => Plugin, texts: ConfigTexts) {
-  const { name, definition } = factory();
+  const plugin = factory();
   try {
-    const config = parseConfig(texts, definition.config);
+    const config = parseConfig(texts, getSchema(plugin));
     return { module, config, plugin: factory(config) };
   } catch (cause) {
-    throw new Error(`${name}: ${getMessage(cause)}`, { cause });
+    throw new Error(`${plugin.name}: ${getMessage(cause)}`, { cause });
   }
 }
 

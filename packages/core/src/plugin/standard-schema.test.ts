@@ -1,0 +1,185 @@
+import { toStandardJsonSchema } from "@valibot/to-json-schema";
+import { type } from "arktype";
+import { expect } from "chai";
+import { describe, it } from "mocha";
+import * as v from "valibot";
+import { z } from "zod";
+import { ConfigurationError } from "../errors.ts";
+import { clone } from "../patch/clone.ts";
+import { loadWebhooks } from "../webhook/load-webhooks.ts";
+import type { StandardConfigSchema } from "./config-types.ts";
+import { definePlugin } from "./define-plugin.ts";
+import { toJsonSchema } from "./standard-schema.ts";
+
+const validate = { on: { "v1/pods": ["CREATE"] }, handle() {} } as const;
+
+async function load(schema: StandardConfigSchema, config: unknown): Promise<unknown> {
+  const plugin = definePlugin({ name: "a", config: schema, validate })(config);
+  const [webhook] = await loadWebhooks({ "a.example.com": { plugins: [plugin] } });
+  return webhook?.plugins[0]?.config;
+}
+
+async function listMistakes(schema: StandardConfigSchema, config: unknown): Promise<string[]> {
+  try {
+    await load(schema, config);
+    return [];
+  } catch (error) {
+    if (!(error instanceof ConfigurationError)) throw error;
+    return error.issues.map(({ pointer, message }) => `${pointer.replace(/.*\/plugins\/0/, "")}: ${message}`);
+  }
+}
+
+const toRegExp = (pattern: string) => new RegExp(pattern, "g");
+const isEven = (count: number) => count % 2 === 0;
+
+const schemas = {
+  zod: z.object({
+    max: z.number().refine(isEven, "must be even").default(4),
+    rules: z.array(z.object({ image: z.string().transform(toRegExp), tag: z.string().optional() })),
+    labels: z.record(z.string(), z.string()).default({}),
+  }),
+  Valibot: toStandardJsonSchema(
+    v.object({
+      max: v.optional(v.pipe(v.number(), v.check(isEven, "must be even")), 4),
+      rules: v.array(v.object({ image: v.pipe(v.string(), v.transform(toRegExp)), tag: v.optional(v.string()) })),
+      labels: v.optional(v.record(v.string(), v.string()), {}),
+    }),
+  ),
+  ArkType: type({
+    max: type("number")
+      .narrow((count, context) => isEven(count) || context.mustBe("even"))
+      .default(4),
+    rules: type({ image: type("string").pipe(toRegExp), "tag?": "string" }).array(),
+    labels: type({ "[string]": "string" }).default(() => ({})),
+  }),
+};
+
+for (const [library, schema] of Object.entries(schemas)) {
+  describe(`config as a schema of ${library}`, () => {
+    it("gives the plugin a frozen output with defaults and transforms, and leaves the input as it is", async () => {
+      const input = { rules: [{ image: "^a" }], labels: { team: "x" } };
+      const config = (await load(schema, input)) as z.output<typeof schemas.zod>;
+      expect(clone(config)).to.deep.equal({ max: 4, rules: [{ image: /^a/g }], labels: { team: "x" } });
+      expect([config, config.rules, config.rules[0]].map(Object.isFrozen)).to.deep.equal([true, true, true]);
+      expect(config.labels["constructor"]).to.equal(undefined);
+      // A frozen RegExp with the flag g would throw here.
+      expect(config.rules[0]?.image.test("ab")).to.equal(true);
+      expect(input).to.deep.equal({ rules: [{ image: "^a" }], labels: { team: "x" } });
+    });
+
+    it("reports the library's messages with pointers", async () => {
+      const mistakes = await listMistakes(schema, { max: 3, rules: [], labels: { "a/b": 1 } });
+      const [label, max, ...others] = mistakes.toSorted();
+      expect(label).to.match(/^\/config\/labels\/a~1b: .*string/);
+      expect(max).to.match(/^\/config\/max: .*must be even/);
+      expect(others).to.deep.equal([]);
+    });
+
+    it("rejects misspelt keys", async () => {
+      expect(await listMistakes(schema, { rules: [{ image: "a", tga: "b" }] })).to.deep.equal([
+        '/config/rules/0/tga: unknown key "tga" (did you mean "tag"?); known keys: image, tag',
+      ]);
+    });
+
+    it("reports the error of a transform", async () => {
+      expect((await listMistakes(schema, { rules: [{ image: "(" }] })).join()).to.match(
+        /^\/config: the plugin's schema threw an error: Invalid regular expression/,
+      );
+    });
+
+    it("has a JSON Schema of the input", () => {
+      expect(toJsonSchema(schema)).to.deep.nested.include({
+        required: ["rules"],
+        "properties.max.default": 4,
+        "properties.rules.items.properties.image.type": "string",
+      });
+    });
+  });
+}
+
+describe("config as a Standard Schema", () => {
+  it("gives the types of the input to the user, and those of the output to the plugin", () => {
+    const check = (config: { readonly max: number; readonly rules: readonly { readonly image: RegExp }[] }) => config;
+    const withZod = definePlugin({
+      name: "a",
+      config: schemas.zod,
+      validate: {
+        on: { "v1/pods": ["CREATE"] },
+        handle(_request, { config }) {
+          check(config);
+          // @ts-expect-error -- the type is not `any`
+          config.max satisfies string;
+          // @ts-expect-error -- the configuration is frozen
+          config.rules.pop();
+        },
+      },
+    });
+    const withValibot = definePlugin({ name: "a", config: schemas.Valibot, setup: ({ config }) => check(config) });
+    const withArkType = definePlugin({ name: "a", config: schemas.ArkType, setup: ({ config }) => check(config) });
+    const rules = [{ image: "a" }] as const;
+    for (const factory of [withZod, withValibot, withArkType])
+      expect(factory({ rules }).config).to.deep.equal({ rules });
+    // @ts-expect-error -- `rules` is required
+    withZod();
+    // @ts-expect-error -- the input is a text
+    withValibot({ rules: [{ image: /a/ }] });
+    // @ts-expect-error -- the key is unknown
+    withArkType({ rules, mxa: 2 });
+    definePlugin({ name: "a", config: z.object({ max: z.number().default(1) }), validate })();
+  });
+
+  it("refuses a schema without a JSON Schema", async () => {
+    // @ts-expect-error -- the compiler refuses it, too
+    const [mistake] = await listMistakes(v.object({}), {});
+    expect(mistake).to.match(/^: plugin "a": config .*: wrap it in toStandardJsonSchema\(\)/);
+  });
+
+  it("waits for an asynchronous check", async () => {
+    const schema = z.object({ max: z.number().refine(async (count) => isEven(count), "must be even") });
+    expect(await listMistakes(schema, { max: 1 })).to.deep.equal(["/config/max: must be even"]);
+    expect(await load(schema, { max: 2 })).to.deep.equal({ max: 2 });
+  });
+
+  it("keeps sets and URLs, and accepts keys that a transform renames", async () => {
+    const schema = z
+      .object({ names: z.array(z.string()).default(["a"]), host: z.string().default("b.example") })
+      .transform(({ names, host }) => ({ set: new Set(names), url: new URL(`https://${host}`) }));
+    const { set, url } = (await load(schema, { names: ["c"] })) as z.output<typeof schema>;
+    expect([set.has("c"), url.host]).to.deep.equal([true, "b.example"]);
+    expect(await load(schema, undefined)).to.have.deep.property("set", new Set(["a"]));
+  });
+
+  const text = z.string().optional();
+  const tree = z.object({
+    name: text,
+    get children() {
+      return z.array(tree).optional();
+    },
+  });
+  const union = z.discriminatedUnion("kind", [
+    z.object({ kind: z.literal("a"), a: text }),
+    z.object({ kind: z.literal("b"), b: text }),
+  ]);
+  const item = z.object({ a: text });
+  const cases: [string, StandardConfigSchema, unknown, string[]][] = [
+    ["another member of a union", union, { kind: "a", b: "" }, ["/b"]],
+    ["a nullable object", z.object({ x: item.nullable() }), { x: { b: "" } }, ["/x/b"]],
+    ["a text or an object", z.object({ x: z.literal("all").or(item) }), { x: { b: "" } }, ["/x/b"]],
+    ["a recursive schema", tree, { children: [{ children: [{ nmae: "" }] }] }, ["/children/0/children/0/nmae"]],
+    ["a named schema", z.object({ x: item.meta({ id: "Item" }) }), { x: { b: "" } }, ["/x/b"]],
+    ["an intersection", item.and(union), { kind: "b", a: "", b: "", c: "" }, ["/c"]],
+    ["the values of a record", z.record(z.string(), item), { any: { b: "" } }, ["/any/b"]],
+    ["a tuple", z.object({ x: z.tuple([z.string(), item]) }), { x: ["", { b: "" }] }, ["/x/1/b"]],
+    ["an object without keys", z.object({}), { constructor: "" }, ["/constructor"]],
+    ["a strict object", toStandardJsonSchema(v.strictObject({})), { b: "" }, ["/b"]],
+    ["open objects", z.looseObject({ x: z.unknown() }), { x: { a: 1 }, y: { b: 1 } }, []],
+    ["objectWithRest", toStandardJsonSchema(v.objectWithRest({}, v.unknown())), { b: "" }, []],
+    ["an index signature", type({ "a?": "string", "[string]": "unknown" }), { b: "" }, []],
+  ];
+  for (const [name, schema, config, pointers] of cases) {
+    it(`finds ${pointers.length === 0 ? "no unknown key" : "the unknown key"} in ${name}`, async () => {
+      const mistakes = await listMistakes(schema, config);
+      expect(mistakes.map((mistake) => mistake.replace(/^\/config(.*): unknown key.*/, "$1"))).to.deep.equal(pointers);
+    });
+  }
+});

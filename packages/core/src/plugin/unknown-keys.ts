@@ -1,0 +1,82 @@
+import jsonPatch from "fast-json-patch";
+import { type ConfigurationIssue, createIssue, toJsonPointer } from "../errors.ts";
+import { describeUnknownKey } from "./validate-schema.ts";
+
+/** The keywords of JSON Schema (draft-07) that say which keys a value can have. */
+interface Shape {
+  readonly $ref?: string;
+  readonly allOf?: readonly Shape[];
+  readonly anyOf?: readonly Shape[];
+  readonly oneOf?: readonly Shape[];
+  readonly type?: string | readonly string[];
+  readonly const?: unknown;
+  readonly enum?: readonly unknown[];
+  readonly required?: readonly string[];
+  readonly properties?: Readonly<Record<string, Shape>>;
+  readonly patternProperties?: Readonly<Record<string, Shape>>;
+  readonly additionalProperties?: Shape | false;
+  readonly items?: Shape | Shape[];
+  readonly additionalItems?: Shape | false;
+}
+
+/**
+ * Returns the keys of a configuration that its JSON Schema does not declare. zod, Valibot and ArkType accept such keys
+ * by default, so a misspelt setting would have no effect. An object with `properties` has further keys only if
+ * `additionalProperties` or `patternProperties` says so.
+ */
+export function findUnknownKeys(root: Shape, config: unknown, configPointer: string): ConfigurationIssue[] {
+  const visit = (shapes: readonly Shape[], value: unknown, pointer: string): ConfigurationIssue[] => {
+    if (typeof value !== "object" || value === null) return [];
+    const all = listAlternatives({ allOf: shapes }, root);
+    const fitting = all.length === 1 ? all : all.filter((parts) => parts.every((part) => canMatch(part, value)));
+    const results = fitting.map((parts) =>
+      Object.entries(value).flatMap(([key, member]) => {
+        const at = pointer + toJsonPointer(key);
+        const declared = parts.flatMap((part) => (Array.isArray(value) ? getItem(part, key) : getMember(part, key)));
+        if (declared.length > 0) return visit(declared, member, at);
+        if (Array.isArray(value) || !parts.some(({ properties }) => properties)) return [];
+        const known = parts.flatMap(({ properties = {} }) => Object.keys(properties));
+        return [createIssue(at, describeUnknownKey(key, known))];
+      }),
+    );
+    // The user probably meant the alternative with the fewest unknown keys.
+    return results.toSorted((a, b) => a.length - b.length)[0] ?? [];
+  };
+  return visit([root], config, configPointer);
+}
+
+/** Resolves references, unions and intersections. A value must match all shapes of one of the returned lists. */
+function listAlternatives(shape: Shape, root: Shape): Shape[][] {
+  const { $ref, allOf = [], anyOf, oneOf } = shape;
+  const referenced = $ref?.startsWith("#") ? [jsonPatch.getValueByPointer(root, $ref.slice(1)) as Shape] : [];
+  const unions = [...[...referenced, ...allOf].map((part) => [part]), anyOf, oneOf];
+  let alternatives = [[shape]];
+  for (const union of unions) {
+    if (union === undefined) continue;
+    const choices = union.flatMap((part) => listAlternatives(part, root));
+    alternatives = alternatives.flatMap((parts) => choices.map((choice) => [...parts, ...choice]));
+  }
+  return alternatives;
+}
+
+/** Returns whether a member of a union fits a value by its type, its required keys and its discriminator. */
+function canMatch({ type, required = [], properties = {}, ...shape }: Shape, value: object): boolean {
+  if (type !== undefined && ![type].flat().includes(Array.isArray(value) ? "array" : "object")) return false;
+  if ("const" in shape || "enum" in shape || !required.every((key) => Object.hasOwn(value, key))) return false;
+  return Object.entries(properties).every(([key, property]) => {
+    const allowed = property.const === undefined ? property.enum : [property.const];
+    return allowed === undefined || !Object.hasOwn(value, key) || allowed.includes(Reflect.get(value, key));
+  });
+}
+
+function getMember({ properties = {}, patternProperties = {}, additionalProperties }: Shape, key: string): Shape[] {
+  if (Object.hasOwn(properties, key)) return [properties[key] as Shape];
+  const matching = Object.entries(patternProperties).filter(([pattern]) => new RegExp(pattern).test(key));
+  if (matching.length > 0) return matching.map(([, shape]) => shape);
+  return additionalProperties ? [additionalProperties] : [];
+}
+
+function getItem({ items, additionalItems }: Shape, index: string): Shape[] {
+  const item = Array.isArray(items) ? (items[Number(index)] ?? additionalItems) : items;
+  return item ? [item] : [];
+}
