@@ -34,6 +34,7 @@ function linkPackages(): void {
 const libraries = {
   express: "packages/core",
   koa: "packages/core",
+  zod: "packages/core",
   "@types/express": "packages/core",
   "@types/koa": "packages/core",
   "lru-cache": "test/e2e",

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path/posix";
 import { parse, stringify } from "yaml";
-import { toJsonSchema } from "@gatewright/core/config";
+import { toJsonSchema } from "../../packages/core/src/entries/config.ts";
 import { type Policy, readPolicies } from "../../packages/policies/test/policies.ts";
 
 const PACKAGE = "packages/policies";

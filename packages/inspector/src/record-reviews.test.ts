@@ -70,7 +70,7 @@ describe("recordReviews(options, record)", () => {
       config: z.object({ names: z.array(z.string()).transform((names) => new Set(names)) }),
       validate: { on: { "v1/configmaps": ["CREATE"] }, handle() {} },
     });
-    const request = creates({ apiVersion: "v1", kind: "ConfigMap", metadata: { name: "a" } });
+    const request = creates("ConfigMap", "configmaps", {});
     const [review] = await record(request, plugin({ names: ["a"] }));
     expect(review?.plugins[0]?.config).to.deep.equal({ names: ["a"] });
   });

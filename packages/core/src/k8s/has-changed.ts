@@ -15,8 +15,7 @@ import { GatewrightError } from "../errors.ts";
  */
 export function hasChanged<Request extends { readonly object: object | null; readonly oldObject: object | null }>(
   request: Request,
-  // Unlike `unknown`, this type refuses a function without `return`, for which nothing would ever change.
-  select: (object: NonNullable<Request["object"] | Request["oldObject"]>) => NonNullable<unknown> | null | undefined,
+  select: (object: NonNullable<Request["object"] | Request["oldObject"]>) => unknown,
 ): boolean {
   const { object, oldObject } = request;
   if (object === null || oldObject === null) return true;

@@ -67,7 +67,8 @@ describe("mistakes in a configuration file", () => {
   });
 
   it("are reported with their lines for a Standard Schema", async () => {
-    const schema = "z.object({ max: z.number('must be a count').meta({ examples: [3] }), mode: z.string('is needed') })";
+    const schema =
+      "z.object({ max: z.number('must be a count').meta({ examples: [3] }), mode: z.string('is needed') })";
     const folder = await makeFolder({
       "package.json": '{ "type": "module" }',
       "limits.js": `import { z } from "${import.meta.resolve("zod")}";\n${pluginModule("limits", `config: ${schema}`)}`,
