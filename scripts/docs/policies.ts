@@ -1,7 +1,6 @@
 import { readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path/posix";
 import { parse, stringify } from "yaml";
-import { toJsonSchema } from "../../packages/core/src/entries/config.ts";
 import { type Policy, readPolicies } from "../../packages/policies/test/policies.ts";
 
 const PACKAGE = "packages/policies";
@@ -55,7 +54,7 @@ interface Option {
 function toPage({ name, source, plugin, example, celText }: Policy): string {
   const { config = {}, namespaceLabels } = example;
   const { config: schema, description } = plugin.definition;
-  const { properties = {}, required = [] } = (schema ? toJsonSchema(schema) : {}) as {
+  const { properties = {}, required = [] } = (schema ?? {}) as {
     properties?: Record<string, Option>;
     required?: string[];
   };
