@@ -645,6 +645,9 @@ importers:
       '@gatewright/kubernetes':
         specifier: workspace:*
         version: link:../../packages/kubernetes
+      '@gatewright/kubernetes-types':
+        specifier: workspace:*
+        version: link:../../packages/kubernetes-types
       '@gatewright/policies':
         specifier: workspace:*
         version: link:../../packages/policies

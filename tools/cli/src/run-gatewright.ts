@@ -14,13 +14,14 @@ import type { ExitCode } from "./terminal/errors.ts";
 import { type CommandGroups, createProgram } from "./arguments/program.ts";
 import { reportError } from "./terminal/report-error.ts";
 import type { Terminal } from "./terminal/terminal.ts";
+import { typesCommand } from "./types/command.ts";
 
 /**
  * All subcommands of `gatewright`, in the order in which a new user needs them. A subcommand imports its dependencies only when
  * it runs, so that `--help` is fast.
  */
 export const commands: CommandGroups = {
-  "1. Write and try policies": [policiesCommand, devCommand, reviewCommand, doctorCommand],
+  "1. Write and try policies": [policiesCommand, typesCommand, devCommand, reviewCommand, doctorCommand],
   "2. Install the server": [manifestsCommand, registerCommand, serveCommand],
   "3. Operate the server": [statusCommand, inspectCommand, certsCommand, unregisterCommand],
 };

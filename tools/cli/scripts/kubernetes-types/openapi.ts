@@ -1,23 +1,6 @@
-/** The part of OpenAPI v3 that kube-apiserver uses for its objects. */
-export interface Schema {
-  description?: string;
-  type?: "array" | "boolean" | "integer" | "number" | "object" | "string";
-  enum?: readonly string[];
-  default?: unknown;
-  items?: Schema;
-  additionalProperties?: Schema;
-  properties?: Readonly<Record<string, Schema>>;
-  required?: readonly string[];
-  allOf?: readonly Schema[];
-  $ref?: string;
-  "x-kubernetes-group-version-kind"?: readonly GroupVersionKind[];
-}
+import type { Schema } from "../../src/types/schema.ts";
 
-export interface GroupVersionKind {
-  group: string;
-  version: string;
-  kind: string;
-}
+export type { Schema };
 
 /** One resource in `/api/v1` or `/apis/<group>/<version>`: `metav1.APIResource`. */
 export interface ApiResource {

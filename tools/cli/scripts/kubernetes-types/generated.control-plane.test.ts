@@ -1,15 +1,15 @@
 import { join } from "node:path";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { askControlPlane } from "../../../scripts/generate-kubernetes-types.ts";
+import { askControlPlane } from "../generate-kubernetes-types.ts";
 import {
   generatedFiles,
   readGeneratedFiles,
-} from "../../../scripts/kubernetes-types/write-files.ts";
+} from "./write-files.ts";
 
 describe("@gatewright/kubernetes-types", () => {
   it("has the files that generate:types writes for this version of Kubernetes", async function () {
-    const checkedIn = readGeneratedFiles(import.meta.dirname);
+    const checkedIn = readGeneratedFiles(join(import.meta.dirname, "../../../../packages/kubernetes-types/src"));
     const api = await askControlPlane();
     const head = checkedIn.get("kinds.ts")?.split("\n", 1)[0];
     // KUBEBUILDER_ASSETS may bring another version: then there is nothing to compare with.

@@ -1,5 +1,5 @@
-import { docComment } from "./doc-comment.ts";
-import type { GroupVersionKind, Schema } from "./openapi.ts";
+import { docComment } from "../../src/types/doc-comment.ts";
+import { fieldText, type GroupVersionKind, type Schema, toType } from "../../src/types/schema.ts";
 import { sentAsNull } from "./sent-as-null.ts";
 
 /** The module and name of a schema's type: `io.k8s.api.core.v1.Pod` is `Pod` in `core/v1`. */
@@ -116,12 +116,10 @@ function declaration(schemaName: string, schema: Schema, reference: Reference): 
     const literal = kind && toLiteral(field, kind);
     if (literal !== undefined) return `  ${field}: ${literal};\n`;
     const always = required.has(field) || alwaysSent(field, value);
-    const type = toType(value, reference);
+    const type = toType(value, (member) => toReference(member, reference));
     const nullable = mayBeNull(`${module} ${name}`, field, value, required.has(field));
-    const key = /^[A-Za-z_$][\w$]*$/.test(field) ? field : JSON.stringify(field);
-    const mark = always ? "" : "?";
     const suffix = nullable && type !== "unknown" ? " | null" : "";
-    return `${docComment(value.description, "  ")}  ${key}${mark}: ${type}${suffix};\n`;
+    return fieldText({ name: field, type: type + suffix, optional: !always, description: value.description });
   });
   return `${doc}export interface ${name} {\n${fields.join("")}}\n`;
 }
@@ -163,18 +161,7 @@ function isEmptyObject(value: unknown): boolean {
   return JSON.stringify(value) === "{}";
 }
 
-function toType(schema: Schema, reference: Reference): string {
+function toReference(schema: Schema, reference: Reference): string | undefined {
   const $ref = schema.$ref ?? schema.allOf?.[0]?.$ref;
-  if ($ref !== undefined) return reference($ref.replace("#/components/schemas/", ""));
-  if (schema.enum !== undefined) return schema.enum.map((word) => JSON.stringify(word)).join(" | ");
-  if (schema.type === "integer") return "number";
-  if (schema.type === "array") {
-    const item = toType(schema.items ?? {}, reference);
-    return item.includes(" | ") ? `(${item})[]` : `${item}[]`;
-  }
-  if (schema.type === "object") {
-    const value = schema.additionalProperties;
-    return `Record<string, ${value === undefined ? "unknown" : toType(value, reference)}>`;
-  }
-  return schema.type ?? "unknown";
+  return $ref === undefined ? undefined : reference($ref.replace("#/components/schemas/", ""));
 }

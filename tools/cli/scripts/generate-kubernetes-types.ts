@@ -29,6 +29,6 @@ export async function askControlPlane(): Promise<ServedApi> {
 
 if (import.meta.main) {
   const files = generatedFiles(await askControlPlane());
-  writeGeneratedFiles(join(import.meta.dirname, "../packages/kubernetes-types/src"), files);
+  writeGeneratedFiles(join(import.meta.dirname, "../../../packages/kubernetes-types/src"), files);
   console.log(`${files.size} files written to packages/kubernetes-types/src`);
 }

@@ -1,0 +1,73 @@
+import { asObject, getPath } from "@gatewright/simulator/unstructured";
+import { CommandError, exitCodes } from "../terminal/errors.ts";
+import { oneLine } from "../terminal/output.ts";
+import type { Schema } from "./schema.ts";
+
+/** The parts of a CustomResourceDefinition that determine its types. */
+export interface Definition {
+  readonly group: string;
+  readonly kind: string;
+  readonly plural: string;
+  readonly scope: "Cluster" | "Namespaced";
+  readonly versions: readonly Version[];
+}
+
+export interface Version {
+  readonly name: string;
+  readonly served: boolean;
+  readonly schema: Schema;
+  readonly subresources: readonly ("scale" | "status")[];
+}
+
+const LABEL = /^[a-z][a-z\d-]*$/;
+const TYPES: readonly unknown[] = [undefined, "array", "boolean", "integer", "number", "object", "string"];
+
+/**
+ * Parses a CustomResourceDefinition. Checks every value that the generated code contains without quotes.
+ *
+ * @param source - the file or the name of the object, for errors
+ * @throws CommandError if the object is invalid, or has the API version `v1beta1`
+ */
+export function parseDefinition(object: unknown, source: string): Definition {
+  const fail = (path: string, message: string): never => {
+    throw new CommandError(oneLine(`${source}: invalid CustomResourceDefinition: ${path} ${message}`), exitCodes.wrongUsage);
+  };
+  const read = (path: string) => path.split(".").reduce((value, key) => Object(value)[key], object);
+  const readText = (path: string, pattern: RegExp, example: string): string => {
+    const value = read(path);
+    return typeof value === "string" && pattern.test(value) ? value : fail(path, `must be ${example}`);
+  };
+  const checkSchema = (schema: unknown, path: string): void => {
+    if (typeof schema !== "object" || schema === null || Array.isArray(schema)) fail(path, "must be a schema");
+    const { type, description, properties, items, additionalProperties, ...rest } = asObject(schema);
+    if (!TYPES.includes(type)) fail(`${path}.type`, `must be one of ${TYPES.slice(1).join(", ")}`);
+    if (typeof (description ?? "") !== "string") fail(`${path}.description`, "must be a string");
+    if (rest["$ref"] !== undefined) fail(`${path}.$ref`, "is not supported by Kubernetes");
+    for (const key of ["enum", "required"]) {
+      if (!Array.isArray(rest[key] ?? [])) fail(`${path}.${key}`, "must be a list");
+    }
+    for (const [name, field] of Object.entries(properties ?? {})) checkSchema(field, `${path}.properties.${name}`);
+    if (items !== undefined) checkSchema(items, `${path}.items`);
+    if (typeof additionalProperties === "object") checkSchema(additionalProperties, `${path}.additionalProperties`);
+  };
+
+  readText("apiVersion", /^apiextensions\.k8s\.io\/v1$/, "apiextensions.k8s.io/v1");
+  const group = readText("spec.group", /^[a-z\d-]+(?:\.[a-z\d-]+)+$/, "a domain, such as example.com");
+  const kind = readText("spec.names.kind", /^[A-Za-z][A-Za-z\d-]*$/, "a name, such as CronTab");
+  const plural = readText("spec.names.plural", LABEL, "a name, such as crontabs");
+  const scope = readText("spec.scope", /^(?:Cluster|Namespaced)$/, "Cluster or Namespaced") as Definition["scope"];
+  const listed = read("spec.versions");
+  if (!Array.isArray(listed) || listed.length === 0) return fail("spec.versions", "must list at least one version");
+  const versions = listed.map((version: unknown, index): Version => {
+    const path = `spec.versions.${index}`;
+    const name = readText(`${path}.name`, LABEL, "a name, such as v1");
+    if (listed.findIndex((other) => getPath(other, "name") === name) < index) fail(`${path}.name`, "must be unique");
+    const served = getPath(version, "served");
+    if (typeof served !== "boolean") return fail(`${path}.served`, "must be true or false");
+    const schema = read(`${path}.schema.openAPIV3Schema`);
+    checkSchema(schema, `${path}.schema.openAPIV3Schema`);
+    const subresources = (["scale", "status"] as const).filter((key) => read(`${path}.subresources.${key}`));
+    return { name, served, schema: schema as Schema, subresources };
+  });
+  return { group, kind, plural, scope, versions };
+}

@@ -1,0 +1,65 @@
+import { isDeepStrictEqual } from "node:util";
+import { getPath } from "@gatewright/simulator/unstructured";
+import { type ClusterOptions, withCluster } from "../arguments/cluster.ts";
+import { readManifests } from "../files/read-manifests.ts";
+import { CommandError, exitCodes } from "../terminal/errors.ts";
+import { oneLine } from "../terminal/output.ts";
+import type { Terminal } from "../terminal/terminal.ts";
+import { type Definition, parseDefinition } from "./definition.ts";
+
+/**
+ * Reads the CustomResourceDefinitions in files, folders and standard input (`-`). Skips other objects, because an
+ * operator's manifests contain both.
+ *
+ * @throws CommandError if a path has no definition, or if two definitions of one resource differ
+ */
+export async function readDefinitions(terminal: Terminal, paths: readonly string[]): Promise<Definition[]> {
+  const fail = (message: string) => new CommandError(oneLine(message), exitCodes.wrongUsage);
+  const found = new Map<string, { definition: Definition; file: string }>();
+  for (const path of paths) {
+    const source = path === "-" ? "standard input" : path;
+    const { objects, errors } = await readManifests(terminal, [path]);
+    for (const { place, message } of errors) throw fail(`${place.file}:${place.line}:${place.column}: ${message}`);
+    const crds = objects.filter(({ object }) => getPath(object, "kind") === "CustomResourceDefinition");
+    if (crds.length === 0) {
+      const kinds = new Set(objects.map(({ object }) => getPath(object, "kind")).filter((kind) => typeof kind === "string"));
+      const others = kinds.size === 0 ? "" : `, only ${[...kinds].slice(0, 5).join(", ")}`;
+      throw fail(`${source} has no CustomResourceDefinition${others}: name the file that defines the resource, or use --cluster`);
+    }
+    for (const { object, file = source } of crds) {
+      const definition = parseDefinition(object, file === "-" ? source : file);
+      const name = `${definition.plural}.${definition.group}`;
+      const earlier = found.get(name);
+      if (earlier !== undefined && !isDeepStrictEqual(earlier.definition, definition)) {
+        throw fail(`${earlier.file} and ${file} have different definitions of ${name}: name only one of them`);
+      }
+      found.set(name, { definition, file });
+    }
+  }
+  return [...found.values()].map(({ definition }) => definition);
+}
+
+/**
+ * Reads CustomResourceDefinitions from a cluster, by names such as `crontabs.stable.example.com`.
+ *
+ * @throws CommandError if a definition does not exist
+ */
+export async function fetchDefinitions(
+  terminal: Terminal,
+  names: readonly string[],
+  options: ClusterOptions,
+): Promise<Definition[]> {
+  return withCluster(terminal, options, async (connection) => {
+    const definitions: Definition[] = [];
+    for (const name of new Set(names)) {
+      const isName = /^[a-z\d-]+(?:\.[a-z\d-]+)+$/.test(name);
+      const object = isName && (await connection.get("apiextensions.k8s.io/v1/customresourcedefinitions", name));
+      if (!object) {
+        const message = `the cluster has no CustomResourceDefinition ${oneLine(name)}: kubectl get crds lists the names`;
+        throw new CommandError(message, exitCodes.wrongUsage);
+      }
+      definitions.push(parseDefinition(object, name));
+    }
+    return definitions;
+  });
+}
