@@ -38,7 +38,6 @@ export default definePlugin({
     on,
     handle({ object }, { config }) {
       if (config.missing === "refuse" || isLeftAlone(object)) return;
-      object.metadata ??= {};
       object.metadata.labels ??= {};
       // An empty label is a mistake of its author, which the validator reports.
       for (const label of LABELS) object.metadata.labels[label] ??= PLACEHOLDER;
@@ -49,8 +48,8 @@ export default definePlugin({
     handle(request, { deny }) {
       if (isLeftAlone(request.object)) return;
       // Controllers must be able to update objects that existed before this plugin.
-      if (!hasChanged(request, ({ metadata }) => metadata?.labels ?? {})) return;
-      const labels = request.object.metadata?.labels ?? {};
+      if (!hasChanged(request, ({ metadata }) => metadata.labels ?? {})) return;
+      const labels = request.object.metadata.labels ?? {};
       for (const label of LABELS) {
         const field = `metadata.labels[${label}]`;
         const value = labels[label];
@@ -63,6 +62,6 @@ export default definePlugin({
 
 function isLeftAlone({ metadata }: DeepReadonly<KubernetesObject>): boolean {
   // During its deletion, an object only loses its finalizers. Nothing should block this.
-  if (metadata?.deletionTimestamp) return true;
-  return metadata?.annotations?.[ANNOTATION] === "false";
+  if (metadata.deletionTimestamp) return true;
+  return metadata.annotations?.[ANNOTATION] === "false";
 }

@@ -157,7 +157,7 @@ export type {
   RegistrationOptions,
   WebhookOptions,
 } from "./webhook/options.ts";
-export type { Kinds, ServedOperations } from "@gatewright/kubernetes-types";
+export type { Kinds, Scopes, ServedOperations } from "@gatewright/kubernetes-types";
 export type {
   CreateOptions,
   DeleteOptions,

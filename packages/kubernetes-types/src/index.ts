@@ -1,1 +1,1 @@
-export type { Kinds, ServedOperations } from "./kinds.ts";
+export type { Kinds, Scopes, ServedOperations } from "./kinds.ts";

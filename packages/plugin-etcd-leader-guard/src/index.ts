@@ -38,7 +38,7 @@ export default definePlugin({
     sideEffects: "NoneOnDryRun",
     mustReceive: ({ clusters }) => ({ namespaces: clusters.map(({ namespace }) => namespace) }),
     async handle(request, { cluster, config, state, deadline, deny, warn, audit, log }) {
-      const { operation, namespace = "", userInfo, object, oldObject } = request;
+      const { operation, namespace, userInfo, object, oldObject } = request;
       // An item of a deletecollection has its name only in the object.
       const name = request.name || (oldObject?.metadata.name ?? "");
       const guarded = config.clusters.find(

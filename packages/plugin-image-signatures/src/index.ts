@@ -136,11 +136,11 @@ interface CheckedImage extends ImageField {
 
 /** Checks all images that a request sets, in parallel. */
 async function checkImages(
-  request: { namespace?: string | undefined; object: Pod; oldObject: Pod | null },
+  request: { namespace: string; object: Pod; oldObject: Pod | null },
   { config, state, cluster, deadline }: Context,
   { skipsPlaceholder }: { skipsPlaceholder: boolean },
 ): Promise<CheckedImage[]> {
-  const { namespace = "", object: pod, oldObject } = request;
+  const { namespace, object: pod, oldObject } = request;
   let logins: Promise<Login[]> | undefined = config.pullSecrets ? undefined : Promise.resolve([]);
   const verifications: Subject["verifications"] = new Map();
   const check = async (image: Image, signers: readonly Signer[]) => {

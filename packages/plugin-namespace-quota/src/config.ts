@@ -203,7 +203,7 @@ const SYSTEM_NAMESPACES = ["kube-system", "kube-public", "kube-node-lease"];
 
 /** Returns the rule for a namespace: the first one that matches. */
 export function findRule(
-  { metadata }: DeepReadonly<Pick<KubernetesObject, "metadata">>,
+  { metadata }: DeepReadonly<Partial<Pick<KubernetesObject, "metadata">>>,
   { rules, excludedNamespaces }: Config,
 ): Config["rules"][number] | undefined {
   const { name = "", labels } = metadata ?? {};

@@ -1,6 +1,7 @@
 import { readOwnership } from "./approvals.ts";
+import type { ValidateRequest } from "@gatewright/core";
 import type { Config } from "./config.ts";
-import { type Context, denyUnlessSelf, formatUser, isClosed, notMember, type Problem, type Write } from "./messages.ts";
+import { type Context, denyUnlessSelf, formatUser, isClosed, notMember, type Problem } from "./messages.ts";
 import { getRole, isAccountsOf, isReserved, type OwnedNamespace } from "./ownership.ts";
 import { APPROVAL_LABEL, MANAGED_NAMES } from "./reads.ts";
 import { type RoleBinding, toName } from "./role-bindings.ts";
@@ -10,7 +11,7 @@ import { formatNames, isController, isKubelet, isNamed, quoteName } from "./user
  * Denies writes in a namespace by users who are not its owners or members. Also protects the RoleBindings and Leases
  * that Gatewright itself uses.
  */
-export async function reviewContent(write: Write, context: Context): Promise<void> {
+export async function reviewContent(write: ValidateRequest<{ "*/*/*/*": ["*"] }>, context: Context): Promise<void> {
   const { namespace = "", userInfo: user, resource } = write;
   const { config, cluster, audit } = context;
   if (isNamed(user, config.administrators) || isController(user, config) || isKubelet(user)) return;

@@ -89,12 +89,8 @@ export default definePlugin({
   },
 });
 
-function isSkipped(
-  spec: DeepReadonly<PodSpec>,
-  namespace: string | undefined,
-  skippedNamespaces: readonly string[],
-): boolean {
-  return isForWindows(spec) || skippedNamespaces.includes(namespace ?? "");
+function isSkipped(spec: DeepReadonly<PodSpec>, namespace: string, skippedNamespaces: readonly string[]): boolean {
+  return isForWindows(spec) || skippedNamespaces.includes(namespace);
 }
 
 /** Sets the uid of all containers that have neither a uid nor `runAsNonRoot: true`. */

@@ -131,6 +131,8 @@ describe("the commands in Markdown files", () => {
       git -c user.name=a -c user.email=a@example.com commit --quiet --allow-empty --message start
       git update-ref refs/remotes/origin/main HEAD
       cp samples/with-team.yaml k8s
+      cp ${resolve("tools/cli/test/crontabs.yaml")} crd.yaml
+      kubectl create -f crd.yaml
       kubectl create deployment web --image=nginx
       echo '${JSON.stringify(oldConfiguration)}' | kubectl create -f -`);
     expect(code, output).to.equal(0);

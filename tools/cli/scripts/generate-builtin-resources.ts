@@ -52,6 +52,6 @@ export const discoveredResources = ${JSON.stringify(resources)};
 if (import.meta.main) {
   const { gitVersion, resourceLists } = await askControlPlane();
   const resources = toServedResources(resourceLists);
-  writeFileSync(join(import.meta.dirname, "..", FILE), toSource(gitVersion, resources));
+  writeFileSync(join(import.meta.dirname, "../../..", FILE), toSource(gitVersion, resources));
   console.log(`${resources.length} resources written to ${FILE}`);
 }

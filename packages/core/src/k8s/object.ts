@@ -77,8 +77,7 @@ const LAST_INDEX = 2 ** 32 - 2;
 export interface KubernetesObject {
   apiVersion: string;
   kind: string;
-  /** Absent only in the options of a CONNECT. */
-  metadata?: ObjectMeta;
+  metadata: ObjectMeta;
   spec?: unknown;
   status?: unknown;
 }

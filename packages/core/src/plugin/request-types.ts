@@ -1,5 +1,5 @@
 import type { KubernetesObject, DeepReadonly } from "../k8s/object.ts";
-import type { Kinds, ServedOperations } from "@gatewright/kubernetes-types";
+import type { Kinds, Scopes, ServedOperations } from "@gatewright/kubernetes-types";
 import type { CreateOptions, DeleteOptions, UpdateOptions } from "@gatewright/kubernetes-types/meta/v1";
 import type { AdmissionRequest, Operation } from "../k8s/admission-review.ts";
 
@@ -91,10 +91,11 @@ type Advice<Plural> = Plural extends keyof Kinds ? `: write ${Plural}` : "";
 
 /**
  * Type of the request that a `validate` handler gets, inferred from the hook's `on`. Use `operation` to distinguish
- * CREATE, UPDATE, DELETE and CONNECT. For custom resources and patterns, `object` is a `KubernetesObject`.
+ * CREATE, UPDATE, DELETE and CONNECT. With `*` as the version, `object` has the union of the versions' types. For other
+ * patterns, and for resources that are not in `Kinds`, `object` is a `KubernetesObject`.
  */
 export type ValidateRequest<On extends ReviewedResources> = OrNone<
-  { [Key in keyof On]: Requests<ObjectOf<Key>>[OperationsOf<On, Key>] }[keyof On]
+  { [Key in keyof On]: Requests<ObjectOf<Key>>[OperationsOf<On, Key>] & ScopeOf<Key> }[keyof On]
 >;
 
 /**
@@ -103,7 +104,7 @@ export type ValidateRequest<On extends ReviewedResources> = OrNone<
  */
 export type MutateRequest<On extends ReviewedResources> = OrNone<
   {
-    [Key in keyof On]: ChangeableRequests<ObjectOf<Key>>[Exclude<OperationsOf<On, Key>, "DELETE">];
+    [Key in keyof On]: ChangeableRequests<ObjectOf<Key>>[Exclude<OperationsOf<On, Key>, "DELETE">] & ScopeOf<Key>;
   }[keyof On]
 >;
 
@@ -113,20 +114,48 @@ interface Requests<T> {
   CREATE: CreateRequest<T>;
   UPDATE: UpdateRequest<T>;
   DELETE: DeleteRequest<T>;
-  CONNECT: ConnectRequest<T>;
+  CONNECT: ConnectRequest<OptionsOf<T>>;
 }
 
 interface ChangeableRequests<T> {
   CREATE: CreateRequest<T, T>;
   UPDATE: UpdateRequest<T, T>;
-  CONNECT: ConnectRequest<T, T>;
+  CONNECT: ConnectRequest<OptionsOf<T>, OptionsOf<T>>;
 }
 
-type ObjectOf<Key> = Key extends keyof Kinds ? Kinds[Key] : KubernetesObject;
+/** The options of a CONNECT are the only objects without metadata. */
+type OptionsOf<T> = KubernetesObject extends T ? UnknownConnectOptions : T;
+
+type UnknownConnectOptions = Omit<KubernetesObject, "metadata"> & { metadata?: never };
+
+/** The keys of `Kinds` by their pattern for any version, such as `apps/*\/deployments`. */
+type Versions = { [Key in keyof Kinds as WithAnyVersion<Key>]: Key };
+
+type WithAnyVersion<Key> = Key extends `v1/${infer Resource}`
+  ? `*/${Resource}`
+  : Key extends `${infer Group}/${string}/${infer Resource}`
+    ? `${Group}/*/${Resource}`
+    : never;
+
+/** The keys of `Kinds` that a key in `on` stands for. Other keys stay as they are. */
+type Resolve<Key> = Key extends keyof Versions ? Versions[Key] : Key;
+
+type ObjectOf<Key> = KindOf<Resolve<Key>>;
+
+type KindOf<Key> = Key extends keyof Kinds ? Kinds[Key] : KubernetesObject;
+
+type ScopeOf<Key> = [Resolve<Key>] extends [NamespacedKey] ? Namespaced : unknown;
+
+type NamespacedKey = { [Key in keyof Scopes]: Scopes[Key] extends "Namespaced" ? Key : never }[keyof Scopes];
+
+interface Namespaced {
+  /** The object's namespace. */
+  readonly namespace: string;
+}
 
 /** The operations of a key in `on` that the API server also knows for the resource. */
 type OperationsOf<On, Key extends keyof On> = On[Key] extends readonly unknown[]
-  ? ServedOn<Key> & (On[Key][number] extends infer One ? (One extends "*" ? Operation : One) : never)
+  ? ServedOn<Resolve<Key>> & (On[Key][number] extends infer One ? (One extends "*" ? AnyOperation<Key> : One) : never)
   : never;
 
 type ServedOn<Key> = Key extends keyof ServedOperations
@@ -134,3 +163,12 @@ type ServedOn<Key> = Key extends keyof ServedOperations
   : Key extends keyof Kinds
     ? Exclude<Operation, "CONNECT">
     : Operation;
+
+/** A custom resource has no CONNECT, so its objects have metadata in every request. */
+type AnyOperation<Key> = Key extends `${string}.${string}/${string}/${infer Resource}`
+  ? Resource extends `${string}/${infer Subresource}`
+    ? Subresource extends "scale" | "status"
+      ? "UPDATE"
+      : Operation
+    : Exclude<Operation, "CONNECT">
+  : Operation;

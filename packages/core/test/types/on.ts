@@ -235,17 +235,67 @@ definePlugin({
     on: {
       "*/*/*/*": ["CREATE"],
       "v1/pods/*": ["CREATE"],
-      "apps/*/deployments": ["CREATE"],
       "example.org/v1/gadgets": ["CREATE"],
     },
     handle({ object }) {
       same<KubernetesObject>()(object);
-      (object.metadata ??= {}).labels = { seen: "yes" };
+      object.metadata.labels = { seen: "yes" };
       object.spec = { any: "thing" };
       // @ts-expect-error: the type of `spec` is unknown
       object.spec.any;
     },
   },
+});
+
+// With any version, the object has the types of all versions. Only namespaced resources always have a namespace.
+definePlugin({
+  name: "versions-and-scopes",
+  validate: [
+    {
+      on: { "autoscaling/*/horizontalpodautoscalers": ["CREATE"] },
+      handle({ object, namespace }) {
+        same<DeepReadonly<HpaV1 | HpaV2>>()(object);
+        same<string>()(namespace);
+      },
+    },
+    {
+      on: { "apps/*/deployments/scale": ["*"] },
+      handle({ object, operation }) {
+        same<DeepReadonly<Scale>>()(object);
+        same<"UPDATE">()(operation);
+      },
+    },
+    {
+      on: { "*/pods": ["CREATE"] },
+      handle: ({ object }) => same<DeepReadonly<Pod>>()(object),
+    },
+    {
+      on: { "v1/pods": ["*"], "v1/pods/exec": ["*"], "apps/*/deployments": ["*"] },
+      handle: ({ namespace }) => same<string>()(namespace),
+    },
+    {
+      on: { "v1/pods": ["CREATE"], "v1/nodes": ["CREATE"] },
+      handle: ({ namespace }) => same<string | undefined>()(namespace),
+    },
+    {
+      // A new Namespace with `generateName` has no name yet.
+      on: { "v1/namespaces": ["CREATE"] },
+      handle: ({ namespace }) => same<string | undefined>()(namespace),
+    },
+    {
+      on: { "example.org/*/gadgets": ["*"], "example.org/v1/gadgets/status": ["*"] },
+      handle({ object, namespace }) {
+        same<DeepReadonly<KubernetesObject> | null>()(object);
+        same<string | undefined>()(object?.metadata.name);
+        same<string | undefined>()(namespace);
+      },
+    },
+    {
+      on: { "*/*/*/*": ["CREATE", "CONNECT"] },
+      // @ts-expect-error: the options of a CONNECT have no metadata
+      handle: ({ object }) => void object.metadata.name,
+    },
+  ],
 });
 
 // Keys that are no literals compile, too. They accept any object.

@@ -22,8 +22,8 @@ export default definePlugin({
       if (namespace !== "default" || KUBERNETES.test(userInfo.username ?? "")) return;
       if (IGNORED.includes(resource.resource)) return;
       // Objects that are older than the policy still need their Pods, certificates and the like.
-      if (object.metadata?.ownerReferences?.length) return;
-      if (object.kind === "Secret" && HELM_UPGRADE.test(object.metadata?.name ?? "")) return;
+      if (object.metadata.ownerReferences?.length) return;
+      if (object.kind === "Secret" && HELM_UPGRADE.test(object.metadata.name ?? "")) return;
       deny("no objects are allowed in the namespace default: set another metadata.namespace, or use --namespace");
     },
   },

@@ -8,8 +8,8 @@ const NO = ["false", "no", "off", "disabled"]
   .concat("0");
 const labelSelector = `${LABEL},${LABEL} notin (${NO.join()})`;
 const keep = ({ kind, metadata }: DeepReadonly<KubernetesObject>) => ({
-  namespace: metadata?.namespace,
-  text: `${kind} ${metadata?.name}`,
+  namespace: metadata.namespace,
+  text: `${kind} ${metadata.name}`,
 });
 
 export default definePlugin({
@@ -38,7 +38,7 @@ export default definePlugin({
     on: ({ resources }) =>
       Object.fromEntries([...resources, "v1/namespaces"].map((resource) => [resource, ["DELETE"] as const])),
     async handle({ oldObject, resource }, { config, cluster, deny }) {
-      const { name, namespace, labels } = oldObject.metadata ?? {};
+      const { name, namespace, labels } = oldObject.metadata;
       if (!NO.includes(labels?.[LABEL] ?? "no")) {
         const option = namespace === undefined ? "" : ` -n ${namespace}`;
         const command = `kubectl label${option} ${resource.resource}/${name} ${LABEL}-`;

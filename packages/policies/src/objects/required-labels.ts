@@ -50,10 +50,10 @@ export default definePlugin({
     exemptUsernames: ["system:serviceaccount:kube-system:namespace-controller"],
     handle(request, { config, deny }) {
       const { object } = request;
-      if (OWN.includes(`${object.kind} ${object.metadata?.name}`)) return;
+      if (OWN.includes(`${object.kind} ${object.metadata.name}`)) return;
       for (const [label, allowed] of Object.entries(config.labels)) {
-        const value = object.metadata?.labels?.[label];
-        const isOld = !hasChanged(request, ({ metadata }) => metadata?.labels?.[label]);
+        const value = object.metadata.labels?.[label];
+        const isOld = !hasChanged(request, ({ metadata }) => metadata.labels?.[label]);
         const isAllowed = allowed.some((pattern) => value && matchesGlob(pattern, value));
         if (isOld || isAllowed || (value === "" && allowed.includes(""))) continue;
         const problem = value ? `${value} is not allowed` : `the label ${label} is missing`;

@@ -33,7 +33,7 @@ export default definePlugin({
   },
   mutate: {
     on: { "v1/pods": ["CREATE"] },
-    handle({ object: { spec }, namespace = "" }, { config: { namespaces } }) {
+    handle({ object: { spec }, namespace }, { config: { namespaces } }) {
       // Such a Pod has resources for all its containers together.
       if (spec.resources !== undefined) return;
       const patterns = Object.keys(namespaces).filter((pattern) => matchesGlob(pattern, namespace));

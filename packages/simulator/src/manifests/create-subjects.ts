@@ -85,7 +85,7 @@ export function createSubjects(
       continue;
     }
     if (metadata?.name === undefined && kind.endsWith("List")) {
-      cluster.setComplete(findResource({ apiVersion, kind: kind.slice(0, -"List".length) }).resource);
+      cluster.setComplete(findResource({ apiVersion, kind: kind.slice(0, -"List".length), metadata: {} }).resource);
       continue;
     }
     const { object: stored, resource } = complete(object);

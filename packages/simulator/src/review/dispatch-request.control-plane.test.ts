@@ -231,7 +231,7 @@ describe("dispatchRequest(request, options), compared with a real API server", (
     else if (subResource === undefined) object = { ...old, metadata: { ...metadata, ...own } };
     else if (subResource === "eviction")
       object = { apiVersion: "policy/v1", kind: "Eviction", metadata: { name, ...own } };
-    else if (subResource === "exec") object = { apiVersion: "v1", kind: "PodExecOptions" };
+    else if (subResource === "exec") object = { apiVersion: "v1", kind: "PodExecOptions" } as KubernetesObject;
     const request = createRequest({
       operation,
       resource: `${type.apiVersion}/${type.resource}`,

@@ -2,10 +2,7 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { askControlPlane } from "../generate-kubernetes-types.ts";
-import {
-  generatedFiles,
-  readGeneratedFiles,
-} from "./write-files.ts";
+import { generatedFiles, readGeneratedFiles } from "./write-files.ts";
 
 describe("@gatewright/kubernetes-types", () => {
   it("has the files that generate:types writes for this version of Kubernetes", async function () {

@@ -43,6 +43,16 @@ describe("kindsFile(api)", () => {
     expect(schemaNames.size).to.equal(0);
   });
 
+  it("has the scope of each resource", () => {
+    const { text } = kindsFile(
+      served([
+        { ...pod, namespaced: true },
+        { ...pod, name: "nodes" },
+      ]),
+    );
+    expect(text).to.contain('Scopes {\n  "v1/pods": "Namespaced";\n  "v1/nodes": "Cluster";\n}');
+  });
+
   it("omits read-only resources", () => {
     const { text } = kindsFile(served([{ name: "pods/log", kind: "Pod", verbs: ["get"] }]));
     expect(text).not.to.contain("pods/log");

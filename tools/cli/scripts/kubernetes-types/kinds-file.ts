@@ -6,6 +6,7 @@ interface Served extends TypeName {
   /** The key in `Kinds`, such as `v1/pods/eviction`. */
   key: string;
   operations: readonly string[];
+  scope: "Cluster" | "Namespaced";
 }
 
 export interface KindsFile {
@@ -32,7 +33,8 @@ export function kindsFile({ schemas, resourceLists }: ServedApi): KindsFile {
       if (schemaName !== undefined) schemaNames.add(schemaName);
       const type = byHand ?? (schemaName === undefined ? undefined : typeName(schemaName));
       if (type === undefined) throw new Error(`no type for ${kind} of ${resource.name}`);
-      served.push({ ...type, key: `${list.groupVersion}/${resource.name}`, operations });
+      const scope = resource.namespaced === true ? "Namespaced" : "Cluster";
+      served.push({ ...type, key: `${list.groupVersion}/${resource.name}`, operations, scope });
     }
   }
   return { text: kindsText(served), schemaNames };
@@ -54,6 +56,9 @@ function kindsText(served: readonly Served[]): string {
     ...restricted.map(({ key, operations }) => {
       return `  "${key}": ${operations.map((operation) => `"${operation}"`).join(" | ")};\n`;
     }),
+    "}\n\n/**\n * The scope of each resource in `Kinds`. For a `Namespaced` resource, `request.namespace` is always set.\n",
+    " * Open to declaration merging.\n */\nexport interface Scopes {\n",
+    ...served.map(({ key, scope }) => `  "${key}": "${scope}";\n`),
     "}\n",
   ].join("");
 }

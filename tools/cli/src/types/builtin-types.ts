@@ -90,7 +90,9 @@ function hasFields(schema: Schema, fields: Fields): boolean {
   return (
     Object.entries(properties).every(([name, value]) => hasMemberType(value, fields.get(name)?.type ?? "never")) &&
     // No CRD requires the metadata of an ephemeral volume. Without this exception, no PodSpec would be recognized.
-    [...fields].every(([name, { optional }]) => optional || isPresent(name) || (name === "metadata" && fields === CLAIM))
+    [...fields].every(
+      ([name, { optional }]) => optional || isPresent(name) || (name === "metadata" && fields === CLAIM),
+    )
   );
 }
 

@@ -56,7 +56,10 @@ async function writeTypes(terminal: Terminal, crds: readonly string[], options: 
     throw new CommandError(`${out} ${state}: run this command without --check`, exitCodes.refused);
   }
   if (existing && !existing.includes(MARK)) {
-    throw new CommandError(`${out} was not written by gatewright types: delete it, or choose another file`, exitCodes.refused);
+    throw new CommandError(
+      `${out} was not written by gatewright types: delete it, or choose another file`,
+      exitCodes.refused,
+    );
   }
   await writeFiles(terminal, dirname(out), new Map([[basename(out), text]]));
 }

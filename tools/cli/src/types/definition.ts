@@ -30,7 +30,10 @@ const TYPES: readonly unknown[] = [undefined, "array", "boolean", "integer", "nu
  */
 export function parseDefinition(object: unknown, source: string): Definition {
   const fail = (path: string, message: string): never => {
-    throw new CommandError(oneLine(`${source}: invalid CustomResourceDefinition: ${path} ${message}`), exitCodes.wrongUsage);
+    throw new CommandError(
+      oneLine(`${source}: invalid CustomResourceDefinition: ${path} ${message}`),
+      exitCodes.wrongUsage,
+    );
   };
   const read = (path: string) => path.split(".").reduce((value, key) => Object(value)[key], object);
   const readText = (path: string, pattern: RegExp, example: string): string => {

@@ -22,9 +22,13 @@ export async function readDefinitions(terminal: Terminal, paths: readonly string
     for (const { place, message } of errors) throw fail(`${place.file}:${place.line}:${place.column}: ${message}`);
     const crds = objects.filter(({ object }) => getPath(object, "kind") === "CustomResourceDefinition");
     if (crds.length === 0) {
-      const kinds = new Set(objects.map(({ object }) => getPath(object, "kind")).filter((kind) => typeof kind === "string"));
+      const kinds = new Set(
+        objects.map(({ object }) => getPath(object, "kind")).filter((kind) => typeof kind === "string"),
+      );
       const others = kinds.size === 0 ? "" : `, only ${[...kinds].slice(0, 5).join(", ")}`;
-      throw fail(`${source} has no CustomResourceDefinition${others}: name the file that defines the resource, or use --cluster`);
+      throw fail(
+        `${source} has no CustomResourceDefinition${others}: name the file that defines the resource, or use --cluster`,
+      );
     }
     for (const { object, file = source } of crds) {
       const definition = parseDefinition(object, file === "-" ? source : file);

@@ -12,7 +12,8 @@ export function typesFile(definitions: readonly Definition[]): string {
   const names = new Set<string>();
   const declarations: string[] = [];
   const entries: Record<string, string[]> = { Kinds: [], Scopes: [], ServedOperations: [] };
-  const addEntry = (table: string, name: string, type: string) => entries[table]?.push(`  ${fieldText({ name, type })}`);
+  const addEntry = (table: string, name: string, type: string) =>
+    entries[table]?.push(`  ${fieldText({ name, type })}`);
   const sortKey = ({ group, plural }: Definition) => `${group}/${plural}`;
 
   for (const definition of definitions.toSorted((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1))) {
@@ -27,7 +28,11 @@ export function typesFile(definitions: readonly Definition[]): string {
       addEntry("Kinds", key, name);
       addEntry("Scopes", key, `"${scope}"`);
       for (const subresource of version.subresources) {
-        addEntry("Kinds", `${key}/${subresource}`, subresource === "scale" ? 'Kinds["apps/v1/deployments/scale"]' : name);
+        addEntry(
+          "Kinds",
+          `${key}/${subresource}`,
+          subresource === "scale" ? 'Kinds["apps/v1/deployments/scale"]' : name,
+        );
         addEntry("Scopes", `${key}/${subresource}`, `"${scope}"`);
         addEntry("ServedOperations", `${key}/${subresource}`, '"UPDATE"');
       }

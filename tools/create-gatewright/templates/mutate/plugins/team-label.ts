@@ -6,7 +6,6 @@ export default definePlugin({
   mutate: {
     on: { "apps/v1/deployments": ["CREATE", "UPDATE"] },
     handle({ object }) {
-      object.metadata ??= {};
       object.metadata.labels ??= {};
       object.metadata.labels["team"] ??= "unknown";
     },

@@ -1,14 +1,18 @@
 import { readFileSync } from "node:fs";
+import { builtinResources } from "@gatewright/core";
+import { isStored } from "@gatewright/core/k8s";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { toServedResources } from "../../../../scripts/generate-builtin-resources.ts";
-import { askControlPlane } from "../../../../scripts/generate-kubernetes-types.ts";
-import { builtinResources, isStored } from "./builtin-resources.ts";
+import { toServedResources } from "./generate-builtin-resources.ts";
+import { askControlPlane } from "./generate-kubernetes-types.ts";
 
 describe("builtinResources", () => {
   it("has the resources of a real API server, and knows which ones it stores", async function () {
     const { gitVersion, resourceLists } = await askControlPlane();
-    const generated = readFileSync(new URL("discovered-resources.ts", import.meta.url), "utf8");
+    const generated = readFileSync(
+      new URL("../../../packages/core/src/k8s/discovered-resources.ts", import.meta.url),
+      "utf8",
+    );
     // KUBEBUILDER_ASSETS can have another version of Kubernetes, with other resources.
     if (!generated.includes(` kube-apiserver ${gitVersion} `)) this.skip();
 

@@ -1,0 +1,119 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { createServer, definePlugin, type ValidateRequest } from "@gatewright/core";
+import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
+import { type ControlPlane, registerServer, waitUntil } from "@gatewright/testing/control-plane";
+import { expect } from "chai";
+import { before, describe, it } from "mocha";
+import { parseAllDocuments } from "yaml";
+import { compileProject } from "../../test/compile-project.ts";
+import { createTestTerminal } from "../../test/test-terminal.ts";
+import { runGatewright } from "../run-gatewright.ts";
+import { builtinTypes, findBuiltinType } from "./builtin-types.ts";
+import type { Schema } from "./schema.ts";
+
+const FILE = join(import.meta.dirname, "../../test/crontabs.yaml");
+const API = "/apis/stable.example.com/v1";
+
+async function run(...args: string[]) {
+  const terminal = createTestTerminal();
+  const code = await runGatewright(["types", ...args], terminal);
+  return { code, out: terminal.out(), err: terminal.err() };
+}
+
+describe("gatewright types, on a real API server", () => {
+  let plane: ControlPlane;
+
+  before(async () => {
+    plane = await useControlPlane(import.meta.filename, { controllerManager: false });
+    for (const document of parseAllDocuments(readFileSync(FILE, "utf8"))) {
+      const body = document.toJS();
+      const { status, text } = await plane.request("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", { body });
+      expect(status, text).to.equal(201);
+      const list = () => plane.request(`${API}/${body.spec.names.plural}`);
+      await waitUntil(async () => expect((await list()).status).to.equal(200), { what: "the CRD" });
+    }
+  });
+
+  it("writes the same text for the CRDs in a cluster as for their file", async () => {
+    const cluster = ["--cluster", "--kubeconfig", plane.kubeconfig];
+    const { out } = await run(...cluster, "crontabs.stable.example.com", "calendars.stable.example.com");
+    expect(out)
+      .to.include("CronTabV1")
+      .and.equal((await run(FILE)).out);
+    const missing = await run(...cluster, "crontab.stable.example.com");
+    expect(missing).to.include({ code: 2, out: "" });
+    expect(missing.err).to.include("the cluster has no CustomResourceDefinition crontab.stable.example.com");
+  });
+
+  it("recognizes each built-in type in the schemas of the API server", async function () {
+    const schemas: Record<string, Schema> = {};
+    for (const path of ["api/v1", "apis/batch/v1"]) {
+      Object.assign(schemas, JSON.parse((await plane.request(`/openapi/v3/${path}`)).text).components.schemas);
+    }
+    const { gitVersion } = (await plane.request("/version")).body;
+    const kinds = readFileSync(new URL("../../../../packages/kubernetes-types/src/kinds.ts", import.meta.url), "utf8");
+    // A newer Kubernetes has fields that the types do not have.
+    if (!kinds.includes(` ${gitVersion} `)) this.skip();
+    // A CRD has no references, so controller-gen copies each schema.
+    const expand = (schema: Schema): Schema =>
+      JSON.parse(JSON.stringify(schema), (_key, value) => {
+        const name = (value?.allOf?.[0]?.$ref ?? value?.$ref)?.split("/").at(-1);
+        if (name === undefined) return value;
+        if (/\.(?:Quantity|IntOrString)$/.test(name)) return { "x-kubernetes-int-or-string": true };
+        return name.endsWith(".ObjectMeta") ? { type: "object" } : { ...value, ...expand(schemas[name] ?? {}) };
+      });
+    for (const name of Object.keys(builtinTypes)) {
+      const [, schema = {}] = Object.entries(schemas).find(([key]) => key.endsWith(`.v1.${name}`)) ?? [];
+      expect(findBuiltinType(expand(schema))).to.equal(name);
+    }
+  });
+
+  it("writes the types of the requests that webhooks receive", async () => {
+    const on = { "stable.example.com/v1/*/*": ["*"], "v1/namespaces": ["CREATE"], "v1/configmaps": ["*"] } as const;
+    const seen: ValidateRequest<typeof on>[] = [];
+    const handle = (request: ValidateRequest<typeof on>) => void seen.push(JSON.parse(JSON.stringify(request)));
+    const plugin = definePlugin({ name: "recorder", mutate: { on, handle }, validate: { on, handle } });
+    const server = await createServer({
+      port: 0,
+      log: "silent",
+      shutdown: { gracePeriodSeconds: 0 },
+      webhooks: { "types.example.com": { plugins: [plugin()] } },
+    });
+    const { unregister } = await registerServer(plane, server);
+    try {
+      const crontabs = `${API}/namespaces/shop/crontabs`;
+      const cronTab = { apiVersion: "stable.example.com/v1", kind: "CronTab", spec: { schedule: "a", note: null } };
+      await plane.request("/api/v1/namespaces", { body: { metadata: { name: "shop" } } });
+      await plane.request("/api/v1/namespaces/shop/configmaps", { body: { metadata: { name: "a" } } });
+      await plane.request(crontabs, { body: { ...cronTab, metadata: { name: "a" } } });
+      await plane.request(`${crontabs}/a/scale`, { method: "PATCH", body: { spec: { replicas: 2 } } });
+      await plane.request(`${crontabs}/a/status`, { method: "PATCH", body: { status: { replicas: 2 } } });
+      await plane.request(crontabs, { method: "DELETE" });
+      // The client sends no metadata. Mutating webhooks get the object before the API server rejects it.
+      await plane.request(`${API}/calendars`, { body: { apiVersion: "stable.example.com/v1", kind: "Calendar" } });
+    } finally {
+      await unregister();
+      await server.close();
+    }
+
+    const keyOf = ({ resource: { group, version, resource }, subResource }: (typeof seen)[number]) =>
+      [group, version, resource, subResource].filter(Boolean).join("/");
+    expect(
+      new Set(seen.map((request) => `${request.operation} ${keyOf(request)} ${request.namespace}`)),
+    ).to.include.keys(
+      "CREATE v1/namespaces shop",
+      "CREATE v1/configmaps shop",
+      "CREATE stable.example.com/v1/crontabs shop",
+      "UPDATE stable.example.com/v1/crontabs/scale shop",
+      "UPDATE stable.example.com/v1/crontabs/status shop",
+      "DELETE stable.example.com/v1/crontabs shop",
+      "CREATE stable.example.com/v1/calendars undefined",
+    );
+    const statements = seen.map(
+      (request) => `(${JSON.stringify(request)}) satisfies ValidateRequest<{ "${keyOf(request)}": ["*"] }>;`,
+    );
+    const requests = ['import type { ValidateRequest } from "@gatewright/core";', ...statements].join("\n");
+    expect(compileProject({ "kinds.ts": (await run(FILE)).out, "requests.ts": requests })).to.equal("");
+  });
+});

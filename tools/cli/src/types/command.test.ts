@@ -1,0 +1,151 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect } from "chai";
+import { afterEach, beforeEach, describe, it } from "mocha";
+import { compileProject } from "../../test/compile-project.ts";
+import { createTestTerminal } from "../../test/test-terminal.ts";
+import { runGatewright } from "../run-gatewright.ts";
+import { builtinTypes } from "./builtin-types.ts";
+
+const read = (path: string) => readFileSync(new URL(path, import.meta.url), "utf8");
+const CRDS = read("../../test/crontabs.yaml");
+
+const PLUGIN = `
+import { definePlugin, type Kinds, type KubernetesObject, type ObjectMeta } from "@gatewright/core";
+import type { CronTabV1, CronTabV1alpha1, CronTabV1Spec, CronTabV2beta1 } from "./kinds.ts";
+import { same } from "./same.ts";
+// @ts-expect-error: a description is only a comment
+import { escaped } from "./kinds.ts";
+
+declare const spec: Required<CronTabV1Spec>;
+same<"Allow" | 'For"bid'>()(spec.policy);
+same<string | number>()(spec.port);
+same<(string | number)[]>()(spec.ports);
+same<string | null>()(spec.note);
+same<Record<string, number>>()(spec.limits);
+same<unknown>()(spec.anything);
+same<boolean>()(spec["odd: name"]);
+same<{ debug?: boolean; [key: string]: unknown }>()(spec.values);
+same<{ apiVersion: string; kind: string; metadata?: ObjectMeta; [key: string]: unknown }>()(spec.resource);
+same<NonNullable<Kinds["apps/v1/deployments"]["spec"]["selector"]>>()(spec.selector);
+export const objects = (...all: [CronTabV1, CronTabV2beta1, CronTabV1alpha1]): KubernetesObject[] => all;
+// @ts-expect-error: the version is not served
+export type Unserved = Kinds["stable.example.com/v1alpha1/crontabs"];
+
+export default definePlugin({
+  name: "typed",
+  mutate: [
+    {
+      on: { "stable.example.com/v1/crontabs": ["*"] },
+      handle({ object, namespace }) {
+        same<string>()(namespace);
+        same<ObjectMeta>()(object.metadata);
+        same<string>()(object.spec.schedule);
+        same<number>()(object.spec.replicas);
+        same<boolean | undefined>()(object.spec["odd: name"]);
+        // @ts-expect-error: a new object has no status, despite the default
+        object.status.replicas;
+      },
+    },
+    {
+      on: { "stable.example.com/*/crontabs": ["CREATE"] },
+      handle: ({ object }) => same<CronTabV1 | CronTabV2beta1>()(object),
+    },
+    {
+      on: { "stable.example.com/v1/crontabs/scale": ["*"] },
+      handle({ object, operation, namespace }) {
+        same<"Scale">()(object.kind);
+        same<"UPDATE">()(operation);
+        same<string>()(namespace);
+      },
+    },
+    {
+      on: { "stable.example.com/v1/calendars": ["CREATE"] },
+      handle: ({ namespace }) => same<string | undefined>()(namespace),
+    },
+  ],
+});`;
+
+describe("gatewright types", () => {
+  let cwd: string;
+  beforeEach(() => {
+    cwd = mkdtempSync(join(tmpdir(), "gatewright-types-"));
+    writeFileSync(join(cwd, "crd.yaml"), CRDS);
+  });
+  afterEach(() => rmSync(cwd, { recursive: true }));
+
+  async function run(args: string, stdin = "") {
+    const terminal = createTestTerminal({ cwd, stdin });
+    const code = await runGatewright(["types", ...args.split(" ")], terminal);
+    return { code, out: terminal.out(), err: terminal.err() };
+  }
+
+  it("writes types that compile with only @gatewright/core", async function () {
+    this.timeout(60_000);
+    const { out } = await run("crd.yaml");
+    expect(out).to.include("/** Runs a command on a schedule. */").and.include("selector?: LabelSelector;");
+    const files = {
+      "kinds.ts": out,
+      "plugin.ts": PLUGIN,
+      "same.ts": read("../../../../packages/core/test/types/type-equality.ts"),
+      "builtin.ts": `import type { Kinds } from "@gatewright/core";\nexport type All = [${Object.values(builtinTypes)}];`,
+    };
+    expect(compileProject(files)).to.equal("");
+  });
+
+  it("writes the same text for a file, a folder and standard input, in any order", async () => {
+    writeFileSync(join(cwd, "other.yaml"), "{ apiVersion: v1, kind: Namespace }");
+    const { out } = await run("crd.yaml");
+    expect((await run(". crd.yaml")).out).to.equal(out);
+    expect((await run("-", CRDS.split("---\n").toReversed().join("---\n"))).out).to.equal(out);
+  });
+
+  it("adds the group to the names if two groups have the same kind", async () => {
+    const { out } = await run("crd.yaml -", CRDS.replaceAll("stable.example.com", "other.io"));
+    expect(out).to.include("interface OtherIoCronTabV1 ").and.include("interface StableExampleComCronTabV1 ");
+  });
+
+  it("fails with --check if the file is missing or old, and does not write the file", async () => {
+    const check = "crd.yaml --out src/kinds.ts --check";
+    expect(await run(check)).to.include({
+      code: 1,
+      err: "src/kinds.ts does not exist: run this command without --check\n",
+    });
+    expect(await run("crd.yaml --out src/kinds.ts")).to.include({ code: 0, out: "" });
+    expect(await run(check)).to.include({ code: 0 });
+    writeFileSync(join(cwd, "crd.yaml"), CRDS.replace("Allow", "Permit"));
+    expect(await run(check)).to.include({
+      code: 1,
+      err: "src/kinds.ts is not current: run this command without --check\n",
+    });
+    expect(readFileSync(join(cwd, "src/kinds.ts"), "utf8")).not.to.include("Permit");
+    expect(await run("crd.yaml --out src/kinds.ts")).to.include({ code: 0 });
+    expect(await run(check)).to.include({ code: 0 });
+  });
+
+  it("does not replace a file that it did not write", async () => {
+    expect(await run("crd.yaml --out crd.yaml")).to.include({ code: 1 });
+    expect(readFileSync(join(cwd, "crd.yaml"), "utf8")).to.equal(CRDS);
+  });
+
+  const mistakes: [args: string, stdin: string, message: string][] = [
+    ["crd.yaml -", "{ apiVersion: v1, kind: Pod }", "standard input has no CustomResourceDefinition, only Pod"],
+    ["-", "a: [", "-:1:"],
+    ["missing.yaml", "", "missing.yaml cannot be read"],
+    ["crd.yaml --check", "", "add --out"],
+    ["crd.yaml --context a", "", "need --cluster"],
+    ["crd.yaml -", CRDS.replace("Allow", "Permit"), "different definitions of crontabs.stable.example.com"],
+    ["-", CRDS.replace("k8s.io/v1", "k8s.io/v1beta1"), "apiVersion must be apiextensions.k8s.io/v1"],
+    ["-", CRDS.replace("kind: CronTab", 'kind: "A; run()"'), "spec.names.kind must be a name"],
+    ["-", CRDS.replace("type: boolean", 'type: "A; run()"'), "odd: name.type must be one of"],
+    ["-", CRDS.replace("openAPIV3Schema", "other"), "spec.versions.0.schema.openAPIV3Schema must be a schema"],
+  ];
+  for (const [args, stdin, message] of mistakes) {
+    it(`rejects wrong input with "${message}"`, async () => {
+      const result = await run(args, stdin);
+      expect(result).to.include({ code: 2, out: "" });
+      expect(result.err).to.include(message);
+    });
+  }
+});
