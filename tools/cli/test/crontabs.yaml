@@ -32,6 +32,8 @@ spec:
                 limits: { type: object, additionalProperties: { type: integer } }
                 anything: { x-kubernetes-preserve-unknown-fields: true }
                 "odd: name": { type: boolean }
+                from: { type: object, properties: { host: { type: string, description: A repeated type. } } }
+                to: { type: object, properties: { host: { type: string, description: A repeated type. } } }
                 values:
                   type: object
                   x-kubernetes-preserve-unknown-fields: true

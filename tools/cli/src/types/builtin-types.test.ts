@@ -25,6 +25,12 @@ describe("findBuiltinType(schema)", () => {
     "a field that can be null": resources({ limits: { ...quantities, nullable: true } }),
     "an optional field that the type requires": resources({ claims: claims([]) }),
     "unknown fields": { ...resources({}), "x-kubernetes-preserve-unknown-fields": true },
+    "a required field that is optional in the type": { ...resources({}), required: ["limits"] },
+    "only a name and a value": {
+      type: "object",
+      required: ["name"],
+      properties: { name: { type: "string" }, value: { type: "string" } },
+    },
     "only a few of the fields": { type: "object", properties: { limits: quantities } },
   };
   for (const [name, schema] of Object.entries(others)) {

@@ -1,6 +1,6 @@
 /** Recognizes the types of Kubernetes that a CustomResourceDefinition embeds, such as PodSpec. */
 import { readFileSync } from "node:fs";
-import type { Schema } from "./schema.ts";
+import { isPresent, type Schema } from "./schema.ts";
 
 const POD_SPEC = 'Kinds["v1/pods"]["spec"]';
 const CONTAINER = `NonNullable<${POD_SPEC}["containers"]>[number]`;
@@ -10,6 +10,8 @@ const item = (parent: string, name: string) => `${field(parent, name)}[number]`;
 /**
  * The types to recognize, each as a path from `Kinds`. A project can then compile them without a direct dependency on
  * `@gatewright/kubernetes-types`.
+ *
+ * PodTemplateSpec and JobSpec are not listed. Our types always have `metadata` and `spec` in a template, and CRDs do not.
  */
 export const builtinTypes: Readonly<Record<string, string>> = {
   Affinity: field(POD_SPEC, "affinity"),
@@ -18,7 +20,6 @@ export const builtinTypes: Readonly<Record<string, string>> = {
   EnvFromSource: item(CONTAINER, "envFrom"),
   EnvVar: item(CONTAINER, "env"),
   EphemeralContainer: item(POD_SPEC, "ephemeralContainers"),
-  JobSpec: 'Kinds["batch/v1/jobs"]["spec"]',
   LabelSelector: field('Kinds["apps/v1/deployments"]["spec"]', "selector"),
   Lifecycle: field(CONTAINER, "lifecycle"),
   PersistentVolumeClaimSpec: 'Kinds["v1/persistentvolumeclaims"]["spec"]',
@@ -39,7 +40,7 @@ const MIN_SHARE_OF_FIELDS = 2 / 3;
 
 type Fields = ReadonlyMap<string, { readonly type: string; readonly optional: boolean }>;
 
-const interfaces = new Map(["core/v1", "batch/v1", "meta/v1"].flatMap(readInterfaces));
+const interfaces = new Map(["core/v1", "meta/v1"].flatMap(readInterfaces));
 
 // The declarations are generated, so each field is one line. A table of our own would be a second copy of them.
 function readInterfaces(module: string): [name: string, fields: Fields][] {
@@ -56,11 +57,15 @@ function readInterfaces(module: string): [name: string, fields: Fields][] {
  * schema, and the schema must require each field that the type requires.
  */
 export function findBuiltinType(schema: Schema): string | undefined {
-  const count = Object.keys(schema.properties ?? {}).length;
-  return Object.keys(builtinTypes).find((name) => {
-    const size = interfaces.get(name)?.size ?? Number.POSITIVE_INFINITY;
-    // An EphemeralContainer is a Container with one more field, so the order of the names matters.
-    return count >= size * MIN_SHARE_OF_FIELDS && hasType(schema, name);
+  const names = Object.keys(schema.properties ?? {});
+  // An EphemeralContainer is a Container with one more field, so the order of the types matters.
+  return Object.keys(builtinTypes).find((type) => {
+    const fields = interfaces.get(type);
+    if (fields === undefined || names.length < fields.size * MIN_SHARE_OF_FIELDS) return false;
+    // Many other objects have only a name and a value.
+    if (type === "EnvVar" && !names.includes("valueFrom")) return false;
+    // The type must not make a field optional that is always present.
+    return names.every((name) => !(isPresent(schema, name) && fields.get(name)?.optional)) && hasType(schema, type);
   });
 }
 
@@ -85,15 +90,11 @@ function hasFields(schema: Schema, fields: Fields): boolean {
   if (schema.type !== "object" || schema.additionalProperties || schema["x-kubernetes-preserve-unknown-fields"]) {
     return false;
   }
-  const properties = schema.properties ?? {};
-  const isPresent = (name: string) => schema.required?.includes(name) || properties[name]?.default !== undefined;
+  // No CRD requires the metadata of an ephemeral volume. Without this exception, no PodSpec would be recognized.
+  const exception = fields === interfaces.get("PersistentVolumeClaimTemplate") ? "metadata" : undefined;
   return (
-    Object.entries(properties).every(([name, value]) => hasMemberType(value, fields.get(name)?.type ?? "never")) &&
-    // No CRD requires the metadata of an ephemeral volume. Without this exception, no PodSpec would be recognized.
-    [...fields].every(
-      ([name, { optional }]) => optional || isPresent(name) || (name === "metadata" && fields === CLAIM),
-    )
+    Object.entries(schema.properties ?? {}).every(([name, value]) =>
+      hasMemberType(value, fields.get(name)?.type ?? "never"),
+    ) && [...fields].every(([name, { optional }]) => optional || isPresent(schema, name) || name === exception)
   );
 }
-
-const CLAIM = interfaces.get("PersistentVolumeClaimTemplate");

@@ -47,21 +47,22 @@ describe("gatewright types, on a real API server", () => {
   });
 
   it("recognizes each built-in type in the schemas of the API server", async function () {
-    const schemas: Record<string, Schema> = {};
-    for (const path of ["api/v1", "apis/batch/v1"]) {
-      Object.assign(schemas, JSON.parse((await plane.request(`/openapi/v3/${path}`)).text).components.schemas);
-    }
+    const schemas: Record<string, Schema> = JSON.parse((await plane.request("/openapi/v3/api/v1")).text).components
+      .schemas;
     const { gitVersion } = (await plane.request("/version")).body;
     const kinds = readFileSync(new URL("../../../../packages/kubernetes-types/src/kinds.ts", import.meta.url), "utf8");
     // A newer Kubernetes has fields that the types do not have.
     if (!kinds.includes(` ${gitVersion} `)) this.skip();
     // A CRD has no references, so controller-gen copies each schema.
     const expand = (schema: Schema): Schema =>
-      JSON.parse(JSON.stringify(schema), (_key, value) => {
-        const name = (value?.allOf?.[0]?.$ref ?? value?.$ref)?.split("/").at(-1);
+      JSON.parse(JSON.stringify(schema), (key, value) => {
+        // These defaults only show that Go has no pointer for a field.
+        if (key === "default") return undefined;
+        if (value?.allOf !== undefined) return value.allOf[0];
+        const name = value?.$ref?.split("/").at(-1);
         if (name === undefined) return value;
         if (/\.(?:Quantity|IntOrString)$/.test(name)) return { "x-kubernetes-int-or-string": true };
-        return name.endsWith(".ObjectMeta") ? { type: "object" } : { ...value, ...expand(schemas[name] ?? {}) };
+        return name.endsWith(".ObjectMeta") ? { type: "object" } : expand(schemas[name] ?? {});
       });
     for (const name of Object.keys(builtinTypes)) {
       const [, schema = {}] = Object.entries(schemas).find(([key]) => key.endsWith(`.v1.${name}`)) ?? [];
@@ -73,7 +74,11 @@ describe("gatewright types, on a real API server", () => {
     const on = { "stable.example.com/v1/*/*": ["*"], "v1/namespaces": ["CREATE"], "v1/configmaps": ["*"] } as const;
     const seen: ValidateRequest<typeof on>[] = [];
     const handle = (request: ValidateRequest<typeof on>) => void seen.push(JSON.parse(JSON.stringify(request)));
-    const plugin = definePlugin({ name: "recorder", mutate: { on, handle }, validate: { on, handle } });
+    const plugin = definePlugin({
+      name: "recorder",
+      mutate: { on: { "stable.example.com/v1/*/*": ["CREATE", "UPDATE"] }, handle },
+      validate: { on, handle },
+    });
     const server = await createServer({
       port: 0,
       log: "silent",
@@ -90,8 +95,12 @@ describe("gatewright types, on a real API server", () => {
       await plane.request(`${crontabs}/a/scale`, { method: "PATCH", body: { spec: { replicas: 2 } } });
       await plane.request(`${crontabs}/a/status`, { method: "PATCH", body: { status: { replicas: 2 } } });
       await plane.request(crontabs, { method: "DELETE" });
-      // The client sends no metadata. Mutating webhooks get the object before the API server rejects it.
-      await plane.request(`${API}/calendars`, { body: { apiVersion: "stable.example.com/v1", kind: "Calendar" } });
+      const calendar = { apiVersion: "stable.example.com/v1", kind: "Calendar", metadata: { generateName: "a-" } };
+      await plane.request(`${API}/calendars`, { body: calendar });
+      // The README names this exception to the types. The API server rejects the object after the mutators.
+      const { status } = await plane.request(`${API}/calendars`, { body: { ...calendar, metadata: undefined } });
+      expect(status).to.equal(422);
+      expect(seen.pop()?.object).to.have.keys("apiVersion", "kind");
     } finally {
       await unregister();
       await server.close();

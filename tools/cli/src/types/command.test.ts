@@ -25,6 +25,7 @@ same<(string | number)[]>()(spec.ports);
 same<string | null>()(spec.note);
 same<Record<string, number>>()(spec.limits);
 same<unknown>()(spec.anything);
+same<{ host?: string }>()(spec.to);
 same<boolean>()(spec["odd: name"]);
 same<{ debug?: boolean; [key: string]: unknown }>()(spec.values);
 same<{ apiVersion: string; kind: string; metadata?: ObjectMeta; [key: string]: unknown }>()(spec.resource);
@@ -37,7 +38,7 @@ export default definePlugin({
   name: "typed",
   mutate: [
     {
-      on: { "stable.example.com/v1/crontabs": ["*"] },
+      on: { "stable.example.com/v1/crontabs": ["CREATE", "UPDATE"] },
       handle({ object, namespace }) {
         same<string>()(namespace);
         same<ObjectMeta>()(object.metadata);
@@ -85,6 +86,7 @@ describe("gatewright types", () => {
     this.timeout(60_000);
     const { out } = await run("crd.yaml");
     expect(out).to.include("/** Runs a command on a schedule. */").and.include("selector?: LabelSelector;");
+    expect(out.match(/A repeated type/g)).to.have.length(1);
     const files = {
       "kinds.ts": out,
       "plugin.ts": PLUGIN,

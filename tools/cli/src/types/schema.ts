@@ -62,6 +62,11 @@ function toPlainType(schema: Schema, toMemberType: (schema: Schema) => string): 
   return schema.type ?? "unknown";
 }
 
+/** Returns whether an object of a CRD always has a field. The API server sets defaults before admission. */
+export function isPresent({ required, properties }: Schema, name: string): boolean {
+  return required?.includes(name) === true || (properties?.[name]?.default ?? null) !== null;
+}
+
 /** Returns the lines of a field in an interface, with its docstring. */
 export function fieldText({ name, type, optional = false, description }: Field): string {
   const key = /^[A-Za-z_$][\w$]*$/.test(name) ? name : JSON.stringify(name);

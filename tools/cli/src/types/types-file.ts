@@ -1,15 +1,14 @@
 import { builtinTypes, findBuiltinType, hasType } from "./builtin-types.ts";
 import type { Definition, Version } from "./definition.ts";
 import { docComment } from "./doc-comment.ts";
-import { type Field, fieldText, type Schema, toType } from "./schema.ts";
+import { type Field, fieldText, isPresent, type Schema, toType } from "./schema.ts";
 
 /** The first line of a generated file. It has no version and no path, so that `--check` depends only on the CRDs. */
 export const MARK = "// Generated from CustomResourceDefinitions by `gatewright types`. Do not edit.";
 
 /** Returns a module that exports a type for each version, such as `CronTabV1`, and adds the served ones to `Kinds`. */
 export function typesFile(definitions: readonly Definition[]): string {
-  const used = new Set<string>();
-  const names = new Set<string>();
+  const file: File = { used: new Set(), names: new Set(), repeated: findRepeated(definitions), shared: new Map() };
   const declarations: string[] = [];
   const entries: Record<string, string[]> = { Kinds: [], Scopes: [], ServedOperations: [] };
   const addEntry = (table: string, name: string, type: string) =>
@@ -20,8 +19,8 @@ export function typesFile(definitions: readonly Definition[]): string {
     const { group, kind, plural, scope } = definition;
     const isAmbiguous = definitions.some((other) => other.kind === kind && other.group !== group);
     for (const version of definition.versions) {
-      const name = claimName(names, toPascalCase(`${isAmbiguous ? group : ""}-${kind}-${version.name}`));
-      declarations.push(...declareVersion(name, definition, version, { used, names }));
+      const name = claimName(file.names, toPascalCase(`${isAmbiguous ? group : ""}-${kind}-${version.name}`));
+      declarations.push(...declareVersion(name, definition, version, file));
       // A version that is not served can still be stored, so a conversion needs its type.
       if (!version.served) continue;
       const key = `${group}/${version.name}/${plural}`;
@@ -39,7 +38,7 @@ export function typesFile(definitions: readonly Definition[]): string {
     }
   }
 
-  const aliases = Object.entries(builtinTypes).filter(([name]) => used.has(name));
+  const aliases = Object.entries(builtinTypes).filter(([name]) => file.used.has(name));
   const tables = Object.entries(entries).filter(([, lines]) => lines.length > 0);
   return [
     `${MARK}\nimport type { ${aliases.length > 0 ? "Kinds, " : ""}ObjectMeta } from "@gatewright/core";\n`,
@@ -49,25 +48,71 @@ export function typesFile(definitions: readonly Definition[]): string {
   ].join("\n");
 }
 
-/** The names in a file: of the built-in types that it uses, and of the types that it exports. */
-interface Names {
+/** The state of the file that is being written. */
+interface File {
+  /** The built-in types that the file uses. */
   readonly used: Set<string>;
+  /** The types that the file exports. */
   readonly names: Set<string>;
+  /** The texts of the nested objects that occur more than once. */
+  readonly repeated: ReadonlySet<string>;
+  /** The names of the repeated objects that are declared already, by text. */
+  readonly shared: Map<string, string>;
+}
+
+/** Returns the type of a nested object with fields, which is the value or an item of the field `name`. */
+type ToNestedType = (schema: Schema, name: string) => string;
+
+function toInlineType(schema: Schema): string {
+  return findBuiltinType(schema) ?? objectText(schema, getFields(schema, toInlineType));
+}
+
+// A CRD has no references, so it can have hundreds of copies of one type, such as a key of a Secret.
+function findRepeated(definitions: readonly Definition[]): Set<string> {
+  const seen = new Set<string>();
+  const repeated = new Set<string>();
+  const visit: ToNestedType = (schema) => {
+    const text = toInlineType(schema);
+    if (seen.has(text)) repeated.add(text);
+    else if (text.startsWith("{")) getFields(schema, visit);
+    seen.add(text);
+    return text;
+  };
+  for (const { schema } of definitions.flatMap(({ versions }) => versions)) {
+    getFields(schema, (part) => objectText(part, getFields(part, visit)));
+  }
+  return repeated;
 }
 
 /** Declares the type of a version, and the types of its `spec` and `status`, such as `CronTabV1Spec`. */
-function declareVersion(name: string, { group, kind }: Definition, version: Version, { used, names }: Names): string[] {
+function declareVersion(name: string, { group, kind }: Definition, version: Version, file: File): string[] {
   const { schema, subresources } = version;
   const parts: string[] = [];
-  const fields = getFields(schema, used)
+  const declare = (field: string, body: string): string => {
+    const type = claimName(file.names, name + toPascalCase(field));
+    parts.push(`export interface ${type} ${body}\n`);
+    return type;
+  };
+  const toOwnType = (object: Schema): string => {
+    const builtin = findBuiltinType(object);
+    if (builtin !== undefined) file.used.add(builtin);
+    return builtin ?? objectText(object, getFields(object, toNestedType));
+  };
+  const toNestedType: ToNestedType = (object, field) => {
+    const text = toInlineType(object);
+    if (!text.startsWith("{") || !file.repeated.has(text)) return toOwnType(object);
+    // The names of the version's own spec and status are reserved.
+    const type = file.shared.get(text) ?? declare(field.replace(/^(?:spec|status)$/i, "nested-$&"), toOwnType(object));
+    file.shared.set(text, type);
+    return type;
+  };
+  const fields = getFields(schema, toOwnType)
     .filter((field) => !["apiVersion", "kind", "metadata"].includes(field.name))
     // The API server removes the status of a new object before the validating webhooks, even a default status.
     .map((field) => (field.name === "status" && subresources.includes("status") ? { ...field, optional: true } : field))
     .map((field) => {
       if (!["spec", "status"].includes(field.name) || !/^\{.*\}$/s.test(field.type)) return field;
-      const type = claimName(names, name + toPascalCase(field.name));
-      parts.push(`export interface ${type} ${field.type}\n`);
-      return { ...field, type };
+      return { ...field, type: declare(field.name, field.type) };
     });
   const body = objectText(schema, [
     { name: "apiVersion", type: `"${group}/${version.name}"` },
@@ -78,10 +123,11 @@ function declareVersion(name: string, { group, kind }: Definition, version: Vers
   return [`${docComment(getDescription(schema))}export interface ${name} ${body}\n`, ...parts];
 }
 
-function getFields({ properties, required }: Schema, used: Set<string>): Field[] {
-  const toObjectType = (schema: Schema): string | undefined => {
+function getFields(parent: Schema, toNestedType: ToNestedType): Field[] {
+  const { properties } = parent;
+  const toObjectType = (schema: Schema, fieldName: string): string | undefined => {
     if (schema["x-kubernetes-embedded-resource"] === true) {
-      const own = getFields(schema, used).filter(({ name }) => name !== "metadata");
+      const own = getFields(schema, toNestedType).filter(({ name }) => name !== "metadata");
       const typeFields = ["apiVersion", "kind"].map((name) => {
         return { type: "string", ...own.find((field) => field.name === name), name, optional: false };
       });
@@ -91,18 +137,17 @@ function getFields({ properties, required }: Schema, used: Set<string>): Field[]
         ...own.filter(({ name }) => name !== "apiVersion" && name !== "kind"),
       ]);
     }
-    if (Object.keys(schema.properties ?? {}).length === 0) return undefined;
-    const builtin = findBuiltinType(schema);
-    if (builtin !== undefined) used.add(builtin);
-    return builtin ?? objectText(schema, getFields(schema, used));
+    return Object.keys(schema.properties ?? {}).length === 0 ? undefined : toNestedType(schema, fieldName);
   };
   // An API server sorts the fields. A file and a cluster must give the same text.
   const sorted = Object.entries(properties ?? {}).toSorted(([a], [b]) => (a < b ? -1 : 1));
   return sorted.map(([name, schema]) => ({
     name,
-    type: name === "metadata" && isTemplateMetadata(schema, properties) ? "ObjectMeta" : toType(schema, toObjectType),
-    // The API server sets defaults when it decodes an object, which is before admission.
-    optional: !required?.includes(name) && (schema.default ?? undefined) === undefined,
+    type:
+      name === "metadata" && isTemplateMetadata(schema, properties)
+        ? "ObjectMeta"
+        : toType(schema, (member) => toObjectType(member, name)),
+    optional: !isPresent(parent, name),
     description: getDescription(schema),
   }));
 }
@@ -122,13 +167,16 @@ function getDescription({ description }: Schema): string | undefined {
 }
 
 function toPascalCase(text: string): string {
-  const name = text.replaceAll(/(?:^|[.-])+(\w?)/g, (_, letter: string) => letter.toUpperCase());
+  const name = text.replaceAll(/(?:^\W*|\W+)(\w?)/g, (_, letter: string) => letter.toUpperCase());
   return /^\d/.test(name) ? `_${name}` : name;
 }
 
 // TypeScript would merge two interfaces with the same name, such as those of the versions `v1` and `v-1`.
-function claimName(names: Set<string>, name: string): string {
-  if (names.has(name) || name in builtinTypes || name === "ObjectMeta") return claimName(names, `${name}_`);
+function claimName(names: Set<string>, wanted: string): string {
+  let name = wanted;
+  const isTaken = () =>
+    names.has(name) || name in builtinTypes || ["Kinds", "NonNullable", "ObjectMeta", "Record"].includes(name);
+  for (let number = 2; isTaken(); number++) name = `${wanted}_${number}`;
   names.add(name);
   return name;
 }
