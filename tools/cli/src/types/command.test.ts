@@ -91,7 +91,7 @@ describe("gatewright types", () => {
       "kinds.ts": out,
       "plugin.ts": PLUGIN,
       "same.ts": read("../../../../packages/core/test/types/type-equality.ts"),
-      "builtin.ts": `import type { Kinds } from "@gatewright/core";\nexport type All = [${Object.values(builtinTypes)}];`,
+      "builtin.ts": `import type { Kinds } from "@gatewright/core";\nexport type All = [${Object.values(builtinTypes).join()}];`,
     };
     expect(compileProject(files)).to.equal("");
   });
