@@ -12,6 +12,7 @@ export type {
   WriteVerb,
 } from "./cluster/cluster.ts";
 export type { AccessSubject, NonResourceAttributes, ResourceAttributes } from "./cluster/access-review.ts";
+export type { AroundClusterCall } from "./cluster/call-metrics.ts";
 export type {
   CallOptions,
   ClusterConnection,

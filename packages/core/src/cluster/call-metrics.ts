@@ -2,8 +2,26 @@ import { Counter, type Registry } from "prom-client";
 import type { ClusterError } from "../errors.ts";
 import type { ClusterConnection } from "./connection.ts";
 
+/**
+ * Function that wraps each call to the API server by a plugin or its caches, for example for tracing. The function must
+ * call `next` once and return the result of `next`. For a watch, `next` resolves when the watch has begun.
+ */
+export type AroundClusterCall = <Result>(
+  call: {
+    /** `get`, `list`, `watch`, `create`, `update`, `apply` or `delete`. */
+    readonly verb: string;
+    /** Such as `apps/v1/deployments`. For a call that discovers resources, only the API version. */
+    readonly resource: string;
+  },
+  next: () => Promise<Result>,
+) => Promise<Result>;
+
 /** Wraps a connection to the API server, and counts its calls in the metric `gatewright_cluster_calls_total`. */
-export function countCalls(connection: ClusterConnection, registry: Registry): ClusterConnection {
+export function countCalls(
+  connection: ClusterConnection,
+  registry: Registry,
+  around: AroundClusterCall = (_, next) => next(),
+): ClusterConnection {
   const calls = new Counter({
     name: "gatewright_cluster_calls_total",
     help: "Calls to the API server, by HTTP status; 0 for calls without an answer",
@@ -14,7 +32,7 @@ export function countCalls(connection: ClusterConnection, registry: Registry): C
   });
   const count = async <T>(verb: string, resource: string, call: () => Promise<T>): Promise<T> => {
     try {
-      const answer = await call();
+      const answer = await around({ verb, resource }, call);
       const code = verb === "get" && answer === undefined ? "404" : "2xx";
       calls.inc({ resource, verb, code });
       return answer;

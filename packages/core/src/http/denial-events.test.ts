@@ -20,7 +20,7 @@ describe("recordDenials(connect, log, around): AroundReview", () => {
     const denials = [{ plugin: "tags", message: "no tag" }];
     const outcome: Outcome = { ...ALLOWED, kind: "deny", denials };
     for (const facts of [{ dryRun: true }, {}, {}]) {
-      const review = { endpoint: {} as never, request: { ...request, ...facts } };
+      const review = { endpoint: {} as never, headers: {}, request: { ...request, ...facts } };
       expect(await record(review, async () => outcome)).to.equal(outcome);
     }
     await settled();
@@ -43,7 +43,7 @@ describe("recordDenials(connect, log, around): AroundReview", () => {
       const record = recordDenials(async () => cluster, silentLogger);
       const denials = [{ plugin: "tags", message: "no tag" }];
       const request = { ...podRequest({ namespace: "shop" }), ...facts };
-      const review = { endpoint: {} as never, request };
+      const review = { endpoint: {} as never, headers: {}, request };
       await record(review, async () => ({ ...ALLOWED, kind: "deny", denials }));
       await settled();
       return events[0]?.involvedObject ?? {};

@@ -24,7 +24,12 @@ const SLOW_MS = 500;
  * and return the result of `next`.
  */
 export type AroundReview = (
-  review: { readonly endpoint: WebhookEndpoint; readonly request: AdmissionRequest },
+  review: {
+    readonly endpoint: WebhookEndpoint;
+    readonly request: AdmissionRequest;
+    /** The HTTP headers, such as `traceparent`, with names in lower case. Empty for a review without HTTP. */
+    readonly headers: Readonly<Record<string, string | string[] | undefined>>;
+  },
   next: () => Promise<Outcome>,
 ) => Promise<Outcome>;
 
@@ -48,14 +53,14 @@ export function withMetricsAndLog(
   }
   for (const plugin of endpoint.plugins) metrics.handlerDuration.zero({ webhook, plugin });
   const lines = log.child({ webhook, phase });
-  return async (request, options) => {
+  return async (request, options, headers = {}) => {
     const started = performance.now();
     let outcome: Outcome;
     try {
       outcome =
         around === undefined
           ? await review(request, options)
-          : await around({ endpoint, request }, () => review(request, options));
+          : await around({ endpoint, request, headers }, () => review(request, options));
     } catch (error) {
       // The error comes from `around`, because `review` never rejects.
       count("error", performance.now() - started);

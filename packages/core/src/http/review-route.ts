@@ -1,5 +1,5 @@
 /** The steps of a review: authorize > read the body > gate > decode > plugins > encode > answer. */
-import type { IncomingMessage, ServerResponse } from "node:http";
+import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import type { Context } from "koa";
 import type { Outcome } from "../admission/outcome.ts";
@@ -15,7 +15,11 @@ import type { Metrics } from "./metrics.ts";
 import { REACHABILITY_PATH } from "./reachability.ts";
 
 /** Function that reviews one admission request with the plugins of a webhook, and counts and logs the result. */
-export type ReviewHandler = (request: AdmissionRequest, options: ReviewOptions) => Promise<Outcome>;
+export type ReviewHandler = (
+  request: AdmissionRequest,
+  options: ReviewOptions,
+  headers?: IncomingHttpHeaders,
+) => Promise<Outcome>;
 
 export interface ReviewRouteOptions {
   /** @default 20 MiB */
@@ -66,7 +70,7 @@ export function createReviewRoute(options: ReviewRouteOptions) {
       const { apiVersion, request, memory, digits, tooComplex } = decodeReview(body);
       addMemory(memory);
       const timeoutMs = deadline - performance.now();
-      const outcome = await handler(request, { timeoutMs, digits, tooComplex });
+      const outcome = await handler(request, { timeoutMs, digits, tooComplex }, req.headers);
       if (outcome.kind === "error") return { status: 500, body: formatPluginErrors(request, outcome) };
       const response = toAdmissionResponse(request, outcome);
       return { status: 200, body: toAdmissionReview(apiVersion, response) };

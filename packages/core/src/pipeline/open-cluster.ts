@@ -1,7 +1,7 @@
 import { inspect } from "node:util";
 import type { Registry } from "prom-client";
 import { startCaches } from "../cluster/cache.ts";
-import { countCalls } from "../cluster/call-metrics.ts";
+import { type AroundClusterCall, countCalls } from "../cluster/call-metrics.ts";
 import { type Clock, systemClock } from "../cluster/clock.ts";
 import type { ClusterAccess } from "../cluster/cluster.ts";
 import type { ClusterConnection } from "../cluster/connection.ts";
@@ -64,6 +64,7 @@ export async function openCluster(
   log: Logger,
   registry: Registry,
   clock: Clock = systemClock,
+  aroundCall?: AroundClusterCall,
 ): Promise<OpenCluster> {
   const missing = missingCluster(webhooks);
   const plugins = webhooks.flatMap((webhook) => webhook.plugins);
@@ -73,7 +74,7 @@ export async function openCluster(
   let counted: ClusterConnection | undefined;
   const open = async () => {
     const opened = await shared.connection();
-    return (counted ??= countCalls(opened, registry));
+    return (counted ??= countCalls(opened, registry, aroundCall));
   };
   // Plugins do not declare `can`, so its first call connects.
   if (missing.length === 0 && !plugins.some(readsJobs)) {

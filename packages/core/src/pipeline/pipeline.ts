@@ -1,4 +1,5 @@
 import { GatewrightError } from "../errors.ts";
+import type { AroundClusterCall } from "../cluster/call-metrics.ts";
 import type { LabelSelector } from "../k8s/label-selector.ts";
 import type { LeaderElectionOptions } from "../reconcile/leader-election.ts";
 import type { LoadedPlugin, LoadedWebhook } from "../webhook/loaded-plugin.ts";
@@ -80,6 +81,8 @@ export interface PipelineOptions {
   log?: Logger;
   /** @default none */
   observer?: HandlerObserver;
+  /** @default none */
+  aroundClusterCall?: AroundClusterCall | undefined;
   /** Registry for the metrics. @default a new one */
   registry?: Registry;
 }
@@ -96,7 +99,7 @@ export async function createPipeline(options: PipelineOptions): Promise<Pipeline
   assertSupportedNode();
   const { log = silentLogger, observer = {}, registry = new Registry() } = options;
   const loaded = await loadWebhooks(options.webhooks, log);
-  const cluster = await openCluster(loaded, options.cluster, log, registry);
+  const cluster = await openCluster(loaded, options.cluster, log, registry, undefined, options.aroundClusterCall);
   const connected = loaded.map((webhook) => ({
     ...webhook,
     plugins: webhook.plugins.map((plugin) => observePlugin(cluster.connectPlugin(plugin), observer)),

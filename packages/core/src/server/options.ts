@@ -7,6 +7,7 @@ import type { AroundReview } from "../http/metrics-and-log.ts";
 import type { AroundHandler } from "../admission/run-handler.ts";
 import type { LeaderElectionOptions } from "../reconcile/leader-election.ts";
 import type { Logger, LogLevel } from "../logger.ts";
+import type { AroundClusterCall } from "../cluster/call-metrics.ts";
 import type { ClusterConnection } from "../cluster/connection.ts";
 import type { ClusterSource } from "../pipeline/open-cluster.ts";
 import type { CertificateProvider } from "../tls/certificate-source.ts";
@@ -116,6 +117,8 @@ export interface ServerOptions {
   aroundReview?: AroundReview;
   /** Wraps each call of a plugin's `handle`, for example for a span of each plugin. */
   aroundHandler?: AroundHandler;
+  /** Wraps each call to the API server by a plugin or its caches. A read from a cache is no such call. */
+  aroundClusterCall?: AroundClusterCall;
   /**
    * Called when the plugins have started, for example to open another listener. The server calls the returned function
    * before it closes the plugins.

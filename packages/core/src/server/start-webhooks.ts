@@ -49,6 +49,7 @@ export async function startWebhooks(
     // The pipeline does not close a connection that the user created.
     cluster: typeof options.cluster === "function" ? cluster.connection : options.cluster,
     observer: { ...createHandlerObserver(metrics), aroundHandler: options.aroundHandler },
+    aroundClusterCall: options.aroundClusterCall,
     registry: metrics.registry,
   });
   const around = options.events ? recordDenials(cluster.connection, log, aroundReview) : aroundReview;

@@ -91,6 +91,7 @@ const optionsSchema = {
     aroundReview: callback,
     registration: { ...callback, errorMessage: "must be the result of registerWebhooks()" },
     aroundHandler: callback,
+    aroundClusterCall: callback,
     onStart: callback,
     otherNamespaceSelectors: { type: "object", additionalProperties: labelSelector },
     middleware: { type: "array", items: callback },

@@ -91,7 +91,7 @@ async function load(message: LoadMessage): Promise<void> {
     env: process.env,
     skip,
   });
-  const { leaderElection, maxRequestBytes, aroundReview, aroundHandler, middleware = [] } = options;
+  const { leaderElection, maxRequestBytes, aroundReview, aroundHandler, aroundClusterCall, middleware = [] } = options;
   const log = withoutReviews(createLogger("warn"));
   logUncaughtErrors(log);
   const webhooks = await createWebhooks(
@@ -106,6 +106,7 @@ async function load(message: LoadMessage): Promise<void> {
         ...(maxRequestBytes !== undefined && { maxRequestBytes }),
         ...(aroundReview !== undefined && { aroundReview }),
         ...(aroundHandler !== undefined && { aroundHandler }),
+        ...(aroundClusterCall !== undefined && { aroundClusterCall }),
       },
       (review) => send({ type: "review", review }),
       (review) => send({ type: "started", review }),
