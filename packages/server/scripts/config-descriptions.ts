@@ -46,6 +46,8 @@ const descriptions: Readonly<Record<string, string>> = {
   events: "Writes a Kubernetes Event about each denied request, on the workload or the namespace. Needs `cluster`.",
   inspector: "Records the last reviews in memory, without secrets, for `gatewright inspect`. Default: off.",
   "inspector.port": "Port on the Pod's loopback address.",
+  tracing:
+    "Exports a span for each review, as the variables `OTEL_*` say. Needs the package `@gatewright/opentelemetry`, which the image has.",
   reports:
     "The leader reviews existing objects at regular intervals, and writes the problems as reports of OpenReports, or as PolicyReports. Needs `cluster`. The map can be empty. Default: off.",
   "reports.intervalSeconds": "Pause between two rounds, in seconds.",

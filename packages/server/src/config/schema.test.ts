@@ -11,14 +11,20 @@ type Fits<A, B> = [A] extends [B] ? ([B] extends [A] ? true : false) : false;
 /** Options that a file describes by plain data. */
 type Made = "webhooks" | "tls" | "log" | "cluster" | "registration";
 /** Options that only code can set. */
-type OnlyInCode = "aroundReview" | "aroundHandler" | "onStart" | "middleware" | "otherNamespaceSelectors";
+type OnlyInCode =
+  | "aroundReview"
+  | "aroundHandler"
+  | "aroundClusterCall"
+  | "onStart"
+  | "middleware"
+  | "otherNamespaceSelectors";
 type Plain = Omit<ServerOptions, OnlyInCode | Made>;
 type Selectors = "namespaceSelector" | "objectSelector";
 type Webhook = ConfigFile["webhooks"][string];
 type Entry = Webhook["plugins"][number];
 type Files = Omit<NonNullable<ConfigFile["tls"]>, "secret" | "certManager">;
 
-type OnlyInFile = "apiVersion" | "kind" | "deployment" | "inspector" | "reports";
+type OnlyInFile = "apiVersion" | "kind" | "deployment" | "inspector" | "tracing" | "reports";
 
 /** Compiles only if `createServer` and the configuration file take the same options. */
 const inStep: [

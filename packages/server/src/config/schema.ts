@@ -173,6 +173,7 @@ export const configFileSchema = {
       ...optional,
       properties: { port: { type: "integer", minimum: 1, maximum: 65_535, default: 8400 } },
     },
+    tracing: { type: "boolean", default: false },
     reports: {
       ...optional,
       properties: {

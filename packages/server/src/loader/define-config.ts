@@ -30,10 +30,13 @@ export interface ConfigWebhook extends Omit<WebhookOptions, "plugins"> {
 }
 
 /** The options that YAML cannot express. */
-export type CodeOptions = Pick<ServerOptions, "middleware" | "aroundReview" | "aroundHandler" | "onStart" | "log">;
+export type CodeOptions = Pick<
+  ServerOptions,
+  "middleware" | "aroundReview" | "aroundHandler" | "aroundClusterCall" | "onStart" | "log"
+>;
 
 /** The keys of `gatewright.yaml`, with imported plugins, and with the options that are functions. */
-export interface Config extends Omit<ConfigFile, "webhooks" | "log">, CodeOptions {
+export interface Config extends Omit<ConfigFile, "webhooks" | "log" | "tracing">, CodeOptions {
   /** Webhooks by name: `{ "pods.example.com": { plugins: [noHostNetwork()] } }`. */
   webhooks: Readonly<Record<string, ConfigWebhook>>;
 }
@@ -80,11 +83,15 @@ export function getDeclaration(value: unknown): Declaration | undefined {
 }
 
 function toDeclaration(config: Config): Declaration {
-  const { middleware, aroundReview, aroundHandler, onStart, log, ...data } = { ...config };
+  const { middleware, aroundReview, aroundHandler, aroundClusterCall, onStart, log, ...data } = { ...config };
   const isLogger = isRecord(log) && typeof log["child"] === "function";
-  const functions = { middleware, aroundReview, aroundHandler, onStart };
+  const functions = { middleware, aroundReview, aroundHandler, aroundClusterCall, onStart };
   const code = withoutUndefined({ ...functions, log: isLogger ? log : undefined });
   const issues = validateSchema(functionsSchema, functions, "");
+  if ("tracing" in data) {
+    const message = "is a key of YAML files: write defineConfig(withTracing({ … })) with @gatewright/opentelemetry";
+    issues.push(createIssue("/tracing", message));
+  }
   const plugins = new Map<string, Plugin>();
   const toFileEntry = (item: unknown, pointer: string): object => {
     const entry = isRecord(item) && !isPlugin(item) ? item : { plugin: item };
@@ -123,6 +130,7 @@ const functionsSchema = {
     middleware: { type: "array", items: callback },
     aroundReview: callback,
     aroundHandler: callback,
+    aroundClusterCall: callback,
     onStart: callback,
   },
 };

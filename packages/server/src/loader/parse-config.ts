@@ -143,7 +143,7 @@ function includeOwnNamespace(entry: FileEntry): FileEntry {
 }
 
 function explainCodeOption(issue: ConfigurationIssue): ConfigurationIssue {
-  if (!/^\/(?:middleware|aroundReview|aroundHandler|onStart)$/.test(issue.pointer)) return issue;
+  if (!/^\/(?:middleware|aroundReview|aroundHandler|aroundClusterCall|onStart)$/.test(issue.pointer)) return issue;
   return { ...issue, message: "is code, which YAML cannot contain: use gatewright.config.ts" };
 }
 

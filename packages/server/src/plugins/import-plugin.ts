@@ -56,7 +56,10 @@ function isFactory(value: unknown): value is (config: unknown) => unknown {
 /**
  * Imports a package, or a file such as `./plugin.ts`. If this fails, returns an `ImportProblem` instead of throwing.
  */
-async function importModule(specifier: string, source: PluginSource): Promise<{ namespace: unknown } | ImportProblem> {
+export async function importModule(
+  specifier: string,
+  source: PluginSource,
+): Promise<{ namespace: unknown } | ImportProblem> {
   const folder = dirname(source.file);
   const path = resolve(folder, specifier);
   const isPath = /^\.{1,2}(?:[/\\]|$)/.test(specifier) || isAbsolute(specifier);
