@@ -31,3 +31,6 @@ overrides:
   "@microsoft/jest-sarif>ajv": "-"
   "@microsoft/jest-sarif>chalk": "-"
   "@microsoft/jest-sarif>sync-fetch": "-"
+  # A test uses only the decoder in this package, which is generated from OTLP's protos.
+  "@opentelemetry/otlp-proto-exporter-base>@opentelemetry/core": "-"
+  "@opentelemetry/otlp-proto-exporter-base>@opentelemetry/otlp-exporter-base": "-"

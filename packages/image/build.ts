@@ -33,9 +33,9 @@ function prune(folder: string, isInTests = false): void {
   if (readdirSync(folder).length === 0) rmSync(folder, { recursive: true });
 }
 
-/** Removes comments and indentation, which are most of the Kubernetes client's generated code. Names and licenses stay. */
+/** Removes comments and indentation, which are most of some generated packages. Names and licenses stay. */
 async function compact(folder: string): Promise<void> {
-  for (const file of globSync("**/*.js", { cwd: folder })) {
+  for (const file of globSync("**/*.{js,cjs,mjs}", { cwd: folder })) {
     const path = join(folder, file);
     const options = { minifyWhitespace: true, legalComments: "inline", lineLimit: 500 } as const;
     const { code } = await transform(readFileSync(path, "utf8"), options);
@@ -51,3 +51,4 @@ const modules = resolve(folder, "node_modules");
 install(resolve(folder));
 prune(modules);
 await compact(join(modules, "@kubernetes/client-node/dist/gen"));
+await compact(join(modules, "@opentelemetry/semantic-conventions"));

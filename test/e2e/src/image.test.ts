@@ -82,7 +82,7 @@ describe("the folder /app of the container image", () => {
     await run(process.execPath, ["--input-type=module", "--eval", script], { cwd: app });
   });
 
-  it("starts with all plugins, reports and the inspector, by the Dockerfile's ENTRYPOINT", async () => {
+  it("starts with all plugins, reports, tracing and the inspector, by the Dockerfile's ENTRYPOINT", async () => {
     plane = await startControlPlane();
     const [port = 0] = await freePorts(1);
     const config = join(folder, "gatewright.yaml");
@@ -91,6 +91,7 @@ describe("the folder /app of the container image", () => {
       cluster: {},
       tls: { secret: {} },
       reports: {},
+      tracing: true,
       inspector: { port },
       shutdown: { gracePeriodSeconds: 0 },
       webhooks: Object.fromEntries(plugins.map((plugin, index) => [`p${index}.example.com`, { plugins: [plugin] }])),
@@ -108,6 +109,7 @@ describe("the folder /app of the container image", () => {
     await waitUntil(() => hasStarted() || child.exitCode !== null, { what: "the server", timeoutMs: 120_000 });
     expect(child.exitCode, output).to.equal(null);
     expect(await (await fetch(`http://127.0.0.1:${port}/`)).text()).to.include("<html");
+    expect(output).to.include("tracing with OTLP");
     child.kill("SIGTERM");
     expect(await closed, output).to.deep.equal([0, null]);
     expect(output).not.to.include("MODULE_NOT_FOUND");

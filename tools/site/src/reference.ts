@@ -87,6 +87,7 @@ const ENTRIES: Record<string, string> = {
   "packages/kubernetes/dist": "@gatewright/kubernetes",
   "packages/kubernetes/dist/certificates": "@gatewright/kubernetes/certificates",
   "packages/kubernetes/dist/registration": "@gatewright/kubernetes/registration",
+  "packages/opentelemetry/dist": "@gatewright/opentelemetry",
   "packages/simulator/dist": "@gatewright/simulator",
   "packages/simulator/dist/cluster": "@gatewright/simulator/cluster",
   "packages/simulator/dist/manifests": "@gatewright/simulator/manifests",

@@ -5,13 +5,16 @@ import { type Page, read } from "./page.ts";
 /** The groups in their order, with patterns of routes. A page belongs to the last group that matches. */
 const GROUPS: [string, RegExp][] = [
   ["Start", /^(start|docs\/is-this-for-you)$/],
-  ["Library", /^packages\/(core|kubernetes|kubernetes-types|server|simulator|testing)\//],
+  ["Library", /^packages\/(core|kubernetes|kubernetes-types|opentelemetry|server|simulator|testing)\//],
   ["Recipes", /^recipes\//],
   ["Examples", /^examples\//],
   ["Reference plugins", /^packages\/plugin-/],
   ["Ready policies", /^policies\//],
   ["Guides", /^docs\/(?!is-this-for-you$)/],
-  ["Tools", /^tools\/|^packages\/(?!plugin-|(core|kubernetes|kubernetes-types|server|simulator|testing)\/)/],
+  [
+    "Tools",
+    /^tools\/|^packages\/(?!plugin-|(core|kubernetes|kubernetes-types|opentelemetry|server|simulator|testing)\/)/,
+  ],
   ["Reference", /^reference\//],
   ["Error codes", /^errors\//],
   ["Alerts", /^alerts\//],

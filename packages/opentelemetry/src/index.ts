@@ -1,0 +1,1 @@
+export { type TracingHooks, withTracing } from "./with-tracing.ts";

@@ -1,0 +1,164 @@
+import { AsyncLocalStorage } from "node:async_hooks";
+import {
+  type AdmissionRequest,
+  type AroundHandler,
+  type AroundReview,
+  ClusterError,
+  GatewrightError,
+  type Outcome,
+} from "@gatewright/core";
+import {
+  type Attributes,
+  type Context,
+  context,
+  defaultTextMapGetter,
+  ROOT_CONTEXT,
+  type Span,
+  SpanKind,
+  SpanStatusCode,
+  type Tracer,
+  trace,
+} from "@opentelemetry/api";
+import { W3CTraceContextPropagator } from "@opentelemetry/core";
+
+type Review = Parameters<AroundReview>[0];
+type HandlerCall = Parameters<AroundHandler>[0];
+
+/** Functions that run a part of a review in its span, and return the result of `run`. */
+export interface Spans {
+  traceReview(review: Review, run: () => Promise<Outcome>): Promise<Outcome>;
+  traceHandler(call: HandlerCall, run: () => unknown): unknown;
+  traceClusterCall<Result>(call: { verb: string; resource: string }, run: () => Promise<Result>): Promise<Result>;
+}
+
+/** Maximum length of a value from a request, in characters. Kubernetes' longest names have 253. */
+const MAX_LENGTH = 512;
+
+// kube-apiserver sends only this format (k8s.io/component-base/tracing/utils.go).
+const propagator = new W3CTraceContextPropagator();
+
+export function createSpans(tracer: Tracer): Spans {
+  // OpenTelemetry's own context works only if the application has registered a context manager.
+  const current = new AsyncLocalStorage<Context>();
+  const runIn = <Result>(parent: Context, span: Span, run: () => Result): Result => {
+    const child = trace.setSpan(parent, span);
+    return current.run(child, () => context.with(child, run));
+  };
+  /** Returns undefined outside of a review. Inside, the application can have started a span of its own. */
+  const findParent = (): Context | undefined => {
+    const own = current.getStore();
+    return own !== undefined && trace.getSpan(context.active()) !== undefined ? context.active() : own;
+  };
+
+  return {
+    async traceReview({ endpoint, request, headers }, run) {
+      const { name, phase } = endpoint;
+      const { parent, kind } = findCaller(headers);
+      const attributes = { "gatewright.webhook": name, "gatewright.phase": phase, ...describeRequest(request) };
+      const span = tracer.startSpan(`${phase} ${name}`, { kind, attributes }, parent);
+      try {
+        const outcome = await runIn(parent, span, run);
+        span.setAttributes(describeOutcome(outcome));
+        if (outcome.kind === "error") setError(span, outcome.errors[0]?.code);
+        return outcome;
+      } catch (error) {
+        setError(span, getCode(error));
+        throw error;
+      } finally {
+        span.end();
+      }
+    },
+
+    traceHandler({ plugin, context: { signal } }, run) {
+      const parent = findParent();
+      if (parent === undefined) return run();
+      const span = tracer.startSpan(`plugin ${plugin}`, { attributes: { "gatewright.plugin": plugin } }, parent);
+      const end = (): void => {
+        if (span.isRecording()) span.end();
+      };
+      const fail = (error: unknown): void => {
+        if (span.isRecording()) setError(span, getCode(error) ?? "GW_PLUGIN_ERROR");
+        end();
+      };
+      try {
+        const returned = runIn(parent, span, run);
+        if (!isThenable(returned)) {
+          end();
+          return returned;
+        }
+        // A handler that has timed out may never end.
+        signal.addEventListener("abort", () => fail(signal.reason));
+        const promise = Promise.resolve(returned);
+        promise.then(end, fail);
+        return promise;
+      } catch (error) {
+        fail(error);
+        throw error;
+      }
+    },
+
+    async traceClusterCall({ verb, resource }, run) {
+      const parent = findParent();
+      // The lists and watches of caches, and the calls of controllers, belong to no review.
+      if (parent === undefined) return run();
+      const attributes = { "gatewright.verb": verb, "gatewright.resource": resource };
+      const span = tracer.startSpan(`${verb} ${resource}`, { kind: SpanKind.CLIENT, attributes }, parent);
+      try {
+        return await runIn(parent, span, run);
+      } catch (error) {
+        // Not the reason of the error, because another webhook can return any text as the reason.
+        if (error instanceof ClusterError && error.status > 0) {
+          span.setAttribute("http.response.status_code", error.status);
+        }
+        setError(span, getCode(error));
+        throw error;
+      } finally {
+        span.end();
+      }
+    },
+  };
+}
+
+/** Returns the parent of a review's span: the application's span for the HTTP request, or the API server's span. */
+function findCaller(headers: Review["headers"]): { parent: Context; kind: SpanKind } {
+  const remote = propagator.extract(ROOT_CONTEXT, headers, defaultTextMapGetter);
+  const remoteId = trace.getSpanContext(remote)?.traceId;
+  const localId = trace.getSpanContext(context.active())?.traceId;
+  const isLocal = localId !== undefined && localId === (remoteId ?? localId);
+  return isLocal ? { parent: context.active(), kind: SpanKind.INTERNAL } : { parent: remote, kind: SpanKind.SERVER };
+}
+
+function describeRequest({ uid, operation, resource, subResource, namespace, dryRun }: AdmissionRequest): Attributes {
+  const texts = {
+    "gatewright.uid": uid,
+    "gatewright.operation": operation,
+    "gatewright.resource": [resource.group, resource.version, resource.resource, subResource].filter(Boolean).join("/"),
+    "gatewright.namespace": namespace,
+  };
+  // A client can send long texts. A slice of such a string would keep all of it in memory.
+  const short = Object.entries(texts).filter(([, text]) => text && text.length <= MAX_LENGTH);
+  return { ...Object.fromEntries(short), "gatewright.dry_run": dryRun === true };
+}
+
+/** Returns only names of plugins, because messages, field paths and patches can contain values of the object. */
+function describeOutcome({ kind, patch, denials, changedBy = [] }: Outcome): Attributes {
+  return {
+    "gatewright.result": patch.length > 0 ? "change" : kind,
+    ...(denials.length > 0 && { "gatewright.denied_by": [...new Set(denials.map(({ plugin }) => plugin))] }),
+    ...(changedBy.length > 0 && { "gatewright.changed_by": [...changedBy] }),
+  };
+}
+
+/** Marks a span as failed. `recordException` would add the error's message, which can contain values of the object. */
+function setError(span: Span, code = "_OTHER"): void {
+  span.setAttribute("error.type", code);
+  span.setStatus({ code: SpanStatusCode.ERROR });
+}
+
+function getCode(error: unknown): string | undefined {
+  return error instanceof GatewrightError ? error.code : undefined;
+}
+
+function isThenable(value: unknown): value is PromiseLike<unknown> {
+  return typeof (value as Partial<PromiseLike<unknown>> | undefined)?.then === "function";
+}

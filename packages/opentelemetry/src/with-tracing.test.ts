@@ -1,0 +1,365 @@
+import { execFile } from "node:child_process";
+import { once } from "node:events";
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { promisify } from "node:util";
+import {
+  type AdmissionRequest,
+  createWebhooks,
+  definePlugin,
+  type ReviewContext,
+  type WebhookOptions,
+  type WebhooksOptions,
+} from "@gatewright/core";
+import { defineConfig, loadConfigFile } from "@gatewright/server";
+import { createFakeCluster } from "@gatewright/testing";
+import { context, trace } from "@opentelemetry/api";
+import { AsyncLocalStorageContextManager } from "@opentelemetry/context-async-hooks";
+import { InMemorySpanExporter, SimpleSpanProcessor, TracerProvider } from "@opentelemetry/sdk-trace";
+import { expect } from "chai";
+import { afterEach, beforeEach, describe, it } from "mocha";
+import { createRecordingLogger } from "../../core/test/log-recorder.ts";
+import { createReview, podRequest } from "../../core/test/reviews.ts";
+import { until } from "../../core/test/servers.ts";
+import { formatTree, type Receiver, setVariables, startReceiver } from "../test/receiver.ts";
+import { withTracing } from "./with-tracing.ts";
+
+const PATH = "/validate/pods.example.com";
+const TRACE_ID = "4bf92f3577b34da6a3ce929d0e0e4736";
+const PARENT_ID = "00f067aa0ba902b7";
+const TRACEPARENT = `00-${TRACE_ID}-${PARENT_ID}-01`;
+const SECRET = "hunter2";
+const on = { "v1/pods": ["CREATE"] } as const;
+
+type Handle = (context: Pick<ReviewContext, "can" | "deny" | "warn" | "audit">) => void | Promise<void>;
+const validator = (name: string, handle: Handle = () => {}) =>
+  definePlugin({ name, validate: { on, handle: (_request, handlerContext) => handle(handlerContext) } })();
+const asks: Handle = async ({ can }) => void (await can({ verb: "get", resource: "v1/secrets" }));
+const ASKED = "create authorization.k8s.io/v1/subjectaccessreviews";
+
+describe("withTracing", () => {
+  let receiver: Receiver;
+  const cleanups: (() => unknown)[] = [];
+  const set = (variables: Record<string, string>) => cleanups.push(setVariables(variables));
+  const find = (name: string) => receiver.spans.find((span) => span.name === name);
+  const toWebhooks = (plugins: WebhookOptions["plugins"]) => ({ "pods.example.com": { plugins } });
+
+  beforeEach(async () => {
+    receiver = await startReceiver();
+    cleanups.push(receiver.close);
+    set({ OTEL_EXPORTER_OTLP_ENDPOINT: receiver.httpUrl });
+  });
+  afterEach(async () => {
+    for (const cleanup of cleanups.splice(0).reverse()) await cleanup();
+  });
+
+  /** Serves webhooks in an application with `node:http`. `close` exports the spans. */
+  async function listen(options: WebhooksOptions, around = (answer: () => void) => answer()) {
+    const log = createRecordingLogger();
+    const webhooks = await createWebhooks({ ...options, cluster: () => createFakeCluster(), log });
+    const server = createServer((request, response) => around(() => webhooks.nodeHandler(request, response)));
+    await once(server.listen(0, "127.0.0.1"), "listening");
+    let closing: Promise<void> | undefined;
+    const close = () => (closing ??= webhooks.close());
+    cleanups.push(close, () => server.close().closeAllConnections());
+    const send = async (traceparent = TRACEPARENT, facts: Partial<AdmissionRequest> = {}, path = PATH) => {
+      const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}${path}`;
+      const headers = { "Content-Type": "application/json", traceparent };
+      return (await fetch(url, { method: "POST", headers, body: createReview(facts) })).text();
+    };
+    return { webhooks, log, send, close };
+  }
+  const start = (...plugins: WebhookOptions["plugins"]) => listen(withTracing({ webhooks: toWebhooks(plugins) }));
+
+  it("continues the caller's trace, with a span for each plugin and call, and none for caches", async () => {
+    const reader = definePlugin({
+      name: "reader",
+      reads: { "v1/namespaces": ({ metadata }) => metadata.name },
+      validate: {
+        on,
+        async handle(_request, { cluster }) {
+          await cluster.get("v1/namespaces", "default");
+          await cluster.get("v1/namespaces", "missing");
+        },
+      },
+    });
+    const { send, close } = await start(validator("asks", asks), reader());
+    await send();
+    await close();
+    expect(formatTree(receiver.spans, PARENT_ID)).to.deep.equal([
+      "validate pods.example.com",
+      "  plugin asks",
+      `    ${ASKED}`,
+      "  plugin reader",
+      "    get v1/namespaces",
+    ]);
+    expect(receiver.spans.map(({ traceId }) => traceId)).to.deep.equal(Array(5).fill(TRACE_ID));
+    expect(find("validate pods.example.com")).to.deep.include({
+      kind: "SERVER",
+      isError: false,
+      attributes: {
+        "gatewright.webhook": "pods.example.com",
+        "gatewright.phase": "validate",
+        "gatewright.uid": podRequest().uid,
+        "gatewright.operation": "CREATE",
+        "gatewright.resource": "v1/pods",
+        "gatewright.namespace": "default",
+        "gatewright.dry_run": false,
+        "gatewright.result": "allow",
+      },
+    });
+  });
+
+  it("keeps simultaneous reviews apart, even with equal uids and large bodies that wait", async () => {
+    const slow: Handle = (handlerContext) => delay(Math.random() * 20).then(() => asks(handlerContext));
+    const { send, close } = await start(validator("a", slow), validator("b", slow));
+    const ids = Array.from({ length: 20 }, (_, index) => String(index + 1).padStart(32, "0"));
+    const large = { object: { ...podRequest().object, padding: "x".repeat(2 ** 20) } };
+    await Promise.all(ids.map((id, index) => send(`00-${id}-${PARENT_ID}-01`, index % 5 === 0 ? large : {})));
+    await close();
+    for (const id of ids) {
+      const spans = receiver.spans.filter(({ traceId }) => traceId === id);
+      const tree = ["validate pods.example.com", "  plugin a", `    ${ASKED}`, "  plugin b", `    ${ASKED}`];
+      expect(formatTree(spans, PARENT_ID)).to.deep.equal(tree);
+    }
+  });
+
+  it("starts a trace for an invalid traceparent, and exports nothing for one that is not sampled", async () => {
+    const { send, close } = await start(validator("a"));
+    await send("nonsense");
+    await send(`00-${TRACE_ID}-${PARENT_ID}-00`);
+    await close();
+    expect(receiver.spans).to.have.length(2);
+    expect(formatTree(receiver.spans, "")).to.deep.equal(["validate pods.example.com", "  plugin a"]);
+  });
+
+  it("exports no value of an object, also not through messages, errors, patches or calls", async () => {
+    const labels = definePlugin({
+      name: "labels",
+      mutate: { on, handle: ({ object }) => void (object.metadata.labels = { [SECRET]: SECRET }) },
+    });
+    const writes = definePlugin({
+      name: "writes",
+      writes: { "v1/configmaps": ["delete"] },
+      validate: {
+        on,
+        sideEffects: "NoneOnDryRun",
+        handle: (_request, { cluster }) => cluster.delete("v1/configmaps", SECRET, { namespace: "default" }),
+      },
+    });
+    const denies = validator("denies", ({ deny, warn, audit }) => {
+      warn(SECRET);
+      audit(SECRET, SECRET);
+      deny(SECRET, { field: SECRET, reason: SECRET });
+    });
+    const throws = validator("throws", () => {
+      throw Object.assign(new Error(SECRET), { name: SECRET, code: SECRET });
+    });
+    const { send, close } = await start(labels(), writes(), denies, throws);
+    const facts = { name: SECRET, object: { kind: "Pod", metadata: { name: SECRET } }, userInfo: { username: SECRET } };
+    expect(await send(TRACEPARENT, facts)).to.contain(SECRET);
+    await send(TRACEPARENT, facts, "/mutate/pods.example.com");
+    await close();
+    expect(receiver.exports.some(({ body }) => body.includes(SECRET))).to.equal(false);
+    expect(find("validate pods.example.com")?.attributes).to.deep.include({ "gatewright.denied_by": ["denies"] });
+    expect(find("mutate pods.example.com")?.attributes).to.deep.include({ "gatewright.changed_by": ["labels"] });
+    expect(find("plugin throws")?.attributes).to.include({ "error.type": "GW_PLUGIN_ERROR" });
+    expect(find("delete v1/configmaps")?.attributes).to.include({ "http.response.status_code": "404" });
+    const failed = receiver.spans.filter(({ isError }) => isError).map(({ name }) => name);
+    expect(failed).to.have.members(["plugin throws", "plugin writes", "delete v1/configmaps"]);
+  });
+
+  it("leaves out long values that a client has sent", async () => {
+    const { send, close } = await start(validator("a"));
+    await send(TRACEPARENT, { namespace: "x".repeat(4_000) });
+    await close();
+    expect(receiver.exports[0]?.body.length).to.be.below(2_000);
+  });
+
+  it("ends the span of a handler that never ends", async () => {
+    const { send, close } = await start(validator("hangs", () => new Promise(() => {})));
+    await send(TRACEPARENT, {}, `${PATH}?timeout=1s`);
+    await close();
+    const errors = receiver.spans.map(({ attributes }) => attributes["error.type"]);
+    expect(errors).to.deep.equal(["GW_PLUGIN_TIMEOUT", "GW_PLUGIN_TIMEOUT"]);
+  });
+
+  it("calls the functions that the options already have", async () => {
+    const calls: string[] = [];
+    const { send, close } = await listen(
+      withTracing({
+        webhooks: toWebhooks([validator("a", asks)]),
+        aroundReview: (_review, next) => (calls.push("review"), next()),
+        aroundHandler: (call, next) => (calls.push("handler"), next(call.context)),
+        aroundClusterCall: (_call, next) => (calls.push("call"), next()),
+        onStart: async () => (calls.push("start"), async () => void calls.push("stop")),
+      }),
+    );
+    await send();
+    await close();
+    expect(calls).to.deep.equal(["start", "review", "handler", "call", "stop"]);
+  });
+
+  for (const protocol of ["http/protobuf", "grpc"]) {
+    it(`follows the variables for the resource and the headers with ${protocol}`, async () => {
+      set({
+        OTEL_EXPORTER_OTLP_PROTOCOL: protocol,
+        OTEL_EXPORTER_OTLP_ENDPOINT: protocol === "grpc" ? `http://${receiver.grpcAddress}` : receiver.httpUrl,
+        OTEL_EXPORTER_OTLP_HEADERS: "x-tenant=shop",
+        OTEL_SERVICE_NAME: "shop-hook",
+        OTEL_RESOURCE_ATTRIBUTES: "k8s.cluster.name=test",
+      });
+      const { send, close } = await start(validator("a"));
+      await send();
+      await close();
+      expect(receiver.exports[0]?.headers).to.include({ "x-tenant": "shop" });
+      expect(find("plugin a")?.resource).to.include({ "service.name": "shop-hook", "k8s.cluster.name": "test" });
+    });
+  }
+
+  const off = { OTEL_SDK_DISABLED: "TRUE", OTEL_TRACES_EXPORTER: "none", OTEL_TRACES_SAMPLER: "always_off" };
+  for (const [name, value] of Object.entries(off)) {
+    it(`reviews without spans with ${name}=${value}`, async () => {
+      set({ [name]: value });
+      const { send, close } = await start(validator("a", asks));
+      expect(await send()).to.contain('"allowed":true');
+      await close();
+      expect(receiver.exports).to.deep.equal([]);
+    });
+  }
+
+  it("does not start with an unsupported value", async () => {
+    set({ OTEL_TRACES_EXPORTER: "zipkin" });
+    const error = await start(validator("a")).catch(String);
+    expect(error).to.contain('OTEL_TRACES_EXPORTER is "zipkin", which is not supported: use one of otlp, none');
+  });
+
+  it("answers reviews, drops spans, and shuts down if the collector does not answer", async () => {
+    receiver.hangs = true;
+    set({ OTEL_BSP_MAX_QUEUE_SIZE: "20", OTEL_BSP_MAX_EXPORT_BATCH_SIZE: "10", OTEL_EXPORTER_OTLP_TIMEOUT: "60000" });
+    const { webhooks, log, close } = await start(validator("a"));
+    // Otherwise, the exporter would try again after the test.
+    cleanups.push(() => receiver.answer());
+    const started = performance.now();
+    for (let count = 0; count < 500; count++) await webhooks.review(PATH, podRequest());
+    await close();
+    expect(performance.now() - started).to.be.below(20_000);
+    await until("the last spans have arrived", () => receiver.spans.length >= 30);
+    expect(receiver.spans).to.have.length(30);
+    expect(log.lines.at(-1)?.message).to.equal("cannot export the last spans before the shutdown");
+  });
+
+  it("answers reviews, and warns once, if the collector is down", async () => {
+    receiver.close();
+    set({ OTEL_BSP_MAX_EXPORT_BATCH_SIZE: "1", OTEL_EXPORTER_OTLP_TIMEOUT: "100" });
+    const { send, log, close } = await start(validator("a"));
+    for (let count = 0; count < 5; count++) expect(await send()).to.contain('"allowed":true');
+    const getWarnings = () => log.lines.filter(({ message }) => message.startsWith("cannot export spans"));
+    await until("an export has failed", () => getWarnings().length > 0);
+    await close();
+    expect(getWarnings()).to.have.length(1);
+  });
+
+  it("uses the application's SDK, between its span for HTTP and the spans of a plugin", async () => {
+    const exporter = new InMemorySpanExporter();
+    trace.setGlobalTracerProvider(new TracerProvider({ spanProcessors: [new SimpleSpanProcessor({ exporter })] }));
+    context.setGlobalContextManager(new AsyncLocalStorageContextManager().enable());
+    cleanups.push(() => [trace.disable(), context.disable()]);
+    const tracer = trace.getTracer("application");
+    const own: Handle = (handlerContext) =>
+      tracer.startActiveSpan("own", (span) => Promise.resolve(asks(handlerContext)).finally(() => span.end()));
+    const caller = trace.setSpanContext(context.active(), { traceId: TRACE_ID, spanId: PARENT_ID, traceFlags: 1 });
+    const http = tracer.startSpan("POST", {}, caller);
+    const options = withTracing({ webhooks: toWebhooks([validator("a", own)]) });
+    const { send, close } = await listen(options, (answer) => context.with(trace.setSpan(caller, http), answer));
+    await send();
+    await close();
+    http.end();
+    const spans = exporter.getFinishedSpans();
+    const names = new Map(spans.map((span) => [span.spanContext().spanId, span.name]));
+    const parents = spans.map(({ name, parentSpanContext }) => [name, names.get(parentSpanContext?.spanId ?? "")]);
+    expect(Object.fromEntries(parents)).to.deep.equal({
+      POST: undefined,
+      "validate pods.example.com": "POST",
+      "plugin a": "validate pods.example.com",
+      own: "plugin a",
+      [ASKED]: "own",
+    });
+    expect(receiver.exports).to.deep.equal([]);
+  });
+
+  it("traces a server of defineConfig, also with reports", async () => {
+    const webhooks = toWebhooks([validator("a", asks)]);
+    const { send, log, close } = await listen(defineConfig(withTracing({ webhooks, cluster: {}, reports: {} })));
+    expect(log.lines.filter(({ message }) => message === "tracing with OTLP")).to.have.length(1);
+    await send();
+    await close();
+    expect(formatTree(receiver.spans, PARENT_ID)).to.deep.equal([
+      "validate pods.example.com",
+      "  plugin a",
+      `    ${ASKED}`,
+    ]);
+  });
+
+  describe("in gatewright.yaml", () => {
+    const importPlugin = (name: string) => import(name);
+    async function writeConfig(keys: object): Promise<string> {
+      const folder = await mkdtemp(join(tmpdir(), "gatewright-tracing-"));
+      cleanups.push(() => rm(folder, { recursive: true }));
+      const plugin = `import { definePlugin } from "@gatewright/core";
+        export default definePlugin({ name: "a", validate: { on: { "v1/pods": ["CREATE"] }, handle() {} } });`;
+      await writeFile(join(folder, "a.mjs"), plugin);
+      const file = join(folder, "gatewright.yaml");
+      await writeFile(
+        file,
+        JSON.stringify({ webhooks: { "pods.example.com": { plugins: [{ plugin: "./a.mjs" }] } }, ...keys }),
+      );
+      return file;
+    }
+
+    it("traces a server with the key tracing", async () => {
+      const { send, close } = await listen(
+        await loadConfigFile(await writeConfig({ tracing: true }), { importPlugin }),
+      );
+      await send();
+      await close();
+      expect(formatTree(receiver.spans, PARENT_ID)).to.deep.equal(["validate pods.example.com", "  plugin a"]);
+    });
+
+    it("rejects the key if the package is not installed, and in defineConfig", async () => {
+      const file = await writeConfig({ tracing: true });
+      const program = `await (await import("${import.meta.resolve("@gatewright/server")}")).loadConfigFile(process.argv[1])`;
+      const args = ["--input-type=module", "--eval", program, file];
+      const error = await promisify(execFile)(process.execPath, args, { cwd: dirname(file) }).catch(String);
+      expect(error).to.match(/tracing: the package "@gatewright\/opentelemetry" is not installed/);
+      const config = { webhooks: toWebhooks([validator("a")]), tracing: true };
+      expect(() => defineConfig(config)).to.throw("write defineConfig(withTracing({ … }))");
+    });
+
+    /** Returns the packages of OpenTelemetry that a new process loads for a server and a review. */
+    async function listPackages(keys: object): Promise<string[]> {
+      const program = `
+        import { registerHooks } from "node:module";
+        const names = new Set();
+        registerHooks({ load: (url, context, next) => (names.add(/.*\\/(@?opentelemetry\\/[^/]+)/.exec(url)?.[1]), next(url, context)) });
+        const { createWebhooks } = await import("@gatewright/core");
+        const { loadConfigFile } = await import("@gatewright/server");
+        const webhooks = await createWebhooks(await loadConfigFile(process.argv[1]));
+        await webhooks.review("${PATH}", ${JSON.stringify(podRequest())});
+        await webhooks.close();
+        console.log(JSON.stringify([...names].filter(Boolean)));`;
+      const args = ["--input-type=module", "--eval", program, await writeConfig({ log: "silent", ...keys })];
+      const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: import.meta.dirname });
+      return JSON.parse(stdout) as string[];
+    }
+
+    it("loads nothing of OpenTelemetry without the key, except the API that prom-client needs", async () => {
+      expect(await listPackages({})).to.deep.equal(["@opentelemetry/api"]);
+      expect(await listPackages({ tracing: true })).to.include("@opentelemetry/sdk-trace");
+    });
+  });
+});
