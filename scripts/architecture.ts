@@ -12,6 +12,7 @@ export const coreFolders = [
   "pipeline",
   "reconcile",
   "admission",
+  "conversion",
   "webhook",
   "plugin",
   "cluster",
@@ -21,4 +22,4 @@ export const coreFolders = [
 ] as const;
 
 /** The folders of core with the review and the plugin interface. They also run in browsers. */
-export const reviewFolders = ["admission", "webhook", "plugin", "patch", "k8s"] as const;
+export const reviewFolders = ["admission", "conversion", "webhook", "plugin", "patch", "k8s"] as const;

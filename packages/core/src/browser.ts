@@ -6,6 +6,7 @@ export { createReviewers, type Reviewer, type ReviewOptions } from "./admission/
 export { callMutatingWebhooks } from "./admission/admission-order.ts";
 export { formatDenial } from "./admission/handler-context.ts";
 export type { Outcome } from "./admission/outcome.ts";
+export { defineConversion } from "./conversion/define-conversion.ts";
 export { ClusterError, ConfigurationError, GatewrightError } from "./errors.ts";
 export type { AdmissionRequest } from "./k8s/admission-review.ts";
 export { builtinResources } from "./k8s/builtin-resources.ts";

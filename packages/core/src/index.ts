@@ -24,6 +24,16 @@ export type {
   WriteOptions,
 } from "./cluster/connection.ts";
 export {
+  type Conversion,
+  type ConversionDefinition,
+  type ConvertedObject,
+  defineConversion,
+  type ObjectInVersion,
+  type VersionConverter,
+  type VersionOf,
+} from "./conversion/define-conversion.ts";
+export type { ConversionEndpoint } from "./conversion/endpoint.ts";
+export {
   ClusterError,
   type ClusterErrorDetails,
   type ConfigMistake,

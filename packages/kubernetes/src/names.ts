@@ -10,6 +10,8 @@ export interface RegistrationAccess {
   readonly deployment?: { readonly name: string; readonly namespace?: string };
   /** The Service that the API server calls. @default the Service `name` */
   readonly service?: { readonly name: string; readonly namespace?: string };
+  /** `conversions` of `describeServer`. The server may change only their CustomResourceDefinitions. @default none */
+  readonly conversions?: readonly { readonly crd: string }[] | undefined;
 }
 
 /** The options of `selfManagedCertificate` that determine its RBAC rules. */

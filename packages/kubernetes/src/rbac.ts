@@ -23,6 +23,13 @@ export function registrationPolicyRules(options: RegistrationAccess = {}): {
   const { name, deployment, service } = getRegistrationNames(options);
   const group = ["admissionregistration.k8s.io"] as const;
   const kinds = ["mutatingwebhookconfigurations", "validatingwebhookconfigurations"];
+  const crds = (options.conversions ?? []).map(({ crd }) => crd);
+  const crdRule: PolicyRule = {
+    apiGroups: ["apiextensions.k8s.io"],
+    resources: ["customresourcedefinitions"],
+    verbs: [...READ, "update", "patch"],
+    resourceNames: crds,
+  };
   return {
     cluster: [
       ...kinds.flatMap((kind): PolicyRule[] => [
@@ -45,6 +52,8 @@ export function registrationPolicyRules(options: RegistrationAccess = {}): {
       // Not in the Role, which an uninstall can delete before these objects.
       { apiGroups: [""], resources: ["services"], verbs: READ, resourceNames: [service] },
       { apiGroups: [""], resources: ["serviceaccounts"], verbs: READ, resourceNames: [deployment] },
+      // A rule without names would allow all CustomResourceDefinitions.
+      ...(crds.length === 0 ? [] : [crdRule]),
     ],
     namespace: [
       // In a Role, this rule allows only the Role's own namespace. kustomize can change the namespace of a Role, but

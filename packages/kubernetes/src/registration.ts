@@ -2,6 +2,17 @@
 export { toApplyPatch } from "./client/apply-patch.ts";
 export { checkCustomResources } from "./registration/check-custom-resources.ts";
 export {
+  CONVERSIONS_STAY,
+  type ConversionOptions,
+  CRDS,
+  findConversionConflict,
+  findUnknownVersions,
+  type LiveCrd,
+  listConvertedCrds,
+  toConversionPatch,
+  writeConversion,
+} from "./registration/conversion-webhooks.ts";
+export {
   createRolloutCheck,
   DEPLOYMENTS,
   isUnregistered,

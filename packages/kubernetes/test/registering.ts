@@ -86,6 +86,7 @@ export async function startRegistering(given: RegisteringOptions): Promise<Regis
     {
       connection: async () => connection,
       endpoints,
+      conversions: [],
       port: 8443,
       certificate: source,
       log,

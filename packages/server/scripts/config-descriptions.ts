@@ -109,6 +109,8 @@ const descriptions: Readonly<Record<string, string>> = {
     "Additional ingress rules of the NetworkPolicy. The names of the ports are https and metrics. Default: the namespace monitoring can call the port metrics.",
   "deployment.networkPolicy.egress":
     "Additional egress rules of the NetworkPolicy. Default: only the services that plugins declare in connects.",
+  conversions:
+    "Files or packages whose default export is the result of defineConversion(), one for each custom resource. Default: none.",
   maxRequestBytes: "Maximum size of a request body. The server refuses larger ones with status 413.",
   shutdown: "Timeouts of the server's shutdown. Default: see its keys.",
   "shutdown.gracePeriodSeconds":

@@ -20,6 +20,7 @@ export {
 } from "./admission/requests.ts";
 export type { AdmissionError, AdmissionRecord, WebhookPatch } from "./admission/result.ts";
 export type { UserOptions } from "./admission/requests.ts";
+export { assertRoundTrip } from "./assert-round-trip.ts";
 export type {
   AllowCase,
   CaseWebhookOptions,
@@ -44,6 +45,7 @@ export type {
   ConfigSchema,
   StandardConfigSchema,
   StandardResult,
+  Conversion,
   ErrorCode,
   KubernetesObject,
   NonResourceAttributes,
@@ -57,4 +59,4 @@ export type {
 } from "@gatewright/core";
 export { createFakeCluster, type FakeClusterOptions, type FakeCustomResource } from "@gatewright/simulator/cluster";
 export { setDefaultRequests } from "@gatewright/core/k8s";
-export { createPipeline, type Pipeline, type PipelineOptions } from "@gatewright/core/review";
+export { convertObject, createPipeline, type Pipeline, type PipelineOptions } from "@gatewright/core/review";

@@ -1,4 +1,5 @@
 /** Validates the options of a server and of its plugins without starting them, for example in a configuration file. */
+export { validateConversions } from "../conversion/validate-conversions.ts";
 export { createIssue, toJsonPointer } from "../errors.ts";
 export { missingCluster } from "../pipeline/open-cluster.ts";
 export { isPlugin } from "../plugin/define-plugin.ts";

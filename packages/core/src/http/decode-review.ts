@@ -1,6 +1,7 @@
 import type { TooComplex } from "../admission/reviewer.ts";
 import { BadRequestError } from "../errors.ts";
 import type { AdmissionObject, AdmissionRequest, AdmissionReviewVersion } from "../k8s/admission-review.ts";
+import type { ConversionRequest, ConversionReview } from "../k8s/conversion-review.ts";
 import { isEqualData, isRecord, type KubernetesObject } from "../k8s/object.ts";
 import { type IntegerDigits, isLargeInteger, parseJson } from "../patch/json-patch.ts";
 
@@ -46,16 +47,7 @@ const CONTAINER_BYTES = 400;
  * @throws BadRequestError with status 400, or 413 for more values than an API server sends
  */
 export function decodeReview(body: Buffer): DecodedReview {
-  // Smaller bodies cannot have so many values.
-  const values = body.length > MAX_VALUES ? countValues(body) : 0;
-  // Parsed JSON can take 20 times as much memory as its text.
-  if (values > MAX_SENT_VALUES) throw new BadRequestError(413, "the body has too many values");
-  const text = body.toString();
-  let review = parse(text, JSON.parse);
-  const { isDeep, largeIntegers, containers } = inspectJson(review);
-  let digits: IntegerDigits = new Map();
-  const hasTooMany = largeIntegers > MAX_LARGE_INTEGERS;
-  if (largeIntegers > 0 && !hasTooMany) ({ value: review, digits } = parse(text, parseJson));
+  const { review, digits, memory, values, isDeep, hasTooMany } = parseBody(body);
   const { apiVersion, kind, request } = isRecord(review) ? review : {};
   if (kind !== "AdmissionReview") throw badRequest("the body is not an AdmissionReview");
   if (apiVersion !== "admission.k8s.io/v1" && apiVersion !== "admission.k8s.io/v1beta1") {
@@ -70,7 +62,6 @@ export function decodeReview(body: Buffer): DecodedReview {
     const value = (request[field] ??= null);
     if (value !== null && !isRecord(value)) throw badRequest(`${field} must be an object or null`);
   }
-  const memory = 3 * body.length + CONTAINER_BYTES * containers;
   const decoded: DecodedReview = { apiVersion, request, digits, memory };
   const maxValues = request.operation === "UPDATE" ? MAX_UPDATE_VALUES : MAX_VALUES;
   const problem = isDeep
@@ -81,6 +72,73 @@ export function decodeReview(body: Buffer): DecodedReview {
         ? `${MAX_LARGE_INTEGERS} large integers`
         : undefined;
   return problem === undefined ? decoded : withoutObjects(decoded, problem);
+}
+
+export interface DecodedConversionReview extends Pick<DecodedReview, "digits" | "memory"> {
+  readonly apiVersion: ConversionReview["apiVersion"];
+  readonly request: ConversionRequest;
+  /** Returns the limit that an object of the request exceeds, such as `1000 levels`. */
+  findExceededLimit(object: KubernetesObject): string | undefined;
+}
+
+/** Maximum number of JSON values in each object of a ConversionReview. The review of an UPDATE has two objects. */
+const MAX_CONVERTED_VALUES = MAX_UPDATE_VALUES / 2;
+
+/**
+ * Parses the body of an HTTP request as a ConversionReview of `apiextensions.k8s.io/v1` or `v1beta1`.
+ *
+ * @throws BadRequestError with status 400, or 413 for too many values
+ */
+export function decodeConversionReview(body: Buffer): DecodedConversionReview {
+  const { review, digits, memory, values, isDeep, hasTooMany } = parseBody(body);
+  const { apiVersion, kind, request } = isRecord(review) ? review : {};
+  if (kind !== "ConversionReview") throw badRequest("the body is not a ConversionReview");
+  if (apiVersion !== "apiextensions.k8s.io/v1" && apiVersion !== "apiextensions.k8s.io/v1beta1") {
+    throw badRequest("apiVersion must be apiextensions.k8s.io/v1 or apiextensions.k8s.io/v1beta1");
+  }
+  if (hasTooMany) throw new BadRequestError(413, `the body has more than ${MAX_LARGE_INTEGERS} large integers`);
+  const { uid, desiredAPIVersion, objects } = isRecord(request) ? request : {};
+  if (typeof uid !== "string" || typeof desiredAPIVersion !== "string") {
+    throw badRequest("the ConversionReview has no request");
+  }
+  expectName("uid", uid);
+  expectName("desiredAPIVersion", desiredAPIVersion);
+  if (!Array.isArray(objects) || !objects.every(isObject)) {
+    throw badRequest("objects must be a list of objects with apiVersion and kind");
+  }
+  return {
+    apiVersion,
+    request: { uid, desiredAPIVersion, objects },
+    digits,
+    memory,
+    findExceededLimit(object) {
+      if (isDeep && inspectJson(object).isDeep) return `${MAX_LEVELS} levels`;
+      const isLarge =
+        values > MAX_CONVERTED_VALUES && countValues(Buffer.from(JSON.stringify(object))) > MAX_CONVERTED_VALUES;
+      return isLarge ? `${MAX_CONVERTED_VALUES} values` : undefined;
+    },
+  };
+}
+
+function isObject(value: unknown): value is KubernetesObject {
+  if (!isRecord(value) || !isRecord(value["metadata"] ?? {})) return false;
+  return typeof value["apiVersion"] === "string" && typeof value["kind"] === "string";
+}
+
+/** Parses a body, and measures it. If it `hasTooMany` large integers, they are rounded. */
+function parseBody(body: Buffer) {
+  // Smaller bodies cannot have so many values.
+  const values = body.length > MAX_VALUES ? countValues(body) : 0;
+  // Parsed JSON can take 20 times as much memory as its text.
+  if (values > MAX_SENT_VALUES) throw new BadRequestError(413, "the body has too many values");
+  const text = body.toString();
+  let review = parse(text, JSON.parse);
+  const { isDeep, largeIntegers, containers } = inspectJson(review);
+  let digits: IntegerDigits = new Map();
+  const hasTooMany = largeIntegers > MAX_LARGE_INTEGERS;
+  if (largeIntegers > 0 && !hasTooMany) ({ value: review, digits } = parse(text, parseJson));
+  const memory = 3 * body.length + CONTAINER_BYTES * containers;
+  return { review, digits, memory, values, isDeep, hasTooMany };
 }
 
 /** Removes objects that are too complex for plugins from a review. `limit` is the limit that the objects exceed. */

@@ -1,11 +1,11 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { Router } from "@koa/router";
 import Koa, { type Context, type Middleware } from "koa";
-import { countRefusal, createReviewRoute, type ReviewHandler, type ReviewRouteOptions } from "./review-route.ts";
+import { countRefusal, createReviewRoute, type PathHandler, type ReviewRouteOptions } from "./review-route.ts";
 
 export interface HttpHandlerOptions extends ReviewRouteOptions {
   /** Returns the function that reviews the requests of a webhook's path; undefined for other paths. */
-  findHandler(path: string): ReviewHandler | undefined;
+  findHandler(path: string): PathHandler | undefined;
   /** Koa middleware that runs before every request. @default none */
   middleware?: readonly Middleware[] | undefined;
   /** Returns why the server is not ready; empty if it is ready. */

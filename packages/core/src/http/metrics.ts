@@ -10,6 +10,15 @@ const BUCKETS = [0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.1
  */
 export type Metrics = ReturnType<typeof createMetrics>;
 
+export function createDurationHistogram<Label extends string>(
+  registry: Registry,
+  name: string,
+  help: string,
+  labelNames: Label[],
+): Histogram<Label> {
+  return new Histogram({ name: `gatewright_${name}`, help, labelNames, registers: [registry], buckets: BUCKETS });
+}
+
 /** Creates the metrics of one webhook server. If a process runs several servers, each server has its own metrics. */
 export function createMetrics() {
   const registry = new Registry();
@@ -17,7 +26,7 @@ export function createMetrics() {
   const counter = <Label extends string>(name: string, help: string, labelNames: Label[] = []) =>
     new Counter({ name: `gatewright_${name}`, help, labelNames, registers });
   const histogram = <Label extends string>(name: string, help: string, labelNames: Label[]) =>
-    new Histogram({ name: `gatewright_${name}`, help, labelNames, registers, buckets: BUCKETS });
+    createDurationHistogram(registry, name, help, labelNames);
   return {
     /** Other parts of the server, and the plugins, add their metrics to this registry. */
     registry,

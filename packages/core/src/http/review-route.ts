@@ -6,8 +6,10 @@ import type { Outcome } from "../admission/outcome.ts";
 import type { ReviewOptions } from "../admission/reviewer.ts";
 import { BadRequestError } from "../errors.ts";
 import type { AdmissionRequest, AdmissionReview } from "../k8s/admission-review.ts";
+import type { ConversionReview } from "../k8s/conversion-review.ts";
 import { limitErrors, type Logger } from "../logger.ts";
 import { Buffers, DEFAULT_MAX_REQUEST_BYTES, readBody } from "./body.ts";
+import type { ConversionHandler } from "./conversion-handler.ts";
 import { decodeReview } from "./decode-review.ts";
 import { formatPluginErrors, toAdmissionResponse, toAdmissionReview } from "./encode-review.ts";
 import { createGates } from "./gate.ts";
@@ -20,6 +22,9 @@ export type ReviewHandler = (
   options: ReviewOptions,
   headers?: IncomingHttpHeaders,
 ) => Promise<Outcome>;
+
+/** Answers the requests for one URL path. */
+export type PathHandler = ReviewHandler | ConversionHandler;
 
 export interface ReviewRouteOptions {
   /** @default 20 MiB */
@@ -34,8 +39,8 @@ export interface ReviewRouteOptions {
 
 interface Answer {
   readonly status: number;
-  /** An AdmissionReview, or the text of an error. */
-  readonly body: AdmissionReview | string;
+  /** An AdmissionReview, a ConversionReview, or the text of an error. */
+  readonly body: AdmissionReview | ConversionReview | string;
 }
 
 /** Status that middleware sees if the client has closed its connection before the review. nginx logs the same. */
@@ -52,12 +57,13 @@ export function createReviewRoute(options: ReviewRouteOptions) {
   const passGate = createGates();
 
   /** Returns undefined if the client has closed its connection. */
-  async function readAndReview(ctx: Context, handler: ReviewHandler): Promise<Answer | undefined> {
+  async function readAndReview(ctx: Context, handler: PathHandler): Promise<Answer | undefined> {
     const { req, res, path } = ctx;
     const deadline = performance.now() + parseTimeout(req.url);
     if (req.method !== "POST") {
       ctx.set("Allow", "POST");
-      const message = `${req.method} is not allowed: send an AdmissionReview with POST`;
+      const expected = "convert" in handler ? "a ConversionReview" : "an AdmissionReview";
+      const message = `${req.method} is not allowed: send ${expected} with POST`;
       throw new BadRequestError(405, message);
     }
     authorize(req, path);
@@ -67,6 +73,7 @@ export function createReviewRoute(options: ReviewRouteOptions) {
     res.once("close", () => (body = undefined));
     return passGate(body.length, async (addMemory) => {
       if (body === undefined) return undefined;
+      if ("convert" in handler) return { status: 200, body: await handler.convert(body, deadline, addMemory) };
       const { apiVersion, request, memory, digits, tooComplex } = decodeReview(body);
       addMemory(memory);
       const timeoutMs = deadline - performance.now();
@@ -78,7 +85,7 @@ export function createReviewRoute(options: ReviewRouteOptions) {
   }
 
   const latest = new WeakMap<Socket, ServerResponse>();
-  return async (ctx: Context, handler: ReviewHandler): Promise<void> => {
+  return async (ctx: Context, handler: PathHandler): Promise<void> => {
     const { req, res, path } = ctx;
     const { socket } = req;
     // An API server sends the next request after the last answer. Others could send any number of requests, and

@@ -77,6 +77,12 @@ export interface PipelineOptions {
   started?: Promise<void> | undefined;
   /** Namespace and identity for the Leases of plugins with `reconcile`. */
   leaderElection?: LeaderElectionOptions | undefined;
+  /**
+   * Resources that this server converts, such as `example.com/widgets`. Their caches do not count for `unready`,
+   * because the API server can fill them only through a ready server.
+   * @default none
+   */
+  convertedResources?: readonly string[] | undefined;
   /** @default silentLogger */
   log?: Logger;
   /** @default none */
@@ -116,6 +122,7 @@ export async function createPipeline(options: PipelineOptions): Promise<Pipeline
     await closeAll(plugins);
     await cluster.close();
   };
+  const isConverted = (key: string) => options.convertedResources?.includes(key.replace(/\/[^/]+\//, "/"));
   let closing: Promise<void> | undefined;
   return {
     reviewers: createReviewers(webhooks, observer, cluster.backend?.connection),
@@ -125,7 +132,7 @@ export async function createPipeline(options: PipelineOptions): Promise<Pipeline
     optionalResources: plugins.flatMap(({ access }) =>
       [...access.reads.values()].filter(({ optional }) => optional).map(({ resource }) => resource),
     ),
-    unready: createReadiness(plugins, cluster.staleReads),
+    unready: createReadiness(plugins, (access) => cluster.staleReads(access).filter((key) => !isConverted(key))),
     reconcile: reconciling.reconcile,
     stopReconciling: reconciling.close,
     close: () => (closing ??= close()),

@@ -1,6 +1,7 @@
 import { createServer as createHttpsServer } from "node:https";
 import { limitConnections, listen } from "../http/listen.ts";
 import { closeNow, createShutdown } from "./shutdown.ts";
+import type { ConversionEndpoint } from "../conversion/endpoint.ts";
 import { BadRequestError } from "../errors.ts";
 import type { Logger } from "../logger.ts";
 import type { PolicyRule } from "../k8s/resource.ts";
@@ -29,6 +30,8 @@ export interface Server {
   readonly caFile: string | undefined;
   /** The mutating and validating phases of all webhooks, with the fields for their registration. */
   readonly endpoints: readonly WebhookEndpoint[];
+  /** The conversion webhooks, with the fields for their registration. */
+  readonly conversions: readonly ConversionEndpoint[];
   /** RBAC rules that the plugins need. */
   readonly policyRules: readonly PolicyRule[];
   /** More RBAC rules, for a Role in each of these namespaces. They allow `reads` with `cache: false` and `namespaces`. */
@@ -158,6 +161,7 @@ export async function createServer(options: ServerOptions): Promise<Server> {
     registration = await options.registration?.({
       connection: cluster.connection,
       endpoints,
+      conversions: webhooks.conversions,
       port: boundPort,
       certificate: source,
       log,
@@ -174,6 +178,7 @@ export async function createServer(options: ServerOptions): Promise<Server> {
       url,
       caFile,
       endpoints,
+      conversions: webhooks.conversions,
       log,
       metricsPort: scrapes.port,
       policyRules: pipeline.policyRules,

@@ -1,4 +1,5 @@
 import type { Outcome } from "../admission/outcome.ts";
+import type { ConversionEndpoint } from "../conversion/endpoint.ts";
 import { BadRequestError, ConfigurationError, createIssue } from "../errors.ts";
 import { createHttpHandler, type HttpHandler } from "../http/http-handler.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
@@ -22,6 +23,8 @@ export type WebhooksOptions = Omit<ServerOptions, (typeof SERVER_OPTIONS)[number
 export interface Webhooks extends HttpHandler {
   /** The mutating and validating phases of all webhooks, with the fields for their registration. */
   readonly endpoints: readonly WebhookEndpoint[];
+  /** The conversion webhooks, with the fields for their registration. */
+  readonly conversions: readonly ConversionEndpoint[];
   /** RBAC rules that the plugins need. */
   readonly policyRules: readonly PolicyRule[];
   /** More RBAC rules, for a Role in each of these namespaces. They allow `reads` with `cache: false` and `namespaces`. */
@@ -76,6 +79,7 @@ export async function createWebhooks(options: WebhooksOptions): Promise<Webhooks
   return {
     ...handler,
     endpoints: webhooks.endpoints,
+    conversions: webhooks.conversions,
     policyRules: pipeline.policyRules,
     namespacedPolicyRules: pipeline.namespacedPolicyRules,
     metricsPort: scrapes.port,

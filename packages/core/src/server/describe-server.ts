@@ -1,3 +1,6 @@
+import { type ConversionEndpoint, toConversionEndpoint } from "../conversion/endpoint.ts";
+import { validateConversions } from "../conversion/validate-conversions.ts";
+import { ConfigurationError } from "../errors.ts";
 import { silentLogger } from "../logger.ts";
 import type { PolicyRule } from "../k8s/resource.ts";
 import { namespacedPolicyRules, policyRules } from "../webhook/rbac.ts";
@@ -18,6 +21,8 @@ export interface ServerDescription {
    * order.
    */
   readonly endpoints: readonly WebhookEndpoint[];
+  /** The conversion webhooks, with the fields for their registration. */
+  readonly conversions: readonly ConversionEndpoint[];
   /** RBAC rules that the plugins need. */
   readonly policyRules: readonly PolicyRule[];
   /** More RBAC rules, for a Role in each of these namespaces. They allow `reads` with `cache: false` and `namespaces`. */
@@ -34,16 +39,20 @@ export interface ServerDescription {
  * Returns the webhook endpoints and RBAC rules of a server without starting the server. Use this function to generate
  * manifests or documentation.
  *
- * @throws ConfigurationError with all mistakes in webhooks and plugins.
+ * @throws ConfigurationError with all mistakes in webhooks and plugins, or in conversions.
  */
 export async function describeServer({
   webhooks,
+  conversions = [],
   cluster,
-}: Pick<ServerOptions, "webhooks" | "cluster">): Promise<ServerDescription> {
+}: Pick<ServerOptions, "webhooks" | "conversions" | "cluster">): Promise<ServerDescription> {
+  const issues = validateConversions(conversions);
+  if (issues.length > 0) throw new ConfigurationError(issues);
   const loaded = await loadWebhooks(webhooks, silentLogger);
   const plugins = loaded.flatMap((webhook) => webhook.plugins);
   return {
     endpoints: loaded.flatMap(listEndpoints),
+    conversions: conversions.map(toConversionEndpoint),
     policyRules: policyRules(plugins, cluster !== undefined, readsNamespaces(loaded)),
     namespacedPolicyRules: namespacedPolicyRules(plugins),
     reads: [...new Set(plugins.flatMap(({ access }) => [...access.reads.keys()]))],

@@ -1,4 +1,5 @@
 import type { Registry } from "prom-client";
+import type { Conversion } from "../conversion/define-conversion.ts";
 import type { LabelSelector } from "../k8s/label-selector.ts";
 import type { ClientCertificateOptions } from "../tls/client-auth.ts";
 import type { TlsOptions } from "../tls/open-certificate.ts";
@@ -36,6 +37,11 @@ export interface StartedPlugins {
 export interface ServerOptions {
   /** Webhooks by name: `{ "pods.example.com": { plugins: [noHostNetwork()] } }`. */
   webhooks: Readonly<Record<string, WebhookOptions>>;
+  /**
+   * Results of `defineConversion`, one for each custom resource with several versions.
+   * @default none
+   */
+  conversions?: readonly Conversion[];
   /**
    * The `namespaceSelector` of webhooks and admission policies outside of this server, by their names. Plugins get them
    * in `namespaceSelectors`, so that namespace-tenancy also protects their labels.

@@ -1,5 +1,6 @@
 import type { Registry } from "prom-client";
 import type { ClusterConnection } from "../cluster/connection.ts";
+import type { ConversionEndpoint } from "../conversion/endpoint.ts";
 import type { Logger } from "../logger.ts";
 import type { CertificateSource } from "../tls/certificate-source.ts";
 import type { WebhookEndpoint } from "../webhook/endpoint.ts";
@@ -17,6 +18,8 @@ export interface RegistrationContext {
   connection(): Promise<ClusterConnection>;
   /** All phases of all webhooks, in the configured order. */
   readonly endpoints: readonly WebhookEndpoint[];
+  /** The conversion webhooks, with the fields for their registration. */
+  readonly conversions: readonly ConversionEndpoint[];
   /** The port on which the server listens for reviews. */
   readonly port: number;
   readonly certificate: CertificateSource;

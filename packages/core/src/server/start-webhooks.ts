@@ -1,10 +1,12 @@
 import type { AddressInfo } from "node:net";
+import { type ConversionEndpoint, toConversionEndpoint } from "../conversion/endpoint.ts";
+import { createConversionHandlers } from "../http/conversion-handler.ts";
 import { recordDenials } from "../http/denial-events.ts";
 import { createHandlerObserver, withMetricsAndLog } from "../http/metrics-and-log.ts";
 import { listenForScrapes } from "../http/metrics-listener.ts";
 import { createMetrics, type Metrics } from "../http/metrics.ts";
 import { answerReachabilityCheck, REACHABILITY_PATH } from "../http/reachability.ts";
-import type { ReviewHandler } from "../http/review-route.ts";
+import type { PathHandler, ReviewHandler } from "../http/review-route.ts";
 import { type LazyConnection, shareConnection } from "../pipeline/open-cluster.ts";
 import { createPipeline, type Pipeline } from "../pipeline/pipeline.ts";
 import { createLogger } from "./create-logger.ts";
@@ -19,8 +21,9 @@ export interface StartedWebhooks extends StartedPlugins {
   /** The connection that the plugins, the certificate and the registration share. */
   readonly cluster: LazyConnection;
   readonly pipeline: Pipeline;
+  readonly conversions: readonly ConversionEndpoint[];
   /** Returns the function that reviews the requests for a URL path; undefined for other paths. */
-  findHandler(path: string): ReviewHandler | undefined;
+  findHandler(path: string): PathHandler | undefined;
   /** Returns the plugins that are not ready, as `plugin quota`. */
   unready(): Promise<string[]>;
   close(): Promise<void>;
@@ -38,11 +41,13 @@ export async function startWebhooks(
   validateOptions(options);
   const { log: logOption = "info", webhooks, leaderElection, aroundReview } = options;
   const log = typeof logOption === "string" ? createLogger(logOption) : logOption;
+  const { conversions = [] } = options;
   const metrics = createMetrics();
   const cluster = shareConnection(options.cluster);
   const pipeline = await createPipeline({
     webhooks,
     otherNamespaceSelectors: options.otherNamespaceSelectors,
+    convertedResources: conversions.map(({ resource }) => resource),
     leaderElection,
     started,
     log: limitSelfTestLog(log),
@@ -57,6 +62,7 @@ export async function startWebhooks(
   for (const [path, reviewer] of pipeline.reviewers) {
     handlers.set(path, withMetricsAndLog(reviewer, metrics, log, around));
   }
+  const conversionHandlers = createConversionHandlers(conversions, metrics, log);
   const running: StartedPlugins = {
     log,
     registry: metrics.registry,
@@ -81,7 +87,8 @@ export async function startWebhooks(
     metrics,
     cluster,
     pipeline,
-    findHandler: (path) => handlers.get(path),
+    conversions: conversions.map(toConversionEndpoint),
+    findHandler: (path) => handlers.get(path) ?? conversionHandlers.get(path),
     unready: async () => (await pipeline.unready()).map((name) => `plugin ${name}`),
     async close() {
       try {

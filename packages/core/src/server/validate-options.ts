@@ -1,3 +1,4 @@
+import { validateConversions } from "../conversion/validate-conversions.ts";
 import { ConfigurationError, createIssue } from "../errors.ts";
 import { isRecord } from "../k8s/object.ts";
 import { callback, closed, name, text, validateSchema } from "../plugin/validate-schema.ts";
@@ -87,6 +88,7 @@ const optionsSchema = {
     ...serverSchemas,
     // `loadWebhooks` checks the webhooks.
     webhooks: {},
+    conversions: {},
     cluster: {},
     aroundReview: callback,
     registration: { ...callback, errorMessage: "must be the result of registerWebhooks()" },
@@ -112,7 +114,7 @@ export function validateOptions(options: ServerOptions): void {
     ...(typeof tls === "function" && { tls: undefined }),
     ...(isLogger && { log: undefined }),
   };
-  const issues = validateSchema(optionsSchema, data, "");
+  const issues = [...validateSchema(optionsSchema, data, ""), ...validateConversions(options.conversions)];
   const isConnection = isRecord(cluster) && typeof cluster["list"] === "function";
   if (cluster !== undefined && typeof cluster !== "function" && !isConnection) {
     const message = "must be a connection, or a function that creates one: () => connectCluster()";

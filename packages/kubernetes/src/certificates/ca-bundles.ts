@@ -1,5 +1,6 @@
 import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
 import { type ClientConfig, getCalledHost } from "../registration/called-host.ts";
+import { CRDS, type LiveCrd, withoutSchemas } from "../registration/conversion-webhooks.ts";
 import { CONFIGURATIONS } from "../registration/webhook-configurations.ts";
 
 type Configuration = KubernetesObject & {
@@ -37,4 +38,27 @@ export async function registeredBundles(
       }))
       .filter(({ host }) => hosts.includes(host)),
   );
+}
+
+/**
+ * Returns all CustomResourceDefinitions whose conversion webhook calls a server, even if another tool registered it.
+ *
+ * @param hosts - the server's host names, such as `gatewright.default.svc`
+ * @throws ClusterError if the CustomResourceDefinitions cannot be listed.
+ */
+export async function conversionBundles(
+  connection: Pick<ClusterConnection, "list">,
+  hosts: readonly string[],
+): Promise<RegisteredBundle[]> {
+  const { items } = await connection.list(CRDS, { transform: withoutSchemas, timeoutMs: 60_000 });
+  return (items as readonly LiveCrd[])
+    .map(({ metadata, spec }) => {
+      const { clientConfig = {} } = spec?.conversion?.webhook ?? {};
+      return {
+        where: `CustomResourceDefinition ${metadata?.name ?? ""}`,
+        host: getCalledHost(clientConfig),
+        caBundle: Buffer.from(clientConfig.caBundle ?? "", "base64").toString(),
+      };
+    })
+    .filter(({ host }) => hosts.includes(host));
 }

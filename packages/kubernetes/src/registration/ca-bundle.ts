@@ -19,7 +19,7 @@ import { type LiveConfigurations, readConfigurations } from "./write-configurati
 export const OVERLAP_MS = 600_000;
 
 /** Annotation on a webhook configuration with the time at which a replica has added its CA to the `caBundle`. */
-const ADDED = "gatewright.dev/ca-added";
+export const ADDED = "gatewright.dev/ca-added";
 
 /** Returns whether a registered webhook calls the server with the given Service or URL. */
 export function isCallTo({ clientConfig }: Partial<RegisteredWebhook>, { service, url }: WebhookClient): boolean {
@@ -78,6 +78,11 @@ function decodeCaBundle(caBundle: string | undefined): string {
   return Buffer.from(caBundle ?? "", "base64").toString();
 }
 
+/** Returns the PEM with the CAs of a registered `caBundle`, which is in base64, and those of the PEM `own`. */
+export function addCas(caBundle: string | undefined, own: string): string {
+  return [...new Set([...parseCas(decodeCaBundle(caBundle)), ...parseCas(own)])].join("");
+}
+
 /** Returns the registered webhooks whose `caBundle` does not verify this server's certificate. */
 export function findUntrusting(
   live: LiveConfiguration | undefined,
@@ -110,7 +115,7 @@ export async function addOwnCa(
   settings: RegistrationSettings,
   certificate: CertificateSource,
 ): Promise<void> {
-  const own = parseCas(certificate.caBundle?.() ?? "");
+  const own = certificate.caBundle?.() ?? "";
   const live = await readConfigurations(connection, settings.name);
   for (const phase of ["mutate", "validate"] as const) {
     const existing = live[phase];
@@ -118,8 +123,7 @@ export async function addOwnCa(
     if (existing === undefined || untrusting.length === 0) continue;
     const webhooks = (existing.webhooks ?? []).map((webhook) => {
       if (!untrusting.includes(webhook)) return webhook;
-      const cas = new Set([...parseCas(decodeCaBundle(webhook.clientConfig?.caBundle)), ...own]);
-      const caBundle = Buffer.from([...cas].join("")).toString("base64");
+      const caBundle = Buffer.from(addCas(webhook.clientConfig?.caBundle, own)).toString("base64");
       return { ...webhook, clientConfig: { ...webhook.clientConfig, caBundle } };
     });
     const annotations = { ...existing.metadata?.annotations, [ADDED]: new Date().toISOString() };

@@ -2,6 +2,7 @@ import type { ClusterConnection, KubernetesObject, RegistrationContext } from "@
 import { Counter } from "prom-client";
 import { sleep } from "./sleep.ts";
 import { getCaBundle, getTrustError, OVERLAP_MS } from "./ca-bundle.ts";
+import { CONVERSIONS_STAY } from "./conversion-webhooks.ts";
 import { createRolloutCheck, getDeployment, isUnregistered } from "./deployment.ts";
 import { findRegistrationOwner } from "./find-owner.ts";
 import type { RegistrationSettings } from "./registration-settings.ts";
@@ -77,7 +78,7 @@ export class Registrar {
    * @throws Error if the webhooks cannot be registered until an administrator changes the installation
    */
   async register(isLeader: () => boolean): Promise<string | undefined> {
-    const { connection, settings, certificate, unready } = this.#task;
+    const { connection, settings, unready } = this.#task;
     const deployment = await getDeployment(connection, settings);
     if (isUnregistered(deployment)) {
       await this.#unregister("gatewright unregister was run");
@@ -88,8 +89,7 @@ export class Registrar {
       if (deployment !== undefined) return rollout.reason;
       throw new Error(`${rollout.reason}: set deployment.name to the Deployment of this server`);
     }
-    // The Service comes first: if its name is wrong, the certificate must not get this name.
-    const error = (await this.#getServiceError(deployment)) ?? getTrustError(certificate, settings);
+    const error = await this.getCallError(deployment);
     if (error !== undefined) throw new Error(error);
     const [deleted] = this.#deleted;
     if (deleted !== undefined) throw new Error(`${deleted} was deleted: apply the manifests again`);
@@ -151,6 +151,13 @@ export class Registrar {
     await this.#unregister(`${label} was deleted`);
   }
 
+  /** Returns why API servers could not call this server. */
+  async getCallError(deployment: KubernetesObject | undefined): Promise<string | undefined> {
+    const { certificate, settings } = this.#task;
+    // The Service comes first: if its name is wrong, the certificate must not get this name.
+    return (await this.#getServiceError(deployment)) ?? getTrustError(certificate, settings);
+  }
+
   async #getServiceError(deployment: KubernetesObject | undefined): Promise<string | undefined> {
     const { connection, settings, pod: name, port } = this.#task;
     const { clientConfig, namespace, isDeploymentOptional } = settings;
@@ -202,6 +209,9 @@ export class Registrar {
     const { connection, settings, log } = this.#task;
     this.#written = undefined;
     const removed = await removeConfigurations(connection, settings.name, settings.installation);
-    if (removed.length > 0) log.warn({ removed, reason }, "unregistered the webhooks");
+    if (removed.length === 0) return;
+    log.warn({ removed, reason }, "unregistered the webhooks");
+    const crds = this.#task.conversions.map(({ crd }) => crd);
+    if (crds.length > 0) log.warn({ crds }, CONVERSIONS_STAY);
   }
 }

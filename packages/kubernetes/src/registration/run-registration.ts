@@ -6,6 +6,7 @@ import { getLeaseName } from "../rbac.ts";
 import { sleep } from "./sleep.ts";
 import { addOwnCa, findUntrusting, isCallTo } from "./ca-bundle.ts";
 import { checkCustomResources } from "./check-custom-resources.ts";
+import { ConversionRegistrar } from "./conversion-registrar.ts";
 import {
   getDeployment,
   getReplicaError,
@@ -54,6 +55,7 @@ class ReplicaRegistration implements Registration {
   readonly #task: RegistrationTask;
   readonly #closing = new AbortController();
   readonly #registrar: Registrar;
+  readonly #conversions: ConversionRegistrar;
   readonly #lease: HeldLease;
   /** The registered webhook configurations. */
   readonly #caches: readonly Cache[];
@@ -78,6 +80,7 @@ class ReplicaRegistration implements Registration {
     const wake = (): void => this.#changed.abort();
     this.#task = { ...parts, signal: this.#closing.signal };
     this.#registrar = new Registrar(this.#task);
+    this.#conversions = new ConversionRegistrar(this.#task, this.#registrar);
     this.#caches = Object.values(CONFIGURATIONS).map((resource) =>
       startCache({ connection, resource, selection: { name }, log }),
     );
@@ -102,9 +105,10 @@ class ReplicaRegistration implements Registration {
       task: "registering webhooks",
       lead: () => {
         wake();
+        this.#conversions.wake();
         return {
           end: async () => {
-            await this.#updating;
+            await Promise.all([this.#updating, this.#conversions.updating]);
             this.#isCurrent = false;
           },
         };
@@ -112,6 +116,7 @@ class ReplicaRegistration implements Registration {
     });
     this.#addMetrics();
     void this.#run();
+    void this.#conversions.run(() => this.#lease.isHeld());
     void watchReachability(this.#task, () => this.#isCurrent);
   }
 
@@ -230,7 +235,7 @@ class ReplicaRegistration implements Registration {
 
   /** Resolves when the registered webhooks were read. */
   async synced(): Promise<void> {
-    await Promise.all(this.#caches.map((cache) => cache.synced));
+    await Promise.all([...this.#caches, ...this.#conversions.caches].map((cache) => cache.synced));
   }
 
   removed(): ReadonlySet<string> {
@@ -239,7 +244,10 @@ class ReplicaRegistration implements Registration {
 
   unready(): string[] {
     if (!this.#caches.every((cache) => cache.isSynced())) return ["the webhook configurations were not read yet"];
-    this.#isStarted ||= this.#isTrusted();
+    if (!this.#conversions.caches.every((cache) => cache.isSynced())) {
+      return ["the CustomResourceDefinitions of the conversions were not read yet"];
+    }
+    this.#isStarted ||= this.#isTrusted() && this.#conversions.isTrusted();
     return this.#isStarted ? [] : ["the registered webhooks do not trust this server's CA yet"];
   }
 
@@ -255,7 +263,8 @@ class ReplicaRegistration implements Registration {
 
   async trusted(): Promise<boolean> {
     const { times, signal } = this.#task;
-    while (!signal.aborted && !this.#isTrusted()) await sleep(times.retryMs, signal);
+    const isTrusted = () => this.#isTrusted() && this.#conversions.isTrusted();
+    while (!signal.aborted && !isTrusted()) await sleep(times.retryMs, signal);
     // Other API servers can receive the new caBundle a moment later.
     await sleep(times.trustMs, signal);
     return !signal.aborted;
@@ -271,7 +280,7 @@ class ReplicaRegistration implements Registration {
     this.#closing.abort();
     this.#changed.abort();
     this.#forgetCertificate();
-    const caches = [...this.#caches, ...this.#needed];
+    const caches = [...this.#caches, ...this.#needed, ...this.#conversions.caches];
     await Promise.all([this.#lease.close(), ...caches.map((cache) => cache.close())]);
     await this.#registrar.leave(wasLeader).catch((err: unknown) => {
       const message = "cannot tell whether the server is being uninstalled; keeping the webhook configurations";

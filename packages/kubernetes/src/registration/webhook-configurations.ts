@@ -171,17 +171,11 @@ export function toRegisteredWebhook(
   environment: InstallationRef,
 ): RegisteredWebhook {
   const { path, phase, rules, disableDefaultExclusions: include = [] } = endpoint;
-  const { service, url } = clientConfig;
   const configured = endpoint.matchConditions ?? [];
   const matchConditions = excludingConditions(rules, configured, endpoint, environment);
   return {
     name: endpoint.name,
-    clientConfig: {
-      ...(service === undefined
-        ? { url: `${url.replace(/\/+$/, "")}${path}` }
-        : { service: { ...service, path, port: service.port ?? 443 } }),
-      ...(caBundle !== undefined && { caBundle: Buffer.from(caBundle).toString("base64") }),
-    },
+    clientConfig: toClientConfig(clientConfig, path, caBundle),
     rules: rules.map((rule) => ({
       apiGroups: rule.apiGroups,
       apiVersions: rule.apiVersions,
@@ -200,6 +194,20 @@ export function toRegisteredWebhook(
     // Mutators must also see the changes by later webhooks. Mutators are idempotent anyway, because the API server can
     // call any webhook twice.
     ...(phase === "mutate" && { reinvocationPolicy: endpoint.reinvocationPolicy ?? "IfNeeded" }),
+  };
+}
+
+/** Returns the `clientConfig` with which API servers call a path of the server. `caBundle` is in PEM. */
+export function toClientConfig(
+  { service, url }: WebhookClient,
+  path: string,
+  caBundle: string | undefined,
+): RegisteredWebhook["clientConfig"] {
+  return {
+    ...(service === undefined
+      ? { url: `${url.replace(/\/+$/, "")}${path}` }
+      : { service: { ...service, path, port: service.port ?? 443 } }),
+    ...(caBundle !== undefined && { caBundle: Buffer.from(caBundle).toString("base64") }),
   };
 }
 

@@ -24,12 +24,14 @@ export function hasServer({
 }
 
 /** Finds settings that do not fit together. */
-export function* findContradictions({
-  cluster,
-  registration,
-  reports,
-  tls,
-}: ConfigFile): Generator<ConfigurationIssue> {
+export function* findContradictions(
+  file: ConfigFile,
+  conversions: readonly unknown[] = [],
+): Generator<ConfigurationIssue> {
+  const { cluster, registration, reports, tls } = file;
+  if (conversions.length > 0 && !hasServer(file)) {
+    yield createIssue("/conversions", "needs a server, but all plugins have runs: api-server: remove runs from one");
+  }
   if (cluster === undefined) {
     const message = "needs a cluster: add cluster: {} to the file";
     if (tls?.secret !== undefined) yield createIssue("/tls/secret", message);

@@ -181,6 +181,10 @@ export const configFileSchema = {
       },
     },
     deployment,
+    conversions: {
+      type: "array",
+      items: { ...text, errorMessage: "must be a file or a package: ./convert-widgets.ts" },
+    },
     webhooks: {
       ...webhooksSchema,
       additionalProperties: {

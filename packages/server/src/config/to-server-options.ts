@@ -20,7 +20,7 @@ import type { ConfigFile } from "./schema.ts";
 export function toServerOptions(file: ConfigFile, webhooks: ServerOptions["webhooks"], folder: string): ServerOptions {
   const { webhooks: _webhooks, tls, cluster, registration, ...others } = file;
   const { apiVersion: _apiVersion, kind: _kind, deployment: _deployment, ...served } = others;
-  const { inspector: _inspector, reports: _reports, tracing: _tracing, ...rest } = served;
+  const { inspector: _inspector, reports: _reports, tracing: _tracing, conversions: _conversions, ...rest } = served;
   const selectors = getNamespaceSelectors(file);
   // The API server runs all plugins of the other webhooks.
   const otherSelectors = Object.entries(selectors).filter(([name]) => !(name in webhooks));

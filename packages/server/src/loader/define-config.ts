@@ -6,7 +6,7 @@ import {
   type ServerOptions,
   type WebhookOptions,
 } from "@gatewright/core";
-import { createIssue, isPlugin, toJsonPointer, validateSchema } from "@gatewright/core/config";
+import { createIssue, isPlugin, toJsonPointer, validateConversions, validateSchema } from "@gatewright/core/config";
 import { isRecord } from "@gatewright/core/k8s";
 import { findContradictions, withDefaults } from "../config/check-config.ts";
 import { type ConfigFile, configFileSchema } from "../config/schema.ts";
@@ -32,11 +32,11 @@ export interface ConfigWebhook extends Omit<WebhookOptions, "plugins"> {
 /** The options that YAML cannot express. */
 export type CodeOptions = Pick<
   ServerOptions,
-  "middleware" | "aroundReview" | "aroundHandler" | "aroundClusterCall" | "onStart" | "log"
+  "middleware" | "aroundReview" | "aroundHandler" | "aroundClusterCall" | "onStart" | "log" | "conversions"
 >;
 
 /** The keys of `gatewright.yaml`, with imported plugins, and with the options that are functions. */
-export interface Config extends Omit<ConfigFile, "webhooks" | "log" | "tracing">, CodeOptions {
+export interface Config extends Omit<ConfigFile, "webhooks" | "log" | "tracing" | "conversions">, CodeOptions {
   /** Webhooks by name: `{ "pods.example.com": { plugins: [noHostNetwork()] } }`. */
   webhooks: Readonly<Record<string, ConfigWebhook>>;
 }
@@ -83,11 +83,12 @@ export function getDeclaration(value: unknown): Declaration | undefined {
 }
 
 function toDeclaration(config: Config): Declaration {
-  const { middleware, aroundReview, aroundHandler, aroundClusterCall, onStart, log, ...data } = { ...config };
+  const { middleware, aroundReview, aroundHandler, aroundClusterCall, onStart, log, conversions, ...data } = { ...config };
   const isLogger = isRecord(log) && typeof log["child"] === "function";
   const functions = { middleware, aroundReview, aroundHandler, aroundClusterCall, onStart };
-  const code = withoutUndefined({ ...functions, log: isLogger ? log : undefined });
+  const code = withoutUndefined({ ...functions, conversions, log: isLogger ? log : undefined });
   const issues = validateSchema(functionsSchema, functions, "");
+  issues.push(...validateConversions(conversions));
   if ("tracing" in data) {
     const message = "is a key of YAML files: write defineConfig(withTracing({ … })) with @gatewright/opentelemetry";
     issues.push(createIssue("/tracing", message));
@@ -118,7 +119,7 @@ function toDeclaration(config: Config): Declaration {
   const written = withoutUndefined({ ...data, webhooks, log: isLogger ? undefined : log });
   const file = withDefaults(written) as ConfigFile;
   issues.push(...validateSchema(configFileSchema, file, ""));
-  const found: ConfigurationIssue[] = issues.length > 0 ? issues : [...findContradictions(file)];
+  const found: ConfigurationIssue[] = issues.length > 0 ? issues : [...findContradictions(file, conversions)];
   if (found.length > 0) throw new ConfigurationError(found);
   return { file, plugins, code };
 }

@@ -4,6 +4,7 @@ import { toJsonPointer, validateSchema } from "@gatewright/core/config";
 import { findContradictions, hasServer, withDefaults } from "../config/check-config.ts";
 import type { CodeOptions } from "./define-config.ts";
 import { importConfig } from "./import-config.ts";
+import { importConversions } from "../plugins/import-conversions.ts";
 import { importPlugin } from "../plugins/import-plugin.ts";
 import { type FileEntry, joinEntries, type LoadPlugin, loadFileWebhooks } from "../plugins/load-plugins.ts";
 import { type Environment, parseYaml } from "../config/parse-yaml.ts";
@@ -67,7 +68,9 @@ export async function parseConfig(
   const source = { file: resolve(named), importPlugin: importPackage };
   const load: LoadPlugin = (specifier, config) => importPlugin(specifier, config, source);
   const value = withDefaults(parsed.value);
-  return inspect(named, { text, value, load, code: {}, locate: parsed.locate }, skip);
+  const { conversions, issues } = await importConversions(value, source);
+  const code = conversions.length === 0 ? {} : { conversions };
+  return inspect(named, { text, value, load, code, codeIssues: issues, locate: parsed.locate }, skip);
 }
 
 /**
@@ -95,20 +98,21 @@ interface Source extends Pick<InspectedConfigFile, "text" | "locate"> {
   readonly value: unknown;
   readonly load: LoadPlugin;
   readonly code: CodeOptions;
+  readonly codeIssues?: readonly ConfigurationIssue[];
 }
 
 async function inspect(
   named: string,
-  { text, value, load, code, locate }: Source,
+  { text, value, load, code, codeIssues = [], locate }: Source,
   skip: readonly string[],
 ): Promise<InspectedConfigFile> {
   const path = resolve(named);
   const { entries: listed, issues } = await loadFileWebhooks(value, load, skip);
   const found = validateSchema(configFileSchema, value, "").map(explainCodeOption);
   const reported = new Set(found.map(({ pointer }) => pointer));
-  found.push(...issues.filter(({ pointer }) => !reported.has(pointer)));
+  found.push(...[...issues, ...codeIssues].filter(({ pointer }) => !reported.has(pointer)));
   const file = value as ConfigFile;
-  if (found.length === 0) found.push(...findContradictions(file));
+  if (found.length === 0) found.push(...findContradictions(file, code.conversions));
   if (found.length === 0 && listed.some(({ inApiServer }) => inApiServer)) {
     const { findApiServerIssues } = await import("../plugins/find-issues.ts");
     found.push(...(await findApiServerIssues(listed)));

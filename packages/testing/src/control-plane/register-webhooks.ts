@@ -1,7 +1,8 @@
 import { randomUUID } from "node:crypto";
 import { readFile } from "node:fs/promises";
-import type { Phase, Server } from "@gatewright/core";
-import { toApplyPatch } from "@gatewright/kubernetes/registration";
+import { setTimeout as delay } from "node:timers/promises";
+import type { ConversionEndpoint, Phase, Server } from "@gatewright/core";
+import { type ConversionOptions, CRDS, findUnknownVersions, toApplyPatch, toConversionPatch } from "@gatewright/kubernetes/registration";
 import type { ControlPlane } from "./control-plane.ts";
 import type { ApiResponse } from "./kubectl.ts";
 import { waitUntil } from "../programs/wait-until.ts";
@@ -151,23 +152,38 @@ export interface ServerRegistration extends Omit<WebhookRegistration, "webhooks"
  * The webhooks have the settings and exclusions of production. Resolves when the webhooks are in effect.
  * Replaces an earlier registration with the same name.
  *
- * @throws Error if there is no CA, or as `registerWebhooks` does
+ * Also writes the server's conversions to their CustomResourceDefinitions. They stay after `unregister`.
+ *
+ * @throws Error if there is no CA, if a conversion has no fitting CustomResourceDefinition, or as `registerWebhooks` does
  * @example
  * const server = await createServer({ port: 0, webhooks: { "pods.example.com": { plugins: [noHostNetwork()] } } });
  * const { unregister } = await registerServer(plane, server);
  */
 export async function registerServer(
   plane: Pick<ControlPlane, "request">,
-  server: Pick<Server, "url" | "port" | "caFile" | "endpoints">,
+  server: Pick<Server, "url" | "port" | "caFile" | "endpoints"> & Partial<Pick<Server, "conversions">>,
   options: ServerRegistration = {},
 ): Promise<RegisteredWebhooks> {
   const { service, caBundle = await developmentCa(server.caFile), ...others } = options;
-  return registerWebhooks(plane, {
-    ...others,
-    webhooks: server.endpoints,
-    clientConfig: service === undefined ? { url: server.url } : { service: { ...service, port: server.port } },
-    caBundle,
-  });
+  const clientConfig = service === undefined ? { url: server.url } : { service: { ...service, port: server.port } };
+  const registered = await registerWebhooks(plane, { ...others, webhooks: server.endpoints, clientConfig, caBundle });
+  const { name = "gatewright" } = options;
+  for (const endpoint of server.conversions ?? []) {
+    await registerConversion(plane, endpoint, { name, installation: `testing/${name}`, clientConfig, caBundle });
+  }
+  return registered;
+}
+
+/** Time in which an API server loads a changed CustomResourceDefinition, in milliseconds. No status shows this. */
+const CRD_LOADING_MS = 1_000;
+
+async function registerConversion(plane: Plane, endpoint: ConversionEndpoint, options: ConversionOptions) {
+  const found = await plane.request(`/apis/${CRDS}/${endpoint.crd}`);
+  if (found.status === 404) throw new Error(`CustomResourceDefinition ${endpoint.crd} does not exist: apply it first`);
+  const unknown = findUnknownVersions(succeeded(found, endpoint.crd), endpoint);
+  if (unknown !== undefined) throw new Error(unknown);
+  await applyObject(plane, `/apis/${CRDS}`, { ...toConversionPatch(endpoint, options) });
+  await delay(CRD_LOADING_MS);
 }
 
 async function developmentCa(caFile: string | undefined): Promise<string> {

@@ -10,6 +10,7 @@ import {
   readCertificates,
 } from "@gatewright/core/tls";
 import {
+  conversionBundles,
   decodeSecret,
   encodeSecret,
   getServiceHosts,
@@ -57,7 +58,7 @@ export async function rotateCa(
 
   const deadline = Date.now() + timeoutSeconds * 1_000;
   for (;;) {
-    const callers = await registeredBundles(connection, names);
+    const callers = [...(await registeredBundles(connection, names)), ...(await conversionBundles(connection, names))];
     // Calls of a webhook that does not trust the current certificate fail already.
     const missing = callers.find(
       (caller) => !findTrustError(old, caller) && findTrustError(cert, caller) !== undefined,

@@ -1,7 +1,7 @@
 import { type ChildProcess, fork } from "node:child_process";
 import { basename, dirname, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import type { WebhookEndpoint } from "@gatewright/core";
+import type { ConversionEndpoint, WebhookEndpoint } from "@gatewright/core";
 import type { RecordedReview } from "@gatewright/inspector";
 import { type FileWatcher, watchFiles } from "./watch-files.ts";
 import type { FromWorker, LoadMessage, ToWorker } from "./worker.ts";
@@ -32,7 +32,7 @@ export interface PluginRunnerOptions extends Omit<LoadMessage, "type"> {
    * Called when new plugins are ready, before the previous ones end. `saved` is the changed file, and undefined at the
    * start. If the function throws, the previous plugins continue.
    */
-  loaded(endpoints: readonly WebhookEndpoint[], saved: string | undefined): Promise<void>;
+  loaded(endpoints: readonly WebhookEndpoint[], saved: string | undefined, conversions: readonly ConversionEndpoint[]): Promise<void>;
   failed(message: string): void;
   /** Called when the process of the plugins has ended by itself. The plugins then start again. */
   crashed(reason: string): void;
@@ -150,7 +150,7 @@ export class PluginRunner {
     const previous = this.#workers;
     this.#workers = [worker, ...previous];
     try {
-      await loaded(answer.endpoints, saved);
+      await loaded(answer.endpoints, saved, answer.conversions);
     } catch (error) {
       // For example, the API server refuses a match condition.
       this.#workers = this.#workers.filter((other) => other !== worker);

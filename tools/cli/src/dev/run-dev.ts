@@ -16,6 +16,7 @@ import {
 } from "@gatewright/kubernetes/registration";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Terminal } from "../terminal/terminal.ts";
+import { createConversionRegistration } from "./register-conversions.ts";
 import { checkTypes } from "./check-types.ts";
 import { explainMatch } from "../inspect/explain-match.ts";
 import { formatReview } from "./format-review.ts";
@@ -113,6 +114,8 @@ async function start(
   const unregister = () => removeConfigurations(cluster.connection, cluster.name, `${cluster.name}/${cluster.name}`);
   // This runs after the runner is closed, which could still register new plugins.
   opened.push(unregister);
+  const converting = createConversionRegistration(cluster, print);
+  opened.push(converting.close);
 
   const show = (review: RecordedReview): void => {
     if (replays.has(review.id)) return;
@@ -150,10 +153,12 @@ async function start(
       const what = saved === undefined ? "" : `↻ ${relative(terminal.cwd, saved)} saved: `;
       print(`${what}still loading ${plugin}; save a file to start again`);
     },
-    async loaded(endpoints, saved) {
+    async loaded(endpoints, saved, conversions) {
+      const url = `https://${cluster.host}:${forwarder.port}${secretPath}`;
+      await converting.update(conversions, url, forwarder.ca);
       registered = await register(
         cluster,
-        `https://${cluster.host}:${forwarder.port}${secretPath}`,
+        url,
         forwarder.ca,
         // At a breakpoint, the API server waits as long as it can.
         debugPort === undefined ? endpoints : endpoints.map((endpoint) => ({ ...endpoint, timeoutSeconds: 30 })),

@@ -11,6 +11,7 @@ import { fileURLToPath } from "node:url";
 import {
   type AdmissionRequest,
   type ClusterConnection,
+  type ConversionEndpoint,
   createWebhooks,
   definePlugin,
   type Logger,
@@ -52,6 +53,7 @@ export type FromWorker =
       readonly type: "ready";
       readonly port: number;
       readonly endpoints: readonly WebhookEndpoint[];
+      readonly conversions: readonly ConversionEndpoint[];
     }
   | { readonly type: "failed"; readonly message: string }
   /** Code of this plugin runs before the worker is ready. Undefined after its end. */
@@ -98,6 +100,7 @@ async function load(message: LoadMessage): Promise<void> {
     recordReviews(
       {
         webhooks: reconciles ? options.webhooks : withoutReconcile(options.webhooks),
+        conversions: options.conversions ?? [],
         log,
         ...(options.cluster !== undefined && { cluster: () => connect(cluster) }),
         // In a cluster with other users, `gatewright dev` writes nothing.
@@ -148,7 +151,7 @@ async function load(message: LoadMessage): Promise<void> {
   const names = webhooks.endpoints.flatMap(({ plugins }) => plugins);
   startWatchdog([...new Set(names)], { logSeconds: 3, killSeconds: 10 });
   const { port } = server.address() as AddressInfo;
-  send({ type: "ready", port, endpoints: webhooks.endpoints });
+  send({ type: "ready", port, endpoints: webhooks.endpoints, conversions: webhooks.conversions });
 }
 
 /** @throws Error if the options now select another cluster */

@@ -242,11 +242,21 @@ export function isBeside(plugin: string): boolean {
   return /^\.\/[-.\w]+$/.test(plugin);
 }
 
+/** Returns the files and packages of all plugins and conversions, each with its place in the configuration file. */
+export function listModules({ webhooks, conversions = [] }: ConfigFile): { specifier: string; pointer: string }[] {
+  return [
+    ...Object.entries(webhooks).flatMap(([name, { plugins }]) =>
+      plugins.map(({ plugin }, index) => ({ specifier: plugin, pointer: `/webhooks/${name}/plugins/${index}/plugin` })),
+    ),
+    ...conversions.map((specifier, index) => ({ specifier, pointer: `/conversions/${index}` })),
+  ];
+}
+
 /** Advice at the end of error messages about plugin files that cannot be loaded from the server's ConfigMap. */
 const OR_IN_IMAGE = 'add it to the image and to "exports" in package.json: my-policies/no-latest';
 
 /** Checks whether the server can load the configured plugins in its pods. */
-function checkPlugins({ webhooks }: ConfigFile, error: Add, warn: Add): void {
+function checkPlugins({ webhooks, conversions = [] }: ConfigFile, error: Add, warn: Add): void {
   const today = new Date().toISOString().slice(0, "2027-01-31".length);
   const checkExceptions = (at: string, exceptions: readonly { until: string }[] = []) => {
     for (const [index, { until }] of exceptions.entries()) {
@@ -255,18 +265,21 @@ function checkPlugins({ webhooks }: ConfigFile, error: Add, warn: Add): void {
       warn(`${at}/exceptions/${index}/until`, message);
     }
   };
+  const checkPlace = (specifier: string, pointer: string) => {
+    if (/^\.{1,2}\//.test(specifier) && !isBeside(specifier)) {
+      error(pointer, `is a file in another folder: move it to the folder of this file, or ${OR_IN_IMAGE}`);
+    } else if (isAbsolute(specifier) || specifier.startsWith("file:")) {
+      warn(pointer, "must have the same path in the image");
+    }
+  };
   for (const [name, webhook] of Object.entries(webhooks)) {
     checkExceptions(`/webhooks/${name}`, webhook.exceptions);
     for (const [index, { plugin, exceptions }] of webhook.plugins.entries()) {
       checkExceptions(`/webhooks/${name}/plugins/${index}`, exceptions);
-      const pointer = `/webhooks/${name}/plugins/${index}/plugin`;
-      if (/^\.{1,2}\//.test(plugin) && !isBeside(plugin)) {
-        error(pointer, `is a file in another folder: move it to the folder of this file, or ${OR_IN_IMAGE}`);
-      } else if (isAbsolute(plugin) || plugin.startsWith("file:")) {
-        warn(pointer, "must have the same path in the image");
-      }
+      checkPlace(plugin, `/webhooks/${name}/plugins/${index}/plugin`);
     }
   }
+  for (const [index, specifier] of conversions.entries()) checkPlace(specifier, `/conversions/${index}`);
 }
 
 /**
@@ -310,21 +323,16 @@ const IMPORT =
  * `@gatewright/core` and Node's own modules.
  */
 export function checkPluginFiles(
-  { webhooks }: ConfigFile,
+  file: ConfigFile,
   pluginFiles: Installation["pluginFiles"] = {},
 ): ConfigurationIssue[] {
-  return Object.entries(webhooks).flatMap(([name, { plugins }]) =>
-    plugins.flatMap(({ plugin }, index) => {
-      const text = isBeside(plugin) ? (pluginFiles[basename(plugin)] ?? "") : "";
-      return [...text.matchAll(IMPORT)]
-        .map(([, module = ""]) => module)
-        .filter((module) => !/^(?:node:|@gatewright\/core(?:$|\/))/.test(module))
-        .map((module) =>
-          createIssue(
-            `/webhooks/${name}/plugins/${index}/plugin`,
-            `imports "${module}", but a plugin file can import only @gatewright/core: ${OR_IN_IMAGE}`,
-          ),
-        );
-    }),
-  );
+  return listModules(file).flatMap(({ specifier, pointer }) => {
+    const text = isBeside(specifier) ? (pluginFiles[basename(specifier)] ?? "") : "";
+    return [...text.matchAll(IMPORT)]
+      .map(([, module = ""]) => module)
+      .filter((module) => !/^(?:node:|@gatewright\/core(?:$|\/))/.test(module))
+      .map((module) =>
+        createIssue(pointer, `imports "${module}", but a plugin file can import only @gatewright/core: ${OR_IN_IMAGE}`),
+      );
+  });
 }

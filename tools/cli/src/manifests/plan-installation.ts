@@ -17,7 +17,7 @@ import { getConfigMapName } from "./objects/config-map.ts";
 import { egressRules, listProxies } from "./objects/network-policy.ts";
 import { getAccess } from "./permissions.ts";
 import { MEASURED_RESOURCES } from "./resources.ts";
-import { checkInstallation, checkPluginFiles, checkPluginConfigs, isBeside } from "./check-installation.ts";
+import { checkInstallation, checkPluginFiles, checkPluginConfigs, isBeside, listModules } from "./check-installation.ts";
 
 /** Result of `planInstallation`: the checked settings of an installation, and warnings about the configuration file. */
 export interface Plan {
@@ -109,12 +109,11 @@ function warnOfUntested({ untested }: ServerDescription): ConfigurationIssue[] {
  * Returns the published image of this version. Returns undefined if there is none, or if a plugin needs another image.
  * The published one contains only Gatewright's own packages.
  */
-function getPublishedImage({ text, file: { webhooks } }: InspectedConfigFile): string | undefined {
+function getPublishedImage({ text, file }: InspectedConfigFile): string | undefined {
   if (PUBLISHED_IMAGE === undefined || text === undefined) return undefined;
-  const plugins = Object.values(webhooks).flatMap((webhook) => webhook.plugins);
   const isIncluded = (plugin: string) => plugin.startsWith("@gatewright/") || isBeside(plugin);
   const image = `${PUBLISHED_IMAGE}:${version()}`;
-  return plugins.every(({ plugin }) => isIncluded(plugin)) ? image : undefined;
+  return listModules(file).every(({ specifier }) => isIncluded(specifier)) ? image : undefined;
 }
 
 function getHeading(
@@ -217,8 +216,8 @@ export async function createInstallation(
 }
 
 async function readPluginFiles({ path, file }: InspectedConfigFile): Promise<Record<string, string>> {
-  const names = Object.values(file.webhooks)
-    .flatMap(({ plugins }) => plugins.map(({ plugin }) => plugin))
+  const names = listModules(file)
+    .map(({ specifier }) => specifier)
     .filter(isBeside)
     .map((plugin) => basename(plugin));
   const files: Record<string, string> = {};

@@ -1,23 +1,28 @@
 import { dirname, join, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { type ClusterConnection, ConfigurationError, describeServer, type WebhookEndpoint } from "@gatewright/core";
+import { type ClusterConnection, ConfigurationError, type ConversionEndpoint, describeServer, type WebhookEndpoint } from "@gatewright/core";
 import { findTrustError } from "@gatewright/core/tls";
 import { type WebhookConfiguration, webhookConfigurations } from "@gatewright/kubernetes";
 import { decodeSecret, getCalledHost, type Secret, SECRETS } from "@gatewright/kubernetes/certificates";
 import {
+  CRDS,
   createRolloutCheck,
   DEPLOYMENTS,
+  findConversionConflict,
   findOtherOwner,
   findRegistrationOwner,
+  findUnknownVersions,
   forbiddenExclusions,
   getServiceError,
   getTemplate,
+  type LiveCrd,
   reachabilityEndpoint,
   readConfigurations,
   type RegistrationSettings,
   registrationSettings,
   setUnregistered,
   writeConfigurations,
+  writeConversion,
 } from "@gatewright/kubernetes/registration";
 import { inspectConfigFile, type InspectedConfigFile, requireServer } from "@gatewright/server/config";
 import { readCaFile } from "./read-ca-file.ts";
@@ -74,11 +79,33 @@ export async function register(
   });
   const options = { ...plan.settings, caBundle, ownerReferences: [owner] };
   const desired = webhookConfigurations(plan.endpoints, options);
+  const crds = await readCrds(connection, plan);
   say(`registering ${name}`);
+  // Admission webhooks can need the conversions.
+  for (const [endpoint, crd] of crds) await writeConversion(connection, crd, endpoint, options);
   // After `gatewright unregister`, the server does not register its webhooks before this call.
   await setUnregistered(connection, plan.settings, false);
   await writeConfigurations(connection, desired, live);
   return desired;
+}
+
+/** @throws CommandError if a conversion does not fit its CustomResourceDefinition, or if there is none */
+async function readCrds(
+  connection: Pick<ClusterConnection, "get">,
+  { conversions = [], settings }: RegistrationPlan,
+): Promise<Map<ConversionEndpoint, LiveCrd>> {
+  const refuse = (reason: string) => new CommandError(`the webhooks were not registered: ${reason}`, exitCodes.refused);
+  const crds = new Map<ConversionEndpoint, LiveCrd>();
+  for (const endpoint of conversions) {
+    const crd = (await connection.get(CRDS, endpoint.crd)) as LiveCrd | undefined;
+    if (crd === undefined) {
+      throw refuse(`CustomResourceDefinition ${endpoint.crd} does not exist: install it, or correct its conversion`);
+    }
+    const reason = findConversionConflict(crd, settings) ?? findUnknownVersions(crd, endpoint);
+    if (reason !== undefined) throw refuse(reason);
+    crds.set(endpoint, crd);
+  }
+  return crds;
 }
 
 export type CaSource =
@@ -93,6 +120,8 @@ export type CaSource =
 export interface RegistrationPlan {
   readonly settings: RegistrationSettings;
   readonly endpoints: readonly WebhookEndpoint[];
+  /** @default none */
+  readonly conversions?: readonly ConversionEndpoint[];
   /** The port on which the server listens. */
   readonly port: number;
   readonly ca: CaSource;
@@ -125,11 +154,12 @@ export async function planRegistration(
     throw new ConfigurationError(forbidden.map(inspected.locate), config);
   }
   const { port = DEFAULT_PORT } = inspected.file;
+  const { conversions } = description;
   if (caFile === undefined) {
-    return { settings, endpoints, port, ca: await getCaSource(inspected, settings) };
+    return { settings, endpoints, conversions, port, ca: await getCaSource(inspected, settings) };
   }
   const pem = await readCaFile(resolve(cwd, caFile), `--ca-file ${caFile}`);
-  return { settings, endpoints, port, ca: { kind: "pem", pem } };
+  return { settings, endpoints, conversions, port, ca: { kind: "pem", pem } };
 }
 
 async function getCaSource(

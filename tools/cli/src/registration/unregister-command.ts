@@ -42,11 +42,12 @@ export function unregisterCommand(terminal: Terminal): Command {
 async function run(terminal: Terminal, options: Options, isMissing: boolean): Promise<void> {
   const { config, dryRun = false } = options;
   const { name = isMissing ? "gatewright" : undefined } = options;
-  const { checkOnlyServer, namedInstallation, unregister } = await import("./unregister.ts");
+  const { checkOnlyServer, describeConversions, namedInstallation, unregister } = await import("./unregister.ts");
   const named = name === undefined ? await namedInstallation(terminal, config) : { name, installation: undefined };
   const result = await withCluster(terminal, options, async (connection) => {
     if (isMissing && options.name === undefined) await checkOnlyServer(connection);
-    const result = await unregister(connection, named, dryRun);
+    const unregistered = await unregister(connection, named, dryRun);
+    const result = { ...unregistered, notes: [...unregistered.notes, ...(await describeConversions(connection, named))] };
     const { listInstalled, toDeleteCommand } = await import("../manifests/installed-policies.ts");
     // The webhooks are unregistered, so an error here must not fail the command.
     const policies = await listInstalled(connection, named.installation?.split("/")[1] ?? named.name).catch(() => []);

@@ -1,8 +1,10 @@
 import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
 import {
   CONFIGURATIONS,
+  CONVERSIONS_STAY,
   INSTALLATION_ANNOTATION,
   isOurs,
+  listConvertedCrds,
   removeConfigurations,
   type RemovedConfiguration,
   setUnregistered,
@@ -79,6 +81,16 @@ export async function unregister(
     notes.push(`the server may register its webhooks again, because its Deployment cannot be changed (${message})`);
   }
   return { deleted: await removeConfigurations(connection, name, installation), isMarked, notes };
+}
+
+/** Returns a note if CustomResourceDefinitions still call the server for conversions. */
+export async function describeConversions(
+  connection: Pick<ClusterConnection, "list">,
+  { name, installation }: NamedInstallation,
+): Promise<string[]> {
+  // The webhooks are unregistered, so an error here must not fail the command.
+  const crds = await listConvertedCrds(connection, name, installation).catch(() => []);
+  return crds.length === 0 ? [] : [`${crds.join(", ")}: ${CONVERSIONS_STAY}`];
 }
 
 /**

@@ -1,0 +1,73 @@
+import { isRecord, type KubernetesObject, toFrozenData } from "../k8s/object.ts";
+import { isPlain } from "../patch/added-values.ts";
+import type { Conversion, ObjectInVersion, VersionConverter, VersionOf } from "./define-conversion.ts";
+
+/**
+ * Converts an object to another version, as a server does for the API server. Does not change `object`.
+ *
+ * @param version - without the group: `v1`
+ * @throws Error if a version is unknown, if a function throws, or if its result is not JSON. The message names the
+ *   function, and `cause` is the function's own error.
+ */
+export function convertObject<Resource extends string, Version extends VersionOf<Resource>>(
+  conversion: Conversion<Resource>,
+  object: KubernetesObject,
+  version: Version,
+): ObjectInVersion<Resource, Version>;
+export function convertObject(conversion: Conversion, object: KubernetesObject, version: string): KubernetesObject {
+  const { resource, hub, versions } = conversion;
+  const [group] = resource.split("/");
+  const known = [hub, ...Object.keys(versions)];
+  const findVersion = (apiVersion: string): string => {
+    const found = known.find((name) => `${group}/${name}` === apiVersion);
+    if (found !== undefined) return found;
+    throw new Error(`the conversion of ${resource} does not know ${apiVersion}; it knows ${known.join(", ")}`);
+  };
+  const [from, to] = [findVersion(object.apiVersion), findVersion(`${group}/${version}`)];
+  if (from === to) return object;
+  const step = (input: KubernetesObject, name: string, method: keyof VersionConverter, target: string) => {
+    try {
+      return complete(versions[name]?.[method](toFrozenData(input)), input, `${group}/${target}`);
+    } catch (cause) {
+      const reason = cause instanceof Error ? cause.message : "it threw a value that is not an Error";
+      throw new Error(`${name}.${method} failed: ${reason}`, { cause });
+    }
+  };
+  const inHub = from === hub ? object : step(object, from, "toHub", hub);
+  return to === hub ? inHub : step(inHub, to, "fromHub", to);
+}
+
+/**
+ * Returns a copy of a function's result, with the fields that the API server checks.
+ *
+ * Source: `restoreObjectMeta` in apiextensions-apiserver/pkg/apiserver/conversion/webhook_converter.go
+ */
+function complete(result: unknown, input: KubernetesObject, apiVersion: string): KubernetesObject {
+  if (result instanceof Promise) {
+    // Otherwise, its rejection would end the process.
+    result.catch(() => {});
+    throw new TypeError("it returned a promise, but a conversion must be synchronous");
+  }
+  if (!isRecord(result)) throw new TypeError("it returned no object");
+  const { apiVersion: _apiVersion, kind: _kind, metadata: returned, ...content } = result;
+  const metadata = { ...input.metadata };
+  for (const key of ["labels", "annotations"] as const) {
+    if (!isRecord(returned) || !Object.hasOwn(returned, key)) continue;
+    const entries = Object.entries(returned[key] ?? {}).filter(([, value]) => value !== undefined);
+    const [wrong] = entries.find(([, value]) => typeof value !== "string") ?? [];
+    if (wrong !== undefined) throw new TypeError(`metadata.${key}["${wrong}"] is not a string`);
+    if (entries.length === 0) delete metadata[key];
+    else metadata[key] = Object.fromEntries(entries);
+  }
+  return { apiVersion, kind: input.kind, metadata, ...JSON.parse(JSON.stringify(content, expectJson)) };
+}
+
+/** Refuses the values that `JSON.stringify` would silently lose. */
+function expectJson(key: string, value: unknown): unknown {
+  const isLost =
+    typeof value === "number"
+      ? !Number.isFinite(value)
+      : typeof value === "function" || typeof value === "symbol" || (isRecord(value) && !isPlain(value));
+  if (!isLost) return value;
+  throw new TypeError(`the value of "${key}" is not JSON${typeof value === "number" ? `: ${value}` : ""}`);
+}

@@ -1,0 +1,85 @@
+import type { Kinds } from "@gatewright/kubernetes-types";
+import type { ObjectMeta } from "@gatewright/kubernetes-types/meta/v1";
+import type { ObjectOf } from "../cluster/cluster.ts";
+import type { DeepReadonly, KubernetesObject } from "../k8s/object.ts";
+
+/** The versions that `Kinds` has for a resource such as `example.com/widgets`. Any string if it has none. */
+export type VersionOf<Resource extends string> = Resource extends `${infer Group}/${infer Plural}`
+  ? Extract<keyof Kinds, `${Group}/v${string}/${Plural}`> extends infer Keys
+    ? [Keys] extends [never]
+      ? string
+      : Keys extends `${Group}/${infer Version}/${Plural}`
+        ? Version
+        : never
+    : never
+  : string;
+
+/** The type of the objects of a resource such as `example.com/widgets` in one version. */
+export type ObjectInVersion<
+  Resource extends string,
+  Version extends string,
+> = Resource extends `${infer Group}/${infer Plural}` ? ObjectOf<`${Group}/${Version}/${Plural}`> : KubernetesObject;
+
+/**
+ * The result of `toHub` or `fromHub`: all fields of the other version, also `status`. The server sets `apiVersion` and
+ * `kind`. API servers let a conversion change only the labels and annotations of `metadata`. If the result leaves out
+ * one of these two keys, its value stays.
+ */
+export type ConvertedObject<T> = DeepReadonly<Omit<T, "apiVersion" | "kind" | "metadata">> & {
+  readonly metadata?: DeepReadonly<ObjectMeta> | undefined;
+};
+
+/**
+ * Converts between one version and the hub. Both functions are synchronous, get a frozen object, and return a new one.
+ * A thrown error fails the request, and the user sees its message.
+ */
+export interface VersionConverter<Version = KubernetesObject, Hub = KubernetesObject> {
+  toHub(object: DeepReadonly<Version>): ConvertedObject<Hub>;
+  fromHub(object: DeepReadonly<Hub>): ConvertedObject<Version>;
+}
+
+/** The argument of `defineConversion`. */
+export interface ConversionDefinition<Resource extends string, Hub extends string> {
+  /** API group and plural of a custom resource, without a version: `example.com/widgets`. */
+  readonly resource: Resource;
+  /** The version through which all others are converted. It need not be the storage version. */
+  readonly hub: Hub;
+  /** Each other version that the CustomResourceDefinition serves, or in which objects are stored. */
+  readonly versions: NoInfer<{
+    readonly [Version in string extends VersionOf<Resource>
+      ? string
+      : Exclude<VersionOf<Resource>, Hub>]: VersionConverter<
+      ObjectInVersion<Resource, Version>,
+      ObjectInVersion<Resource, Hub>
+    >;
+  }>;
+}
+
+/** The result of `defineConversion`, for the option `conversions` of a server. */
+export interface Conversion<Resource extends string = string> {
+  readonly resource: Resource;
+  readonly hub: string;
+  readonly versions: Readonly<Record<string, VersionConverter>>;
+}
+
+/**
+ * Declares how the objects of a custom resource are converted between its versions. The types of the objects come from
+ * `Kinds`. The server checks the declaration when it starts.
+ *
+ * @example
+ * export default defineConversion({
+ *   resource: "example.com/widgets",
+ *   hub: "v2",
+ *   versions: {
+ *     v1: {
+ *       toHub: (widget) => ({ ...widget, spec: { replicas: widget.spec.size } }),
+ *       fromHub: (widget) => ({ ...widget, spec: { size: widget.spec.replicas } }),
+ *     },
+ *   },
+ * });
+ */
+export function defineConversion<const Resource extends string, const Hub extends VersionOf<Resource>>(
+  definition: ConversionDefinition<Resource, Hub>,
+): Conversion<Resource> {
+  return definition as unknown as Conversion<Resource>;
+}

@@ -1,0 +1,56 @@
+import { type ConfigurationIssue, createIssue, toJsonPointer } from "../errors.ts";
+import { isCustomGroup } from "../k8s/builtin-resources.ts";
+import { callback, closed, validateSchema } from "../plugin/validate-schema.ts";
+import type { Conversion } from "./define-conversion.ts";
+
+const version = {
+  type: "string",
+  // apiextensions-apiserver requires a DNS-1035 label (pkg/apis/apiextensions/validation).
+  pattern: "^[a-z](?:[-a-z0-9]{0,61}[a-z0-9])?$",
+  errorMessage: "must be the name of a version, without its group: v1",
+} as const;
+
+const conversionsSchema = {
+  type: "array",
+  items: {
+    ...closed,
+    required: ["resource", "hub", "versions"],
+    errorMessage: "must be the result of defineConversion()",
+    properties: {
+      resource: {
+        type: "string",
+        pattern: "^[a-z0-9][-a-z0-9]*(?:\\.[a-z0-9][-a-z0-9]*)+/[a-z][-a-z0-9]*$",
+        errorMessage: "must be the group and the plural of a custom resource, without a version: example.com/widgets",
+      },
+      hub: version,
+      versions: {
+        type: "object",
+        minProperties: 1,
+        errorMessage: "must have each version except the hub: { v1: { toHub, fromHub } }",
+        propertyNames: version,
+        additionalProperties: {
+          ...closed,
+          required: ["toHub", "fromHub"],
+          properties: { toHub: callback, fromHub: callback },
+        },
+      },
+    },
+  },
+} as const;
+
+/** Returns all mistakes in the option `conversions` of a server. Their pointers start with `/conversions`. */
+export function validateConversions(conversions: readonly Conversion[] = []): ConfigurationIssue[] {
+  const issues = validateSchema(conversionsSchema, conversions, "/conversions");
+  if (issues.length > 0) return issues;
+  for (const [index, { resource, hub, versions }] of conversions.entries()) {
+    const add = (message: string, ...path: string[]) =>
+      issues.push(createIssue(toJsonPointer("conversions", index, ...path), message));
+    const [group = ""] = resource.split("/");
+    if (!isCustomGroup(group)) add(`${group} is built in, and API servers convert its resources themselves`, "resource");
+    if (Object.hasOwn(versions, hub)) add("is the hub, which needs no functions: remove it", "versions", hub);
+    if (conversions.findIndex((other) => other.resource === resource) < index) {
+      add(`${resource} already has a conversion: list all versions in one conversion`, "resource");
+    }
+  }
+  return issues;
+}

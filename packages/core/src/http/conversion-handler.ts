@@ -1,0 +1,116 @@
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { Counter } from "prom-client";
+import { convertObject } from "../conversion/convert-object.ts";
+import type { Conversion } from "../conversion/define-conversion.ts";
+import { toConversionEndpoint } from "../conversion/endpoint.ts";
+import type { ConversionResponse, ConversionReview } from "../k8s/conversion-review.ts";
+import type { KubernetesObject } from "../k8s/object.ts";
+import { limitErrors, type Logger } from "../logger.ts";
+import { restoreDigits } from "../patch/json-patch.ts";
+import { formatCause } from "../pipeline/format-cause.ts";
+import { type DecodedConversionReview, decodeConversionReview } from "./decode-review.ts";
+import { createDurationHistogram, type Metrics } from "./metrics.ts";
+
+/** Answers the ConversionReviews of one resource, and counts and logs the results. */
+export interface ConversionHandler {
+  /**
+   * @param deadline - a time of `performance.now()`
+   * @param addMemory - called with the estimated memory of the parsed objects, in bytes
+   * @throws BadRequestError if the body is not a ConversionReview
+   */
+  convert(body: Buffer, deadline: number, addMemory: (bytes: number) => void): Promise<ConversionReview>;
+}
+
+/** Time after which a long list lets other requests run, in milliseconds. */
+const TURN_MS = 10;
+
+/** Maximum length of a failure's message, because it contains names from the request. */
+const MAX_MESSAGE_LENGTH = 2_048;
+
+/** Returns the handler of each conversion by its URL path. */
+export function createConversionHandlers(
+  conversions: readonly Conversion[],
+  { registry }: Pick<Metrics, "registry">,
+  log: Logger,
+): Map<string, ConversionHandler> {
+  const handlers = new Map<string, ConversionHandler>();
+  if (conversions.length === 0) return handlers;
+  const duration = createDurationHistogram(
+    registry,
+    "conversion_duration_seconds",
+    "Duration of ConversionReviews, without reading and decoding; the result is success or failure",
+    ["crd", "result"],
+  );
+  const converted = new Counter({
+    name: "gatewright_converted_objects_total",
+    help: "Objects in successful ConversionReviews, by the version to which they were converted",
+    labelNames: ["crd", "version"],
+    registers: [registry],
+  });
+  for (const conversion of conversions) {
+    const { crd, path } = toConversionEndpoint(conversion);
+    const logError = limitErrors(log);
+    handlers.set(path, {
+      async convert(body, deadline, addMemory) {
+        const decoded = decodeConversionReview(body);
+        addMemory(decoded.memory);
+        const { uid, desiredAPIVersion, objects } = decoded.request;
+        const fields = { crd, uid, desiredAPIVersion, objects: objects.length };
+        const endTimer = duration.startTimer({ crd });
+        let response: ConversionResponse;
+        try {
+          const version = await convertAll(conversion, decoded, deadline);
+          response = { uid, result: { status: "Success" }, convertedObjects: objects };
+          endTimer({ result: "success" });
+          // Only an object proves that the version is known, and clients must not choose labels.
+          if (objects.length > 0) converted.inc({ crd, version }, objects.length);
+          log.debug(fields, "converted");
+        } catch (error) {
+          const { message: reason, cause } = error as Error;
+          const message = reason.slice(0, MAX_MESSAGE_LENGTH);
+          response = { uid, result: { status: "Failure", message } };
+          endTimer({ result: "failure" });
+          logError({ ...fields, reason: message, cause: cause && formatCause(cause) }, "conversion failed");
+        }
+        return { apiVersion: decoded.apiVersion, kind: "ConversionReview", response };
+      },
+    });
+  }
+  return handlers;
+}
+
+/** Replaces the objects of the request, so that a long list is in memory only once. Returns their new version. */
+async function convertAll(
+  conversion: Conversion,
+  { request: { desiredAPIVersion, objects }, digits, findExceededLimit }: DecodedConversionReview,
+  deadline: number,
+): Promise<string> {
+  const [group, version = "", ...rest] = desiredAPIVersion.split("/");
+  if (!conversion.resource.startsWith(`${group}/`) || rest.length > 0) {
+    throw new Error(`${desiredAPIVersion} is not a version of ${conversion.resource}`);
+  }
+  let turnEnd = performance.now() + TURN_MS;
+  for (const [index, object] of objects.entries()) {
+    if (performance.now() > turnEnd) {
+      await nextTurn();
+      turnEnd = performance.now() + TURN_MS;
+    }
+    if (performance.now() > deadline) throw new Error(`timed out after ${index} of ${objects.length} objects`);
+    try {
+      const limit = findExceededLimit(object);
+      if (limit !== undefined) throw new Error(`it has more than ${limit}`);
+      const result = convertObject(conversion, object, version);
+      restoreDigits(result, digits);
+      objects[index] = result;
+    } catch (error) {
+      const { message, cause } = error as Error;
+      throw new Error(`cannot convert ${formatObject(object)} to ${version}: ${message}`, { cause });
+    }
+  }
+  return version;
+}
+
+function formatObject({ kind, metadata }: KubernetesObject): string {
+  const names = [metadata?.namespace, metadata?.name].filter((name) => typeof name === "string");
+  return `${kind} ${names.join("/")}`.trimEnd();
+}

@@ -1,0 +1,40 @@
+/** `Kinds` gives the versions of a conversion, and the types of their objects. */
+import { defineConversion } from "../../src/conversion/define-conversion.ts";
+import { same } from "./type-equality.ts";
+
+declare module "@gatewright/kubernetes-types" {
+  interface Kinds {
+    "types.example.com/v1/gadgets": { apiVersion: "types.example.com/v1"; kind: "Gadget"; spec: { size: number } };
+    "types.example.com/v2/gadgets": { apiVersion: "types.example.com/v2"; kind: "Gadget"; spec: { name: string } };
+  }
+}
+
+const resource = "types.example.com/gadgets";
+
+defineConversion({
+  resource,
+  hub: "v2",
+  versions: {
+    v1: {
+      toHub({ spec }) {
+        same<number>()(spec.size);
+        return { spec: { name: "" } };
+      },
+      // @ts-expect-error: the spec of the hub
+      fromHub: (gadget) => ({ ...gadget }),
+    },
+  },
+});
+
+// @ts-expect-error: v1 is missing
+defineConversion({ resource, hub: "v2", versions: {} });
+
+// @ts-expect-error: there is no v3
+defineConversion({ resource, hub: "v3", versions: {} as never });
+
+// A resource without types has any versions.
+defineConversion({
+  resource: "untyped.example.com/things",
+  hub: "v2",
+  versions: { v1: { toHub: (thing) => thing, fromHub: (thing) => ({ ...thing, data: 1 }) } },
+});

@@ -1,0 +1,161 @@
+import type { ClusterConnection, ConversionEndpoint, KubernetesObject } from "@gatewright/core";
+import { isEqualData } from "@gatewright/core/k8s";
+import { ADDED } from "./ca-bundle.ts";
+import {
+  INSTALLATION_ANNOTATION,
+  isOurs,
+  type RegisteredWebhook,
+  toClientConfig,
+  type WebhookClient,
+} from "./webhook-configurations.ts";
+
+/** The resource name of CustomResourceDefinitions, for calls of a `ClusterConnection`. */
+export const CRDS = "apiextensions.k8s.io/v1/customresourcedefinitions";
+
+/** Label on a CustomResourceDefinition that a server converts. The value is the name of the server's registration. */
+const LABEL = "gatewright.dev/converted-by";
+const INJECT_CA = "cert-manager.io/inject-ca-from";
+
+/** Tells the user why conversion webhooks are never unregistered, and what to do before an uninstall. */
+export const CONVERSIONS_STAY =
+  "the conversion webhooks stay registered, because API servers would return and store objects with missing fields " +
+  "without them. While no server runs, requests that need a conversion fail. Before an uninstall, migrate the " +
+  "objects to one version: see docs/conversion.md";
+
+/** A CustomResourceDefinition as the API server returns it, with the fields that concern conversions. */
+export interface LiveCrd extends KubernetesObject {
+  spec?: {
+    versions?: { name: string; served?: boolean }[];
+    conversion?: {
+      strategy: string;
+      webhook?: { conversionReviewVersions: string[]; clientConfig?: RegisteredWebhook["clientConfig"] };
+    };
+  };
+  status?: { storedVersions?: string[] };
+}
+
+/** How API servers call a server for conversions. `RegistrationSettings` has all fields except the CAs. */
+export interface ConversionOptions {
+  /** Name of the server's webhook configurations. */
+  readonly name: string;
+  /** The namespace and the Deployment's name, such as `gatewright-system/gatewright`. */
+  readonly installation: string;
+  readonly clientConfig: WebhookClient;
+  /** PEM of all CAs that can have signed the server's certificate. @default cert-manager writes the CA */
+  readonly caBundle?: string | undefined;
+  /** `namespace/name` of the cert-manager Certificate whose CA the cainjector writes if there is no `caBundle`. */
+  readonly certManager?: string | undefined;
+  /** When a replica has last added its CA to `caBundle`, in RFC 3339. @default the registered time */
+  readonly caAddedAt?: string | undefined;
+}
+
+/** Returns the fields that a server owns in a CustomResourceDefinition, for server-side apply. */
+export function toConversionPatch(
+  { crd, path }: ConversionEndpoint,
+  { name, installation, clientConfig, caBundle, certManager, caAddedAt }: ConversionOptions,
+): LiveCrd & { metadata: { name: string } } {
+  const webhook = { conversionReviewVersions: ["v1"], clientConfig: toClientConfig(clientConfig, path, caBundle) };
+  return {
+    apiVersion: "apiextensions.k8s.io/v1",
+    kind: "CustomResourceDefinition",
+    // There is no owner: the deletion of a CustomResourceDefinition deletes all its objects.
+    metadata: {
+      name: crd,
+      labels: { [LABEL]: name },
+      annotations: {
+        [INSTALLATION_ANNOTATION]: installation,
+        ...(caBundle === undefined && certManager !== undefined && { [INJECT_CA]: certManager }),
+        ...(caAddedAt !== undefined && { [ADDED]: caAddedAt }),
+      },
+    },
+    spec: { conversion: { strategy: "Webhook", webhook } },
+  };
+}
+
+/** Returns whether `writeConversion` would change nothing. */
+export function hasConversion(live: LiveCrd, endpoint: ConversionEndpoint, options: ConversionOptions): boolean {
+  const { metadata, spec } = getPatch(live, endpoint, options);
+  const conversion = structuredClone(live.spec?.conversion);
+  if (spec?.conversion?.webhook?.clientConfig?.caBundle === undefined) delete conversion?.webhook?.clientConfig?.caBundle;
+  const hasAll = (key: "labels" | "annotations") =>
+    Object.entries(metadata?.[key] ?? {}).every(([name, value]) => live.metadata?.[key]?.[name] === value);
+  return isEqualData(conversion, spec?.conversion) && hasAll("labels") && hasAll("annotations");
+}
+
+function getPatch(live: LiveCrd, endpoint: ConversionEndpoint, options: ConversionOptions): LiveCrd {
+  const { annotations = {} } = live.metadata ?? {};
+  const { caAddedAt = annotations[ADDED] } = options;
+  // The cainjector and the server would overwrite each other's `caBundle`.
+  const isInjected = options.certManager !== undefined && annotations[INJECT_CA] === options.certManager;
+  return toConversionPatch(endpoint, { ...options, caAddedAt, caBundle: isInjected ? undefined : options.caBundle });
+}
+
+/**
+ * Makes a server the conversion webhook of a CustomResourceDefinition. Keeps the versions and their schemas.
+ *
+ * @param live - the whole CustomResourceDefinition, read immediately before
+ * @throws ClusterError also if another client has changed `live` since. In this case, try again.
+ */
+export async function writeConversion(
+  connection: Pick<ClusterConnection, "apply" | "update">,
+  live: LiveCrd,
+  endpoint: ConversionEndpoint,
+  options: ConversionOptions,
+): Promise<void> {
+  const patch = getPatch(live, endpoint, options);
+  const writeOptions = { fieldManager: "gatewright" };
+  const { service, url } = live.spec?.conversion?.webhook?.clientConfig ?? {};
+  let current: KubernetesObject = live;
+  // Server-side apply cannot remove the field of another client, and API servers refuse a Service together with a URL.
+  if ((options.clientConfig.url === undefined ? url : service) !== undefined) {
+    current = await connection.update(CRDS, { ...live, spec: { ...live.spec, ...patch.spec } }, writeOptions);
+  }
+  const { resourceVersion = "" } = current.metadata ?? {};
+  await connection.apply(CRDS, { ...patch, metadata: { ...patch.metadata, resourceVersion } }, writeOptions);
+}
+
+/** Returns why a server must not change the conversion of a CustomResourceDefinition, and what to do. */
+export function findConversionConflict(
+  { metadata }: LiveCrd,
+  { installation, certManager }: Pick<ConversionOptions, "installation" | "certManager">,
+): string | undefined {
+  const { [INSTALLATION_ANNOTATION]: owner = installation, [INJECT_CA]: injected = certManager } =
+    metadata?.annotations ?? {};
+  const label = `CustomResourceDefinition ${metadata?.name}`;
+  if (owner !== installation) {
+    return `the installation ${owner} converts ${label}: to replace it, remove the annotation ${INSTALLATION_ANNOTATION}`;
+  }
+  if (injected === certManager) return undefined;
+  return `cert-manager writes the CA of ${injected} to ${label}: remove the annotation ${INJECT_CA}`;
+}
+
+/** Returns an error message if a CustomResourceDefinition serves or stores versions that its conversion does not know. */
+export function findUnknownVersions({ spec, status }: LiveCrd, { crd, versions }: ConversionEndpoint): string | undefined {
+  const served = (spec?.versions ?? []).filter((version) => version.served).map(({ name }) => name);
+  const unknown = [...new Set([...served, ...(status?.storedVersions ?? [])])].filter((name) => !versions.includes(name));
+  if (unknown.length === 0) return undefined;
+  return `CustomResourceDefinition ${crd} serves or stores ${unknown.join(", ")}, but its conversion knows only ${versions.join(", ")}: add the missing versions to defineConversion()`;
+}
+
+/**
+ * Returns the names of the CustomResourceDefinitions that call a server for conversions.
+ *
+ * @param name - name of the server's webhook configurations
+ * @param installation - `namespace/name`, or undefined for any installation
+ */
+export async function listConvertedCrds(
+  connection: Pick<ClusterConnection, "list">,
+  name: string,
+  installation: string | undefined,
+): Promise<string[]> {
+  const { items } = await connection.list(CRDS, { labelSelector: `${LABEL}=${name}`, transform: withoutSchemas });
+  return (items as readonly LiveCrd[])
+    .filter((crd) => isOurs(crd, installation) && crd.spec?.conversion?.strategy === "Webhook")
+    .map(({ metadata }) => metadata?.name ?? "");
+}
+
+/** Drops the schemas of a CustomResourceDefinition, which can have a megabyte. */
+export function withoutSchemas(crd: KubernetesObject): KubernetesObject {
+  const { versions = [], ...spec } = (crd as LiveCrd).spec ?? {};
+  return { ...crd, spec: { ...spec, versions: versions.map(({ name, served }) => ({ name, served })) } };
+}

@@ -1,0 +1,30 @@
+import type { ConfigurationIssue, Conversion } from "@gatewright/core";
+import { createIssue, validateConversions } from "@gatewright/core/config";
+import { isRecord } from "@gatewright/core/k8s";
+import { importModule, type PluginSource } from "./import-plugin.ts";
+
+/** Imports and checks the `conversions` of a YAML file. The conversions are valid only if there are no issues. */
+export async function importConversions(
+  file: unknown,
+  source: PluginSource,
+): Promise<{ conversions: Conversion[]; issues: ConfigurationIssue[] }> {
+  const { conversions: specifiers } = isRecord(file) ? file : {};
+  const conversions: Conversion[] = [];
+  const issues: ConfigurationIssue[] = [];
+  // The file's schema reports these mistakes.
+  if (!Array.isArray(specifiers) || !specifiers.every((item) => typeof item === "string" && item !== "")) {
+    return { conversions, issues };
+  }
+  for (const [index, specifier] of (specifiers as string[]).entries()) {
+    const pointer = `/conversions/${index}`;
+    const module = await importModule(specifier, source);
+    if ("code" in module) {
+      issues.push({ ...module, pointer });
+      continue;
+    }
+    const { default: found } = (module.namespace ?? {}) as { default?: unknown };
+    if (isRecord(found)) conversions.push(found as unknown as Conversion);
+    else issues.push(createIssue(pointer, "is not a conversion; write: export default defineConversion({ … })"));
+  }
+  return { conversions, issues: issues.length > 0 ? issues : validateConversions(conversions) };
+}

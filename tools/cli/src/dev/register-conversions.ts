@@ -1,0 +1,44 @@
+import type { ConversionEndpoint } from "@gatewright/core";
+import { type Cache, startCache } from "@gatewright/core/cluster";
+import { silentLogger } from "@gatewright/core/diagnostics";
+import { CRDS, findUnknownVersions, type LiveCrd, toConversionPatch } from "@gatewright/kubernetes/registration";
+import type { DevCluster } from "./open-cluster.ts";
+
+/**
+ * Makes `gatewright dev` the conversion webhook of CustomResourceDefinitions, also of those that the user applies later.
+ * Changes nothing in the user's own cluster, because a conversion cannot be limited to one namespace.
+ */
+export function createConversionRegistration(
+  { connection, name, isOwn }: Pick<DevCluster, "connection" | "name" | "isOwn">,
+  print: (line: string) => void,
+) {
+  let caches: Cache[] = [];
+  const close = async (): Promise<void> => void (await Promise.all(caches.splice(0).map((cache) => cache.close())));
+  return {
+    close,
+    /** Replaces the earlier conversions. `caBundle` is in PEM. */
+    async update(conversions: readonly ConversionEndpoint[], url: string, caBundle: string): Promise<void> {
+      await close();
+      if (!isOwn) {
+        for (const { crd } of conversions) print(`${crd} is not converted here: that would affect all namespaces`);
+        return;
+      }
+      const options = { name, installation: `${name}/${name}`, clientConfig: { url }, caBundle };
+      caches = conversions.map((endpoint) => {
+        const cache = startCache({ connection, resource: CRDS, selection: { name: endpoint.crd }, log: silentLogger });
+        let reported: string | undefined;
+        cache.subscribe((_, crd) => {
+          if (crd === undefined) return;
+          const unknown = findUnknownVersions(crd as LiveCrd, endpoint);
+          if (unknown !== undefined && unknown !== reported) print(unknown);
+          reported = unknown;
+          // The API server writes nothing if nothing differs, so this causes no endless events.
+          connection
+            .apply(CRDS, toConversionPatch(endpoint, options), { fieldManager: "gatewright" })
+            .catch(({ message }: Error) => print(`cannot register the conversion of ${endpoint.crd}: ${message}`));
+        });
+        return cache;
+      });
+    },
+  };
+}

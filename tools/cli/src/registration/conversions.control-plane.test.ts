@@ -1,0 +1,195 @@
+import { get } from "node:https";
+import { createServer as createTcpServer, type AddressInfo } from "node:net";
+import { once } from "node:events";
+import { type ClusterConnection, createServer, definePlugin, type Server } from "@gatewright/core";
+import { readCertificates } from "@gatewright/core/tls";
+import {
+  certificatePolicyRules,
+  connectCluster,
+  registerWebhooks,
+  registrationPolicyRules,
+  selfManagedCertificate,
+} from "@gatewright/kubernetes";
+import { CRDS, type LiveCrd, registrationSettings } from "@gatewright/kubernetes/registration";
+import { type ControlPlane, startControlPlane, waitUntil } from "@gatewright/testing/control-plane";
+import { expect } from "chai";
+import { after, before, describe, it } from "mocha";
+import { CRD_NAME, GROUP, widget, widgetCrd, widgets } from "../../../../packages/core/test/widgets.ts";
+import { rotateCa } from "../certs/rotate.ts";
+import { createConversionRegistration } from "../dev/register-conversions.ts";
+import { register } from "./register.ts";
+import { describeConversions, unregister } from "./unregister.ts";
+
+const reader = definePlugin({
+  name: "reader",
+  reads: { "conversion.example.com/v2/widgets": (object) => object.spec },
+  validate: { on: { "v1/limitranges": ["CREATE"] }, handle() {} },
+});
+
+// Each test continues with the cluster of the test before it.
+describe("a server with a conversion, on a real API server", () => {
+  let plane: ControlPlane;
+  let admin: ClusterConnection;
+  let server: Server;
+  let url: string;
+  const lines: string[] = [];
+  const record = (...line: unknown[]) => void lines.push(JSON.stringify(line));
+  const log = { debug() {}, info: record, warn: record, error: record, child: () => log };
+  const until = (what: string, isTrue: () => unknown) => waitUntil(async () => isTrue(), { what, timeoutMs: 60_000 });
+  const untilLogged = (text: string) => until(`the log line "${text}"`, () => lines.some((line) => line.includes(text)));
+  const path = (version: string) => `/apis/${GROUP}/${version}/namespaces/default/widgets`;
+  const getConversion = async () => ((await admin.get(CRDS, CRD_NAME)) as LiveCrd).spec?.conversion;
+  const getCas = async () => {
+    const pem = Buffer.from((await getConversion())?.webhook?.clientConfig?.caBundle ?? "", "base64").toString();
+    return readCertificates(pem).certificates.map(String);
+  };
+  const kubectl = async (args: string[], input?: object) => {
+    const { exitCode, stderr } = await plane.kubectl(args, input === undefined ? {} : { input });
+    expect(exitCode, stderr).to.equal(0);
+  };
+  const patchCrd = (patch: object) => kubectl(["patch", "crd", CRD_NAME, "--type=merge", "-p", JSON.stringify(patch)]);
+  const untilRegistered = () =>
+    until("the conversion", async () => (await getConversion())?.webhook?.clientConfig?.url?.startsWith(`${url}/`));
+  /** Writes and reads in a version that is not stored, so that no cache of the API server can answer. */
+  const converts = async () => {
+    const body = widget("v1alpha1", { count: "7" }, "probe");
+    const { status, body: created } = await plane.request(`${path("v1alpha1")}?dryRun=All`, { body });
+    return status === 201 && created.spec.count === "7";
+  };
+  const rotate = (settleMs: number, timeoutSeconds = 30) => {
+    const names = { secret: { name: "gatewright-tls", namespace: "default" }, hosts: ["127.0.0.1"] };
+    const service = { name: "gatewright", namespace: "default" };
+    return rotateCa(admin, { ...names, service }, { say() {}, timeoutSeconds, settleMs });
+  };
+
+  before(async () => {
+    plane = await startControlPlane({ controllerManager: false, users: { server: [] } });
+    admin = await connectCluster({ kubeconfig: plane.kubeconfig });
+    const { cluster, namespace } = registrationPolicyRules({ conversions: [{ crd: CRD_NAME }] });
+    const reads = { apiGroups: [GROUP], resources: ["widgets"], verbs: ["get", "list", "watch"] };
+    const rules = [...cluster, ...namespace, ...certificatePolicyRules(), reads];
+    const role = { apiVersion: "rbac.authorization.k8s.io/v1", kind: "ClusterRole", metadata: { name: "server" }, rules };
+    await kubectl(["create", "-f", "-"], role);
+    await kubectl(["create", "clusterrolebinding", "server", "--clusterrole=server", "--user=server"]);
+    const listener = createTcpServer().listen(0, "127.0.0.1");
+    await once(listener, "listening");
+    const { port } = listener.address() as AddressInfo;
+    await once(listener.close(), "close");
+    url = `https://127.0.0.1:${port}`;
+    server = await createServer({
+      port,
+      host: "127.0.0.1",
+      log,
+      webhooks: { "widgets.example.com": { plugins: [reader()] } },
+      conversions: [widgets],
+      cluster: () => connectCluster({ kubeconfig: plane.kubeconfigFor("server") }),
+      tls: selfManagedCertificate({ hosts: ["127.0.0.1"] }),
+      registration: registerWebhooks({ url, settleSeconds: 0 }),
+      shutdown: { gracePeriodSeconds: 0 },
+    });
+  });
+  after(async () => {
+    await server?.close();
+    await admin?.close();
+    await plane?.stop();
+  });
+
+  it("is ready while a plugin cannot read the resource that the server converts", async () => {
+    await untilLogged("the CustomResourceDefinition does not exist");
+    const [response] = await once(get(`${url}/readyz`, { rejectUnauthorized: false, agent: false }), "response");
+    expect((await response.toArray()).join("")).to.equal("ok");
+  });
+
+  it("registers in a CustomResourceDefinition that is installed later, and may change no other", async () => {
+    await kubectl(["apply", "-f", "-"], widgetCrd());
+    await untilRegistered();
+    const { stdout } = await plane.kubectl(["auth", "can-i", "patch", "crd/other.example.com", "--as=server"]);
+    expect(stdout.trim()).to.equal("no");
+  });
+
+  it("lets users write one version, and read and list the others, with exact integers", async () => {
+    await until("conversions", converts);
+    const body = JSON.stringify(widget("v2", { scale: { replicas: 0 } })).replace(":0", ":9007199254740993");
+    await until("the new conversion", async () => {
+      await plane.request(`${path("v1")}/a`, { method: "DELETE" });
+      await plane.request(path("v2"), { body, contentType: "application/json" });
+      return (await plane.request(`${path("v1")}/a`)).text.includes('"size":9007199254740993');
+    });
+    await plane.request(path("v1"), { body: widget("v1", { size: 2 }, "b") });
+    expect((await plane.request(path("v2"))).text).to.match(/"replicas":9007199254740993\}.*"replicas":2\}/s);
+    expect((await plane.request(`${path("v1alpha1")}/b`)).body.spec).to.deep.equal({ count: "2" });
+  });
+
+  it("shows the user why a conversion failed", async () => {
+    const { body } = await plane.request(path("v1alpha1"), { body: widget("v1alpha1", { count: "many" }, "c") });
+    expect(body.message).to.contain('v1alpha1.toHub failed: the value of "replicas" is not JSON: NaN');
+  });
+
+  it("reverts a change to the strategy None, and to a Service", async () => {
+    const service = { name: "other", namespace: "default" };
+    for (const conversion of [
+      { strategy: "None", webhook: null },
+      { webhook: { clientConfig: { url: null, service } } },
+    ]) {
+      await patchCrd({ spec: { conversion } });
+      await untilRegistered();
+    }
+    await untilLogged("another client had changed the conversion webhook");
+  });
+
+  it("reports a served version that the conversion does not know", async () => {
+    await kubectl(["apply", "-f", "-"], widgetCrd(["v1", "v2", "v1alpha1", "v3"]));
+    await untilLogged("serves or stores v3, but its conversion knows only v2, v1alpha1, v1");
+    await kubectl(["apply", "-f", "-"], widgetCrd());
+  });
+
+  it("converts after gatewright certs rotate, with only the new CA", async () => {
+    const [old] = await getCas();
+    await rotate(500);
+    await until("only the new CA", async () => {
+      const cas = await getCas();
+      return cas.length === 1 && cas[0] !== old;
+    });
+    await until("conversions with the new CA", converts);
+  });
+
+  it("keeps the conversion after gatewright unregister and after the server's end, and says so", async () => {
+    const named = { name: "gatewright", installation: undefined };
+    const conversion = await getConversion();
+    await server.close();
+    await untilLogged("the conversion webhooks stay registered");
+    await unregister(admin, named);
+    expect(await getConversion()).to.deep.equal(conversion);
+    expect((await describeConversions(admin, named)).join()).to.contain(`${CRD_NAME}: the conversion webhooks stay`);
+    expect((await plane.request(`${path("v1")}/b`)).body.spec).to.deep.equal({ size: 2 });
+  });
+
+  it("does not replace the CA while only the CustomResourceDefinition lacks the new one", async () => {
+    const error = await rotate(0, 0).catch((thrown: unknown) => thrown);
+    expect(String(error)).to.contain(`the caBundle of CustomResourceDefinition ${CRD_NAME} does not have the new CA`);
+  });
+
+  it("is registered by gatewright register, unless another installation has the CustomResourceDefinition", async () => {
+    const run = (namespace: string) => {
+      const settings = registrationSettings({ url: "https://127.0.0.1:9", name: namespace }, { namespace });
+      const ca = { kind: "secret", name: "gatewright-tls" } as const;
+      const plan = { settings, endpoints: [], conversions: server.conversions, port: 9, ca };
+      return register(admin, plan, { timeoutSeconds: undefined, say() {} });
+    };
+    await patchCrd({ metadata: { annotations: { "gatewright.dev/installation": "other/gatewright" } } });
+    expect(String(await run("default").catch((error: unknown) => error))).to.contain("other/gatewright converts");
+    await patchCrd({ metadata: { annotations: { "gatewright.dev/installation": null } } });
+    await run("default");
+    expect((await getConversion())?.webhook?.clientConfig?.url).to.equal(`https://127.0.0.1:9/convert/${CRD_NAME}`);
+  });
+
+  it("is registered by gatewright dev", async () => {
+    const registration = createConversionRegistration({ connection: admin, name: "dev", isOwn: true }, record);
+    try {
+      await registration.update(server.conversions, url, (await getCas()).join(""));
+      await untilRegistered();
+    } finally {
+      await registration.close();
+    }
+  });
+});
