@@ -2,6 +2,7 @@ packages:
   - "packages/*"
   - "tools/*"
   # Not examples/custom-webhook: a stranger's project, which npm installs from packed tarballs.
+  - examples/operator
   - examples/server
   - examples/recipes
   - examples/injector

@@ -16,7 +16,7 @@ interface Job {
   args: string[];
 }
 
-const files = globSync("{examples/{injector,recipes,server},packages,scripts,test,tools}/**/*.test.ts", {
+const files = globSync("{examples/{injector,operator,recipes,server},packages,scripts,test,tools}/**/*.test.ts", {
   exclude: (name) => name === "node_modules" || name === "dist",
 });
 const isUnit = (file: string) => !file.startsWith("test/e2e/") && !file.includes(".control-plane.");

@@ -25,7 +25,7 @@ export function assertRoundTrip<const Samples extends readonly KubernetesObject[
   const problems: string[] = [];
   for (const [index, written] of samples.entries()) {
     // API servers send JSON, and always metadata.
-    const sample = JSON.parse(JSON.stringify({ metadata: {}, ...written })) as KubernetesObject;
+    const sample = JSON.parse(JSON.stringify({ ...written, metadata: written.metadata ?? {} })) as KubernetesObject;
     const own = getVersion(sample);
     for (const other of versions.filter((version) => version !== own)) {
       const trip = `${sample.kind} ${sample.metadata?.name ?? `at index ${index}`}, ${own} → ${other} → ${own}`;

@@ -103,8 +103,8 @@ export interface PipelineOptions {
  */
 export async function createPipeline(options: PipelineOptions): Promise<Pipeline> {
   assertSupportedNode();
-  const { log = silentLogger, observer = {}, registry = new Registry() } = options;
-  const loaded = await loadWebhooks(options.webhooks, log);
+  const { log = silentLogger, observer = {}, registry = new Registry(), convertedResources = [] } = options;
+  const loaded = await loadWebhooks(options.webhooks, log, convertedResources.length > 0);
   const cluster = await openCluster(loaded, options.cluster, log, registry, undefined, options.aroundClusterCall);
   const connected = loaded.map((webhook) => ({
     ...webhook,
@@ -122,7 +122,7 @@ export async function createPipeline(options: PipelineOptions): Promise<Pipeline
     await closeAll(plugins);
     await cluster.close();
   };
-  const isConverted = (key: string) => options.convertedResources?.includes(key.replace(/\/[^/]+\//, "/"));
+  const isConverted = (key: string) => convertedResources.includes(key.replace(/\/[^/]+\//, "/"));
   let closing: Promise<void> | undefined;
   return {
     reviewers: createReviewers(webhooks, observer, cluster.backend?.connection),

@@ -48,7 +48,7 @@ export async function describeServer({
 }: Pick<ServerOptions, "webhooks" | "conversions" | "cluster">): Promise<ServerDescription> {
   const issues = validateConversions(conversions);
   if (issues.length > 0) throw new ConfigurationError(issues);
-  const loaded = await loadWebhooks(webhooks, silentLogger);
+  const loaded = await loadWebhooks(webhooks, silentLogger, conversions.length > 0);
   const plugins = loaded.flatMap((webhook) => webhook.plugins);
   return {
     endpoints: loaded.flatMap(listEndpoints),

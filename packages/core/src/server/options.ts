@@ -38,7 +38,8 @@ export interface ServerOptions {
   /** Webhooks by name: `{ "pods.example.com": { plugins: [noHostNetwork()] } }`. */
   webhooks: Readonly<Record<string, WebhookOptions>>;
   /**
-   * Results of `defineConversion`, one for each custom resource with several versions.
+   * Results of `defineConversion`, one for each custom resource with several versions. With a conversion, `webhooks`
+   * can be empty.
    * @default none
    */
   conversions?: readonly Conversion[];

@@ -38,12 +38,15 @@ import {
 /**
  * Checks the options of all webhooks and the configurations of their plugins, and adds the default values.
  *
+ * @param mayBeEmpty - true for a server with conversions, which needs no admission webhook
  * @throws ConfigurationError with all mistakes, before the `setup` of any plugin
  */
 export async function loadWebhooks(
   webhooks: Readonly<Record<string, WebhookOptions>>,
   log: Logger = silentLogger,
+  mayBeEmpty = false,
 ): Promise<LoadedWebhook[]> {
+  if (mayBeEmpty && isRecord(webhooks) && Object.keys(webhooks).length === 0) return [];
   const issues = validateSchema(webhooksSchema, webhooks, "/webhooks");
   const loaded: LoadedWebhook[] = [];
   // The webhook of each plugin that reconciles. In two webhooks, it would reconcile the same objects twice.

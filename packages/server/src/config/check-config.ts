@@ -1,5 +1,5 @@
 import type { ConfigurationIssue } from "@gatewright/core";
-import { createIssue } from "@gatewright/core/config";
+import { createIssue, webhooksSchema } from "@gatewright/core/config";
 import { isRecord } from "@gatewright/core/k8s";
 import type { ConfigFile } from "./schema.ts";
 
@@ -29,6 +29,9 @@ export function* findContradictions(
   conversions: readonly unknown[] = [],
 ): Generator<ConfigurationIssue> {
   const { cluster, registration, reports, tls } = file;
+  if (conversions.length === 0 && Object.keys(file.webhooks).length === 0) {
+    yield createIssue("/webhooks", webhooksSchema.errorMessage);
+  }
   if (conversions.length > 0 && !hasServer(file)) {
     yield createIssue("/conversions", "needs a server, but all plugins have runs: api-server: remove runs from one");
   }

@@ -187,6 +187,8 @@ export const configFileSchema = {
     },
     webhooks: {
       ...webhooksSchema,
+      // A server can have only conversions. `findContradictions` refuses a file with neither.
+      minProperties: 0,
       additionalProperties: {
         ...webhookSchema,
         properties: {

@@ -129,7 +129,7 @@ async function inspect(
     path,
     file,
     options: toOptions(entries),
-    server: served.length === 0 ? undefined : toOptions(served),
+    server: served.length === 0 && !code.conversions?.length ? undefined : toOptions(served),
     entries,
     registration: registrationSettings(file),
     secretName: certificateSettings(file)?.secret.name,

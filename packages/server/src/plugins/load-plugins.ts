@@ -96,7 +96,7 @@ export async function loadFileWebhooks(
   }
   const webhooks = Object.fromEntries(pairs) as ServerOptions["webhooks"];
   try {
-    const loaded = await loadWebhooks(webhooks, silentLogger);
+    const loaded = await loadWebhooks(webhooks, silentLogger, true);
     if (cluster === undefined) issues.push(...missingCluster(loaded));
   } catch (error) {
     if (!(error instanceof ConfigurationError)) throw error;

@@ -1,0 +1,7 @@
+apiVersion: backup.example.com/v1
+kind: BackupPlan
+metadata:
+  name: orders
+spec:
+  claimName: orders
+  everyHours: 12

@@ -1,0 +1,15 @@
+import { definePlugin } from "@gatewright/core";
+
+const WEEK_HOURS = 7 * 24;
+
+export default definePlugin({
+  name: "backup-defaults",
+  mutate: {
+    // The API server converts requests in v1 for the webhook.
+    on: { "backup.example.com/v2/backupplans": ["CREATE", "UPDATE"] },
+    handle({ object: { spec } }) {
+      // The schema cannot have this default, because it depends on another field.
+      spec.keep ??= Math.max(2, Math.ceil(WEEK_HOURS / spec.schedule.everyHours));
+    },
+  },
+});

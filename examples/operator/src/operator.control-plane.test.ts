@@ -1,0 +1,63 @@
+import { join } from "node:path";
+import { createServer, type Server } from "@gatewright/core";
+import { type ControlPlane, registerServer, startControlPlane } from "@gatewright/testing/control-plane";
+import { expect } from "chai";
+import config from "../gatewright.config.ts";
+
+const path = (version: string) => `/apis/backup.example.com/${version}/namespaces/default/backupplans`;
+
+describe("the operator's webhooks on a real API server", () => {
+  let plane: ControlPlane;
+  let server: Server;
+  before(async () => {
+    plane = await startControlPlane({ controllerManager: false });
+    await plane.kubectl(["apply", "-f", join(import.meta.dirname, "../crd.yaml")]);
+    await plane.kubectl(["wait", "--for=condition=Established", "crd/backupplans.backup.example.com"]);
+    const { webhooks, conversions = [] } = config;
+    const tls = { development: { folder: join(plane.dir, "webhooks") } };
+    const shutdown = { gracePeriodSeconds: 0 };
+    server = await createServer({ webhooks, conversions, tls, shutdown, host: "127.0.0.1", port: 0, log: "warn" });
+    await registerServer(plane, server);
+  });
+  after(async () => {
+    await server?.close();
+    await plane?.stop();
+  });
+
+  const create = (version: string, name: string, spec: object) => {
+    const body = { apiVersion: `backup.example.com/${version}`, kind: "BackupPlan", metadata: { name }, spec };
+    return plane.request(path(version), { body });
+  };
+  const patch = (target: string, body: object | string) =>
+    plane.request(target, { method: "PATCH", contentType: "application/merge-patch+json", body });
+
+  it("sets the default in v1, and lists the plan in v2", async () => {
+    const { body } = await create("v1", "old", { claimName: "a", everyHours: 12 });
+    expect(body.spec).to.deep.equal({ claimName: "a", everyHours: 12, keep: 14 });
+    const { items } = (await plane.request(`${path("v2")}?fieldSelector=metadata.name=old`)).body;
+    expect(items[0].spec).to.deep.equal({ claimName: "a", schedule: { everyHours: 12 }, keep: 14 });
+  });
+
+  it("keeps the time zone when a client of v1 changes the plan", async () => {
+    await create("v2", "zoned", { claimName: "a", schedule: { everyHours: 24, timeZone: "Asia/Tokyo" } });
+    await patch(`${path("v1")}/zoned`, { spec: { everyHours: 6 } });
+    const { body } = await plane.request(`${path("v2")}/zoned`);
+    expect(body.spec.schedule).to.deep.equal({ everyHours: 6, timeZone: "Asia/Tokyo" });
+    expect(body.metadata).not.to.have.property("annotations");
+  });
+
+  it("keeps all digits of the status", async () => {
+    await create("v2", "large", { claimName: "a", schedule: { everyHours: 1 } });
+    await patch(`${path("v2")}/large/status`, '{"status":{"copiedBytes":9007199254740993}}');
+    expect((await plane.request(`${path("v2")}/large`)).text).to.contain('"copiedBytes":9007199254740993');
+  });
+
+  it("denies an unknown time zone, and another claim in v1", async () => {
+    const unknown = await create("v2", "mars", { claimName: "a", schedule: { everyHours: 1, timeZone: "Mars" } });
+    expect(unknown.body).to.include({ reason: "Invalid" });
+    expect(unknown.body.message).to.contain("must be a time zone");
+    await create("v1", "fixed", { claimName: "a", everyHours: 1 });
+    const changed = await patch(`${path("v1")}/fixed`, { spec: { claimName: "b" } });
+    expect(changed.body.message).to.contain("cannot be changed");
+  });
+});

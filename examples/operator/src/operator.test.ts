@@ -1,0 +1,68 @@
+import { deepEqual } from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { join } from "node:path";
+import { assertRoundTrip, convertObject, creates, PluginTester, updates } from "@gatewright/testing";
+import conversion from "./conversion.ts";
+import defaults from "./defaults.ts";
+import type { BackupPlanV1, BackupPlanV2 } from "./kinds.ts";
+import validation from "./validation.ts";
+
+const plan = (spec: Partial<BackupPlanV2["spec"]> = {}): BackupPlanV2 => ({
+  apiVersion: "backup.example.com/v2",
+  kind: "BackupPlan",
+  metadata: { name: "orders" },
+  spec: { claimName: "orders", schedule: { everyHours: 24 }, ...spec },
+});
+const inZone = (timeZone: string, keep = 3) => plan({ keep, schedule: { everyHours: 24, timeZone } });
+
+PluginTester.run(defaults, {
+  allows: [{ name: "a plan with its own number", request: creates(plan({ keep: 3 })) }],
+  patches: [
+    { name: "daily backups", request: creates(plan()), output: plan({ keep: 7 }) },
+    {
+      name: "monthly backups",
+      request: creates(plan({ schedule: { everyHours: 720 } })),
+      output: plan({ schedule: { everyHours: 720 }, keep: 2 }),
+    },
+  ],
+});
+
+PluginTester.run(validation, {
+  allows: [
+    { name: "a time zone", request: creates(inZone("Europe/Oslo")) },
+    { name: "an older plan with an unknown zone", request: updates(inZone("Mars"), inZone("Mars", 4)) },
+  ],
+  denies: [
+    { name: "an unknown zone", request: creates(inZone("Mars")), message: /time zone/, field: "spec.schedule.timeZone" },
+    {
+      name: "another claim",
+      request: updates(plan(), plan({ claimName: "users" })),
+      message: /cannot be changed/,
+      field: "spec.claimName",
+    },
+  ],
+});
+
+describe("the conversion of BackupPlans", () => {
+  const status = { copiedBytes: 1_024 };
+  const v1: BackupPlanV1 = {
+    apiVersion: "backup.example.com/v1",
+    kind: "BackupPlan",
+    metadata: { name: "orders", labels: { team: "shop" }, annotations: { note: "daily" } },
+    spec: { claimName: "orders", everyHours: 24, keep: 3 },
+    status,
+  };
+
+  it("moves everyHours to the schedule", () => {
+    deepEqual(convertObject(conversion, v1, "v2").spec, plan({ keep: 3 }).spec);
+  });
+
+  it("loses nothing", () => assertRoundTrip(conversion, [v1, { ...inZone("Europe/Oslo"), status }]));
+});
+
+describe("kinds.ts", () => {
+  it("has the types of crd.yaml", () => {
+    const args = ["types", "crd.yaml", "--out", "src/kinds.ts", "--check"];
+    execFileSync("node_modules/.bin/gatewright", args, { cwd: join(import.meta.dirname, "..") });
+  });
+});
