@@ -107,6 +107,22 @@ importers:
         specifier: 2.9.1
         version: 2.9.1
 
+  examples/operator:
+    dependencies:
+      '@gatewright/core':
+        specifier: workspace:^
+        version: link:../../packages/core
+      '@gatewright/server':
+        specifier: workspace:^
+        version: link:../../packages/server
+    devDependencies:
+      '@gatewright/testing':
+        specifier: workspace:^
+        version: link:../../packages/testing
+      gatewright:
+        specifier: workspace:^
+        version: link:../../tools/cli
+
   examples/recipes:
     dependencies:
       '@gatewright/core':

@@ -18,11 +18,11 @@ const inZone = (timeZone: string, keep = 3) => plan({ keep, schedule: { everyHou
 PluginTester.run(defaults, {
   allows: [{ name: "a plan with its own number", request: creates(plan({ keep: 3 })) }],
   patches: [
-    { name: "daily backups", request: creates(plan()), output: plan({ keep: 7 }) },
+    { name: "daily backups", request: creates(plan()), object: plan({ keep: 7 }) },
     {
       name: "monthly backups",
       request: creates(plan({ schedule: { everyHours: 720 } })),
-      output: plan({ schedule: { everyHours: 720 }, keep: 2 }),
+      object: plan({ schedule: { everyHours: 720 }, keep: 2 }),
     },
   ],
 });
@@ -33,7 +33,12 @@ PluginTester.run(validation, {
     { name: "an older plan with an unknown zone", request: updates(inZone("Mars"), inZone("Mars", 4)) },
   ],
   denies: [
-    { name: "an unknown zone", request: creates(inZone("Mars")), message: /time zone/, field: "spec.schedule.timeZone" },
+    {
+      name: "an unknown zone",
+      request: creates(inZone("Mars")),
+      message: /time zone/,
+      field: "spec.schedule.timeZone",
+    },
     {
       name: "another claim",
       request: updates(plan(), plan({ claimName: "users" })),

@@ -3,6 +3,7 @@ import { Registry } from "prom-client";
 import type {
   CertificateSource,
   ClusterConnection,
+  ConversionEndpoint,
   KubernetesObject,
   Logger,
   Registration,
@@ -53,6 +54,7 @@ export interface RegisteringOptions extends RegisterWebhooksOptions {
   connection: ClusterConnection;
   certificate: TestCertificate;
   endpoints?: readonly WebhookEndpoint[];
+  conversions?: readonly ConversionEndpoint[];
   unready?: string[];
   roleNamespaces?: string[];
   overlapMs?: number;
@@ -86,7 +88,7 @@ export async function startRegistering(given: RegisteringOptions): Promise<Regis
     {
       connection: async () => connection,
       endpoints,
-      conversions: [],
+      conversions: given.conversions ?? [],
       port: 8443,
       certificate: source,
       log,

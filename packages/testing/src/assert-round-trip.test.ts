@@ -4,7 +4,11 @@ import { describe, it } from "mocha";
 import { widget, widgets } from "../../core/test/widgets.ts";
 import { assertRoundTrip } from "./assert-round-trip.ts";
 
-const samples = [widget("v1alpha1", { count: "1" }), widget("v1", { size: 1 }), widget("v2", { scale: { replicas: 1 } })];
+const samples = [
+  widget("v1alpha1", { count: "1" }),
+  widget("v1", { size: 1 }),
+  widget("v2", { scale: { replicas: 1 } }),
+];
 
 describe("assertRoundTrip(conversion, samples)", () => {
   it("accepts a conversion that loses nothing", () => assertRoundTrip(widgets, samples));

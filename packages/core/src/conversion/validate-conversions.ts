@@ -46,7 +46,8 @@ export function validateConversions(conversions: readonly Conversion[] = []): Co
     const add = (message: string, ...path: string[]) =>
       issues.push(createIssue(toJsonPointer("conversions", index, ...path), message));
     const [group = ""] = resource.split("/");
-    if (!isCustomGroup(group)) add(`${group} is built in, and API servers convert its resources themselves`, "resource");
+    if (!isCustomGroup(group))
+      add(`${group} is built in, and API servers convert its resources themselves`, "resource");
     if (Object.hasOwn(versions, hub)) add("is the hub, which needs no functions: remove it", "versions", hub);
     if (conversions.findIndex((other) => other.resource === resource) < index) {
       add(`${resource} already has a conversion: list all versions in one conversion`, "resource");

@@ -97,7 +97,11 @@ describe("a server with conversions", () => {
 
   it("answers Failure for unknown versions", async () => {
     const { convert } = await start();
-    for (const [to, from] of [["v3", "v1"], ["v1", "v3"], ["constructor", "v1"]] as const) {
+    for (const [to, from] of [
+      ["v3", "v1"],
+      ["v1", "v3"],
+      ["constructor", "v1"],
+    ] as const) {
       expect((await convert(to, [widget(from, {})])).result.message).to.contain("it knows v2, v1alpha1, v1");
     }
   });
@@ -120,7 +124,11 @@ describe("a server with conversions", () => {
       }),
     );
     await call("/healthz");
-    const converting = convert("v2", Array.from({ length: 500 }, () => v1), "?timeout=2s");
+    const converting = convert(
+      "v2",
+      Array.from({ length: 500 }, () => v1),
+      "?timeout=2s",
+    );
     await begun.promise;
     expect(await Promise.race([converting, call("/healthz")])).to.include({ body: "ok" });
     expect((await converting).result.message).to.match(/^timed out after \d+ of 500 objects$/);

@@ -76,7 +76,8 @@ export function toConversionPatch(
 export function hasConversion(live: LiveCrd, endpoint: ConversionEndpoint, options: ConversionOptions): boolean {
   const { metadata, spec } = getPatch(live, endpoint, options);
   const conversion = structuredClone(live.spec?.conversion);
-  if (spec?.conversion?.webhook?.clientConfig?.caBundle === undefined) delete conversion?.webhook?.clientConfig?.caBundle;
+  if (spec?.conversion?.webhook?.clientConfig?.caBundle === undefined)
+    delete conversion?.webhook?.clientConfig?.caBundle;
   const hasAll = (key: "labels" | "annotations") =>
     Object.entries(metadata?.[key] ?? {}).every(([name, value]) => live.metadata?.[key]?.[name] === value);
   return isEqualData(conversion, spec?.conversion) && hasAll("labels") && hasAll("annotations");
@@ -130,9 +131,14 @@ export function findConversionConflict(
 }
 
 /** Returns an error message if a CustomResourceDefinition serves or stores versions that its conversion does not know. */
-export function findUnknownVersions({ spec, status }: LiveCrd, { crd, versions }: ConversionEndpoint): string | undefined {
+export function findUnknownVersions(
+  { spec, status }: LiveCrd,
+  { crd, versions }: ConversionEndpoint,
+): string | undefined {
   const served = (spec?.versions ?? []).filter((version) => version.served).map(({ name }) => name);
-  const unknown = [...new Set([...served, ...(status?.storedVersions ?? [])])].filter((name) => !versions.includes(name));
+  const unknown = [...new Set([...served, ...(status?.storedVersions ?? [])])].filter(
+    (name) => !versions.includes(name),
+  );
   if (unknown.length === 0) return undefined;
   return `CustomResourceDefinition ${crd} serves or stores ${unknown.join(", ")}, but its conversion knows only ${versions.join(", ")}: add the missing versions to defineConversion()`;
 }

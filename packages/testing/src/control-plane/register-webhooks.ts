@@ -2,7 +2,13 @@ import { randomUUID } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { setTimeout as delay } from "node:timers/promises";
 import type { ConversionEndpoint, Phase, Server } from "@gatewright/core";
-import { type ConversionOptions, CRDS, findUnknownVersions, toApplyPatch, toConversionPatch } from "@gatewright/kubernetes/registration";
+import {
+  type ConversionOptions,
+  CRDS,
+  findUnknownVersions,
+  toApplyPatch,
+  toConversionPatch,
+} from "@gatewright/kubernetes/registration";
 import type { ControlPlane } from "./control-plane.ts";
 import type { ApiResponse } from "./kubectl.ts";
 import { waitUntil } from "../programs/wait-until.ts";

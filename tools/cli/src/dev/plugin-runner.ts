@@ -32,7 +32,11 @@ export interface PluginRunnerOptions extends Omit<LoadMessage, "type"> {
    * Called when new plugins are ready, before the previous ones end. `saved` is the changed file, and undefined at the
    * start. If the function throws, the previous plugins continue.
    */
-  loaded(endpoints: readonly WebhookEndpoint[], saved: string | undefined, conversions: readonly ConversionEndpoint[]): Promise<void>;
+  loaded(
+    endpoints: readonly WebhookEndpoint[],
+    saved: string | undefined,
+    conversions: readonly ConversionEndpoint[],
+  ): Promise<void>;
   failed(message: string): void;
   /** Called when the process of the plugins has ended by itself. The plugins then start again. */
   crashed(reason: string): void;

@@ -44,7 +44,8 @@ describe("conversions in a YAML file", () => {
     expect(rules?.map(({ resourceNames }) => resourceNames)).to.deep.equal([["widgets.example.com"]]);
   });
 
-  const inApiServer = '{ a.example.com: { plugins: [{ plugin: "@gatewright/policies/no-default-namespace", runs: api-server }] } }';
+  const inApiServer =
+    '{ a.example.com: { plugins: [{ plugin: "@gatewright/policies/no-default-namespace", runs: api-server }] } }';
   const mistakes: [string, string, RegExp, string?][] = [
     ["a missing file", "./none.mjs", /:3:\d+: \/conversions\/0: the file .* does not exist/],
     ["a file without a conversion", "./empty.mjs", /\/conversions\/0: is not a conversion/],

@@ -33,7 +33,11 @@ export async function getAccess(
   leases.push(...(reports?.leases ?? []));
   const rolloutRoles = rolloutRolePolicyRules(name);
   if (file.registration !== undefined) {
-    const needed = registrationPolicyRules({ ...registration, deployment: { name }, conversions: description.conversions });
+    const needed = registrationPolicyRules({
+      ...registration,
+      deployment: { name },
+      conversions: description.conversions,
+    });
     cluster.push(...needed.cluster, ...rolloutRoles.cluster);
     own.push(...needed.namespace);
   }

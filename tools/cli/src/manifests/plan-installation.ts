@@ -17,7 +17,13 @@ import { getConfigMapName } from "./objects/config-map.ts";
 import { egressRules, listProxies } from "./objects/network-policy.ts";
 import { getAccess } from "./permissions.ts";
 import { MEASURED_RESOURCES } from "./resources.ts";
-import { checkInstallation, checkPluginFiles, checkPluginConfigs, isBeside, listModules } from "./check-installation.ts";
+import {
+  checkInstallation,
+  checkPluginFiles,
+  checkPluginConfigs,
+  isBeside,
+  listModules,
+} from "./check-installation.ts";
 
 /** Result of `planInstallation`: the checked settings of an installation, and warnings about the configuration file. */
 export interface Plan {

@@ -36,7 +36,8 @@ describe("a server with a conversion, on a real API server", () => {
   const record = (...line: unknown[]) => void lines.push(JSON.stringify(line));
   const log = { debug() {}, info: record, warn: record, error: record, child: () => log };
   const until = (what: string, isTrue: () => unknown) => waitUntil(async () => isTrue(), { what, timeoutMs: 60_000 });
-  const untilLogged = (text: string) => until(`the log line "${text}"`, () => lines.some((line) => line.includes(text)));
+  const untilLogged = (text: string) =>
+    until(`the log line "${text}"`, () => lines.some((line) => line.includes(text)));
   const path = (version: string) => `/apis/${GROUP}/${version}/namespaces/default/widgets`;
   const getConversion = async () => ((await admin.get(CRDS, CRD_NAME)) as LiveCrd).spec?.conversion;
   const getCas = async () => {
@@ -68,7 +69,12 @@ describe("a server with a conversion, on a real API server", () => {
     const { cluster, namespace } = registrationPolicyRules({ conversions: [{ crd: CRD_NAME }] });
     const reads = { apiGroups: [GROUP], resources: ["widgets"], verbs: ["get", "list", "watch"] };
     const rules = [...cluster, ...namespace, ...certificatePolicyRules(), reads];
-    const role = { apiVersion: "rbac.authorization.k8s.io/v1", kind: "ClusterRole", metadata: { name: "server" }, rules };
+    const role = {
+      apiVersion: "rbac.authorization.k8s.io/v1",
+      kind: "ClusterRole",
+      metadata: { name: "server" },
+      rules,
+    };
     await kubectl(["create", "-f", "-"], role);
     await kubectl(["create", "clusterrolebinding", "server", "--clusterrole=server", "--user=server"]);
     const listener = createTcpServer().listen(0, "127.0.0.1");

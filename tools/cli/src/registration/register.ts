@@ -1,6 +1,12 @@
 import { dirname, join, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { type ClusterConnection, ConfigurationError, type ConversionEndpoint, describeServer, type WebhookEndpoint } from "@gatewright/core";
+import {
+  type ClusterConnection,
+  ConfigurationError,
+  type ConversionEndpoint,
+  describeServer,
+  type WebhookEndpoint,
+} from "@gatewright/core";
 import { findTrustError } from "@gatewright/core/tls";
 import { type WebhookConfiguration, webhookConfigurations } from "@gatewright/kubernetes";
 import { decodeSecret, getCalledHost, type Secret, SECRETS } from "@gatewright/kubernetes/certificates";

@@ -1,0 +1,110 @@
+import type { ClusterConnection } from "@gatewright/core";
+import { waitUntil } from "@gatewright/testing/control-plane";
+import { expect } from "chai";
+import { describe, it } from "mocha";
+import { AS_TEST, installation, NAMESPACE, roll, untilCurrent, useServers } from "../../test/installation.ts";
+import { issueFor, untilRegistered } from "../../test/registering.ts";
+import { CRDS, type LiveCrd } from "./conversion-webhooks.ts";
+import { setUnregistered } from "./deployment.ts";
+
+const HOST = `gatewright.${NAMESPACE}.svc`;
+const crd = "widgets.example.com";
+const conversions = [{ crd, path: `/convert/${crd}`, versions: ["v2", "v1"] }];
+
+async function withCrd(connection: ClusterConnection, annotations: Record<string, string> = {}) {
+  const versions = [
+    { name: "v1", served: true, storage: true },
+    { name: "v2", served: true, storage: false },
+  ];
+  const spec = { group: "example.com", scope: "Namespaced", names: { kind: "Widget", plural: "widgets" }, versions };
+  const type = { apiVersion: "apiextensions.k8s.io/v1", kind: "CustomResourceDefinition" };
+  await connection.create(CRDS, { ...type, metadata: { name: crd, annotations }, spec }, AS_TEST);
+  return connection;
+}
+
+async function getClientConfig(connection: ClusterConnection) {
+  return ((await connection.get(CRDS, crd)) as LiveCrd).spec?.conversion?.webhook?.clientConfig;
+}
+
+function untilCas(connection: ClusterConnection, ...cas: string[]) {
+  const hasAll = async () => {
+    const bundle = Buffer.from((await getClientConfig(connection))?.caBundle ?? "", "base64").toString();
+    return bundle.split("-----BEGIN").length - 1 === cas.length && cas.every((ca) => bundle.includes(ca.trim()));
+  };
+  return waitUntil(hasAll, { what: `${cas.length} CAs in the CustomResourceDefinition`, timeoutMs: 15_000 });
+}
+
+describe("startRegistration(options, context): conversions", () => {
+  const servers = useServers();
+
+  it("registers the Service when the rollout is complete", async () => {
+    const connection = await withCrd(installation({ replicas: 3, updatedReplicas: 1 }));
+    const server = await servers.start(connection, { conversions });
+    await server.says("waiting to register the conversion webhook");
+    expect(await getClientConfig(connection)).to.equal(undefined);
+    await roll(connection, {});
+    await untilCas(connection, servers.certificate().ca);
+    const service = { name: "gatewright", namespace: NAMESPACE, port: 443, path: `/convert/${crd}` };
+    expect((await getClientConfig(connection))?.service).to.deep.equal(service);
+  });
+
+  it("adds the CA of a new replica, and removes the old CA after the rollout", async () => {
+    const connection = await withCrd(installation());
+    const old = await servers.start(connection, { conversions });
+    const [a, b] = [servers.certificate(), await issueFor(HOST)];
+    await untilCas(connection, a.ca);
+    await roll(connection, { replicas: 3, updatedReplicas: 1 });
+    await servers.start(connection, { conversions, certificate: b, overlapMs: 100, checkMs: 100 });
+    await untilCas(connection, a.ca, b.ca);
+    await old.registration.close();
+    await roll(connection, {});
+    await untilCas(connection, b.ca);
+  });
+
+  it("keeps a replica unready while it cannot add its CA", async () => {
+    const connection = await withCrd(installation());
+    await servers.start(connection, { conversions });
+    await untilCas(connection, servers.certificate().ca);
+    const refusing = { ...connection, apply: () => Promise.reject(new Error("forbidden")) };
+    const certificate = await issueFor(HOST);
+    const next = await servers.start(refusing, { conversions, certificate });
+    await next.says("cannot register the conversion webhook");
+    await untilRegistered(connection, "the CA in the admission webhooks", ({ validate }) =>
+      atob(validate?.webhooks?.[0]?.clientConfig?.caBundle ?? "").includes(certificate.ca.trim()),
+    );
+    expect(next.registration.unready?.()).to.deep.equal(["the registered webhooks do not trust this server's CA yet"]);
+  });
+
+  it("updates the caBundle after gatewright unregister", async () => {
+    const connection = await withCrd(installation());
+    const server = await servers.start(connection, { conversions, checkMs: 100 });
+    const [a, b] = [servers.certificate(), await issueFor(HOST)];
+    await untilCurrent(server);
+    await setUnregistered(connection, { namespace: NAMESPACE, deployment: "gatewright" }, true);
+    await server.says("the conversion webhooks stay registered");
+    server.trust(`${a.ca.trim()}\n${b.ca}`);
+    await untilCas(connection, a.ca, b.ca);
+  });
+
+  for (const [annotation, reason] of [
+    ["gatewright.dev/installation", "the installation other/name converts"],
+    ["cert-manager.io/inject-ca-from", "cert-manager writes the CA of other/name"],
+  ] as const) {
+    it(`registers only the admission webhooks if ${annotation} names another owner`, async () => {
+      const connection = await withCrd(installation(), { [annotation]: "other/name" });
+      const server = await servers.start(connection, { conversions });
+      await server.says(reason);
+      await untilCurrent(server);
+      expect(await getClientConfig(connection)).to.equal(undefined);
+      expect(await server.metric("conversion_current")).to.equal(0);
+    });
+  }
+
+  it("leaves the caBundle to cert-manager if the annotation names the server's Certificate", async () => {
+    const annotations = { "cert-manager.io/inject-ca-from": `${NAMESPACE}/gatewright` };
+    const connection = await withCrd(installation(), annotations);
+    const server = await servers.start(connection, { conversions, certManagerCertificate: "gatewright" });
+    await server.says("registered the conversion webhook");
+    expect(await getClientConfig(connection)).to.have.keys("service");
+  });
+});
