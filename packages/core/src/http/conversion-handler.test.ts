@@ -16,9 +16,11 @@ const toReview = (version: string, objects: unknown, apiVersion = "apiextensions
     request: { uid: "u", desiredAPIVersion: `${GROUP}/${version}`, objects },
   });
 
-const withToHub = (toHub: (object: any) => unknown): Conversion => ({
+type ToHub = (object: { spec: { size: number } }) => unknown;
+
+const withToHub = (toHub: ToHub): Conversion => ({
   ...widgets,
-  versions: { v1: { toHub, fromHub: toHub } as VersionConverter },
+  versions: { v1: { toHub, fromHub: toHub } as unknown as VersionConverter },
 });
 
 describe("a server with conversions", () => {
@@ -76,7 +78,7 @@ describe("a server with conversions", () => {
     expect(convertedObjects[9_999]).to.deep.equal(widget("v2", { scale: { replicas: 1 } }, "w9999"));
   });
 
-  const failures: [string, (object: any) => unknown, string][] = [
+  const failures: [string, ToHub, string][] = [
     ["throws", () => fail("no size"), "no size"],
     ["changes its argument", (object) => (object.spec.size = 1), "Cannot assign to read only property"],
     ["returns nothing", () => {}, "it returned no object"],
@@ -110,8 +112,8 @@ describe("a server with conversions", () => {
     const { post, convert } = await start();
     const deep = toReview("v2", [v1]).replace(":3}", `:${"[".repeat(50_000)}${"]".repeat(50_000)}}`);
     expect((await post(deep)).body).to.contain("default/a to v2: it has more than 1000 levels");
-    const wide = widget("v1", { size: Array.from({ length: 400_000 }, () => 0) });
-    expect((await convert("v2", [wide])).result.message).to.contain("it has more than 393216 values");
+    const wide = widget("v1", { size: Array.from({ length: 800_000 }, () => 0) });
+    expect((await convert("v2", [wide])).result.message).to.contain("it has more than 786432 values");
   });
 
   it("stops at the timeout of the request, and answers other requests meanwhile", async () => {

@@ -103,8 +103,8 @@ async function convertAll(
       restoreDigits(result, digits);
       objects[index] = result;
     } catch (error) {
-      const { message, cause } = error as Error;
-      throw new Error(`cannot convert ${formatObject(object)} to ${version}: ${message}`, { cause });
+      const { message } = error as Error;
+      throw new Error(`cannot convert ${formatObject(object)} to ${version}: ${message}`, { cause: error });
     }
   }
   return version;

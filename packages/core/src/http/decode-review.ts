@@ -81,8 +81,8 @@ export interface DecodedConversionReview extends Pick<DecodedReview, "digits" | 
   findExceededLimit(object: KubernetesObject): string | undefined;
 }
 
-/** Maximum number of JSON values in each object of a ConversionReview. The review of an UPDATE has two objects. */
-const MAX_CONVERTED_VALUES = MAX_UPDATE_VALUES / 2;
+/** Maximum number of JSON values in each object of a ConversionReview: as many as a review can have admitted. */
+const MAX_CONVERTED_VALUES = MAX_UPDATE_VALUES;
 
 /**
  * Parses the body of an HTTP request as a ConversionReview of `apiextensions.k8s.io/v1` or `v1beta1`.

@@ -30,7 +30,7 @@ defineConversion({
 defineConversion({ resource, hub: "v2", versions: {} });
 
 // @ts-expect-error: there is no v3
-defineConversion({ resource, hub: "v3", versions: {} as never });
+defineConversion({ resource, hub: "v3", versions: {} });
 
 // A resource without types has any versions.
 defineConversion({

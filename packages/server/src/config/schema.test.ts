@@ -9,7 +9,7 @@ type Same<A, B> = (<T>() => T extends A ? 1 : 2) extends <T>() => T extends B ? 
 type Fits<A, B> = [A] extends [B] ? ([B] extends [A] ? true : false) : false;
 
 /** Options that a file describes by plain data. */
-type Made = "webhooks" | "tls" | "log" | "cluster" | "registration";
+type Made = "conversions" | "webhooks" | "tls" | "log" | "cluster" | "registration";
 /** Options that only code can set. */
 type OnlyInCode =
   | "aroundReview"
