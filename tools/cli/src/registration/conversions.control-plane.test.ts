@@ -126,6 +126,15 @@ describe("a server with a conversion, on a real API server", () => {
     expect((await plane.request(`${path("v1alpha1")}/b`)).body.spec).to.deep.equal({ count: "2" });
   });
 
+  it("lists 2,000 objects in a version that is not stored", async () => {
+    for (let start = 0; start < 2_000; start += 50) {
+      const bodies = Array.from({ length: 50 }, (_, index) => widget("v1", { size: 5 }, `many-${start + index}`));
+      await Promise.all(bodies.map((body) => plane.request(path("v1"), { body })));
+    }
+    const { items } = (await plane.request(path("v1alpha1"))).body as { items: { spec: { count: string } }[] };
+    expect(items.filter(({ spec }) => spec.count === "5")).to.have.length(2_000);
+  });
+
   it("shows the user why a conversion failed", async () => {
     const { body } = await plane.request(path("v1alpha1"), { body: widget("v1alpha1", { count: "many" }, "c") });
     expect(body.message).to.contain('v1alpha1.toHub failed: the value of "replicas" is not JSON: NaN');
