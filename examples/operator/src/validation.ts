@@ -1,16 +1,17 @@
-import { definePlugin } from "@gatewright/core";
+import { definePlugin, hasChanged } from "@gatewright/core";
 
 export default definePlugin({
   name: "backup-validation",
   validate: {
     on: { "backup.example.com/v2/backupplans": ["CREATE", "UPDATE"] },
-    handle({ object: { spec }, oldObject }, { deny }) {
-      if (oldObject !== null && spec.claimName !== oldObject.spec.claimName) {
+    handle(request, { deny }) {
+      if (request.operation === "UPDATE" && hasChanged(request, ({ spec }) => spec.claimName)) {
         deny("cannot be changed: create another BackupPlan", { field: "spec.claimName", reason: "Invalid" });
       }
       // Only a new value is checked, so that the operator can still remove its finalizer from an older object.
-      const { timeZone } = spec.schedule;
-      if (timeZone !== undefined && timeZone !== oldObject?.spec.schedule.timeZone && !isTimeZone(timeZone)) {
+      if (!hasChanged(request, ({ spec }) => spec.schedule.timeZone)) return;
+      const { timeZone } = request.object.spec.schedule;
+      if (timeZone !== undefined && !isTimeZone(timeZone)) {
         deny("must be a time zone, such as Europe/Oslo", { field: "spec.schedule.timeZone", reason: "Invalid" });
       }
     },

@@ -83,7 +83,9 @@ export function getDeclaration(value: unknown): Declaration | undefined {
 }
 
 function toDeclaration(config: Config): Declaration {
-  const { middleware, aroundReview, aroundHandler, aroundClusterCall, onStart, log, conversions, ...data } = { ...config };
+  const { middleware, aroundReview, aroundHandler, aroundClusterCall, onStart, log, conversions, ...data } = {
+    ...config,
+  };
   const isLogger = isRecord(log) && typeof log["child"] === "function";
   const functions = { middleware, aroundReview, aroundHandler, aroundClusterCall, onStart };
   const code = withoutUndefined({ ...functions, conversions, log: isLogger ? log : undefined });
