@@ -103,7 +103,7 @@ const owner = definePlugin({
   reads: { "v1/namespaces": ({ metadata }) => ({ owner: metadata.labels?.["owner"] }) },
   validate: {
     on,
-    async handle({ namespace = "", operation }, { cluster, can, deny, warn }) {
+    async handle({ namespace, operation }, { cluster, can, deny, warn }) {
       const found = await cluster.get("v1/namespaces", namespace);
       if ((await cluster.list("v1/namespaces")).length !== 2) throw new Error("not two");
       if (found?.owner !== "jane") throw new Error("not found");

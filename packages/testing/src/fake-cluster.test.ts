@@ -25,6 +25,16 @@ describe("createFakeCluster({ objects, customResources })", () => {
     );
   });
 
+  it("stores the stringData of a Secret as data", async () => {
+    const metadata = { name: "login", namespace: "default" };
+    const cluster = createFakeCluster({
+      objects: [{ apiVersion: "v1", kind: "Secret", metadata, stringData: { a: "b" } }],
+    });
+    const secret = await cluster.get("v1/secrets", "login", { namespace: "default" });
+    expect(secret).to.deep.include({ data: { a: "Yg==" } });
+    expect(secret).not.to.have.property("stringData");
+  });
+
   it("starts with a terminating object, if the object has a deletionTimestamp and a finalizer", async () => {
     const ending = (finalizers: string[]) => ({
       ...namespace("shop"),

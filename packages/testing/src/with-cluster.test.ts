@@ -24,7 +24,7 @@ const freezer = definePlugin({
   validate: {
     on,
     sideEffects: "NoneOnDryRun",
-    async handle({ namespace = "", dryRun }, { cluster, deny }) {
+    async handle({ namespace, dryRun }, { cluster, deny }) {
       const found = await cluster.get("v1/namespaces", namespace);
       if (found === undefined) deny("there is no such namespace", { reason: "NotFound" });
       else if (found.isFrozen) deny("it is frozen");

@@ -68,7 +68,11 @@ async function askPage(page: Page, key: string): Promise<Result> {
 }
 
 function send(plane: ControlPlane, object: KubernetesObject, command = "apply", query = "") {
-  const { apiVersion, kind, metadata: { name, namespace = NAMESPACE } = {} } = object;
+  const {
+    apiVersion,
+    kind,
+    metadata: { name, namespace = NAMESPACE },
+  } = object;
   const root = apiVersion.includes("/") ? `/apis/${apiVersion}` : `/api/${apiVersion}`;
   const path = `${root}${kind === "Namespace" ? "" : `/namespaces/${namespace}`}/${getPlural(kind)}/${name}`;
   if (command === "delete") return plane.request(`${path}?${query}`, { method: "DELETE" });

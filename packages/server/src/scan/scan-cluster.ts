@@ -267,7 +267,7 @@ function formatOwner(object: KubernetesObject): string {
 }
 
 /** Returns the workload that an object belongs to, such as a Deployment. Without one, returns the object. */
-export function findWorkload({ apiVersion, kind, metadata = {} }: KubernetesObject): OwnerReference {
+export function findWorkload({ apiVersion, kind, metadata }: KubernetesObject): OwnerReference {
   const { name = "", labels } = metadata;
   const references = (metadata["ownerReferences"] ?? []) as readonly OwnerReference[];
   const owner = references.find(({ controller }) => controller === true) ?? {

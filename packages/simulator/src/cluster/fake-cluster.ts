@@ -10,7 +10,7 @@ import type {
 import { ACCESS_REVIEWS } from "@gatewright/core/cluster";
 import { applied } from "./server-side-apply.ts";
 import { createEventLog } from "./watch-log.ts";
-import { createObjects, type StoredObject } from "./objects.ts";
+import { createObjects } from "./objects.ts";
 import { closed, conflict, notAllowed, notServed } from "./errors.ts";
 import { createDirectory, type FakeCustomResource, type ServedResource } from "./served-resources.ts";
 import { copyJson } from "./object-store.ts";
@@ -80,7 +80,7 @@ export function createFakeCluster(options: FakeClusterOptions = {}): ClusterConn
   };
   const findServed = (resource: string, { metadata }: KubernetesObject): ServedResource =>
     find(resource, metadata?.namespace);
-  const inVersion = (object: StoredObject, { apiVersion }: ServedResource): StoredObject => ({
+  const inVersion = (object: KubernetesObject, { apiVersion }: ServedResource): KubernetesObject => ({
     ...object,
     apiVersion,
   });
@@ -130,7 +130,7 @@ export function createFakeCluster(options: FakeClusterOptions = {}): ClusterConn
     apply: (resource, object, { fieldManager, ...limits }) =>
       call(limits, () => {
         const served = findServed(resource, object);
-        const desired = copyJson(object) as StoredObject;
+        const desired = copyJson(object) as KubernetesObject;
         const { name = "", namespace, resourceVersion } = desired.metadata;
         const live = objects.get(served, name, namespace);
         if (live === undefined && resourceVersion !== undefined) {
@@ -144,7 +144,7 @@ export function createFakeCluster(options: FakeClusterOptions = {}): ClusterConn
         }
         const key = saved(live.metadata.uid);
         const merged = applied(live as unknown as Json, applications.get(key), desired as never);
-        const after = objects.update(served, merged as unknown as StoredObject);
+        const after = objects.update(served, merged as unknown as KubernetesObject);
         applications.set(key, desired as unknown as Json);
         return after;
       }),

@@ -1,22 +1,19 @@
 import type { DeletionOptions, KubernetesObject } from "@gatewright/core";
 import { isEqualData } from "@gatewright/core/k8s";
+import { applyDefaults } from "../review/defaults.ts";
 import type { EventLog } from "./watch-log.ts";
 import { alreadyExists, conflict, invalid, noNamespace, notAllowed, notFound, terminating } from "./errors.ts";
 import type { ServedResource } from "./served-resources.ts";
 import { copyJson, createObjectStore, type Selection } from "./object-store.ts";
 
-export type StoredObject = KubernetesObject & {
-  metadata: NonNullable<KubernetesObject["metadata"]>;
-};
-
 /** Stores the objects of a fake Kubernetes cluster. Changes follow the rules of the API server. */
 export interface Objects {
-  get(served: ServedResource, name: string, namespace: string | undefined): StoredObject | undefined;
-  list(served: ServedResource, selection: Selection): readonly StoredObject[];
+  get(served: ServedResource, name: string, namespace: string | undefined): KubernetesObject | undefined;
+  list(served: ServedResource, selection: Selection): readonly KubernetesObject[];
   /** @param created - the creationTimestamp, by default now */
-  create(served: ServedResource, object: KubernetesObject, created?: string): StoredObject;
+  create(served: ServedResource, object: KubernetesObject, created?: string): KubernetesObject;
   /** @throws ClusterError 404 if the object does not exist, 409 if it has changed */
-  update(served: ServedResource, object: KubernetesObject): StoredObject;
+  update(served: ServedResource, object: KubernetesObject): KubernetesObject;
   delete(served: ServedResource, name: string, options: DeletionOptions): void;
 }
 
@@ -29,11 +26,11 @@ export function createObjects(events: EventLog): Objects {
   /** The resources that have had objects, by their id. */
   const used = new Map<string, ServedResource>();
   const find = ({ id }: ServedResource, name: string | undefined, namespace: string | undefined) =>
-    store.get(id, name, namespace) as StoredObject | undefined;
-  const list: Objects["list"] = ({ id }, selection) => store.list(id, selection) as readonly StoredObject[];
-  const getNamespace = (name: string) => store.get(NAMESPACES, name, undefined) as StoredObject | undefined;
+    store.get(id, name, namespace);
+  const list: Objects["list"] = ({ id }, selection) => store.list(id, selection);
+  const getNamespace = (name: string) => store.get(NAMESPACES, name, undefined);
 
-  const put = (served: ServedResource, type: "ADDED" | "MODIFIED", object: StoredObject): StoredObject => {
+  const put = (served: ServedResource, type: "ADDED" | "MODIFIED", object: KubernetesObject): KubernetesObject => {
     events.append(served.id, (resourceVersion) => {
       object.metadata.resourceVersion = resourceVersion;
       return { type, object: copyJson(object) };
@@ -42,7 +39,7 @@ export function createObjects(events: EventLog): Objects {
     store.put(served.id, object);
     return object;
   };
-  const remove = (served: ServedResource, object: StoredObject): void => {
+  const remove = (served: ServedResource, object: KubernetesObject): void => {
     const { namespace } = object.metadata;
     store.remove(served.id, object);
     events.append(served.id, (resourceVersion) => {
@@ -63,13 +60,13 @@ export function createObjects(events: EventLog): Objects {
     if (getContent(name).length > 0 || hasFinalizers(namespace)) return;
     remove(served, namespace);
   };
-  const markDeleted = (served: ServedResource, object: StoredObject): void => {
+  const markDeleted = (served: ServedResource, object: KubernetesObject): void => {
     const marked = copyJson(object);
     marked.metadata.deletionTimestamp = now();
     if (served.id === NAMESPACES) marked.status = { phase: "Terminating" };
     put(served, "MODIFIED", marked);
   };
-  const deleteObject = (served: ServedResource, object: StoredObject): void => {
+  const deleteObject = (served: ServedResource, object: KubernetesObject): void => {
     const { name = "", deletionTimestamp } = object.metadata;
     if (served.id === NAMESPACES) {
       if (deletionTimestamp === undefined) markDeleted(served, object);
@@ -154,10 +151,14 @@ export function createObjects(events: EventLog): Objects {
  * Returns the object that a fake cluster stores after an update.
  * Fields that users cannot change, such as `uid`, are from `before`.
  */
-function inPlaceOf(before: StoredObject, object: StoredObject, { subresource, id }: ServedResource): StoredObject {
+function inPlaceOf(
+  before: KubernetesObject,
+  object: KubernetesObject,
+  { subresource, id }: ServedResource,
+): KubernetesObject {
   const { uid, creationTimestamp, deletionTimestamp, resourceVersion } = before.metadata;
   const kept = { uid, creationTimestamp, deletionTimestamp, resourceVersion };
-  const metadata = copyJson({ ...object.metadata, ...kept }) as StoredObject["metadata"];
+  const metadata = copyJson({ ...object.metadata, ...kept }) as KubernetesObject["metadata"];
   if (subresource === "status") return copyJson({ ...before, status: object.status });
   if (subresource !== undefined && subresource !== "finalize") throw notAllowed();
   // Nearly all resources with a status have a status subresource. Other updates do not change the status.
@@ -166,15 +167,17 @@ function inPlaceOf(before: StoredObject, object: StoredObject, { subresource, id
 }
 
 /** Copies an object before the fake cluster stores it, so that the caller cannot change the stored object. */
-function copyObject(given: KubernetesObject, { apiVersion, namespaced }: ServedResource): StoredObject {
-  const object = copyJson(given) as StoredObject;
+function copyObject(given: KubernetesObject, { apiVersion, namespaced }: ServedResource): KubernetesObject {
+  // The API server never stores `stringData`, so a plugin that reads a Secret finds only `data`.
+  const isSecret = apiVersion === "v1" && given.kind === "Secret";
+  const object = copyJson(isSecret ? applyDefaults({ ...given, apiVersion }) : given);
   const metadata = { ...object.metadata };
   delete metadata.managedFields;
   if (!namespaced) delete metadata.namespace;
   return { ...object, apiVersion, metadata };
 }
 
-function hasFinalizers({ metadata }: StoredObject): boolean {
+function hasFinalizers({ metadata }: KubernetesObject): boolean {
   return (metadata.finalizers ?? []).length > 0;
 }
 

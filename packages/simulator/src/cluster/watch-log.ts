@@ -73,7 +73,7 @@ export function createEventLog(): EventLog {
           const { metadata } = entry.event.object;
           if (namespace !== undefined && metadata?.namespace !== namespace) continue;
           if (name !== undefined && metadata?.name !== name) continue;
-          const event = select(entry, ({ metadata: { labels } = {} }) => matches(labels));
+          const event = select(entry, ({ metadata: { labels } }) => matches(labels));
           if (event !== undefined) yield copyJson(event);
         }
         const left = end - performance.now();

@@ -3,9 +3,11 @@ import { createRequest, isRecord } from "@gatewright/core/k8s";
 import { decodeReview } from "@gatewright/core/review";
 import type { AdmissionHook } from "../match/admission-hooks.ts";
 import { asArray, asObject, getPath } from "../objects/unstructured.ts";
+import { indexClusterObjects } from "../objects/cluster-objects.ts";
 import type { SourceObject } from "../objects/source-object.ts";
 import type { Place } from "./parse-manifests.ts";
 import { applyDefaults } from "../review/defaults.ts";
+import { applySchemaDefaults, getVersionSchema } from "../review/schema-defaults.ts";
 import { findManifestMistake } from "./find-manifest-mistake.ts";
 import { createResourceLookup, type GivenCluster } from "../cluster/given-cluster.ts";
 import type { Changes, ReviewMessage } from "./report.ts";
@@ -56,8 +58,15 @@ export function createSubjects(
 ): Subject[] {
   const { objects, given, userInfo } = options;
   const { old, deleted = [], unchanged = [] } = options.changes ?? {};
+  const known = [...deleted, ...unchanged, ...given, ...objects];
+  const index = indexClusterObjects({ objects: known, complete: false });
+  const addDefaults = (object: KubernetesObject, resource: string): KubernetesObject => {
+    const [group, version = "", plural] = resource.split("/");
+    const definition = index.get("CustomResourceDefinition", "", `${plural}.${group}`)?.object;
+    return applySchemaDefaults(applyDefaults(object), getVersionSchema(definition, version));
+  };
   const findResource = createResourceLookup(
-    [...deleted, ...unchanged, ...given, ...objects],
+    known,
     new Set(hooks.flatMap(({ rules }) => rules.flatMap(({ resources }) => resources))),
   );
   /** Adds the default namespace to an object if necessary, and finds the API resource of the object. */
@@ -74,7 +83,7 @@ export function createSubjects(
    */
   const complete = (source: unknown): { object: KubernetesObject; resource: string } => {
     const { object, resource } = place(source);
-    return { object: applyDefaults(object), resource };
+    return { object: addDefaults(object, resource), resource };
   };
   for (const { object } of given) {
     const { apiVersion, kind, metadata } = object as KubernetesObject;
@@ -106,7 +115,7 @@ export function createSubjects(
     const oldObject = stored ?? (before === undefined ? null : complete(before.object).object);
     // A stored value has priority over a default.
     const merged = stored === undefined ? applied : (merge(stored, applied, before?.object) as KubernetesObject);
-    const object = applyDefaults(merged);
+    const object = addDefaults(merged, resource);
     const request = createRequest({
       operation: oldObject === null ? "CREATE" : "UPDATE",
       resource,

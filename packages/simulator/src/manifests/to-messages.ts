@@ -27,7 +27,7 @@ export function isUndecided({
  * @param missing - missing resources that plugins tried to read, by plugin
  */
 export function toMessages(
-  calls: readonly Omit<WebhookCall, "endpoint">[],
+  calls: readonly (Omit<WebhookCall, "endpoint"> & Partial<Pick<WebhookCall, "endpoint">>)[],
   placeOf: (pointer: string) => Place,
   missing: ReadonlyMap<string, ReadonlySet<string>> = new Map(),
   getEnforcement: (plugin: string) => Enforcement = () => "enforce",
@@ -42,6 +42,13 @@ export function toMessages(
     .flatMap((call) => (call.uncertainty === undefined ? ofCall(call) : ofUncertainCall(call)))
     // If a plugin could not read a resource, the plugin's error contains no further information.
     .filter(({ kind, plugin }) => kind !== "unknown" || !missing.has(plugin));
+  for (const { endpoint, lacksConversion, uncertainty } of calls) {
+    const enforced = endpoint?.plugins.filter((plugin) => getEnforcement(plugin) === "enforce") ?? [];
+    const isReported = contents.some(({ kind, plugin }) => kind === "unknown" && enforced.includes(plugin));
+    if (!lacksConversion || enforced.length === 0 || isReported) continue;
+    const message = `cannot review this version; ${uncertainty}`;
+    contents.push({ kind: "unknown", plugin: enforced.join(", "), enforcement: "enforce", message });
+  }
   // A webhook that is called a second time repeats its messages.
   const unique = new Map([...contents, ...reads].map((message) => [JSON.stringify(message), message]));
   return [...unique.values()].map((message) => ({

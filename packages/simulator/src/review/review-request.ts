@@ -6,11 +6,13 @@ import type {
   PatchOperation,
   WebhookEndpoint,
 } from "@gatewright/core";
+import { isEqualData, toValidatingRequest } from "@gatewright/core/k8s";
 import type { Reviewer } from "@gatewright/core/review";
 import type { AdmissionHook } from "../match/admission-hooks.ts";
 import type { ClusterObjects } from "../objects/cluster-objects.ts";
 import { getPath } from "../objects/unstructured.ts";
 import { dispatchRequest, type Invocation, type SkippedHook, type WebhookAnswer } from "./dispatch-request.ts";
+import { getVersionSchema } from "./schema-defaults.ts";
 
 /** The result of a webhook for one admission request. */
 export interface WebhookCall {
@@ -18,6 +20,8 @@ export interface WebhookCall {
   readonly outcome: Outcome;
   /** Why the API server possibly does not call the webhook. Undefined if it certainly calls the webhook. */
   readonly uncertainty: string | undefined;
+  /** Whether a cluster would first convert the object. Then an approval proves nothing, either. @default false */
+  readonly lacksConversion?: boolean;
 }
 
 /** The results of all plugins for one request. */
@@ -37,6 +41,11 @@ export interface RequestReviewOptions {
   /** Entries of the webhook configurations. Their rules, selectors and conditions select the requests. */
   readonly hooks: readonly AdmissionHook[];
   readonly objects: ClusterObjects;
+  /**
+   * The conversions that the server registers. A CustomResourceDefinition in a file does not name them.
+   * @default none
+   */
+  readonly conversions?: readonly { readonly resource: string }[] | undefined;
 }
 
 /**
@@ -50,6 +59,7 @@ export function createRequestReview({
   reviewers,
   hooks,
   objects,
+  conversions = [],
 }: RequestReviewOptions): (
   request: AdmissionRequest,
   toValidating?: (mutated: AdmissionRequest, patch: readonly PatchOperation[]) => AdmissionRequest,
@@ -61,12 +71,17 @@ export function createRequestReview({
       return reviewer === undefined ? [] : [[hook, reviewer] as const];
     }),
   );
-  return async (request, toValidating) => {
+  return async (request, toValidating = toValidatingRequest) => {
+    // `toValidating` can return a recorded request, which the API server has already converted.
+    let source = request;
     const call = async (invocation: Invocation): Promise<WebhookCall & WebhookAnswer> => {
       const { endpoint, review } = served.get(invocation.hook) as Reviewer;
-      const uncertainty = findUncertainty(invocation, request, objects);
+      const conversion = findConversion(invocation.request, source, objects, conversions);
+      const uncertainty = findUncertainty(invocation) ?? conversion;
       const outcome = await review(invocation.request);
-      if (uncertainty !== undefined) return { endpoint, outcome, uncertainty, effect: "skipped" };
+      if (uncertainty !== undefined) {
+        return { endpoint, outcome, uncertainty, lacksConversion: conversion !== undefined, effect: "skipped" };
+      }
       return { endpoint, outcome, uncertainty, effect: outcome.kind === "allow" ? outcome.patch : "rejected" };
     };
     const { answers, object, patch, skipped } = await dispatchRequest(request, {
@@ -74,12 +89,12 @@ export function createRequestReview({
       objects,
       call,
       hasDefaults: true,
-      toValidating,
+      toValidating: (...changed) => (source = toValidating(...changed)),
       // A manifest does not have all fields that a cluster adds, so a failed condition proves nothing.
       unknown: ["missing-fields"],
     });
     return {
-      calls: answers.map(({ endpoint, outcome, uncertainty }) => ({ endpoint, outcome, uncertainty })),
+      calls: answers.map(({ effect: _, ...answer }) => answer),
       object,
       patch,
       skipped,
@@ -87,22 +102,33 @@ export function createRequestReview({
   };
 }
 
-/** Returns why the webhook possibly gets another request in a cluster, or none. */
-function findUncertainty(
-  { hook, match, request }: Invocation,
+/** Returns why the API server possibly does not call the webhook. */
+function findUncertainty({ hook, match }: Invocation): string | undefined {
+  if (match.answer !== "maybe") return undefined;
+  return match.field === "namespaceSelector"
+    ? `${match.reason}: --objects FILE`
+    : `the match conditions of ${hook.name} need data that only the cluster has`;
+}
+
+/** Returns a message if the webhook gets other fields in a cluster, because it selects another version. */
+function findConversion(
+  request: AdmissionRequest,
   original: AdmissionRequest,
   objects: ClusterObjects,
+  conversions: NonNullable<RequestReviewOptions["conversions"]>,
 ): string | undefined {
-  if (match.answer === "maybe") {
-    return match.field === "namespaceSelector"
-      ? `${match.reason}: --objects FILE`
-      : `the match conditions of ${hook.name} need data that only the cluster has`;
-  }
   const { group, version, resource } = request.resource;
   if (group === original.resource.group && version === original.resource.version) return undefined;
-  // Only the versions of a custom resource without a conversion webhook differ in nothing but `apiVersion`.
   const definition = objects.get("CustomResourceDefinition", "", `${resource}.${group}`)?.object;
-  if (definition !== undefined && getPath(definition, "spec", "conversion", "strategy") !== "Webhook") return undefined;
+  const hasWebhook =
+    getPath(definition, "spec", "conversion", "strategy") === "Webhook" ||
+    conversions.some((conversion) => conversion.resource === `${group}/${resource}`);
+  const hasSameSchema = isEqualData(
+    getVersionSchema(definition, version),
+    getVersionSchema(definition, original.resource.version),
+  );
+  // Only then do the versions differ in nothing but `apiVersion`.
+  if (definition !== undefined && !hasWebhook && hasSameSchema) return undefined;
   const apiVersion = [group, version].filter(Boolean).join("/");
   return `the API server converts the object to ${apiVersion}: use this version in the file`;
 }

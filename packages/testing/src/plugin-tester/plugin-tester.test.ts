@@ -114,7 +114,7 @@ describe("PluginTester.run(plugin, { allows, denies, patches, errors, rejectsCon
       mutate: {
         on: pods,
         sideEffects: "None",
-        async handle({ object, namespace = "" }, { config, cluster }) {
+        async handle({ object, namespace }, { config, cluster }) {
           const found = await cluster.get("v1/namespaces", namespace);
           if (isDeepStrictEqual(found, config.labels)) object.metadata.labels = {};
         },

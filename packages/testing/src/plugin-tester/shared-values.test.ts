@@ -17,7 +17,7 @@ async function run(prepare: (template: Container, namespace: string) => Containe
     name: "agent",
     mutate: {
       on: { "v1/pods": ["CREATE"] },
-      handle({ object: { spec }, namespace = "" }) {
+      handle({ object: { spec }, namespace }) {
         spec.initContainers ??= [prepare(template, namespace)];
       },
     },

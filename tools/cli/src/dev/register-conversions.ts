@@ -27,6 +27,11 @@ export function createConversionRegistration(
       caches = conversions.map((endpoint) => {
         const cache = startCache({ connection, resource: CRDS, selection: { name: endpoint.crd }, log: silentLogger });
         let reported: string | undefined;
+        // A misspelt `resource` would otherwise show only in the errors of kubectl.
+        void cache.synced.then(() => {
+          if (cache.get(endpoint.crd, undefined) !== undefined) return;
+          print(`the conversion waits for the CustomResourceDefinition ${endpoint.crd}: apply it, or correct resource`);
+        });
         cache.subscribe((_, crd) => {
           if (crd === undefined) return;
           const unknown = findUnknownVersions(crd as LiveCrd, endpoint);

@@ -27,7 +27,7 @@ export async function listInstalled(connection: ClusterConnection, name: string)
     const resource = `admissionregistration.k8s.io/v1/${getPlural(kind)}`;
     try {
       const { items } = await connection.list(resource, { labelSelector });
-      return items.map(({ metadata = {}, spec }) => {
+      return items.map(({ metadata, spec }) => {
         const { policyName } = spec as { policyName?: string };
         return { kind, metadata, policyName };
       });

@@ -82,6 +82,7 @@ export async function reviewObjects(options: ReviewOptions): Promise<ObjectRevie
     const review = createRequestReview({
       reviewers: [...(pipeline?.reviewers.values() ?? [])],
       hooks,
+      conversions: config.options.conversions,
       objects: indexClusterObjects({
         objects: [...unchanged, ...deleted, ...given, ...existing],
         complete: newCluster,

@@ -21,6 +21,42 @@ const FILES = {
   "first.js": toPlugin("first", ["*/*/*"]),
   "second.js": toPlugin("second", ["example.com/v1/widgets", "example.com/v1beta1/widgets"]),
   "widget.yaml": "{ apiVersion: example.com/v1, kind: Widget, metadata: { name: a } }",
+  "beta.yaml": "webhooks: { a.example.com: { plugins: [{ plugin: ./beta.js }] } }",
+  "converting.yaml":
+    "{ conversions: [./convert.js], webhooks: { a.example.com: { plugins: [{ plugin: ./beta.js }] } } }",
+  "beta.js": `
+import { definePlugin } from "@gatewright/core";
+const handle = ({ object }, { deny }) => void (object.spec && deny("got " + JSON.stringify(object.spec)));
+export default definePlugin({ name: "beta", validate: { on: { "example.com/v1beta1/widgets": ["CREATE"] }, handle } });
+`,
+  "convert.js": `
+import { defineConversion } from "@gatewright/core";
+const versions = { v1beta1: { toHub: (widget) => widget, fromHub: (widget) => widget } };
+export default defineConversion({ resource: "example.com/widgets", hub: "v1", versions });
+`,
+  "beta-widget.yaml":
+    "{ apiVersion: example.com/v1beta1, kind: Widget, metadata: { name: a }, spec: { size: null, ports: [{}] } }",
+  "schemas.yaml": `
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: { name: widgets.example.com }
+spec:
+  group: example.com
+  scope: Namespaced
+  names: { kind: Widget, plural: widgets }
+  versions:
+    - { name: v1, served: true, storage: true, schema: { openAPIV3Schema: { type: object } } }
+    - name: v1beta1
+      served: true
+      schema:
+        openAPIV3Schema:
+          properties:
+            spec:
+              properties:
+                size: { default: 1 }
+                ports: { items: { properties: { protocol: { default: TCP } } } }
+                tls: { properties: { enabled: { default: true } } }
+`,
   "definition.yaml": `
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
@@ -51,5 +87,23 @@ describe("gatewright review with hooks for different versions", () => {
       "hook for example.com/v1beta1 of second",
     ]);
     expect(out).not.to.include("would deny");
+  });
+
+  for (const [why, config, definition] of [
+    ["the configuration has a conversion", "converting.yaml", "definition.yaml"],
+    ["the versions have different schemas", "beta.yaml", "schemas.yaml"],
+  ] as const) {
+    it(`does not pass an object in another version if ${why}`, async () => {
+      const terminal = createTestTerminal({ cwd });
+      const code = await runGatewright(["review", "widget.yaml", "-c", config, "--objects", definition], terminal);
+      expect(terminal.out(), terminal.err()).to.include("converts the object to example.com/v1beta1");
+      expect(code).not.to.equal(0);
+    });
+  }
+
+  it("sets the defaults of the CustomResourceDefinition", async () => {
+    const terminal = createTestTerminal({ cwd });
+    await runGatewright(["review", "beta-widget.yaml", "-c", "beta.yaml", "--objects", "schemas.yaml"], terminal);
+    expect(terminal.out(), terminal.err()).to.include('got {"size":1,"ports":[{"protocol":"TCP"}]}');
   });
 });

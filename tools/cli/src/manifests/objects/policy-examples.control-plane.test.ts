@@ -264,7 +264,11 @@ describe("policies with runs: api-server, on a real API server", () => {
 
   /** Expects the same answer for an object from the API server and from the plugin, and returns its kind. */
   async function compare({ namespace: own, objects, webhooks }: Case, object: KubernetesObject) {
-    const { kind, apiVersion, metadata: { name, namespace = own } = {} } = object;
+    const {
+      kind,
+      apiVersion,
+      metadata: { name, namespace = own },
+    } = object;
     const answer = await apply(object, own, true);
     // The plugin gets the object with the defaults of the API server.
     const complete = await addDefaults(object);
@@ -339,7 +343,10 @@ function pathOf(kind: string, namespace: string, apiVersion = "v1"): string {
 
 /** Returns the fields of a Pod that policies change, without the random name of its token's volume. */
 function toComparable(pod: unknown): unknown {
-  const { metadata: { labels, annotations } = {}, spec } = pod as KubernetesObject;
+  const {
+    metadata: { labels, annotations },
+    spec,
+  } = pod as KubernetesObject;
   return JSON.parse(JSON.stringify({ labels, annotations, spec }).replaceAll(/kube-api-access-\w+/g, ""));
 }
 

@@ -92,6 +92,7 @@ export async function replayPolicy(
   const review = createRequestReview({
     reviewers: [...(pipeline?.reviewers.values() ?? [])],
     hooks,
+    conversions: config.options.conversions,
     objects: indexClusterObjects({ objects: given, complete: false }),
   });
   return {
