@@ -2,10 +2,12 @@
  * Generates `packages/kubernetes-types/src` from a real kube-apiserver: `pnpm generate:types`. In the folder
  * `kubernetes-types`, `openapi.ts` reads the API, and `schema-files.ts` and `kinds-file.ts` create the files.
  */
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { findOrBuildControlPlane } from "@gatewright/test-helpers";
 import { startControlPlane } from "@gatewright/testing/control-plane";
 import { readServedApi, type ServedApi } from "./kubernetes-types/openapi.ts";
+import { SHAPES_FILE, shapesFile } from "./kubernetes-types/shapes-file.ts";
 import { generatedFiles, writeGeneratedFiles } from "./kubernetes-types/write-files.ts";
 
 /** Reads the API of a new API server, with all stable and beta versions, and without alpha versions. */
@@ -28,7 +30,9 @@ export async function askControlPlane(): Promise<ServedApi> {
 }
 
 if (import.meta.main) {
-  const files = generatedFiles(await askControlPlane());
+  const api = await askControlPlane();
+  writeFileSync(SHAPES_FILE, shapesFile(api));
+  const files = generatedFiles(api);
   writeGeneratedFiles(join(import.meta.dirname, "../../../packages/kubernetes-types/src"), files);
   console.log(`${files.size} files written to packages/kubernetes-types/src`);
 }

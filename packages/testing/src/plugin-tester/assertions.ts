@@ -123,10 +123,10 @@ export interface Problem {
  *
  * @param at - error whose stack shows where the case is written
  */
-export function getFailure(title: string, problems: readonly Problem[], at: Error): Error {
+export function getFailure(title: string | undefined, problems: readonly Problem[], at: Error): Error {
   const [first, ...others] = problems as [Problem, ...Problem[]];
   if (first.thrown instanceof Error) return first.thrown;
-  const lines = [`${title}: ${first.message}`];
+  const lines = [title === undefined ? first.message : `${title}: ${first.message}`];
   if ("expected" in first) lines.push(formatDiff(first.actual, first.expected));
   for (const { message } of others) lines.push(`also: ${message}`);
   // Node's AssertionError has a property `diff`, which vitest uses as its own.

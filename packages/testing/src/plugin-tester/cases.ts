@@ -134,6 +134,14 @@ export interface PluginSuite<Config = unknown> {
   patches?: readonly PatchCase<Config>[];
   errors?: readonly ErrorCase<Config>[];
   rejectsConfig?: readonly RejectedConfigCase[];
+  /**
+   * The reasons why findings of the tester are intended, by the key in the failure's message.
+   * An entry fails if it matches no finding, or if it has no reason.
+   * @default none
+   * @example
+   * acceptedBypasses: { "status metadata.labels": "Only kubelets and controllers can write the status." }
+   */
+  acceptedBypasses?: Readonly<Record<string, string>>;
 }
 
 /** A test case with a request, and the name of its list, such as `denies`. */
@@ -159,7 +167,7 @@ export function listCases(suite: PluginSuite): ListedCase[] {
   return cases.map((item) => ({ config, ...(cluster && { cluster }), ...(webhook && { webhook }), ...item }));
 }
 
-const suiteKeys = ["config", "cluster", "webhook", "allows", "denies", "patches", "errors", "rejectsConfig"];
+const suiteKeys = ["config", "cluster", "webhook", "allows", "denies", "patches", "errors", "rejectsConfig", "acceptedBypasses"];
 const requestKeys =
   "list name request config cluster recordedReads warnings auditAnnotations timeoutSeconds podTemplates webhook namespaceLabels".split(
     " ",

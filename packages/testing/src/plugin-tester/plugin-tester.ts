@@ -9,6 +9,7 @@ import {
   type RejectedConfigCase,
 } from "./cases.ts";
 import { getFailure, type Problem } from "./assertions.ts";
+import { checkBypasses, checkForgottenObjects } from "./check-bypasses.ts";
 import type { AnyFactory } from "./run-plugin.ts";
 import { runRejectedConfig, runCase } from "./run-case.ts";
 import { type Describe, findTestFramework, type It } from "./test-framework.ts";
@@ -33,6 +34,9 @@ export interface PluginTester {
    * - the plugin catches its errors, also in promises without `await`
    * - the plugin's `close` closes the resources of its `setup`
    * - no case occurs twice
+   *
+   * Two more tests send variants of the cases, as dry runs. They fail if a user can reach a denied state in another way,
+   * or if the plugin throws for an object without an optional field. See `acceptedBypasses`.
    *
    * A suite fails without a case under `allows`, or without a case that denies, patches, warns or annotates.
    *
@@ -98,6 +102,16 @@ function declare(title: string, factory: AnyFactory, suite: PluginSuite, at: Err
       describe(list, () => members?.forEach(test));
     }
     test({ list: "suite", title: "has cases of both kinds", run: async () => balance(suite) });
+    // These tests come last, so that their requests cannot affect a case.
+    describe("variants", () => {
+      const checks = { "has no bypass": checkBypasses, "handles missing fields": checkForgottenObjects };
+      for (const [name, check] of Object.entries(checks)) {
+        it(name, async () => {
+          const message = await check(title, factory, suite);
+          if (message !== undefined) throw getFailure(undefined, [{ message }], at);
+        });
+      }
+    });
   });
 }
 

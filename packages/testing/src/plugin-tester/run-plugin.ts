@@ -37,7 +37,7 @@ export async function runPlugin(
   { dryRunFirst, isFirstRun = false }: { dryRunFirst: boolean; isFirstRun?: boolean },
 ): Promise<PluginRun> {
   const { list, request, config, timeoutSeconds, podTemplates = "off" } = testCase;
-  const { webhook, recordedReads = [] } = testCase;
+  const { webhook } = testCase;
   const others: Problem[] = [];
   // A handler can make the same mistake for each container, and runs several times.
   const uncaught = new Set<string>();
@@ -46,14 +46,7 @@ export async function runPlugin(
   let onUncaught = (error: unknown): void => void uncaught.add(describeUncaught(error));
   const observer: NonNullable<PipelineOptions["observer"]> = {
     aroundHandler: ({ context }, next) =>
-      next(
-        wrapReads(context, (method, args, read) => {
-          const found = recordedReads.find(
-            (recorded) => JSON.stringify([recorded.method, recorded.args]) === JSON.stringify([method, args]),
-          );
-          return found === undefined ? read() : Promise.resolve(toFrozenData(found.result));
-        }),
-      ),
+      next(wrapReads(context, (method, args, read) => playBack(testCase, method, args, read))),
     sharedValueAdded(path, value) {
       shared ??= checkSharedValue(request, path, value);
     },
@@ -117,6 +110,19 @@ export async function runPlugin(
     console.error(`plugin "${name}" did not catch an error, after the end of its test:`, error);
   };
   return { ...ran, uncaught: [...uncaught].map((message) => ({ message })), others };
+}
+
+/** Answers a read of the plugin from the case's `recordedReads`, or else with `read`. */
+export function playBack(
+  { recordedReads = [] }: ListedCase,
+  method: string,
+  args: unknown[],
+  read: () => Promise<unknown>,
+): Promise<unknown> {
+  const found = recordedReads.find(
+    (recorded) => JSON.stringify([recorded.method, recorded.args]) === JSON.stringify([method, args]),
+  );
+  return found === undefined ? read() : Promise.resolve(toFrozenData(found.result));
 }
 
 function describeUncaught(error: unknown): string {

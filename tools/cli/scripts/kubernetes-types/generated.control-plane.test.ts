@@ -1,7 +1,9 @@
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { askControlPlane } from "../generate-kubernetes-types.ts";
+import { SHAPES_FILE, shapesFile } from "./shapes-file.ts";
 import { generatedFiles, readGeneratedFiles } from "./write-files.ts";
 
 describe("@gatewright/kubernetes-types", () => {
@@ -12,6 +14,7 @@ describe("@gatewright/kubernetes-types", () => {
     // KUBEBUILDER_ASSETS may bring another version: then there is nothing to compare with.
     if (head?.includes(` ${api.gitVersion} `) !== true) this.skip();
 
+    expect(readFileSync(SHAPES_FILE, "utf8")).to.equal(shapesFile(api));
     const generated = generatedFiles(api);
     expect([...checkedIn.keys()]).to.have.members([...generated.keys()]);
     for (const [path, text] of generated) {

@@ -1,0 +1,127 @@
+import { isEqualData, isRecord } from "@gatewright/core/k8s";
+import { copyJson } from "../admission/json.ts";
+
+export type Fields = Record<string, unknown>;
+export type Path = readonly (string | number)[];
+
+/** A field in which two objects differ. */
+export interface Change {
+  readonly path: Path;
+  /** Undefined removes the field. */
+  readonly value: unknown;
+}
+
+export const CONTAINER_LISTS = ["containers", "initContainers", "ephemeralContainers"];
+
+export function getAt(value: unknown, path: Path): unknown {
+  return path.reduce(
+    (parent, key) =>
+      typeof parent === "object" && parent !== null && Object.hasOwn(parent, key) ? (parent as Fields)[key] : undefined,
+    value,
+  );
+}
+
+export function listAt(value: unknown, path: Path): Fields[] {
+  const list = getAt(value, path);
+  return Array.isArray(list) ? (list as Fields[]) : [];
+}
+
+/**
+ * Returns the changes that turn `from` into `to`. Containers are compared field by field, without their names. Other
+ * lists are replaced as a whole, because a mix of two elements is often invalid.
+ */
+export function listChanges(from: unknown, to: unknown, path: Path = []): Change[] {
+  if (isEqualData(from ?? null, to ?? null)) return [];
+  if (CONTAINER_LISTS.includes(String(path.at(-1))) && Array.isArray(from) && Array.isArray(to)) {
+    if (from.length !== to.length) return [{ path, value: to }];
+    return (from as Fields[]).flatMap((container, index) =>
+      listChanges(container, { ...(to[index] as Fields), name: container["name"] }, [...path, index]),
+    );
+  }
+  const [before, after] = [from ?? {}, to ?? {}];
+  const keys = isRecord(before) && isRecord(after) ? Object.keys({ ...before, ...after }) : [];
+  if (keys.length === 0) return [{ path, value: to ?? undefined }];
+  return keys.flatMap((key) => listChanges(getAt(before, [key]), getAt(after, [key]), [...path, key]));
+}
+
+/** Returns a changed copy. An object that loses its last field is removed, too. */
+export function applyChanges<T>(object: T, changes: readonly Change[]): T {
+  const removals = changes.filter(({ value }) => value === undefined);
+  const additions = changes.filter(({ value }) => value !== undefined);
+  return copyJson([...removals, ...additions].reduce<unknown>((last, { path, value }) => put(last, path, value), object)) as T;
+}
+
+export const setAt = <T>(object: T, path: Path, value: unknown): T => applyChanges(object, [{ path, value }]);
+
+function put(parent: unknown, [key, ...rest]: Path, value: unknown): unknown {
+  if (key === undefined) return value;
+  if (Array.isArray(parent)) return parent.map((item, index) => (index === key ? (put(item, rest, value) ?? {}) : item));
+  const changed = { ...(parent as Fields), [key]: put(getAt(parent, [key]), rest, value) };
+  return Object.values(changed).some((member) => member !== undefined) ? changed : undefined;
+}
+
+/** Returns a path such as `spec.containers[0].image` or `metadata.labels["example.com/team"]`. */
+export function formatPath(path: Path): string {
+  const format = (key: string | number) =>
+    typeof key === "number" ? `[${key}]` : /^[\w-]+$/.test(key) ? `.${key}` : `[${JSON.stringify(key)}]`;
+  return path.map(format).join("").replace(/^\./, "");
+}
+
+/** Returns a path without indexes, such as `spec.containers.image`. It stays the same when a test case changes. */
+export const toFieldName = (path: Path): string => path.filter((key) => typeof key === "string").join(".");
+
+/** Returns a text such as `set spec.type to LoadBalancer`. */
+export function describeChanges(changes: readonly Change[]): string {
+  const describe = ({ path, value }: Change) => {
+    if (value === undefined) return `remove ${formatPath(path)}`;
+    const text = typeof value === "string" && /^\S+$/.test(value) ? value : JSON.stringify(value);
+    return text.length > 60 ? `change ${formatPath(path)}` : `set ${formatPath(path)} to ${text}`;
+  };
+  return changes.map(describe).join(" and ");
+}
+
+/** The changes for which a plugin denies an object. */
+export interface Cause {
+  /** No change can be left out of these. */
+  readonly denied: readonly [Change, ...Change[]];
+  /** With the changes that the API server requires together with `denied`. */
+  readonly changes: readonly Change[];
+}
+
+const MAX_CAUSES = 3;
+
+/**
+ * Separates the changes that cause a denial from unrelated ones, by asking the plugin without each of them. An object
+ * can be denied for several independent reasons.
+ */
+export async function findCauses(
+  all: readonly Change[],
+  isDenied: (changes: readonly Change[]) => Promise<boolean>,
+  isValid: (changes: readonly Change[]) => boolean,
+): Promise<Cause[]> {
+  const causes: Cause[] = [];
+  let rest = all;
+  for (let count = 0; count < MAX_CAUSES && rest.length > 0 && (await isDenied(rest)); count++) {
+    const [first, ...others] = await minimize(rest, isDenied);
+    if (first === undefined) break;
+    const denied = [first, ...others] as const;
+    const isEnough = async (changes: readonly Change[]) => isValid(changes) && (await isDenied(changes));
+    if (isValid(denied)) causes.push({ denied, changes: denied });
+    else if (await isEnough(all)) causes.push({ denied, changes: await minimize(all, isEnough, denied) });
+    rest = rest.filter((change) => !denied.includes(change));
+  }
+  return causes;
+}
+
+async function minimize(
+  all: readonly Change[],
+  isEnough: (changes: readonly Change[]) => Promise<boolean>,
+  required: readonly Change[] = [],
+): Promise<readonly Change[]> {
+  let kept = all;
+  for (const change of all.toReversed()) {
+    const fewer = kept.filter((other) => other !== change);
+    if (!required.includes(change) && (await isEnough(fewer))) kept = fewer;
+  }
+  return kept;
+}

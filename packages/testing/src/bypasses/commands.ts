@@ -1,0 +1,89 @@
+import type { AdmissionObject, AdmissionRequest } from "@gatewright/core";
+import { isCustomGroup, isRecord } from "@gatewright/core/k8s";
+import jsonPatch from "fast-json-patch";
+import { applyChanges, type Change, CONTAINER_LISTS, type Fields, getAt, listChanges } from "./changes.ts";
+
+type Resource = AdmissionRequest["resource"];
+
+/** Returns one line for bash. Arguments that are not strings are written as JSON. */
+export function kubectl(object: AdmissionObject, args: readonly unknown[], input?: object): string {
+  const { namespace } = object.metadata ?? {};
+  const words = [...args, ...(namespace ? ["--namespace", namespace] : [])].map(quote);
+  return `kubectl ${words.join(" ")}${input === undefined ? "" : ` <<< ${quote(input)}`}`;
+}
+
+function quote(value: unknown): string {
+  const text = typeof value === "string" ? value : JSON.stringify(value);
+  return /^[\w./:=@,-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
+}
+
+/** Returns the name of a resource for kubectl, such as `service` or `widgets.example.com`. */
+export function toKubectlName({ group, resource }: Resource, { kind = "" }: AdmissionObject): string {
+  return isCustomGroup(group) ? `${resource}.${group}` : kind.toLowerCase();
+}
+
+export const getName = (object: AdmissionObject): string => object.metadata?.name ?? "";
+
+export function toCreateCommand(object: AdmissionObject): string {
+  const serverFields = ["uid", "resourceVersion", "creationTimestamp", "deletionTimestamp", "managedFields"];
+  const paths = [["status"], ...serverFields.map((field) => ["metadata", field])];
+  const manifest = applyChanges(object, paths.map((path) => ({ path, value: undefined })));
+  return kubectl({}, ["create", "--filename", "-"], manifest);
+}
+
+/** Returns the most usual command that turns `oldObject` into `object`. */
+export function toUpdateCommand(
+  resource: Resource,
+  oldObject: AdmissionObject,
+  object: AdmissionObject,
+  subResource?: string,
+): string {
+  const target = [toKubectlName(resource, object), getName(object)];
+  const changes = listChanges(oldObject, object);
+  if (subResource === "scale") return kubectl(object, ["scale", ...target, "--replicas", changes[0]?.value ?? 1]);
+  if (changes.length > 0 && changes.every(isImage)) {
+    const images = changes.map(({ path, value }) => `${String(getAt(object, path.with(-1, "name")))}=${String(value)}`);
+    return kubectl(object, ["set", "image", ...target, ...images]);
+  }
+  // Discovery does not list the method patch for this subresource.
+  if (subResource === "finalize") {
+    const { apiVersion, kind, metadata } = object;
+    const path = `/api/v1/namespaces/${getName(object)}/finalize`;
+    const body = { apiVersion, kind, metadata, spec: { finalizers: ["kubernetes"] }, status: { phase: "Active" } };
+    return kubectl({}, ["replace", "--raw", path, "--filename", "-"], body);
+  }
+  const command = ["patch", ...target, ...(subResource === undefined ? [] : ["--subresource", subResource])];
+  const hasIndex = changes.some(({ path }) => path.some((key) => typeof key === "number"));
+  const hasList = changes.some(({ value }) => Array.isArray(value));
+  // A strategic merge patch merges lists, and a merge patch cannot address an element.
+  if (hasIndex && hasList) return kubectl(object, [...command, "--type", "json", "--patch", jsonPatch.compare(oldObject, object)]);
+  const type = hasList || isCustomGroup(resource.group) ? ["--type", "merge"] : [];
+  return kubectl(object, [...command, ...type, "--patch", toPatch(oldObject, object)]);
+}
+
+function isImage({ path, value }: Change): boolean {
+  return path.at(-1) === "image" && CONTAINER_LISTS.includes(String(path.at(-3))) && typeof value === "string";
+}
+
+/** Returns a merge patch. Containers whose fields change are addressed by name, as in a strategic merge patch. */
+function toPatch(before: unknown, after: unknown, field = ""): unknown {
+  if (CONTAINER_LISTS.includes(field) && Array.isArray(before) && Array.isArray(after) && before.length === after.length) {
+    return (after as Fields[]).flatMap((container, index) =>
+      listChanges(before[index], container).length === 0
+        ? []
+        : [{ name: container["name"], ...(toPatch(before[index], container) as Fields) }],
+    );
+  }
+  // Null for a whole map would also remove the labels and annotations that others have added.
+  const isMap = after === undefined && ["labels", "annotations"].includes(field);
+  if (!isRecord(before) || !(isRecord(after) || isMap)) return after ?? null;
+  const keys = Object.keys({ ...before, ...(after as Fields) });
+  const changed = keys.filter((key) => listChanges(before[key], getAt(after, [key])).length > 0);
+  return Object.fromEntries(changed.map((key) => [key, toPatch(before[key], getAt(after, [key]), key)]));
+}
+
+/** Returns the URL path of the objects of a resource in one namespace. */
+export function toCollectionPath({ group, version, resource }: Resource, namespace: string | undefined): string {
+  const api = group === "" ? `/api/${version}` : `/apis/${group}/${version}`;
+  return `${api}${namespace ? `/namespaces/${namespace}` : ""}/${resource}`;
+}

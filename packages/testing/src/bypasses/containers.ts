@@ -1,0 +1,131 @@
+import type { AdmissionObject } from "@gatewright/core";
+import { isEqualData } from "@gatewright/core/k8s";
+import { applyChanges, type Cause, type Change, describeChanges, type Fields, findCauses, listAt, listChanges, type Path, setAt, toFieldName } from "./changes.ts";
+import { getName, kubectl, toCreateCommand } from "./commands.ts";
+import { findWriters } from "./fields.ts";
+import { listParts } from "./shapes.ts";
+import { create, describeUser, explainAllowed, type Finding, isDenied, toStored, type Trial, vary } from "./trial.ts";
+import type { Start } from "./updates.ts";
+import { createValidator } from "./validation.ts";
+
+const ONLY_RUNNING = ["livenessProbe", "readinessProbe", "startupProbe", "lifecycle", "resizePolicy", "restartPolicy"];
+
+/** The fields that a container in each list cannot have. Source: kubernetes/pkg/apis/core/validation */
+export const REFUSED_FIELDS: Readonly<Record<string, readonly string[]>> = {
+  containers: ["restartPolicy"],
+  initContainers: ONLY_RUNNING,
+  ephemeralContainers: [...ONLY_RUNNING, "ports", "resources"],
+};
+
+/** A container that the plugin denies in one list, beside the allowed containers. */
+interface Suspect {
+  readonly specPath: Path;
+  readonly list: string;
+  readonly container: Fields;
+  readonly cause: Cause;
+  /** Asks the plugin about another container in the same place. */
+  isForbidden(container: Fields): Promise<boolean>;
+}
+
+/** Tries the denied container in the other lists of a Pod or a Pod template. */
+export async function findOtherLists(trial: Trial, start: Start, denied: AdmissionObject): Promise<Finding[]> {
+  const findings: Finding[] = [];
+  for (const suspect of await findSuspects(trial, start.written, denied)) {
+    const { path, value } = suspect.cause.denied[0];
+    for (const [list, refused] of Object.entries(REFUSED_FIELDS)) {
+      const key = `${list} ${toFieldName(path[0] === "resources" ? path.slice(0, 1) : path)}`;
+      if (list === suspect.list || trial.found.has(key)) continue;
+      if (suspect.cause.denied.some((change) => refused.includes(String(change.path[0])))) continue;
+      // Nobody expects that an init container serves a port.
+      if (path[0] === "ports" && value === undefined) continue;
+      const container = Object.fromEntries(Object.entries(suspect.container).filter(([field]) => !refused.includes(field)));
+      const find = list === "ephemeralContainers" ? findEphemeral : findInNewObject;
+      const finding = await find(trial, start, { ...suspect, container }, list);
+      if (finding !== undefined) findings.push({ key, ...finding });
+    }
+  }
+  return findings;
+}
+
+async function findSuspects(trial: Trial, allowed: AdmissionObject, denied: AdmissionObject): Promise<Suspect[]> {
+  const specPath = [...listParts(allowed)].find(({ type }) => type === "PodSpec")?.path;
+  if (specPath === undefined) return [];
+  const isValid = createValidator(allowed);
+  const suspects: Suspect[] = [];
+  for (const list of ["containers", "initContainers"]) {
+    const path = [...specPath, list];
+    const existing = listAt(allowed, path);
+    for (const [index, container] of listAt(denied, path).entries()) {
+      const model = existing[index] ?? listAt(allowed, [...specPath, "containers"])[0];
+      if (model === undefined) continue;
+      const harmless = { ...model, name: "extra" };
+      const add = (added: Fields) => [[...existing, added], [added, ...existing]].map((all) => setAt(allowed, path, all));
+      // A rule such as "one of the containers is the proxy" does not deny an additional container.
+      const isForbidden = async (added: Fields) => {
+        for (const object of add(added)) if (isDenied(await create(trial, object))) return true;
+        return false;
+      };
+      const change = (changes: readonly Change[]) => applyChanges<Fields>(harmless, changes);
+      const causes = await findCauses(
+        listChanges(harmless, { ...container, name: harmless.name }),
+        (changes) => isForbidden(change(changes)),
+        (changes) => add(change(changes)).every(isValid),
+      );
+      if (causes.length === 0 || (await isForbidden(harmless))) continue;
+      suspects.push(...causes.map((cause) => ({ specPath, list, container: change(cause.changes), cause, isForbidden })));
+    }
+  }
+  return suspects;
+}
+
+type Proof = Promise<Omit<Finding, "key"> | undefined>;
+
+async function findInNewObject(trial: Trial, { written }: Start, suspect: Suspect, list: string): Proof {
+  const path = [...suspect.specPath, list];
+  const object = setAt(written, path, [...listAt(written, path), suspect.container]);
+  if (!createValidator(written)(object)) return undefined;
+  const result = await create(trial, object);
+  if (!result.allowed || !(await isStillForbidden(suspect, result.object, path))) return undefined;
+  return {
+    story: `${describeUser(trial.request)} can add a container to ${toFieldName(path)}, and there ${describeChanges(suspect.cause.denied)}`,
+    commands: [toCreateCommand(object)],
+    advice: [`The plugin denies this container in ${suspect.list}, but allows it in ${list}. Check both lists.`],
+  };
+}
+
+async function findEphemeral(trial: Trial, start: Start, suspect: Suspect, list: string): Proof {
+  const { request } = trial;
+  const { stored } = start;
+  const path = [...suspect.specPath, list];
+  if (!findWriters(request.resource, path)?.includes("ephemeralcontainers")) return undefined;
+  const { name, image } = suspect.container;
+  // kubectl debug adds such a container.
+  const plain = { name, image };
+  const isPlainEnough = suspect.cause.denied.every((change) => change.path[0] === "image" || change.value === undefined);
+  for (const container of isPlainEnough ? [plain, suspect.container] : [suspect.container]) {
+    const object = setAt(stored, path, [container]);
+    if (!createValidator(stored)(object)) continue;
+    const update = vary(request, { operation: "UPDATE", subResource: "ephemeralcontainers", object, oldObject: stored });
+    const result = await trial.send(update, toStored(stored));
+    if (!result.allowed || !(await isStillForbidden(suspect, result.object, path))) continue;
+    const patch = { spec: { ephemeralContainers: [container] } };
+    const command = isEqualData(container, plain)
+      ? ["debug", getName(stored), "--profile", "baseline", "--container", name, "--image", image]
+      : ["patch", "pod", getName(stored), "--subresource", "ephemeralcontainers", "--patch", patch];
+    return {
+      story: `${start.story} add an ephemeral container, and there ${describeChanges(suspect.cause.denied)}`,
+      commands: [...start.commands, kubectl(stored, command)],
+      advice: [explainAllowed(update, result, "Check the new containers in spec.ephemeralContainers.")],
+    };
+  }
+  return undefined;
+}
+
+/** Returns whether the denied fields are still there after the mutators. */
+function isStillForbidden(suspect: Suspect, object: AdmissionObject | null, path: Path): Promise<boolean> | false {
+  const mutated = listAt(object, path).find(({ name }) => name === suspect.container["name"]);
+  if (mutated === undefined) return false;
+  const repairs = listChanges(suspect.container, mutated);
+  const isRepaired = repairs.some((repair) => suspect.cause.denied.some((change) => isEqualData(change.path, repair.path)));
+  return !isRepaired && suspect.isForbidden(mutated);
+}

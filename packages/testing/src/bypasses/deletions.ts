@@ -1,0 +1,45 @@
+import type { AdmissionObject } from "@gatewright/core";
+import { getName, kubectl, toCollectionPath, toCreateCommand } from "./commands.ts";
+import { create, describeObject, describeUser, explainAllowed, type Finding, isDenied, toStored, type Trial, vary } from "./trial.ts";
+
+/** Tries to remove an object whose deletion the plugin denies: by eviction, and as an item of a collection. */
+export async function findDeletions(trial: Trial, object: AdmissionObject): Promise<Finding[]> {
+  const { request } = trial;
+  const { resource } = request;
+  const stored = toStored(object);
+  // Without options: an eviction is no way around a rule against force.
+  const deletion = vary({ ...request, options: null } as never, { operation: "DELETE", oldObject: object });
+  if (!isDenied(await trial.send(deletion, stored))) return [];
+  const [name, namespace] = [getName(object), object.metadata?.namespace];
+  const collection = toCollectionPath(resource, namespace);
+  const setup = (await create(trial, object)).allowed ? [toCreateCommand(object)] : [];
+  const findings: Finding[] = [];
+
+  if (resource.group === "" && resource.resource === "pods") {
+    const eviction = { apiVersion: "policy/v1", kind: "Eviction", metadata: { name, namespace } } as AdmissionObject;
+    const sent = vary(request, { operation: "CREATE", subResource: "eviction", object: eviction });
+    const result = await trial.send(sent, stored);
+    if (result.allowed) {
+      findings.push({
+        key: "eviction",
+        story: `${describeUser(request)} cannot delete the ${describeObject(object)}, but can evict it, as kubectl drain does`,
+        commands: [...setup, kubectl({}, ["create", "--raw", `${collection}/${name}/eviction`, "--filename", "-"], eviction)],
+        advice: [explainAllowed(sent, result, "Its object is an Eviction, so read the Pod with cluster.get().")],
+      });
+    }
+  }
+
+  // Namespaces have no deletecollection.
+  if (resource.resource !== "namespaces") {
+    const { name: _, ...item } = deletion;
+    if ((await trial.send(item, stored)).allowed) {
+      findings.push({
+        key: "deletecollection",
+        story: `${describeUser(request)} cannot delete the ${describeObject(object)} by its name, but as an item of a collection`,
+        commands: [...setup, kubectl({}, ["delete", "--raw", `${collection}?fieldSelector=metadata.name=${name}`])],
+        advice: ["Such a request has no request.name. Read oldObject.metadata.name."],
+      });
+    }
+  }
+  return findings;
+}

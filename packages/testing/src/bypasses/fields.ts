@@ -1,0 +1,134 @@
+import type { AdmissionRequest } from "@gatewright/core";
+import jsonPatch from "fast-json-patch";
+import type { AdmissionResult } from "../admission/admit.ts";
+import { isEqualJson } from "../admission/json.ts";
+import type { Path } from "./changes.ts";
+
+/** An UPDATE of the object itself, or of one of its subresources. */
+export type Writer = "update" | "scale" | "resize" | "ephemeralcontainers" | "status" | "finalize";
+
+/** The writers that can change a field. `sometimes` depends on the object's state, or on the version of Kubernetes. */
+export type Writers = readonly Writer[] | "sometimes";
+
+const rows = (paths: string, writers: Writers) => Object.fromEntries(paths.split(" ").map((path) => [path, writers]));
+const mutable = (paths: string, ...subresources: Writer[]) => rows(paths, ["update", ...subresources]);
+const immutable = (paths: string) => rows(paths, []);
+const sometimes = (paths: string) => rows(paths, "sometimes");
+
+const METADATA = "metadata.labels metadata.annotations";
+const WITH_STATUS = mutable(METADATA, "status");
+const WORKLOAD = { ...WITH_STATUS, ...mutable("spec.template spec.minReadySeconds"), ...immutable("spec.selector") };
+const REPLICAS = mutable("spec.replicas", "scale");
+const BINDING = { ...mutable("subjects"), ...immutable("roleRef") };
+
+/**
+ * The fields that can change, by API group and resource. The longest matching path counts, and `*` is any index. Nothing
+ * is known about a field without a row. The rows of `*` apply to all resources, also to custom ones.
+ *
+ * `fields.control-plane.test.ts` checks each row against a real API server.
+ */
+export const FIELDS: Readonly<Record<string, Readonly<Record<string, Writers>>>> = {
+  "*": mutable(METADATA),
+  "/configmaps": mutable("data binaryData"),
+  "/namespaces": mutable(METADATA, "status", "finalize"),
+  "/nodes": { ...WITH_STATUS, ...mutable("spec.taints spec.unschedulable") },
+  "/persistentvolumeclaims": {
+    ...WITH_STATUS,
+    ...immutable("spec"),
+    ...sometimes("spec.resources spec.volumeAttributesClassName"),
+  },
+  "/persistentvolumes": {
+    ...WITH_STATUS,
+    // The other fields contain the volume's source.
+    ...immutable("spec"),
+    ...mutable("spec.accessModes spec.capacity spec.claimRef spec.mountOptions"),
+    ...mutable("spec.persistentVolumeReclaimPolicy spec.storageClassName"),
+    ...sometimes("spec.nodeAffinity"),
+  },
+  "/pods": {
+    ...WITH_STATUS,
+    ...immutable("spec"),
+    ...mutable("spec.containers.*.image spec.initContainers.*.image spec.tolerations"),
+    // Since Kubernetes 1.33.
+    ...rows("spec.containers.*.resources", ["resize"]),
+    ...rows("spec.ephemeralContainers", ["ephemeralcontainers"]),
+    ...sometimes("spec.activeDeadlineSeconds spec.terminationGracePeriodSeconds"),
+  },
+  "/replicationcontrollers": { ...WITH_STATUS, ...REPLICAS, ...mutable("spec.template.spec") },
+  "/resourcequotas": { ...WITH_STATUS, ...mutable("spec.hard") },
+  "/secrets": { ...mutable("data"), ...immutable("type") },
+  "/serviceaccounts": mutable("automountServiceAccountToken imagePullSecrets"),
+  "/services": {
+    ...WITH_STATUS,
+    ...mutable("spec.type spec.ports spec.selector spec.externalIPs spec.externalName spec.externalTrafficPolicy"),
+    ...mutable("spec.loadBalancerIP spec.loadBalancerSourceRanges spec.sessionAffinity"),
+    ...immutable("spec.clusterIP spec.clusterIPs"),
+  },
+  "apps/daemonsets": WORKLOAD,
+  "apps/deployments": {
+    ...WORKLOAD,
+    ...REPLICAS,
+    ...mutable("metadata.labels spec.paused spec.revisionHistoryLimit spec.strategy"),
+  },
+  "apps/replicasets": { ...WORKLOAD, ...REPLICAS },
+  "apps/statefulsets": {
+    ...WORKLOAD,
+    ...REPLICAS,
+    ...immutable("spec.serviceName spec.podManagementPolicy spec.volumeClaimTemplates"),
+  },
+  "autoscaling/horizontalpodautoscalers": {
+    ...WITH_STATUS,
+    ...mutable("spec.minReplicas spec.maxReplicas spec.scaleTargetRef"),
+  },
+  "batch/cronjobs": {
+    ...WITH_STATUS,
+    ...mutable("spec.schedule spec.suspend spec.concurrencyPolicy spec.jobTemplate"),
+  },
+  "batch/jobs": {
+    ...WITH_STATUS,
+    ...mutable("spec.parallelism spec.activeDeadlineSeconds spec.ttlSecondsAfterFinished spec.backoffLimit"),
+    ...immutable("spec.selector spec.template spec.completions spec.completionMode spec.podFailurePolicy"),
+  },
+  "discovery.k8s.io/endpointslices": mutable("endpoints ports"),
+  "networking.k8s.io/ingressclasses": immutable("spec.controller"),
+  "networking.k8s.io/ingresses": {
+    ...WITH_STATUS,
+    ...mutable("spec.rules spec.tls spec.ingressClassName spec.defaultBackend"),
+  },
+  "networking.k8s.io/networkpolicies": mutable("spec.podSelector spec.ingress spec.egress spec.policyTypes"),
+  "node.k8s.io/runtimeclasses": immutable("handler"),
+  "policy/poddisruptionbudgets": { ...WITH_STATUS, ...mutable("spec.minAvailable spec.maxUnavailable spec.selector") },
+  "rbac.authorization.k8s.io/clusterrolebindings": BINDING,
+  "rbac.authorization.k8s.io/clusterroles": mutable("rules"),
+  "rbac.authorization.k8s.io/rolebindings": BINDING,
+  "rbac.authorization.k8s.io/roles": mutable("rules"),
+  "scheduling.k8s.io/priorityclasses": immutable("value preemptionPolicy"),
+  "storage.k8s.io/storageclasses": immutable("provisioner parameters reclaimPolicy volumeBindingMode"),
+};
+
+/** Returns the writers that can change a field, or undefined if they are not known. */
+export function findWriters({ group, resource }: AdmissionRequest["resource"], path: Path): readonly Writer[] | undefined {
+  const table = { ...FIELDS["*"], ...FIELDS[`${group}/${resource}`] };
+  const keys = path.map((key) => (/^\d+$/.test(String(key)) ? "*" : key));
+  for (let length = keys.length; length > 0; length--) {
+    const row = keys.slice(0, length).join(".");
+    if (Object.hasOwn(table, row)) return table[row] === "sometimes" ? undefined : table[row];
+  }
+  return undefined;
+}
+
+/**
+ * Returns the path of an immutable field that a plugin changed in an UPDATE, such as `/spec/storageClassName`. The API
+ * server refuses such an update.
+ */
+export function findImmutableChange(
+  { operation, resource, subResource, oldObject }: AdmissionRequest,
+  { object, patches }: Pick<AdmissionResult, "object" | "patches">,
+): string | undefined {
+  if (operation !== "UPDATE" || subResource !== undefined) return undefined;
+  const get = (document: unknown, path: string): unknown => jsonPatch.getValueByPointer(document, path);
+  const isImmutable = (path: string) => findWriters(resource, path.split("/").slice(1))?.includes("update") === false;
+  return patches
+    .flatMap(({ patch }) => patch.map(({ path }) => path))
+    .find((path) => isImmutable(path) && !isEqualJson(get(object, path), get(oldObject, path)));
+}

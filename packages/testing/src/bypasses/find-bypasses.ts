@@ -1,0 +1,79 @@
+import type { AdmissionObject, AdmissionRequest } from "@gatewright/core";
+import { isEqualData, isStored } from "@gatewright/core/k8s";
+import { listChanges, setAt } from "./changes.ts";
+import { getName, toCreateCommand } from "./commands.ts";
+import { findOtherLists } from "./containers.ts";
+import { findDeletions } from "./deletions.ts";
+import { findPositions } from "./positions.ts";
+import { toSent } from "./shapes.ts";
+import { create, describeObject, describeUser, type Finding, isDenied, type Trial, vary, withName } from "./trial.ts";
+import { findUpdates, type Start } from "./updates.ts";
+
+/** Number of allowed objects from which the tester starts, for each denied object. */
+const MAX_STARTS = 2;
+
+/**
+ * Tries other ways to the state that a test case denies.
+ *
+ * @param allowed - the requests of the cases that the plugin allows
+ */
+export async function findBypasses(trial: Trial, allowed: readonly AdmissionRequest[]): Promise<Finding[]> {
+  const { request } = trial;
+  const { operation, subResource, object, oldObject } = request;
+  if (subResource !== undefined || !isStored(request.resource as never)) return [];
+  if (operation === "DELETE" && oldObject !== null) return findDeletions(trial, withName(oldObject));
+  if (object === null) return [];
+  // The author's object has no defaults. With them, the plugin can allow it.
+  if (!isDenied(await trial.send(vary(request, { operation, object, oldObject })))) return [];
+  if (oldObject !== null) return findUpdates(trial, await toOldStart(trial, oldObject, allowed), object);
+  const findings: Finding[] = [];
+  for (const start of await listStarts(trial, object, allowed)) {
+    const denied = withIdentity(object, start.written);
+    for (const find of [findUpdates, findOtherLists, findPositions]) findings.push(...(await find(trial, start, denied)));
+  }
+  return findings;
+}
+
+/** Returns the allowed objects that are most like the denied one, and that this user can create with this configuration. */
+async function listStarts(trial: Trial, denied: AdmissionObject, allowed: readonly AdmissionRequest[]): Promise<Start[]> {
+  const objects = listObjects(trial.request, allowed).filter((object) => listChanges(object, withIdentity(denied, object)).length > 0);
+  const getDistance = (object: AdmissionObject) => listChanges(object, denied).length;
+  const starts: Start[] = [];
+  for (const object of objects.toSorted((a, b) => getDistance(a) - getDistance(b))) {
+    // The rule can depend on the name or the namespace.
+    const isSameRule = isDenied(await create(trial, withIdentity(denied, withName(object))));
+    const written = withName(isSameRule ? object : withIdentity(object, denied));
+    const result = await create(trial, written);
+    if (!result.allowed || result.object === null) continue;
+    starts.push({ written, stored: toSent(result.object), ...introduce(trial.request, written, allowed) });
+    if (starts.length === MAX_STARTS) break;
+  }
+  return starts;
+}
+
+async function toOldStart(trial: Trial, written: AdmissionObject, allowed: readonly AdmissionRequest[]): Promise<Start> {
+  const start = { written, stored: toSent(written) };
+  if ((await create(trial, written)).allowed) return { ...start, ...introduce(trial.request, written, allowed) };
+  return { ...start, story: `${describeUser(trial.request)} can take the existing ${describeObject(written)}, and`, commands: [] };
+}
+
+function listObjects({ resource }: AdmissionRequest, requests: readonly AdmissionRequest[]): AdmissionObject[] {
+  const similar = requests.filter((request) => isEqualData(request.resource, resource) && request.subResource === undefined);
+  return similar.map(({ object }) => object).filter((object) => object !== null);
+}
+
+/** Names an object if the name is enough to find it in the suite. Otherwise, a command shows the object. */
+function introduce(request: AdmissionRequest, object: AdmissionObject, allowed: readonly AdmissionRequest[]) {
+  const creations = allowed.filter(({ operation }) => operation === "CREATE");
+  const first = listObjects(request, creations).find((other) => getName(other) === getName(object));
+  const isNamed = isEqualData(first, object);
+  return {
+    story: `${describeUser(request)} can create the ${isNamed ? "allowed " : ""}${describeObject(object)}, and then`,
+    commands: isNamed ? [] : [toCreateCommand(object)],
+  };
+}
+
+function withIdentity(object: AdmissionObject, { metadata }: AdmissionObject): AdmissionObject {
+  const { name, generateName, namespace } = metadata ?? {};
+  return setAt(object, ["metadata"], { ...object.metadata, name, generateName, namespace });
+}

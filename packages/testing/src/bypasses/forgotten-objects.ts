@@ -1,0 +1,209 @@
+import type { AdmissionObject, AdmissionRequest } from "@gatewright/core";
+import { describeError } from "@gatewright/core/diagnostics";
+import { isEqualData, isRecord } from "@gatewright/core/k8s";
+import type { AdmissionResult } from "../admission/admit.ts";
+import { formatPath, getAt, type Path, setAt, toFieldName } from "./changes.ts";
+import { getName, kubectl, toCreateCommand, toKubectlName, toUpdateCommand } from "./commands.ts";
+import { findWriters } from "./fields.ts";
+import { getShapes, isKnownKind, listParts, toSent } from "./shapes.ts";
+import { type Finding, type Trial, type Variant, vary } from "./trial.ts";
+import { createValidator, isValidUpdate, listMistakes } from "./validation.ts";
+
+const CONTAINER = "args command env envFrom lifecycle livenessProbe ports readinessProbe resources securityContext startupProbe volumeMounts";
+
+/**
+ * The fields without which an object stays valid, by type. `*` stands for all fields that are not required. The OpenAPI
+ * is not enough: it calls a container's image optional, for example. `validation.ts` has the exceptions.
+ */
+const OPTIONAL: Readonly<Record<string, string>> = {
+  "rbac.authorization.k8s.io/v1 ClusterRole": "rules",
+  "rbac.authorization.k8s.io/v1 ClusterRoleBinding": "subjects",
+  "rbac.authorization.k8s.io/v1 Role": "rules",
+  "rbac.authorization.k8s.io/v1 RoleBinding": "subjects",
+  "discovery.k8s.io/v1 EndpointSlice": "endpoints ports",
+  "storage.k8s.io/v1 StorageClass": "parameters allowVolumeExpansion",
+  "v1 ConfigMap": "data binaryData",
+  "v1 Secret": "data stringData",
+  "v1 ServiceAccount": "automountServiceAccountToken imagePullSecrets secrets",
+  Affinity: "*",
+  Capabilities: "*",
+  Container: CONTAINER,
+  ContainerPort: "name hostPort",
+  CronJobSpec: "*",
+  DeploymentSpec: "*",
+  EnvVar: "*",
+  HorizontalPodAutoscalerSpec: "behavior",
+  IngressRule: "*",
+  IngressSpec: "*",
+  IngressTLS: "*",
+  JobSpec: "activeDeadlineSeconds ttlSecondsAfterFinished",
+  Lifecycle: "*",
+  NetworkPolicyEgressRule: "*",
+  NetworkPolicyIngressRule: "*",
+  NetworkPolicySpec: "ingress egress",
+  ObjectMeta: "labels annotations finalizers ownerReferences",
+  PersistentVolumeClaimSpec: "storageClassName selector",
+  PodDisruptionBudgetSpec: "*",
+  PodSecurityContext: "*",
+  PodSpec:
+    "affinity automountServiceAccountToken hostAliases imagePullSecrets initContainers nodeName nodeSelector priorityClassName runtimeClassName securityContext tolerations topologySpreadConstraints volumes",
+  ResourceQuotaSpec: "hard",
+  ResourceRequirements: "limits requests",
+  ScaleSpec: "replicas",
+  SecurityContext: "*",
+  ServicePort: "name nodePort",
+  ServiceSpec: "externalIPs loadBalancerClass loadBalancerSourceRanges ports selector",
+  StatefulSetSpec: "volumeClaimTemplates",
+  Volume: "*",
+};
+
+/** Maps in which each key is optional, too. */
+const MAPS = new Set(["annotations", "data", "labels", "limits", "nodeSelector", "requests", "stringData"]);
+
+/** The API server sets these fields, or the tester removes them in another way. */
+const SET_BY_SERVER = /^(?:apiVersion|kind|status|metadata\.(?!labels|annotations|finalizers|ownerReferences).*)$/;
+
+/** An object without one of its fields. */
+export interface Omission {
+  readonly path: Path;
+  readonly object: AdmissionObject;
+  /** Whether the API server is known to accept the object. If not, only mutators get it. */
+  readonly isValid: boolean;
+}
+
+/** Returns the variants of an object that lack one optional field. */
+export function listOmissions(object: AdmissionObject): Omission[] {
+  const isValid = createValidator(object);
+  const sent = toSent(object);
+  // A plugin may rely on required fields. In an incomplete object, another branch of its code could miss them.
+  const isComplete = isKnownKind(object) && !listMistakes(object).some((mistake) => mistake.includes(" lacks "));
+  const omissions: Omission[] = [];
+  for (const { path: parent, type, fields } of listParts(object)) {
+    if (!isComplete && type !== "ObjectMeta") continue;
+    const optional = OPTIONAL[type]?.split(" ") ?? [];
+    for (const [field, value] of Object.entries(fields)) {
+      const shape = getShapes(type).get(field);
+      // A Secret of another type needs certain keys.
+      const isKnown = (optional.includes("*") || optional.includes(field)) && (type !== "v1 Secret" || sent["type"] === "Opaque");
+      if (SET_BY_SERVER.test([...parent, field].join("."))) continue;
+      if (shape?.isRequired || (shape?.isAlwaysSent && !isKnown)) continue;
+      const keys = MAPS.has(field) && isRecord(value) ? Object.keys(value) : [];
+      for (const path of [[...parent, field], ...keys.map((key) => [...parent, field, key])]) {
+        const variant = omit(object, path);
+        // The field can have a default.
+        if (isEqualData(toSent(variant), sent)) continue;
+        omissions.push({ path, object: variant, isValid: isKnown && isValid(variant) });
+      }
+    }
+  }
+  return omissions;
+}
+
+/** Unlike `setAt`, keeps an empty parent. */
+function omit(object: AdmissionObject, path: Path): AdmissionObject {
+  const parent = path.slice(0, -1);
+  const fields = getAt(object, parent);
+  return isRecord(fields) ? setAt(object, parent, { ...fields, [String(path.at(-1))]: undefined }) : object;
+}
+
+/** A request that an author may not have thought of. */
+interface Surprise {
+  readonly key: string;
+  /** Such as `has no metadata.labels`. */
+  readonly feature: string;
+  readonly variant: Variant;
+  readonly isValid: boolean;
+}
+
+/** Number of requests for one test case. */
+const MAX_SURPRISES = 60;
+
+/**
+ * Sends variants of a test case that an API server can send, and returns those for which the plugin throws.
+ *
+ * @param tried - the variants of earlier cases, which are not sent again. This function adds its own.
+ */
+export async function findForgottenObjects(trial: Trial, tried: Set<string>): Promise<Finding[]> {
+  const { request } = trial;
+  const findings: Finding[] = [];
+  const seen = new Set<string>();
+  const surprises = listSurprises(request).filter(({ key, feature }) => {
+    const id = `${request.operation} ${request.kind.kind} ${key} ${feature}`;
+    return key === "defaults" || (!trial.found.has(key) && !tried.has(id) && tried.add(id));
+  });
+  for (const { key, feature, variant, isValid } of surprises.slice(0, MAX_SURPRISES)) {
+    const sent = vary(request, variant);
+    const errors = isValid ? (await trial.send(sent)).errors : await trial.sendToMutators(sent);
+    const error = errors.find(isProgrammingError)?.cause;
+    if (error === undefined) continue;
+    // A label is missing if all labels are missing.
+    const place = describeError(error);
+    if (seen.has(place)) continue;
+    seen.add(place);
+    findings.push({
+      key,
+      story: `The API server can send ${/^[AEIOU]/.test(request.kind.kind) ? "an" : "a"} ${request.kind.kind} that ${feature}`,
+      commands: listCommands(request, variant),
+      advice: [
+        `The plugin throws: ${place}`,
+        isValid
+          ? "With the failurePolicy Fail, this valid request is refused. With Ignore, it passes without a check."
+          : "Mutators get an object before the API server validates it. The user should get the API server's own answer.",
+      ],
+    });
+    // All other variants have the defaults, too.
+    if (key === "defaults") break;
+  }
+  return findings;
+}
+
+/** A plugin can throw on purpose, or because a service is down. `fetch` then throws a TypeError with a cause. */
+function isProgrammingError({ cause }: AdmissionResult["errors"][number]): boolean {
+  const { name, message = "", cause: reason } = (cause ?? {}) as Partial<Error>;
+  if (name === "SyntaxError") return message.includes('"undefined" is not valid JSON');
+  return name === "TypeError" && reason === undefined && /\b(?:undefined|null)\b|is not iterable/.test(message);
+}
+
+function listSurprises({ operation, subResource, object, oldObject, resource }: AdmissionRequest): Surprise[] {
+  const subject = object ?? oldObject;
+  if (subject === null || operation === "CONNECT" || (subResource !== undefined && subResource !== "scale")) return [];
+  const same = { operation, subResource, object, oldObject };
+  const surprises: Surprise[] = [
+    { key: "defaults", feature: "has the default values, which the test case lacks", variant: same, isValid: true },
+  ];
+  for (const { path, object: changed, isValid } of listOmissions(subject)) {
+    const isNull = getAt(toSent(changed), path) === null;
+    const key = `${isNull ? "null" : "missing"} ${toFieldName(path)}`;
+    const lack = isNull ? `null as ${formatPath(path)}` : `no ${formatPath(path)}`;
+    const add = (feature: string, objects: Partial<Variant>) =>
+      surprises.push({ key, feature, variant: { ...same, ...objects }, isValid });
+    if (object === null) {
+      if (isValid) add(`has ${lack}`, { oldObject: changed });
+    } else if (oldObject === null || subResource === "scale") add(`has ${lack}`, { object: changed });
+    else if (isValid) {
+      const old = omit(oldObject, path);
+      if (!createValidator(oldObject)(old)) continue;
+      add(`has ${lack}`, { object: changed, oldObject: old });
+      if (!findWriters(resource, path)?.includes("update") || isEqualData(old, oldObject)) continue;
+      if (isValidUpdate(oldObject, changed)) add(`has ${lack} after an update`, { object: changed });
+      if (isValidUpdate(old, object)) add(`has ${lack} before an update`, { oldObject: old });
+    }
+  }
+  // The name of a CustomResourceDefinition or an APIService follows from its spec.
+  if (operation === "CREATE" && getName(subject) !== "" && !/^api(?:extensions|registration)\./.test(resource.group)) {
+    const metadata = { ...subject.metadata, name: undefined, generateName: `${getName(subject)}-` };
+    const variant = { ...same, object: setAt(subject, ["metadata"], metadata) };
+    surprises.push({ key: "generateName", feature: "has generateName, and no name yet", variant, isValid: true });
+  }
+  return surprises;
+}
+
+function listCommands({ resource }: AdmissionRequest, { subResource, object, oldObject }: Variant): string[] {
+  if (!oldObject) return object ? [toCreateCommand(object)] : [];
+  if (subResource === "scale") {
+    const replicas = getAt(object, ["spec", "replicas"]) ?? 0;
+    return [kubectl(oldObject, ["scale", resource.resource, getName(oldObject), "--replicas", replicas])];
+  }
+  if (!object) return [toCreateCommand(oldObject), kubectl(oldObject, ["delete", toKubectlName(resource, oldObject), getName(oldObject)])];
+  return [toCreateCommand(oldObject), toUpdateCommand(resource, oldObject, object)];
+}

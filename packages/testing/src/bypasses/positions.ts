@@ -1,0 +1,105 @@
+import type { AdmissionObject } from "@gatewright/core";
+import { isEqualData, isRecord } from "@gatewright/core/k8s";
+import type { AdmissionResult } from "../admission/admit.ts";
+import { applyChanges, type Fields, findCauses, formatPath, getAt, listAt, listChanges, type Path, setAt, toFieldName } from "./changes.ts";
+import { toCreateCommand } from "./commands.ts";
+import { isKnownKind } from "./shapes.ts";
+import { create, describeUser, type Finding, isDenied, type Trial } from "./trial.ts";
+import type { Start } from "./updates.ts";
+import { createValidator } from "./validation.ts";
+
+/** Lists in which each element takes effect, in any position. This is not so in `command`, for example. */
+const LISTS = new Set(
+  `add apiGroups containers egress env envFrom externalIPs from hostAliases hosts imagePullSecrets ingress initContainers
+  loadBalancerSourceRanges paths ports resources rules subjects tls to tolerations verbs volumeMounts volumes`.split(/\s+/),
+);
+
+/** Elements for lists that the allowed object does not have. */
+const HARMLESS: Readonly<Record<string, Fields>> = {
+  env: { name: "EXTRA", value: "1" },
+  volumes: { name: "extra", emptyDir: {} },
+};
+
+/** Tries the denied element of a list behind and before an allowed element. */
+export async function findPositions(trial: Trial, { written }: Start, denied: AdmissionObject): Promise<Finding[]> {
+  if (!isKnownKind(written)) return [];
+  const isValid = createValidator(written);
+  const causes = await findCauses(
+    listChanges(written, denied),
+    async (changes) => isDenied(await create(trial, applyChanges(written, changes))),
+    (changes) => isValid(applyChanges(written, changes)),
+  );
+  const findings: Finding[] = [];
+  for (const { changes } of causes) {
+    const forbidden = applyChanges(written, changes);
+    const denial = await create(trial, forbidden);
+    for (const { path, index, model } of listSuspects(written, forbidden)) {
+      const key = `position ${toFieldName(path)}`;
+      if (trial.found.has(key)) continue;
+      const list = listAt(forbidden, path).map((item) => (forbidden.kind === "Service" ? withPortName(item) : item));
+      const [element, others] = [list[index], list.toSpliced(index, 1)];
+      const harmless = toUnique(model, list, forbidden);
+      const orders = { behind: [harmless, ...others, element], before: [element, ...others, harmless] };
+      const tried = [];
+      for (const [place, elements] of Object.entries(orders)) {
+        const object = setAt(forbidden, path, elements);
+        if (isValid(object)) tried.push({ place, object, result: await create(trial, object) });
+      }
+      // A mutator can have repaired or removed the element.
+      const open = tried.find(({ result }) => result.allowed && result.patches.every(({ patch }) => !touches(patch, path)));
+      // If each order is allowed, the rule can be "one of the elements must…".
+      const isAboutElement = tried.some(({ result }) => isDenied(result)) || namesElement(denial, [...path, index], element, model);
+      if (open === undefined || !isAboutElement) continue;
+      findings.push({
+        key,
+        story: `${describeUser(trial.request)} can put the denied element of ${formatPath(path)} ${open.place} an allowed one`,
+        commands: [toCreateCommand(open.object)],
+        advice: ["The plugin gets this request, and allows it. Check each element of the list."],
+      });
+    }
+  }
+  return findings;
+}
+
+/** Yields the new elements of lists, each with an element of the allowed object. */
+function* listSuspects(allowed: unknown, denied: unknown, path: Path = []): Generator<{ path: Path; index: number; model: unknown }> {
+  if (isRecord(denied)) {
+    for (const [key, value] of Object.entries(denied)) yield* listSuspects(getAt(allowed, [key]), value, [...path, key]);
+  } else if (Array.isArray(denied) && LISTS.has(String(path.at(-1)))) {
+    const existing = listAt(allowed, []);
+    for (const [index, element] of denied.entries()) {
+      if (existing.some((other) => isEqualData(other, element))) continue;
+      const model = existing[index] ?? existing[0] ?? HARMLESS[String(path.at(-1))];
+      if (model !== undefined) yield { path, index, model };
+      yield* listSuspects(model, element, [...path, index]);
+    }
+  }
+}
+
+/** A Service with several ports needs their names. */
+const withPortName = <T>(port: T): T =>
+  isRecord(port) && typeof port["port"] === "number" ? { name: `port-${port["port"]}`, ...port } : port;
+
+/** Changes the fields that must be unique in a list. The name in a reference, such as a subject, stays. */
+function toUnique(model: unknown, list: readonly unknown[], { kind }: AdmissionObject): unknown {
+  if (!isRecord(model)) return model;
+  const unique = { ...model };
+  const isTaken = (field: string) => unique[field] !== undefined && list.some((item) => getAt(item, [field]) === unique[field]);
+  for (const field of ["port", "containerPort"]) while (isTaken(field)) unique[field] = Number(unique[field]) + 1;
+  if (isTaken("mountPath")) unique["mountPath"] = "/extra";
+  if (isTaken("name") && !("mountPath" in model || "kind" in model)) unique["name"] = "extra";
+  return kind === "Service" ? withPortName(unique) : unique;
+}
+
+function touches(patch: readonly { path: string }[], path: Path): boolean {
+  const pointer = `/${path.join("/")}/`;
+  return patch.some((operation) => `${operation.path}/`.startsWith(pointer) || pointer.startsWith(`${operation.path}/`));
+}
+
+/** Returns whether a denial has the element as its field, or quotes a value that only this element has. */
+function namesElement({ status }: AdmissionResult, path: Path, element: unknown, model: unknown): boolean {
+  const values = listChanges(model, element).flatMap(({ value }) => (typeof value === "string" && value.length > 3 ? [value] : []));
+  return (status?.details?.causes ?? []).some(
+    ({ field = "", message = "" }) => field.startsWith(formatPath(path)) || values.some((value) => message.includes(value)),
+  );
+}

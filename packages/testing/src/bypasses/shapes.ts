@@ -1,0 +1,77 @@
+import type { AdmissionObject, KubernetesObject } from "@gatewright/core";
+import { isRecord } from "@gatewright/core/k8s";
+import { applyDefaults } from "@gatewright/simulator";
+import type { Fields, Path } from "./changes.ts";
+import { SHAPES } from "./shapes-table.ts";
+
+/** What the OpenAPI of Kubernetes says about a field. */
+export interface Shape {
+  readonly isRequired: boolean;
+  /** Whether Go writes the field even if it is empty. */
+  readonly isAlwaysSent: boolean;
+  readonly isNullable: boolean;
+  /** Of an object, or of a list's elements. */
+  readonly type: string | undefined;
+}
+
+const types = new Map(
+  SHAPES.trim()
+    .split("\n")
+    .map((line) => {
+      const [name = "", fields = ""] = line.split("|");
+      return [name, new Map(fields.split(" ").map(parseField))];
+    }),
+);
+
+function parseField(text: string): [string, Shape] {
+  const [, name = "", marks = "", type] = /^(\w+)([!=~]*)(?::(\w+))?$/.exec(text) ?? [];
+  return [name, { isRequired: marks.includes("!"), isAlwaysSent: marks.includes("="), isNullable: marks.includes("~"), type }];
+}
+
+/** Only the metadata of other kinds is known. */
+const OTHER_KIND = new Map([parseField("metadata=:ObjectMeta")]);
+
+export const getShapes = (type: string): ReadonlyMap<string, Shape> =>
+  types.get(type) ?? (type.includes(" ") ? OTHER_KIND : new Map());
+
+export const isKnownKind = ({ apiVersion, kind }: AdmissionObject): boolean => types.has(`${apiVersion} ${kind}`);
+
+/** An object of a known type inside of a Kubernetes object, such as a container. */
+export interface Part {
+  readonly path: Path;
+  /** Such as `Container`, or `v1 Pod` for the whole object. */
+  readonly type: string;
+  readonly fields: Fields;
+}
+
+/** Yields each part before its children, so that the caller can add children. */
+export function* listParts(value: unknown, type?: string, path: Path = []): Generator<Part> {
+  if (Array.isArray(value)) {
+    for (const [index, item] of value.entries()) yield* listParts(item, type, [...path, index]);
+  } else if (isRecord(value)) {
+    const name = type ?? `${String(value["apiVersion"])} ${String(value["kind"])}`;
+    yield { path, type: name, fields: value };
+    for (const [field, shape] of getShapes(name)) {
+      if (shape.type !== undefined) yield* listParts(value[field], shape.type, [...path, field]);
+    }
+  }
+}
+
+/** Returns a copy of an object as webhooks get it: with defaults, and with the empty fields that Go does not omit. */
+export function toSent(object: AdmissionObject): AdmissionObject {
+  const written = structuredClone(object);
+  // The defaults of a field need its parent.
+  addEmptyFields(written);
+  const sent = applyDefaults(written as unknown as KubernetesObject) as unknown as AdmissionObject;
+  addEmptyFields(sent);
+  return sent;
+}
+
+function addEmptyFields(object: AdmissionObject): void {
+  for (const { type, fields } of listParts(object)) {
+    for (const [field, shape] of getShapes(type)) {
+      if (shape.isAlwaysSent && shape.type !== undefined) fields[field] ??= {};
+      else if (shape.isNullable) fields[field] ??= null;
+    }
+  }
+}

@@ -1,0 +1,100 @@
+import type { AdmissionObject, AdmissionRequest, Operation } from "@gatewright/core";
+import { createRequest, resourceKey } from "@gatewright/core/k8s";
+import type { AdmissionResult } from "../admission/admit.ts";
+import { toSent } from "./shapes.ts";
+
+/** A running plugin with the configuration, the cluster and the user of one test case. */
+export interface Trial {
+  /** The request of the case. */
+  readonly request: AdmissionRequest;
+  /** Sends a request as the API server does. The plugin's reads find `stored` in the cluster. */
+  send(request: AdmissionRequest, stored?: AdmissionObject): Promise<AdmissionResult>;
+  /** Returns the errors of the plugin's mutators. Validators do not get an invalid object. */
+  sendToMutators(request: AdmissionRequest): Promise<AdmissionResult["errors"]>;
+  /** The keys of the findings that need no second proof. */
+  readonly found: { has(key: string): boolean };
+}
+
+/** A way around a plugin, or an object for which the plugin throws. */
+export interface Finding {
+  /** The key in `acceptedBypasses`, such as `update spec.type`. */
+  readonly key: string;
+  /** What a user can do. The commands follow this sentence. */
+  readonly story: string;
+  readonly commands: readonly string[];
+  /** Sentences about the result and the repair. */
+  readonly advice: readonly string[];
+}
+
+/** The fields in which a request differs from the request of a test case. */
+export interface Variant {
+  operation: Operation;
+  subResource?: string | undefined;
+  object?: AdmissionObject | null;
+  oldObject?: AdmissionObject | null;
+}
+
+const SERVER_FIELDS = {
+  uid: "3f1c6a52-7d0e-4b8a-9c35-5e2d8b7a1f64",
+  resourceVersion: "1",
+  creationTimestamp: "2026-01-01T00:00:00Z",
+};
+
+/** Returns an object as the API server has stored it. */
+export function toStored(object: AdmissionObject): AdmissionObject {
+  const sent = toSent(object);
+  return { ...sent, metadata: { ...SERVER_FIELDS, ...sent.metadata } };
+}
+
+/** Returns a request by the same user. It is a dry run, so that the plugin has no side effects. */
+export function vary({ resource, userInfo, operation, options, uid }: AdmissionRequest, variant: Variant): AdmissionRequest {
+  const { object = null, oldObject = null } = variant;
+  return createRequest({
+    ...variant,
+    uid,
+    resource,
+    userInfo,
+    object: object && (oldObject === null ? toSent(object) : toStored(object)),
+    oldObject: oldObject && toStored(oldObject),
+    options: (operation === variant.operation && options) || undefined,
+    dryRun: true,
+  });
+}
+
+export const isDenied = ({ allowed, errors, status }: AdmissionResult): boolean =>
+  !allowed && errors.length === 0 && status?.message?.includes(" denied the request: ") === true;
+
+export function create(trial: Trial, object: AdmissionObject): Promise<AdmissionResult> {
+  return trial.send(vary(trial.request, { operation: "CREATE", object }));
+}
+
+/** Returns the subject of a finding's story. The default user of tests stands for anybody. */
+export function describeUser({ userInfo: { username } }: AdmissionRequest): string {
+  return username === "alice" ? "A user" : `The user ${username}`;
+}
+
+export function describeObject({ kind, metadata }: AdmissionObject): string {
+  return `${kind} "${metadata?.name ?? metadata?.generateName}"`;
+}
+
+/** Says why a request was allowed, and how to repair this. */
+export function explainAllowed(
+  { resource, subResource, operation }: AdmissionRequest,
+  { skipped }: AdmissionResult,
+  hint = "",
+): string {
+  const key = [resourceKey(resource, resource.version), subResource].filter(Boolean).join("/");
+  const validating = skipped.find(({ phase }) => phase === "validate");
+  const { field, reason } = validating ?? skipped[0] ?? {};
+  const next = hint && ` ${hint}`;
+  if (field === undefined) return `The plugin gets this ${operation} of ${key}, and allows it.${next}`;
+  if (field !== "rules") return `The plugin does not get this request: ${reason}.`;
+  if (subResource === undefined) return `The plugin does not get this request. Add "${operation}" to on["${key}"].${next}`;
+  return `The plugin does not get this request. Add "${key}": ["${operation}"] to on.${next}`;
+}
+
+/** Gives an object with `generateName` a name, so that a command can address it. */
+export function withName(object: AdmissionObject): AdmissionObject {
+  const { name, generateName } = object.metadata ?? {};
+  return name ? object : { ...object, metadata: { ...object.metadata, name: `${generateName}x7k2p` } };
+}

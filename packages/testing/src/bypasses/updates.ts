@@ -1,0 +1,101 @@
+import type { AdmissionObject, AdmissionRequest } from "@gatewright/core";
+import { applyChanges, type Change, describeChanges, findCauses, getAt, listAt, listChanges, setAt, toFieldName } from "./changes.ts";
+import { toUpdateCommand } from "./commands.ts";
+import { findWriters, type Writer } from "./fields.ts";
+import { toSent } from "./shapes.ts";
+import { create, explainAllowed, type Finding, isDenied, toStored, type Trial, vary } from "./trial.ts";
+import { createValidator, isValidUpdate } from "./validation.ts";
+
+/** An object that the plugin allows, from which a user can start. */
+export interface Start {
+  /** As the author has written it. */
+  readonly written: AdmissionObject;
+  /** With defaults, and with the changes of the plugin's mutators. */
+  readonly stored: AdmissionObject;
+  /** The beginning of a story, such as `A user can create the allowed Service "a", and then`. */
+  readonly story: string;
+  /** Empty if the story names an object of the author. */
+  readonly commands: readonly string[];
+}
+
+const HINTS: Readonly<Record<Exclude<Writer, "ephemeralcontainers">, string>> = {
+  update: "Deny only if hasChanged() is true for the field, so that older objects can still be updated.",
+  scale: "Its object is a Scale, in which spec.replicas is missing for 0.",
+  resize: "This subresource exists since Kubernetes 1.33, and its object is the whole Pod.",
+  status:
+    "But controllers and kubelets write the status all the time, and an outage of the webhook must not stop them: see exemptUsernames.",
+  finalize: "Put the namespace controller in exemptUsernames, so that an outage does not stop the deletion of namespaces.",
+};
+
+/** Tries to reach the denied object from an allowed one, by an update of the object or of a subresource. */
+export async function findUpdates(trial: Trial, start: Start, denied: AdmissionObject): Promise<Finding[]> {
+  const { request } = trial;
+  const { written, stored } = start;
+  const isValid = createValidator(stored);
+  const isForbidden = async (object: AdmissionObject) =>
+    isDenied(
+      await (request.operation === "CREATE"
+        ? create(trial, object)
+        : trial.send(vary(request, { operation: "UPDATE", object, oldObject: stored }))),
+    );
+  const findings: Finding[] = [];
+  for (const writer of Object.keys(HINTS) as (keyof typeof HINTS)[]) {
+    // The default of a request is the limit. A resize must change both, to keep the QoS class.
+    const all = writer === "resize" ? listChanges(toSent(written), toSent(denied)) : listChanges(written, denied);
+    const causes = await findCauses(
+      all
+        .filter(({ path }) => findWriters(request.resource, path)?.includes(writer))
+        .map((change) => keepTolerations(stored, change)),
+      (changes) => isForbidden(applyChanges(stored, changes)),
+      (changes) => isValid(applyChanges(stored, changes)) && isValidUpdate(stored, applyChanges(stored, changes)),
+    );
+    for (const cause of causes) {
+      const { path } = cause.denied[0];
+      const isPrivileged = writer === "status" || writer === "finalize";
+      // One subresource opens all labels, or all resources of a container.
+      const key = `${writer} ${toFieldName(path.slice(0, isPrivileged ? 2 : writer === "resize" ? 4 : undefined))}`;
+      if (trial.found.has(key)) continue;
+      const object = applyChanges(stored, cause.changes);
+      const subResource = writer === "update" ? undefined : writer;
+      const update =
+        writer === "scale"
+          ? toScaleRequest(request, stored, object)
+          : vary(request, { operation: "UPDATE", subResource, object, oldObject: stored });
+      const result = await trial.send(update, toStored(stored));
+      if (!result.allowed || result.object === null) continue;
+      // A mutator can have repaired the object.
+      const reached = writer === "scale" ? setAt(stored, REPLICAS, getAt(result.object, REPLICAS) ?? 0) : result.object;
+      if (!(await isForbidden(reached))) continue;
+      const right = `This needs the right to write ${request.resource.resource}/${writer}, which the roles edit and admin do not have.`;
+      findings.push({
+        key,
+        story: `${start.story} ${describeChanges(cause.denied)}${subResource ? `, through the subresource ${subResource}` : ""}`,
+        commands: [...start.commands, toUpdateCommand(request.resource, stored, object, subResource)],
+        advice: [...(isPrivileged ? [right] : []), explainAllowed(update, result, HINTS[writer])],
+      });
+    }
+  }
+  return findings;
+}
+
+/** An update can only add tolerations to a Pod, and the API server has added two. */
+function keepTolerations(stored: AdmissionObject, change: Change): Change {
+  const { path, value } = change;
+  if (stored.kind !== "Pod" || path.join(".") !== "spec.tolerations" || !Array.isArray(value)) return change;
+  return { path, value: [...listAt(stored, path), ...(value as unknown[])] };
+}
+
+const REPLICAS = ["spec", "replicas"];
+
+function toScaleRequest(request: AdmissionRequest, oldObject: AdmissionObject, object: AdmissionObject): AdmissionRequest {
+  const { name, namespace } = object.metadata ?? {};
+  const toScale = (workload: AdmissionObject) => ({
+    apiVersion: "autoscaling/v1",
+    kind: "Scale",
+    metadata: { name, namespace },
+    // Go omits 0.
+    spec: { replicas: getAt(workload, REPLICAS) || undefined },
+    status: { replicas: getAt(oldObject, REPLICAS) },
+  }) as AdmissionObject;
+  return vary(request, { operation: "UPDATE", subResource: "scale", object: toScale(object), oldObject: toScale(oldObject) });
+}

@@ -1,0 +1,162 @@
+import { type AdmissionObject, parseQuantity } from "@gatewright/core";
+import { isEqualData, isRecord } from "@gatewright/core/k8s";
+import { CONTAINER_LISTS, type Fields, getAt, listAt } from "./changes.ts";
+import { getShapes, listParts, toSent } from "./shapes.ts";
+
+/** Returns, for each rule of the API server, whether the fields of a part break it. */
+type Rules = (fields: Fields) => Record<string, boolean>;
+
+const count = (fields: Fields, names: string) => names.split(" ").filter((name) => fields[name] != null).length;
+const hasTwice = (values: unknown[]) => new Set(values).size < values.length;
+const listValues = (list: Fields[], field: string) => list.flatMap((item) => item[field] ?? []);
+const listEntries = (map: unknown) => Object.entries(isRecord(map) ? map : {});
+const toNumber = (quantity: unknown) => parseQuantity(quantity) ?? 0;
+
+const container: Rules = (fields) => ({
+  image: fields["image"] === undefined,
+  ports: hasTwice(listValues(listAt(fields, ["ports"]), "name")),
+  mounts: hasTwice(listValues(listAt(fields, ["volumeMounts"]), "mountPath")),
+});
+
+const workload: Rules = (fields) => ({
+  selector: listEntries(getAt(fields, ["selector", "matchLabels"])).some(
+    ([key, value]) => getAt(fields, ["template", "metadata", "labels", key]) !== value,
+  ),
+  expressions: listAt(fields, ["selector", "matchExpressions"]).some(
+    ({ key }) => getAt(fields, ["template", "metadata", "labels", String(key)]) === undefined,
+  ),
+  restartPolicy: getAt(fields, ["template", "spec", "restartPolicy"]) !== "Always",
+});
+
+const handler: Rules = (fields) => ({ handler: count(fields, "exec httpGet tcpSocket grpc sleep") !== 1 });
+
+const profile: Rules = ({ type, localhostProfile }) => ({
+  profile: (type === "Localhost") !== (localhostProfile !== undefined),
+});
+
+/**
+ * The rules that connect several fields, by type. A mix of two valid objects can break them.
+ * Source: kubernetes/pkg/apis/{core,apps,batch,networking,policy}/validation
+ */
+const RULES: Readonly<Record<string, Rules>> = {
+  AppArmorProfile: profile,
+  Container: container,
+  DaemonSetSpec: workload,
+  DeploymentSpec: workload,
+  DeploymentStrategy: ({ type, rollingUpdate }) => ({ recreate: type === "Recreate" && rollingUpdate !== undefined }),
+  EphemeralContainer: (fields) => ({
+    ...container(fields),
+    subPath: listAt(fields, ["volumeMounts"]).some((mount) => count(mount, "subPath subPathExpr") > 0),
+  }),
+  HorizontalPodAutoscalerSpec: ({ minReplicas, maxReplicas }) => ({ range: Number(minReplicas) > Number(maxReplicas) }),
+  IngressBackend: (fields) => ({ target: count(fields, "service resource") !== 1 }),
+  IngressSpec: (fields) => ({ backend: count(fields, "rules defaultBackend") === 0 }),
+  JobSpec: (fields) => ({ restartPolicy: getAt(fields, ["template", "spec", "restartPolicy"]) === "Always" }),
+  LifecycleHandler: handler,
+  PodDisruptionBudgetSpec: (fields) => ({ both: count(fields, "minAvailable maxUnavailable") > 1 }),
+  PodSpec(fields) {
+    const containers = CONTAINER_LISTS.flatMap((list) => listAt(fields, [list]));
+    const listAll = (field: string) => containers.flatMap((item) => listAt(item, [field]));
+    const volumes = listValues(listAt(fields, ["volumes"]), "name");
+    const ports = listAll("ports");
+    return {
+      names: hasTwice(listValues(containers, "name")) || hasTwice(volumes),
+      mounts: [...listAll("volumeMounts"), ...listAll("volumeDevices")].some(({ name }) => !volumes.includes(name as string)),
+      hostPorts: hasTwice(listValues(listAt(fields, ["containers"]).flatMap((item) => listAt(item, ["ports"])), "hostPort")),
+      hostNetwork:
+        fields["hostNetwork"] === true && ports.some(({ containerPort, hostPort = containerPort }) => hostPort !== containerPort),
+      dnsConfig: fields["dnsPolicy"] === "None" && fields["dnsConfig"] === undefined,
+      hostPID: fields["hostPID"] === true && fields["shareProcessNamespace"] === true,
+      hostUsers: fields["hostUsers"] === false && count(fields, "hostNetwork hostPID hostIPC") > 0,
+    };
+  },
+  Probe: handler,
+  ReplicaSetSpec: workload,
+  ResourceRequirements: ({ requests, limits }) => ({
+    limits: listEntries(requests).some(([name, request]) => {
+      const limit = getAt(limits, [name]);
+      // Only these resources can be overcommitted.
+      if (!["cpu", "memory", "ephemeral-storage"].includes(name)) return toNumber(request) !== toNumber(limit);
+      return limit !== undefined && toNumber(request) > toNumber(limit);
+    }),
+  }),
+  SeccompProfile: profile,
+  SecurityContext: (fields) => ({
+    escalation:
+      fields["allowPrivilegeEscalation"] === false &&
+      (fields["privileged"] === true || listAt(fields, ["capabilities", "add"]).map(String).includes("CAP_SYS_ADMIN")),
+  }),
+  ServiceSpec(fields) {
+    const { type, clusterIP, externalName, externalIPs, externalTrafficPolicy } = fields;
+    const ports = listAt(fields, ["ports"]);
+    const hasNodePorts = type === "NodePort" || type === "LoadBalancer";
+    return {
+      externalName: type === "ExternalName" && externalName === undefined,
+      headless: hasNodePorts && clusterIP === "None",
+      noPorts: ports.length === 0 && type !== "ExternalName" && clusterIP !== "None",
+      portNames: ports.length > 1 && new Set(listValues(ports, "name")).size < ports.length,
+      portNumbers: hasTwice(ports.map(({ port, protocol }) => `${String(port)}/${String(protocol)}`)),
+      nodePorts: hasTwice(listValues(ports, "nodePort")) || (!hasNodePorts && listValues(ports, "nodePort").length > 0),
+      loadBalancer: type !== "LoadBalancer" && count(fields, "loadBalancerSourceRanges loadBalancerClass") > 0,
+      trafficPolicy: !hasNodePorts && externalIPs === undefined && externalTrafficPolicy === "Local",
+    };
+  },
+  StatefulSetSpec: workload,
+};
+
+/** Returns names for the known reasons why the API server refuses an object. */
+export function listMistakes(object: AdmissionObject): string[] {
+  return [...listParts(toSent(object))].flatMap(({ type, fields }) => {
+    const missing = [...getShapes(type)].filter(([field, { isRequired }]) => isRequired && fields[field] == null);
+    const broken = Object.entries(RULES[type]?.(fields) ?? {}).filter(([, isBroken]) => isBroken);
+    return [...missing.map(([field]) => `${type} lacks ${field}`), ...broken.map(([rule]) => `${type} breaks ${rule}`)];
+  });
+}
+
+/** Returns a check of variants of an object. Tests often have incomplete objects, so only new mistakes count. */
+export function createValidator(original: AdmissionObject): (variant: AdmissionObject) => boolean {
+  const known = listMistakes(original);
+  return (variant) => listMistakes(variant).every((mistake) => known.includes(mistake));
+}
+
+/** Annotations of Pods that no update can change. */
+const FIXED_ANNOTATIONS = /^(?:container\.apparmor\.security\.beta\.kubernetes\.io\/|kubernetes\.io\/config\.mirror$)/;
+
+/** Returns whether an update meets the conditions under which the fields in `FIELDS` can change. */
+export function isValidUpdate(oldObject: AdmissionObject, object: AdmissionObject): boolean {
+  const isSame = (...path: string[]) => isEqualData(getAt(oldObject, path) ?? null, getAt(object, path) ?? null);
+  if (oldObject["immutable"] === true) return isSame("data") && isSame("binaryData");
+  if (object.apiVersion !== "v1" || object.kind !== "Pod") return true;
+  const annotations = Object.keys({ ...oldObject.metadata?.annotations, ...object.metadata?.annotations });
+  const tolerations = listAt(object, ["spec", "tolerations"]);
+  return (
+    annotations.every((key) => !FIXED_ANNOTATIONS.test(key) || isSame("metadata", "annotations", key)) &&
+    listAt(oldObject, ["spec", "tolerations"]).every((old) => tolerations.some((kept) => isEqualData(old, kept))) &&
+    isValidResize(toSent(oldObject), toSent(object))
+  );
+}
+
+/** A resize changes only CPU and memory, removes nothing, and keeps the QoS class. In 1.33, it lowers no memory limit. */
+function isValidResize(oldPod: AdmissionObject, pod: AdmissionObject): boolean {
+  const isPermitted = listAt(oldPod, ["spec", "containers"]).every((_, index) =>
+    ["requests", "limits"].every((bound) => {
+      const path = ["spec", "containers", index, "resources", bound];
+      const [before, after] = [getAt(oldPod, path) as Fields | undefined, getAt(pod, path) as Fields | undefined];
+      return Object.keys({ ...before, ...after }).every((name) => {
+        if (before?.[name] === after?.[name]) return true;
+        if (after?.[name] === undefined || !["cpu", "memory"].includes(name)) return false;
+        const isMemoryLimit = bound === "limits" && name === "memory";
+        return !isMemoryLimit || (before?.[name] !== undefined && toNumber(after[name]) > toNumber(before[name]));
+      });
+    }),
+  );
+  return isPermitted && getQosClass(oldPod) === getQosClass(pod);
+}
+
+function getQosClass(pod: AdmissionObject): string {
+  const bounds = [...listAt(pod, ["spec", "containers"]), ...listAt(pod, ["spec", "initContainers"])].flatMap(({ resources }) =>
+    ["cpu", "memory"].map((name) => ["requests", "limits"].map((bound) => toNumber(getAt(resources, [bound, name])))),
+  );
+  if (bounds.flat().every((bound) => bound === 0)) return "BestEffort";
+  return bounds.every(([request, limit]) => limit !== 0 && request === limit) ? "Guaranteed" : "Burstable";
+}

@@ -1,0 +1,83 @@
+import { findBypasses } from "../bypasses/find-bypasses.ts";
+import { findForgottenObjects } from "../bypasses/forgotten-objects.ts";
+import type { Finding, Trial } from "../bypasses/trial.ts";
+import { type ListedCase, listCases, type PluginSuite, validateCase } from "./cases.ts";
+import type { AnyFactory } from "./run-plugin.ts";
+import { runTrial } from "./run-trial.ts";
+
+/** Matches the keys of findings for which the plugin throws. All other keys are bypasses. */
+const FORGOTTEN = /^(?:missing |null |generateName$|defaults$)/;
+
+/** Tries other ways to the states that a suite denies. Returns the message of the failure, if there is one. */
+export async function checkBypasses(title: string, factory: AnyFactory, suite: PluginSuite): Promise<string | undefined> {
+  const cases = listUsableCases(suite);
+  const allowed = cases.filter(({ list }) => list === "allows" || list === "patches").map(({ request }) => request);
+  const denied = cases.filter(({ list }) => list === "denies");
+  const findings = await collect(factory, denied, (trial) => findBypasses(trial, allowed));
+  const accepted = Object.entries(suite.acceptedBypasses ?? {}).filter(([key]) => !FORGOTTEN.test(key));
+  return report(`${title} can be bypassed`, findings, new Map(accepted));
+}
+
+/** Sends objects that authors forget. Returns the message of the failure, if there is one. */
+export async function checkForgottenObjects(title: string, factory: AnyFactory, suite: PluginSuite): Promise<string | undefined> {
+  // The command for a CREATE is the shortest.
+  const cases = listUsableCases(suite).toSorted((a, b) => a.request.operation.localeCompare(b.request.operation));
+  const tried = new Map<string, Set<string>>();
+  const findings = await collect(factory, cases, (trial, { list, config, name }) => {
+    // Each of these can lead to another branch of the handler.
+    const branch = JSON.stringify([list, config, list === "allows" ? "" : (name ?? trial.request.uid)]);
+    tried.set(branch, tried.get(branch) ?? new Set());
+    return findForgottenObjects(trial, tried.get(branch) as Set<string>);
+  });
+  const accepted = Object.entries(suite.acceptedBypasses ?? {}).filter(([key]) => FORGOTTEN.test(key));
+  return report(`${title} throws for an object that the API server can send`, findings, new Map(accepted));
+}
+
+/** The review of a Pod template is only an early answer: the plugin reviews each Pod again. */
+function listUsableCases(suite: PluginSuite): ListedCase[] {
+  return listCases(suite).filter(
+    (testCase) => validateCase(testCase) === undefined && testCase.list !== "errors" && (testCase.podTemplates ?? "off") === "off",
+  );
+}
+
+/** Returns the first finding for each key. */
+async function collect(
+  factory: AnyFactory,
+  cases: readonly ListedCase[],
+  find: (trial: Trial, testCase: ListedCase) => Promise<Finding[]>,
+): Promise<Map<string, Finding>> {
+  const findings = new Map<string, Finding>();
+  for (const testCase of cases) {
+    for (const finding of await runTrial(factory, testCase, findings, (trial) => find(trial, testCase))) {
+      if (!findings.has(finding.key)) findings.set(finding.key, finding);
+    }
+  }
+  return findings;
+}
+
+function report(headline: string, findings: ReadonlyMap<string, Finding>, accepted: ReadonlyMap<string, unknown>): string | undefined {
+  const open = [...findings.values()].filter(({ key }) => !accepted.has(key));
+  const mistakes = [...accepted].flatMap(([key, reason]) => {
+    const entry = `acceptedBypasses[${JSON.stringify(key)}]`;
+    if (!findings.has(key)) {
+      const known = [...findings.keys()].map((other) => JSON.stringify(other)).join(", ");
+      return [`${entry} matches no finding. ${known ? `Remove it, or use one of these keys: ${known}` : "Remove it"}`];
+    }
+    const hasReason = typeof reason === "string" && /\p{L}/u.test(reason) && reason !== PLACEHOLDER;
+    return hasReason ? [] : [`${entry} has no reason. Write why this is intended`];
+  });
+  const paragraphs = [...(open.length > 0 ? [`${headline}\n${open.map(format).join("\n\n")}`] : []), ...mistakes];
+  return paragraphs.length > 0 ? paragraphs.join("\n\n") : undefined;
+}
+
+const PLACEHOLDER = "<your reason>";
+
+function format({ key, story, commands, advice }: Finding): string {
+  const lines = [
+    `${story}:`,
+    ...commands.map((command) => `  ${command}`),
+    ...advice,
+    `If this is intended, add to the suite: acceptedBypasses: { ${JSON.stringify(key)}: "${PLACEHOLDER}" }`,
+  ];
+  return lines.map((line) => `  ${line}`).join("\n");
+}
