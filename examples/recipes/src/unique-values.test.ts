@@ -31,4 +31,7 @@ PluginTester.run(plugin, {
       message,
     },
   ],
+  acceptedBypasses: {
+    "status metadata.annotations": "Only controllers can write the status, and they must not wait for the webhook.",
+  },
 });

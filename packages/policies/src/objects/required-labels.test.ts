@@ -49,6 +49,10 @@ PluginTester.run(plugin, {
       message: "the label example.com/team is missing: set any value",
     },
   ],
+  // The policy's page tells users about this.
+  acceptedBypasses: {
+    "status metadata.labels": "Kubelets must never wait for the webhook, and the roles edit and admin cannot write a status.",
+  },
   rejectsConfig: [
     { config: { labels: { team: "shop" } }, message: /must be/, pointer: "/labels/team" },
     {

@@ -16,7 +16,15 @@ import { getRejection } from "./result.ts";
 const INSTALLATION = { name: "gatewright", namespace: "gatewright-system" };
 
 /** Returns the webhooks that a server with this pipeline would register, with their default exclusions. */
-export function listHooks({ reviewers }: Pipeline): AdmissionHook[] {
+export function listHooks(pipeline: Pipeline): AdmissionHook[] {
+  const hooks = registered.get(pipeline) ?? createHooks(pipeline);
+  registered.set(pipeline, hooks);
+  return hooks;
+}
+
+const registered = new WeakMap<Pipeline, AdmissionHook[]>();
+
+function createHooks({ reviewers }: Pipeline): AdmissionHook[] {
   const endpoints = [...reviewers.values()].map(({ endpoint }) => endpoint);
   const configurations = webhookConfigurations(endpoints, { ...INSTALLATION, clientConfig: { service: INSTALLATION } });
   return parseHooks(configurations.map((object) => ({ object })));

@@ -72,7 +72,7 @@ export interface Omission {
 }
 
 /** Returns the variants of an object that lack one optional field. */
-export function listOmissions(object: AdmissionObject): Omission[] {
+export function listOmissions(object: AdmissionObject, isWanted: (path: Path) => boolean = () => true): Omission[] {
   const isValid = createValidator(object);
   const sent = toSent(object);
   // A plugin may rely on required fields. In an incomplete object, another branch of its code could miss them.
@@ -89,6 +89,7 @@ export function listOmissions(object: AdmissionObject): Omission[] {
       if (shape?.isRequired || (shape?.isAlwaysSent && !isKnown)) continue;
       const keys = MAPS.has(field) && isRecord(value) ? Object.keys(value) : [];
       for (const path of [[...parent, field], ...keys.map((key) => [...parent, field, key])]) {
+        if (!isWanted(path)) continue;
         const variant = omit(object, path);
         // The field can have a default.
         if (isEqualData(toSent(variant), sent)) continue;
@@ -126,22 +127,19 @@ const MAX_SURPRISES = 60;
 export async function findForgottenObjects(trial: Trial, tried: Set<string>): Promise<Finding[]> {
   const { request } = trial;
   const findings: Finding[] = [];
-  const seen = new Set<string>();
-  const surprises = listSurprises(request).filter(({ key, feature }) => {
-    const id = `${request.operation} ${request.kind.kind} ${key} ${feature}`;
-    return key === "defaults" || (!trial.found.has(key) && !tried.has(id) && tried.add(id));
-  });
-  for (const { key, feature, variant, isValid } of surprises.slice(0, MAX_SURPRISES)) {
+  const isNew = (path: Path) => {
+    const id = `${request.operation} ${request.kind.kind} ${toFieldName(path)}`;
+    return !tried.has(id) && Boolean(tried.add(id));
+  };
+  for (const { key, feature, variant, isValid } of listSurprises(request, isNew).slice(0, MAX_SURPRISES)) {
     const sent = vary(request, variant);
     const errors = isValid ? (await trial.send(sent)).errors : await trial.sendToMutators(sent);
     const error = errors.find(isProgrammingError)?.cause;
     if (error === undefined) continue;
-    // A label is missing if all labels are missing.
     const place = describeError(error);
-    if (seen.has(place)) continue;
-    seen.add(place);
     findings.push({
       key,
+      place,
       story: `The API server can send ${/^[AEIOU]/.test(request.kind.kind) ? "an" : "a"} ${request.kind.kind} that ${feature}`,
       commands: listCommands(request, variant),
       advice: [
@@ -164,14 +162,14 @@ function isProgrammingError({ cause }: AdmissionResult["errors"][number]): boole
   return name === "TypeError" && reason === undefined && /\b(?:undefined|null)\b|is not iterable/.test(message);
 }
 
-function listSurprises({ operation, subResource, object, oldObject, resource }: AdmissionRequest): Surprise[] {
+function listSurprises({ operation, subResource, object, oldObject, resource }: AdmissionRequest, isNew: (path: Path) => boolean): Surprise[] {
   const subject = object ?? oldObject;
   if (subject === null || operation === "CONNECT" || (subResource !== undefined && subResource !== "scale")) return [];
   const same = { operation, subResource, object, oldObject };
   const surprises: Surprise[] = [
     { key: "defaults", feature: "has the default values, which the test case lacks", variant: same, isValid: true },
   ];
-  for (const { path, object: changed, isValid } of listOmissions(subject)) {
+  for (const { path, object: changed, isValid } of listOmissions(subject, isNew)) {
     const isNull = getAt(toSent(changed), path) === null;
     const key = `${isNull ? "null" : "missing"} ${toFieldName(path)}`;
     const lack = isNull ? `null as ${formatPath(path)}` : `no ${formatPath(path)}`;
@@ -190,7 +188,7 @@ function listSurprises({ operation, subResource, object, oldObject, resource }: 
     }
   }
   // The name of a CustomResourceDefinition or an APIService follows from its spec.
-  if (operation === "CREATE" && getName(subject) !== "" && !/^api(?:extensions|registration)\./.test(resource.group)) {
+  if (operation === "CREATE" && getName(subject) !== "" && isNew(["metadata", "name"]) && !/^api(?:extensions|registration)\./.test(resource.group)) {
     const metadata = { ...subject.metadata, name: undefined, generateName: `${getName(subject)}-` };
     const variant = { ...same, object: setAt(subject, ["metadata"], metadata) };
     surprises.push({ key: "generateName", feature: "has generateName, and no name yet", variant, isValid: true });

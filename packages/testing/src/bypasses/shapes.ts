@@ -57,13 +57,25 @@ export function* listParts(value: unknown, type?: string, path: Path = []): Gene
   }
 }
 
-/** Returns a copy of an object as webhooks get it: with defaults, and with the empty fields that Go does not omit. */
+/** The variants of a suite repeat few objects, and the defaults of a Pod take longer than its review. */
+const recent = new Map<string, AdmissionObject>();
+const MAX_RECENT = 500;
+
+/**
+ * Returns an object as webhooks get it: with defaults, and with the empty fields that Go does not omit. Do not change the
+ * result, because callers share it.
+ */
 export function toSent(object: AdmissionObject): AdmissionObject {
-  const written = structuredClone(object);
+  const json = JSON.stringify(object);
+  const known = recent.get(json);
+  if (known !== undefined) return known;
+  const written = JSON.parse(json) as AdmissionObject;
   // The defaults of a field need its parent.
   addEmptyFields(written);
   const sent = applyDefaults(written as unknown as KubernetesObject) as unknown as AdmissionObject;
   addEmptyFields(sent);
+  if (recent.size === MAX_RECENT) recent.clear();
+  recent.set(json, sent);
   return sent;
 }
 

@@ -1,4 +1,4 @@
-import type { AdmissionObject, AdmissionRequest, Operation } from "@gatewright/core";
+import type { AdmissionObject, AdmissionRequest, KubernetesObject, Operation } from "@gatewright/core";
 import { createRequest, resourceKey } from "@gatewright/core/k8s";
 import type { AdmissionResult } from "../admission/admit.ts";
 import { toSent } from "./shapes.ts";
@@ -11,6 +11,8 @@ export interface Trial {
   send(request: AdmissionRequest, stored?: AdmissionObject): Promise<AdmissionResult>;
   /** Returns the errors of the plugin's mutators. Validators do not get an invalid object. */
   sendToMutators(request: AdmissionRequest): Promise<AdmissionResult["errors"]>;
+  /** Returns the CustomResourceDefinition of the request's resource, if the case's cluster has it. */
+  findDefinition(): Promise<KubernetesObject | undefined>;
   /** The keys of the findings that need no second proof. */
   readonly found: { has(key: string): boolean };
 }
@@ -19,6 +21,8 @@ export interface Trial {
 export interface Finding {
   /** The key in `acceptedBypasses`, such as `update spec.type`. */
   readonly key: string;
+  /** The error with its line. Several missing fields can lead to the same one. */
+  readonly place?: string;
   /** What a user can do. The commands follow this sentence. */
   readonly story: string;
   readonly commands: readonly string[];
@@ -86,7 +90,7 @@ export function explainAllowed(
   const key = [resourceKey(resource, resource.version), subResource].filter(Boolean).join("/");
   const validating = skipped.find(({ phase }) => phase === "validate");
   const { field, reason } = validating ?? skipped[0] ?? {};
-  const next = hint && ` ${hint}`;
+  const next = hint && `\n${hint}`;
   if (field === undefined) return `The plugin gets this ${operation} of ${key}, and allows it.${next}`;
   if (field !== "rules") return `The plugin does not get this request: ${reason}.`;
   if (subResource === undefined) return `The plugin does not get this request. Add "${operation}" to on["${key}"].${next}`;

@@ -1,6 +1,7 @@
 import type { AdmissionObject, AdmissionRequest } from "@gatewright/core";
-import { applyChanges, type Change, describeChanges, findCauses, getAt, listAt, listChanges, setAt, toFieldName } from "./changes.ts";
+import { applyChanges, type Change, describeChanges, findCauses, getAt, listAt, listChanges, type Path, setAt, toFieldName } from "./changes.ts";
 import { toUpdateCommand } from "./commands.ts";
+import { toCustomFields } from "./custom-fields.ts";
 import { findWriters, type Writer } from "./fields.ts";
 import { toSent } from "./shapes.ts";
 import { create, explainAllowed, type Finding, isDenied, toStored, type Trial, vary } from "./trial.ts";
@@ -20,10 +21,10 @@ export interface Start {
 
 const HINTS: Readonly<Record<Exclude<Writer, "ephemeralcontainers">, string>> = {
   update: "Deny only if hasChanged() is true for the field, so that older objects can still be updated.",
-  scale: "Its object is a Scale, in which spec.replicas is missing for 0.",
+  scale: "The object of this request is a Scale, in which spec.replicas is missing for 0.",
   resize: "This subresource exists since Kubernetes 1.33, and its object is the whole Pod.",
   status:
-    "But controllers and kubelets write the status all the time, and an outage of the webhook must not stop them: see exemptUsernames.",
+    "Then an outage of the webhook also stops controllers and kubelets, unless they are in exemptUsernames.",
   finalize: "Put the namespace controller in exemptUsernames, so that an outage does not stop the deletion of namespaces.",
 };
 
@@ -31,7 +32,12 @@ const HINTS: Readonly<Record<Exclude<Writer, "ephemeralcontainers">, string>> = 
 export async function findUpdates(trial: Trial, start: Start, denied: AdmissionObject): Promise<Finding[]> {
   const { request } = trial;
   const { written, stored } = start;
-  const isValid = createValidator(stored);
+  const definition = await trial.findDefinition();
+  const custom = definition && toCustomFields(definition, request.resource.version);
+  const replicasPath = custom?.replicasPath ?? REPLICAS;
+  const hasNoNewMistake = createValidator(stored);
+  const isValid = (object: AdmissionObject) =>
+    hasNoNewMistake(object) && isValidUpdate(stored, object) && custom?.hasRequiredFields(object) !== false;
   const isForbidden = async (object: AdmissionObject) =>
     isDenied(
       await (request.operation === "CREATE"
@@ -41,13 +47,13 @@ export async function findUpdates(trial: Trial, start: Start, denied: AdmissionO
   const findings: Finding[] = [];
   for (const writer of Object.keys(HINTS) as (keyof typeof HINTS)[]) {
     // The default of a request is the limit. A resize must change both, to keep the QoS class.
-    const all = writer === "resize" ? listChanges(toSent(written), toSent(denied)) : listChanges(written, denied);
+    const all = writer === "resize" && stored.kind === "Pod" ? listChanges(toSent(written), toSent(denied)) : listChanges(written, denied);
     const causes = await findCauses(
       all
-        .filter(({ path }) => findWriters(request.resource, path)?.includes(writer))
+        .filter(({ path }) => (findWriters(request.resource, path) ?? custom?.findWriters(path))?.includes(writer))
         .map((change) => keepTolerations(stored, change)),
       (changes) => isForbidden(applyChanges(stored, changes)),
-      (changes) => isValid(applyChanges(stored, changes)) && isValidUpdate(stored, applyChanges(stored, changes)),
+      (changes) => isValid(applyChanges(stored, changes)),
     );
     for (const cause of causes) {
       const { path } = cause.denied[0];
@@ -59,12 +65,12 @@ export async function findUpdates(trial: Trial, start: Start, denied: AdmissionO
       const subResource = writer === "update" ? undefined : writer;
       const update =
         writer === "scale"
-          ? toScaleRequest(request, stored, object)
+          ? toScaleRequest(request, stored, object, replicasPath)
           : vary(request, { operation: "UPDATE", subResource, object, oldObject: stored });
       const result = await trial.send(update, toStored(stored));
       if (!result.allowed || result.object === null) continue;
       // A mutator can have repaired the object.
-      const reached = writer === "scale" ? setAt(stored, REPLICAS, getAt(result.object, REPLICAS) ?? 0) : result.object;
+      const reached = writer === "scale" ? setAt(stored, replicasPath, getAt(result.object, REPLICAS) ?? 0) : result.object;
       if (!(await isForbidden(reached))) continue;
       const right = `This needs the right to write ${request.resource.resource}/${writer}, which the roles edit and admin do not have.`;
       findings.push({
@@ -87,15 +93,15 @@ function keepTolerations(stored: AdmissionObject, change: Change): Change {
 
 const REPLICAS = ["spec", "replicas"];
 
-function toScaleRequest(request: AdmissionRequest, oldObject: AdmissionObject, object: AdmissionObject): AdmissionRequest {
+function toScaleRequest(request: AdmissionRequest, oldObject: AdmissionObject, object: AdmissionObject, path: Path): AdmissionRequest {
   const { name, namespace } = object.metadata ?? {};
   const toScale = (workload: AdmissionObject) => ({
     apiVersion: "autoscaling/v1",
     kind: "Scale",
     metadata: { name, namespace },
     // Go omits 0.
-    spec: { replicas: getAt(workload, REPLICAS) || undefined },
-    status: { replicas: getAt(oldObject, REPLICAS) },
+    spec: { replicas: getAt(workload, path) || undefined },
+    status: { replicas: getAt(oldObject, path) },
   }) as AdmissionObject;
   return vary(request, { operation: "UPDATE", subResource: "scale", object: toScale(object), oldObject: toScale(oldObject) });
 }

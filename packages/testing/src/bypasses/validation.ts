@@ -104,19 +104,23 @@ const RULES: Readonly<Record<string, Rules>> = {
   StatefulSetSpec: workload,
 };
 
+const checked = new WeakMap<AdmissionObject, string[]>();
+
 /** Returns names for the known reasons why the API server refuses an object. */
 export function listMistakes(object: AdmissionObject): string[] {
-  return [...listParts(toSent(object))].flatMap(({ type, fields }) => {
+  const sent = toSent(object);
+  const mistakes = checked.get(sent) ?? [...listParts(sent)].flatMap(({ type, fields }) => {
     const missing = [...getShapes(type)].filter(([field, { isRequired }]) => isRequired && fields[field] == null);
     const broken = Object.entries(RULES[type]?.(fields) ?? {}).filter(([, isBroken]) => isBroken);
     return [...missing.map(([field]) => `${type} lacks ${field}`), ...broken.map(([rule]) => `${type} breaks ${rule}`)];
   });
+  checked.set(sent, mistakes);
+  return mistakes;
 }
 
 /** Returns a check of variants of an object. Tests often have incomplete objects, so only new mistakes count. */
 export function createValidator(original: AdmissionObject): (variant: AdmissionObject) => boolean {
-  const known = listMistakes(original);
-  return (variant) => listMistakes(variant).every((mistake) => known.includes(mistake));
+  return (variant) => listMistakes(variant).every((mistake) => listMistakes(original).includes(mistake));
 }
 
 /** Annotations of Pods that no update can change. */

@@ -23,9 +23,9 @@ export async function checkForgottenObjects(title: string, factory: AnyFactory, 
   // The command for a CREATE is the shortest.
   const cases = listUsableCases(suite).toSorted((a, b) => a.request.operation.localeCompare(b.request.operation));
   const tried = new Map<string, Set<string>>();
-  const findings = await collect(factory, cases, (trial, { list, config, name }) => {
-    // Each of these can lead to another branch of the handler.
-    const branch = JSON.stringify([list, config, list === "allows" ? "" : (name ?? trial.request.uid)]);
+  const findings = await collect(factory, cases, (trial, testCase) => {
+    // Cases with the same result probably run the same code, so each field is removed in only one of them.
+    const branch = JSON.stringify([testCase.list, testCase.config, testCase.list === "denies" && String(testCase.message)]);
     tried.set(branch, tried.get(branch) ?? new Set());
     return findForgottenObjects(trial, tried.get(branch) as Set<string>);
   });
@@ -40,7 +40,7 @@ function listUsableCases(suite: PluginSuite): ListedCase[] {
   );
 }
 
-/** Returns the first finding for each key. */
+/** Returns the first finding for each key, and for each line that throws. */
 async function collect(
   factory: AnyFactory,
   cases: readonly ListedCase[],
@@ -49,7 +49,10 @@ async function collect(
   const findings = new Map<string, Finding>();
   for (const testCase of cases) {
     for (const finding of await runTrial(factory, testCase, findings, (trial) => find(trial, testCase))) {
-      if (!findings.has(finding.key)) findings.set(finding.key, finding);
+      const isKnown = [...findings.values()].some(
+        ({ key, place }) => key === finding.key || (place !== undefined && place === finding.place),
+      );
+      if (!isKnown) findings.set(finding.key, finding);
     }
   }
   return findings;
@@ -76,7 +79,7 @@ function format({ key, story, commands, advice }: Finding): string {
   const lines = [
     `${story}:`,
     ...commands.map((command) => `  ${command}`),
-    ...advice,
+    ...advice.flatMap((text) => text.split("\n")),
     `If this is intended, add to the suite: acceptedBypasses: { ${JSON.stringify(key)}: "${PLACEHOLDER}" }`,
   ];
   return lines.map((line) => `  ${line}`).join("\n");

@@ -1,6 +1,6 @@
-import type { AdmissionObject, AdmissionRequest } from "@gatewright/core";
-import { resourceKey } from "@gatewright/core/k8s";
-import { createPipeline, type PipelineOptions, toFrozenData, wrapReads } from "@gatewright/core/review";
+import type { AdmissionObject, AdmissionRequest, ClusterConnection, ClusterSource, KubernetesObject } from "@gatewright/core";
+import { isCustomGroup, resourceKey } from "@gatewright/core/k8s";
+import { createPipeline, type PipelineOptions, wrapReads } from "@gatewright/core/review";
 import { type AdmissionResult, admit, openNamespace, PLUGINS_WEBHOOK } from "../admission/admit.ts";
 import { toRecord } from "../admission/result.ts";
 import { getPhase, listHooks, sendRequest } from "../admission/send-request.ts";
@@ -20,65 +20,110 @@ export async function runTrial(
   found: Trial["found"],
   find: (trial: Trial) => Promise<Finding[]>,
 ): Promise<Finding[]> {
-  const { request, config, webhook, timeoutSeconds } = testCase;
-  let stored: AdmissionObject | undefined;
-  const observer: NonNullable<PipelineOptions["observer"]> = {
-    aroundHandler: ({ context }, next) =>
-      next(
-        wrapReads(context, async (method, args, read) => {
-          const result = await playBack(testCase, method, args, read);
-          const isStored = args[0] === resourceKey(request.resource, request.resource.version);
-          return stored !== undefined && isStored ? addStored(stored, method, args, result) : result;
-        }),
-      ),
-    // The case itself reports promises without `await`.
-    runCode: (_plugin, code) => collectErrors(code, () => {}),
+  const { request, config } = testCase;
+  let instance = await start(factory, testCase).catch(() => undefined);
+  if (instance === undefined) return [];
+  const hasReads = factory(config).definition.reads !== undefined;
+  let storedKey: string | undefined;
+  // The caches of a plugin are filled at its start.
+  const getInstance = async (stored?: AdmissionObject): Promise<Instance> => {
+    const key = hasReads ? JSON.stringify(stored) : undefined;
+    if (instance !== undefined && key === storedKey) return instance;
+    await instance?.close();
+    instance = undefined;
+    storedKey = key;
+    return (instance = await start(factory, testCase, stored));
   };
-  const closers: (() => Promise<void>)[] = [];
-  const start = async () => {
-    const entry = { plugin: factory(config), ...(timeoutSeconds !== undefined && { timeoutSeconds }) };
-    const webhooks = { [PLUGINS_WEBHOOK]: { ...webhook, podTemplates: "off" as const, plugins: [entry] } };
-    const { cluster, namespaceLabels, close } = await openNamespace(webhooks, request, testCase);
-    closers.push(close);
-    const pipeline = await createPipeline({ webhooks, cluster, observer, reconcile: false });
-    closers.unshift(() => pipeline.close());
-    return { pipeline, namespaceLabels };
-  };
-  let started: Awaited<ReturnType<typeof start>> | undefined;
+  const results = new Map<string, AdmissionResult>();
   try {
-    started = await start().catch(() => undefined);
-    if (started === undefined) return [];
-    const { pipeline, namespaceLabels } = started;
-    const mutating = listHooks(pipeline).filter((hook) => getPhase(hook) === "mutate");
-    const results = new Map<string, AdmissionResult>();
     return await find({
       request,
       found,
-      async send(sent: AdmissionRequest, existing?: AdmissionObject) {
-        const key = JSON.stringify([sent, existing]);
-        stored = existing;
-        const result = results.get(key) ?? (await admit(pipeline, sent, { namespaceLabels }));
+      async send(sent: AdmissionRequest, stored?: AdmissionObject) {
+        const key = JSON.stringify([sent, stored]);
+        const result = results.get(key) ?? (await (await getInstance(stored)).send(sent));
         results.set(key, result);
         return result;
       },
-      async sendToMutators(sent) {
-        stored = undefined;
-        return toRecord((await sendRequest(pipeline, mutating, sent, namespaceLabels)).answers).errors;
-      },
+      sendToMutators: async (sent) => (await getInstance()).sendToMutators(sent),
+      findDefinition: () => findDefinition(testCase),
     });
   } finally {
-    for (const close of closers) await close();
+    await instance?.close();
   }
 }
 
-/** Adds an object to the result of a read. The author's cluster can be a real one, so the tester writes nothing to it. */
-function addStored(stored: AdmissionObject, method: string, args: unknown[], result: unknown): unknown {
-  const { name, namespace } = stored.metadata ?? {};
-  const options = (args[method === "get" ? 2 : 1] ?? {}) as { namespace?: string };
-  if ((options.namespace ?? namespace) !== namespace) return result;
-  if (method === "get") return args[1] === name ? toFrozenData(stored) : result;
-  const objects = result as AdmissionObject[];
-  const hasSelector = Object.keys(options).some((key) => key.endsWith("Selector"));
-  const isListed = objects.some(({ metadata }) => metadata?.name === name && metadata?.namespace === namespace);
-  return hasSelector || isListed ? result : toFrozenData([...objects, stored]);
+interface Instance extends Pick<Trial, "send" | "sendToMutators"> {
+  close(): Promise<void>;
+}
+
+async function start(factory: AnyFactory, testCase: ListedCase, stored?: AdmissionObject): Promise<Instance> {
+  const { request, config, webhook, timeoutSeconds } = testCase;
+  const observer: NonNullable<PipelineOptions["observer"]> = {
+    aroundHandler: ({ context }, next) =>
+      next(wrapReads(context, (method, args, read) => playBack(testCase, method, args, read))),
+    // The case itself reports promises without `await`.
+    runCode: (_plugin, code) => collectErrors(code, () => {}),
+  };
+  const entry = { plugin: factory(config), ...(timeoutSeconds !== undefined && { timeoutSeconds }) };
+  const webhooks = { [PLUGINS_WEBHOOK]: { ...webhook, podTemplates: "off" as const, plugins: [entry] } };
+  const { cluster: source, namespaceLabels, close } = await openNamespace(webhooks, request, testCase);
+  const key = resourceKey(request.resource, request.resource.version);
+  const cluster = stored === undefined ? source : addObject(source, key, stored as unknown as KubernetesObject);
+  const pipeline = await createPipeline({ webhooks, cluster, observer, reconcile: false }).catch(async (error: unknown) => {
+    await close();
+    throw error;
+  });
+  return {
+    send: (sent) => admit(pipeline, sent, { namespaceLabels }),
+    async sendToMutators(sent) {
+      const mutating = listHooks(pipeline).filter((hook) => getPhase(hook) === "mutate");
+      return toRecord((await sendRequest(pipeline, mutating, sent, namespaceLabels)).answers).errors;
+    },
+    async close() {
+      // The case itself reports an error of the plugin's `close`.
+      await pipeline.close().catch(() => {});
+      await close();
+    },
+  };
+}
+
+/** Adds an object to the results of `get` and `list`. The author's cluster can be a real one, so nothing is written to it. */
+function addObject(source: ClusterSource, key: string, object: KubernetesObject): ClusterSource {
+  if (typeof source === "function") {
+    return async (...args) => addObject(await source(...args), key, object) as ClusterConnection;
+  }
+  const { name, namespace } = object.metadata;
+  const includes = (resource: string, options?: { namespace?: string | undefined }) =>
+    resource === key && (options?.namespace || namespace) === namespace;
+  const reads: Pick<ClusterConnection, "get" | "list"> = {
+    get: async (resource, wanted, options) =>
+      includes(resource, options) && wanted === name ? object : source.get(resource, wanted, options),
+    async list(resource, options) {
+      const list = await source.list(resource, options);
+      if (!includes(resource, options)) return list;
+      const others = list.items.filter(({ metadata }) => metadata.name !== name || metadata.namespace !== namespace);
+      return { ...list, items: [...others, object] };
+    },
+  };
+  return new Proxy(source, {
+    get(target, property) {
+      const member: unknown = property === "get" || property === "list" ? reads[property] : Reflect.get(target, property);
+      return typeof member === "function" ? (member.bind(target) as unknown) : member;
+    },
+  });
+}
+
+async function findDefinition({ request, cluster }: ListedCase): Promise<KubernetesObject | undefined> {
+  const { group, resource } = request.resource;
+  if (cluster === undefined || !isCustomGroup(group)) return undefined;
+  const connection = await cluster();
+  try {
+    return await connection.get("apiextensions.k8s.io/v1/customresourcedefinitions", `${resource}.${group}`);
+  } catch {
+    // The user of a real cluster can lack the right. Then the fields are not known.
+    return undefined;
+  } finally {
+    await connection.close();
+  }
 }

@@ -1,0 +1,254 @@
+import { readFileSync } from "node:fs";
+import { type AdmissionRequest, definePlugin, hasChanged, type ReviewContext } from "@gatewright/core";
+import { createFakeCluster } from "@gatewright/simulator/cluster";
+import { expect } from "chai";
+import { describe, it } from "mocha";
+import { runSuite } from "../../test/run-suite.ts";
+import { creates, deletes, updates } from "../admission/requests.ts";
+import type { PluginSuite } from "./cases.ts";
+
+// oxlint-disable-next-line typescript/no-explicit-any -- the plugins have the mistakes that our types prevent
+type Any = any;
+type Handle = (request: Any, context: ReviewContext) => unknown;
+
+const validator = (on: object, handle: Handle, more: object = {}): Any =>
+  definePlugin({ name: "rule", validate: { on, handle }, ...more } as never);
+
+/** Returns a validator that denies new objects and changed objects for which `isBad` is true. */
+const denying = (on: object, isBad: (object: Any) => unknown, more: object = {}) =>
+  validator(on, (request, { deny }) => hasChanged(request, isBad) && isBad(request.object) ? deny("no") : undefined, more);
+
+const suiteOf = (allowed: object, denied: object, more: PluginSuite = {}): PluginSuite => ({
+  allows: [creates(allowed)],
+  denies: [{ request: creates(denied), message: /./ }],
+  ...more,
+});
+
+/** Returns the messages of the two tests of variants. All other tests must pass. */
+async function check(plugin: Any, suite: PluginSuite): Promise<string> {
+  const results = Object.entries(await runSuite(plugin, suite as never));
+  expect(results.filter(([name, error]) => error && !name.startsWith("variants: "))).to.deep.equal([]);
+  return results.flatMap(([, error]) => error?.message ?? []).join("\n");
+}
+
+const listKeys = async (plugin: Any, suite: PluginSuite) =>
+  [...(await check(plugin, suite)).matchAll(/acceptedBypasses: \{ "([^"]+)"/g)].map(([, key]) => key);
+
+const service = (name: string, spec: object = {}, metadata: object = {}) => ({
+  apiVersion: "v1",
+  kind: "Service",
+  metadata: { name, ...metadata },
+  spec: { ports: [{ port: 80 }], ...spec },
+});
+const pod = (container: object = {}, spec: object = {}, metadata: object = {}) => ({
+  apiVersion: "v1",
+  kind: "Pod",
+  metadata: { name: "web", ...metadata },
+  spec: { containers: [{ name: "web", image: "good:1", ...container }], ...spec },
+});
+const workload = (kind: string, spec: object, metadata: object = {}) => ({
+  apiVersion: "apps/v1",
+  kind,
+  metadata: { name: "db", ...metadata },
+  spec: { selector: { matchLabels: { app: "db" } }, template: { metadata: { labels: { app: "db" } }, spec: pod().spec }, ...spec },
+});
+const WRITES = ["CREATE", "UPDATE"];
+const PODS = { "v1/pods": WRITES };
+const hasBadImage = (containers?: Any[]) => (containers ?? []).some(({ image }) => image === "bad:1");
+const listContainers = ({ spec }: Any): Any[] => [...spec.containers, ...(spec.initContainers ?? []), ...(spec.ephemeralContainers ?? [])];
+
+describe("PluginTester: bypasses", () => {
+  const isLoadBalancer = ({ spec }: Any) => spec.type === "LoadBalancer";
+  const noLoadBalancers = denying({ "v1/services": ["CREATE"] }, isLoadBalancer, { name: "no-load-balancers" });
+  const services = suiteOf(service("a"), service("b", { type: "LoadBalancer", selector: { app: "b" } }, { labels: { a: "b" } }));
+
+  it("prints the message that the README shows, without unrelated differences", async () => {
+    const readme = readFileSync(new URL("../../../../README.md", import.meta.url), "utf8");
+    const [, shown] = /```text\n(no-load-balancers can be bypassed\n.*?)\n```/s.exec(readme) ?? [];
+    expect(await check(noLoadBalancers, services)).to.equal(shown);
+  });
+
+  it("is silent if the plugin also checks updates", async () => {
+    expect(await check(denying({ "v1/services": WRITES }, isLoadBalancer), services)).to.equal("");
+  });
+
+  it("is silent if a mutator repairs the update", async () => {
+    const mutate = { on: { "v1/services": ["UPDATE"] }, handle: ({ object }: Any) => void (object.spec.type = "ClusterIP") };
+    expect(await check(denying({ "v1/services": ["CREATE"] }, isLoadBalancer, { mutate }), services)).to.equal("");
+  });
+
+  it("is silent if the field is immutable, or the name is denied", async () => {
+    const hostNetwork = denying({ "v1/pods": ["CREATE"] }, ({ spec }) => spec.hostNetwork);
+    expect(await check(hostNetwork, suiteOf(pod(), pod({ image: "other:1" }, { hostNetwork: true })))).to.equal("");
+    const reserved = denying({ "v1/services": ["CREATE"] }, ({ metadata }) => metadata.name === "b");
+    expect(await check(reserved, services)).to.equal("");
+  });
+
+  it("is silent if the API server refuses the update", async () => {
+    const headless = suiteOf(service("a", { clusterIP: "None" }), service("b", { type: "LoadBalancer" }));
+    expect(await check(noLoadBalancers, headless)).to.equal("");
+    const configMap = (data: object) => ({ apiVersion: "v1", kind: "ConfigMap", metadata: { name: "a" }, immutable: true, data });
+    const plugin = denying({ "v1/configmaps": ["CREATE"] }, ({ data }) => data?.password);
+    expect(await check(plugin, suiteOf(configMap({ a: "b" }), configMap({ password: "b" })))).to.equal("");
+  });
+
+  it("is silent for a rule about a transition", async () => {
+    const plugin = validator({ "v1/services": ["UPDATE"] }, ({ object, oldObject }, { deny }) => {
+      if (isLoadBalancer(object) && !isLoadBalancer(oldObject)) deny("no");
+    });
+    const denies = [{ request: updates(service("a"), service("a", { type: "LoadBalancer" })), message: "no" }];
+    expect(await check(plugin, { allows: [updates(service("a"), service("a"))], denies })).to.equal("");
+  });
+
+  it("adds the fields that the API server requires with the denied one", async () => {
+    const plugin = denying({ "v1/services": ["CREATE"] }, ({ spec }) => spec.type === "ExternalName");
+    const message = await check(plugin, suiteOf(service("a"), service("a", { type: "ExternalName", externalName: "example.com" })));
+    expect(message).to.include(`--patch '{"spec":{"type":"ExternalName","externalName":"example.com"}}'`);
+  });
+
+  it("finds each way of an image into a Pod", async () => {
+    const plugin = denying({ "v1/pods": ["CREATE"] }, ({ spec }) => hasBadImage(spec.containers));
+    const suite = suiteOf(pod(), pod({ image: "bad:1" }));
+    expect(await listKeys(plugin, suite)).to.deep.equal(["update spec.containers.image", "initContainers image", "ephemeralContainers image"]);
+    expect(await check(plugin, suite)).to.include("kubectl set image pod web web=bad:1").and.include("kubectl debug web");
+    const on = { ...PODS, "v1/pods/ephemeralcontainers": ["UPDATE"] };
+    expect(await check(denying(on, (object) => hasBadImage(listContainers(object))), suite)).to.equal("");
+  });
+
+  it("does not expect probes in init containers, or one container in each list", async () => {
+    const probes = denying(PODS, ({ spec }) => spec.containers.some((container: Any) => !container.readinessProbe));
+    expect(await check(probes, suiteOf(pod({ readinessProbe: { tcpSocket: { port: 80 } } }), pod()))).to.equal("");
+    const proxy = denying(PODS, ({ spec }) => !spec.containers.some(({ image }: Any) => image === "good:1"));
+    expect(await check(proxy, suiteOf(pod(), pod({ image: "bad:1" })))).to.equal("");
+  });
+
+  it("finds another position in a list", async () => {
+    const plugin = denying({ "v1/pods": ["CREATE"] }, ({ spec }) => spec.volumes?.[0].hostPath);
+    const denied = pod({}, { volumes: [{ name: "host", hostPath: { path: "/" } }] });
+    expect(await listKeys(plugin, suiteOf(pod(), denied))).to.deep.equal(["position spec.volumes"]);
+  });
+
+  it("finds scale, unless the plugin reads the workload for it", async () => {
+    const suite = suiteOf(workload("StatefulSet", { replicas: 2 }), workload("StatefulSet", { replicas: 6 }));
+    const plugin = denying({ "apps/v1/statefulsets": WRITES }, ({ spec }) => spec.replicas > 5);
+    expect(await check(plugin, suite)).to.include("kubectl scale statefulset db --replicas 6 --namespace default");
+    const repaired = validator(
+      { "apps/v1/statefulsets": WRITES, "apps/v1/statefulsets/scale": ["UPDATE"] },
+      async (request, { cluster, deny }: Any) => {
+        const { name, namespace, subResource, object } = request;
+        const app = subResource ? await cluster.get("apps/v1/statefulsets", name, { namespace }) : "db";
+        if (app === "db" && object.spec.replicas > 5 && hasChanged(request, ({ spec }: Any) => spec.replicas)) deny("no");
+      },
+      { reads: { "apps/v1/statefulsets": ({ spec }: Any) => spec.selector.matchLabels.app } },
+    );
+    expect(await check(repaired, suite)).to.equal("");
+  });
+
+  it("finds resize only if the QoS class stays the same", async () => {
+    const plugin = denying(PODS, (object) => listContainers(object).some(({ resources }) => resources?.limits?.cpu === "8"));
+    const limits = (cpu: string) => pod({ resources: { limits: { cpu, memory: "1Gi" } } });
+    expect(await check(plugin, suiteOf(limits("1"), limits("8")))).to.include(`"resources":{"limits":{"cpu":"8"},"requests":{"cpu":"8"}}`);
+    expect(await check(plugin, suiteOf(pod(), limits("8")))).to.equal("");
+  });
+
+  it("finds status only where it can change the metadata", async () => {
+    const lacksTeam = ({ metadata }: Any) => !metadata.labels?.team;
+    const team = { labels: { team: "a" } };
+    const message = await check(denying(PODS, lacksTeam), suiteOf(pod({}, {}, team), pod()));
+    expect(message).to.include("--subresource status").and.include("needs the right to write pods/status");
+    const deployments = suiteOf(workload("Deployment", {}, team), workload("Deployment", {}));
+    expect(await check(denying({ "apps/v1/deployments": WRITES }, lacksTeam), deployments)).to.equal("");
+  });
+
+  it("finds eviction and deletecollection", async () => {
+    const plugin = validator({ "v1/pods": ["DELETE"] }, ({ name }, { deny }) => (name === "web" ? deny("no") : undefined));
+    const suite = { allows: [deletes(pod({}, {}, { name: "other" }))], denies: [{ request: deletes(pod()), message: "no" }] };
+    expect(await listKeys(plugin, suite)).to.deep.equal(["eviction", "deletecollection"]);
+  });
+
+  it("knows the fields of a custom resource only from its CRD", async () => {
+    const widget = (size: number) => ({ apiVersion: "example.com/v1", kind: "Widget", metadata: { name: "w" }, spec: { size } });
+    const plugin = denying({ "example.com/v1/widgets": ["CREATE"] }, ({ spec }) => spec.size > 5);
+    const withSchema = (size: object) => {
+      const schema = { openAPIV3Schema: { properties: { spec: { properties: { size } } } } };
+      const versions = [{ name: "v1", served: true, storage: true, schema, subresources: { scale: { specReplicasPath: ".spec.size" } } }];
+      const definition = {
+        apiVersion: "apiextensions.k8s.io/v1",
+        kind: "CustomResourceDefinition",
+        metadata: { name: "widgets.example.com" },
+        spec: { group: "example.com", scope: "Namespaced", names: { kind: "Widget", plural: "widgets" }, versions },
+      };
+      return suiteOf(widget(1), widget(6), { cluster: () => createFakeCluster({ objects: [definition] }) });
+    };
+    expect(await check(plugin, suiteOf(widget(1), widget(6)))).to.equal("");
+    expect(await listKeys(plugin, withSchema({}))).to.deep.equal(["update spec.size", "scale spec.size"]);
+    expect(await check(plugin, withSchema({ "x-kubernetes-validations": [{ rule: "self == oldSelf" }] }))).to.equal("");
+  });
+
+  it("reports a hole once for several cases, and sends only dry runs", async () => {
+    const denies = ["b", "c"].map((name) => ({ request: creates(service(name, { type: "LoadBalancer" })), message: "no" }));
+    const real: AdmissionRequest[] = [];
+    const plugin = validator({ "v1/services": ["CREATE"] }, (request, { deny }) => {
+      if (!request.dryRun) real.push(request);
+      if (isLoadBalancer(request.object)) deny("no");
+    });
+    expect(await listKeys(plugin, { ...services, denies })).to.deep.equal(["update spec.type"]);
+    expect(real.map(({ name }) => name)).to.deep.equal(["a", "b", "c"]);
+  });
+
+  it("accepts a finding only with its key and a reason", async () => {
+    const accept = (acceptedBypasses: Record<string, string>) => check(noLoadBalancers, { ...services, acceptedBypasses });
+    expect(await accept({ "update spec.type": "Only admins can update Services." })).to.equal("");
+    for (const reason of ["", "…", "<your reason>"]) {
+      expect(await accept({ "update spec.type": reason })).to.include("has no reason");
+    }
+    expect(await accept({ "update spec.typ": "A reason." })).to.include(
+      'acceptedBypasses["update spec.typ"] matches no finding. Remove it, or use one of these keys: "update spec.type"',
+    );
+    expect(await accept({ "update spec.type": "A reason.", "missing spec": "A reason." })).to.include("matches no finding");
+  });
+});
+
+describe("PluginTester: forgotten objects", () => {
+  const team = (name: string) => workload("Deployment", {}, { labels: { team: name } });
+  const on = { "apps/v1/deployments": WRITES };
+
+  it("finds a missing field, and names the line", async () => {
+    const message = await check(denying(on, ({ metadata }) => metadata.labels.team === "b"), suiteOf(team("a"), team("b")));
+    expect(message)
+      .to.include("rule throws for an object that the API server can send")
+      .and.include("a Deployment that has no metadata.labels:\n    kubectl create --filename - <<< '{")
+      .and.match(/reading 'team'.*check-bypasses\.test\.ts:\d+/);
+  });
+
+  it("finds a list that is null", async () => {
+    const role = (verb: string) => ({ apiVersion: "rbac.authorization.k8s.io/v1", kind: "Role", metadata: { name: "a" }, rules: [{ verbs: [verb] }] });
+    const plugin = denying({ "rbac.authorization.k8s.io/v1/roles": WRITES }, ({ rules }) => rules.some(({ verbs }: Any) => verbs.includes("*")));
+    expect(await listKeys(plugin, suiteOf(role("get"), role("*")))).to.deep.equal(["null rules"]);
+  });
+
+  it("sends generateName and invalid objects only to mutators", async () => {
+    const read = ({ object }: Any) => void [object.metadata.name.length, object.spec.containers[0].image.length];
+    const suite = suiteOf(pod(), pod({}, { hostPID: true }));
+    const isBad = (object: Any) => read({ object }) ?? object.spec.hostPID;
+    const creation = { "v1/pods": ["CREATE"] };
+    expect(await check(denying(creation, isBad), suite)).to.equal("");
+    const mutating = denying(creation, isBad, { mutate: { on: creation, handle: read } });
+    expect(await listKeys(mutating, suite)).to.include("missing spec.containers.image");
+    const named = denying(creation, isBad, { mutate: { on: creation, handle: ({ object }: Any) => void object.metadata.name.length } });
+    expect(await listKeys(named, suite)).to.deep.equal(["generateName"]);
+  });
+
+  it("does not remove a field that has a default", async () => {
+    const plugin = denying({ "v1/services": WRITES }, ({ spec }) => spec.type.startsWith("Load"));
+    expect(await check(plugin, suiteOf(service("a", { type: "ClusterIP" }), service("a", { type: "LoadBalancer" })))).to.equal("");
+  });
+
+  it("is silent if the plugin throws on purpose", async () => {
+    const plugin = denying(on, ({ metadata }) => {
+      if (!metadata.labels?.team) throw new Error("the team is undefined");
+      return metadata.labels.team === "b";
+    });
+    expect(await check(plugin, suiteOf(team("a"), team("b")))).to.equal("");
+  });
+});
