@@ -20,7 +20,10 @@ const on = {
   "v1/services": ["CREATE", "UPDATE"],
 } as const;
 
-/** Adds or requires the six recommended labels on Deployments and Services. */
+/**
+ * Adds or requires the six recommended labels on Deployments and Services. Controllers that write `services/status` can
+ * still change labels, so that they never wait for the webhook.
+ */
 export default definePlugin({
   name: "required-labels",
   config: {

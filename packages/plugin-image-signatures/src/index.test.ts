@@ -1,7 +1,7 @@
 import { generateKeyPairSync } from "node:crypto";
 import { describeServer } from "@gatewright/core";
 import registryMirror from "@gatewright/policies/registry-mirror";
-import { admit, creates } from "@gatewright/testing";
+import { admit, creates, PluginTester } from "@gatewright/testing";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { type Config, checkConfig, findSigners } from "./config.ts";
@@ -236,4 +236,11 @@ describe("image-signatures without a registry", () => {
   it("has Sigstore's public trusted root without the network", () => {
     expect(readPackagedRoot().certificateAuthorities[0]?.uri).to.include("fulcio");
   });
+});
+
+// Images without a rule need no registry.
+PluginTester.run(imageSignatures, {
+  config: { rules: [{ images: ["example.com/shop"], signedBy }], allowUnsigned: ["example.com/base"] },
+  allows: [creates(toPod("example.com/base:1"))],
+  denies: [{ request: creates(toPod("example.com/other:1")), message: /is neither in rules nor in allowUnsigned/ }],
 });

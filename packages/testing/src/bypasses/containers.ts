@@ -3,7 +3,7 @@ import { isEqualData } from "@gatewright/core/k8s";
 import { applyChanges, type Cause, type Change, describeChanges, type Fields, findCauses, listAt, listChanges, type Path, setAt, toFieldName } from "./changes.ts";
 import { getName, kubectl, toCreateCommand } from "./commands.ts";
 import { findWriters } from "./fields.ts";
-import { listParts } from "./shapes.ts";
+import { listParts, toSent } from "./shapes.ts";
 import { create, describeUser, explainAllowed, type Finding, isDenied, toStored, type Trial, vary } from "./trial.ts";
 import type { Start } from "./updates.ts";
 import { createValidator } from "./validation.ts";
@@ -85,7 +85,7 @@ async function findInNewObject(trial: Trial, { written }: Start, suspect: Suspec
   const object = setAt(written, path, [...listAt(written, path), suspect.container]);
   if (!createValidator(written)(object)) return undefined;
   const result = await create(trial, object);
-  if (!result.allowed || !(await isStillForbidden(suspect, result.object, path))) return undefined;
+  if (!result.allowed || !(await isStillForbidden(suspect, object, result.object, path))) return undefined;
   return {
     story: `${describeUser(trial.request)} can add a container to ${toFieldName(path)}, and there ${describeChanges(suspect.cause.denied)}`,
     commands: [toCreateCommand(object)],
@@ -107,7 +107,7 @@ async function findEphemeral(trial: Trial, start: Start, suspect: Suspect, list:
     if (!createValidator(stored)(object)) continue;
     const update = vary(request, { operation: "UPDATE", subResource: "ephemeralcontainers", object, oldObject: stored });
     const result = await trial.send(update, toStored(stored));
-    if (!result.allowed || !(await isStillForbidden(suspect, result.object, path))) continue;
+    if (!result.allowed || !(await isStillForbidden(suspect, object, result.object, path))) continue;
     const patch = { spec: { ephemeralContainers: [container] } };
     const command = isEqualData(container, plain)
       ? ["debug", getName(stored), "--profile", "baseline", "--container", name, "--image", image]
@@ -122,10 +122,11 @@ async function findEphemeral(trial: Trial, start: Start, suspect: Suspect, list:
 }
 
 /** Returns whether the denied fields are still there after the mutators. */
-function isStillForbidden(suspect: Suspect, object: AdmissionObject | null, path: Path): Promise<boolean> | false {
-  const mutated = listAt(object, path).find(({ name }) => name === suspect.container["name"]);
+function isStillForbidden(suspect: Suspect, before: AdmissionObject, after: AdmissionObject | null, path: Path): Promise<boolean> | false {
+  const find = (object: unknown) => listAt(object, path).find(({ name }) => name === suspect.container["name"]);
+  const mutated = find(after);
   if (mutated === undefined) return false;
-  const repairs = listChanges(suspect.container, mutated);
+  const repairs = listChanges(find(toSent(before)), mutated);
   const isRepaired = repairs.some((repair) => suspect.cause.denied.some((change) => isEqualData(change.path, repair.path)));
   return !isRepaired && suspect.isForbidden(mutated);
 }

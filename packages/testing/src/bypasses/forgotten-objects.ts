@@ -2,7 +2,7 @@ import type { AdmissionObject, AdmissionRequest } from "@gatewright/core";
 import { describeError } from "@gatewright/core/diagnostics";
 import { isEqualData, isRecord } from "@gatewright/core/k8s";
 import type { AdmissionResult } from "../admission/admit.ts";
-import { formatPath, getAt, type Path, setAt, toFieldName } from "./changes.ts";
+import { applyChanges, type Change, formatPath, getAt, type Path, setAt, toFieldName } from "./changes.ts";
 import { getName, kubectl, toCreateCommand, toKubectlName, toUpdateCommand } from "./commands.ts";
 import { findWriters } from "./fields.ts";
 import { getShapes, isKnownKind, listParts, toSent } from "./shapes.ts";
@@ -84,13 +84,13 @@ export function listOmissions(object: AdmissionObject, isWanted: (path: Path) =>
     for (const [field, value] of Object.entries(fields)) {
       const shape = getShapes(type).get(field);
       // A Secret of another type needs certain keys.
-      const isKnown = (optional.includes("*") || optional.includes(field)) && (type !== "v1 Secret" || sent["type"] === "Opaque");
+      const isKnown = (optional.includes("*") || optional.includes(field)) && !shape?.isRequired && (type !== "v1 Secret" || sent["type"] === "Opaque");
       if (SET_BY_SERVER.test([...parent, field].join("."))) continue;
-      if (shape?.isRequired || (shape?.isAlwaysSent && !isKnown)) continue;
+      if ((shape?.isRequired && !shape.isNullable) || (shape?.isAlwaysSent && !isKnown)) continue;
       const keys = MAPS.has(field) && isRecord(value) ? Object.keys(value) : [];
       for (const path of [[...parent, field], ...keys.map((key) => [...parent, field, key])]) {
         if (!isWanted(path)) continue;
-        const variant = omit(object, path);
+        const variant = applyChanges(omit(object, path), listSubstitutes(object, path));
         // The field can have a default.
         if (isEqualData(toSent(variant), sent)) continue;
         omissions.push({ path, object: variant, isValid: isKnown && isValid(variant) });
@@ -98,6 +98,22 @@ export function listOmissions(object: AdmissionObject, isWanted: (path: Path) =>
     }
   }
   return omissions;
+}
+
+/** Returns the fields with which an object can do without a field that it usually has. */
+function listSubstitutes(object: AdmissionObject, path: Path): Change[] {
+  const set = (field: string, value: unknown) => (getAt(object, ["spec", field]) === undefined ? [{ path: ["spec", field], value }] : []);
+  switch (`${object.kind} ${toFieldName(path)}`) {
+    case "Service spec.ports":
+      return getAt(object, ["spec", "type"]) === "ExternalName" ? [] : set("clusterIP", "None");
+    case "Ingress spec.rules":
+      return set("defaultBackend", { service: { name: "default", port: { number: 80 } } });
+    case "Pod spec.volumes":
+    case "Pod spec.containers.volumeMounts":
+      return set("automountServiceAccountToken", false);
+    default:
+      return [];
+  }
 }
 
 /** Unlike `setAt`, keeps an empty parent. */
@@ -136,6 +152,8 @@ export async function findForgottenObjects(trial: Trial, tried: Set<string>): Pr
     const errors = isValid ? (await trial.send(sent)).errors : await trial.sendToMutators(sent);
     const error = errors.find(isProgrammingError)?.cause;
     if (error === undefined) continue;
+    // No API server sends the author's incomplete object.
+    if (key === "defaults" && listMistakes(variant.object ?? variant.oldObject ?? {}).length > 0) break;
     const place = describeError(error);
     findings.push({
       key,

@@ -1,7 +1,7 @@
 import type { AdmissionObject, KubernetesObject } from "@gatewright/core";
 import { isRecord } from "@gatewright/core/k8s";
 import { applyDefaults } from "@gatewright/simulator";
-import type { Fields, Path } from "./changes.ts";
+import { type Fields, getAt, type Path } from "./changes.ts";
 import { SHAPES } from "./shapes-table.ts";
 
 /** What the OpenAPI of Kubernetes says about a field. */
@@ -73,10 +73,19 @@ export function toSent(object: AdmissionObject): AdmissionObject {
   // The defaults of a field need its parent.
   addEmptyFields(written);
   const sent = applyDefaults(written as unknown as KubernetesObject) as unknown as AdmissionObject;
+  addEphemeralDefaults(sent);
   addEmptyFields(sent);
   if (recent.size === MAX_RECENT) recent.clear();
   recent.set(json, sent);
   return sent;
+}
+
+/** `applyDefaults` is for new objects, which have no ephemeral containers. These get the defaults of other containers. */
+function addEphemeralDefaults({ kind, spec }: AdmissionObject): void {
+  if (kind !== "Pod" || !isRecord(spec) || spec["ephemeralContainers"] === undefined) return;
+  const template = { spec: { containers: spec["ephemeralContainers"] } };
+  const defaulted = applyDefaults({ apiVersion: "v1", kind: "PodTemplate", metadata: {}, template } as KubernetesObject);
+  spec["ephemeralContainers"] = getAt(defaulted, ["template", "spec", "containers"]);
 }
 
 function addEmptyFields(object: AdmissionObject): void {

@@ -46,8 +46,9 @@ export async function findUpdates(trial: Trial, start: Start, denied: AdmissionO
     );
   const findings: Finding[] = [];
   for (const writer of Object.keys(HINTS) as (keyof typeof HINTS)[]) {
-    // The default of a request is the limit. A resize must change both, to keep the QoS class.
-    const all = writer === "resize" && stored.kind === "Pod" ? listChanges(toSent(written), toSent(denied)) : listChanges(written, denied);
+    // A resize must also change a request that defaults to the limit. The stringData of a Secret becomes its data.
+    const needsDefaults = stored.kind === "Secret" || (writer === "resize" && stored.kind === "Pod");
+    const all = needsDefaults ? listChanges(toSent(written), toSent(denied)) : listChanges(written, denied);
     const causes = await findCauses(
       all
         .filter(({ path }) => (findWriters(request.resource, path) ?? custom?.findWriters(path))?.includes(writer))

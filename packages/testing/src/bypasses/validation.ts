@@ -18,10 +18,11 @@ const container: Rules = (fields) => ({
   mounts: hasTwice(listValues(listAt(fields, ["volumeMounts"]), "mountPath")),
 });
 
+const missesTemplate = (fields: Fields, labels: unknown) =>
+  listEntries(labels).some(([key, value]) => getAt(fields, ["template", "metadata", "labels", key]) !== value);
+
 const workload: Rules = (fields) => ({
-  selector: listEntries(getAt(fields, ["selector", "matchLabels"])).some(
-    ([key, value]) => getAt(fields, ["template", "metadata", "labels", key]) !== value,
-  ),
+  selector: missesTemplate(fields, getAt(fields, ["selector", "matchLabels"])),
   expressions: listAt(fields, ["selector", "matchExpressions"]).some(
     ({ key }) => getAt(fields, ["template", "metadata", "labels", String(key)]) === undefined,
   ),
@@ -51,7 +52,7 @@ const RULES: Readonly<Record<string, Rules>> = {
   HorizontalPodAutoscalerSpec: ({ minReplicas, maxReplicas }) => ({ range: Number(minReplicas) > Number(maxReplicas) }),
   IngressBackend: (fields) => ({ target: count(fields, "service resource") !== 1 }),
   IngressSpec: (fields) => ({ backend: count(fields, "rules defaultBackend") === 0 }),
-  JobSpec: (fields) => ({ restartPolicy: getAt(fields, ["template", "spec", "restartPolicy"]) === "Always" }),
+  JobSpec: (fields) => ({ ...workload(fields), restartPolicy: getAt(fields, ["template", "spec", "restartPolicy"]) === "Always" }),
   LifecycleHandler: handler,
   PodDisruptionBudgetSpec: (fields) => ({ both: count(fields, "minAvailable maxUnavailable") > 1 }),
   PodSpec(fields) {
@@ -72,6 +73,10 @@ const RULES: Readonly<Record<string, Rules>> = {
   },
   Probe: handler,
   ReplicaSetSpec: workload,
+  ReplicationControllerSpec: (fields) => ({
+    ...workload(fields),
+    selector: fields["selector"] === undefined || missesTemplate(fields, fields["selector"]),
+  }),
   ResourceRequirements: ({ requests, limits }) => ({
     limits: listEntries(requests).some(([name, request]) => {
       const limit = getAt(limits, [name]);
@@ -112,7 +117,7 @@ export function listMistakes(object: AdmissionObject): string[] {
   const mistakes = checked.get(sent) ?? [...listParts(sent)].flatMap(({ type, fields }) => {
     const missing = [...getShapes(type)].filter(([field, { isRequired }]) => isRequired && fields[field] == null);
     const broken = Object.entries(RULES[type]?.(fields) ?? {}).filter(([, isBroken]) => isBroken);
-    return [...missing.map(([field]) => `${type} lacks ${field}`), ...broken.map(([rule]) => `${type} breaks ${rule}`)];
+    return [...missing.map(([field, { isNullable }]) => `${type} ${isNullable ? "has null as" : "lacks"} ${field}`), ...broken.map(([rule]) => `${type} breaks ${rule}`)];
   });
   checked.set(sent, mistakes);
   return mistakes;

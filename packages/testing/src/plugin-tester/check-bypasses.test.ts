@@ -122,6 +122,15 @@ describe("PluginTester: bypasses", () => {
     expect(await check(proxy, suiteOf(pod(), pod({ image: "bad:1" })))).to.equal("");
   });
 
+  it("gives an ephemeral container its defaults", async () => {
+    const on = { ...PODS, "v1/pods/ephemeralcontainers": ["UPDATE"] };
+    const isCached = ({ imagePullPolicy }: Any) => imagePullPolicy === "IfNotPresent";
+    const suite = suiteOf(pod({ imagePullPolicy: "Always" }), pod({ imagePullPolicy: "IfNotPresent" }));
+    expect(await check(denying(on, (object) => listContainers(object).some(isCached)), suite)).to.equal("");
+    const ignoring = denying(on, ({ spec }) => [...spec.containers, ...(spec.initContainers ?? [])].some(isCached));
+    expect(await listKeys(ignoring, suite)).to.deep.equal(["ephemeralContainers imagePullPolicy"]);
+  });
+
   it("finds another position in a list", async () => {
     const plugin = denying({ "v1/pods": ["CREATE"] }, ({ spec }) => spec.volumes?.[0].hostPath);
     const denied = pod({}, { volumes: [{ name: "host", hostPath: { path: "/" } }] });
@@ -234,9 +243,15 @@ describe("PluginTester: forgotten objects", () => {
     const creation = { "v1/pods": ["CREATE"] };
     expect(await check(denying(creation, isBad), suite)).to.equal("");
     const mutating = denying(creation, isBad, { mutate: { on: creation, handle: read } });
-    expect(await listKeys(mutating, suite)).to.include("missing spec.containers.image");
+    expect(await listKeys(mutating, suite)).to.include("null spec.containers");
     const named = denying(creation, isBad, { mutate: { on: creation, handle: ({ object }: Any) => void object.metadata.name.length } });
     expect(await listKeys(named, suite)).to.deep.equal(["generateName"]);
+  });
+
+  it("finds a Service without ports", async () => {
+    const plugin = denying({ "v1/services": WRITES }, ({ spec }) => spec.ports.some(({ port }: Any) => port === 22));
+    const message = await check(plugin, suiteOf(service("a"), service("a", { ports: [{ port: 22 }] })));
+    expect(message).to.include("has no spec.ports").and.include('"spec":{"clusterIP":"None"}');
   });
 
   it("does not remove a field that has a default", async () => {

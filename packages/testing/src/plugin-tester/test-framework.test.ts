@@ -52,14 +52,14 @@ describe("findTestFramework({ describe, it })", () => {
   it("declares tests in node:test", async () => {
     const { code, output } = await run(["--test", "--test-reporter=spec", "globals.ts"]);
     expect(code, output).to.equal(1);
-    expect(output).to.include("pass 7").and.include("fail 3");
+    expect(output).to.include("pass 11").and.include("fail 3");
     expectReadable(output);
   });
 
   it("declares tests in vitest if PluginTester.describe and PluginTester.it are set", async () => {
     const { code, output } = await run(["run-vitest.ts", "vitest.ts", cache]);
     expect(code, output).to.equal(1);
-    expect(output).to.match(/3 failed \| 7 passed/);
+    expect(output).to.match(/3 failed \| 11 passed/);
     expectReadable(output);
   });
 

@@ -18,7 +18,7 @@ const careless = definePlugin({
 });
 
 /**
- * Declares ten `PluginTester` tests that run in mocha, node:test and vitest.
+ * Declares 14 `PluginTester` tests that run in mocha, node:test and vitest.
  * Three of the tests fail on purpose: their names start with "fails".
  */
 export function declareSuite(): void {

@@ -1,0 +1,145 @@
+import { execFileSync } from "node:child_process";
+import { delimiter, dirname } from "node:path";
+import { type AdmissionObject, builtinResources } from "@gatewright/core";
+import { isEqualData } from "@gatewright/core/k8s";
+import { findOrBuildControlPlane } from "@gatewright/test-helpers";
+import { expect } from "chai";
+import { after, before, describe, it } from "mocha";
+import { container, SAMPLES } from "../../test/sample-objects.ts";
+import { resourceOfKind } from "../admission/resources.ts";
+import type { ControlPlane } from "../control-plane/control-plane.ts";
+import { startControlPlane } from "../control-plane/start-control-plane.ts";
+import { applyChanges, type Change, formatPath, getAt, setAt } from "./changes.ts";
+import { toCollectionPath, toUpdateCommand } from "./commands.ts";
+import { REFUSED_FIELDS } from "./containers.ts";
+import { FIELDS, type Writer } from "./fields.ts";
+import { listOmissions } from "./forgotten-objects.ts";
+
+const WRITERS: readonly Writer[] = ["update", "scale", "resize", "ephemeralcontainers", "status", "finalize"];
+
+const toPath = (row: string) => row.split(".").map((key) => (key === "*" ? 0 : key));
+
+function toChanges(row: string, value: unknown): Change[] {
+  const values: [string, unknown][] = value instanceof Map ? [...value] : [[row, value]];
+  return values.map(([path, member]) => ({ path: toPath(path), value: member }));
+}
+
+function locate({ apiVersion = "", kind = "" }: AdmissionObject) {
+  const { namespaced, ...resource } = resourceOfKind(apiVersion, kind);
+  const collection = toCollectionPath(resource, namespaced === false ? undefined : "default");
+  return { resource, collection, url: `${collection}/sample` };
+}
+
+describe("the tester's facts about Kubernetes", () => {
+  let plane: ControlPlane;
+  let bin: string;
+  const read = async (url: string) => JSON.parse((await plane.request(url)).text) as AdmissionObject;
+  const tryCreate = (object: AdmissionObject) =>
+    plane.request(`${locate(object).collection}?dryRun=All`, { body: setAt(object, ["metadata", "name"], "other") });
+
+  before(async () => {
+    const binaries = await findOrBuildControlPlane();
+    bin = dirname(binaries.kubectl);
+    plane = await startControlPlane({ binaries, controllerManager: false });
+    const schema = { openAPIV3Schema: { type: "object", "x-kubernetes-preserve-unknown-fields": true } };
+    const versions = [{ name: "v1", served: true, storage: true, schema, subresources: { status: {} } }];
+    const spec = { group: "example.com", scope: "Namespaced", names: { kind: "Widget", plural: "widgets" }, versions };
+    const body = { metadata: { name: "widgets.example.com" }, spec };
+    await plane.request("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", { body });
+    await plane.kubectl(["wait", "--for=condition=Established", "crd/widgets.example.com"]);
+    for (const { object } of Object.values(SAMPLES)) {
+      const { status, text } = await plane.request(locate(object).collection, { body: object });
+      expect(status, text).to.equal(201);
+    }
+  });
+  after(() => plane?.stop());
+
+  /** Returns whether a dry run through a writer changes the first of the fields. */
+  async function canChange(object: AdmissionObject, changes: Change[], writer: Writer): Promise<boolean> {
+    const url = locate(object).url + (writer === "update" ? "" : `/${writer}`);
+    const stored = await read(writer === "scale" ? url : locate(object).url);
+    const { status, text } = await plane.request(`${url}?dryRun=All`, { method: "PUT", body: applyChanges(stored, changes) });
+    const path = changes[0]?.path ?? [];
+    // The answer for a Scale is made from the workload.
+    return status === 200 && !isEqualData(getAt(JSON.parse(text), path) ?? null, getAt(stored, path) ?? null);
+  }
+
+  for (const [key, rows] of Object.entries(FIELDS)) {
+    it(`has the writers of each field of ${key}`, async () => {
+      const { object, changes } = SAMPLES[key] ?? expect.fail("add a sample");
+      const { group, resource } = locate(object).resource;
+      const known = builtinResources.find((builtin) => builtin.group === group && builtin.resource === resource);
+      const candidates = WRITERS.filter((writer) => ["update", ...(known?.subresources ?? ["status"])].includes(writer));
+      const hasResize = Number(plane.version.split(".")[1]) >= 33;
+      const actual: Record<string, Writer[]> = {};
+      const expected: typeof actual = {};
+      for (const [row, writers] of Object.entries({ ...FIELDS["*"], ...rows })) {
+        // Such a row states that nothing is known.
+        if (writers === "sometimes") continue;
+        expect(changes, "add a change to the sample").to.have.property(row);
+        const changed = toChanges(row, changes[row]);
+        if (writers.length === 0 && !row.includes("clusterIP")) {
+          const { status, text } = await tryCreate(applyChanges(object, changed));
+          expect(status, `the new value must be valid: ${text}`).to.equal(201);
+        }
+        const possible: Writer[] = [];
+        for (const writer of candidates) if (await canChange(object, changed, writer)) possible.push(writer);
+        actual[row] = possible;
+        expected[row] = writers.filter((writer) => hasResize || writer !== "resize");
+      }
+      expect(actual).to.deep.equal(expected);
+    });
+  }
+
+  it("has the fields that each list of containers refuses", async () => {
+    const pod = await read("/api/v1/namespaces/default/pods/sample");
+    const { name: _, ...fields } = container;
+    for (const [list, refused] of Object.entries(REFUSED_FIELDS)) {
+      const actual = [];
+      for (const [field, value] of Object.entries({ ...fields, ports: [{ containerPort: 81 }] })) {
+        const added = [{ name: "added", image: "a:1", [field]: value }];
+        const { status } =
+          list === "ephemeralContainers"
+            ? await plane.request("/api/v1/namespaces/default/pods/sample/ephemeralcontainers?dryRun=All", {
+                method: "PUT",
+                body: setAt(pod, ["spec", list], added),
+              })
+            : await tryCreate(setAt(SAMPLES["/pods"]?.object ?? {}, ["spec", list], added));
+        if (status >= 400) actual.push(field);
+      }
+      // Whether these two are refused depends on the version.
+      const isStable = (field: string) => field !== "restartPolicy" && field !== "resizePolicy";
+      expect(actual.filter(isStable), list).to.have.members(refused.filter(isStable));
+    }
+  });
+
+  it("sends only valid objects to validators", async () => {
+    const omissions = Object.values(SAMPLES).flatMap(({ object }) => listOmissions(object).filter(({ isValid }) => isValid));
+    expect(omissions).to.have.length.above(150);
+    const refused = [];
+    for (const { path, object } of omissions) {
+      const { status, text } = await tryCreate(object);
+      if (status !== 201) refused.push(`${object.kind} without ${formatPath(path)}: ${text}`);
+    }
+    expect(refused).to.deep.equal([]);
+  });
+
+  it("has commands that make the changes", async () => {
+    const env = { ...process.env, PATH: bin + delimiter + process.env["PATH"], KUBECONFIG: plane.kubeconfig, HOME: plane.dir };
+    for (const [key, row, value, subResource] of [
+      ["*", "metadata.labels", { app: "web" }],
+      ["/namespaces", "metadata.labels.tier", undefined, "finalize"],
+      ["/namespaces", "metadata.annotations.a", "it's", "status"],
+      ["/services", "spec.externalIPs", ["192.0.2.1"]],
+      ["apps/deployments", "spec.template.spec.containers.*.args", ["a"]],
+      ["apps/deployments", "spec.template.spec.containers.*.securityContext.privileged", true],
+      ["batch/cronjobs", "spec.jobTemplate.spec.template.spec.containers.*.image", "a:3"],
+      ["apps/statefulsets", "spec.replicas", 0, "scale"],
+    ] as const) {
+      const { resource, url } = locate(SAMPLES[key]?.object ?? {});
+      const stored = await read(url);
+      execFileSync("bash", ["-c", toUpdateCommand(resource, stored, setAt(stored, toPath(row), value), subResource)], { env });
+      expect(getAt(await read(url), toPath(row)), row).to.deep.equal(value);
+    }
+  });
+});
