@@ -102,6 +102,7 @@ PluginTester.run(requiredLabels, {
   ],
   acceptedBypasses: {
     "status metadata.labels": "Only controllers can write the status, and they must not wait for the webhook.",
+    "status metadata.annotations": "Only controllers can write the status, and they must not wait for the webhook.",
   },
   rejectsConfig: [{ config: { missing: "ad" }, message: /add/, pointer: "/missing" }],
 });

@@ -21,8 +21,8 @@ const on = {
 } as const;
 
 /**
- * Adds or requires the six recommended labels on Deployments and Services. Controllers that write `services/status` can
- * still change labels, so that they never wait for the webhook.
+ * Adds or requires the six recommended labels on Deployments and Services. Controllers that write a status can still
+ * change labels and annotations, so that they never wait for the webhook.
  */
 export default definePlugin({
   name: "required-labels",
@@ -51,7 +51,8 @@ export default definePlugin({
     handle(request, { deny }) {
       if (isLeftAlone(request.object)) return;
       // Controllers must be able to update objects that existed before this plugin.
-      if (!hasChanged(request, ({ metadata }) => metadata.labels ?? {})) return;
+      // The removal of the annotation counts, too: otherwise it would leave a checked object without labels.
+      if (!hasChanged(request, ({ metadata }) => [metadata.labels ?? {}, metadata.annotations?.[ANNOTATION]])) return;
       const labels = request.object.metadata.labels ?? {};
       for (const label of LABELS) {
         const field = `metadata.labels[${label}]`;

@@ -36,16 +36,18 @@ const SUITES: Readonly<Record<string, PluginSuite>> = {
   "reserved-names": denying(service("web"), service("admin")),
   "frozen-namespaces": {
     ...denying(pod({}), pod({}, { namespace: "old" })),
-    cluster: () => createFakeCluster({ objects: [object("v1", "Namespace", { name: "old", labels: { frozen: "true" } })] }),
+    cluster: () =>
+      createFakeCluster({ objects: [object("v1", "Namespace", { name: "old", labels: { frozen: "true" } })] }),
   },
   "tls-secrets": {
-    cluster: () => createFakeCluster({ objects: [object("v1", "Secret", { namespace: "default" }, { type: "kubernetes.io/tls" })] }),
+    cluster: () =>
+      createFakeCluster({ objects: [object("v1", "Secret", { namespace: "default" }, { type: "kubernetes.io/tls" })] }),
     allows: [creates(ingress("web")), { request: creates(ingress("other")), warnings: [/not a TLS Secret/] }],
   },
   "monitored-services": {
     cluster: () =>
       createFakeCluster({
-        customResources: [{ apiVersion: "monitoring.coreos.com/v1", kind: "ServiceMonitor" }],
+        customResources: { "monitoring.coreos.com/v1/servicemonitors": { kind: "ServiceMonitor" } },
         objects: [object("monitoring.coreos.com/v1", "ServiceMonitor", { namespace: "default" })],
       }),
     allows: [deletes(service("other")), { request: deletes(service("web")), warnings: [/ServiceMonitor/] }],
@@ -56,7 +58,10 @@ const SUITES: Readonly<Record<string, PluginSuite>> = {
   },
   "collector-rights": {
     cluster: () => createFakeCluster({ can: () => false }),
-    allows: [creates(pod({})), { request: creates(pod({}, { labels: { app: "collector" } })), warnings: [/may not read/] }],
+    allows: [
+      creates(pod({})),
+      { request: creates(pod({}, { labels: { app: "collector" } })), warnings: [/may not read/] },
+    ],
   },
 };
 
@@ -78,7 +83,10 @@ describe("the plugins in the documentation", () => {
     it(`${name} in ${file} passes PluginTester`, async () => {
       expect(SUITES, "add a suite").to.have.property(name);
       const path = join(folder, `${index}.mts`);
-      await writeFile(path, code.replace(/^const \w+ = definePlugin/m, "export default definePlugin").replace(/^await serve.*/m, ""));
+      await writeFile(
+        path,
+        code.replace(/^const \w+ = definePlugin/m, "export default definePlugin").replace(/^await serve.*/m, ""),
+      );
       const { default: plugin } = (await import(pathToFileURL(path).href)) as { default: PluginFactory };
       const tests: (() => Promise<void>)[] = [];
       PluginTester.describe = (_title, body) => body();

@@ -48,14 +48,17 @@ export function listChanges(from: unknown, to: unknown, path: Path = []): Change
 export function applyChanges<T>(object: T, changes: readonly Change[]): T {
   const removals = changes.filter(({ value }) => value === undefined);
   const additions = changes.filter(({ value }) => value !== undefined);
-  return copyJson([...removals, ...additions].reduce<unknown>((last, { path, value }) => put(last, path, value), object)) as T;
+  return copyJson(
+    [...removals, ...additions].reduce<unknown>((last, { path, value }) => put(last, path, value), object),
+  ) as T;
 }
 
 export const setAt = <T>(object: T, path: Path, value: unknown): T => applyChanges(object, [{ path, value }]);
 
 function put(parent: unknown, [key, ...rest]: Path, value: unknown): unknown {
   if (key === undefined) return value;
-  if (Array.isArray(parent)) return parent.map((item, index) => (index === key ? (put(item, rest, value) ?? {}) : item));
+  if (Array.isArray(parent))
+    return parent.map((item, index) => (index === key ? (put(item, rest, value) ?? {}) : item));
   const changed = { ...(parent as Fields), [key]: put(getAt(parent, [key]), rest, value) };
   return Object.values(changed).some((member) => member !== undefined) ? changed : undefined;
 }

@@ -27,7 +27,10 @@ export const getName = (object: AdmissionObject): string => object.metadata?.nam
 export function toCreateCommand(object: AdmissionObject): string {
   const serverFields = ["uid", "resourceVersion", "creationTimestamp", "deletionTimestamp", "managedFields"];
   const paths = [["status"], ...serverFields.map((field) => ["metadata", field])];
-  const manifest = applyChanges(object, paths.map((path) => ({ path, value: undefined })));
+  const manifest = applyChanges(
+    object,
+    paths.map((path) => ({ path, value: undefined })),
+  );
   return kubectl({}, ["create", "--filename", "-"], manifest);
 }
 
@@ -56,7 +59,8 @@ export function toUpdateCommand(
   const hasIndex = changes.some(({ path }) => path.some((key) => typeof key === "number"));
   const hasList = changes.some(({ value }) => Array.isArray(value));
   // A strategic merge patch merges lists, and a merge patch cannot address an element.
-  if (hasIndex && hasList) return kubectl(object, [...command, "--type", "json", "--patch", jsonPatch.compare(oldObject, object)]);
+  if (hasIndex && hasList)
+    return kubectl(object, [...command, "--type", "json", "--patch", jsonPatch.compare(oldObject, object)]);
   const type = hasList || isCustomGroup(resource.group) ? ["--type", "merge"] : [];
   return kubectl(object, [...command, ...type, "--patch", toPatch(oldObject, object)]);
 }
@@ -67,7 +71,12 @@ function isImage({ path, value }: Change): boolean {
 
 /** Returns a merge patch. Containers whose fields change are addressed by name, as in a strategic merge patch. */
 function toPatch(before: unknown, after: unknown, field = ""): unknown {
-  if (CONTAINER_LISTS.includes(field) && Array.isArray(before) && Array.isArray(after) && before.length === after.length) {
+  if (
+    CONTAINER_LISTS.includes(field) &&
+    Array.isArray(before) &&
+    Array.isArray(after) &&
+    before.length === after.length
+  ) {
     return (after as Fields[]).flatMap((container, index) =>
       listChanges(before[index], container).length === 0
         ? []

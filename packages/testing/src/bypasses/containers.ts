@@ -1,11 +1,33 @@
 import type { AdmissionObject } from "@gatewright/core";
 import { isEqualData } from "@gatewright/core/k8s";
-import { applyChanges, type Cause, type Change, describeChanges, type Fields, findCauses, listAt, listChanges, type Path, setAt, toFieldName } from "./changes.ts";
+import {
+  applyChanges,
+  type Cause,
+  type Change,
+  describeChanges,
+  type Fields,
+  findCauses,
+  listAt,
+  listChanges,
+  type Path,
+  setAt,
+  toFieldName,
+} from "./changes.ts";
 import { getName, kubectl, toCreateCommand } from "./commands.ts";
 import { findWriters } from "./fields.ts";
 import { listParts, toSent } from "./shapes.ts";
-import { create, describeUser, explainAllowed, type Finding, isDenied, toStored, type Trial, vary } from "./trial.ts";
-import type { Start } from "./updates.ts";
+import {
+  create,
+  describeObject,
+  describeUser,
+  explainAllowed,
+  type Finding,
+  isDenied,
+  toStored,
+  type Trial,
+  vary,
+} from "./trial.ts";
+import { findUpdates, type Start } from "./updates.ts";
 import { createValidator } from "./validation.ts";
 
 const ONLY_RUNNING = ["livenessProbe", "readinessProbe", "startupProbe", "lifecycle", "resizePolicy", "restartPolicy"];
@@ -38,7 +60,7 @@ export async function findOtherLists(trial: Trial, start: Start, denied: Admissi
       if (suspect.cause.denied.some((change) => refused.includes(String(change.path[0])))) continue;
       // Nobody expects that an init container serves a port.
       if (path[0] === "ports" && value === undefined) continue;
-      const container = Object.fromEntries(Object.entries(suspect.container).filter(([field]) => !refused.includes(field)));
+      const container = withoutFields(suspect.container, refused);
       const find = list === "ephemeralContainers" ? findEphemeral : findInNewObject;
       const finding = await find(trial, start, { ...suspect, container }, list);
       if (finding !== undefined) findings.push({ key, ...finding });
@@ -47,8 +69,33 @@ export async function findOtherLists(trial: Trial, start: Start, denied: Admissi
   return findings;
 }
 
+/** Tries to change an init container by an update. A plugin can check them in new objects, but only `containers` later. */
+export async function findInitUpdates(trial: Trial, { written }: Start, denied: AdmissionObject): Promise<Finding[]> {
+  const specPath = findSpecPath(written);
+  if (specPath === undefined || listAt(written, [...specPath, "initContainers"]).length > 0) return [];
+  const [before, after] = [written, denied].map((object) => {
+    const [first] = listAt(object, [...specPath, "containers"]);
+    const container = { ...withoutFields(first ?? {}, ONLY_RUNNING), name: "init" };
+    return setAt(written, [...specPath, "initContainers"], [container]);
+  }) as [AdmissionObject, AdmissionObject];
+  if (isEqualData(before, after) || !createValidator(written)(before)) return [];
+  const { allowed, object } = await create(trial, before);
+  if (!allowed || object === null) return [];
+  const story = `${describeUser(trial.request)} can create the ${describeObject(before)} with an init container, and then`;
+  return findUpdates(
+    trial,
+    { written: before, stored: toSent(object), story, commands: [toCreateCommand(before)] },
+    after,
+  );
+}
+
+const findSpecPath = (object: AdmissionObject) => [...listParts(object)].find(({ type }) => type === "PodSpec")?.path;
+
+const withoutFields = (container: Fields, fields: readonly string[]) =>
+  Object.fromEntries(Object.entries(container).filter(([field]) => !fields.includes(field)));
+
 async function findSuspects(trial: Trial, allowed: AdmissionObject, denied: AdmissionObject): Promise<Suspect[]> {
-  const specPath = [...listParts(allowed)].find(({ type }) => type === "PodSpec")?.path;
+  const specPath = findSpecPath(allowed);
   if (specPath === undefined) return [];
   const isValid = createValidator(allowed);
   const suspects: Suspect[] = [];
@@ -59,7 +106,11 @@ async function findSuspects(trial: Trial, allowed: AdmissionObject, denied: Admi
       const model = existing[index] ?? listAt(allowed, [...specPath, "containers"])[0];
       if (model === undefined) continue;
       const harmless = { ...model, name: "extra" };
-      const add = (added: Fields) => [[...existing, added], [added, ...existing]].map((all) => setAt(allowed, path, all));
+      const add = (added: Fields) =>
+        [
+          [...existing, added],
+          [added, ...existing],
+        ].map((all) => setAt(allowed, path, all));
       // A rule such as "one of the containers is the proxy" does not deny an additional container.
       const isForbidden = async (added: Fields) => {
         for (const object of add(added)) if (isDenied(await create(trial, object))) return true;
@@ -72,7 +123,9 @@ async function findSuspects(trial: Trial, allowed: AdmissionObject, denied: Admi
         (changes) => add(change(changes)).every(isValid),
       );
       if (causes.length === 0 || (await isForbidden(harmless))) continue;
-      suspects.push(...causes.map((cause) => ({ specPath, list, container: change(cause.changes), cause, isForbidden })));
+      suspects.push(
+        ...causes.map((cause) => ({ specPath, list, container: change(cause.changes), cause, isForbidden })),
+      );
     }
   }
   return suspects;
@@ -101,11 +154,18 @@ async function findEphemeral(trial: Trial, start: Start, suspect: Suspect, list:
   const { name, image } = suspect.container;
   // kubectl debug adds such a container.
   const plain = { name, image };
-  const isPlainEnough = suspect.cause.denied.every((change) => change.path[0] === "image" || change.value === undefined);
+  const isPlainEnough = suspect.cause.denied.every(
+    (change) => change.path[0] === "image" || change.value === undefined,
+  );
   for (const container of isPlainEnough ? [plain, suspect.container] : [suspect.container]) {
     const object = setAt(stored, path, [container]);
     if (!createValidator(stored)(object)) continue;
-    const update = vary(request, { operation: "UPDATE", subResource: "ephemeralcontainers", object, oldObject: stored });
+    const update = vary(request, {
+      operation: "UPDATE",
+      subResource: "ephemeralcontainers",
+      object,
+      oldObject: stored,
+    });
     const result = await trial.send(update, toStored(stored));
     if (!result.allowed || !(await isStillForbidden(suspect, object, result.object, path))) continue;
     const patch = { spec: { ephemeralContainers: [container] } };
@@ -115,18 +175,25 @@ async function findEphemeral(trial: Trial, start: Start, suspect: Suspect, list:
     return {
       story: `${start.story} add an ephemeral container, and there ${describeChanges(suspect.cause.denied)}`,
       commands: [...start.commands, kubectl(stored, command)],
-      advice: [explainAllowed(update, result, "Check the new containers in spec.ephemeralContainers.")],
+      advice: [explainAllowed(trial, update, result, "Check the new containers in spec.ephemeralContainers.")],
     };
   }
   return undefined;
 }
 
 /** Returns whether the denied fields are still there after the mutators. */
-function isStillForbidden(suspect: Suspect, before: AdmissionObject, after: AdmissionObject | null, path: Path): Promise<boolean> | false {
+function isStillForbidden(
+  suspect: Suspect,
+  before: AdmissionObject,
+  after: AdmissionObject | null,
+  path: Path,
+): Promise<boolean> | false {
   const find = (object: unknown) => listAt(object, path).find(({ name }) => name === suspect.container["name"]);
   const mutated = find(after);
   if (mutated === undefined) return false;
   const repairs = listChanges(find(toSent(before)), mutated);
-  const isRepaired = repairs.some((repair) => suspect.cause.denied.some((change) => isEqualData(change.path, repair.path)));
+  const isRepaired = repairs.some((repair) =>
+    suspect.cause.denied.some((change) => isEqualData(change.path, repair.path)),
+  );
   return !isRepaired && suspect.isForbidden(mutated);
 }

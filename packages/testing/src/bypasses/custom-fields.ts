@@ -27,7 +27,8 @@ export function toCustomFields(definition: KubernetesObject, versionName: string
       if (path[0] === "status" || path[0] === "metadata") return undefined;
       let schema = root;
       for (const key of path) {
-        if (!isRecord(schema) || CONSTRAINTS.some((keyword) => getAt(schema, [keyword]) !== undefined)) return undefined;
+        if (!isRecord(schema) || CONSTRAINTS.some((keyword) => getAt(schema, [keyword]) !== undefined))
+          return undefined;
         schema = getChild(schema, key);
       }
       // The API server drops a field that the schema does not have.

@@ -1,6 +1,16 @@
 import type { AdmissionObject } from "@gatewright/core";
 import { getName, kubectl, toCollectionPath, toCreateCommand } from "./commands.ts";
-import { create, describeObject, describeUser, explainAllowed, type Finding, isDenied, toStored, type Trial, vary } from "./trial.ts";
+import {
+  create,
+  describeObject,
+  describeUser,
+  explainAllowed,
+  type Finding,
+  isDenied,
+  toStored,
+  type Trial,
+  vary,
+} from "./trial.ts";
 
 /** Tries to remove an object whose deletion the plugin denies: by eviction, and as an item of a collection. */
 export async function findDeletions(trial: Trial, object: AdmissionObject): Promise<Finding[]> {
@@ -23,8 +33,18 @@ export async function findDeletions(trial: Trial, object: AdmissionObject): Prom
       findings.push({
         key: "eviction",
         story: `${describeUser(request)} cannot delete the ${describeObject(object)}, but can evict it, as kubectl drain does`,
-        commands: [...setup, kubectl({}, ["create", "--raw", `${collection}/${name}/eviction`, "--filename", "-"], eviction)],
-        advice: [explainAllowed(sent, result, "Its object is an Eviction, so read the Pod with cluster.get().")],
+        commands: [
+          ...setup,
+          kubectl({}, ["create", "--raw", `${collection}/${name}/eviction`, "--filename", "-"], eviction),
+        ],
+        advice: [
+          explainAllowed(
+            trial,
+            sent,
+            result,
+            "The object of this request is an Eviction, so read the Pod with cluster.get().",
+          ),
+        ],
       });
     }
   }

@@ -58,7 +58,10 @@ describe("the tester's facts about Kubernetes", () => {
   async function canChange(object: AdmissionObject, changes: Change[], writer: Writer): Promise<boolean> {
     const url = locate(object).url + (writer === "update" ? "" : `/${writer}`);
     const stored = await read(writer === "scale" ? url : locate(object).url);
-    const { status, text } = await plane.request(`${url}?dryRun=All`, { method: "PUT", body: applyChanges(stored, changes) });
+    const { status, text } = await plane.request(`${url}?dryRun=All`, {
+      method: "PUT",
+      body: applyChanges(stored, changes),
+    });
     const path = changes[0]?.path ?? [];
     // The answer for a Scale is made from the workload.
     return status === 200 && !isEqualData(getAt(JSON.parse(text), path) ?? null, getAt(stored, path) ?? null);
@@ -69,7 +72,9 @@ describe("the tester's facts about Kubernetes", () => {
       const { object, changes } = SAMPLES[key] ?? expect.fail("add a sample");
       const { group, resource } = locate(object).resource;
       const known = builtinResources.find((builtin) => builtin.group === group && builtin.resource === resource);
-      const candidates = WRITERS.filter((writer) => ["update", ...(known?.subresources ?? ["status"])].includes(writer));
+      const candidates = WRITERS.filter((writer) =>
+        ["update", ...(known?.subresources ?? ["status"])].includes(writer),
+      );
       const hasResize = Number(plane.version.split(".")[1]) >= 33;
       const actual: Record<string, Writer[]> = {};
       const expected: typeof actual = {};
@@ -114,7 +119,9 @@ describe("the tester's facts about Kubernetes", () => {
   });
 
   it("sends only valid objects to validators", async () => {
-    const omissions = Object.values(SAMPLES).flatMap(({ object }) => listOmissions(object).filter(({ isValid }) => isValid));
+    const omissions = Object.values(SAMPLES).flatMap(({ object }) =>
+      listOmissions(object).filter(({ isValid }) => isValid),
+    );
     expect(omissions).to.have.length.above(150);
     const refused = [];
     for (const { path, object } of omissions) {
@@ -125,7 +132,12 @@ describe("the tester's facts about Kubernetes", () => {
   });
 
   it("has commands that make the changes", async () => {
-    const env = { ...process.env, PATH: bin + delimiter + process.env["PATH"], KUBECONFIG: plane.kubeconfig, HOME: plane.dir };
+    const env = {
+      ...process.env,
+      PATH: bin + delimiter + process.env["PATH"],
+      KUBECONFIG: plane.kubeconfig,
+      HOME: plane.dir,
+    };
     for (const [key, row, value, subResource] of [
       ["*", "metadata.labels", { app: "web" }],
       ["/namespaces", "metadata.labels.tier", undefined, "finalize"],
@@ -138,7 +150,9 @@ describe("the tester's facts about Kubernetes", () => {
     ] as const) {
       const { resource, url } = locate(SAMPLES[key]?.object ?? {});
       const stored = await read(url);
-      execFileSync("bash", ["-c", toUpdateCommand(resource, stored, setAt(stored, toPath(row), value), subResource)], { env });
+      execFileSync("bash", ["-c", toUpdateCommand(resource, stored, setAt(stored, toPath(row), value), subResource)], {
+        env,
+      });
       expect(getAt(await read(url), toPath(row)), row).to.deep.equal(value);
     }
   });

@@ -107,7 +107,10 @@ export const FIELDS: Readonly<Record<string, Readonly<Record<string, Writers>>>>
 };
 
 /** Returns the writers that can change a field, or undefined if they are not known. */
-export function findWriters({ group, resource }: AdmissionRequest["resource"], path: Path): readonly Writer[] | undefined {
+export function findWriters(
+  { group, resource }: AdmissionRequest["resource"],
+  path: Path,
+): readonly Writer[] | undefined {
   const table = { ...FIELDS["*"], ...FIELDS[`${group}/${resource}`] };
   const keys = path.map((key) => (/^\d+$/.test(String(key)) ? "*" : key));
   for (let length = keys.length; length > 0; length--) {

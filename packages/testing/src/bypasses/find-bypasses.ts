@@ -2,7 +2,7 @@ import type { AdmissionObject, AdmissionRequest } from "@gatewright/core";
 import { isEqualData, isStored } from "@gatewright/core/k8s";
 import { listChanges, setAt } from "./changes.ts";
 import { getName, toCreateCommand } from "./commands.ts";
-import { findOtherLists } from "./containers.ts";
+import { findInitUpdates, findOtherLists } from "./containers.ts";
 import { findDeletions } from "./deletions.ts";
 import { findPositions } from "./positions.ts";
 import { toSent } from "./shapes.ts";
@@ -29,14 +29,26 @@ export async function findBypasses(trial: Trial, allowed: readonly AdmissionRequ
   const findings: Finding[] = [];
   for (const start of await listStarts(trial, object, allowed)) {
     const denied = withIdentity(object, start.written);
-    for (const find of [findUpdates, findOtherLists, findPositions]) findings.push(...(await find(trial, start, denied)));
+    for (const find of [findUpdates, findOtherLists, findPositions])
+      findings.push(...(await find(trial, start, denied)));
+    // If `containers` can be updated, this would be the same hole again.
+    const isOpen = [...trial.found.keys(), ...findings.map(({ key }) => key)].some((key) =>
+      /^update .*\.containers\b/.test(key),
+    );
+    if (!isOpen) findings.push(...(await findInitUpdates(trial, start, denied)));
   }
   return findings;
 }
 
 /** Returns the allowed objects that are most like the denied one, and that this user can create with this configuration. */
-async function listStarts(trial: Trial, denied: AdmissionObject, allowed: readonly AdmissionRequest[]): Promise<Start[]> {
-  const objects = listObjects(trial.request, allowed).filter((object) => listChanges(object, withIdentity(denied, object)).length > 0);
+async function listStarts(
+  trial: Trial,
+  denied: AdmissionObject,
+  allowed: readonly AdmissionRequest[],
+): Promise<Start[]> {
+  const objects = listObjects(trial.request, allowed).filter(
+    (object) => listChanges(object, withIdentity(denied, object)).length > 0,
+  );
   const getDistance = (object: AdmissionObject) => listChanges(object, denied).length;
   const starts: Start[] = [];
   for (const object of objects.toSorted((a, b) => getDistance(a) - getDistance(b))) {
@@ -51,14 +63,24 @@ async function listStarts(trial: Trial, denied: AdmissionObject, allowed: readon
   return starts;
 }
 
-async function toOldStart(trial: Trial, written: AdmissionObject, allowed: readonly AdmissionRequest[]): Promise<Start> {
+async function toOldStart(
+  trial: Trial,
+  written: AdmissionObject,
+  allowed: readonly AdmissionRequest[],
+): Promise<Start> {
   const start = { written, stored: toSent(written) };
   if ((await create(trial, written)).allowed) return { ...start, ...introduce(trial.request, written, allowed) };
-  return { ...start, story: `${describeUser(trial.request)} can take the existing ${describeObject(written)}, and`, commands: [] };
+  return {
+    ...start,
+    story: `${describeUser(trial.request)} can take the existing ${describeObject(written)}, and`,
+    commands: [],
+  };
 }
 
 function listObjects({ resource }: AdmissionRequest, requests: readonly AdmissionRequest[]): AdmissionObject[] {
-  const similar = requests.filter((request) => isEqualData(request.resource, resource) && request.subResource === undefined);
+  const similar = requests.filter(
+    (request) => isEqualData(request.resource, resource) && request.subResource === undefined,
+  );
   return similar.map(({ object }) => object).filter((object) => object !== null);
 }
 

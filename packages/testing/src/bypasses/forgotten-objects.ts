@@ -9,7 +9,8 @@ import { getShapes, isKnownKind, listParts, toSent } from "./shapes.ts";
 import { type Finding, type Trial, type Variant, vary } from "./trial.ts";
 import { createValidator, isValidUpdate, listMistakes } from "./validation.ts";
 
-const CONTAINER = "args command env envFrom lifecycle livenessProbe ports readinessProbe resources securityContext startupProbe volumeMounts";
+const CONTAINER =
+  "args command env envFrom lifecycle livenessProbe ports readinessProbe resources securityContext startupProbe volumeMounts";
 
 /**
  * The fields without which an object stays valid, by type. `*` stands for all fields that are not required. The OpenAPI
@@ -84,7 +85,10 @@ export function listOmissions(object: AdmissionObject, isWanted: (path: Path) =>
     for (const [field, value] of Object.entries(fields)) {
       const shape = getShapes(type).get(field);
       // A Secret of another type needs certain keys.
-      const isKnown = (optional.includes("*") || optional.includes(field)) && !shape?.isRequired && (type !== "v1 Secret" || sent["type"] === "Opaque");
+      const isKnown =
+        (optional.includes("*") || optional.includes(field)) &&
+        !shape?.isRequired &&
+        (type !== "v1 Secret" || sent["type"] === "Opaque");
       if (SET_BY_SERVER.test([...parent, field].join("."))) continue;
       if ((shape?.isRequired && !shape.isNullable) || (shape?.isAlwaysSent && !isKnown)) continue;
       const keys = MAPS.has(field) && isRecord(value) ? Object.keys(value) : [];
@@ -102,7 +106,8 @@ export function listOmissions(object: AdmissionObject, isWanted: (path: Path) =>
 
 /** Returns the fields with which an object can do without a field that it usually has. */
 function listSubstitutes(object: AdmissionObject, path: Path): Change[] {
-  const set = (field: string, value: unknown) => (getAt(object, ["spec", field]) === undefined ? [{ path: ["spec", field], value }] : []);
+  const set = (field: string, value: unknown) =>
+    getAt(object, ["spec", field]) === undefined ? [{ path: ["spec", field], value }] : [];
   switch (`${object.kind} ${toFieldName(path)}`) {
     case "Service spec.ports":
       return getAt(object, ["spec", "type"]) === "ExternalName" ? [] : set("clusterIP", "None");
@@ -180,7 +185,10 @@ function isProgrammingError({ cause }: AdmissionResult["errors"][number]): boole
   return name === "TypeError" && reason === undefined && /\b(?:undefined|null)\b|is not iterable/.test(message);
 }
 
-function listSurprises({ operation, subResource, object, oldObject, resource }: AdmissionRequest, isNew: (path: Path) => boolean): Surprise[] {
+function listSurprises(
+  { operation, subResource, object, oldObject, resource }: AdmissionRequest,
+  isNew: (path: Path) => boolean,
+): Surprise[] {
   const subject = object ?? oldObject;
   if (subject === null || operation === "CONNECT" || (subResource !== undefined && subResource !== "scale")) return [];
   const same = { operation, subResource, object, oldObject };
@@ -206,7 +214,12 @@ function listSurprises({ operation, subResource, object, oldObject, resource }: 
     }
   }
   // The name of a CustomResourceDefinition or an APIService follows from its spec.
-  if (operation === "CREATE" && getName(subject) !== "" && isNew(["metadata", "name"]) && !/^api(?:extensions|registration)\./.test(resource.group)) {
+  if (
+    operation === "CREATE" &&
+    getName(subject) !== "" &&
+    isNew(["metadata", "name"]) &&
+    !/^api(?:extensions|registration)\./.test(resource.group)
+  ) {
     const metadata = { ...subject.metadata, name: undefined, generateName: `${getName(subject)}-` };
     const variant = { ...same, object: setAt(subject, ["metadata"], metadata) };
     surprises.push({ key: "generateName", feature: "has generateName, and no name yet", variant, isValid: true });
@@ -220,6 +233,10 @@ function listCommands({ resource }: AdmissionRequest, { subResource, object, old
     const replicas = getAt(object, ["spec", "replicas"]) ?? 0;
     return [kubectl(oldObject, ["scale", resource.resource, getName(oldObject), "--replicas", replicas])];
   }
-  if (!object) return [toCreateCommand(oldObject), kubectl(oldObject, ["delete", toKubectlName(resource, oldObject), getName(oldObject)])];
+  if (!object)
+    return [
+      toCreateCommand(oldObject),
+      kubectl(oldObject, ["delete", toKubectlName(resource, oldObject), getName(oldObject)]),
+    ];
   return [toCreateCommand(oldObject), toUpdateCommand(resource, oldObject, object)];
 }

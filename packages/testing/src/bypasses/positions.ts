@@ -1,7 +1,18 @@
 import type { AdmissionObject } from "@gatewright/core";
 import { isEqualData, isRecord } from "@gatewright/core/k8s";
 import type { AdmissionResult } from "../admission/admit.ts";
-import { applyChanges, type Fields, findCauses, formatPath, getAt, listAt, listChanges, type Path, setAt, toFieldName } from "./changes.ts";
+import {
+  applyChanges,
+  type Fields,
+  findCauses,
+  formatPath,
+  getAt,
+  listAt,
+  listChanges,
+  type Path,
+  setAt,
+  toFieldName,
+} from "./changes.ts";
 import { toCreateCommand } from "./commands.ts";
 import { isKnownKind } from "./shapes.ts";
 import { create, describeUser, type Finding, isDenied, type Trial } from "./trial.ts";
@@ -11,7 +22,9 @@ import { createValidator } from "./validation.ts";
 /** Lists in which each element takes effect, in any position. This is not so in `command`, for example. */
 const LISTS = new Set(
   `add apiGroups containers egress env envFrom externalIPs from hostAliases hosts imagePullSecrets ingress initContainers
-  loadBalancerSourceRanges paths ports resources rules subjects tls to tolerations verbs volumeMounts volumes`.split(/\s+/),
+  loadBalancerSourceRanges paths ports resources rules subjects tls to tolerations verbs volumeMounts volumes`.split(
+    /\s+/,
+  ),
 );
 
 /** Elements for lists that the allowed object does not have. */
@@ -46,9 +59,12 @@ export async function findPositions(trial: Trial, { written }: Start, denied: Ad
         if (isValid(object)) tried.push({ place, object, result: await create(trial, object) });
       }
       // A mutator can have repaired or removed the element.
-      const open = tried.find(({ result }) => result.allowed && result.patches.every(({ patch }) => !touches(patch, path)));
+      const open = tried.find(
+        ({ result }) => result.allowed && result.patches.every(({ patch }) => !touches(patch, path)),
+      );
       // If each order is allowed, the rule can be "one of the elements must…".
-      const isAboutElement = tried.some(({ result }) => isDenied(result)) || namesElement(denial, [...path, index], element, model);
+      const isAboutElement =
+        tried.some(({ result }) => isDenied(result)) || namesElement(denial, [...path, index], element, model);
       if (open === undefined || !isAboutElement) continue;
       findings.push({
         key,
@@ -62,9 +78,14 @@ export async function findPositions(trial: Trial, { written }: Start, denied: Ad
 }
 
 /** Yields the new elements of lists, each with an element of the allowed object. */
-function* listSuspects(allowed: unknown, denied: unknown, path: Path = []): Generator<{ path: Path; index: number; model: unknown }> {
+function* listSuspects(
+  allowed: unknown,
+  denied: unknown,
+  path: Path = [],
+): Generator<{ path: Path; index: number; model: unknown }> {
   if (isRecord(denied)) {
-    for (const [key, value] of Object.entries(denied)) yield* listSuspects(getAt(allowed, [key]), value, [...path, key]);
+    for (const [key, value] of Object.entries(denied))
+      yield* listSuspects(getAt(allowed, [key]), value, [...path, key]);
   } else if (Array.isArray(denied) && LISTS.has(String(path.at(-1)))) {
     const existing = listAt(allowed, []);
     for (const [index, element] of denied.entries()) {
@@ -84,7 +105,8 @@ const withPortName = <T>(port: T): T =>
 function toUnique(model: unknown, list: readonly unknown[], { kind }: AdmissionObject): unknown {
   if (!isRecord(model)) return model;
   const unique = { ...model };
-  const isTaken = (field: string) => unique[field] !== undefined && list.some((item) => getAt(item, [field]) === unique[field]);
+  const isTaken = (field: string) =>
+    unique[field] !== undefined && list.some((item) => getAt(item, [field]) === unique[field]);
   for (const field of ["port", "containerPort"]) while (isTaken(field)) unique[field] = Number(unique[field]) + 1;
   if (isTaken("mountPath")) unique["mountPath"] = "/extra";
   if (isTaken("name") && !("mountPath" in model || "kind" in model)) unique["name"] = "extra";
@@ -93,13 +115,18 @@ function toUnique(model: unknown, list: readonly unknown[], { kind }: AdmissionO
 
 function touches(patch: readonly { path: string }[], path: Path): boolean {
   const pointer = `/${path.join("/")}/`;
-  return patch.some((operation) => `${operation.path}/`.startsWith(pointer) || pointer.startsWith(`${operation.path}/`));
+  return patch.some(
+    (operation) => `${operation.path}/`.startsWith(pointer) || pointer.startsWith(`${operation.path}/`),
+  );
 }
 
 /** Returns whether a denial has the element as its field, or quotes a value that only this element has. */
 function namesElement({ status }: AdmissionResult, path: Path, element: unknown, model: unknown): boolean {
-  const values = listChanges(model, element).flatMap(({ value }) => (typeof value === "string" && value.length > 3 ? [value] : []));
+  const values = listChanges(model, element).flatMap(({ value }) =>
+    typeof value === "string" && value.length > 3 ? [value] : [],
+  );
   return (status?.details?.causes ?? []).some(
-    ({ field = "", message = "" }) => field.startsWith(formatPath(path)) || values.some((value) => message.includes(value)),
+    ({ field = "", message = "" }) =>
+      field.startsWith(formatPath(path)) || values.some((value) => message.includes(value)),
   );
 }

@@ -25,7 +25,10 @@ const types = new Map(
 
 function parseField(text: string): [string, Shape] {
   const [, name = "", marks = "", type] = /^(\w+)([!=~]*)(?::(\w+))?$/.exec(text) ?? [];
-  return [name, { isRequired: marks.includes("!"), isAlwaysSent: marks.includes("="), isNullable: marks.includes("~"), type }];
+  return [
+    name,
+    { isRequired: marks.includes("!"), isAlwaysSent: marks.includes("="), isNullable: marks.includes("~"), type },
+  ];
 }
 
 /** Only the metadata of other kinds is known. */
@@ -84,7 +87,12 @@ export function toSent(object: AdmissionObject): AdmissionObject {
 function addEphemeralDefaults({ kind, spec }: AdmissionObject): void {
   if (kind !== "Pod" || !isRecord(spec) || spec["ephemeralContainers"] === undefined) return;
   const template = { spec: { containers: spec["ephemeralContainers"] } };
-  const defaulted = applyDefaults({ apiVersion: "v1", kind: "PodTemplate", metadata: {}, template } as KubernetesObject);
+  const defaulted = applyDefaults({
+    apiVersion: "v1",
+    kind: "PodTemplate",
+    metadata: {},
+    template,
+  } as KubernetesObject);
   spec["ephemeralContainers"] = getAt(defaulted, ["template", "spec", "containers"]);
 }
 

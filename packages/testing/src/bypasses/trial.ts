@@ -1,20 +1,22 @@
 import type { AdmissionObject, AdmissionRequest, KubernetesObject, Operation } from "@gatewright/core";
 import { createRequest, resourceKey } from "@gatewright/core/k8s";
-import type { AdmissionResult } from "../admission/admit.ts";
+import type { AdmissionResult, SkippedWebhook } from "../admission/admit.ts";
 import { toSent } from "./shapes.ts";
 
 /** A running plugin with the configuration, the cluster and the user of one test case. */
 export interface Trial {
   /** The request of the case. */
   readonly request: AdmissionRequest;
+  /** False if a mutator denies. */
+  readonly hasValidator: boolean;
   /** Sends a request as the API server does. The plugin's reads find `stored` in the cluster. */
   send(request: AdmissionRequest, stored?: AdmissionObject): Promise<AdmissionResult>;
   /** Returns the errors of the plugin's mutators. Validators do not get an invalid object. */
   sendToMutators(request: AdmissionRequest): Promise<AdmissionResult["errors"]>;
   /** Returns the CustomResourceDefinition of the request's resource, if the case's cluster has it. */
   findDefinition(): Promise<KubernetesObject | undefined>;
-  /** The keys of the findings that need no second proof. */
-  readonly found: { has(key: string): boolean };
+  /** The findings of earlier cases, by key. They need no second proof. */
+  readonly found: ReadonlyMap<string, Finding>;
 }
 
 /** A way around a plugin, or an object for which the plugin throws. */
@@ -51,7 +53,10 @@ export function toStored(object: AdmissionObject): AdmissionObject {
 }
 
 /** Returns a request by the same user. It is a dry run, so that the plugin has no side effects. */
-export function vary({ resource, userInfo, operation, options, uid }: AdmissionRequest, variant: Variant): AdmissionRequest {
+export function vary(
+  { resource, userInfo, operation, options, uid }: AdmissionRequest,
+  variant: Variant,
+): AdmissionRequest {
   const { object = null, oldObject = null } = variant;
   return createRequest({
     ...variant,
@@ -81,19 +86,25 @@ export function describeObject({ kind, metadata }: AdmissionObject): string {
   return `${kind} "${metadata?.name ?? metadata?.generateName}"`;
 }
 
+/** Returns the webhook that should have denied a request, if it did not get the request. */
+export function findSkipped({ hasValidator }: Trial, { skipped }: AdmissionResult): SkippedWebhook | undefined {
+  return skipped.find(({ phase }) => phase === (hasValidator ? "validate" : "mutate"));
+}
+
 /** Says why a request was allowed, and how to repair this. */
 export function explainAllowed(
+  trial: Trial,
   { resource, subResource, operation }: AdmissionRequest,
-  { skipped }: AdmissionResult,
+  result: AdmissionResult,
   hint = "",
 ): string {
   const key = [resourceKey(resource, resource.version), subResource].filter(Boolean).join("/");
-  const validating = skipped.find(({ phase }) => phase === "validate");
-  const { field, reason } = validating ?? skipped[0] ?? {};
+  const { field, reason } = findSkipped(trial, result) ?? {};
   const next = hint && `\n${hint}`;
   if (field === undefined) return `The plugin gets this ${operation} of ${key}, and allows it.${next}`;
   if (field !== "rules") return `The plugin does not get this request: ${reason}.`;
-  if (subResource === undefined) return `The plugin does not get this request. Add "${operation}" to on["${key}"].${next}`;
+  if (subResource === undefined)
+    return `The plugin does not get this request. Add "${operation}" to on["${key}"].${next}`;
   return `The plugin does not get this request. Add "${key}": ["${operation}"] to on.${next}`;
 }
 

@@ -1,10 +1,21 @@
 import type { AdmissionObject, AdmissionRequest } from "@gatewright/core";
-import { applyChanges, type Change, describeChanges, findCauses, getAt, listAt, listChanges, type Path, setAt, toFieldName } from "./changes.ts";
+import {
+  applyChanges,
+  type Change,
+  describeChanges,
+  findCauses,
+  getAt,
+  listAt,
+  listChanges,
+  type Path,
+  setAt,
+  toFieldName,
+} from "./changes.ts";
 import { toUpdateCommand } from "./commands.ts";
 import { toCustomFields } from "./custom-fields.ts";
 import { findWriters, type Writer } from "./fields.ts";
 import { toSent } from "./shapes.ts";
-import { create, explainAllowed, type Finding, isDenied, toStored, type Trial, vary } from "./trial.ts";
+import { create, explainAllowed, type Finding, findSkipped, isDenied, toStored, type Trial, vary } from "./trial.ts";
 import { createValidator, isValidUpdate } from "./validation.ts";
 
 /** An object that the plugin allows, from which a user can start. */
@@ -23,9 +34,9 @@ const HINTS: Readonly<Record<Exclude<Writer, "ephemeralcontainers">, string>> = 
   update: "Deny only if hasChanged() is true for the field, so that older objects can still be updated.",
   scale: "The object of this request is a Scale, in which spec.replicas is missing for 0.",
   resize: "This subresource exists since Kubernetes 1.33, and its object is the whole Pod.",
-  status:
-    "Then an outage of the webhook also stops controllers and kubelets, unless they are in exemptUsernames.",
-  finalize: "Put the namespace controller in exemptUsernames, so that an outage does not stop the deletion of namespaces.",
+  status: "Then an outage of the webhook also stops controllers and kubelets, unless they are in exemptUsernames.",
+  finalize:
+    "Put the namespace controller in exemptUsernames, so that an outage does not stop the deletion of namespaces.",
 };
 
 /** Tries to reach the denied object from an allowed one, by an update of the object or of a subresource. */
@@ -71,14 +82,20 @@ export async function findUpdates(trial: Trial, start: Start, denied: AdmissionO
       const result = await trial.send(update, toStored(stored));
       if (!result.allowed || result.object === null) continue;
       // A mutator can have repaired the object.
-      const reached = writer === "scale" ? setAt(stored, replicasPath, getAt(result.object, REPLICAS) ?? 0) : result.object;
+      const reached =
+        writer === "scale" ? setAt(stored, replicasPath, getAt(result.object, REPLICAS) ?? 0) : result.object;
       if (!(await isForbidden(reached))) continue;
       const right = `This needs the right to write ${request.resource.resource}/${writer}, which the roles edit and admin do not have.`;
+      const isSent = findSkipped(trial, result) === undefined;
+      const hint =
+        writer === "update" && isSent
+          ? "If the plugin calls hasChanged(), it must select this field, too."
+          : HINTS[writer];
       findings.push({
         key,
         story: `${start.story} ${describeChanges(cause.denied)}${subResource ? `, through the subresource ${subResource}` : ""}`,
         commands: [...start.commands, toUpdateCommand(request.resource, stored, object, subResource)],
-        advice: [...(isPrivileged ? [right] : []), explainAllowed(update, result, HINTS[writer])],
+        advice: [...(isPrivileged ? [right] : []), explainAllowed(trial, update, result, hint)],
       });
     }
   }
@@ -94,15 +111,26 @@ function keepTolerations(stored: AdmissionObject, change: Change): Change {
 
 const REPLICAS = ["spec", "replicas"];
 
-function toScaleRequest(request: AdmissionRequest, oldObject: AdmissionObject, object: AdmissionObject, path: Path): AdmissionRequest {
+function toScaleRequest(
+  request: AdmissionRequest,
+  oldObject: AdmissionObject,
+  object: AdmissionObject,
+  path: Path,
+): AdmissionRequest {
   const { name, namespace } = object.metadata ?? {};
-  const toScale = (workload: AdmissionObject) => ({
-    apiVersion: "autoscaling/v1",
-    kind: "Scale",
-    metadata: { name, namespace },
-    // Go omits 0.
-    spec: { replicas: getAt(workload, path) || undefined },
-    status: { replicas: getAt(oldObject, path) },
-  }) as AdmissionObject;
-  return vary(request, { operation: "UPDATE", subResource: "scale", object: toScale(object), oldObject: toScale(oldObject) });
+  const toScale = (workload: AdmissionObject) =>
+    ({
+      apiVersion: "autoscaling/v1",
+      kind: "Scale",
+      metadata: { name, namespace },
+      // Go omits 0.
+      spec: { replicas: getAt(workload, path) || undefined },
+      status: { replicas: getAt(oldObject, path) },
+    }) as AdmissionObject;
+  return vary(request, {
+    operation: "UPDATE",
+    subResource: "scale",
+    object: toScale(object),
+    oldObject: toScale(oldObject),
+  });
 }

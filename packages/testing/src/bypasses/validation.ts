@@ -52,7 +52,10 @@ const RULES: Readonly<Record<string, Rules>> = {
   HorizontalPodAutoscalerSpec: ({ minReplicas, maxReplicas }) => ({ range: Number(minReplicas) > Number(maxReplicas) }),
   IngressBackend: (fields) => ({ target: count(fields, "service resource") !== 1 }),
   IngressSpec: (fields) => ({ backend: count(fields, "rules defaultBackend") === 0 }),
-  JobSpec: (fields) => ({ ...workload(fields), restartPolicy: getAt(fields, ["template", "spec", "restartPolicy"]) === "Always" }),
+  JobSpec: (fields) => ({
+    ...workload(fields),
+    restartPolicy: getAt(fields, ["template", "spec", "restartPolicy"]) === "Always",
+  }),
   LifecycleHandler: handler,
   PodDisruptionBudgetSpec: (fields) => ({ both: count(fields, "minAvailable maxUnavailable") > 1 }),
   PodSpec(fields) {
@@ -62,10 +65,18 @@ const RULES: Readonly<Record<string, Rules>> = {
     const ports = listAll("ports");
     return {
       names: hasTwice(listValues(containers, "name")) || hasTwice(volumes),
-      mounts: [...listAll("volumeMounts"), ...listAll("volumeDevices")].some(({ name }) => !volumes.includes(name as string)),
-      hostPorts: hasTwice(listValues(listAt(fields, ["containers"]).flatMap((item) => listAt(item, ["ports"])), "hostPort")),
+      mounts: [...listAll("volumeMounts"), ...listAll("volumeDevices")].some(
+        ({ name }) => !volumes.includes(name as string),
+      ),
+      hostPorts: hasTwice(
+        listValues(
+          listAt(fields, ["containers"]).flatMap((item) => listAt(item, ["ports"])),
+          "hostPort",
+        ),
+      ),
       hostNetwork:
-        fields["hostNetwork"] === true && ports.some(({ containerPort, hostPort = containerPort }) => hostPort !== containerPort),
+        fields["hostNetwork"] === true &&
+        ports.some(({ containerPort, hostPort = containerPort }) => hostPort !== containerPort),
       dnsConfig: fields["dnsPolicy"] === "None" && fields["dnsConfig"] === undefined,
       hostPID: fields["hostPID"] === true && fields["shareProcessNamespace"] === true,
       hostUsers: fields["hostUsers"] === false && count(fields, "hostNetwork hostPID hostIPC") > 0,
@@ -114,11 +125,16 @@ const checked = new WeakMap<AdmissionObject, string[]>();
 /** Returns names for the known reasons why the API server refuses an object. */
 export function listMistakes(object: AdmissionObject): string[] {
   const sent = toSent(object);
-  const mistakes = checked.get(sent) ?? [...listParts(sent)].flatMap(({ type, fields }) => {
-    const missing = [...getShapes(type)].filter(([field, { isRequired }]) => isRequired && fields[field] == null);
-    const broken = Object.entries(RULES[type]?.(fields) ?? {}).filter(([, isBroken]) => isBroken);
-    return [...missing.map(([field, { isNullable }]) => `${type} ${isNullable ? "has null as" : "lacks"} ${field}`), ...broken.map(([rule]) => `${type} breaks ${rule}`)];
-  });
+  const mistakes =
+    checked.get(sent) ??
+    [...listParts(sent)].flatMap(({ type, fields }) => {
+      const missing = [...getShapes(type)].filter(([field, { isRequired }]) => isRequired && fields[field] == null);
+      const broken = Object.entries(RULES[type]?.(fields) ?? {}).filter(([, isBroken]) => isBroken);
+      return [
+        ...missing.map(([field, { isNullable }]) => `${type} ${isNullable ? "has null as" : "lacks"} ${field}`),
+        ...broken.map(([rule]) => `${type} breaks ${rule}`),
+      ];
+    });
   checked.set(sent, mistakes);
   return mistakes;
 }
@@ -163,8 +179,9 @@ function isValidResize(oldPod: AdmissionObject, pod: AdmissionObject): boolean {
 }
 
 function getQosClass(pod: AdmissionObject): string {
-  const bounds = [...listAt(pod, ["spec", "containers"]), ...listAt(pod, ["spec", "initContainers"])].flatMap(({ resources }) =>
-    ["cpu", "memory"].map((name) => ["requests", "limits"].map((bound) => toNumber(getAt(resources, [bound, name])))),
+  const bounds = [...listAt(pod, ["spec", "containers"]), ...listAt(pod, ["spec", "initContainers"])].flatMap(
+    ({ resources }) =>
+      ["cpu", "memory"].map((name) => ["requests", "limits"].map((bound) => toNumber(getAt(resources, [bound, name])))),
   );
   if (bounds.flat().every((bound) => bound === 0)) return "BestEffort";
   return bounds.every(([request, limit]) => limit !== 0 && request === limit) ? "Guaranteed" : "Burstable";

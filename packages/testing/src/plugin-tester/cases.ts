@@ -167,7 +167,17 @@ export function listCases(suite: PluginSuite): ListedCase[] {
   return cases.map((item) => ({ config, ...(cluster && { cluster }), ...(webhook && { webhook }), ...item }));
 }
 
-const suiteKeys = ["config", "cluster", "webhook", "allows", "denies", "patches", "errors", "rejectsConfig", "acceptedBypasses"];
+const suiteKeys = [
+  "config",
+  "cluster",
+  "webhook",
+  "allows",
+  "denies",
+  "patches",
+  "errors",
+  "rejectsConfig",
+  "acceptedBypasses",
+];
 const requestKeys =
   "list name request config cluster recordedReads warnings auditAnnotations timeoutSeconds podTemplates webhook namespaceLabels".split(
     " ",

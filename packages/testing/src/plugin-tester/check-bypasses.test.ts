@@ -16,7 +16,11 @@ const validator = (on: object, handle: Handle, more: object = {}): Any =>
 
 /** Returns a validator that denies new objects and changed objects for which `isBad` is true. */
 const denying = (on: object, isBad: (object: Any) => unknown, more: object = {}) =>
-  validator(on, (request, { deny }) => hasChanged(request, isBad) && isBad(request.object) ? deny("no") : undefined, more);
+  validator(
+    on,
+    (request, { deny }) => (hasChanged(request, isBad) && isBad(request.object) ? deny("no") : undefined),
+    more,
+  );
 
 const suiteOf = (allowed: object, denied: object, more: PluginSuite = {}): PluginSuite => ({
   allows: [creates(allowed)],
@@ -50,17 +54,28 @@ const workload = (kind: string, spec: object, metadata: object = {}) => ({
   apiVersion: "apps/v1",
   kind,
   metadata: { name: "db", ...metadata },
-  spec: { selector: { matchLabels: { app: "db" } }, template: { metadata: { labels: { app: "db" } }, spec: pod().spec }, ...spec },
+  spec: {
+    selector: { matchLabels: { app: "db" } },
+    template: { metadata: { labels: { app: "db" } }, spec: pod().spec },
+    ...spec,
+  },
 });
 const WRITES = ["CREATE", "UPDATE"];
 const PODS = { "v1/pods": WRITES };
 const hasBadImage = (containers?: Any[]) => (containers ?? []).some(({ image }) => image === "bad:1");
-const listContainers = ({ spec }: Any): Any[] => [...spec.containers, ...(spec.initContainers ?? []), ...(spec.ephemeralContainers ?? [])];
+const listContainers = ({ spec }: Any): Any[] => [
+  ...spec.containers,
+  ...(spec.initContainers ?? []),
+  ...(spec.ephemeralContainers ?? []),
+];
 
 describe("PluginTester: bypasses", () => {
   const isLoadBalancer = ({ spec }: Any) => spec.type === "LoadBalancer";
   const noLoadBalancers = denying({ "v1/services": ["CREATE"] }, isLoadBalancer, { name: "no-load-balancers" });
-  const services = suiteOf(service("a"), service("b", { type: "LoadBalancer", selector: { app: "b" } }, { labels: { a: "b" } }));
+  const services = suiteOf(
+    service("a"),
+    service("b", { type: "LoadBalancer", selector: { app: "b" } }, { labels: { a: "b" } }),
+  );
 
   it("prints the message that the README shows, without unrelated differences", async () => {
     const readme = readFileSync(new URL("../../../../README.md", import.meta.url), "utf8");
@@ -73,7 +88,10 @@ describe("PluginTester: bypasses", () => {
   });
 
   it("is silent if a mutator repairs the update", async () => {
-    const mutate = { on: { "v1/services": ["UPDATE"] }, handle: ({ object }: Any) => void (object.spec.type = "ClusterIP") };
+    const mutate = {
+      on: { "v1/services": ["UPDATE"] },
+      handle: ({ object }: Any) => void (object.spec.type = "ClusterIP"),
+    };
     expect(await check(denying({ "v1/services": ["CREATE"] }, isLoadBalancer, { mutate }), services)).to.equal("");
   });
 
@@ -87,7 +105,13 @@ describe("PluginTester: bypasses", () => {
   it("is silent if the API server refuses the update", async () => {
     const headless = suiteOf(service("a", { clusterIP: "None" }), service("b", { type: "LoadBalancer" }));
     expect(await check(noLoadBalancers, headless)).to.equal("");
-    const configMap = (data: object) => ({ apiVersion: "v1", kind: "ConfigMap", metadata: { name: "a" }, immutable: true, data });
+    const configMap = (data: object) => ({
+      apiVersion: "v1",
+      kind: "ConfigMap",
+      metadata: { name: "a" },
+      immutable: true,
+      data,
+    });
     const plugin = denying({ "v1/configmaps": ["CREATE"] }, ({ data }) => data?.password);
     expect(await check(plugin, suiteOf(configMap({ a: "b" }), configMap({ password: "b" })))).to.equal("");
   });
@@ -102,17 +126,31 @@ describe("PluginTester: bypasses", () => {
 
   it("adds the fields that the API server requires with the denied one", async () => {
     const plugin = denying({ "v1/services": ["CREATE"] }, ({ spec }) => spec.type === "ExternalName");
-    const message = await check(plugin, suiteOf(service("a"), service("a", { type: "ExternalName", externalName: "example.com" })));
+    const message = await check(
+      plugin,
+      suiteOf(service("a"), service("a", { type: "ExternalName", externalName: "example.com" })),
+    );
     expect(message).to.include(`--patch '{"spec":{"type":"ExternalName","externalName":"example.com"}}'`);
   });
 
   it("finds each way of an image into a Pod", async () => {
     const plugin = denying({ "v1/pods": ["CREATE"] }, ({ spec }) => hasBadImage(spec.containers));
     const suite = suiteOf(pod(), pod({ image: "bad:1" }));
-    expect(await listKeys(plugin, suite)).to.deep.equal(["update spec.containers.image", "initContainers image", "ephemeralContainers image"]);
-    expect(await check(plugin, suite)).to.include("kubectl set image pod web web=bad:1").and.include("kubectl debug web");
+    expect(await listKeys(plugin, suite)).to.deep.equal([
+      "update spec.containers.image",
+      "initContainers image",
+      "ephemeralContainers image",
+    ]);
+    expect(await check(plugin, suite))
+      .to.include("kubectl set image pod web web=bad:1")
+      .and.include("kubectl debug web");
     const on = { ...PODS, "v1/pods/ephemeralcontainers": ["UPDATE"] };
-    expect(await check(denying(on, (object) => hasBadImage(listContainers(object))), suite)).to.equal("");
+    expect(
+      await check(
+        denying(on, (object) => hasBadImage(listContainers(object))),
+        suite,
+      ),
+    ).to.equal("");
   });
 
   it("does not expect probes in init containers, or one container in each list", async () => {
@@ -122,11 +160,27 @@ describe("PluginTester: bypasses", () => {
     expect(await check(proxy, suiteOf(pod(), pod({ image: "bad:1" })))).to.equal("");
   });
 
+  it("finds an update of an init container", async () => {
+    const on = { ...PODS, "v1/pods/ephemeralcontainers": ["UPDATE"] };
+    const plugin = validator(on, (request, { deny }) => {
+      if (!hasChanged(request, ({ spec }: Any) => [spec.containers, spec.ephemeralContainers])) return;
+      if (hasBadImage(listContainers(request.object))) deny("no");
+    });
+    expect(await check(plugin, suiteOf(pod(), pod({ image: "bad:1" }))))
+      .to.include("kubectl set image pod web init=bad:1")
+      .and.include("it must select this field, too");
+  });
+
   it("gives an ephemeral container its defaults", async () => {
     const on = { ...PODS, "v1/pods/ephemeralcontainers": ["UPDATE"] };
     const isCached = ({ imagePullPolicy }: Any) => imagePullPolicy === "IfNotPresent";
     const suite = suiteOf(pod({ imagePullPolicy: "Always" }), pod({ imagePullPolicy: "IfNotPresent" }));
-    expect(await check(denying(on, (object) => listContainers(object).some(isCached)), suite)).to.equal("");
+    expect(
+      await check(
+        denying(on, (object) => listContainers(object).some(isCached)),
+        suite,
+      ),
+    ).to.equal("");
     const ignoring = denying(on, ({ spec }) => [...spec.containers, ...(spec.initContainers ?? [])].some(isCached));
     expect(await listKeys(ignoring, suite)).to.deep.equal(["ephemeralContainers imagePullPolicy"]);
   });
@@ -146,7 +200,8 @@ describe("PluginTester: bypasses", () => {
       async (request, { cluster, deny }: Any) => {
         const { name, namespace, subResource, object } = request;
         const app = subResource ? await cluster.get("apps/v1/statefulsets", name, { namespace }) : "db";
-        if (app === "db" && object.spec.replicas > 5 && hasChanged(request, ({ spec }: Any) => spec.replicas)) deny("no");
+        if (app === "db" && object.spec.replicas > 5 && hasChanged(request, ({ spec }: Any) => spec.replicas))
+          deny("no");
       },
       { reads: { "apps/v1/statefulsets": ({ spec }: Any) => spec.selector.matchLabels.app } },
     );
@@ -154,9 +209,13 @@ describe("PluginTester: bypasses", () => {
   });
 
   it("finds resize only if the QoS class stays the same", async () => {
-    const plugin = denying(PODS, (object) => listContainers(object).some(({ resources }) => resources?.limits?.cpu === "8"));
+    const plugin = denying(PODS, (object) =>
+      listContainers(object).some(({ resources }) => resources?.limits?.cpu === "8"),
+    );
     const limits = (cpu: string) => pod({ resources: { limits: { cpu, memory: "1Gi" } } });
-    expect(await check(plugin, suiteOf(limits("1"), limits("8")))).to.include(`"resources":{"limits":{"cpu":"8"},"requests":{"cpu":"8"}}`);
+    expect(await check(plugin, suiteOf(limits("1"), limits("8")))).to.include(
+      `"resources":{"limits":{"cpu":"8"},"requests":{"cpu":"8"}}`,
+    );
     expect(await check(plugin, suiteOf(pod(), limits("8")))).to.equal("");
   });
 
@@ -170,17 +229,35 @@ describe("PluginTester: bypasses", () => {
   });
 
   it("finds eviction and deletecollection", async () => {
-    const plugin = validator({ "v1/pods": ["DELETE"] }, ({ name }, { deny }) => (name === "web" ? deny("no") : undefined));
-    const suite = { allows: [deletes(pod({}, {}, { name: "other" }))], denies: [{ request: deletes(pod()), message: "no" }] };
+    const plugin = validator({ "v1/pods": ["DELETE"] }, ({ name }, { deny }) =>
+      name === "web" ? deny("no") : undefined,
+    );
+    const suite = {
+      allows: [deletes(pod({}, {}, { name: "other" }))],
+      denies: [{ request: deletes(pod()), message: "no" }],
+    };
     expect(await listKeys(plugin, suite)).to.deep.equal(["eviction", "deletecollection"]);
   });
 
   it("knows the fields of a custom resource only from its CRD", async () => {
-    const widget = (size: number) => ({ apiVersion: "example.com/v1", kind: "Widget", metadata: { name: "w" }, spec: { size } });
+    const widget = (size: number) => ({
+      apiVersion: "example.com/v1",
+      kind: "Widget",
+      metadata: { name: "w" },
+      spec: { size },
+    });
     const plugin = denying({ "example.com/v1/widgets": ["CREATE"] }, ({ spec }) => spec.size > 5);
     const withSchema = (size: object) => {
       const schema = { openAPIV3Schema: { properties: { spec: { properties: { size } } } } };
-      const versions = [{ name: "v1", served: true, storage: true, schema, subresources: { scale: { specReplicasPath: ".spec.size" } } }];
+      const versions = [
+        {
+          name: "v1",
+          served: true,
+          storage: true,
+          schema,
+          subresources: { scale: { specReplicasPath: ".spec.size" } },
+        },
+      ];
       const definition = {
         apiVersion: "apiextensions.k8s.io/v1",
         kind: "CustomResourceDefinition",
@@ -195,7 +272,10 @@ describe("PluginTester: bypasses", () => {
   });
 
   it("reports a hole once for several cases, and sends only dry runs", async () => {
-    const denies = ["b", "c"].map((name) => ({ request: creates(service(name, { type: "LoadBalancer" })), message: "no" }));
+    const denies = ["b", "c"].map((name) => ({
+      request: creates(service(name, { type: "LoadBalancer" })),
+      message: "no",
+    }));
     const real: AdmissionRequest[] = [];
     const plugin = validator({ "v1/services": ["CREATE"] }, (request, { deny }) => {
       if (!request.dryRun) real.push(request);
@@ -206,7 +286,8 @@ describe("PluginTester: bypasses", () => {
   });
 
   it("accepts a finding only with its key and a reason", async () => {
-    const accept = (acceptedBypasses: Record<string, string>) => check(noLoadBalancers, { ...services, acceptedBypasses });
+    const accept = (acceptedBypasses: Record<string, string>) =>
+      check(noLoadBalancers, { ...services, acceptedBypasses });
     expect(await accept({ "update spec.type": "Only admins can update Services." })).to.equal("");
     for (const reason of ["", "…", "<your reason>"]) {
       expect(await accept({ "update spec.type": reason })).to.include("has no reason");
@@ -214,7 +295,9 @@ describe("PluginTester: bypasses", () => {
     expect(await accept({ "update spec.typ": "A reason." })).to.include(
       'acceptedBypasses["update spec.typ"] matches no finding. Remove it, or use one of these keys: "update spec.type"',
     );
-    expect(await accept({ "update spec.type": "A reason.", "missing spec": "A reason." })).to.include("matches no finding");
+    expect(await accept({ "update spec.type": "A reason.", "missing spec": "A reason." })).to.include(
+      "matches no finding",
+    );
   });
 });
 
@@ -223,7 +306,10 @@ describe("PluginTester: forgotten objects", () => {
   const on = { "apps/v1/deployments": WRITES };
 
   it("finds a missing field, and names the line", async () => {
-    const message = await check(denying(on, ({ metadata }) => metadata.labels.team === "b"), suiteOf(team("a"), team("b")));
+    const message = await check(
+      denying(on, ({ metadata }) => metadata.labels.team === "b"),
+      suiteOf(team("a"), team("b")),
+    );
     expect(message)
       .to.include("rule throws for an object that the API server can send")
       .and.include("a Deployment that has no metadata.labels:\n    kubectl create --filename - <<< '{")
@@ -231,8 +317,15 @@ describe("PluginTester: forgotten objects", () => {
   });
 
   it("finds a list that is null", async () => {
-    const role = (verb: string) => ({ apiVersion: "rbac.authorization.k8s.io/v1", kind: "Role", metadata: { name: "a" }, rules: [{ verbs: [verb] }] });
-    const plugin = denying({ "rbac.authorization.k8s.io/v1/roles": WRITES }, ({ rules }) => rules.some(({ verbs }: Any) => verbs.includes("*")));
+    const role = (verb: string) => ({
+      apiVersion: "rbac.authorization.k8s.io/v1",
+      kind: "Role",
+      metadata: { name: "a" },
+      rules: [{ verbs: [verb] }],
+    });
+    const plugin = denying({ "rbac.authorization.k8s.io/v1/roles": WRITES }, ({ rules }) =>
+      rules.some(({ verbs }: Any) => verbs.includes("*")),
+    );
     expect(await listKeys(plugin, suiteOf(role("get"), role("*")))).to.deep.equal(["null rules"]);
   });
 
@@ -244,7 +337,9 @@ describe("PluginTester: forgotten objects", () => {
     expect(await check(denying(creation, isBad), suite)).to.equal("");
     const mutating = denying(creation, isBad, { mutate: { on: creation, handle: read } });
     expect(await listKeys(mutating, suite)).to.include("null spec.containers");
-    const named = denying(creation, isBad, { mutate: { on: creation, handle: ({ object }: Any) => void object.metadata.name.length } });
+    const named = denying(creation, isBad, {
+      mutate: { on: creation, handle: ({ object }: Any) => void object.metadata.name.length },
+    });
     expect(await listKeys(named, suite)).to.deep.equal(["generateName"]);
   });
 
@@ -256,7 +351,9 @@ describe("PluginTester: forgotten objects", () => {
 
   it("does not remove a field that has a default", async () => {
     const plugin = denying({ "v1/services": WRITES }, ({ spec }) => spec.type.startsWith("Load"));
-    expect(await check(plugin, suiteOf(service("a", { type: "ClusterIP" }), service("a", { type: "LoadBalancer" })))).to.equal("");
+    expect(
+      await check(plugin, suiteOf(service("a", { type: "ClusterIP" }), service("a", { type: "LoadBalancer" }))),
+    ).to.equal("");
   });
 
   it("is silent if the plugin throws on purpose", async () => {

@@ -9,7 +9,11 @@ import { runTrial } from "./run-trial.ts";
 const FORGOTTEN = /^(?:missing |null |generateName$|defaults$)/;
 
 /** Tries other ways to the states that a suite denies. Returns the message of the failure, if there is one. */
-export async function checkBypasses(title: string, factory: AnyFactory, suite: PluginSuite): Promise<string | undefined> {
+export async function checkBypasses(
+  title: string,
+  factory: AnyFactory,
+  suite: PluginSuite,
+): Promise<string | undefined> {
   const cases = listUsableCases(suite);
   const allowed = cases.filter(({ list }) => list === "allows" || list === "patches").map(({ request }) => request);
   const denied = cases.filter(({ list }) => list === "denies");
@@ -19,13 +23,21 @@ export async function checkBypasses(title: string, factory: AnyFactory, suite: P
 }
 
 /** Sends objects that authors forget. Returns the message of the failure, if there is one. */
-export async function checkForgottenObjects(title: string, factory: AnyFactory, suite: PluginSuite): Promise<string | undefined> {
+export async function checkForgottenObjects(
+  title: string,
+  factory: AnyFactory,
+  suite: PluginSuite,
+): Promise<string | undefined> {
   // The command for a CREATE is the shortest.
   const cases = listUsableCases(suite).toSorted((a, b) => a.request.operation.localeCompare(b.request.operation));
   const tried = new Map<string, Set<string>>();
   const findings = await collect(factory, cases, (trial, testCase) => {
     // Cases with the same result probably run the same code, so each field is removed in only one of them.
-    const branch = JSON.stringify([testCase.list, testCase.config, testCase.list === "denies" && String(testCase.message)]);
+    const branch = JSON.stringify([
+      testCase.list,
+      testCase.config,
+      testCase.list === "denies" && String(testCase.message),
+    ]);
     tried.set(branch, tried.get(branch) ?? new Set());
     return findForgottenObjects(trial, tried.get(branch) as Set<string>);
   });
@@ -36,7 +48,8 @@ export async function checkForgottenObjects(title: string, factory: AnyFactory, 
 /** The review of a Pod template is only an early answer: the plugin reviews each Pod again. */
 function listUsableCases(suite: PluginSuite): ListedCase[] {
   return listCases(suite).filter(
-    (testCase) => validateCase(testCase) === undefined && testCase.list !== "errors" && (testCase.podTemplates ?? "off") === "off",
+    (testCase) =>
+      validateCase(testCase) === undefined && testCase.list !== "errors" && (testCase.podTemplates ?? "off") === "off",
   );
 }
 
@@ -58,7 +71,11 @@ async function collect(
   return findings;
 }
 
-function report(headline: string, findings: ReadonlyMap<string, Finding>, accepted: ReadonlyMap<string, unknown>): string | undefined {
+function report(
+  headline: string,
+  findings: ReadonlyMap<string, Finding>,
+  accepted: ReadonlyMap<string, unknown>,
+): string | undefined {
   const open = [...findings.values()].filter(({ key }) => !accepted.has(key));
   const mistakes = [...accepted].flatMap(([key, reason]) => {
     const entry = `acceptedBypasses[${JSON.stringify(key)}]`;

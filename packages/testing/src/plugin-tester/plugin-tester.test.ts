@@ -99,7 +99,8 @@ describe("PluginTester.run(plugin, { allows, denies, patches, errors, rejectsCon
       denies: [{ request: creates(pod("c", { hostPID: true })), message: "no" }],
     });
     expect(Object.values(results).filter(Boolean)).to.deep.equal([]);
-    const toEvents = (length: number, seen: number) => Array.from({ length }, () => ["setup", `close after ${seen}`]).flat();
+    const toEvents = (length: number, seen: number) =>
+      Array.from({ length }, () => ["setup", `close after ${seen}`]).flat();
     // The variants are dry runs: of the denied case for bypasses, and of each case for missing fields.
     expect(events).to.deep.equal([...toEvents(3, 1), ...toEvents(4, 0)]);
   });

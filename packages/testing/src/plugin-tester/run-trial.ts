@@ -1,4 +1,10 @@
-import type { AdmissionObject, AdmissionRequest, ClusterConnection, ClusterSource, KubernetesObject } from "@gatewright/core";
+import type {
+  AdmissionObject,
+  AdmissionRequest,
+  ClusterConnection,
+  ClusterSource,
+  KubernetesObject,
+} from "@gatewright/core";
 import { isCustomGroup, resourceKey } from "@gatewright/core/k8s";
 import { createPipeline, type PipelineOptions, wrapReads } from "@gatewright/core/review";
 import { type AdmissionResult, admit, openNamespace, PLUGINS_WEBHOOK } from "../admission/admit.ts";
@@ -23,11 +29,11 @@ export async function runTrial(
   const { request, config } = testCase;
   let instance = await start(factory, testCase).catch(() => undefined);
   if (instance === undefined) return [];
-  const hasReads = factory(config).definition.reads !== undefined;
+  const { reads, validate } = factory(config).definition;
   let storedKey: string | undefined;
   // The caches of a plugin are filled at its start.
   const getInstance = async (stored?: AdmissionObject): Promise<Instance> => {
-    const key = hasReads ? JSON.stringify(stored) : undefined;
+    const key = reads === undefined ? undefined : JSON.stringify(stored);
     if (instance !== undefined && key === storedKey) return instance;
     await instance?.close();
     instance = undefined;
@@ -39,6 +45,7 @@ export async function runTrial(
     return await find({
       request,
       found,
+      hasValidator: validate !== undefined,
       async send(sent: AdmissionRequest, stored?: AdmissionObject) {
         const key = JSON.stringify([sent, stored]);
         const result = results.get(key) ?? (await (await getInstance(stored)).send(sent));
@@ -70,10 +77,12 @@ async function start(factory: AnyFactory, testCase: ListedCase, stored?: Admissi
   const { cluster: source, namespaceLabels, close } = await openNamespace(webhooks, request, testCase);
   const key = resourceKey(request.resource, request.resource.version);
   const cluster = stored === undefined ? source : addObject(source, key, stored as unknown as KubernetesObject);
-  const pipeline = await createPipeline({ webhooks, cluster, observer, reconcile: false }).catch(async (error: unknown) => {
-    await close();
-    throw error;
-  });
+  const pipeline = await createPipeline({ webhooks, cluster, observer, reconcile: false }).catch(
+    async (error: unknown) => {
+      await close();
+      throw error;
+    },
+  );
   return {
     send: (sent) => admit(pipeline, sent, { namespaceLabels }),
     async sendToMutators(sent) {
@@ -108,7 +117,8 @@ function addObject(source: ClusterSource, key: string, object: KubernetesObject)
   };
   return new Proxy(source, {
     get(target, property) {
-      const member: unknown = property === "get" || property === "list" ? reads[property] : Reflect.get(target, property);
+      const member: unknown =
+        property === "get" || property === "list" ? reads[property] : Reflect.get(target, property);
       return typeof member === "function" ? (member.bind(target) as unknown) : member;
     },
   });

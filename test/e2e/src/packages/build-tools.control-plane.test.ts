@@ -242,7 +242,7 @@ describe(`${PAGE}, with the packed packages`, () => {
   it("runs PluginTester in vitest", async () => {
     writeRecipe("vitest", "module", ["no-host-network.test.ts"]);
     const output = await runShell(`NO_COLOR=1 ${findCommand("npx vitest")}`, "vitest");
-    expect(output).to.match(/Tests +3 passed/);
+    expect(output).to.match(/Tests +5 passed/);
   });
 
   for (const version of [30, 29]) {
@@ -251,7 +251,7 @@ describe(`${PAGE}, with the packed packages`, () => {
       expect(await runShell("npx jest --version")).to.match(new RegExp(`^${version}\\.`));
       for (const type of ["module", "commonjs"] as const) {
         writeRecipe("jest", type, ["no-host-network.test.ts", "jest.config.json"]);
-        expect(await runShell(findCommand("npx jest"), "jest")).to.match(/Tests: +3 passed/);
+        expect(await runShell(findCommand("npx jest"), "jest")).to.match(/Tests: +5 passed/);
       }
     });
   }
