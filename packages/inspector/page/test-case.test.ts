@@ -202,5 +202,6 @@ for (const [name, plugin] of Object.entries(all)) {
   const cases = recorded.flatMap((review) => evaluate(review)).filter((testCase) => testCase.plugin === name);
   const suite: Record<string, object[]> = {};
   for (const { list, testCase } of cases) (suite[list] ??= []).push(testCase);
-  PluginTester.run(`copied test cases of ${name}`, plugin as never, suite as never);
+  const acceptedBypasses = name === "limits" ? { eviction: "The plugin only provides a denied DELETE to copy." } : {};
+  PluginTester.run(`copied test cases of ${name}`, plugin as never, { ...suite, acceptedBypasses } as never);
 }

@@ -45,7 +45,9 @@ export function toUpdateCommand(
   const changes = listChanges(oldObject, object);
   if (subResource === "scale") return kubectl(object, ["scale", ...target, "--replicas", changes[0]?.value ?? 1]);
   if (changes.length > 0 && changes.every(isImage)) {
-    const images = changes.map(({ path, value }) => `${String(getAt(object, path.with(-1, "name")))}=${String(value)}`);
+    const images = changes.map(
+      ({ path, value }) => `${String(getAt(object, [...path.slice(0, -1), "name"]))}=${String(value)}`,
+    );
     return kubectl(object, ["set", "image", ...target, ...images]);
   }
   // Discovery does not list the method patch for this subresource.

@@ -52,7 +52,7 @@ const OPTIONAL: Readonly<Record<string, string>> = {
   ResourceRequirements: "limits requests",
   ScaleSpec: "replicas",
   SecurityContext: "*",
-  ServicePort: "name nodePort",
+  ServicePort: "name",
   ServiceSpec: "externalIPs loadBalancerClass loadBalancerSourceRanges ports selector",
   StatefulSetSpec: "volumeClaimTemplates",
   Volume: "*",
@@ -68,7 +68,7 @@ const SET_BY_SERVER = /^(?:apiVersion|kind|status|metadata\.(?!labels|annotation
 export interface Omission {
   readonly path: Path;
   readonly object: AdmissionObject;
-  /** Whether the API server is known to accept the object. If not, only mutators get it. */
+  /** Whether validators are known to get such an object. If not, the tester sends it only to mutators. */
   readonly isValid: boolean;
 }
 
@@ -97,7 +97,9 @@ export function listOmissions(object: AdmissionObject, isWanted: (path: Path) =>
         const variant = applyChanges(omit(object, path), listSubstitutes(object, path));
         // The field can have a default.
         if (isEqualData(toSent(variant), sent)) continue;
-        omissions.push({ path, object: variant, isValid: isKnown && isValid(variant) });
+        // The API server adds labels to a Job between the mutators and the validators.
+        const isAdded = object.kind === "Job" && path.at(-1) === "labels";
+        omissions.push({ path, object: variant, isValid: isKnown && !isAdded && isValid(variant) });
       }
     }
   }
@@ -154,7 +156,9 @@ export async function findForgottenObjects(trial: Trial, tried: Set<string>): Pr
   };
   for (const { key, feature, variant, isValid } of listSurprises(request, isNew).slice(0, MAX_SURPRISES)) {
     const sent = vary(request, variant);
-    const errors = isValid ? (await trial.send(sent)).errors : await trial.sendToMutators(sent);
+    // Validators get the generated name.
+    const errors =
+      isValid && key !== "generateName" ? (await trial.send(sent)).errors : await trial.sendToMutators(sent);
     const error = errors.find(isProgrammingError)?.cause;
     if (error === undefined) continue;
     // No API server sends the author's incomplete object.
@@ -169,7 +173,7 @@ export async function findForgottenObjects(trial: Trial, tried: Set<string>): Pr
         `The plugin throws: ${place}`,
         isValid
           ? "With the failurePolicy Fail, this valid request is refused. With Ignore, it passes without a check."
-          : "Mutators get an object before the API server validates it. The user should get the API server's own answer.",
+          : "Mutators get an object before the API server completes and validates it, so they must allow for this.",
       ],
     });
     // All other variants have the defaults, too.

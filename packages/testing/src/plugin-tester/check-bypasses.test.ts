@@ -356,6 +356,14 @@ describe("PluginTester: forgotten objects", () => {
     ).to.equal("");
   });
 
+  it("does not remove a field that the API server adds before the validators", async () => {
+    const plugin = denying({ "v1/services": WRITES }, ({ spec }) =>
+      spec.ports?.some(({ nodePort }: Any) => nodePort.toFixed() === "30022"),
+    );
+    const withNodePort = (nodePort: number) => service("a", { type: "NodePort", ports: [{ port: 80, nodePort }] });
+    expect(await check(plugin, suiteOf(withNodePort(30080), withNodePort(30022)))).to.equal("");
+  });
+
   it("is silent if the plugin throws on purpose", async () => {
     const plugin = denying(on, ({ metadata }) => {
       if (!metadata.labels?.team) throw new Error("the team is undefined");
