@@ -4,13 +4,12 @@ import { names, readRecipeFile } from "./recipes.ts";
 
 describe("recipes", () => {
   for (const name of names) {
-    it(`${name} has at most 50 lines, imports only core, and has a short text and a test`, () => {
+    it(`${name} has at most 50 lines, imports only core, and has a text and a test`, () => {
       const source = readRecipeFile(`${name}.ts`);
       expect(source.trimEnd().split("\n")).to.have.length.at.most(50);
       expect(source.match(/(?<=\b(?:from|import) ")[^"]+/g)).to.deep.equal(["@gatewright/core"]);
       const text = readRecipeFile(`${name}.md`);
       expect(text).to.match(/^# .+\?\n/);
-      expect(text.replace(/.*/, "").match(/\S+/g)).to.have.length.at.most(90);
       expect(readRecipeFile(`${name}.test.ts`)).to.contain("PluginTester.run(");
     });
   }

@@ -10,16 +10,20 @@ export type Writer = "update" | "scale" | "resize" | "ephemeralcontainers" | "st
 /** The writers that can change a field. `sometimes` depends on the object's state, or on the version of Kubernetes. */
 export type Writers = readonly Writer[] | "sometimes";
 
-const rows = (paths: string, writers: Writers) => Object.fromEntries(paths.split(" ").map((path) => [path, writers]));
-const mutable = (paths: string, ...subresources: Writer[]) => rows(paths, ["update", ...subresources]);
-const immutable = (paths: string) => rows(paths, []);
-const sometimes = (paths: string) => rows(paths, "sometimes");
+const rows = (paths: string[], writers: Writers) => Object.fromEntries(paths.map((path) => [path, writers]));
+const mutable = (paths: string[], ...subresources: Writer[]) => rows(paths, ["update", ...subresources]);
+const immutable = (paths: string[]) => rows(paths, []);
+const sometimes = (paths: string[]) => rows(paths, "sometimes");
 
-const METADATA = "metadata.labels metadata.annotations";
+const METADATA = ["metadata.labels", "metadata.annotations"];
 const WITH_STATUS = mutable(METADATA, "status");
-const WORKLOAD = { ...WITH_STATUS, ...mutable("spec.template spec.minReadySeconds"), ...immutable("spec.selector") };
-const REPLICAS = mutable("spec.replicas", "scale");
-const BINDING = { ...mutable("subjects"), ...immutable("roleRef") };
+const WORKLOAD = {
+  ...WITH_STATUS,
+  ...mutable(["spec.template", "spec.minReadySeconds"]),
+  ...immutable(["spec.selector"]),
+};
+const REPLICAS = mutable(["spec.replicas"], "scale");
+const BINDING = { ...mutable(["subjects"]), ...immutable(["roleRef"]) };
 
 /**
  * The fields that can change, by API group and resource. The longest matching path counts, and `*` is any index. Nothing
@@ -29,81 +33,97 @@ const BINDING = { ...mutable("subjects"), ...immutable("roleRef") };
  */
 export const FIELDS: Readonly<Record<string, Readonly<Record<string, Writers>>>> = {
   "*": mutable(METADATA),
-  "/configmaps": mutable("data binaryData"),
+  "/configmaps": mutable(["data", "binaryData"]),
   "/namespaces": mutable(METADATA, "status", "finalize"),
-  "/nodes": { ...WITH_STATUS, ...mutable("spec.taints spec.unschedulable") },
+  "/nodes": { ...WITH_STATUS, ...mutable(["spec.taints", "spec.unschedulable"]) },
   "/persistentvolumeclaims": {
     ...WITH_STATUS,
-    ...immutable("spec"),
-    ...sometimes("spec.resources spec.volumeAttributesClassName"),
+    ...immutable(["spec"]),
+    ...sometimes(["spec.resources", "spec.volumeAttributesClassName"]),
   },
   "/persistentvolumes": {
     ...WITH_STATUS,
     // The other fields contain the volume's source.
-    ...immutable("spec"),
-    ...mutable("spec.accessModes spec.capacity spec.claimRef spec.mountOptions"),
-    ...mutable("spec.persistentVolumeReclaimPolicy spec.storageClassName"),
-    ...sometimes("spec.nodeAffinity"),
+    ...immutable(["spec"]),
+    ...mutable(["spec.accessModes", "spec.capacity", "spec.claimRef", "spec.mountOptions"]),
+    ...mutable(["spec.persistentVolumeReclaimPolicy", "spec.storageClassName"]),
+    ...sometimes(["spec.nodeAffinity"]),
   },
   "/pods": {
     ...WITH_STATUS,
-    ...immutable("spec"),
-    ...mutable("spec.containers.*.image spec.initContainers.*.image spec.tolerations"),
+    ...immutable(["spec"]),
+    ...mutable(["spec.containers.*.image", "spec.initContainers.*.image", "spec.tolerations"]),
     // Since Kubernetes 1.33.
-    ...rows("spec.containers.*.resources", ["resize"]),
-    ...rows("spec.ephemeralContainers", ["ephemeralcontainers"]),
-    ...sometimes("spec.activeDeadlineSeconds spec.terminationGracePeriodSeconds"),
+    ...rows(["spec.containers.*.resources"], ["resize"]),
+    ...rows(["spec.ephemeralContainers"], ["ephemeralcontainers"]),
+    ...sometimes(["spec.activeDeadlineSeconds", "spec.terminationGracePeriodSeconds"]),
   },
-  "/replicationcontrollers": { ...WITH_STATUS, ...REPLICAS, ...mutable("spec.template.spec") },
-  "/resourcequotas": { ...WITH_STATUS, ...mutable("spec.hard") },
-  "/secrets": { ...mutable("data"), ...immutable("type") },
-  "/serviceaccounts": mutable("automountServiceAccountToken imagePullSecrets"),
+  "/replicationcontrollers": { ...WITH_STATUS, ...REPLICAS, ...mutable(["spec.template.spec"]) },
+  "/resourcequotas": { ...WITH_STATUS, ...mutable(["spec.hard"]) },
+  "/secrets": { ...mutable(["data"]), ...immutable(["type"]) },
+  "/serviceaccounts": mutable(["automountServiceAccountToken", "imagePullSecrets"]),
   "/services": {
     ...WITH_STATUS,
-    ...mutable("spec.type spec.ports spec.selector spec.externalIPs spec.externalName spec.externalTrafficPolicy"),
-    ...mutable("spec.loadBalancerIP spec.loadBalancerSourceRanges spec.sessionAffinity"),
-    ...immutable("spec.clusterIP spec.clusterIPs"),
+    ...mutable([
+      "spec.type",
+      "spec.ports",
+      "spec.selector",
+      "spec.externalIPs",
+      "spec.externalName",
+      "spec.externalTrafficPolicy",
+    ]),
+    ...mutable(["spec.loadBalancerIP", "spec.loadBalancerSourceRanges", "spec.sessionAffinity"]),
+    ...immutable(["spec.clusterIP", "spec.clusterIPs"]),
   },
   "apps/daemonsets": WORKLOAD,
   "apps/deployments": {
     ...WORKLOAD,
     ...REPLICAS,
-    ...mutable("metadata.labels spec.paused spec.revisionHistoryLimit spec.strategy"),
+    ...mutable(["metadata.labels", "spec.paused", "spec.revisionHistoryLimit", "spec.strategy"]),
   },
   "apps/replicasets": { ...WORKLOAD, ...REPLICAS },
   "apps/statefulsets": {
     ...WORKLOAD,
     ...REPLICAS,
-    ...immutable("spec.serviceName spec.podManagementPolicy spec.volumeClaimTemplates"),
+    ...immutable(["spec.serviceName", "spec.podManagementPolicy", "spec.volumeClaimTemplates"]),
   },
   "autoscaling/horizontalpodautoscalers": {
     ...WITH_STATUS,
-    ...mutable("spec.minReplicas spec.maxReplicas spec.scaleTargetRef"),
+    ...mutable(["spec.minReplicas", "spec.maxReplicas", "spec.scaleTargetRef"]),
   },
   "batch/cronjobs": {
     ...WITH_STATUS,
-    ...mutable("spec.schedule spec.suspend spec.concurrencyPolicy spec.jobTemplate"),
+    ...mutable(["spec.schedule", "spec.suspend", "spec.concurrencyPolicy", "spec.jobTemplate"]),
   },
   "batch/jobs": {
     ...WITH_STATUS,
-    ...mutable("spec.parallelism spec.activeDeadlineSeconds spec.ttlSecondsAfterFinished spec.backoffLimit"),
-    ...immutable("spec.selector spec.template spec.completions spec.completionMode spec.podFailurePolicy"),
+    ...mutable(["spec.parallelism", "spec.activeDeadlineSeconds", "spec.ttlSecondsAfterFinished", "spec.backoffLimit"]),
+    ...immutable([
+      "spec.selector",
+      "spec.template",
+      "spec.completions",
+      "spec.completionMode",
+      "spec.podFailurePolicy",
+    ]),
   },
-  "discovery.k8s.io/endpointslices": mutable("endpoints ports"),
-  "networking.k8s.io/ingressclasses": immutable("spec.controller"),
+  "discovery.k8s.io/endpointslices": mutable(["endpoints", "ports"]),
+  "networking.k8s.io/ingressclasses": immutable(["spec.controller"]),
   "networking.k8s.io/ingresses": {
     ...WITH_STATUS,
-    ...mutable("spec.rules spec.tls spec.ingressClassName spec.defaultBackend"),
+    ...mutable(["spec.rules", "spec.tls", "spec.ingressClassName", "spec.defaultBackend"]),
   },
-  "networking.k8s.io/networkpolicies": mutable("spec.podSelector spec.ingress spec.egress spec.policyTypes"),
-  "node.k8s.io/runtimeclasses": immutable("handler"),
-  "policy/poddisruptionbudgets": { ...WITH_STATUS, ...mutable("spec.minAvailable spec.maxUnavailable spec.selector") },
+  "networking.k8s.io/networkpolicies": mutable(["spec.podSelector", "spec.ingress", "spec.egress", "spec.policyTypes"]),
+  "node.k8s.io/runtimeclasses": immutable(["handler"]),
+  "policy/poddisruptionbudgets": {
+    ...WITH_STATUS,
+    ...mutable(["spec.minAvailable", "spec.maxUnavailable", "spec.selector"]),
+  },
   "rbac.authorization.k8s.io/clusterrolebindings": BINDING,
-  "rbac.authorization.k8s.io/clusterroles": mutable("rules"),
+  "rbac.authorization.k8s.io/clusterroles": mutable(["rules"]),
   "rbac.authorization.k8s.io/rolebindings": BINDING,
-  "rbac.authorization.k8s.io/roles": mutable("rules"),
-  "scheduling.k8s.io/priorityclasses": immutable("value preemptionPolicy"),
-  "storage.k8s.io/storageclasses": immutable("provisioner parameters reclaimPolicy volumeBindingMode"),
+  "rbac.authorization.k8s.io/roles": mutable(["rules"]),
+  "scheduling.k8s.io/priorityclasses": immutable(["value", "preemptionPolicy"]),
+  "storage.k8s.io/storageclasses": immutable(["provisioner", "parameters", "reclaimPolicy", "volumeBindingMode"]),
 };
 
 /** Returns the writers that can change a field, or undefined if they are not known. */

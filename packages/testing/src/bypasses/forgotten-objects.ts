@@ -9,53 +9,78 @@ import { getShapes, isKnownKind, listParts, toSent } from "./shapes.ts";
 import { type Finding, type Trial, type Variant, vary } from "./trial.ts";
 import { createValidator, isValidUpdate, listMistakes } from "./validation.ts";
 
-const CONTAINER =
-  "args command env envFrom lifecycle livenessProbe ports readinessProbe resources securityContext startupProbe volumeMounts";
+const CONTAINER = [
+  "args",
+  "command",
+  "env",
+  "envFrom",
+  "lifecycle",
+  "livenessProbe",
+  "ports",
+  "readinessProbe",
+  "resources",
+  "securityContext",
+  "startupProbe",
+  "volumeMounts",
+];
 
 /**
  * The fields without which an object stays valid, by type. `*` stands for all fields that are not required. The OpenAPI
  * is not enough: it calls a container's image optional, for example. `validation.ts` has the exceptions.
  */
-const OPTIONAL: Readonly<Record<string, string>> = {
-  "rbac.authorization.k8s.io/v1 ClusterRole": "rules",
-  "rbac.authorization.k8s.io/v1 ClusterRoleBinding": "subjects",
-  "rbac.authorization.k8s.io/v1 Role": "rules",
-  "rbac.authorization.k8s.io/v1 RoleBinding": "subjects",
-  "discovery.k8s.io/v1 EndpointSlice": "endpoints ports",
-  "storage.k8s.io/v1 StorageClass": "parameters allowVolumeExpansion",
-  "v1 ConfigMap": "data binaryData",
-  "v1 Secret": "data stringData",
-  "v1 ServiceAccount": "automountServiceAccountToken imagePullSecrets secrets",
-  Affinity: "*",
-  Capabilities: "*",
+const OPTIONAL: Readonly<Record<string, readonly string[]>> = {
+  "rbac.authorization.k8s.io/v1 ClusterRole": ["rules"],
+  "rbac.authorization.k8s.io/v1 ClusterRoleBinding": ["subjects"],
+  "rbac.authorization.k8s.io/v1 Role": ["rules"],
+  "rbac.authorization.k8s.io/v1 RoleBinding": ["subjects"],
+  "discovery.k8s.io/v1 EndpointSlice": ["endpoints", "ports"],
+  "storage.k8s.io/v1 StorageClass": ["parameters", "allowVolumeExpansion"],
+  "v1 ConfigMap": ["data", "binaryData"],
+  "v1 Secret": ["data", "stringData"],
+  "v1 ServiceAccount": ["automountServiceAccountToken", "imagePullSecrets", "secrets"],
+  Affinity: ["*"],
+  Capabilities: ["*"],
   Container: CONTAINER,
-  ContainerPort: "name hostPort",
-  CronJobSpec: "*",
-  DeploymentSpec: "*",
-  EnvVar: "*",
-  HorizontalPodAutoscalerSpec: "behavior",
-  IngressRule: "*",
-  IngressSpec: "*",
-  IngressTLS: "*",
-  JobSpec: "activeDeadlineSeconds ttlSecondsAfterFinished",
-  Lifecycle: "*",
-  NetworkPolicyEgressRule: "*",
-  NetworkPolicyIngressRule: "*",
-  NetworkPolicySpec: "ingress egress",
-  ObjectMeta: "labels annotations finalizers ownerReferences",
-  PersistentVolumeClaimSpec: "storageClassName selector",
-  PodDisruptionBudgetSpec: "*",
-  PodSecurityContext: "*",
-  PodSpec:
-    "affinity automountServiceAccountToken hostAliases imagePullSecrets initContainers nodeName nodeSelector priorityClassName runtimeClassName securityContext tolerations topologySpreadConstraints volumes",
-  ResourceQuotaSpec: "hard",
-  ResourceRequirements: "limits requests",
-  ScaleSpec: "replicas",
-  SecurityContext: "*",
-  ServicePort: "name",
-  ServiceSpec: "externalIPs loadBalancerClass loadBalancerSourceRanges ports selector",
-  StatefulSetSpec: "volumeClaimTemplates",
-  Volume: "*",
+  ContainerPort: ["name", "hostPort"],
+  CronJobSpec: ["*"],
+  DeploymentSpec: ["*"],
+  EnvVar: ["*"],
+  HorizontalPodAutoscalerSpec: ["behavior"],
+  IngressRule: ["*"],
+  IngressSpec: ["*"],
+  IngressTLS: ["*"],
+  JobSpec: ["activeDeadlineSeconds", "ttlSecondsAfterFinished"],
+  Lifecycle: ["*"],
+  NetworkPolicyEgressRule: ["*"],
+  NetworkPolicyIngressRule: ["*"],
+  NetworkPolicySpec: ["ingress", "egress"],
+  ObjectMeta: ["labels", "annotations", "finalizers", "ownerReferences"],
+  PersistentVolumeClaimSpec: ["storageClassName", "selector"],
+  PodDisruptionBudgetSpec: ["*"],
+  PodSecurityContext: ["*"],
+  PodSpec: [
+    "affinity",
+    "automountServiceAccountToken",
+    "hostAliases",
+    "imagePullSecrets",
+    "initContainers",
+    "nodeName",
+    "nodeSelector",
+    "priorityClassName",
+    "runtimeClassName",
+    "securityContext",
+    "tolerations",
+    "topologySpreadConstraints",
+    "volumes",
+  ],
+  ResourceQuotaSpec: ["hard"],
+  ResourceRequirements: ["limits", "requests"],
+  ScaleSpec: ["replicas"],
+  SecurityContext: ["*"],
+  ServicePort: ["name"],
+  ServiceSpec: ["externalIPs", "loadBalancerClass", "loadBalancerSourceRanges", "ports", "selector"],
+  StatefulSetSpec: ["volumeClaimTemplates"],
+  Volume: ["*"],
 };
 
 /** Maps in which each key is optional, too. */
@@ -81,7 +106,7 @@ export function listOmissions(object: AdmissionObject, isWanted: (path: Path) =>
   const omissions: Omission[] = [];
   for (const { path: parent, type, fields } of listParts(object)) {
     if (!isComplete && type !== "ObjectMeta") continue;
-    const optional = OPTIONAL[type]?.split(" ") ?? [];
+    const optional = OPTIONAL[type] ?? [];
     for (const [field, value] of Object.entries(fields)) {
       const shape = getShapes(type).get(field);
       // A Secret of another type needs certain keys.

@@ -20,12 +20,33 @@ import type { Start } from "./updates.ts";
 import { createValidator } from "./validation.ts";
 
 /** Lists in which each element takes effect, in any position. This is not so in `command`, for example. */
-const LISTS = new Set(
-  `add apiGroups containers egress env envFrom externalIPs from hostAliases hosts imagePullSecrets ingress initContainers
-  loadBalancerSourceRanges paths ports resources rules subjects tls to tolerations verbs volumeMounts volumes`.split(
-    /\s+/,
-  ),
-);
+const LISTS = new Set([
+  "add",
+  "apiGroups",
+  "containers",
+  "egress",
+  "env",
+  "envFrom",
+  "externalIPs",
+  "from",
+  "hostAliases",
+  "hosts",
+  "imagePullSecrets",
+  "ingress",
+  "initContainers",
+  "loadBalancerSourceRanges",
+  "paths",
+  "ports",
+  "resources",
+  "rules",
+  "subjects",
+  "tls",
+  "to",
+  "tolerations",
+  "verbs",
+  "volumeMounts",
+  "volumes",
+]);
 
 /** Elements for lists that the allowed object does not have. */
 const HARMLESS: Readonly<Record<string, Fields>> = {

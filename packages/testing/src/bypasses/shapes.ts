@@ -2,37 +2,12 @@ import type { AdmissionObject, KubernetesObject } from "@gatewright/core";
 import { isRecord } from "@gatewright/core/k8s";
 import { applyDefaults } from "@gatewright/simulator";
 import { type Fields, getAt, type Path } from "./changes.ts";
-import { SHAPES } from "./shapes-table.ts";
+import { type Shape, SHAPES } from "./shapes-table.ts";
 
-/** What the OpenAPI of Kubernetes says about a field. */
-export interface Shape {
-  readonly isRequired: boolean;
-  /** Whether Go writes the field even if it is empty. */
-  readonly isAlwaysSent: boolean;
-  readonly isNullable: boolean;
-  /** Of an object, or of a list's elements. */
-  readonly type: string | undefined;
-}
-
-const types = new Map(
-  SHAPES.trim()
-    .split("\n")
-    .map((line) => {
-      const [name = "", fields = ""] = line.split("|");
-      return [name, new Map(fields.split(" ").map(parseField))];
-    }),
-);
-
-function parseField(text: string): [string, Shape] {
-  const [, name = "", marks = "", type] = /^(\w+)([!=~]*)(?::(\w+))?$/.exec(text) ?? [];
-  return [
-    name,
-    { isRequired: marks.includes("!"), isAlwaysSent: marks.includes("="), isNullable: marks.includes("~"), type },
-  ];
-}
+const types = new Map(Object.entries(SHAPES).map(([name, fields]) => [name, new Map(Object.entries(fields))]));
 
 /** Only the metadata of other kinds is known. */
-const OTHER_KIND = new Map([parseField("metadata=:ObjectMeta")]);
+const OTHER_KIND = new Map<string, Shape>([["metadata", { isAlwaysSent: true, type: "ObjectMeta" }]]);
 
 export const getShapes = (type: string): ReadonlyMap<string, Shape> =>
   types.get(type) ?? (type.includes(" ") ? OTHER_KIND : new Map());

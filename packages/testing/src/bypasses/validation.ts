@@ -6,7 +6,7 @@ import { getShapes, listParts, toSent } from "./shapes.ts";
 /** Returns, for each rule of the API server, whether the fields of a part break it. */
 type Rules = (fields: Fields) => Record<string, boolean>;
 
-const count = (fields: Fields, names: string) => names.split(" ").filter((name) => fields[name] != null).length;
+const count = (fields: Fields, names: string[]) => names.filter((name) => fields[name] != null).length;
 const hasTwice = (values: unknown[]) => new Set(values).size < values.length;
 const listValues = (list: Fields[], field: string) => list.flatMap((item) => item[field] ?? []);
 const listEntries = (map: unknown) => Object.entries(isRecord(map) ? map : {});
@@ -29,7 +29,9 @@ const workload: Rules = (fields) => ({
   restartPolicy: getAt(fields, ["template", "spec", "restartPolicy"]) !== "Always",
 });
 
-const handler: Rules = (fields) => ({ handler: count(fields, "exec httpGet tcpSocket grpc sleep") !== 1 });
+const handler: Rules = (fields) => ({
+  handler: count(fields, ["exec", "httpGet", "tcpSocket", "grpc", "sleep"]) !== 1,
+});
 
 const profile: Rules = ({ type, localhostProfile }) => ({
   profile: (type === "Localhost") !== (localhostProfile !== undefined),
@@ -47,17 +49,17 @@ const RULES: Readonly<Record<string, Rules>> = {
   DeploymentStrategy: ({ type, rollingUpdate }) => ({ recreate: type === "Recreate" && rollingUpdate !== undefined }),
   EphemeralContainer: (fields) => ({
     ...container(fields),
-    subPath: listAt(fields, ["volumeMounts"]).some((mount) => count(mount, "subPath subPathExpr") > 0),
+    subPath: listAt(fields, ["volumeMounts"]).some((mount) => count(mount, ["subPath", "subPathExpr"]) > 0),
   }),
   HorizontalPodAutoscalerSpec: ({ minReplicas, maxReplicas }) => ({ range: Number(minReplicas) > Number(maxReplicas) }),
-  IngressBackend: (fields) => ({ target: count(fields, "service resource") !== 1 }),
-  IngressSpec: (fields) => ({ backend: count(fields, "rules defaultBackend") === 0 }),
+  IngressBackend: (fields) => ({ target: count(fields, ["service", "resource"]) !== 1 }),
+  IngressSpec: (fields) => ({ backend: count(fields, ["rules", "defaultBackend"]) === 0 }),
   JobSpec: (fields) => ({
     ...workload(fields),
     restartPolicy: getAt(fields, ["template", "spec", "restartPolicy"]) === "Always",
   }),
   LifecycleHandler: handler,
-  PodDisruptionBudgetSpec: (fields) => ({ both: count(fields, "minAvailable maxUnavailable") > 1 }),
+  PodDisruptionBudgetSpec: (fields) => ({ both: count(fields, ["minAvailable", "maxUnavailable"]) > 1 }),
   PodSpec(fields) {
     const containers = CONTAINER_LISTS.flatMap((list) => listAt(fields, [list]));
     const listAll = (field: string) => containers.flatMap((item) => listAt(item, [field]));
@@ -79,7 +81,7 @@ const RULES: Readonly<Record<string, Rules>> = {
         ports.some(({ containerPort, hostPort = containerPort }) => hostPort !== containerPort),
       dnsConfig: fields["dnsPolicy"] === "None" && fields["dnsConfig"] === undefined,
       hostPID: fields["hostPID"] === true && fields["shareProcessNamespace"] === true,
-      hostUsers: fields["hostUsers"] === false && count(fields, "hostNetwork hostPID hostIPC") > 0,
+      hostUsers: fields["hostUsers"] === false && count(fields, ["hostNetwork", "hostPID", "hostIPC"]) > 0,
     };
   },
   Probe: handler,
@@ -113,7 +115,7 @@ const RULES: Readonly<Record<string, Rules>> = {
       portNames: ports.length > 1 && new Set(listValues(ports, "name")).size < ports.length,
       portNumbers: hasTwice(ports.map(({ port, protocol }) => `${String(port)}/${String(protocol)}`)),
       nodePorts: hasTwice(listValues(ports, "nodePort")) || (!hasNodePorts && listValues(ports, "nodePort").length > 0),
-      loadBalancer: type !== "LoadBalancer" && count(fields, "loadBalancerSourceRanges loadBalancerClass") > 0,
+      loadBalancer: type !== "LoadBalancer" && count(fields, ["loadBalancerSourceRanges", "loadBalancerClass"]) > 0,
       trafficPolicy: !hasNodePorts && externalIPs === undefined && externalTrafficPolicy === "Local",
     };
   },

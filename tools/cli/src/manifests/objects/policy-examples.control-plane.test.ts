@@ -275,7 +275,10 @@ describe("policies with runs: api-server, on a real API server", () => {
     const sent = { ...complete, metadata: { ...complete.metadata, namespace } };
     const old = await plane.request(`${pathOf(kind, namespace, apiVersion)}/${name}`);
     const request = old.status === 200 ? updates(old.body as KubernetesObject, sent) : creates(sent);
-    const result = await admit(webhooks, request, { cluster: createFakeCluster({ objects }) });
+    // An example can put its object into an existing namespace, which `install` has labelled.
+    const { body } = await plane.request(`/api/v1/namespaces/${namespace}`);
+    const namespaceLabels = (body as KubernetesObject).metadata.labels;
+    const result = await admit(webhooks, request, { cluster: createFakeCluster({ objects }), namespaceLabels });
     const facts = `${JSON.stringify(object)} in ${own}: ${answer.text.slice(0, 600)}`;
     expect(answer.text, "an error in CEL").not.to.match(/resulted in error|failed expression/i);
     expect(answer.status < 300 ? 200 : answer.status, facts).to.equal(result.allowed ? 200 : 403);
