@@ -1,0 +1,74 @@
+import type { DeepReadonly, Kinds, KubernetesObject, PluginFactory } from "@gatewright/core";
+import type { JsonPatchOperation } from "@gatewright/testing";
+
+/** A plugin with one hole, its repaired twin, and the two objects with which its author tests it. */
+export interface Example {
+  /** The mistake of the author. */
+  hole: string;
+  /** URL of a public report about this kind of mistake. The plugin is our own. */
+  report?: string;
+  define(hasHole: boolean): PluginFactory;
+  allowed: Manifest;
+  denied: Manifest;
+  /** The operation of both test cases. @default "CREATE" */
+  operation?: "DELETE";
+  /** For a mutator, which changes the object `denied` instead of denying it. */
+  patch?: JsonPatchOperation[];
+  /** Returns whether a stored object breaks the rule. Absent for a plugin that throws, and for `DELETE`. */
+  // oxlint-disable-next-line typescript/no-explicit-any -- a test reaches for the one field it is about
+  isForbidden?(object: any): boolean;
+  /** An object that shows the hole, if the tester is not expected to find one. */
+  exploit?: Manifest;
+}
+
+export type Manifest = KubernetesObject & { metadata: { name: string } } & Record<string, unknown>;
+
+export type PodSpec = DeepReadonly<Kinds["v1/pods"]["spec"]>;
+
+export type Container = PodSpec["containers"][number];
+
+/** Returns the operations of a plugin whose hole is a missing UPDATE. */
+export function getOperations(hasHole: boolean): readonly ("CREATE" | "UPDATE")[] {
+  return hasHole ? ["CREATE"] : ["CREATE", "UPDATE"];
+}
+
+/** Returns keys of `on` for the repaired twin only. Both twins get the same type, so they can share a handler. */
+export function ifRepaired<const On extends object>(hasHole: boolean, on: On): On {
+  return hasHole ? ({} as On) : on;
+}
+
+export function listContainers(spec: PodSpec | undefined): Container[] {
+  return [...(spec?.containers ?? []), ...(spec?.initContainers ?? []), ...(spec?.ephemeralContainers ?? [])];
+}
+
+export const IMAGE = "registry.example.com/shop/web:1.4";
+
+export function pod(name: string, container: object = {}, spec: object = {}): Manifest {
+  const containers = [{ name: "app", image: IMAGE, ...container }];
+  return { apiVersion: "v1", kind: "Pod", metadata: { name }, spec: { containers, ...spec } };
+}
+
+export function service(name: string, spec: object = {}): Manifest {
+  return {
+    apiVersion: "v1",
+    kind: "Service",
+    metadata: { name },
+    spec: { selector: { app: "web" }, ports: [{ port: 80 }], ...spec },
+  };
+}
+
+/** Creates a workload whose selector contains its name, as `kubectl create deployment` does. */
+export function workload(kind: "Deployment" | "StatefulSet", name: string, spec = {}, podSpec = {}): Manifest {
+  const labels = { app: name };
+  const template = { metadata: { labels }, spec: pod(name, {}, podSpec).spec };
+  return {
+    apiVersion: "apps/v1",
+    kind,
+    metadata: { name },
+    spec: { selector: { matchLabels: labels }, template, ...spec },
+  };
+}
+
+export function withMetadata(object: Manifest, metadata: object): Manifest {
+  return { ...object, metadata: { ...object.metadata, ...metadata } };
+}

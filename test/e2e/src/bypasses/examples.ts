@@ -1,0 +1,44 @@
+import { creates, deletes, PluginTester } from "@gatewright/testing";
+import { containers } from "./containers.ts";
+import type { Example } from "./example.ts";
+import { logic } from "./logic.ts";
+import { subresources } from "./subresources.ts";
+import { throws } from "./throws.ts";
+import { updates } from "./updates.ts";
+
+export const examples: readonly Example[] = [...updates, ...containers, ...subresources, ...throws, ...logic];
+
+export function getName(example: Example): string {
+  return example.define(true).definition.name;
+}
+
+/**
+ * Runs the author's suite with PluginTester, and returns the messages of its failed tests.
+ *
+ * @param namespace - the namespace of both test cases
+ */
+export async function runTester(example: Example, hasHole: boolean, namespace = "default"): Promise<string[]> {
+  const { allowed, denied, operation, patch } = example;
+  const build = operation === "DELETE" ? deletes : creates;
+  const request = build(denied, { namespace });
+  const tests: (() => Promise<void>)[] = [];
+  const { describe, it } = PluginTester;
+  PluginTester.describe = (_title, body) => body();
+  PluginTester.it = (_title, body) => tests.push(body);
+  try {
+    PluginTester.run(example.define(hasHole), {
+      allows: [build(allowed, { namespace })],
+      ...(patch ? { patches: [{ request, patch }] } : { denies: [{ request, message: /./ }] }),
+    });
+  } finally {
+    Object.assign(PluginTester, { describe, it });
+  }
+  const messages: string[] = [];
+  for (const test of tests) await test().catch((error: Error) => messages.push(error.message));
+  return messages;
+}
+
+/** Returns the commands in a message of PluginTester. */
+export function listCommands(message: string): string[] {
+  return message.match(/(?<=^ +)kubectl .*/gm) ?? [];
+}

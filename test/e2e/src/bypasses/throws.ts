@@ -1,0 +1,114 @@
+import { definePlugin, hasChanged, parseQuantity } from "@gatewright/core";
+import { type Example, IMAGE, listContainers, type Manifest, pod, withMetadata, workload } from "./example.ts";
+
+/** Returns an optional field. The plugin with the hole assumes that the field is there, as `field!` does. */
+function optional<T>(hasHole: boolean, field: T | null | undefined, fallback: NoInfer<T>): T {
+  return hasHole ? (field as T) : (field ?? fallback);
+}
+
+function secret(name: string, team: string): Manifest {
+  return { apiVersion: "v1", kind: "Secret", metadata: { name, labels: { team } }, data: { key: "dGVzdA==" } };
+}
+
+function role(name: string, verbs: string[]): Manifest {
+  const rules = [{ apiGroups: [""], resources: ["configmaps"], verbs }];
+  return { apiVersion: "rbac.authorization.k8s.io/v1", kind: "Role", metadata: { name }, rules };
+}
+
+function limited(name: string, cpu: string): Manifest {
+  return workload("Deployment", name, {}, { containers: [{ name, image: IMAGE, resources: { limits: { cpu } } }] });
+}
+
+/** Plugins that throw for an object that their author forgot. */
+export const throws: Example[] = [
+  {
+    hole: "an object has no labels",
+    report: "https://github.com/kubeslice/worker-operator/issues/78",
+    define: (hasHole) =>
+      definePlugin({
+        name: "reserved-team",
+        validate: {
+          on: { "v1/secrets": ["CREATE", "UPDATE"] },
+          handle({ object, oldObject }, { deny }) {
+            const team = optional(hasHole, object.metadata.labels, {})["team"];
+            if (team === "platform" && oldObject?.metadata.labels?.["team"] !== team) deny("this team is reserved");
+          },
+        },
+      }),
+    allowed: secret("shop-key", "shop"),
+    denied: secret("platform-key", "platform"),
+  },
+  {
+    hole: "a container has no securityContext",
+    define: (hasHole) =>
+      definePlugin({
+        name: "no-escalation",
+        validate: {
+          on: { "v1/pods": ["CREATE"], "v1/pods/ephemeralcontainers": ["UPDATE"] },
+          handle({ object }, { deny }) {
+            const canEscalate = listContainers(object.spec).some(
+              ({ securityContext }) => optional(hasHole, securityContext, {}).allowPrivilegeEscalation !== false,
+            );
+            if (canEscalate) deny("set allowPrivilegeEscalation to false");
+          },
+        },
+      }),
+    allowed: pod("confined", { securityContext: { allowPrivilegeEscalation: false } }),
+    denied: pod("sudo", { securityContext: { allowPrivilegeEscalation: true } }),
+  },
+  {
+    hole: "a container has no limits",
+    define: (hasHole) =>
+      definePlugin({
+        name: "max-cpu",
+        validate: {
+          on: { "apps/v1/deployments": ["CREATE", "UPDATE"] },
+          handle(request, { deny }) {
+            if (!hasChanged(request, ({ spec }) => spec?.template.spec)) return;
+            const limits = listContainers(request.object.spec?.template.spec).map(
+              ({ resources }) => parseQuantity(optional(hasHole, resources?.limits, {})["cpu"]) ?? Infinity,
+            );
+            if (limits.some((limit) => limit > 2)) deny("limit the CPU to 2 or less");
+          },
+        },
+      }),
+    allowed: limited("web", "500m"),
+    denied: limited("miner", "16"),
+  },
+  {
+    hole: "the rules of a Role are null",
+    report: "https://github.com/kyverno/policies/issues/1197",
+    define: (hasHole) =>
+      definePlugin({
+        name: "no-wildcard-verbs",
+        validate: {
+          on: { "rbac.authorization.k8s.io/v1/roles": ["CREATE", "UPDATE"] },
+          handle(request, { deny }) {
+            if (!hasChanged(request, ({ rules }) => rules)) return;
+            const rules = optional(hasHole, request.object.rules, []);
+            if (rules.some(({ verbs }) => verbs.includes("*"))) deny("list the verbs");
+          },
+        },
+      }),
+    allowed: role("reader", ["get", "list"]),
+    denied: role("owner", ["*"]),
+  },
+  {
+    hole: "a Pod has only a generateName when a mutator gets it",
+    report: "https://github.com/kyverno/kyverno/issues/13583",
+    define: (hasHole) =>
+      definePlugin({
+        name: "debug-deadline",
+        mutate: {
+          on: { "v1/pods": ["CREATE"] },
+          handle({ object: { metadata, spec } }) {
+            const name = optional(hasHole, metadata.name, metadata.generateName ?? "");
+            if (name.startsWith("debug-")) spec.activeDeadlineSeconds ??= 3600;
+          },
+        },
+      }),
+    allowed: withMetadata(pod("web"), { labels: { app: "web" } }),
+    denied: pod("debug-shell"),
+    patch: [{ op: "add", path: "/spec/activeDeadlineSeconds", value: 3600 }],
+  },
+];
