@@ -72,7 +72,7 @@ export const containers: Example[] = [
           // Ports are immutable, and ephemeral containers have none.
           on: { "v1/pods": ["CREATE"] },
           handle({ object: { spec } }, { deny }) {
-            const checked = listContainers(hasHole ? { ...spec, containers: spec.containers.slice(0, 1) } : spec);
+            const checked = listContainers(hasHole ? { ...spec, containers: spec.containers!.slice(0, 1) } : spec);
             if (checked.some(({ ports }) => ports?.some(({ hostPort }) => hostPort))) deny("use a Service");
           },
         },

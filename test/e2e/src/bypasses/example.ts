@@ -17,6 +17,8 @@ export interface Example {
   /** Returns whether a stored object breaks the rule. Absent for a plugin that throws, and for `DELETE`. */
   // oxlint-disable-next-line typescript/no-explicit-any -- a test reaches for the one field it is about
   isForbidden?(object: any): boolean;
+  /** For a plugin that throws: whether the repaired twin denies objects without the field. */
+  requiresField?: boolean;
   /** An object that shows the hole, if the tester is not expected to find one. */
   exploit?: Manifest;
 }
@@ -25,7 +27,7 @@ export type Manifest = KubernetesObject & { metadata: { name: string } } & Recor
 
 export type PodSpec = DeepReadonly<Kinds["v1/pods"]["spec"]>;
 
-export type Container = PodSpec["containers"][number];
+export type Container = NonNullable<PodSpec["containers"]>[number];
 
 /** Returns the operations of a plugin whose hole is a missing UPDATE. */
 export function getOperations(hasHole: boolean): readonly ("CREATE" | "UPDATE")[] {

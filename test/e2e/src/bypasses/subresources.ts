@@ -60,7 +60,7 @@ export const subresources: Example[] = [
           on: { "v1/pods": ["CREATE"], ...ifRepaired(hasHole, { "v1/pods/resize": ["UPDATE"] }) },
           handle({ object: { spec } }, { deny }) {
             // Ephemeral containers cannot have resources.
-            const limits = [...spec.containers, ...(spec.initContainers ?? [])].map(
+            const limits = [...spec.containers!, ...(spec.initContainers ?? [])].map(
               ({ resources }) => parseQuantity(resources?.limits?.["memory"]) ?? Infinity,
             );
             if (limits.some((limit) => limit > 2 ** 30)) deny("limit the memory to 1Gi or less");

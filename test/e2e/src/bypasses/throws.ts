@@ -55,6 +55,7 @@ export const throws: Example[] = [
       }),
     allowed: pod("confined", { securityContext: { allowPrivilegeEscalation: false } }),
     denied: pod("sudo", { securityContext: { allowPrivilegeEscalation: true } }),
+    requiresField: true,
   },
   {
     hole: "a container has no limits",
@@ -74,6 +75,7 @@ export const throws: Example[] = [
       }),
     allowed: limited("web", "500m"),
     denied: limited("miner", "16"),
+    requiresField: true,
   },
   {
     hole: "the rules of a Role are null",
@@ -86,7 +88,7 @@ export const throws: Example[] = [
           handle(request, { deny }) {
             if (!hasChanged(request, ({ rules }) => rules)) return;
             const rules = optional(hasHole, request.object.rules, []);
-            if (rules.some(({ verbs }) => verbs.includes("*"))) deny("list the verbs");
+            if (rules.some(({ verbs }) => verbs!.includes("*"))) deny("list the verbs");
           },
         },
       }),

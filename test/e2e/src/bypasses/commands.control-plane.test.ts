@@ -1,0 +1,154 @@
+import { execFile } from "node:child_process";
+import { delimiter, dirname } from "node:path";
+import { createServer, type Server } from "@gatewright/core";
+import { connectCluster } from "@gatewright/kubernetes";
+import { creates } from "@gatewright/testing";
+import { findControlPlane, type RegisteredWebhooks, registerServer } from "@gatewright/testing/control-plane";
+import { expect } from "chai";
+import { after, before, describe, it } from "mocha";
+import { type Cluster, createNamespace, sharedCluster } from "../shared-control-plane.ts";
+import { developmentTls } from "../test-fixture.ts";
+import type { Example, Manifest } from "./example.ts";
+import { examples, getName, listCommands, runTester } from "./examples.ts";
+import { throws } from "./throws.ts";
+
+/** A plugin with or without its hole. Its webhook reviews only this namespace. */
+interface Twin {
+  namespace: string;
+  webhook: string;
+}
+
+describe("the commands that PluginTester prints", () => {
+  const twins = new Map<string, Twin>();
+  let cluster: Cluster;
+  let env: NodeJS.ProcessEnv;
+  let server: Server | undefined;
+  let registration: RegisteredWebhooks | undefined;
+
+  const getWebhook = (example: Example, hasHole: boolean) =>
+    `${getName(example)}.${hasHole ? "hole" : "repaired"}.example.com`;
+  const getTwin = (example: Example, hasHole: boolean) => twins.get(getWebhook(example, hasHole)) as Twin;
+
+  before("serve each twin in its own namespace", async () => {
+    cluster = await sharedCluster();
+    const { kubeconfig } = cluster.plane;
+    const { kubectl } = await findControlPlane();
+    env = { ...process.env, KUBECONFIG: kubeconfig, PATH: `${dirname(kubectl)}${delimiter}${process.env["PATH"]}` };
+    const webhooks = await Promise.all(
+      examples.flatMap((example) =>
+        [true, false].map(async (hasHole) => {
+          const [webhook, namespace] = [getWebhook(example, hasHole), await createNamespace(cluster.plane)];
+          twins.set(webhook, { webhook, namespace });
+          const namespaceSelector = { matchLabels: { "kubernetes.io/metadata.name": namespace } };
+          return [webhook, { plugins: [example.define(hasHole)()], namespaceSelector }] as const;
+        }),
+      ),
+    );
+    server = await createServer({
+      port: 0,
+      log: "silent",
+      tls: developmentTls(cluster),
+      shutdown: { gracePeriodSeconds: 0 },
+      cluster: () => connectCluster({ kubeconfig }),
+      webhooks: Object.fromEntries(webhooks),
+    });
+    registration = await registerServer(cluster.plane, server);
+  });
+
+  after(async () => {
+    await registration?.unregister();
+    await server?.close();
+  });
+
+  function getPath(object: Manifest, { namespace }: Twin): string {
+    const { group, version, resource } = creates(object).resource;
+    return `${group ? `/apis/${group}` : "/api"}/${version}/namespaces/${namespace}/${resource}`;
+  }
+
+  async function create(object: Manifest, twin: Twin): Promise<void> {
+    const { status, text } = await cluster.plane.request(getPath(object, twin), { body: object });
+    expect(status, text).to.equal(201);
+  }
+
+  /** Checks that the author's cases hold in a real cluster. Stores only the Pod that must not be deleted. */
+  async function checkCases({ allowed, denied, operation, patch }: Example, twin: Twin): Promise<void> {
+    const path = getPath(denied, twin);
+    const send = async (object: Manifest) => {
+      if (operation !== "DELETE") return cluster.plane.request(`${path}?dryRun=All`, { body: object });
+      await create(object, twin);
+      return cluster.plane.request(`${path}/${object.metadata.name}`, { method: "DELETE" });
+    };
+    const [first, second] = [await send(allowed), await send(denied)];
+    expect(first.status, first.text).to.be.below(300);
+    if (patch === undefined) expect(second.body.message).to.include(`"${twin.webhook}" denied the request`);
+    for (const { path: pointer, value } of patch ?? []) {
+      expect(second.body).to.have.nested.property(pointer.slice(1).replaceAll("/", "."), value);
+    }
+  }
+
+  async function isBroken({ denied, operation, isForbidden }: Example, twin: Twin): Promise<boolean> {
+    const items: Manifest[] = (await cluster.plane.request(getPath(denied, twin))).body.items;
+    if (operation === "DELETE") return !items.some(({ metadata }) => metadata.name === denied.metadata.name);
+    return items.some((item) => isForbidden?.(item));
+  }
+
+  /** Follows the message for the plugin with the hole, in the namespace of a twin. Returns the commands' errors. */
+  async function follow(example: Example, twin: Twin): Promise<string[]> {
+    const { allowed } = example;
+    const message = (await runTester(example, true, twin.namespace)).join("\n");
+    expect(listCommands(message), message).to.have.lengthOf.at.least(1);
+    await checkCases(example, twin);
+    if (message.includes(`the allowed ${allowed.kind} "${allowed.metadata.name}"`)) await create(allowed, twin);
+    expect(await isBroken(example, twin), "before the commands").to.equal(false);
+    const errors: string[] = [];
+    for (const command of listCommands(message)) {
+      const error = await new Promise<Error | null>((resolve) => execFile("bash", ["-c", command], { env }, resolve));
+      errors.push(error?.message ?? "");
+    }
+    return errors;
+  }
+
+  for (const example of examples) {
+    const { exploit, hole } = example;
+    const twin = (hasHole: boolean) => getTwin(example, hasHole);
+    describe(`${getName(example)}: ${hole}`, () => {
+      if (exploit !== undefined) {
+        it("has a real hole, which the repaired plugin closes", async () => {
+          for (const hasHole of [true, false]) {
+            await checkCases(example, twin(hasHole));
+            const { status, text } = await cluster.plane.request(getPath(exploit, twin(hasHole)), { body: exploit });
+            expect(status, text).to.equal(hasHole ? 201 : 403);
+            expect(await isBroken(example, twin(hasHole))).to.equal(hasHole);
+          }
+        });
+      } else if (throws.includes(example)) {
+        it("fail with the error of the plugin", async () => {
+          for (const error of await follow(example, twin(true))) {
+            expect(error).to.include(`failed calling webhook "${twin(true).webhook}"`);
+            expect(error).to.include(`plugin "${getName(example)}"`);
+          }
+        });
+
+        it("get an answer from the repaired plugin", async () => {
+          for (const error of await follow(example, twin(false))) {
+            // A plugin that requires the missing field denies the object.
+            if (example.requiresField) expect(error).to.include(`"${twin(false).webhook}" denied the request`);
+            else expect(error).to.equal("");
+          }
+        });
+      } else {
+        it("reach the forbidden state", async () => {
+          for (const error of await follow(example, twin(true))) expect(error).to.equal("");
+          expect(await isBroken(example, twin(true))).to.equal(true);
+        });
+
+        it("are denied by the repaired plugin", async () => {
+          for (const error of await follow(example, twin(false))) {
+            expect(error).to.include(`"${twin(false).webhook}" denied the request`);
+          }
+          expect(await isBroken(example, twin(false))).to.equal(false);
+        });
+      }
+    });
+  }
+});
