@@ -8,7 +8,7 @@ import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import { type Cluster, createNamespace, sharedCluster } from "../shared-control-plane.ts";
 import { developmentTls } from "../test-fixture.ts";
-import type { Example, Manifest } from "./example.ts";
+import { type Example, type Manifest, withMetadata } from "./example.ts";
 import { examples, getName, listCommands, runTester } from "./examples.ts";
 import { throws } from "./throws.ts";
 
@@ -70,13 +70,14 @@ describe("the commands that PluginTester prints", () => {
     expect(status, text).to.equal(201);
   }
 
-  /** Checks that the author's cases hold in a real cluster. Stores only the Pod that must not be deleted. */
+  /** Checks that the author's cases hold in a real cluster. A Pod that must not be deleted stays, under another name. */
   async function checkCases({ allowed, denied, operation, patch }: Example, twin: Twin): Promise<void> {
     const path = getPath(denied, twin);
     const send = async (object: Manifest) => {
       if (operation !== "DELETE") return cluster.plane.request(`${path}?dryRun=All`, { body: object });
-      await create(object, twin);
-      return cluster.plane.request(`${path}/${object.metadata.name}`, { method: "DELETE" });
+      const name = `${object.metadata.name}-case`;
+      await create(withMetadata(object, { name }), twin);
+      return cluster.plane.request(`${path}/${name}`, { method: "DELETE" });
     };
     const [first, second] = [await send(allowed), await send(denied)];
     expect(first.status, first.text).to.be.below(300);
@@ -99,7 +100,8 @@ describe("the commands that PluginTester prints", () => {
     expect(listCommands(message), message).to.have.lengthOf.at.least(1);
     await checkCases(example, twin);
     if (message.includes(`the allowed ${allowed.kind} "${allowed.metadata.name}"`)) await create(allowed, twin);
-    expect(await isBroken(example, twin), "before the commands").to.equal(false);
+    // For a DELETE, the first command creates the Pod.
+    if (example.operation !== "DELETE") expect(await isBroken(example, twin), "before the commands").to.equal(false);
     const errors: string[] = [];
     for (const command of listCommands(message)) {
       const error = await new Promise<Error | null>((resolve) => execFile("bash", ["-c", command], { env }, resolve));
@@ -125,7 +127,7 @@ describe("the commands that PluginTester prints", () => {
         it("fail with the error of the plugin", async () => {
           for (const error of await follow(example, twin(true))) {
             expect(error).to.include(`failed calling webhook "${twin(true).webhook}"`);
-            expect(error).to.include(`plugin "${getName(example)}"`);
+            expect(error.replaceAll("\\", "")).to.include(`plugin "${getName(example)}" failed`);
           }
         });
 
@@ -143,9 +145,9 @@ describe("the commands that PluginTester prints", () => {
         });
 
         it("are denied by the repaired plugin", async () => {
-          for (const error of await follow(example, twin(false))) {
-            expect(error).to.include(`"${twin(false).webhook}" denied the request`);
-          }
+          const errors = await follow(example, twin(false));
+          expect(errors.pop()).to.include(`"${twin(false).webhook}" denied the request`);
+          for (const error of errors) expect(error).to.equal("");
           expect(await isBroken(example, twin(false))).to.equal(false);
         });
       }
