@@ -85,7 +85,9 @@ export async function findPositions(trial: Trial, { written }: Start, denied: Ad
       );
       // If each order is allowed, the rule can be "one of the elements must…".
       const isAboutElement =
-        tried.some(({ result }) => isDenied(result)) || namesElement(denial, [...path, index], element, model);
+        tried.some(({ result }) => isDenied(result)) ||
+        namesElement(denial, [...path, index], element, model) ||
+        differsInSecurity(element, model);
       if (open === undefined || !isAboutElement) continue;
       findings.push({
         key,
@@ -150,4 +152,10 @@ function namesElement({ status }: AdmissionResult, path: Path, element: unknown,
     ({ field = "", message = "" }) =>
       field.startsWith(formatPath(path)) || values.some((value) => message.includes(value)),
   );
+}
+
+/** Returns whether containers differ only in their `securityContext`. One confined container does not confine the others. */
+function differsInSecurity(element: unknown, model: unknown): boolean {
+  const changes = listChanges(model, element);
+  return changes.length > 0 && changes.every(({ path }) => path[0] === "securityContext");
 }
