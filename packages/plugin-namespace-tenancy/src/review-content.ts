@@ -73,21 +73,24 @@ function findBindingProblems(
   clusterRoles: Config["clusterRoles"],
 ): Problem[] {
   const problems: Problem[] = [];
-  const say = (text: string, field: string) =>
+  const addProblem = (text: string, field: string) =>
     problems.push({ message: `RoleBindings in namespace ${quoteName(namespace)} ${text}`, field });
   const had = (before?.subjects ?? []).map(toName);
   const added = subjects.map(toName).filter((name) => !had.includes(name));
   const tenants = [...owners, ...members];
   const foreign = added.filter((subject) => !tenants.includes(subject) && !isAccountsOf(subject, namespace));
   if (subjects.length > 100 && added.length > 0) {
-    say(`may have at most 100 subjects, not ${subjects.length}`, "subjects");
+    addProblem(`may have at most 100 subjects, not ${subjects.length}`, "subjects");
   } else if (foreign.length > 0) {
-    say(`may list only its owners, its members and its own service accounts, not ${formatNames(foreign)}`, "subjects");
+    addProblem(
+      `may list only its owners, its members and its own service accounts, not ${formatNames(foreign)}`,
+      "subjects",
+    );
   }
   const { kind, name = "" } = roleRef ?? {};
-  const given = [clusterRoles.owners, clusterRoles.members, ...clusterRoles.grantable];
-  if (kind !== "Role" && !given.includes(name) && (!before || added.length > 0)) {
-    say(`may not give ClusterRole ${formatNames([name])}`, "roleRef.name");
+  const grantable = [clusterRoles.owners, clusterRoles.members, ...clusterRoles.grantable];
+  if (kind !== "Role" && !grantable.includes(name) && (!before || added.length > 0)) {
+    addProblem(`may not give ClusterRole ${formatNames([name])}`, "roleRef.name");
   }
   return problems;
 }

@@ -7,6 +7,6 @@ export function rotateCaQuickly(
   service: { name: string; namespace: string },
 ): Promise<void> {
   const secret = { name: `${service.name}-tls`, namespace: service.namespace };
-  const options = { say() {}, timeoutSeconds: 60, settleMs: 15_000 };
+  const options = { showProgress() {}, timeoutSeconds: 60, settleMs: 15_000 };
   return rotateCa(connection, { secret, service, hosts: [] }, options);
 }

@@ -110,7 +110,7 @@ async function runRounds(
   const scanOptions = {
     webhooks,
     signal,
-    say() {},
+    showProgress() {},
     configurations: webhookConfigurations(endpoints, settings),
     isSelected,
   };

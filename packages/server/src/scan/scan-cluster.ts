@@ -91,7 +91,7 @@ export interface ScanOptions {
   readonly configurations: readonly KubernetesObject[];
   /** Scans only this namespace. @default all namespaces, and cluster-scoped objects */
   readonly namespace?: string | undefined;
-  readonly say: (line: string) => void;
+  readonly showProgress: (line: string) => void;
   /** For the log lines of plugins. @default none */
   readonly log?: Logger;
   /** Returns whether to scan a resource, such as `v1/pods`. @default all resources that the plugins review */
@@ -129,7 +129,7 @@ export async function scanObjects(
   const { selected, pluginsWithController } = await selectWebhooks(webhooks);
   const rules = Object.keys(selected).length === 0 ? [] : creationRules(await describeServer({ webhooks: selected }));
   const list = (resource: string, within?: string) => {
-    options.say(`reading ${resource}`);
+    options.showProgress(`reading ${resource}`);
     return listInPages(connection, resource, { namespace: within, signal });
   };
   const unlisted = new Map<string, UnlistedResource>();
@@ -210,7 +210,7 @@ interface ObjectsToCheck extends ScanOptions, Pick<RequestReviewOptions, "object
 }
 
 async function checkObjects(options: ObjectsToCheck): Promise<void> {
-  const { configurations, namespace, say, username, resources, read, onReview } = options;
+  const { configurations, namespace, showProgress, username, resources, read, onReview } = options;
   const hooks = parseHooks(configurations.map((object) => ({ object })));
   const reviewers = [...options.pipeline.reviewers.values()];
   const review = createRequestReview({ ...options, reviewers, hooks });
@@ -231,7 +231,7 @@ async function checkObjects(options: ObjectsToCheck): Promise<void> {
     let count = 0;
     for await (const object of read(resource, namespace)) {
       options.signal?.throwIfAborted();
-      if (++count % 1000 === 0) say(`checked ${count} ${resource}`);
+      if (++count % 1000 === 0) showProgress(`checked ${count} ${resource}`);
       if (object.metadata?.deletionTimestamp === undefined) yield object;
     }
   };
@@ -301,12 +301,12 @@ function readOnly(connection: ClusterConnection): ClusterConnection {
 }
 
 /** Waits until the plugins have filled their caches. Otherwise, they would call the API server for each object. */
-async function untilReady(pipeline: Pipeline, { say, signal }: ScanOptions): Promise<void> {
+async function untilReady(pipeline: Pipeline, { showProgress, signal }: ScanOptions): Promise<void> {
   const until = performance.now() + READY_TIMEOUT_MS;
   for (;;) {
     const unready = await pipeline.unready();
     if (unready.length === 0 || performance.now() > until) return;
-    say(`waiting for ${unready.join(", ")}`);
+    showProgress(`waiting for ${unready.join(", ")}`);
     await delay(50, undefined, { signal });
   }
 }

@@ -75,8 +75,8 @@ export function createSubjects(
     const { resource, isNamespaced } = findResource(object);
     const { namespace: _, ...metadata } = object.metadata ?? {};
     const namespace = object.metadata?.namespace ?? options.namespace;
-    const placed = { ...object, metadata: isNamespaced ? { ...metadata, namespace } : metadata };
-    return { object: placed, resource };
+    const namespaced = { ...object, metadata: isNamespaced ? { ...metadata, namespace } : metadata };
+    return { object: namespaced, resource };
   };
   /**
    * Adds the default namespace and the default values to an object, as the API server does before it stores the object.

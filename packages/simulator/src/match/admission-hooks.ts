@@ -38,7 +38,7 @@ export interface AdmissionHook {
   readonly name: string;
   /** JSON pointer to the webhook, or to the policy's spec, within the object. */
   readonly pointer: string;
-  readonly placed: SourceObject;
+  readonly sourceObject: SourceObject;
   /** Fields of the webhook or of the policy's spec, as written in the object. */
   readonly fields: Readonly<Record<string, unknown>>;
   readonly annotations: Readonly<Record<string, string>>;
@@ -63,18 +63,18 @@ const REACHABILITY_WEBHOOK = "reachable.gatewright.dev";
  * webhooks are first. Configurations of the same kind are sorted by name, as in the API server.
  */
 export function parseHooks(objects: readonly SourceObject[]): AdmissionHook[] {
-  const hooks = objects.flatMap((placed): AdmissionHook[] => {
-    const kind = asString(getPath(placed.object, "kind"));
-    const group = (asString(getPath(placed.object, "apiVersion")) ?? "").split("/")[0];
+  const hooks = objects.flatMap((sourceObject): AdmissionHook[] => {
+    const kind = asString(getPath(sourceObject.object, "kind"));
+    const group = (asString(getPath(sourceObject.object, "apiVersion")) ?? "").split("/")[0];
     if (group !== "admissionregistration.k8s.io") return [];
     if (kind === "ValidatingAdmissionPolicy") {
-      return [parseHook(placed, kind, asObject(getPath(placed.object, "spec")), "/spec")];
+      return [parseHook(sourceObject, kind, asObject(getPath(sourceObject.object, "spec")), "/spec")];
     }
     if (kind !== "MutatingWebhookConfiguration" && kind !== "ValidatingWebhookConfiguration") {
       return [];
     }
-    return asArray(getPath(placed.object, "webhooks")).flatMap((webhook, index) =>
-      isRecord(webhook) ? [parseHook(placed, kind, webhook, `/webhooks/${index}`)] : [],
+    return asArray(getPath(sourceObject.object, "webhooks")).flatMap((webhook, index) =>
+      isRecord(webhook) ? [parseHook(sourceObject, kind, webhook, `/webhooks/${index}`)] : [],
     );
   });
   // The sort is stable, so the webhooks of one configuration stay in their order.
@@ -90,12 +90,12 @@ function order(a: string, b: string): number {
 
 /** Parses a webhook, or the `spec` of a ValidatingAdmissionPolicy. */
 function parseHook(
-  placed: SourceObject,
+  sourceObject: SourceObject,
   kind: HookKind,
   fields: AdmissionHook["fields"],
   pointer: string,
 ): AdmissionHook {
-  const metadata = asObject(getPath(placed.object, "metadata"));
+  const metadata = asObject(getPath(sourceObject.object, "metadata"));
   const configuration = asString(metadata["name"]) ?? "";
   const isPolicy = kind === "ValidatingAdmissionPolicy";
   const constraints = isPolicy ? asObject(fields["matchConstraints"]) : fields;
@@ -103,7 +103,7 @@ function parseHook(
     kind,
     configuration,
     pointer,
-    placed,
+    sourceObject,
     fields,
     name: isPolicy ? configuration : (asString(fields["name"]) ?? ""),
     annotations: getLabels(metadata["annotations"]),

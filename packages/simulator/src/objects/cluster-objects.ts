@@ -9,7 +9,7 @@ export interface NamedObject {
   readonly kind: string;
   readonly namespace: string;
   readonly name: string;
-  readonly placed: SourceObject;
+  readonly sourceObject: SourceObject;
   readonly object: Readonly<Record<string, unknown>>;
 }
 
@@ -35,12 +35,12 @@ export function indexClusterObjects({
   readonly objects: readonly SourceObject[];
   readonly complete: boolean;
 }): ClusterObjects {
-  const named = objects.flatMap((placed): NamedObject[] => {
-    const object = asObject(placed.object);
+  const named = objects.flatMap((sourceObject): NamedObject[] => {
+    const object = asObject(sourceObject.object);
     const [kind, name] = [asString(object["kind"]), asString(getPath(object, "metadata", "name"))];
     if (kind === undefined || name === undefined) return [];
     const namespace = asString(getPath(object, "metadata", "namespace")) ?? "";
-    return [{ kind, namespace, name, placed, object }];
+    return [{ kind, namespace, name, sourceObject, object }];
   });
   const byKind = Map.groupBy(named, ({ kind }) => kind);
   const byName = new Map(named.map((item) => [`${item.kind} ${item.namespace}/${item.name}`, item]));

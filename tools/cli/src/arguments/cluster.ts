@@ -77,13 +77,13 @@ export async function openCluster(
 export function withCluster<T>(
   terminal: Terminal,
   options: ClusterOptions,
-  work: (connection: ClusterConnection, say: Print) => Promise<T>,
+  work: (connection: ClusterConnection, showProgress: Print) => Promise<T>,
 ): Promise<T> {
-  return withProgress(terminal, "connecting", async (say) => {
+  return withProgress(terminal, "connecting", async (showProgress) => {
     const connection = await openCluster(terminal, options);
     try {
-      say(`connected to ${connection.url}`);
-      return await work(connection, say);
+      showProgress(`connected to ${connection.url}`);
+      return await work(connection, showProgress);
     } finally {
       await connection.close();
     }

@@ -31,9 +31,9 @@ export function rotateCommand(terminal: Terminal): Command {
 async function run(terminal: Terminal, options: Options): Promise<void> {
   const names = await certificateNames(terminal, options);
   const { rotateCa } = await import("./rotate.ts");
-  await withCluster(terminal, options, async (connection, say) => {
+  await withCluster(terminal, options, async (connection, showProgress) => {
     const selected = selectCertificate(options, names);
-    await rotateCa(connection, selected, { say, timeoutSeconds: options.timeout });
+    await rotateCa(connection, selected, { showProgress, timeoutSeconds: options.timeout });
   });
   terminal.stderr.write("the CA and the certificate were replaced\n");
 }

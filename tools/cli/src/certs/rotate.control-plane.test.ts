@@ -95,7 +95,7 @@ describe("gatewright certs rotate, with a real API server", () => {
     const rotation = rotateCa(
       connection,
       { secret: certificate, service, hosts: [] },
-      { say: (what) => said.push(what), timeoutSeconds: 60, settleMs: 2_000 },
+      { showProgress: (what) => said.push(what), timeoutSeconds: 60, settleMs: 2_000 },
     );
     await waitUntil(() => said.some((what) => what.includes("webhook a.example.com")), {
       what: "the command to wait",

@@ -26,7 +26,7 @@ import type { NamedCertificate } from "./select-certificate.ts";
 const POLL_MS = 1_000;
 
 export interface RotateOptions {
-  readonly say: Print;
+  readonly showProgress: Print;
   /** Maximum time until every `caBundle` has the new CA. */
   readonly timeoutSeconds: number;
   /** Time until all API servers and replicas use a change. @default 60000 */
@@ -42,7 +42,7 @@ export interface RotateOptions {
 export async function rotateCa(
   connection: ClusterConnection,
   { secret, service, hosts }: NamedCertificate,
-  { say, timeoutSeconds, settleMs = 60_000 }: RotateOptions,
+  { showProgress, timeoutSeconds, settleMs = 60_000 }: RotateOptions,
 ): Promise<void> {
   const ca = await createCa();
   const before = await changeSecret(connection, secret, (data) => ({
@@ -68,17 +68,17 @@ export async function rotateCa(
       const message = `the CA was not replaced, because the caBundle of ${missing.where} does not have the new CA after ${timeoutSeconds} s\nif the server does not register its webhooks itself, run gatewright register while this command waits`;
       throw new CommandError(message, exitCodes.refused);
     }
-    say(`waiting until the caBundle of ${missing.where} has the new CA`);
+    showProgress(`waiting until the caBundle of ${missing.where} has the new CA`);
     await delay(POLL_MS);
   }
-  say("waiting until all API servers trust the new CA");
+  showProgress("waiting until all API servers trust the new CA");
   await delay(settleMs);
   await changeSecret(connection, secret, (data) => ({
     ...data,
     ...issued,
     "ca.crt": joinCas(data["ca.crt"], ca.cert),
   }));
-  say("waiting until all replicas use the new certificate");
+  showProgress("waiting until all replicas use the new certificate");
   await delay(settleMs);
   await changeSecret(connection, secret, (data) =>
     // Otherwise, another call of this command has replaced the CA again.

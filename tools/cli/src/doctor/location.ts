@@ -8,7 +8,7 @@ import type { AdmissionHook, SourceObject } from "@gatewright/simulator";
  */
 export function getLocation(hook: AdmissionHook, below = ""): Location {
   const pointer = below.startsWith(hook.pointer) ? below : `${hook.pointer}${below}`;
-  return createLocation(hook.placed, `${hook.kind}/${hook.configuration}`, pointer, hook);
+  return createLocation(hook.sourceObject, `${hook.kind}/${hook.configuration}`, pointer, hook);
 }
 
 export function createLocation(

@@ -17,7 +17,7 @@ async function read(objects: readonly unknown[], around?: (cluster: ClusterConne
   }
 }
 
-describe("readCluster(connection, say)", () => {
+describe("readCluster(connection, showProgress)", () => {
   it("returns a note for each resource that the user may not read, and skips its checks", async () => {
     const objects = [...Object.values(server()), validating(webhook())];
     const refused = "v1/services policy/v1/poddisruptionbudgets v1/limitranges".split(" ");

@@ -48,7 +48,7 @@ export interface DoctorInput {
  *
  * @throws ClusterError if the webhook configurations cannot be read
  */
-export async function readCluster(connection: ClusterConnection, say: Print): Promise<DoctorInput> {
+export async function readCluster(connection: ClusterConnection, showProgress: Print): Promise<DoctorInput> {
   const notes: string[] = [];
   const unread = new Set<string>();
   const objects: SourceObject[] = [];
@@ -65,12 +65,14 @@ export async function readCluster(connection: ClusterConnection, say: Print): Pr
       notes.push(`cannot read ${resource}, so they were not checked: ${why}`);
     }
   };
-  say("reading webhook configurations");
+  showProgress("reading webhook configurations");
   await Promise.all(needed.map((resource) => list(resource)));
   await Promise.all(Object.entries(welcome).map(([kind, resource]) => tryList(kind, resource)));
   const webhooks = parseHooks(objects).filter(isWebhook);
   const namespaces = new Set(webhooks.flatMap(({ client }) => client.service?.namespace ?? []));
-  say(`reading the webhook servers in ${namespaces.size} ${namespaces.size === 1 ? "namespace" : "namespaces"}`);
+  showProgress(
+    `reading the webhook servers in ${namespaces.size} ${namespaces.size === 1 ? "namespace" : "namespaces"}`,
+  );
   for (const namespace of namespaces) {
     await Promise.all(Object.entries(ofServers).map(([kind, resource]) => tryList(kind, resource, namespace)));
   }

@@ -60,7 +60,7 @@ describe("a server with a conversion, on a real API server", () => {
   const rotate = (settleMs: number, timeoutSeconds = 30) => {
     const names = { secret: { name: "gatewright-tls", namespace: "default" }, hosts: ["127.0.0.1"] };
     const service = { name: "gatewright", namespace: "default" };
-    return rotateCa(admin, { ...names, service }, { say() {}, timeoutSeconds, settleMs });
+    return rotateCa(admin, { ...names, service }, { showProgress() {}, timeoutSeconds, settleMs });
   };
 
   before(async () => {
@@ -189,7 +189,7 @@ describe("a server with a conversion, on a real API server", () => {
       const settings = registrationSettings({ url: "https://127.0.0.1:9", name: namespace }, { namespace });
       const ca = { kind: "secret", name: "gatewright-tls" } as const;
       const plan = { settings, endpoints: [], conversions: server.conversions, port: 9, ca };
-      return register(admin, plan, { timeoutSeconds: undefined, say() {} });
+      return register(admin, plan, { timeoutSeconds: undefined, showProgress() {} });
     };
     await patchCrd({ metadata: { annotations: { "gatewright.dev/installation": "other/gatewright" } } });
     expect(String(await run("default").catch((error: unknown) => error))).to.contain("other/gatewright converts");

@@ -43,14 +43,14 @@ webhooks:
 
   it("uses the namespace of --namespace if the file has none", async () => {
     const text = await readFile(join(folder.path(), "gatewright.yaml"), "utf8");
-    await folder.write("placed.yaml", text.replace("{}", "{ namespace: named }"));
+    await folder.write("named.yaml", text.replace("{}", "{ namespace: named }"));
     const namespaceOf = async (config: string) => {
       const args = ["-c", config, "-n", "shop", "--ca-file", "ca.crt", "-o", "json"];
       const { items } = JSON.parse((await run(...args)).out);
       return items[0].webhooks[0].clientConfig.service.namespace as string;
     };
     expect(await namespaceOf("gatewright.yaml")).to.equal("shop");
-    expect(await namespaceOf("placed.yaml")).to.equal("named");
+    expect(await namespaceOf("named.yaml")).to.equal("named");
   });
 
   it("rejects a CA file with a private key, or without a CA certificate", async () => {

@@ -85,8 +85,8 @@ async function registerWebhooks(terminal: Terminal, options: Options): Promise<v
     return show(terminal, options.output, items);
   }
   const timeoutSeconds = options.wait ? options.timeout : undefined;
-  const { registered, reason } = await withCluster(terminal, options, async (connection, say) => {
-    const registered = await register(connection, plan, { timeoutSeconds, say });
+  const { registered, reason } = await withCluster(terminal, options, async (connection, showProgress) => {
+    const registered = await register(connection, plan, { timeoutSeconds, showProgress });
     const { endpoints, settings } = plan;
     const reason = options.wait ? await findReachabilityError(connection, settings, endpoints) : undefined;
     return { registered, reason };

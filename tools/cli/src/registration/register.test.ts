@@ -55,7 +55,7 @@ describe("registration of the webhooks", () => {
     const config = await folder.write("gatewright.yaml", text);
     return planRegistration(createTestTerminal(), config, undefined);
   };
-  const options = { timeoutSeconds: 5, say() {}, everyMs: 5 };
+  const options = { timeoutSeconds: 5, showProgress() {}, everyMs: 5 };
   const found = (connection: ClusterConnection) => connection.get(CONFIGURATIONS.validate, "gatewright");
   const refusal = (promise: Promise<unknown>) =>
     promise.then(

@@ -43,7 +43,7 @@ import { DEFAULT_NAMESPACE, DEFAULT_PORT } from "../arguments/cluster.ts";
  */
 export interface RegisterOptions {
   readonly timeoutSeconds: number | undefined;
-  readonly say: Print;
+  readonly showProgress: Print;
   /** Interval between checks of the Deployment, in milliseconds. @default 1000 */
   readonly everyMs?: number;
 }
@@ -58,11 +58,11 @@ export interface RegisterOptions {
 export async function register(
   connection: ClusterConnection,
   plan: RegistrationPlan,
-  { timeoutSeconds, say, everyMs }: RegisterOptions,
+  { timeoutSeconds, showProgress, everyMs }: RegisterOptions,
 ): Promise<WebhookConfiguration[]> {
   const { name, installation } = plan.settings;
   if (timeoutSeconds !== undefined) {
-    await awaitRollout(connection, plan.settings, timeoutSeconds, say, everyMs);
+    await awaitRollout(connection, plan.settings, timeoutSeconds, showProgress, everyMs);
   }
   const { settings, port } = plan;
   const scope = { namespace: settings.namespace };
@@ -86,7 +86,7 @@ export async function register(
   const options = { ...plan.settings, caBundle, ownerReferences: [owner] };
   const desired = webhookConfigurations(plan.endpoints, options);
   const crds = await readCrds(connection, plan);
-  say(`registering ${name}`);
+  showProgress(`registering ${name}`);
   // Admission webhooks can need the conversions.
   for (const [endpoint, crd] of crds) await writeConversion(connection, crd, endpoint, options);
   // After `gatewright unregister`, the server does not register its webhooks before this call.
@@ -232,7 +232,7 @@ async function awaitRollout(
   connection: Pick<ClusterConnection, "get">,
   settings: RegistrationSettings,
   timeoutSeconds: number,
-  say: Print,
+  showProgress: Print,
   everyMs: number = EVERY_MS,
 ): Promise<void> {
   const { deployment, namespace } = settings;
@@ -250,7 +250,7 @@ async function awaitRollout(
       const message = `not registered after ${timeoutSeconds} s: ${rollout.reason}\nfor the cause, run gatewright status --namespace ${namespace} --name ${deployment}`;
       throw new CommandError(message, exitCodes.refused);
     }
-    say(rollout.reason);
+    showProgress(rollout.reason);
     await delay(everyMs);
   }
 }

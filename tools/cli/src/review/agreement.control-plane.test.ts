@@ -92,7 +92,7 @@ describe("gatewright review, compared with a real API server", () => {
         const received = JSON.stringify(await recorder.receive(object), (key, value) =>
           key === "managedFields" ? undefined : value,
         );
-        const placed = { ...object, metadata: { ...object.metadata, namespace: "default" } };
+        const namespaced = { ...object, metadata: { ...object.metadata, namespace: "default" } };
         const expected = JSON.parse(received.replaceAll(/kube-api-access-\w+/g, "kube-api-access-x7k2p"));
         const found = applyDefaults(isNamespaced(object) ? placed : object);
         for (const difference of jsonPatch.compare(found, expected)) {
@@ -126,18 +126,18 @@ describe("gatewright review, compared with a real API server", () => {
       [user("bob"), [...some, ...tenantObjects]],
       [administrator, [...some, ...tenantObjects]],
     ] as const) {
-      const placed = objects.map((object) =>
+      const namespaced = objects.map((object) =>
         isNamespaced(object) ? { ...object, metadata: { ...object.metadata, namespace } } : object,
       );
       const reviewed = await reviewObjects({
         config: await config,
         given,
-        objects: placed.map((object) => ({ object })),
+        objects: namespaced.map((object) => ({ object })),
         userInfo,
         namespace,
-        say() {},
+        showProgress() {},
       });
-      for (const [index, object] of placed.entries()) {
+      for (const [index, object] of namespaced.entries()) {
         const applied = await reviewPlane.apply(object, { userInfo, dryRun: true });
         // `review` does not validate objects as the API server does before it calls validating webhooks.
         if (applied.answer.status === 422) continue;

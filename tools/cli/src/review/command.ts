@@ -118,12 +118,12 @@ async function run(terminal: Terminal, files: readonly string[], options: Option
   }
   if (snapshot !== undefined) {
     const { createSnapshot } = await import("./snapshot.ts");
-    const text = await withCluster(terminal, options, (connection, say) =>
-      createSnapshot(connection, config.options.webhooks, say),
+    const text = await withCluster(terminal, options, (connection, showProgress) =>
+      createSnapshot(connection, config.options.webhooks, showProgress),
     );
     return writeFiles(terminal, dirname(snapshot), new Map([[basename(snapshot), text]]));
   }
-  const report = await withProgress(terminal, "reading", async (say) => {
+  const report = await withProgress(terminal, "reading", async (showProgress) => {
     const { readGivenObjects, readObjects } = await import("./read-objects.ts");
     const given = await readGivenObjects(terminal, options.objects ?? []);
     const { old } = options;
@@ -141,7 +141,7 @@ async function run(terminal: Terminal, files: readonly string[], options: Option
       objects,
       changes,
       namespace,
-      say,
+      showProgress,
       userInfo: getUserInfo(options),
       diff: options.diff,
       newCluster: options.newCluster,

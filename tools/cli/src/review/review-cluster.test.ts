@@ -60,7 +60,7 @@ async function scan(
   const written = new Error("something was written");
   const refuse = () => Promise.reject(written);
   const watched = { ...cluster, create: refuse, update: refuse, apply: refuse, delete: refuse };
-  const options = { webhooks, configurations, namespace: within, say() {} };
+  const options = { webhooks, configurations, namespace: within, showProgress() {} };
   try {
     return await scanCluster(around(watched), options);
   } finally {

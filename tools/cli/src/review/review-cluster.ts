@@ -27,7 +27,7 @@ export async function reviewCluster(terminal: Terminal, config: InspectedConfigF
   }
   const { webhooks } = config.options;
   const configurations = await registeredConfigurations(config);
-  const found = await withCluster(terminal, options, async (connection, say) => {
+  const found = await withCluster(terminal, options, async (connection, showProgress) => {
     if (namespace !== undefined && (await connection.get("v1/namespaces", namespace)) === undefined) {
       throw new CommandError(`the namespace "${namespace}" does not exist`, exitCodes.wrongUsage);
     }
@@ -35,7 +35,7 @@ export async function reviewCluster(terminal: Terminal, config: InspectedConfigF
       webhooks,
       configurations,
       namespace,
-      say,
+      showProgress,
       log: createPluginLogger(terminal),
     });
   });

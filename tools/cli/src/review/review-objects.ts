@@ -26,7 +26,7 @@ export interface ReviewOptions extends SubjectOptions {
   readonly diff?: boolean | undefined;
   /** Whether the cluster has only the objects in `given`. Otherwise, other objects are not known. */
   readonly newCluster?: boolean | undefined;
-  readonly say: Print;
+  readonly showProgress: Print;
   /** For the log lines of plugins. @default none */
   readonly log?: Logger;
 }
@@ -38,7 +38,7 @@ export interface ReviewOptions extends SubjectOptions {
  * @throws CommandError if a plugin cannot be set up
  */
 export async function reviewObjects(options: ReviewOptions): Promise<ObjectReview[]> {
-  const { config, given, newCluster = false, say } = options;
+  const { config, given, newCluster = false, showProgress } = options;
   const { unchanged = [], deleted = [] } = options.changes ?? {};
   const { name = "gatewright", namespace = "gatewright-system" } = config.file.deployment ?? {};
   const username = `system:serviceaccount:${namespace}:${name}`;
@@ -91,7 +91,7 @@ export async function reviewObjects(options: ReviewOptions): Promise<ObjectRevie
     const results = new Map<Subject, ObjectReview>();
     const ordered = sortSubjects(subjects);
     for (const [index, subject] of ordered.entries()) {
-      if (index % 1000 === 999) say(`reviewed ${index + 1} of ${ordered.length} objects`);
+      if (index % 1000 === 999) showProgress(`reviewed ${index + 1} of ${ordered.length} objects`);
       // Timers do not run between promises, so the progress would not be shown.
       if (index % 100 === 99) await setImmediate();
       const { request, placeOf, refusal } = subject;

@@ -20,7 +20,7 @@ const LIST_TIMEOUT_MS = 300_000;
 export async function createSnapshot(
   connection: Pick<ClusterConnection, "get" | "list" | "listResources">,
   webhooks: Readonly<Record<string, WebhookOptions>>,
-  say: Print,
+  showProgress: Print,
 ): Promise<string> {
   // With `--skip`, no plugin can remain.
   const hasPlugins = Object.keys(webhooks).length > 0;
@@ -29,7 +29,7 @@ export async function createSnapshot(
   const documents: object[] = [];
   // Selectors of webhooks need the labels of namespaces.
   for (const resource of new Set(["v1/namespaces", ...reads.map((read) => read.resource)])) {
-    say(`reading ${resource}`);
+    showProgress(`reading ${resource}`);
     const { group = "", version = "", resource: plural = "" } = parseResourceKey(resource) ?? {};
     const apiVersion = group === "" ? version : `${group}/${version}`;
     const own = reads.filter((read) => read.resource === resource);

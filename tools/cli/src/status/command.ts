@@ -33,8 +33,8 @@ async function run(terminal: Terminal, options: StatusOptions): Promise<void> {
   const { hasServer } = await import("@gatewright/server/config");
   const server = await selectServer(terminal, options);
   const { config, file } = await readOwnFile(terminal, server);
-  const rows = await withCluster(terminal, options, async (connection, say) => {
-    say(`reading the status of ${server.namespace}/${server.name}`);
+  const rows = await withCluster(terminal, options, async (connection, showProgress) => {
+    showProgress(`reading the status of ${server.namespace}/${server.name}`);
     const ofServer = hasServer(file ?? {})
       ? await readStatus(connection, connectToPods(terminal, options), server)
       : [];

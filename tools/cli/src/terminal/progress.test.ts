@@ -7,9 +7,9 @@ import { withProgress } from "./progress.ts";
 describe("withProgress(terminal, what, work)", () => {
   it("prints each step once, in its own line, without a terminal", async () => {
     const terminal = createTestTerminal();
-    const work = async (say: (what: string) => void) => {
+    const work = async (showProgress: (what: string) => void) => {
       while (terminal.errWithProgress() === "") await delay(1);
-      for (const what of ["1 of 2", "1 of 2", "2 of 2"]) say(what);
+      for (const what of ["1 of 2", "1 of 2", "2 of 2"]) showProgress(what);
     };
     await withProgress(terminal, "reading", work, 0);
     expect(terminal.errWithProgress()).to.equal("reading …\n1 of 2 …\n2 of 2 …\n");

@@ -137,7 +137,7 @@ spec:
         const title = `ResourceQuota/${quota.namespace}/${quota.name}`;
         const workloadNames = refused.map(({ kind, name }) => `${kind}/${name}`).join(", ");
         yield {
-          where: createLocation(quota.placed, title, "/spec/hard"),
+          where: createLocation(quota.sourceObject, title, "/spec/hard"),
           what: `${title} refuses ${workloadNames === "" ? "Pods" : `the Pods of ${workloadNames}`} without ${keys.join(", ")}`,
           ...(workloadNames === "" && { severity: "warning" as const }),
         };

@@ -55,8 +55,8 @@ function* findOpenSelectors(context: CheckContext, field: SelectorField): Iterab
     // A binding without selectors covers everything that the other bindings leave out.
     if (bindings.some(isForAll)) continue;
     for (const binding of bindings) {
-      const { placed, name } = binding;
-      const where = createLocation(placed, `${BINDING}/${name}`, `/spec/matchResources/${field}`);
+      const { sourceObject, name } = binding;
+      const where = createLocation(sourceObject, `${BINDING}/${name}`, `/spec/matchResources/${field}`);
       const selector = getSelector(binding, field);
       const selectors = { namespaceSelector: [], objectSelector: [], [field]: selector };
       const fix = selectByNames({ ...hook, ...selectors }, context);

@@ -144,7 +144,7 @@ selector:
         if (Object.keys(selector).length === 0 || !isKnown) continue;
         if ((countReady(service, context.objects) ?? 0) > 0) continue;
         yield {
-          where: createLocation(service.placed, objectName(service), "/spec/selector"),
+          where: createLocation(service.sourceObject, objectName(service), "/spec/selector"),
           what: `${title} selects ${JSON.stringify(selector)}, but no workload in ${service.namespace} has these labels`,
         };
       }
@@ -161,7 +161,7 @@ selector:
       for (const [workload, webhook] of neededWorkloads(context)) {
         if (workload.replicas === undefined || workload.replicas > 1) continue;
         yield {
-          where: createLocation(workload.placed, objectName(workload), "/spec/replicas"),
+          where: createLocation(workload.sourceObject, objectName(workload), "/spec/replicas"),
           what: `${getDisplayName(webhook)} has only ${workload.replicas} replica, in ${objectName(workload)}`,
         };
       }
@@ -185,7 +185,7 @@ spec:
         if (workload.replicas === undefined || workload.replicas < 2) continue;
         if (isGuarded(workload, context.objects)) continue;
         yield {
-          where: createLocation(workload.placed, objectName(workload), ""),
+          where: createLocation(workload.sourceObject, objectName(workload), ""),
           what: `${objectName(workload)}, the server of ${getDisplayName(webhook)}, has no PodDisruptionBudget`,
         };
       }

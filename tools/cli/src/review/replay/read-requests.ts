@@ -37,7 +37,7 @@ interface Line {
 export async function readRequests(
   terminal: Terminal,
   files: readonly string[],
-  say: Print,
+  showProgress: Print,
 ): Promise<RecordedRequests> {
   const lines = new Map<string, Line>();
   const notes: string[] = [];
@@ -55,7 +55,7 @@ export async function readRequests(
       if (invalid !== undefined) throw new CommandError(invalid, exitCodes.wrongUsage);
       number++;
       if (text.trim() === "") continue;
-      if (number % 1_000 === 0) say(`reading ${file}, line ${number}`);
+      if (number % 1_000 === 0) showProgress(`reading ${file}, line ${number}`);
       const place = `${file}:${number}`;
       const parsed = parseLine(text);
       if (parsed === undefined) {

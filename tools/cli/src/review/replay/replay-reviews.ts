@@ -71,7 +71,9 @@ export async function replayReviews(
     const message = `recorded reviews have no report as ${other.format}: use text or json`;
     throw new CommandError(message, exitCodes.wrongUsage);
   }
-  const report = await withProgress(terminal, "reading", (say) => compare(terminal, files, options, say));
+  const report = await withProgress(terminal, "reading", (showProgress) =>
+    compare(terminal, files, options, showProgress),
+  );
   const hasStdout = outputs.some(({ file }) => file === undefined);
   const all: readonly Output[] = hasStdout ? outputs : [{ format: "text", file: undefined }, ...outputs];
   for (const { format, file } of all) {
@@ -86,7 +88,7 @@ async function compare(
   terminal: Terminal,
   files: readonly string[],
   { config, against, objects = [] }: ReplayOptions,
-  say: Print,
+  showProgress: Print,
 ): Promise<ReplayReport> {
   const load = (file: string) =>
     inspectConfigFile(resolve(terminal.cwd, file), {
@@ -95,7 +97,7 @@ async function compare(
     });
   const newConfig = await load(config);
   const oldConfig = against === undefined ? undefined : await load(against);
-  const { requests, notes } = await readRequests(terminal, files, say);
+  const { requests, notes } = await readRequests(terminal, files, showProgress);
   const given = await readGivenObjects(terminal, objects);
   const report = createReport(requests.length, notes);
   const isChanged = (plugin: string) =>
@@ -113,7 +115,7 @@ async function compare(
     const oldPolicy = oldConfig ? await replayPolicy(oldConfig, requests, given, log) : undefined;
     try {
       for (const [index, request] of requests.entries()) {
-        if (index % 1000 === 999) say(`reviewed ${index + 1} of ${requests.length} requests`);
+        if (index % 1000 === 999) showProgress(`reviewed ${index + 1} of ${requests.length} requests`);
         // Timers do not run between promises, so the progress would not be shown.
         if (index % 100 === 99) await setImmediate();
         const before = (await oldPolicy?.review(request)) ?? getRecordedResult(request);
