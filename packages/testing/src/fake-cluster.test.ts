@@ -27,9 +27,8 @@ describe("createFakeCluster({ objects, customResources })", () => {
 
   it("stores the stringData of a Secret as data", async () => {
     const metadata = { name: "login", namespace: "default" };
-    const cluster = createFakeCluster({
-      objects: [{ apiVersion: "v1", kind: "Secret", metadata, stringData: { a: "b" } }],
-    });
+    const login = { apiVersion: "v1", kind: "Secret", metadata, stringData: { a: "b" } };
+    const cluster = createFakeCluster({ objects: [login] });
     const secret = await cluster.get("v1/secrets", "login", { namespace: "default" });
     expect(secret).to.deep.include({ data: { a: "Yg==" } });
     expect(secret).not.to.have.property("stringData");

@@ -94,7 +94,7 @@ describe("gatewright review, compared with a real API server", () => {
         );
         const namespaced = { ...object, metadata: { ...object.metadata, namespace: "default" } };
         const expected = JSON.parse(received.replaceAll(/kube-api-access-\w+/g, "kube-api-access-x7k2p"));
-        const found = applyDefaults(isNamespaced(object) ? placed : object);
+        const found = applyDefaults(isNamespaced(object) ? namespaced : object);
         for (const difference of jsonPatch.compare(found, expected)) {
           differences.push(`${object.metadata?.name}: ${JSON.stringify(difference)}`);
         }
