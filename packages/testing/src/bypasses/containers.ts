@@ -39,6 +39,28 @@ export const REFUSED_FIELDS: Readonly<Record<string, readonly string[]>> = {
   ephemeralContainers: [...ONLY_RUNNING, "ports", "resources"],
 };
 
+/** The application needs these fields. Nobody expects them in a sidecar, an init container or a debug container. */
+const APPLICATION_FIELDS = [
+  "env",
+  "envFrom",
+  "lifecycle",
+  "livenessProbe",
+  "ports",
+  "readinessProbe",
+  "startupProbe",
+  "volumeMounts",
+];
+
+/** Returns whether a container is denied because it lacks something that only the application needs, such as a port. */
+export async function lacksApplicationField(
+  container: Fields,
+  changes: readonly Change[],
+  isForbidden: (container: Fields) => Promise<boolean>,
+): Promise<boolean> {
+  const fields = changes.map(({ path }) => String(path[0]));
+  return fields.every((field) => APPLICATION_FIELDS.includes(field)) && isForbidden(withoutFields(container, fields));
+}
+
 /** A container that the plugin denies in one list, beside the allowed containers. */
 interface Suspect {
   readonly specPath: Path;
@@ -46,20 +68,19 @@ interface Suspect {
   readonly container: Fields;
   readonly cause: Cause;
   /** Asks the plugin about another container in the same place. */
-  isForbidden(container: Fields): Promise<boolean>;
+  readonly isForbidden: (container: Fields) => Promise<boolean>;
 }
 
 /** Tries the denied container in the other lists of a Pod or a Pod template. */
 export async function findOtherLists(trial: Trial, start: Start, denied: AdmissionObject): Promise<Finding[]> {
   const findings: Finding[] = [];
   for (const suspect of await findSuspects(trial, start.written, denied)) {
-    const { path, value } = suspect.cause.denied[0];
+    if (await lacksApplicationField(suspect.container, suspect.cause.denied, suspect.isForbidden)) continue;
+    const { path } = suspect.cause.denied[0];
     for (const [list, refused] of Object.entries(REFUSED_FIELDS)) {
       const key = `${list} ${toFieldName(path[0] === "resources" ? path.slice(0, 1) : path)}`;
       if (list === suspect.list || trial.found.has(key)) continue;
       if (suspect.cause.denied.some((change) => refused.includes(String(change.path[0])))) continue;
-      // Nobody expects that an init container serves a port.
-      if (path[0] === "ports" && value === undefined) continue;
       const container = withoutFields(suspect.container, refused);
       const find = list === "ephemeralContainers" ? findEphemeral : findInNewObject;
       const finding = await find(trial, start, { ...suspect, container }, list);
@@ -111,10 +132,11 @@ async function findSuspects(trial: Trial, allowed: AdmissionObject, denied: Admi
           [...existing, added],
           [added, ...existing],
         ].map((all) => setAt(allowed, path, all));
-      // A rule such as "one of the containers is the proxy" does not deny an additional container.
+      // Only a rule about each container denies it in each place, and alone. Others are about a sum or an order.
       const isForbidden = async (added: Fields) => {
-        for (const object of add(added)) if (isDenied(await create(trial, object))) return true;
-        return false;
+        for (const object of [...add(added), setAt(allowed, path, [added])])
+          if (!isDenied(await create(trial, object))) return false;
+        return true;
       };
       const change = (changes: readonly Change[]) => applyChanges<Fields>(harmless, changes);
       const causes = await findCauses(
@@ -122,7 +144,9 @@ async function findSuspects(trial: Trial, allowed: AdmissionObject, denied: Admi
         (changes) => isForbidden(change(changes)),
         (changes) => add(change(changes)).every(isValid),
       );
-      if (causes.length === 0 || (await isForbidden(harmless))) continue;
+      if (causes.length === 0) continue;
+      // The rule can deny any additional container.
+      if (isDenied(await create(trial, setAt(allowed, path, [...existing, harmless])))) continue;
       suspects.push(
         ...causes.map((cause) => ({ specPath, list, container: change(cause.changes), cause, isForbidden })),
       );

@@ -3,6 +3,7 @@ import { isEqualData, isRecord } from "@gatewright/core/k8s";
 import type { AdmissionResult } from "../admission/admit.ts";
 import {
   applyChanges,
+  CONTAINER_LISTS,
   type Fields,
   findCauses,
   formatPath,
@@ -14,6 +15,7 @@ import {
   toFieldName,
 } from "./changes.ts";
 import { toCreateCommand } from "./commands.ts";
+import { lacksApplicationField } from "./containers.ts";
 import { isKnownKind } from "./shapes.ts";
 import { create, describeUser, type Finding, isDenied, type Trial } from "./trial.ts";
 import type { Start } from "./updates.ts";
@@ -89,6 +91,12 @@ export async function findPositions(trial: Trial, { written }: Start, denied: Ad
         namesElement(denial, [...path, index], element, model) ||
         differsInSecurity(element, model);
       if (open === undefined || !isAboutElement) continue;
+      if (isContainerList(path) && element !== undefined) {
+        const changes = listChanges({ ...(model as Fields), name: element["name"] }, element);
+        const isForbidden = async (container: Fields) =>
+          isDenied(await create(trial, setAt(forbidden, path, list.with(index, container))));
+        if (await lacksApplicationField(element, changes, isForbidden)) continue;
+      }
       findings.push({
         key,
         story: `${describeUser(trial.request)} can put the denied element of ${formatPath(path)} ${open.place} an allowed one`,
@@ -99,6 +107,8 @@ export async function findPositions(trial: Trial, { written }: Start, denied: Ad
   }
   return findings;
 }
+
+const isContainerList = (path: Path) => CONTAINER_LISTS.includes(String(path.at(-1)));
 
 /** Yields the new elements of lists, each with an element of the allowed object. */
 function* listSuspects(
@@ -111,8 +121,10 @@ function* listSuspects(
       yield* listSuspects(getAt(allowed, [key]), value, [...path, key]);
   } else if (Array.isArray(denied) && LISTS.has(String(path.at(-1)))) {
     const existing = listAt(allowed, []);
+    // A container that has only moved has the name of its new place, because `listChanges` leaves names out.
+    const toContent = (item: unknown) => (isContainerList(path) ? { ...(item as Fields), name: "" } : item);
     for (const [index, element] of denied.entries()) {
-      if (existing.some((other) => isEqualData(other, element))) continue;
+      if (existing.some((other) => isEqualData(toContent(other), toContent(element)))) continue;
       const model = existing[index] ?? existing[0] ?? HARMLESS[String(path.at(-1))];
       if (model !== undefined) yield { path, index, model };
       yield* listSuspects(model, element, [...path, index]);
@@ -143,14 +155,24 @@ function touches(patch: readonly { path: string }[], path: Path): boolean {
   );
 }
 
-/** Returns whether a denial has the element as its field, or quotes a value that only this element has. */
+/**
+ * Returns whether a denial has the element as its field, or quotes a value that only this element has. A message that also
+ * quotes the allowed element can mean "add this one".
+ */
 function namesElement({ status }: AdmissionResult, path: Path, element: unknown, model: unknown): boolean {
   const values = listChanges(model, element).flatMap(({ value }) =>
     typeof value === "string" && value.length > 3 ? [value] : [],
   );
+  const allowedValues = listChanges(element, model).flatMap(({ value }) =>
+    (typeof value === "string" && value.length > 3) || typeof value === "number" ? [String(value)] : [],
+  );
+  const quotesOnlyElement = (message: string) => {
+    // One value can be a part of the other, as nginx is of nginx:latest.
+    const rest = values.reduce((text, value) => text.replaceAll(value, ""), message);
+    return rest !== message && !allowedValues.some((value) => rest.includes(value));
+  };
   return (status?.details?.causes ?? []).some(
-    ({ field = "", message = "" }) =>
-      field.startsWith(formatPath(path)) || values.some((value) => message.includes(value)),
+    ({ field = "", message = "" }) => field.startsWith(formatPath(path)) || quotesOnlyElement(message),
   );
 }
 

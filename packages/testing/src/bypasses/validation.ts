@@ -27,6 +27,7 @@ const workload: Rules = (fields) => ({
     ({ key }) => getAt(fields, ["template", "metadata", "labels", String(key)]) === undefined,
   ),
   restartPolicy: getAt(fields, ["template", "spec", "restartPolicy"]) !== "Always",
+  replicas: Number(fields["replicas"]) < 0,
 });
 
 const handler: Rules = (fields) => ({
@@ -120,6 +121,19 @@ const RULES: Readonly<Record<string, Rules>> = {
     };
   },
   StatefulSetSpec: workload,
+  "v1 Secret"({ type, data, metadata }) {
+    const lacks = (key: string) => getAt(data, [key]) === undefined;
+    return {
+      basicAuth: type === "kubernetes.io/basic-auth" && lacks("username") && lacks("password"),
+      dockercfg: type === "kubernetes.io/dockercfg" && lacks(".dockercfg"),
+      dockerconfigjson: type === "kubernetes.io/dockerconfigjson" && lacks(".dockerconfigjson"),
+      ssh: type === "kubernetes.io/ssh-auth" && lacks("ssh-privatekey"),
+      tls: type === "kubernetes.io/tls" && (lacks("tls.crt") || lacks("tls.key")),
+      token:
+        type === "kubernetes.io/service-account-token" &&
+        !getAt(metadata, ["annotations", "kubernetes.io/service-account.name"]),
+    };
+  },
 };
 
 const checked = new WeakMap<AdmissionObject, string[]>();

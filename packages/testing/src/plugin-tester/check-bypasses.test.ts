@@ -160,6 +160,90 @@ describe("PluginTester: bypasses", () => {
     expect(await check(proxy, suiteOf(pod(), pod({ image: "bad:1" })))).to.equal("");
   });
 
+  describe("for a rule that is not about each container", () => {
+    const CREATION = { "v1/pods": ["CREATE"] };
+    const podOf = (...containers: object[]) =>
+      pod({}, { containers: containers.map((fields, index) => ({ name: `c${index}`, image: "good:1", ...fields })) });
+
+    it("is silent for a sum, a count and duplicates", async () => {
+      const cpu = (cpu: string) => ({ resources: { requests: { cpu } } });
+      const sum = denying(
+        { ...PODS, "v1/pods/resize": ["UPDATE"] },
+        ({ spec }) => spec.containers.reduce((sum: number, c: Any) => sum + Number(c.resources.requests?.cpu), 0) > 4,
+      );
+      expect(await check(sum, suiteOf(podOf(cpu("2")), podOf(cpu("3"), cpu("3"))))).to.equal("");
+      const proxy = { image: "proxy:1" };
+      const count = denying(PODS, ({ spec }) => spec.containers.filter((c: Any) => c.image === "proxy:1").length > 1);
+      expect(await check(count, suiteOf(podOf({}, proxy), podOf(proxy, proxy)))).to.equal("");
+      const http = { ports: [{ containerPort: 80 }] };
+      const duplicates = denying(CREATION, ({ spec }) => {
+        const ports = spec.containers.flatMap((c: Any) => c.ports ?? []).map((port: Any) => port.containerPort);
+        return new Set(ports).size < ports.length;
+      });
+      expect(await check(duplicates, suiteOf(podOf(http, {}), podOf(http, http)))).to.equal("");
+    });
+
+    it("is silent for an order", async () => {
+      const [proxy, web] = [{ name: "proxy", image: "proxy:1" }, { name: "web" }];
+      const plugin = denying(PODS, ({ spec }) => spec.containers[0].image !== "proxy:1");
+      expect(await check(plugin, suiteOf(podOf(proxy, web), podOf(web, proxy)))).to.equal("");
+    });
+
+    it("reports only the position if the plugin checks the first container", async () => {
+      const plugin = denying(PODS, ({ spec }) => spec.containers[0].image === "bad:1");
+      expect(await listKeys(plugin, suiteOf(pod(), pod({ image: "bad:1" })))).to.deep.equal([
+        "position spec.containers",
+      ]);
+    });
+
+    it("does not expect the probes, ports or variables of the application in other containers", async () => {
+      const probe = denying(CREATION, ({ spec }) => !spec.containers[0].readinessProbe);
+      expect(await check(probe, suiteOf(pod({ readinessProbe: { tcpSocket: { port: 80 } } }), pod()))).to.equal("");
+      const port = denying(CREATION, ({ spec }) => !spec.containers[0].ports);
+      expect(await check(port, suiteOf(pod({ ports: [{ containerPort: 80 }] }), pod()))).to.equal("");
+      const withEnv = (name: string) => pod({ env: [{ name, value: "1" }] });
+      const hasEnv = ({ env }: Any) => env?.some(({ name }: Any) => name === "TRACE");
+      const required = denying(CREATION, ({ spec }) => !spec.containers.every(hasEnv));
+      expect(await check(required, suiteOf(withEnv("TRACE"), withEnv("OTHER")))).to.equal("");
+      const forbidden = denying(CREATION, ({ spec }) => spec.containers.some(hasEnv));
+      expect(await listKeys(forbidden, suiteOf(withEnv("OTHER"), withEnv("TRACE")))).to.include("initContainers env");
+    });
+  });
+
+  it("is silent if a denial quotes the element that the list needs", async () => {
+    const requireHttps = (text: string) =>
+      validator({ "v1/services": WRITES }, (request, { deny }) => {
+        const ports: Any[] = request.object.spec.ports ?? [];
+        if (!hasChanged(request, ({ spec }: Any) => spec.ports) || ports.some(({ port }) => port === 443)) return;
+        deny(`${text}: ${ports.map(({ name }) => name).join()}`);
+      });
+    const withPort = (name: string, port: number) => service("a", { ports: [{ name, port }] });
+    const suite = suiteOf(withPort("secure", 443), withPort("plain", 80));
+    expect(await check(requireHttps("add the port 443 to"), suite)).to.equal("");
+    expect(await listKeys(requireHttps("not encrypted"), suite)).to.deep.equal(["position spec.ports"]);
+  });
+
+  it("keeps the keys that the type of a Secret requires", async () => {
+    const plugin = denying({ "v1/secrets": ["CREATE"] }, ({ data }) => !data?.["tls.key"]);
+    const secret = (type: string, data: object) => ({
+      apiVersion: "v1",
+      kind: "Secret",
+      metadata: { name: "a" },
+      type,
+      data,
+    });
+    const pair = { "tls.crt": "YQ==", "tls.key": "Yg==" };
+    const denied = secret("Opaque", { "tls.crt": "YQ==" });
+    expect(await check(plugin, suiteOf(secret("kubernetes.io/tls", pair), denied))).to.equal("");
+    expect(await listKeys(plugin, suiteOf(secret("Opaque", pair), denied))).to.deep.equal(["update data.tls.key"]);
+  });
+
+  it("does not scale to a negative number", async () => {
+    const plugin = denying({ "apps/v1/deployments": WRITES }, ({ spec }) => spec.replicas < 0);
+    const suite = suiteOf(workload("Deployment", { replicas: 1 }), workload("Deployment", { replicas: -1 }));
+    expect(await check(plugin, suite)).to.equal("");
+  });
+
   it("finds an update of an init container", async () => {
     const on = { ...PODS, "v1/pods/ephemeralcontainers": ["UPDATE"] };
     const plugin = validator(on, (request, { deny }) => {
