@@ -224,7 +224,10 @@ function listSurprises(
   const surprises: Surprise[] = [
     { key: "defaults", feature: "has the default values, which the test case lacks", variant: same, isValid: true },
   ];
+  const hasNoNewMistake = createValidator(subject);
   for (const { path, object: changed, isValid } of listOmissions(subject, isNew)) {
+    // Mutators get such an object, but the API server refuses it afterwards, whether they throw or not.
+    if (!hasNoNewMistake(changed)) continue;
     const isNull = getAt(toSent(changed), path) === null;
     const key = `${isNull ? "null" : "missing"} ${toFieldName(path)}`;
     const lack = isNull ? `null as ${formatPath(path)}` : `no ${formatPath(path)}`;

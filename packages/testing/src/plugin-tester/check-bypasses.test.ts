@@ -413,14 +413,18 @@ describe("PluginTester: forgotten objects", () => {
     expect(await listKeys(plugin, suiteOf(role("get"), role("*")))).to.deep.equal(["null rules"]);
   });
 
-  it("sends generateName and invalid objects only to mutators", async () => {
+  it("sends generateName only to mutators, and no object that the API server refuses", async () => {
     const read = ({ object }: Any) => void [object.metadata.name.length, object.spec.containers[0].image.length];
     const suite = suiteOf(pod(), pod({}, { hostPID: true }));
     const isBad = (object: Any) => read({ object }) ?? object.spec.hostPID;
     const creation = { "v1/pods": ["CREATE"] };
     expect(await check(denying(creation, isBad), suite)).to.equal("");
     const mutating = denying(creation, isBad, { mutate: { on: creation, handle: read } });
-    expect(await listKeys(mutating, suite)).to.include("null spec.containers");
+    expect(await listKeys(mutating, suite)).to.deep.equal(["generateName"]);
+    const readHostPID = ({ object }: Any) => void (object.metadata.name === "denied" && object.spec.hostPID.valueOf());
+    const unknown = denying(creation, isBad, { mutate: { on: creation, handle: readHostPID } });
+    const withHostPID = suiteOf(pod(), pod({}, { hostPID: true }, { name: "denied" }));
+    expect(await listKeys(unknown, withHostPID)).to.deep.equal(["missing spec.hostPID"]);
     const named = denying(creation, isBad, {
       mutate: { on: creation, handle: ({ object }: Any) => void object.metadata.name.length },
     });
