@@ -1,6 +1,6 @@
 /** Reference pages from `--help`, the JSON Schema of the configuration, and docstrings. */
 import { existsSync } from "node:fs";
-import { join, posix } from "node:path";
+import { join } from "node:path";
 import { Application } from "typedoc";
 import type { PluginOptions } from "typedoc-plugin-markdown";
 import { type Page, ROOT, read, runGatewright, toBlock } from "./page.ts";
@@ -141,8 +141,7 @@ export async function createApiPages(): Promise<Page[]> {
   return Object.values(ENTRIES).map((name) => {
     // TypeDoc numbers the file of `core/cluster`, because the type `Cluster` of core has reserved this name.
     const source = `${out}/${name}${existsSync(join(ROOT, out, `${name}.md`)) ? "" : "-1"}.md`;
-    // Core has an entry `config`, too.
-    const route = `reference/${posix.basename(name.replace("/server/", "/server-"))}`;
+    const route = `reference/${name.replace("@gatewright/", "").replace("/", "-")}`;
     return { route, source, markdown: read(source) };
   });
 }

@@ -130,7 +130,7 @@ export function createFakeCluster(options: FakeClusterOptions = {}): ClusterConn
     apply: (resource, object, { fieldManager, ...limits }) =>
       call(limits, () => {
         const served = findServed(resource, object);
-        const desired = copyJson(object) as KubernetesObject;
+        const desired = copyJson(object);
         const { name = "", namespace, resourceVersion } = desired.metadata;
         const live = objects.get(served, name, namespace);
         if (live === undefined && resourceVersion !== undefined) {

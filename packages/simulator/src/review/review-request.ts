@@ -94,7 +94,12 @@ export function createRequestReview({
       unknown: ["missing-fields"],
     });
     return {
-      calls: answers.map(({ effect: _, ...answer }) => answer),
+      calls: answers.map(({ endpoint, outcome, uncertainty, lacksConversion = false }) => ({
+        endpoint,
+        outcome,
+        uncertainty,
+        lacksConversion,
+      })),
       object,
       patch,
       skipped,
