@@ -386,7 +386,9 @@ describe("Gatewright in a cluster", function () {
     });
     expect(reports).to.include("policy: no-node-ports");
 
-    await install();
+    await applyManifests();
+    // `kubectl apply` does not delete the policy, which is no longer in the manifests.
+    await expectFailure("gatewright register", /the webhooks are registered, but the cluster may differ/);
     const status = await run("gatewright status").catch(String);
     const [remove] = /kubectl delete validatingadmissionpolicy.*/.exec(status) ?? [];
     expect(remove, status).to.be.a("string");
