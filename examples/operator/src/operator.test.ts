@@ -68,6 +68,8 @@ describe("the conversion of BackupPlans", () => {
 describe("kinds.ts", () => {
   it("has the types of crd.yaml", () => {
     const args = ["types", "crd.yaml", "--out", "src/kinds.ts", "--check"];
-    execFileSync("node_modules/.bin/gatewright", args, { cwd: join(import.meta.dirname, "..") });
+    const cwd = join(import.meta.dirname, "..");
+    // Under npm, the command looks for files in INIT_CWD.
+    execFileSync("node_modules/.bin/gatewright", args, { cwd, env: { ...process.env, INIT_CWD: cwd } });
   });
 });
