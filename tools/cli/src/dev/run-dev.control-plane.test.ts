@@ -305,7 +305,7 @@ describe("gatewright dev", () => {
       ...plugin,
       "label.ts": 'export const label = "first";',
       "gatewright.config.ts": `
-import { defineConfig } from ${JSON.stringify(new URL("../../dist/index.js", import.meta.url))};
+import { defineConfig } from ${JSON.stringify(import.meta.resolve("@gatewright/server"))};
 import { label } from "./label.ts";
 import noHostNetwork from "./no-host-network.ts";
 export default defineConfig({
