@@ -25,6 +25,6 @@ describe("createProject(folder, options)", () => {
     const args = ["--test-reporter=tap", "--test-name-pattern=has no bypass", "all.mjs"];
     const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: folder, encoding: "utf8" });
     expect(stdout.match(/can be bypassed.*\n.*/g) ?? []).to.deep.equal([]);
-    expect(stdout, stderr).to.include(`# pass ${builtinResources.size}\n`);
+    expect(stdout, stdout + stderr).to.include(`# pass ${builtinResources.size}\n`);
   });
 });

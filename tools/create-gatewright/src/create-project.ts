@@ -87,7 +87,7 @@ export function getVersion(): string {
   return (JSON.parse(readFileSync(file, "utf8")) as { version: string }).version;
 }
 
-/** The built-in resources whose labels can change through `status`. A test checks that PluginTester agrees. */
+/** The built-in resources whose labels can change through `status`, except Nodes, which no webhook gets by default. */
 const LABELS_IN_STATUS = new Set([
   "cronjobs",
   "daemonsets",
@@ -95,7 +95,6 @@ const LABELS_IN_STATUS = new Set([
   "ingresses",
   "jobs",
   "namespaces",
-  "nodes",
   "persistentvolumeclaims",
   "persistentvolumes",
   "poddisruptionbudgets",
