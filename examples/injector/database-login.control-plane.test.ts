@@ -33,7 +33,7 @@ describe("examples/injector, with a real API server and the RBAC of gatewright m
       "--image",
       "registry.example.com/injector:1",
     ];
-    const { stdout } = await promisify(execFile)(process.execPath, [...args, "-c", "gatewright.yaml"], { cwd: folder });
+    const { stdout } = await promisify(execFile)(process.execPath, [...args, "-c", join(folder, "gatewright.yaml")]);
     const items = parseAllDocuments(stdout)
       .map((document) => document.toJS() as { kind: string })
       .filter(({ kind }) => /Namespace|ServiceAccount|Role/.test(kind));
