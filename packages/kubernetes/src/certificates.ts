@@ -1,6 +1,6 @@
 /** Reads and writes the Secret with a server's certificate, and finds the CAs that API servers trust, for tools. */
 export { conversionBundles, type RegisteredBundle, registeredBundles } from "./certificates/ca-bundles.ts";
-export { type ClientConfig, getCalledHost } from "./registration/called-host.ts";
+export { type ClientConfig, getCalledHost } from "./configurations/called-host.ts";
 export {
   decodeSecret,
   encodeSecret,

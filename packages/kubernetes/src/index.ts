@@ -18,7 +18,7 @@ export {
   type WebhookConfiguration,
   webhookConfigurations,
   type WebhookConfigurationsOptions,
-} from "./registration/webhook-configurations.ts";
+} from "./configurations/webhook-configurations.ts";
 export type {
   CertificateProvider,
   ClusterConnection,

@@ -1,6 +1,6 @@
 /** Reads, checks, writes and removes the webhook configurations of an installation, for tools. */
 export { toApplyPatch } from "./client/apply-patch.ts";
-export { checkCustomResources } from "./registration/check-custom-resources.ts";
+export { checkCustomResources } from "./configurations/check-custom-resources.ts";
 export {
   CONVERSIONS_STAY,
   type ConversionOptions,
@@ -20,7 +20,7 @@ export {
   type Rollout,
   setUnregistered,
 } from "./registration/deployment.ts";
-export { excludedByName, forbiddenExclusions, type InstallationRef } from "./registration/exclusions.ts";
+export { excludedByName, forbiddenExclusions, type InstallationRef } from "./configurations/exclusions.ts";
 export { findOwner, findRegistrationOwner, type InstallationNames } from "./registration/find-owner.ts";
 export { getServiceError, getTemplate, type Pod } from "./registration/service.ts";
 export {
@@ -42,7 +42,7 @@ export {
   type LiveConfiguration,
   toRegisteredWebhook,
   webhookConfigurations,
-} from "./registration/webhook-configurations.ts";
+} from "./configurations/webhook-configurations.ts";
 export {
   findOtherOwner,
   type LiveConfigurations,

@@ -5,7 +5,7 @@ import { expect } from "chai";
 import { decodeSecret, encodeSecret, type Secret, SECRETS } from "../src/certificates/certificate-secret.ts";
 import type { SelfManagedCertificateOptions } from "../src/certificates/open-certificate.ts";
 import { selfManagedCertificate } from "../src/certificates/self-managed-certificate.ts";
-import { CONFIGURATIONS } from "../src/registration/webhook-configurations.ts";
+import { CONFIGURATIONS } from "../src/configurations/webhook-configurations.ts";
 
 const AS = { fieldManager: "test" };
 const secret = { name: "hook-tls", namespace: "default" };

@@ -3,7 +3,7 @@ import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
 import { createFakeCluster } from "@gatewright/testing";
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { afterEach, before } from "mocha";
-import { CONFIGURATIONS, type LiveConfiguration } from "../src/registration/webhook-configurations.ts";
+import { CONFIGURATIONS, type LiveConfiguration } from "../src/configurations/webhook-configurations.ts";
 import {
   edit,
   issueFor,

@@ -11,7 +11,7 @@ import type {
 } from "@gatewright/core";
 import { generateKey, issueCa, issueLeaf } from "@gatewright/core/tls";
 import { waitUntil } from "@gatewright/testing/control-plane";
-import { CONFIGURATIONS, type LiveConfiguration } from "../src/registration/webhook-configurations.ts";
+import { CONFIGURATIONS, type LiveConfiguration } from "../src/configurations/webhook-configurations.ts";
 import type { RegisterWebhooksOptions } from "../src/registration/registration-settings.ts";
 import { startRegistration } from "../src/registration/run-registration.ts";
 import { endpoint } from "./endpoints.ts";

@@ -1,7 +1,7 @@
 import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
-import { type ClientConfig, getCalledHost } from "../registration/called-host.ts";
+import { type ClientConfig, getCalledHost } from "../configurations/called-host.ts";
 import { CRDS, type LiveCrd, withoutSchemas } from "../registration/conversion-webhooks.ts";
-import { CONFIGURATIONS } from "../registration/webhook-configurations.ts";
+import { CONFIGURATIONS } from "../configurations/webhook-configurations.ts";
 
 type Configuration = KubernetesObject & {
   readonly webhooks?: readonly { name?: string; clientConfig?: ClientConfig }[];

@@ -1,7 +1,7 @@
 import { X509Certificate } from "node:crypto";
 import type { CertificateSource, ClusterConnection } from "@gatewright/core";
 import { findTrustError, readCertificates } from "@gatewright/core/tls";
-import { getCalledHost } from "./called-host.ts";
+import { getCalledHost } from "../configurations/called-host.ts";
 import type { RegistrationSettings } from "./registration-settings.ts";
 import {
   CONFIGURATIONS,
@@ -9,7 +9,7 @@ import {
   type LiveConfiguration,
   type RegisteredWebhook,
   type WebhookClient,
-} from "./webhook-configurations.ts";
+} from "../configurations/webhook-configurations.ts";
 import { type LiveConfigurations, readConfigurations } from "./write-configurations.ts";
 
 /**

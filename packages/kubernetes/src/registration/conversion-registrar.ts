@@ -14,7 +14,7 @@ import {
 import { createRolloutCheck, getDeployment, getReplicaError } from "./deployment.ts";
 import type { Registrar, RegistrationTask } from "./registrar.ts";
 import { sleep } from "./sleep.ts";
-import { isOurs, type LiveConfiguration } from "./webhook-configurations.ts";
+import { isOurs, type LiveConfiguration } from "../configurations/webhook-configurations.ts";
 
 /** Why the conversion of a CustomResourceDefinition is not in order. */
 interface Problem {

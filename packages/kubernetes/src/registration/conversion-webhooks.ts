@@ -7,7 +7,7 @@ import {
   type RegisteredWebhook,
   toClientConfig,
   type WebhookClient,
-} from "./webhook-configurations.ts";
+} from "../configurations/webhook-configurations.ts";
 
 /** The resource name of CustomResourceDefinitions, for calls of a `ClusterConnection`. */
 export const CRDS = "apiextensions.k8s.io/v1/customresourcedefinitions";

@@ -3,7 +3,7 @@ import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { webhookConfigurations } from "./webhook-configurations.ts";
+import { webhookConfigurations } from "../configurations/webhook-configurations.ts";
 
 const plugin = definePlugin({
   name: "two-hooks",

@@ -3,7 +3,7 @@ import { RBAC } from "../rbac.ts";
 import type { RegistrationSettings } from "./registration-settings.ts";
 import { RULES_ANNOTATION } from "./rollout-roles.ts";
 import { getTemplate } from "./service.ts";
-import type { OwnerReference } from "./webhook-configurations.ts";
+import type { OwnerReference } from "../configurations/webhook-configurations.ts";
 
 const CLUSTER_ROLES = `${RBAC}/v1/clusterroles`;
 const BINDINGS = `${RBAC}/v1/clusterrolebindings`;

@@ -3,7 +3,7 @@ import { type ControlPlane, waitUntil } from "@gatewright/testing/control-plane"
 import { expect } from "chai";
 import { before, describe, it } from "mocha";
 import { endpoint, everything } from "../../test/endpoints.ts";
-import { webhookConfigurations } from "./webhook-configurations.ts";
+import { webhookConfigurations } from "../configurations/webhook-configurations.ts";
 
 /** The discard port, on which nobody listens. */
 const DEAD = "https://127.0.0.1:9";

@@ -10,7 +10,7 @@ import { join } from "node:path";
 import { createAuthority } from "../../../core/test/test-authority.ts";
 import { connectCluster } from "../client/connect-cluster.ts";
 import { findReachabilityError, reachabilityEndpoint } from "./reachability.ts";
-import { CONFIGURATIONS, webhookConfigurations } from "./webhook-configurations.ts";
+import { CONFIGURATIONS, webhookConfigurations } from "../configurations/webhook-configurations.ts";
 
 const NAME = "gatewright";
 const metadata = (name: string) => ({ metadata: { name, namespace: "default" } });

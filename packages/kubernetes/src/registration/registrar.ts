@@ -8,7 +8,7 @@ import { findRegistrationOwner } from "./find-owner.ts";
 import type { RegistrationSettings } from "./registration-settings.ts";
 import { createRoleUpdate } from "./rollout-roles.ts";
 import { getServiceError, getTemplate, type Pod } from "./service.ts";
-import { type WebhookConfiguration, webhookConfigurations } from "./webhook-configurations.ts";
+import { type WebhookConfiguration, webhookConfigurations } from "../configurations/webhook-configurations.ts";
 import {
   findOtherOwner,
   hasOtherContent,

@@ -1,6 +1,6 @@
 import type { ClusterConnection } from "@gatewright/core";
 import { getRegistrationNames } from "../names.ts";
-import type { WebhookClient } from "./webhook-configurations.ts";
+import type { WebhookClient } from "../configurations/webhook-configurations.ts";
 
 /** The defaults fit a Deployment and a Service that are both named `gatewright`, in the server's namespace. */
 export interface RegisterWebhooksOptions {

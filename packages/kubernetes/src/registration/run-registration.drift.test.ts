@@ -5,7 +5,7 @@ import { describe, it } from "mocha";
 import { endpoint } from "../../test/endpoints.ts";
 import { change, installation, isRegistered, getTimeout, useServers, untilCurrent } from "../../test/installation.ts";
 import { registered, untilRegistered } from "../../test/registering.ts";
-import { CONFIGURATIONS, type LiveConfiguration } from "./webhook-configurations.ts";
+import { CONFIGURATIONS, type LiveConfiguration } from "../configurations/webhook-configurations.ts";
 
 describe("startRegistration(options, context): changes by other clients", () => {
   const servers = useServers();

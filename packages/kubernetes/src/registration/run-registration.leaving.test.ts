@@ -4,7 +4,7 @@ import { expect } from "chai";
 import { describe, it } from "mocha";
 import { AS_TEST, installation, NAMESPACE, scale, isRegistered, useServers } from "../../test/installation.ts";
 import { edit, issueFor, registered, untilRegistered } from "../../test/registering.ts";
-import { CONFIGURATIONS } from "./webhook-configurations.ts";
+import { CONFIGURATIONS } from "../configurations/webhook-configurations.ts";
 import { setUnregistered } from "./deployment.ts";
 
 describe("startRegistration(options, context): unregistration", () => {

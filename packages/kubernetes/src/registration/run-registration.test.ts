@@ -13,7 +13,7 @@ import {
   untilCurrent,
 } from "../../test/installation.ts";
 import { edit, issueFor, registered, untilRegistered } from "../../test/registering.ts";
-import { CONFIGURATIONS } from "./webhook-configurations.ts";
+import { CONFIGURATIONS } from "../configurations/webhook-configurations.ts";
 
 describe("startRegistration(options, context)", () => {
   const servers = useServers();

@@ -5,7 +5,7 @@ import { Gauge } from "prom-client";
 import { getLeaseName } from "../rbac.ts";
 import { sleep } from "./sleep.ts";
 import { addOwnCa, findUntrusting, isCallTo } from "./ca-bundle.ts";
-import { checkCustomResources } from "./check-custom-resources.ts";
+import { checkCustomResources } from "../configurations/check-custom-resources.ts";
 import { ConversionRegistrar } from "./conversion-registrar.ts";
 import {
   getDeployment,
@@ -15,12 +15,12 @@ import {
   podName,
   waitForOtherReplica,
 } from "./deployment.ts";
-import { checkExclusions } from "./exclusions.ts";
+import { checkExclusions } from "../configurations/exclusions.ts";
 import { reachabilityEndpoint, watchReachability } from "./reachability.ts";
 import { Registrar, type RegistrationTask, TIMES } from "./registrar.ts";
 import { type RegisterWebhooksOptions, registrationSettings } from "./registration-settings.ts";
 import { SERVICES } from "./service.ts";
-import { CONFIGURATIONS, isOurs, type LiveConfiguration } from "./webhook-configurations.ts";
+import { CONFIGURATIONS, isOurs, type LiveConfiguration } from "../configurations/webhook-configurations.ts";
 
 /** Maximum time in milliseconds in which a starting server reads the registered webhooks. */
 const SYNC_MS = 5_000;

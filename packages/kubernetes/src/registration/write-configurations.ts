@@ -15,7 +15,7 @@ import {
   type LiveConfiguration,
   NO_CLOUD_EXCLUSIONS_ANNOTATION,
   type WebhookConfiguration,
-} from "./webhook-configurations.ts";
+} from "../configurations/webhook-configurations.ts";
 
 const PHASES = ["mutate", "validate"] as const;
 
