@@ -24,6 +24,8 @@ export interface RecordedRequests {
   readonly notes: readonly string[];
 }
 
+type Reviews = [RecordedReview, ...RecordedReview[]];
+
 interface Line {
   readonly place: string;
   readonly review: RecordedReview;
@@ -108,7 +110,7 @@ const MAX_MS = 30_000;
 function groupReviews(lines: readonly Line[]): RecordedRequest[] {
   const requests: Omit<RecordedRequest, "isIncomplete">[] = [];
   const paths = new Map<string, Set<string>>();
-  const recent = new Map<string, [RecordedReview, ...RecordedReview[]][]>();
+  const recent = new Map<string, Reviews[]>();
   for (const { place, review } of lines.toSorted((a, b) => compare(a.review.time, b.review.time))) {
     const kind = getKind(review);
     paths.set(kind, (paths.get(kind) ?? new Set()).add(review.path));
@@ -118,12 +120,13 @@ function groupReviews(lines: readonly Line[]): RecordedRequest[] {
     );
     recent.set(key, open);
     if (open.some((reviews) => isReinvocation(reviews, review))) continue;
-    const same = open.find((reviews) => canFollow(reviews, review));
+    const candidates = open.filter((reviews) => canFollow(reviews, review));
+    const same = findMostSimilar(candidates, review);
     if (same !== undefined) {
       same.push(review);
       continue;
     }
-    const reviews: [RecordedReview] = [review];
+    const reviews: Reviews = [review];
     open.push(reviews);
     requests.push({ place, reviews });
   }
@@ -167,11 +170,32 @@ function getRequestKey({ request }: RecordedReview): string {
 function canFollow(earlier: readonly RecordedReview[], review: RecordedReview): boolean {
   // The API server can call a webhook twice for one deletion.
   const isDeletion = review.request.operation === "DELETE";
-  return earlier.every(
-    (previous) =>
-      (isDeletion || previous.path !== review.path) &&
-      (isMutating(previous) ? previous.result !== "denied" : !isMutating(review)),
-  );
+  return earlier.every((previous) => {
+    if (previous.path === review.path && !isDeletion) return false;
+    if (isMutating(previous)) return previous.result !== "denied";
+    // All validating webhooks get the same generated name.
+    return !isMutating(review) && getName(previous) === getName(review);
+  });
+}
+
+const getName = ({ request }: RecordedReview) => request.object?.metadata?.name ?? "";
+
+/**
+ * Returns the request whose last review has the object that is most similar to that of a review; among equal ones, the
+ * oldest. Concurrent requests can have the same key, such as Pods with one `generateName`, and can overtake each other.
+ */
+function findMostSimilar(requests: readonly Reviews[], review: RecordedReview): Reviews | undefined {
+  if (requests.length <= 1) return requests[0];
+  const compared = requests.map((reviews) => {
+    const changes = compareObjects(reviews.at(-1) ?? reviews[0], review);
+    // Webhooks and the API server mostly add fields, so other changes are the better sign of another request.
+    return { reviews, changes: changes.length, conflicts: changes.filter(({ op }) => op !== "add").length };
+  });
+  return compared.toSorted((a, b) => a.conflicts - b.conflicts || a.changes - b.changes)[0]?.reviews;
+}
+
+function compareObjects(earlier: RecordedReview, later: RecordedReview) {
+  return jsonPatch.compare(earlier.request.object ?? {}, later.request.object ?? {});
 }
 
 /**
@@ -181,7 +205,7 @@ function canFollow(earlier: readonly RecordedReview[], review: RecordedReview): 
 function isReinvocation(earlier: readonly RecordedReview[], review: RecordedReview): boolean {
   const first = earlier.find(({ path }) => path === review.path);
   if (first === undefined || !earlier.every(isMutating) || review.result === "denied") return false;
-  const changes = jsonPatch.compare(first.request.object ?? {}, review.request.object ?? {});
+  const changes = compareObjects(first, review);
   return changes.length > 0 && changes.every(({ op }) => op === "add");
 }
 

@@ -1,0 +1,76 @@
+import type { RecordedReview } from "@gatewright/inspector";
+import { creates } from "@gatewright/testing";
+import { expect } from "chai";
+import { describe, it } from "mocha";
+import { useConfigurations } from "../../../test/configuration-folder.ts";
+import { createTestTerminal } from "../../../test/test-terminal.ts";
+import { readRequests } from "./read-requests.ts";
+
+/** Returns the reviews of a Pod with a `generateName`. The first of two mutating webhooks is called again. */
+function reviewPod(pod: string, container: string): RecordedReview[] {
+  const calls = [
+    { path: "/mutate/a", containers: [container] },
+    { path: "/mutate/b", containers: [container, "proxy"] },
+    { path: "/mutate/a", containers: [container, "proxy", "logs"] },
+    { path: "/validate/a", containers: [container, "proxy", "logs"], name: `web-${pod}` },
+    { path: "/validate/b", containers: [container, "proxy", "logs"], name: `web-${pod}` },
+  ];
+  return calls.map(({ path, containers, name }, index) => {
+    const metadata = { generateName: "web-", namespace: "default", ...(name !== undefined && { name }) };
+    const spec = { containers: containers.map((name) => ({ name, image: "app" })) };
+    const request = creates({ apiVersion: "v1", kind: "Pod", metadata, spec });
+    return {
+      id: `${pod}${index}`,
+      time: "2026-12-21T14:03:38.000Z",
+      path,
+      result: "allowed",
+      milliseconds: 1,
+      timeoutMs: 10_000,
+      request: { ...request, object: { apiVersion: "v1", kind: "Pod", metadata, spec } },
+      findings: [],
+      patch: [],
+      plugins: [],
+    };
+  });
+}
+
+/** Returns all lists that have the items of two lists, each in its own order. */
+function interleave<T>(left: readonly T[], right: readonly T[]): T[][] {
+  const [[first, ...restOfLeft], [second, ...restOfRight]] = [left, right];
+  if (first === undefined || second === undefined) return [[...left, ...right]];
+  return [
+    ...interleave(restOfLeft, right).map((rest) => [first, ...rest]),
+    ...interleave(left, restOfRight).map((rest) => [second, ...rest]),
+  ];
+}
+
+describe("readRequests", () => {
+  const folder = useConfigurations();
+
+  /** Returns the IDs of the reviews of each request. */
+  async function group(reviews: readonly RecordedReview[]): Promise<string[]> {
+    await folder.write("reviews.jsonl", reviews.map((review) => JSON.stringify(review)).join("\n"));
+    const { requests } = await readRequests(createTestTerminal({ cwd: folder.path() }), ["reviews.jsonl"], () => {});
+    return requests.map((request) => request.reviews.map(({ id }) => id).join(" ")).toSorted();
+  }
+
+  it("keeps the reviews of different Pods with one generateName apart, in each order", async () => {
+    for (const reviews of interleave(reviewPod("x", "app"), reviewPod("y", "other"))) {
+      const order = reviews.map(({ id }) => id).join(" ");
+      expect(await group(reviews), order).to.deep.equal(["x0 x1 x3 x4", "y0 y1 y3 y4"]);
+    }
+  });
+
+  it("finds two complete requests for two equal Pods, in each order", async () => {
+    for (const reviews of interleave(reviewPod("x", "app"), reviewPod("y", "app"))) {
+      // The mutating reviews of equal Pods cannot be told apart, and need not be.
+      const found = (await group(reviews)).map((ids) => ids.replace(/^.0 .1/, "0 1")).toSorted();
+      expect(found, reviews.map(({ id }) => id).join(" ")).to.deep.equal(["0 1 x3 x4", "0 1 y3 y4"]);
+    }
+  });
+
+  it("keeps Pods apart by their generated names if there are only validating webhooks", async () => {
+    const [x, y] = [reviewPod("x", "app").slice(3), reviewPod("y", "app").slice(3).toReversed()];
+    for (const reviews of interleave(x, y)) expect(await group(reviews)).to.deep.equal(["x3 x4", "y4 y3"]);
+  });
+});
