@@ -107,7 +107,7 @@ describe("gatewright status", () => {
     const { lines } = await status();
     await plane.request(`${path}/stale`, { method: "DELETE" });
     const found = lines.filter((line) => /^(?:certificate of|caBundle)/.test(line));
-    expect(found).to.have.length(2);
+    expect(found, lines.join("\n")).to.have.length(2);
     expect(found[1]).to.match(
       /^certificate of gatewright-1: error: webhook stale\.example\.com: the certificate is issued by .* the caBundle does not have this CA/,
     );
