@@ -240,14 +240,14 @@ describe("withTracing", () => {
 
   it("answers reviews, drops spans, and shuts down if the collector does not answer", async () => {
     receiver.hangs = true;
-    set({ OTEL_BSP_MAX_QUEUE_SIZE: "20", OTEL_BSP_MAX_EXPORT_BATCH_SIZE: "10", OTEL_EXPORTER_OTLP_TIMEOUT: "60000" });
+    set({ OTEL_BSP_MAX_QUEUE_SIZE: "20", OTEL_BSP_MAX_EXPORT_BATCH_SIZE: "10" });
+    // If a review or the shutdown waited for an export, this test would not end.
+    set({ OTEL_EXPORTER_OTLP_TIMEOUT: "3600000", OTEL_BSP_EXPORT_TIMEOUT: "3600000" });
     const { webhooks, log, close } = await start(validator("a"));
     // Otherwise, the exporter would try again after the test.
     cleanups.push(() => receiver.answer());
-    const started = performance.now();
     for (let count = 0; count < 500; count++) await webhooks.review(PATH, podRequest());
     await close();
-    expect(performance.now() - started).to.be.below(20_000);
     await until("the last spans have arrived", () => receiver.spans.length >= 30);
     expect(receiver.spans).to.have.length(30);
     expect(log.lines.at(-1)?.message).to.equal("cannot export the last spans before the shutdown");
