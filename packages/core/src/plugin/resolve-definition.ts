@@ -207,13 +207,26 @@ export function resolveHook(path: string, hook: AnyHook, config: unknown, { mist
     evaluate<MustReceive>(`${path}.mustReceive`, mustReceive, config, mustReceiveSchema, mistakes) ?? {};
   // Copied, so that the plugin cannot change the rules after the registration.
   const copy = structuredClone(on) as Record<string, Rule["operations"]>;
+  const rules = deepFreeze(toRules(copy, hook.scope));
+  for (const resource of resources) {
+    // Without rules, `on` has a mistake of its own.
+    if (rules.length === 0 || rules.some((rule) => selectsResource(rule, resource))) continue;
+    mistakes.push(
+      `${path}.mustReceive.resources: "${resource}" has no effect, because on does not select it: add it to on`,
+    );
+  }
   return {
-    rules: deepFreeze(toRules(copy, hook.scope)),
+    rules,
     sideEffects: hook.sideEffects ?? "None",
     alwaysApply: hook.alwaysApply === true,
     mustReceive: { resources, namespaces },
     exemptUsernames: exempt ?? [],
   };
+}
+
+/** Returns whether a rule selects a resource or one of its subresources. */
+function selectsResource({ resources }: Rule, resource: string): boolean {
+  return resources.some((pattern) => [resource, "*"].includes(pattern.split("/")[0] ?? ""));
 }
 
 /** Returns whether a key selects only resources of Kubernetes itself, and none of them has the scope. */

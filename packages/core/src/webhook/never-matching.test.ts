@@ -59,6 +59,7 @@ describe("settings that can never match", () => {
     [{ hook: { exemptUsernames: ["system:serviceaccount:shop:*"] } }, "full name of a user"],
     [{ hook: { exemptUsernames: ["system:masters"] } }, "full name of a user"],
     [{ hook: { mustReceive: { namespaces: ["team-*"] } } }, "without wildcards"],
+    [{ hook: { mustReceive: { resources: ["leases"] } } }, "on does not select it"],
     [{ read: { namespaces: ["team-*"] } }, "without wildcards"],
     [{ read: { names: ["tls-*"] } }, "without wildcards"],
     [{ read: { labelSelector: "a=b,a=c" } }, "contradict"],
@@ -75,6 +76,8 @@ describe("settings that can never match", () => {
     labels({ "example.com/Team": "" }),
     when("request.operation in ['CREATE', 'UPDATE'] && request.kind.kind != 'Pod'"),
     { hook: { exemptUsernames: ["system:serviceaccount:shop:deployer", "system:node:a"] } },
+    { hook: { on: { "v1/namespaces/status": ["UPDATE"] }, mustReceive: { resources: ["namespaces"] } } },
+    { hook: { on: { "*/*/*": ["CREATE"] }, mustReceive: { resources: ["leases"] } } },
     { read: { labelSelector: "a,a!=b,c in (d, e),c notin (d)" } },
   ]) {
     it(`accepts ${JSON.stringify(settings)}`, async () => {
