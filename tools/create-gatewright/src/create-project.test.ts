@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { expect } from "chai";
@@ -15,16 +15,31 @@ describe("createProject(folder, options)", () => {
   });
   after(() => rmSync(folder, { recursive: true }));
 
-  it("creates validators in which PluginTester finds no bypass, for each built-in resource", () => {
-    const imports = [...builtinResources.values()].map((resource) => {
-      const name = `${resource.resource}.${resource.version}.${resource.group}x`;
-      createProject(join(folder, name), { template: "validate", resource });
-      return `import "./${name}/plugins/team-label.test.ts";\n`;
-    });
+  const excluded = ["nodes", "csinodes", "leases", "certificatesigningrequests"];
+  const resources = [...builtinResources.values()];
+
+  it("creates validators whose tests pass, for each built-in resource that webhooks get", () => {
+    const imports = resources
+      .filter(({ resource }) => !excluded.includes(resource))
+      .map((resource) => {
+        const name = `${resource.resource}.${resource.version}.${resource.group}x`;
+        createProject(join(folder, name), { template: "validate", resource });
+        return `import "./${name}/plugins/team-label.test.ts";\n`;
+      });
     writeFileSync(join(folder, "all.mjs"), imports.join(""));
-    const args = ["--test-reporter=tap", "--test-name-pattern=has no bypass", "all.mjs"];
-    const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: folder, encoding: "utf8" });
-    expect(stdout.match(/can be bypassed.*\n.*/g) ?? []).to.deep.equal([]);
-    expect(stdout, stdout + stderr).to.include(`# pass ${builtinResources.size}\n`);
+    const args = ["--test-reporter=tap", "all.mjs"];
+    const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: folder, encoding: "utf8" });
+    expect(stdout.match(/^ *not ok.*(?:\n.*){9}/gm) ?? []).to.deep.equal([]);
+    expect(status, stderr).to.equal(0);
+    expect(stdout.match(/^ok \d+ - team-label$/gm)).to.have.lengthOf(imports.length);
+  });
+
+  it("refuses the resources that are excluded by default, and writes nothing", () => {
+    const project = join(folder, "refused");
+    for (const name of excluded) {
+      const resource = resources.find((known) => known.resource === name) ?? expect.fail(name);
+      expect(() => createProject(project, { template: "validate", resource })).to.throw(`get no ${name} by default`);
+    }
+    expect(existsSync(project)).to.equal(false);
   });
 });

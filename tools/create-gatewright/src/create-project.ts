@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { builtinResources, getPlural, type Resource } from "./resource.ts";
+import { builtinResources, checkResource, getPlural, type Resource } from "./resource.ts";
 
 /** The folders in `templates` that make up a new project. */
 const templates = {
@@ -31,10 +31,11 @@ export interface ProjectOptions {
  * Creates a project with a webhook plugin in `folder`. Creates the folder if necessary, but does not install the
  * dependencies.
  *
- * @throws Error if the folder cannot be used. Nothing is written then.
+ * @throws Error if the folder cannot be used, or if webhooks do not get the resource by default. Nothing is written then.
  */
 export function createProject(folder: string, { template, resource }: ProjectOptions): void {
   checkFolder(folder);
+  checkResource(resource);
   const apiVersion = [resource.group, resource.version].filter(Boolean).join("/");
   // The templates are a project for Deployments. So they can be compiled and tested in this repository.
   const replacements: Readonly<Record<string, string>> = {

@@ -43,6 +43,34 @@ export const builtinResources: ReadonlyMap<string, Resource> = new Map(
   ),
 );
 
+/** The values of `disableDefaultExclusions`, by API group and resource, or by a whole group. */
+const EXCLUSIONS = new Map([
+  ["/nodes", "nodes"],
+  ["storage.k8s.io/csinodes", "nodes"],
+  ["certificates.k8s.io/certificatesigningrequests", "certificatesigningrequests"],
+  ["coordination.k8s.io/leases", "leases"],
+  ["authentication.k8s.io", "reviews"],
+  ["authorization.k8s.io", "reviews"],
+]);
+
+/**
+ * Checks that the webhook of a new project gets the requests for a resource.
+ *
+ * @throws Error with the reason, if the webhook would not get them
+ */
+export function checkResource({ group, resource }: Pick<Resource, "group" | "resource">): void {
+  if (group === "admissionregistration.k8s.io") {
+    throw new Error(`the API server calls no webhooks for ${resource}: choose another resource`);
+  }
+  const exclusion = EXCLUSIONS.get(`${group}/${resource}`) ?? EXCLUSIONS.get(group);
+  if (exclusion === undefined) return;
+  throw new Error(
+    `webhooks get no ${resource} by default, because an outage of the webhook could stop the cluster: ` +
+      `choose another resource. To review ${resource} later, set disableDefaultExclusions: ["${exclusion}"] ` +
+      "in the webhook, and in the option webhook of the plugin's test",
+  );
+}
+
 /** Matches the API group of a custom resource, such as `example.com`. Such a group has at least one dot. */
 const GROUP = /^[a-z0-9][-a-z0-9]*(?:\.[a-z0-9][-a-z0-9]*)+$/;
 const VERSION = /^v[1-9]\d*(?:(?:alpha|beta)[1-9]\d*)?$/;

@@ -1,7 +1,7 @@
 import { createInterface } from "node:readline/promises";
 import { parseArgs } from "node:util";
 import { checkFolder, createProject, getVersion, type Template, templateNames } from "./create-project.ts";
-import { parseResource } from "./resource.ts";
+import { checkResource, parseResource } from "./resource.ts";
 
 const DEFAULT_RESOURCE = "apps/v1/deployments";
 
@@ -89,7 +89,7 @@ export async function runCreate(
       hasPlugin ? values.resource : DEFAULT_RESOURCE,
       "Resource",
       DEFAULT_RESOURCE,
-      parseResource,
+      parseReviewedResource,
     );
     const kind =
       resource.kind ??
@@ -118,6 +118,12 @@ export async function runCreate(
 function parseFolder(text: string): string {
   checkFolder(text);
   return text;
+}
+
+function parseReviewedResource(text: string): ReturnType<typeof parseResource> {
+  const resource = parseResource(text);
+  checkResource(resource);
+  return resource;
 }
 
 const templateList = new Intl.ListFormat("en", { type: "disjunction" }).format(templateNames);
