@@ -76,7 +76,10 @@ export function evaluateMatchConditions(
   request: AdmissionRequest,
   unknown: readonly UnknownData[] = [],
 ): ConditionsResult {
-  const results = conditions.map((condition) => evaluate(condition, request, unknown));
+  if (conditions.length === 0) return { answer: "yes" };
+  const needsObjects = conditions.some(({ expression }) => OF_OBJECTS.test(expression));
+  const variables = getVariables(request, unknown, needsObjects);
+  const results = conditions.map((condition) => evaluate(condition, variables, unknown));
   const find = (wanted: string) => results.find(({ answer }) => answer === wanted);
   // One false condition is enough, even if other conditions fail (KEP-3716).
   return find("no") ?? find("maybe") ?? find("error") ?? { answer: "yes" };
@@ -84,7 +87,7 @@ export function evaluateMatchConditions(
 
 function evaluate(
   { name, expression }: MatchCondition,
-  request: AdmissionRequest,
+  variables: ReturnType<typeof getVariables>,
   unknown: readonly UnknownData[],
 ): ConditionsResult {
   const maybe = (why: string) => ({ answer: "maybe", reason: `the match condition ${name} ${why}` }) as const;
@@ -93,7 +96,7 @@ function evaluate(
     return maybe("needs data that only the cluster has");
   }
   try {
-    const result: unknown = compiled(expression)(getVariables(request, unknown, OF_OBJECTS.test(expression)));
+    const result: unknown = compiled(expression)(variables);
     if (result === true) return { answer: "yes" };
     if (result !== false) return maybe("returns no boolean");
     return { answer: "no", reason: `the match condition ${name} excludes the request: ${expression}` };
