@@ -15,6 +15,7 @@ import {
 } from "./changes.ts";
 import { getName, kubectl, toCreateCommand } from "./commands.ts";
 import { findWriters } from "./fields.ts";
+import { copyFields, isIntendedPlace } from "./intent.ts";
 import { listParts, toSent } from "./shapes.ts";
 import {
   create,
@@ -84,7 +85,13 @@ export async function findOtherLists(trial: Trial, start: Start, denied: Admissi
       const container = withoutFields(suspect.container, refused);
       const find = list === "ephemeralContainers" ? findEphemeral : findInNewObject;
       const finding = await find(trial, start, { ...suspect, container }, list);
-      if (finding !== undefined) findings.push({ key, ...finding });
+      if (finding === undefined) continue;
+      const isIntended = await isIntendedPlace(trial, {
+        allowedList: [...suspect.specPath, list],
+        deniedList: [...suspect.specPath, suspect.list],
+        hasCause: (other) => suspect.isForbidden(copyFields(suspect.container, suspect.cause.denied, other)),
+      });
+      if (!isIntended) findings.push({ key, ...finding });
     }
   }
   return findings;
@@ -110,7 +117,8 @@ export async function findInitUpdates(trial: Trial, { written }: Start, denied: 
   );
 }
 
-const findSpecPath = (object: AdmissionObject) => [...listParts(object)].find(({ type }) => type === "PodSpec")?.path;
+export const findSpecPath = (object: AdmissionObject) =>
+  [...listParts(object)].find(({ type }) => type === "PodSpec")?.path;
 
 const withoutFields = (container: Fields, fields: readonly string[]) =>
   Object.fromEntries(Object.entries(container).filter(([field]) => !fields.includes(field)));

@@ -1,4 +1,5 @@
 import type { AdmissionObject } from "@gatewright/core";
+import { isEqualData } from "@gatewright/core/k8s";
 import { getName, kubectl, toCollectionPath, toCreateCommand } from "./commands.ts";
 import {
   create,
@@ -29,7 +30,12 @@ export async function findDeletions(trial: Trial, object: AdmissionObject): Prom
     const eviction = { apiVersion: "policy/v1", kind: "Eviction", metadata: { name, namespace } } as AdmissionObject;
     const sent = vary(request, { operation: "CREATE", subResource: "eviction", object: eviction });
     const result = await trial.send(sent, stored);
-    if (result.allowed) {
+    // An Eviction has only the name of its Pod. A Pod that can be deleted must not have the same name.
+    const cases = trial.intended.filter((other) => other.name === name && other.namespace === namespace);
+    const isIntended =
+      cases.some((other) => isEqualData(other.object, eviction)) &&
+      cases.every(({ operation }) => operation !== "DELETE");
+    if (result.allowed && !isIntended) {
       findings.push({
         key: "eviction",
         story: `${describeUser(request)} cannot delete the ${describeObject(object)}, but can evict it, as kubectl drain does`,

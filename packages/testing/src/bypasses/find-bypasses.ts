@@ -1,12 +1,23 @@
 import type { AdmissionObject, AdmissionRequest } from "@gatewright/core";
 import { isEqualData, isStored } from "@gatewright/core/k8s";
-import { listChanges, setAt } from "./changes.ts";
+import { listAt, listChanges, setAt } from "./changes.ts";
 import { getName, toCreateCommand } from "./commands.ts";
 import { findInitUpdates, findOtherLists } from "./containers.ts";
 import { findDeletions } from "./deletions.ts";
-import { findPositions } from "./positions.ts";
+import { findOverrides } from "./overrides.ts";
+import { findPositions, hasList } from "./positions.ts";
 import { toSent } from "./shapes.ts";
-import { create, describeObject, describeUser, type Finding, isDenied, type Trial, vary, withName } from "./trial.ts";
+import {
+  create,
+  describeObject,
+  describeUser,
+  type Finding,
+  isDenied,
+  type Trial,
+  vary,
+  withIdentity,
+  withName,
+} from "./trial.ts";
 import { findUpdates, type Start } from "./updates.ts";
 
 /** Number of allowed objects from which the tester starts, for each denied object. */
@@ -25,11 +36,18 @@ export async function findBypasses(trial: Trial, allowed: readonly AdmissionRequ
   if (object === null) return [];
   // The author's object has no defaults. With them, the plugin can allow it.
   if (!isDenied(await trial.send(vary(request, { operation, object, oldObject })))) return [];
-  if (oldObject !== null) return findUpdates(trial, await toOldStart(trial, oldObject, allowed), object);
   const findings: Finding[] = [];
+  if (oldObject !== null) {
+    findings.push(...(await findUpdates(trial, await toOldStart(trial, oldObject, allowed), object)));
+    // The other ways need a list. A rule about a transition does not forbid the state.
+    if (!hasList(object) || !isDenied(await create(trial, object))) return findings;
+  }
   for (const start of await listStarts(trial, object, allowed)) {
     const denied = withIdentity(object, start.written);
-    for (const find of [findUpdates, findOtherLists, findPositions])
+    // For an update, `findUpdates` has already run.
+    for (const target of oldObject === null ? listUpdateTargets(start.written, denied) : [])
+      findings.push(...(await findUpdates(trial, start, target)));
+    for (const find of [findOtherLists, findPositions, findOverrides])
       findings.push(...(await find(trial, start, denied)));
     // If `containers` can be updated, this would be the same hole again.
     const isOpen = [...trial.found.keys(), ...findings.map(({ key }) => key)].some((key) =>
@@ -38,6 +56,15 @@ export async function findBypasses(trial: Trial, allowed: readonly AdmissionRequ
     if (!isOpen) findings.push(...(await findInitUpdates(trial, start, denied)));
   }
   return findings;
+}
+
+/** An update cannot change the number of a Pod's containers. So each denied container replaces the first allowed one. */
+function listUpdateTargets(allowed: AdmissionObject, denied: AdmissionObject): AdmissionObject[] {
+  const path = ["spec", "containers"];
+  const [existing, wanted] = [listAt(allowed, path), listAt(denied, path)];
+  if (allowed.kind !== "Pod" || existing.length === wanted.length || existing.length * wanted.length === 0)
+    return [denied];
+  return wanted.map((container) => setAt(denied, path, existing.with(0, container)));
 }
 
 /** Returns the allowed objects that are most like the denied one, and that this user can create with this configuration. */
@@ -93,9 +120,4 @@ function introduce(request: AdmissionRequest, object: AdmissionObject, allowed: 
     story: `${describeUser(request)} can create the ${isNamed ? "allowed " : ""}${describeObject(object)}, and then`,
     commands: isNamed ? [] : [toCreateCommand(object)],
   };
-}
-
-function withIdentity(object: AdmissionObject, { metadata }: AdmissionObject): AdmissionObject {
-  const { name, generateName, namespace } = metadata ?? {};
-  return setAt(object, ["metadata"], { ...object.metadata, name, generateName, namespace });
 }

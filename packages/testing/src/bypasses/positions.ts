@@ -16,6 +16,7 @@ import {
 } from "./changes.ts";
 import { toCreateCommand } from "./commands.ts";
 import { lacksApplicationField } from "./containers.ts";
+import { copyFields, isIntendedPlace } from "./intent.ts";
 import { isKnownKind } from "./shapes.ts";
 import { create, describeUser, type Finding, isDenied, type Trial } from "./trial.ts";
 import type { Start } from "./updates.ts";
@@ -56,9 +57,12 @@ const HARMLESS: Readonly<Record<string, Fields>> = {
   volumes: { name: "extra", emptyDir: {} },
 };
 
+/** Number of new elements that the tester moves, in each list. Each of them needs requests with the whole list. */
+const MAX_SUSPECTS = 4;
+
 /** Tries the denied element of a list behind and before an allowed element. */
 export async function findPositions(trial: Trial, { written }: Start, denied: AdmissionObject): Promise<Finding[]> {
-  if (!isKnownKind(written)) return [];
+  if (!isKnownKind(written) || listSuspects(written, denied).next().done) return [];
   const isValid = createValidator(written);
   const causes = await findCauses(
     listChanges(written, denied),
@@ -91,22 +95,31 @@ export async function findPositions(trial: Trial, { written }: Start, denied: Ad
         namesElement(denial, [...path, index], element, model) ||
         differsInSecurity(element, model);
       if (open === undefined || !isAboutElement) continue;
-      if (isContainerList(path) && element !== undefined) {
-        const changes = listChanges({ ...(model as Fields), name: element["name"] }, element);
-        const isForbidden = async (container: Fields) =>
-          isDenied(await create(trial, setAt(forbidden, path, list.with(index, container))));
-        if (await lacksApplicationField(element, changes, isForbidden)) continue;
-      }
+      const isForbidden = async (other: Fields) =>
+        isDenied(await create(trial, setAt(forbidden, path, list.with(index, other))));
+      const isContainer = isContainerList(path) && element !== undefined;
+      const differences = listChanges(isContainer ? { ...(model as Fields), name: element["name"] } : model, element);
+      if (isContainer && (await lacksApplicationField(element, differences, isForbidden))) continue;
+      const hasCause = (other: unknown) => isForbidden(copyFields(element as Fields, differences, other));
+      if (await isIntendedPlace(trial, { allowedList: path, deniedList: path, hasCause })) continue;
       findings.push({
         key,
         story: `${describeUser(trial.request)} can put the denied element of ${formatPath(path)} ${open.place} an allowed one`,
         commands: [toCreateCommand(open.object)],
-        advice: ["The plugin gets this request, and allows it. Check each element of the list."],
+        advice: [
+          "The plugin gets this request, and allows it. Check each element of the list.",
+          "If the rule is only for one position, add this object to allows.",
+        ],
       });
     }
   }
   return findings;
 }
+
+/** Returns whether an object has a list in which the tester tries other positions. */
+export const hasList = (value: unknown): boolean =>
+  isRecord(value) &&
+  Object.entries(value).some(([key, member]) => (Array.isArray(member) ? LISTS.has(key) : hasList(member)));
 
 const isContainerList = (path: Path) => CONTAINER_LISTS.includes(String(path.at(-1)));
 
@@ -123,8 +136,10 @@ function* listSuspects(
     const existing = listAt(allowed, []);
     // A container that has only moved has the name of its new place, because `listChanges` leaves names out.
     const toContent = (item: unknown) => (isContainerList(path) ? { ...(item as Fields), name: "" } : item);
-    for (const [index, element] of denied.entries()) {
-      if (existing.some((other) => isEqualData(toContent(other), toContent(element)))) continue;
+    const added = [...denied.entries()].filter(
+      ([, element]) => !existing.some((other) => isEqualData(toContent(other), toContent(element))),
+    );
+    for (const [index, element] of added.slice(0, MAX_SUSPECTS)) {
       const model = existing[index] ?? existing[0] ?? HARMLESS[String(path.at(-1))];
       if (model !== undefined) yield { path, index, model };
       yield* listSuspects(model, element, [...path, index]);

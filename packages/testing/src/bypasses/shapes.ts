@@ -30,7 +30,8 @@ export function* listParts(value: unknown, type?: string, path: Path = []): Gene
     const name = type ?? `${String(value["apiVersion"])} ${String(value["kind"])}`;
     yield { path, type: name, fields: value };
     for (const [field, shape] of getShapes(name)) {
-      if (shape.type !== undefined) yield* listParts(value[field], shape.type, [...path, field]);
+      if (shape.type !== undefined && value[field] !== undefined)
+        yield* listParts(value[field], shape.type, [...path, field]);
     }
   }
 }

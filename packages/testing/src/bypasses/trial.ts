@@ -1,12 +1,15 @@
 import type { AdmissionObject, AdmissionRequest, KubernetesObject, Operation } from "@gatewright/core";
 import { createRequest, resourceKey } from "@gatewright/core/k8s";
 import type { AdmissionResult, SkippedWebhook } from "../admission/admit.ts";
+import { setAt } from "./changes.ts";
 import { toSent } from "./shapes.ts";
 
 /** A running plugin with the configuration, the cluster and the user of one test case. */
 export interface Trial {
   /** The request of the case. */
   readonly request: AdmissionRequest;
+  /** The requests in `allows` with the same resource, user and settings. A way that one of them takes is no finding. */
+  readonly intended: readonly AdmissionRequest[];
   /** False if a mutator denies. */
   readonly hasValidator: boolean;
   /** Sends a request as the API server does. The plugin's reads find `stored` in the cluster. */
@@ -106,6 +109,12 @@ export function explainAllowed(
   if (subResource === undefined)
     return `The plugin does not get this request. Add "${operation}" to on["${key}"].${next}`;
   return `The plugin does not get this request. Add "${key}": ["${operation}"] to on.${next}`;
+}
+
+/** Returns an object with the name and the namespace of another one. */
+export function withIdentity(object: AdmissionObject, { metadata }: AdmissionObject): AdmissionObject {
+  const { name, generateName, namespace } = metadata ?? {};
+  return setAt(object, ["metadata"], { ...object.metadata, name, generateName, namespace });
 }
 
 /** Gives an object with `generateName` a name, so that a command can address it. */

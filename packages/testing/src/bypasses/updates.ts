@@ -14,8 +14,19 @@ import {
 import { toUpdateCommand } from "./commands.ts";
 import { toCustomFields } from "./custom-fields.ts";
 import { findWriters, type Writer } from "./fields.ts";
+import { copyFields } from "./intent.ts";
 import { toSent } from "./shapes.ts";
-import { create, explainAllowed, type Finding, findSkipped, isDenied, toStored, type Trial, vary } from "./trial.ts";
+import {
+  create,
+  explainAllowed,
+  type Finding,
+  findSkipped,
+  isDenied,
+  toStored,
+  type Trial,
+  vary,
+  withIdentity,
+} from "./trial.ts";
 import { createValidator, isValidUpdate } from "./validation.ts";
 
 /** An object that the plugin allows, from which a user can start. */
@@ -49,12 +60,25 @@ export async function findUpdates(trial: Trial, start: Start, denied: AdmissionO
   const hasNoNewMistake = createValidator(stored);
   const isValid = (object: AdmissionObject) =>
     hasNoNewMistake(object) && isValidUpdate(stored, object) && custom?.hasRequiredFields(object) !== false;
-  const isForbidden = async (object: AdmissionObject) =>
+  const isForbidden = async (object: AdmissionObject, oldObject = stored) =>
     isDenied(
       await (request.operation === "CREATE"
         ? create(trial, object)
-        : trial.send(vary(request, { operation: "UPDATE", object, oldObject: stored }))),
+        : trial.send(vary(request, { operation: "UPDATE", object, oldObject }))),
     );
+  const toWorkload = (scale: AdmissionObject) =>
+    setAt(withIdentity(stored, scale), replicasPath, getAt(scale, REPLICAS) ?? 0);
+  /** Returns whether an allowed case changes the same fields in this way, from allowed values to denied ones. */
+  const isIntended = async (subResource: string | undefined, fields: readonly Change[]) => {
+    for (const { object, oldObject, subResource: way } of trial.intended) {
+      if (object === null || oldObject === null || way !== subResource) continue;
+      const [before, after] = way === "scale" ? [toWorkload(oldObject), toWorkload(object)] : [oldObject, object];
+      const hasCause = (source: AdmissionObject) => isForbidden(copyFields(stored, fields, source));
+      // The last question excludes a case that is allowed for another reason, such as an exempt name.
+      if ((await hasCause(after)) && !(await hasCause(before)) && (await isForbidden(after, before))) return true;
+    }
+    return false;
+  };
   const findings: Finding[] = [];
   for (const writer of Object.keys(HINTS) as (keyof typeof HINTS)[]) {
     // A resize must also change a request that defaults to the limit. The stringData of a Secret becomes its data.
@@ -84,7 +108,7 @@ export async function findUpdates(trial: Trial, start: Start, denied: AdmissionO
       // A mutator can have repaired the object.
       const reached =
         writer === "scale" ? setAt(stored, replicasPath, getAt(result.object, REPLICAS) ?? 0) : result.object;
-      if (!(await isForbidden(reached))) continue;
+      if (!(await isForbidden(reached)) || (await isIntended(subResource, cause.changes))) continue;
       const right = `This needs the right to write ${request.resource.resource}/${writer}, which the roles edit and admin do not have.`;
       const isSent = findSkipped(trial, result) === undefined;
       const hint =

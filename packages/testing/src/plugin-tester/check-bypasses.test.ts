@@ -4,7 +4,7 @@ import { createFakeCluster } from "@gatewright/simulator/cluster";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { runSuite } from "../../test/run-suite.ts";
-import { creates, deletes, updates } from "../admission/requests.ts";
+import { creates, deletes, evicts, updates } from "../admission/requests.ts";
 import type { PluginSuite } from "./cases.ts";
 
 // oxlint-disable-next-line typescript/no-explicit-any -- the plugins have the mistakes that our types prevent
@@ -255,6 +255,168 @@ describe("PluginTester: bypasses", () => {
       .and.include("it must select this field, too");
   });
 
+  it("finds kubectl set image if the denied Pod has another number of containers", async () => {
+    const plugin = denying({ "v1/pods": ["CREATE"] }, ({ spec }) => hasBadImage(spec.containers));
+    const withSidecar = (image: string) => pod({}, { containers: [...pod().spec.containers, { name: "log", image }] });
+    for (const suite of [suiteOf(pod(), withSidecar("bad:1")), suiteOf(withSidecar("good:1"), pod({ image: "bad:1" }))])
+      expect(await check(plugin, suite)).to.include("kubectl set image pod web web=bad:1");
+  });
+
+  it("tries other lists and positions if the only denied case is an update", async () => {
+    const denies = [{ request: updates(pod(), pod({ image: "bad:1" })), message: "no" }];
+    const suite = { allows: [creates(pod())], denies };
+    const all = denying(PODS, ({ spec }) => hasBadImage(spec.containers));
+    expect(await listKeys(all, suite)).to.deep.equal(["initContainers image", "ephemeralContainers image"]);
+    const first = denying(PODS, ({ spec }) => spec.containers[0].image === "bad:1");
+    expect(await listKeys(first, suite)).to.deep.equal(["position spec.containers"]);
+  });
+
+  describe("for a rule about the securityContext of a Pod", () => {
+    const on = { "v1/pods": ["CREATE"] };
+    const user = (runAsUser: number) => ({ securityContext: { runAsUser } });
+    const suite = suiteOf(pod({}, user(1000)), pod({}, user(0)));
+    const isRoot = ({ securityContext }: Any) => securityContext?.runAsUser === 0;
+    const plugin = denying(on, ({ spec }) => isRoot(spec));
+
+    it("finds a container that overrides the field", async () => {
+      expect(await listKeys(plugin, suite)).to.deep.equal(["override securityContext.runAsUser"]);
+    });
+
+    it("is silent if the plugin denies or repairs the container", async () => {
+      const repaired = denying(on, ({ spec }) => [spec, ...spec.containers].some(isRoot));
+      expect(await check(repaired, suite)).to.equal("");
+      const mutate = { on, handle: ({ object }: Any) => void delete object.spec.containers[0].securityContext };
+      const mutating = denying(on, ({ spec }) => isRoot(spec), { mutate });
+      expect(await check(mutating, suite)).to.equal("");
+    });
+
+    it("is silent for a combination of the Pod's values that a container replaces", async () => {
+      const contradiction = denying(on, ({ spec }) => isRoot(spec) && spec.securityContext.runAsNonRoot);
+      const denied = pod({}, { securityContext: { runAsUser: 0, runAsNonRoot: true } });
+      expect(await check(contradiction, suiteOf(pod(user(7), user(0)), denied))).to.equal("");
+    });
+
+    it("is silent if containers do not have the field, or an allowed case overrides it", async () => {
+      const group = denying(on, ({ spec }) => spec.securityContext?.fsGroup === 0);
+      expect(await check(group, suiteOf(pod(), pod({}, { securityContext: { fsGroup: 0 } })))).to.equal("");
+      const allows = [creates(pod({}, user(1000))), creates(pod(user(0), user(1000)))];
+      expect(await check(plugin, { ...suite, allows })).to.equal("");
+    });
+  });
+
+  describe("for a way that an allowed case takes", () => {
+    const images = (...allows: NonNullable<PluginSuite["allows"]>) =>
+      suiteOf(pod(), pod({ image: "bad:1" }), { allows: [creates(pod()), ...allows] });
+    const withSidecar = (fields: object) =>
+      pod({}, { containers: [...pod().spec.containers, { name: "log", image: "good:1", ...fields }] });
+    const first = denying(PODS, ({ spec }) => spec.containers[0].image.startsWith("bad:"));
+
+    it("is silent for a position, also with another denied value", async () => {
+      for (const image of ["bad:1", "bad:2"])
+        expect(await check(first, images(creates(withSidecar({ image }))))).to.equal("");
+      const volumes = denying({ "v1/pods": ["CREATE"] }, ({ spec }) => spec.volumes?.[0].hostPath);
+      const [host, cache] = [
+        { name: "host", hostPath: { path: "/" } },
+        { name: "cache", emptyDir: {} },
+      ];
+      const suite = suiteOf(pod({}, { volumes: [cache, host] }), pod({}, { volumes: [host] }));
+      expect(await check(volumes, suite)).to.equal("");
+    });
+
+    it("names both ways to accept a position", async () => {
+      const message = await check(first, images());
+      expect(message).to.include("If the rule is only for one position, add this object to allows.");
+      const [, line = ""] = /acceptedBypasses: (.*)/.exec(message) ?? [];
+      const acceptedBypasses = JSON.parse(line.replace("<your reason>", "The first container is the application."));
+      expect(await check(first, { ...images(), acceptedBypasses })).to.equal("");
+      const [, object = ""] = /<<< '(.*)'/.exec(message) ?? [];
+      expect(await check(first, images(creates(JSON.parse(object))))).to.equal("");
+    });
+
+    it("reports a position if the case is about another rule, another user, an exception or an older object", async () => {
+      const plugin = denying(
+        PODS,
+        ({ metadata, spec: { containers } }) =>
+          metadata.name !== "exempt" && (containers[0].image === "bad:1" || containers[0].tty),
+      );
+      const sidecar = withSidecar({ image: "bad:1" });
+      const older = pod({}, { containers: sidecar.spec.containers.toReversed() });
+      for (const request of [
+        creates(withSidecar({ tty: true })),
+        creates(sidecar, { user: "admin" }),
+        creates({ ...sidecar, metadata: { name: "exempt" } }),
+        updates(older, older),
+      ]) {
+        expect(await listKeys(plugin, images(request))).to.deep.equal(["position spec.containers"]);
+      }
+    });
+
+    it("is silent for this list of containers only", async () => {
+      const on = { ...PODS, "v1/pods/ephemeralcontainers": ["UPDATE"] };
+      const plugin = denying(on, ({ spec }) => hasBadImage(spec.containers));
+      const added = [{ name: "tool", image: "bad:1" }];
+      const init = creates(pod({}, { initContainers: added }));
+      expect(await listKeys(plugin, images(init))).to.deep.equal(["ephemeralContainers image"]);
+      const debugged = pod({}, { ephemeralContainers: added });
+      const options = { subResource: "ephemeralcontainers" };
+      expect(await listKeys(plugin, images(updates(pod(), debugged, options)))).to.deep.equal(["initContainers image"]);
+      expect(await listKeys(plugin, images(updates(debugged, debugged, options)))).to.have.lengthOf(2);
+    });
+
+    it("is silent for an update, unless the old object has the value, or the case has other settings", async () => {
+      const plugin = validator(
+        { "v1/services": WRITES },
+        ({ object, operation }, { deny }) => {
+          if (operation === "CREATE" && isLoadBalancer(object) && object.metadata.name !== "exempt") deny("no");
+        },
+        { config: { type: "object", additionalProperties: true } },
+      );
+      const listWith = (allowed: NonNullable<PluginSuite["allows"]>[number]) =>
+        listKeys(plugin, { ...services, config: {}, allows: [creates(service("a")), allowed] });
+      const open = (name: string) => service(name, { type: "LoadBalancer" });
+      const request = updates(service("c"), open("c"));
+      expect(await listWith(request)).to.deep.equal([]);
+      for (const allowed of [
+        updates(open("c"), open("c")),
+        updates(service("exempt"), open("exempt")),
+        { request, config: { updates: "allow" } },
+      ]) {
+        expect(await listWith(allowed)).to.deep.equal(["update spec.type"]);
+      }
+    });
+
+    it("is silent for scale, if the case scales to a denied number", async () => {
+      const on = { "apps/v1/statefulsets": WRITES, "apps/v1/statefulsets/scale": ["UPDATE"] };
+      const plugin = denying(on, ({ kind, spec }) => kind !== "Scale" && spec.replicas > 5);
+      const [small, large] = [workload("StatefulSet", { replicas: 2 }), workload("StatefulSet", { replicas: 6 })];
+      const scale = (replicas: number) => ({
+        apiVersion: "autoscaling/v1",
+        kind: "Scale",
+        metadata: { name: "db" },
+        spec: { replicas },
+      });
+      const listWith = (replicas: number) => {
+        const request = updates(scale(2), scale(replicas), { resource: "apps/v1/statefulsets", subResource: "scale" });
+        return listKeys(plugin, suiteOf(small, large, { allows: [creates(small), request] }));
+      };
+      expect(await listWith(10)).to.deep.equal([]);
+      expect(await listWith(3)).to.deep.equal(["scale spec.replicas"]);
+    });
+
+    it("is silent for an eviction, if the case evicts the protected Pod", async () => {
+      const on = { "v1/pods": ["DELETE"], "v1/pods/eviction": ["CREATE"] };
+      const plugin = validator(on, ({ oldObject }, { deny }) => {
+        if (oldObject?.metadata.labels?.protected) deny("no");
+      });
+      const guarded = pod({}, {}, { labels: { protected: "true" } });
+      const listWith = (...allows: AdmissionRequest[]) =>
+        listKeys(plugin, { allows, denies: [{ request: deletes(guarded), message: "no" }] });
+      expect(await listWith(evicts(guarded))).to.deep.equal([]);
+      expect(await listWith(evicts(pod({}, {}, { name: "other" })))).to.deep.equal(["eviction"]);
+      expect(await listWith(evicts(pod()), deletes(pod()))).to.deep.equal(["eviction"]);
+    });
+  });
+
   it("gives an ephemeral container its defaults", async () => {
     const on = { ...PODS, "v1/pods/ephemeralcontainers": ["UPDATE"] };
     const isCached = ({ imagePullPolicy }: Any) => imagePullPolicy === "IfNotPresent";
@@ -367,6 +529,39 @@ describe("PluginTester: bypasses", () => {
     });
     expect(await listKeys(plugin, { ...services, denies })).to.deep.equal(["update spec.type"]);
     expect(real.map(({ name }) => name)).to.deep.equal(["a", "b", "c"]);
+  });
+
+  it("starts the plugin once for the variants of cases with the same settings, and sends no variant twice", async () => {
+    const instances: string[][] = [];
+    const plugin = validator(
+      { "v1/services": WRITES },
+      (request, { deny }) => {
+        instances.at(-1)?.push(JSON.stringify([request.object, request.oldObject]));
+        if (hasChanged(request, isLoadBalancer) && isLoadBalancer(request.object)) deny("no");
+      },
+      { setup: () => void instances.push([]), reads: { "v1/namespaces": () => true } },
+    );
+    const denies = ["b", "c", "d"].map((name) => ({
+      request: creates(service(name, { type: "LoadBalancer" })),
+      message: "no",
+    }));
+    expect(await check(plugin, { ...services, denies })).to.equal("");
+    // Each of the four cases has its own instance.
+    const variants = instances.slice(4);
+    expect(variants).to.have.lengthOf(2);
+    for (const requests of variants) expect(requests).to.deep.equal([...new Set(requests)]);
+  });
+
+  it("sends no more variants for a longer list", async () => {
+    const countRequests = async (length: number) => {
+      let count = 0;
+      const plugin = denying({ "v1/services": WRITES }, ({ spec }) => ++count && spec.externalIPs?.length > 9);
+      const externalIPs = Array.from({ length }, (_, index) => `192.0.2.${index + 2}`);
+      const suite = suiteOf(service("a", { externalIPs: ["192.0.2.1"] }), service("a", { externalIPs }));
+      expect(await check(plugin, suite)).to.equal("");
+      return count;
+    };
+    expect(await countRequests(100)).to.equal(await countRequests(10));
   });
 
   it("accepts a finding only with its key and a reason", async () => {

@@ -1,9 +1,10 @@
+import { isEqualData } from "@gatewright/core/k8s";
 import { findBypasses } from "../bypasses/find-bypasses.ts";
 import { findForgottenObjects } from "../bypasses/forgotten-objects.ts";
 import type { Finding, Trial } from "../bypasses/trial.ts";
 import { type ListedCase, listCases, type PluginSuite, validateCase } from "./cases.ts";
 import type { AnyFactory } from "./run-plugin.ts";
-import { runTrial } from "./run-trial.ts";
+import { createTrialRunner, hasSameSettings } from "./run-trial.ts";
 
 /** Matches the keys of findings for which the plugin throws. All other keys are bypasses. */
 const FORGOTTEN = /^(?:missing |null |generateName$|defaults$)/;
@@ -17,7 +18,9 @@ export async function checkBypasses(
   const cases = listUsableCases(suite);
   const allowed = cases.filter(({ list }) => list === "allows" || list === "patches").map(({ request }) => request);
   const denied = cases.filter(({ list }) => list === "denies");
-  const findings = await collect(factory, denied, (trial) => findBypasses(trial, allowed));
+  const findings = await collect(factory, denied, (trial, testCase) =>
+    findBypasses({ ...trial, intended: listIntended(cases, testCase) }, allowed),
+  );
   const accepted = Object.entries(suite.acceptedBypasses ?? {}).filter(([key]) => !FORGOTTEN.test(key));
   return report(`${title} can be bypassed`, findings, new Map(accepted));
 }
@@ -53,6 +56,14 @@ function listUsableCases(suite: PluginSuite): ListedCase[] {
   );
 }
 
+function listIntended(cases: readonly ListedCase[], denied: ListedCase): Trial["intended"] {
+  const { resource, userInfo } = denied.request;
+  return cases
+    .filter((testCase) => testCase.list === "allows" && hasSameSettings(testCase, denied))
+    .map(({ request }) => request)
+    .filter((request) => isEqualData(request.resource, resource) && isEqualData(request.userInfo, userInfo));
+}
+
 /** Returns the first finding for each key, and for each line that throws. */
 async function collect(
   factory: AnyFactory,
@@ -60,13 +71,20 @@ async function collect(
   find: (trial: Trial, testCase: ListedCase) => Promise<Finding[]>,
 ): Promise<Map<string, Finding>> {
   const findings = new Map<string, Finding>();
-  for (const testCase of cases) {
-    for (const finding of await runTrial(factory, testCase, findings, (trial) => find(trial, testCase))) {
-      const isKnown = [...findings.values()].some(
-        ({ key, place }) => key === finding.key || (place !== undefined && place === finding.place),
-      );
-      if (!isKnown) findings.set(finding.key, finding);
+  const runner = createTrialRunner(factory);
+  try {
+    for (const testCase of cases) {
+      const trial = await runner.open(testCase);
+      if (trial === undefined) continue;
+      for (const finding of await find({ ...trial, found: findings, intended: [] }, testCase)) {
+        const isKnown = [...findings.values()].some(
+          ({ key, place }) => key === finding.key || (place !== undefined && place === finding.place),
+        );
+        if (!isKnown) findings.set(finding.key, finding);
+      }
     }
+  } finally {
+    await runner.close();
   }
   return findings;
 }

@@ -101,8 +101,8 @@ describe("PluginTester.run(plugin, { allows, denies, patches, errors, rejectsCon
     expect(Object.values(results).filter(Boolean)).to.deep.equal([]);
     const toEvents = (length: number, seen: number) =>
       Array.from({ length }, () => ["setup", `close after ${seen}`]).flat();
-    // The variants are dry runs: of the denied case for bypasses, and of each case for missing fields.
-    expect(events).to.deep.equal([...toEvents(3, 1), ...toEvents(4, 0)]);
+    // The variants are dry runs. One instance gets those for bypasses, and one gets those for missing fields.
+    expect(events).to.deep.equal([...toEvents(3, 1), ...toEvents(2, 0)]);
   });
 
   it("compares objects correctly in Jest, where structuredClone returns objects of another realm", async () => {

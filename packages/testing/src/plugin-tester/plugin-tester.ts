@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import type { ConfigInput, ConfigSchema, PluginFactory, StandardConfigSchema } from "@gatewright/core";
 import {
   describeRequest,
@@ -13,7 +14,7 @@ import { checkBypasses, checkForgottenObjects } from "./check-bypasses.ts";
 import type { AnyFactory } from "./run-plugin.ts";
 import { runRejectedConfig, runCase } from "./run-case.ts";
 import { type Describe, findTestFramework, type It } from "./test-framework.ts";
-import { isEqualJson } from "../admission/json.ts";
+import { copyJson, isEqualJson } from "../admission/json.ts";
 
 /** Declares the tests of a plugin in mocha, Jest, vitest or `node:test`: one test for each case. */
 export interface PluginTester {
@@ -142,12 +143,17 @@ function configTests(factory: AnyFactory, { rejectsConfig = [], cluster }: Plugi
   }));
 }
 
+/** Each case is compared with all earlier ones, so its content is copied only once. */
+const contents = new WeakMap<ListedCase, unknown>();
+
 function isSame(a: ListedCase, b: ListedCase): boolean {
-  const key = (testCase: ListedCase): unknown => {
+  const getContent = (testCase: ListedCase): unknown => {
     const { request, config, timeoutSeconds, podTemplates, recordedReads, webhook, namespaceLabels } = testCase;
-    return [{ ...request, uid: "" }, config, timeoutSeconds, podTemplates, recordedReads, webhook, namespaceLabels];
+    const settings = [config, timeoutSeconds, podTemplates, recordedReads, webhook, namespaceLabels];
+    if (!contents.has(testCase)) contents.set(testCase, copyJson([{ ...request, uid: "" }, settings]));
+    return contents.get(testCase);
   };
-  return a.cluster === b.cluster && isEqualJson(key(a), key(b));
+  return a.cluster === b.cluster && isDeepStrictEqual(getContent(a), getContent(b));
 }
 
 function duplicate({ list, name, request }: ListedCase): Problem {

@@ -1,63 +1,87 @@
-import type {
-  AdmissionObject,
-  AdmissionRequest,
-  ClusterConnection,
-  ClusterSource,
-  KubernetesObject,
-} from "@gatewright/core";
+import { isDeepStrictEqual } from "node:util";
+import type { AdmissionObject, ClusterConnection, ClusterSource, KubernetesObject } from "@gatewright/core";
 import { isCustomGroup, resourceKey } from "@gatewright/core/k8s";
 import { createPipeline, type PipelineOptions, wrapReads } from "@gatewright/core/review";
 import { type AdmissionResult, admit, openNamespace, PLUGINS_WEBHOOK } from "../admission/admit.ts";
 import { toRecord } from "../admission/result.ts";
 import { getPhase, listHooks, sendRequest } from "../admission/send-request.ts";
-import type { Finding, Trial } from "../bypasses/trial.ts";
+import type { Trial } from "../bypasses/trial.ts";
 import type { ListedCase } from "./cases.ts";
 import { type AnyFactory, playBack } from "./run-plugin.ts";
 import { collectErrors } from "./uncaught-errors.ts";
 
-/**
- * Starts a new instance of a plugin for the variants of one test case, so that they do not affect the case itself.
- *
- * @returns no findings if the plugin does not start, because the case itself reports this
- */
-export async function runTrial(
-  factory: AnyFactory,
-  testCase: ListedCase,
-  found: Trial["found"],
-  find: (trial: Trial) => Promise<Finding[]>,
-): Promise<Finding[]> {
-  const { request, config } = testCase;
-  let instance = await start(factory, testCase).catch(() => undefined);
-  if (instance === undefined) return [];
-  const { reads, validate } = factory(config).definition;
-  let storedKey: string | undefined;
-  // The caches of a plugin are filled at its start.
-  const getInstance = async (stored?: AdmissionObject): Promise<Instance> => {
-    const key = reads === undefined ? undefined : JSON.stringify(stored);
-    if (instance !== undefined && key === storedKey) return instance;
-    await instance?.close();
-    instance = undefined;
-    storedKey = key;
-    return (instance = await start(factory, testCase, stored));
-  };
+/** Sends the variants of test cases to their own instance of a plugin, so that they do not affect the cases. */
+export interface TrialRunner {
+  /** Returns undefined if the plugin does not start, because the case itself reports this. Ends the previous trial. */
+  open(testCase: ListedCase): Promise<Omit<Trial, "found" | "intended"> | undefined>;
+  close(): Promise<void>;
+}
+
+/** Returns whether the plugin runs with the same configuration, cluster and webhook in two cases. */
+export function hasSameSettings(a: ListedCase, b: ListedCase): boolean {
+  const keys = ["config", "cluster", "webhook", "namespaceLabels", "recordedReads", "timeoutSeconds"] as const;
+  return keys.every((key) => isDeepStrictEqual(a[key], b[key]));
+}
+
+/** Variants are dry runs. So consecutive cases with the same settings can share an instance and its results. */
+export function createTrialRunner(factory: AnyFactory): TrialRunner {
   const results = new Map<string, AdmissionResult>();
-  try {
-    return await find({
-      request,
-      found,
-      hasValidator: validate !== undefined,
-      async send(sent: AdmissionRequest, stored?: AdmissionObject) {
-        const key = JSON.stringify([sent, stored]);
-        const result = results.get(key) ?? (await (await getInstance(stored)).send(sent));
-        results.set(key, result);
-        return result;
-      },
-      sendToMutators: async (sent) => (await getInstance()).sendToMutators(sent),
-      findDefinition: () => findDefinition(testCase),
-    });
-  } finally {
+  let previous: ListedCase | undefined;
+  // Only one instance runs at a time, because its `setup` can need a fixed port.
+  let running: { instance: Instance; stored: AdmissionObject | undefined } | undefined;
+  const close = async () => {
+    const { instance } = running ?? {};
+    running = undefined;
     await instance?.close();
-  }
+  };
+  // The caches of a plugin are filled at its start.
+  const getInstance = async (testCase: ListedCase, stored?: AdmissionObject): Promise<Instance> => {
+    if (running === undefined || !isDeepStrictEqual(running.stored, stored)) {
+      await close();
+      running = { instance: await start(factory, testCase, stored), stored };
+    }
+    return running.instance;
+  };
+  return {
+    close,
+    async open(testCase) {
+      const { request, config } = testCase;
+      if (previous === undefined || !canShareInstance(previous, testCase)) {
+        await close();
+        results.clear();
+        previous = undefined;
+        if ((await getInstance(testCase).catch(() => undefined)) === undefined) return undefined;
+      }
+      previous = testCase;
+      const { reads = {}, validate } = factory(config).definition;
+      const canReadObject =
+        typeof reads === "function" || Object.hasOwn(reads, resourceKey(request.resource, request.resource.version));
+      let definition: Promise<KubernetesObject | undefined> | undefined;
+      return {
+        request,
+        hasValidator: validate !== undefined,
+        async send(sent, object) {
+          const stored = canReadObject ? object : undefined;
+          const key = JSON.stringify([{ ...sent, uid: "" }, stored]);
+          const result = results.get(key) ?? (await (await getInstance(testCase, stored)).send(sent));
+          results.set(key, result);
+          return result;
+        },
+        sendToMutators: async (sent) => (await getInstance(testCase)).sendToMutators(sent),
+        findDefinition: () => (definition ??= findDefinition(testCase)),
+      };
+    },
+  };
+}
+
+function canShareInstance(a: ListedCase, b: ListedCase): boolean {
+  // `openNamespace` creates or reads the namespace of the request only for these settings.
+  const usesNamespace = a.namespaceLabels !== undefined || a.webhook?.namespaceSelector !== undefined;
+  return (
+    hasSameSettings(a, b) &&
+    isDeepStrictEqual(a.request.resource, b.request.resource) &&
+    (!usesNamespace || a.request.namespace === b.request.namespace)
+  );
 }
 
 interface Instance extends Pick<Trial, "send" | "sendToMutators"> {

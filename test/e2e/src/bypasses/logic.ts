@@ -3,7 +3,7 @@ import { type Example, listContainers, pod } from "./example.ts";
 
 const nonRoot = { securityContext: { runAsNonRoot: true } };
 
-/** Plugins that get all requests, but whose condition is wrong for a value that no test case contains. */
+/** Plugins that get all requests, but whose condition is wrong for an object that no test case contains. */
 export const logic: Example[] = [
   {
     hole: "the prefix of a registry has no slash, so it also matches another domain",
@@ -44,7 +44,6 @@ export const logic: Example[] = [
       }),
     allowed: pod("user", {}, nonRoot),
     denied: pod("root", {}, { securityContext: { runAsNonRoot: false } }),
-    exploit: pod("override", { securityContext: { runAsNonRoot: false } }, nonRoot),
     isForbidden: ({ spec }) =>
       listContainers(spec).some(
         ({ securityContext }) => !(securityContext?.runAsNonRoot ?? spec.securityContext.runAsNonRoot),

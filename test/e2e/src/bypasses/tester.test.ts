@@ -4,13 +4,13 @@ import { examples, getName, listCommands, runTester } from "./examples.ts";
 import { throws } from "./throws.ts";
 
 describe("PluginTester, for plugins with one hole", () => {
-  it("finds 22 of 24 holes", async () => {
+  it("finds 23 of 24 holes", async () => {
     const missed: string[] = [];
     for (const example of examples) {
       if ((await runTester(example, true)).length === 0) missed.push(getName(example));
     }
     expect(examples).to.have.lengthOf(24);
-    expect(missed).to.deep.equal(["registry-prefix", "non-root"]);
+    expect(missed).to.deep.equal(["registry-prefix"]);
   });
 
   for (const example of examples) {
