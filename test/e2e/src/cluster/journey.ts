@@ -73,14 +73,17 @@ async function expectFailure(command: string, message: RegExp): Promise<void> {
   expect(result, command).to.be.an("error").with.property("message").that.matches(message);
 }
 
-/** Installs a CustomResourceDefinition that accepts all fields, from the file `KIND.yaml`. */
-async function addDefinition(apiVersion: string, kind: string, scope = "Namespaced") {
-  const [group, name] = apiVersion.split("/");
+/**
+ * Installs a CustomResourceDefinition that accepts all fields, from the file `KIND.yaml`.
+ * @param otherVersions - versions that are served, but not stored
+ */
+async function addDefinition(apiVersion: string, kind: string, scope = "Namespaced", otherVersions: string[] = []) {
+  const [group, stored] = apiVersion.split("/");
   const plural = `${kind.toLowerCase()}s`;
   const schema = {
     openAPIV3Schema: { type: "object", "x-kubernetes-preserve-unknown-fields": true },
   };
-  const versions = [{ name, served: true, storage: true, schema }];
+  const versions = [stored, ...otherVersions].map((name) => ({ name, served: true, storage: name === stored, schema }));
   const definition = {
     apiVersion: "apiextensions.k8s.io/v1",
     kind: "CustomResourceDefinition",
@@ -328,6 +331,65 @@ describe("Gatewright in a cluster", function () {
     await run("gatewright certs rotate");
     expect(await run(read)).not.to.include(old);
   });
+
+  step("a custom resource is converted, also during a new CA and after gatewright unregister", async () => {
+    writeFileSync(
+      join(folder, "widgets.ts"),
+      `import { defineConversion } from "@gatewright/core";
+      const toHub = (widget) => ({ ...widget, spec: { replicas: widget.spec.size } });
+      const fromHub = (widget) => ({ ...widget, spec: { size: widget.spec.replicas } });
+      export default defineConversion({ resource: "shop.example.com/widgets", hub: "v2", versions: { v1: { toHub, fromHub } } });`,
+    );
+    const getWebhook = (path: string) =>
+      run(`kubectl get -f Widget.yaml --output jsonpath='{.spec.conversion.webhook.clientConfig.${path}}'`);
+    const getCas = async () => atob(await getWebhook("caBundle")).trim();
+    // The API server reads one object from etcd, and not from its cache. So each read calls the webhook.
+    const read = async () => {
+      const widget = await cluster.get("shop.example.com/v2/widgets", "a", { namespace: "writes" });
+      expect(widget?.["spec"]).to.deep.equal({ replicas: 3 });
+      return true;
+    };
+    await addDefinition("shop.example.com/v1", "Widget", "Namespaced", ["v2"]);
+    try {
+      // Without `gatewright register`, only the server can write the webhook.
+      await applyManifests((config) => {
+        config.conversions = ["./widgets.ts"];
+      });
+      const old = await waitUntil(getCas, { what: "the conversion webhook", timeoutMs: 300_000 });
+      expect(await getWebhook("service.namespace")).to.equal(namespace);
+      const metadata = { name: "a", namespace: "writes" };
+      const widget = { apiVersion: "shop.example.com/v1", kind: "Widget", metadata, spec: { size: 3 } };
+      await cluster.create("shop.example.com/v1/widgets", widget, { fieldManager: "test" });
+      await waitUntil(read, { what: "the first conversion", timeoutMs: 60_000 });
+
+      const stop = new AbortController();
+      const failures: string[] = [];
+      const reading = (async () => {
+        while (!stop.signal.aborted) {
+          await read().catch((error: Error) => failures.push(error.message));
+          await delay(50);
+        }
+      })();
+      try {
+        await run("gatewright certs rotate");
+        await waitUntil(async () => !(await getCas()).includes(old), {
+          what: "the removal of the old CA",
+          timeoutMs: 120_000,
+        });
+        expect(await run("gatewright unregister 2>&1")).to.include("the conversion webhooks stay registered");
+        await read();
+        await run("gatewright register");
+      } finally {
+        stop.abort();
+        await reading;
+      }
+      expect([...new Set(failures)], `${failures.length} reads failed`).to.deep.equal([]);
+    } finally {
+      // Without its webhook, the resource would delay the deletion of namespaces in later steps.
+      await run("kubectl delete -f Widget.yaml --timeout 60s");
+    }
+    await install();
+  }, ["unreviewed"]);
 
   step("all Pods of the server are deleted at the same time", async () => {
     await run(`
