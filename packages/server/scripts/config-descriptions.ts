@@ -28,7 +28,7 @@ const descriptions: Readonly<Record<string, string>> = {
     "Folder for the certificate, its CA and the keys. Do not add it to version control. Default: .gatewright of the working directory.",
   "tls.development.hosts": "DNS names and IP addresses of the certificate.",
   clientCertificates:
-    "Clients need a certificate to call webhooks, but not for probes. gatewright certs create-client creates one for kube-apiserver. Default: clients need no certificate.",
+    "Clients need a certificate to call webhooks, but not for probes and conversions. gatewright certs create-client creates one for kube-apiserver. Default: clients need no certificate.",
   "clientCertificates.ca": "PEM text of the CAs of the client certificates.",
   "clientCertificates.names":
     "A client certificate must have one of these common names or subject alternative names. Default: any certificate of the CAs.",

@@ -145,10 +145,12 @@ describe("a server with conversions", () => {
     expect((await post(" ".repeat(1_001))).status).to.equal(413);
   });
 
-  it("requires the client certificate of reviews", async () => {
+  it("requires a client certificate only for reviews, because API servers send none for conversions", async () => {
     const ca = (await start()).ca.toString();
-    const { post } = await start(widgets, { clientCertificates: { ca } });
-    expect((await post(toReview("v2", [v1]))).status).to.equal(403);
+    const { post, call } = await start(widgets, { clientCertificates: { ca } });
+    const body = toReview("v2", [v1]);
+    expect((await post(body)).status).to.equal(200);
+    expect((await call("/validate/pods.example.com", { method: "POST", body })).status).to.equal(403);
   });
 
   it("counts reviews and objects, without labels that a client chooses", async () => {

@@ -107,6 +107,9 @@ export async function createServer(options: ServerOptions): Promise<Server> {
         if (clientIsAuthorized(socket, clientCertificates)) return;
         // Only this server knows the paths of its self-test.
         if (selfTest.findHandler(path) !== undefined) return;
+        // API servers have no credentials for conversions: `newWebhookConverterFactory` in apiextensions-apiserver reads
+        // no kubeconfig. A conversion has no side effects, and reads only its request.
+        if ("convert" in (webhooks.findHandler(path) ?? {})) return;
         throw new BadRequestError(403, "send a client certificate that the server accepts");
       },
       notReady: createReadinessCheck({

@@ -12,7 +12,7 @@ import { type Certificate, parseSubjectAltNames } from "./certificate.ts";
  * administrator has configured one.
  */
 export interface ClientCertificateOptions {
-  /** PEM text of one or more CAs. Callers of webhooks need a client certificate of such a CA, but probes do not. */
+  /** PEM text of one or more CAs. Callers of webhooks need a client certificate of such a CA, but probes and conversions do not. */
   ca: string;
   /**
    * Common names or subject alternative names. A client certificate must have one of them.
