@@ -4,6 +4,7 @@ import type { ClusterConnection, Transform } from "./connection.ts";
 import type { Logger } from "../logger.ts";
 import { type Clock, systemClock } from "./clock.ts";
 import { createTransform } from "./keep.ts";
+import { checkOptionalResource } from "./not-installed.ts";
 import { type Reflector, type ReflectorOptions, startReflector } from "./reflector.ts";
 import { createStore, freezeShared, type Store } from "./store.ts";
 
@@ -54,6 +55,7 @@ export interface CachesOptions {
  */
 export function startCaches({ connection, reads, log, clock, registry }: CachesOptions): Caches {
   const start = (read: DeclaredRead) => {
+    if (read.optional) void checkOptionalResource(read.resource, connection, log);
     if (read.cache === false) return [];
     const options = {
       connection,

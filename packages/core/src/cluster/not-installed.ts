@@ -1,4 +1,8 @@
 import type { ClusterError } from "../errors.ts";
+import { formatResourceKey, parseResourceKey } from "../k8s/resource.ts";
+import { findResourceMistake } from "../k8s/resource-mistakes.ts";
+import type { Logger } from "../logger.ts";
+import { closestMatch } from "../suggest.ts";
 import type { DeclaredRead } from "./cluster.ts";
 import type { CallOptions, ClusterConnection } from "./connection.ts";
 
@@ -20,4 +24,32 @@ export function ignoreNotInstalled(
     if (served.includes(resource.slice(slash + 1))) throw error;
     return undefined;
   };
+}
+
+/**
+ * Warns if the cluster does not have an optional resource, and its name looks like a mistake. This is no error: two CRDs
+ * can have similar names, and a newer Kubernetes can have more resources. Never rejects.
+ */
+export async function checkOptionalResource(
+  resource: string,
+  connection: Pick<ClusterConnection, "listResources">,
+  log: Logger,
+): Promise<void> {
+  const parts = parseResourceKey(resource);
+  if (parts === undefined) return;
+  try {
+    const served = await connection.listResources(resource.slice(0, resource.lastIndexOf("/")));
+    if (served.includes(parts.resource)) return;
+    const similar = closestMatch(parts.resource, served);
+    const reason =
+      similar === undefined
+        ? findResourceMistake(parts)?.problem
+        : `the cluster has "${formatResourceKey({ ...parts, resource: similar })}"`;
+    if (reason === undefined) return;
+    const message =
+      "a plugin sees no objects of an optional resource, whose name may be wrong; check the key in `reads`";
+    log.warn({ resource, reason }, message);
+  } catch (err) {
+    log.debug({ resource, err }, "cannot check the name of the optional resource");
+  }
 }
