@@ -76,7 +76,8 @@ export interface Cluster<Kept = Record<never, never>> {
    * @throws GatewrightError `GW_UNDECLARED_ACCESS` if `reads` does not include the object
    */
   get<Key extends keyof Kept>(
-    resource: Key,
+    // Without `reads`, the compiler shows this text instead of `never`.
+    resource: Key | ([keyof Kept] extends [never] ? "first declare the resource in the plugin's reads" : never),
     name: string | undefined,
     options?: NamespaceOption,
   ): Promise<DeepReadonly<Kept[Key]> | undefined>;
@@ -87,7 +88,7 @@ export interface Cluster<Kept = Record<never, never>> {
    * @throws GatewrightError `GW_UNDECLARED_ACCESS` if `reads` does not include the objects, or has `cache: false`
    */
   list<Key extends keyof Kept>(
-    resource: Key,
+    resource: Key | ([keyof Kept] extends [never] ? "first declare the resource in the plugin's reads" : never),
     options?: NamespaceOption,
   ): Promise<readonly DeepReadonly<Exclude<Kept[Key], undefined>>[]>;
   /**

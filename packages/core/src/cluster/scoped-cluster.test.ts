@@ -217,11 +217,15 @@ describe("createScopedCluster(plugin, access, backend): (scope) => Cluster", () 
     ]);
   });
 
+  it("suggests a cache of one namespace for an undeclared list of Secrets", () => {
+    expectRefusal(() => open({}).cluster.list("v1/secrets"), 'namespaces: ["NAMESPACE"] } } to the plugin');
+  });
+
   it("rejects undeclared calls, and names the missing declaration", () => {
     const { cluster, connection, misused } = open({}, { verbs: ["create"] });
     expectRefusal(
       () => cluster.get("v1/secrets", "s"),
-      'plugin "tenancy" may not get v1/secrets: add reads: { "v1/secrets": ({ metadata }) => ({ name: metadata.name }) } to the plugin',
+      'plugin "tenancy" may not get v1/secrets: add reads: { "v1/secrets": { keep: ({ metadata }) => ({ name: metadata.name }), cache: false } } to the plugin',
     );
     const missing = (resource: string, ...verbs: string[]) =>
       `writes: { "${resource}": [${verbs.map((verb) => `"${verb}"`).join(", ")}] }`;

@@ -235,7 +235,7 @@ class ScopedCluster {
       this.#expectResource(verb, resource, correctResourceKey(getWholeResource(resource)));
       this.#refuse(
         "GW_UNDECLARED_ACCESS",
-        `may not ${verb} ${resource}: add ${formatReadExample(resource)} to the plugin`,
+        `may not ${verb} ${resource}: add ${formatReadExample(resource, verb)} to the plugin`,
       );
     }
     return { connection: backend.connection, read, caches: backend.getCaches(read) };
@@ -302,8 +302,12 @@ export function getLimits({ signal, deadline }: Pick<HandlerScope, "signal" | "d
 }
 
 /** Returns the declaration that lets a plugin read a resource, for error messages. */
-export function formatReadExample(resource: string): string {
-  return `reads: { "${resource}": ({ metadata }) => ({ name: metadata.name }) }`;
+export function formatReadExample(resource: string, verb: "get" | "list" = "list"): string {
+  const keep = "({ metadata }) => ({ name: metadata.name })";
+  if (resource !== "v1/secrets") return `reads: { "${resource}": ${keep} }`;
+  // A cache of all Secrets is large, and needs the right to list them in all namespaces.
+  const limit = verb === "get" ? "cache: false" : 'namespaces: ["NAMESPACE"]';
+  return `reads: { "${resource}": { keep: ${keep}, ${limit} } }`;
 }
 
 /** Returns whether a cache can have objects of this namespace. */

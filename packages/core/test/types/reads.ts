@@ -1,5 +1,6 @@
 /** `get`, `list` and `reconcile` have the types that the functions in `reads` return. */
 import { type Cluster, type DeepReadonly, definePlugin, type KeptOf, type Kinds } from "../../src/index.ts";
+import { same } from "./type-equality.ts";
 
 definePlugin({
   name: "functions",
@@ -82,3 +83,10 @@ definePlugin({
     handle: async (_, { cluster, warn }) => warn((await listNodes(cluster)).join()),
   },
 });
+
+// Without `reads`, the compiler's error says what to do.
+type Advice = "first declare the resource in the plugin's reads";
+declare const withoutReads: [Parameters<Cluster["get"]>[0], Parameters<Cluster["list"]>[0]];
+same<[Advice, Advice]>()(withoutReads);
+declare const withReads: Parameters<Cluster<KeptOf<typeof reads>>["get"]>[0];
+same<"v1/pods">()(withReads);
