@@ -144,20 +144,21 @@ export function findUnknownVersions(
 }
 
 /**
- * Returns the names of the CustomResourceDefinitions that call a server for conversions.
+ * Returns the CustomResourceDefinitions that call a server for conversions, without their schemas.
  *
- * @param name - name of the server's webhook configurations
+ * @param name - name of the server's webhook configurations, or undefined for any name
  * @param installation - `namespace/name`, or undefined for any installation
  */
 export async function listConvertedCrds(
   connection: Pick<ClusterConnection, "list">,
-  name: string,
+  name: string | undefined,
   installation: string | undefined,
-): Promise<string[]> {
-  const { items } = await connection.list(CRDS, { labelSelector: `${LABEL}=${name}`, transform: withoutSchemas });
-  return (items as readonly LiveCrd[])
-    .filter((crd) => isOurs(crd, installation) && crd.spec?.conversion?.strategy === "Webhook")
-    .map(({ metadata }) => metadata?.name ?? "");
+): Promise<LiveCrd[]> {
+  const labelSelector = name === undefined ? LABEL : `${LABEL}=${name}`;
+  const { items } = await connection.list(CRDS, { labelSelector, transform: withoutSchemas });
+  return (items as readonly LiveCrd[]).filter(
+    (crd) => isOurs(crd, installation) && crd.spec?.conversion?.strategy === "Webhook",
+  );
 }
 
 /** Drops the schemas of a CustomResourceDefinition, which can have a megabyte. */

@@ -90,7 +90,7 @@ export async function describeConversions(
 ): Promise<string[]> {
   // The webhooks are unregistered, so an error here must not fail the command.
   const crds = await listConvertedCrds(connection, name, installation).catch(() => []);
-  return crds.length === 0 ? [] : [`${crds.join(", ")}: ${CONVERSIONS_STAY}`];
+  return crds.length === 0 ? [] : [`${crds.map(({ metadata }) => metadata?.name).join(", ")}: ${CONVERSIONS_STAY}`];
 }
 
 /**

@@ -17,7 +17,7 @@ export function statusCommand(terminal: Terminal): Command {
   const command = new Command("status")
     .summary("show whether the server works, and what is wrong")
     .description(
-      "Shows the state of a server in a cluster: replicas, registration, certificates and whether each caBundle verifies them, caches, reports, exceptions that end soon, admission policies, objects that were removed from the file, and the denials and errors of the last hour by plugin. It changes nothing, and needs no configuration file.",
+      "Shows the state of a server in a cluster: replicas, registration, certificates and whether each caBundle verifies them, conversions, caches, reports, exceptions that end soon, admission policies, objects that were removed from the file, and the denials and errors of the last hour by plugin. It changes nothing, and needs no configuration file.",
     )
     .addOption(outputOption())
     .action((options: StatusOptions) => run(terminal, options));

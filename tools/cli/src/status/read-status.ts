@@ -9,10 +9,13 @@ import {
   getReachabilityError,
   isOurs,
   isUnregistered,
+  listConvertedCrds,
+  type LiveCrd,
   REACHABILITY_ADVICE,
 } from "@gatewright/kubernetes/registration";
 import type { V1Deployment, V1Pod } from "@kubernetes/client-node";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
+import { checkConversion } from "./check-conversion.ts";
 import { findServerContainer, getContainer, isStarted, type PodClient } from "./pod-client.ts";
 
 /** A line of `gatewright status`. */
@@ -57,6 +60,7 @@ export async function readStatus(
     logs.set(pod, log);
     return log;
   };
+  const crds = listConvertedCrds(connection, undefined, `${namespace}/${name}`);
   const parts = await Promise.all([
     attempt("pods", async () => {
       const found = await Promise.all((await pods).map((pod) => getPodProblem(pod, podClient)));
@@ -72,12 +76,24 @@ export async function readStatus(
     }),
     attempt("caBundle", async () => {
       const found = await listConfigurations(connection, `${namespace}/${name}`);
-      return checkCaBundles(found, (await pods).filter(isStarted), podClient);
+      return checkCaBundles(found, await crds.catch(() => []), (await pods).filter(isStarted), podClient);
+    }),
+    attempt("conversion", async () => {
+      const rows = (await crds).map(async (crd) => {
+        const checked = await attempt("conversion", async () => [
+          { subject: "conversion", ...(await checkConversion(connection, crd)) },
+        ]);
+        return checked.map((row) => ({ ...row, details: `${crd.metadata?.name}: ${row.details}` }));
+      });
+      return (await Promise.all(rows)).flat();
     }),
     attempt("metrics", async () => {
       const read = (pod: V1Pod) => podClient.get(pod, "metrics", "metrics");
       const { texts, unknown } = await readAll("metrics", (await pods).filter(isStarted), read);
-      return [...(texts.length > 0 ? getHealth(texts.flatMap(parseMetrics)) : []), ...unknown];
+      if (texts.length === 0) return unknown;
+      const samples = texts.flatMap(parseMetrics);
+      const logged = await Promise.all((await running).map((pod) => readLog(pod).catch(() => "")));
+      return [...getConversionProblems(samples, logged.join("\n")), ...getHealth(samples), ...unknown];
     }),
     attempt("last hour", async () => {
       const { texts, unknown } = await readAll("log", await running, readLog);
@@ -228,10 +244,19 @@ async function getRegistration(
 /** Checks the certificate that each Pod sends against the `caBundle` of each webhook, by the rules of API servers. */
 async function checkCaBundles(
   configurations: readonly WebhookConfiguration[],
+  crds: readonly LiveCrd[],
   pods: readonly V1Pod[],
   podClient: PodClient,
 ): Promise<StatusRow[]> {
-  const all = configurations.flatMap(({ webhooks }) => webhooks);
+  const all = [
+    ...configurations
+      .flatMap(({ webhooks }) => webhooks)
+      .map(({ name, clientConfig }) => ({ where: `webhook ${name}`, clientConfig })),
+    ...crds.map(({ metadata, spec }) => ({
+      where: `CustomResourceDefinition ${metadata?.name}`,
+      clientConfig: spec?.conversion?.webhook?.clientConfig ?? {},
+    })),
+  ];
   if (all[0] === undefined) return [];
   const host = getCalledHost(all[0].clientConfig);
   // Other clients can add webhooks of other servers.
@@ -240,10 +265,10 @@ async function checkCaBundles(
     const subject = `certificate of ${pod.metadata?.name}`;
     return attempt(subject, async () => {
       const chain = await podClient.readChain(pod, host);
-      for (const { name, clientConfig } of webhooks) {
+      for (const { where, clientConfig } of webhooks) {
         const refusal = findTrustError(chain, { caBundle: atob(clientConfig.caBundle ?? ""), host });
         if (refusal === undefined) continue;
-        return [{ subject, status: "error", details: `webhook ${name}: ${refusal.message}` }];
+        return [{ subject, status: "error", details: `${where}: ${refusal.message}` }];
       }
       return [];
     });
@@ -264,7 +289,7 @@ interface LoggedState {
 /** Returns the newest state of the registration that a Pod's running container has logged, if there is one. */
 function getLoggedState(pod: V1Pod, log: string): LoggedState[] {
   const lines = log.match(
-    /^\{.*"part":"registration".*"msg":"(?:cannot register|waiting to register|registered the|the registration has recovered).*\}$/gm,
+    /^\{.*"part":"registration".*"msg":"(?:(?:cannot register|waiting to register|registered) the webhooks|the registration has recovered).*\}$/gm,
   );
   const startedAt = Number(getContainer(pod).state?.running?.startedAt ?? 0);
   return (lines ?? [])
@@ -294,6 +319,24 @@ function getRegistrationRows(row: StatusRow | undefined, states: readonly Logged
     .toSorted((a, b) => b.time.localeCompare(a.time));
   const unknown = "the webhooks are not registered yet: the server registers them when all replicas are ready";
   return [toRow(waiting === undefined ? unknown : describe(waiting))];
+}
+
+/**
+ * Returns a row for each conversion that the leader has not registered as configured. The leader's metric says which,
+ * because no log line marks the end of a problem.
+ */
+function getConversionProblems(samples: readonly Sample[], log: string): StatusRow[] {
+  const states = (log.match(/^\{.*"part":"registration".*"crd":.*"reason":.*\}$/gm) ?? [])
+    .map((line) => JSON.parse(line) as LoggedState & { crd: string })
+    .toSorted((a, b) => a.time.localeCompare(b.time));
+  return samples
+    .filter(({ metric, value }) => metric === "gatewright_registration_conversion_current" && value === 0)
+    .map(({ labels: { crd } }) => {
+      const { msg = "the conversion webhook is not registered as configured", reason = "see the leader's log" } =
+        states.findLast((state) => state.crd === crd) ?? {};
+      const status = msg.startsWith("waiting") ? "warning" : "error";
+      return { subject: "conversion", status, details: `${crd}: ${msg}: ${reason}` };
+    });
 }
 
 function parseMetrics(text: string): Sample[] {

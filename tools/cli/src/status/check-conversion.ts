@@ -1,0 +1,41 @@
+import type { ClusterConnection } from "@gatewright/core";
+import { type LiveCrd, REACHABILITY_ADVICE } from "@gatewright/kubernetes/registration";
+import type { StatusRow } from "./read-status.ts";
+
+/** Longer than the 30 s for which an API server waits for a conversion. */
+const TIMEOUT_MS = 35_000;
+
+/**
+ * Reads one object of a CustomResourceDefinition in each served version, so that the API server calls the webhook. This
+ * also works after `gatewright unregister`.
+ *
+ * @throws ClusterError if the objects cannot be read for another reason, such as a missing right
+ */
+export async function checkConversion(
+  connection: Pick<ClusterConnection, "get" | "list">,
+  { metadata, spec, status }: LiveCrd,
+): Promise<Omit<StatusRow, "subject">> {
+  const [plural, ...group] = (metadata?.name ?? "").split(".");
+  const toResource = (version: string) => `${group.join(".")}/${version}/${plural}`;
+  const versions = (spec?.versions ?? []).filter(({ served }) => served).map(({ name }) => name);
+  const { storedVersions = [] } = status ?? {};
+  const listed = versions.find((version) => storedVersions.includes(version)) ?? versions[0];
+  if (listed === undefined || new Set([...versions, ...storedVersions]).size === 1) {
+    return { status: "ok", details: "registered, but not called, because no second version is served" };
+  }
+  try {
+    const { items } = await connection.list(toResource(listed), { limit: 1, timeoutMs: TIMEOUT_MS });
+    const { name, namespace } = items[0]?.metadata ?? {};
+    if (name === undefined)
+      return { status: "ok", details: "registered, but not called, because there are no objects" };
+    // A list can come from the API server's cache, but one object comes from etcd.
+    for (const version of versions)
+      await connection.get(toResource(version), name, { namespace, timeoutMs: TIMEOUT_MS });
+    return { status: "ok", details: `the API server can read an object as ${versions.join(", ")}` };
+  } catch (error) {
+    // Source: `Convert` in apiextensions-apiserver/pkg/apiserver/conversion/webhook_converter.go
+    const [reason] = /conversion webhook for .*/s.exec((error as Error).message) ?? [];
+    if (reason === undefined) throw error;
+    return { status: "error", details: reason.includes('Post "') ? `${reason}. ${REACHABILITY_ADVICE}` : reason };
+  }
+}
