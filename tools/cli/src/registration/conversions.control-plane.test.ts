@@ -198,6 +198,32 @@ describe("a server with a conversion, on a real API server", () => {
     expect((await getConversion())?.webhook?.clientConfig?.url).to.equal(`https://127.0.0.1:9/convert/${CRD_NAME}`);
   });
 
+  const registerWith = (connection: ClusterConnection, options: { certManagerCertificate?: string } = {}) => {
+    const settings = registrationSettings({ url: "https://127.0.0.1:10", ...options }, { namespace: "default" });
+    const ca = { kind: "secret", name: "gatewright-tls" } as const;
+    const plan = { settings, endpoints: [], conversions: server.conversions, port: 10, ca };
+    return register(connection, plan, { timeoutSeconds: undefined, showProgress() {} });
+  };
+
+  it("is registered by gatewright register while another client changes the CustomResourceDefinition", async () => {
+    let isChanged = false;
+    const apply: ClusterConnection["apply"] = async (resource, ...rest) => {
+      if (resource === CRDS && !isChanged) await patchCrd({ metadata: { labels: { changed: "true" } } });
+      isChanged = true;
+      return admin.apply(resource, ...rest);
+    };
+    await registerWith({ ...admin, apply });
+    expect((await getConversion())?.webhook?.clientConfig?.url).to.equal(`https://127.0.0.1:10/convert/${CRD_NAME}`);
+  });
+
+  it("leaves the caBundle to cert-manager if the server does not register itself", async () => {
+    const getInjected = async () =>
+      (await admin.get(CRDS, CRD_NAME))?.metadata?.annotations?.["cert-manager.io/inject-ca-from"];
+    await registerWith(admin, { certManagerCertificate: "gatewright" });
+    expect(await getInjected()).to.equal("default/gatewright");
+    await patchCrd({ metadata: { annotations: { "cert-manager.io/inject-ca-from": null } } });
+  });
+
   it("is registered by gatewright dev", async () => {
     const registration = createConversionRegistration({ connection: admin, name: "dev", isOwn: true }, record);
     try {

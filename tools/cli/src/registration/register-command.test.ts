@@ -41,6 +41,19 @@ webhooks:
     expect((await run("--ca-file", "ca.crt", "-o", "json")).out).to.include(ca);
   });
 
+  it("names the CustomResourceDefinitions of conversions", async () => {
+    const versions = "{ v1: { toHub: (object) => object, fromHub: (object) => object } }";
+    await folder.write(
+      "widgets.mjs",
+      `export default { resource: "example.com/widgets", hub: "v2", versions: ${versions} };`,
+    );
+    const text = await readFile(join(folder.path(), "gatewright.yaml"), "utf8");
+    await folder.write("converts.yaml", `${text}conversions: [./widgets.mjs]\n`);
+    expect((await run("-c", "converts.yaml", "--ca-file", "ca.crt")).err).to.equal(
+      "CustomResourceDefinition widgets.example.com would get this server as its conversion webhook\n",
+    );
+  });
+
   it("uses the namespace of --namespace if the file has none", async () => {
     const text = await readFile(join(folder.path(), "gatewright.yaml"), "utf8");
     await folder.write("named.yaml", text.replace("{}", "{ namespace: named }"));

@@ -75,6 +75,12 @@ async function registerWebhooks(terminal: Terminal, options: Options): Promise<v
   const { findReachabilityError, REACHABILITY_ADVICE } = await import("@gatewright/kubernetes/registration");
   const { config, caFile, namespace } = options;
   const plan = await planRegistration(terminal, config, caFile, namespace);
+  // The output is a list of whole objects, and the command changes only one field of a CustomResourceDefinition.
+  const showConversions = (verb: string) => {
+    for (const { crd } of plan.conversions ?? []) {
+      terminal.stderr.write(`CustomResourceDefinition ${crd} ${verb} this server as its conversion webhook\n`);
+    }
+  };
   if (options.dryRun === true) {
     const { webhookConfigurations } = await import("@gatewright/kubernetes");
     const caBundle = plan.ca.kind === "pem" ? plan.ca.pem : undefined;
@@ -82,6 +88,7 @@ async function registerWebhooks(terminal: Terminal, options: Options): Promise<v
       terminal.stderr.write("without caBundle, because the CA is in a Secret of the cluster\n");
     }
     const items = webhookConfigurations(plan.endpoints, { ...plan.settings, caBundle });
+    showConversions("would get");
     return show(terminal, options.output, items);
   }
   const timeoutSeconds = options.wait ? options.timeout : undefined;
@@ -91,6 +98,7 @@ async function registerWebhooks(terminal: Terminal, options: Options): Promise<v
     const reason = options.wait ? await findReachabilityError(connection, settings, endpoints) : undefined;
     return { registered, reason };
   });
+  showConversions("has");
   await show(terminal, options.output, registered);
   if (reason !== undefined) {
     const message = `the webhooks are registered, but the API server cannot call them: ${reason}\n${REACHABILITY_ADVICE}. To stop the calls, run gatewright unregister`;

@@ -85,14 +85,35 @@ export async function register(
   });
   const options = { ...plan.settings, caBundle, ownerReferences: [owner] };
   const desired = webhookConfigurations(plan.endpoints, options);
-  const crds = await readCrds(connection, plan);
   showProgress(`registering ${name}`);
   // Admission webhooks can need the conversions.
-  for (const [endpoint, crd] of crds) await writeConversion(connection, crd, endpoint, options);
+  await writeConversions(connection, plan, caBundle);
   // After `gatewright unregister`, the server does not register its webhooks before this call.
   await setUnregistered(connection, plan.settings, false);
   await writeConfigurations(connection, desired, live);
   return desired;
+}
+
+/** Number of attempts to write the conversions. The server can write the same fields at the end of its rollout. */
+const ATTEMPTS = 5;
+
+async function writeConversions(
+  connection: ClusterConnection,
+  plan: RegistrationPlan,
+  caBundle: string | undefined,
+): Promise<void> {
+  // cert-manager can renew the CA. If the server does not update the `caBundle`, the cainjector must.
+  const isInjected = plan.settings.certManager !== undefined && plan.isSelfRegistering !== true;
+  const options = { ...plan.settings, caBundle: isInjected ? undefined : caBundle };
+  for (let attempt = 1; ; attempt++) {
+    try {
+      const crds = await readCrds(connection, plan);
+      for (const [endpoint, crd] of crds) await writeConversion(connection, crd, endpoint, options);
+      return;
+    } catch (error) {
+      if ((error as { status?: unknown }).status !== 409 || attempt === ATTEMPTS) throw error;
+    }
+  }
 }
 
 /** @throws CommandError if a conversion does not fit its CustomResourceDefinition, or if there is none */
@@ -128,6 +149,8 @@ export interface RegistrationPlan {
   readonly endpoints: readonly WebhookEndpoint[];
   /** @default none */
   readonly conversions?: readonly ConversionEndpoint[];
+  /** Whether the server also registers its webhooks itself. @default false */
+  readonly isSelfRegistering?: boolean;
   /** The port on which the server listens. */
   readonly port: number;
   readonly ca: CaSource;
@@ -161,11 +184,10 @@ export async function planRegistration(
   }
   const { port = DEFAULT_PORT } = inspected.file;
   const { conversions } = description;
-  if (caFile === undefined) {
-    return { settings, endpoints, conversions, port, ca: await getCaSource(inspected, settings) };
-  }
+  const plan = { settings, endpoints, conversions, port, isSelfRegistering: inspected.file.registration !== undefined };
+  if (caFile === undefined) return { ...plan, ca: await getCaSource(inspected, settings) };
   const pem = await readCaFile(resolve(cwd, caFile), `--ca-file ${caFile}`);
-  return { settings, endpoints, conversions, port, ca: { kind: "pem", pem } };
+  return { ...plan, ca: { kind: "pem", pem } };
 }
 
 async function getCaSource(
