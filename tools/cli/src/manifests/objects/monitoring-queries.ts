@@ -12,6 +12,8 @@ export function monitoringQueries({ name, webhookNames }: Pick<Installation, "na
   return {
     registered: `sum(gatewright_registration_current{${job}})`,
     reachable: `min(gatewright_registration_reachable{${job}})`,
+    conversionsRegistered: `min by (crd) (gatewright_registration_conversion_current{${job}})`,
+    failedConversions: `sum by (crd) (rate(gatewright_conversion_duration_seconds_count{${job},result="failure"}[5m]))`,
     failedCalls: `sum by (name) (rate({${calls}}[5m]))`,
     replicasAvailable: `kube_deployment_status_replicas_available{${deployment}}`,
     replicasWanted: `kube_deployment_spec_replicas{${deployment}}`,

@@ -50,6 +50,11 @@ describe("alerts, tested with promtool", () => {
       { [`gatewright_registration_reachable{${of}}`]: "1x180" },
     ],
     [
+      "ConversionNotRegistered",
+      { [`gatewright_registration_conversion_current{${of},crd="w"}`]: "0x180" },
+      { [`gatewright_registration_conversion_current{${of},crd="w"}`]: "1x180" },
+    ],
+    [
       "CallsFail",
       {
         [`apiserver_admission_webhook_rejection_count{${apiServer},operation="CREATE",error_type="calling_webhook_error",rejection_code="503"}`]:
@@ -80,6 +85,11 @@ describe("alerts, tested with promtool", () => {
       "Errors",
       { [`gatewright_review_duration_seconds_count{${of},webhook="w",result="error"}`]: "0+1x180" },
       { [`gatewright_review_duration_seconds_count{${of},webhook="w",result="deny"}`]: "0+1x180" },
+    ],
+    [
+      "ConversionsFail",
+      { [`gatewright_conversion_duration_seconds_count{${of},crd="w",result="failure"}`]: "0+1x180" },
+      { [`gatewright_conversion_duration_seconds_count{${of},crd="w",result="success"}`]: "0+1x180" },
     ],
     [
       "Slow",

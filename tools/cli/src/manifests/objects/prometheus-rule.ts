@@ -42,6 +42,13 @@ export function prometheusRuleObject(
                     "critical",
                     "The API server cannot call the webhooks, although replicas run. Requests fail or pass without a review.",
                   ),
+                  alert(
+                    "ConversionNotRegistered",
+                    `${queries.conversionsRegistered} == 0`,
+                    10,
+                    "critical",
+                    "The conversion of {{ $labels.crd }} is not registered as configured. Requests fail, or objects lose fields.",
+                  ),
                 ]
               : []),
             alert(
@@ -64,6 +71,13 @@ export function prometheusRuleObject(
               5,
               "warning",
               "Reviews of webhook {{ $labels.webhook }} end with an error. failurePolicy decides about these requests.",
+            ),
+            alert(
+              "ConversionsFail",
+              `${queries.failedConversions} > 0`,
+              5,
+              "warning",
+              "Conversions of {{ $labels.crd }} fail. One such object fails each list that contains it.",
             ),
             alert(
               "Slow",
