@@ -379,6 +379,8 @@ describe("Gatewright in a cluster", function () {
         expect(await run("gatewright unregister 2>&1")).to.include("the conversion webhooks stay registered");
         await read();
         await run("gatewright register");
+        const status = await run("gatewright status").catch(String);
+        expect(status).to.match(/^conversion +ok +widgets.shop.example.com: the API server can read an object/m);
       } finally {
         stop.abort();
         await reading;
