@@ -1,6 +1,5 @@
 import type { ClusterConnection } from "@gatewright/core";
 import { type LiveCrd, REACHABILITY_ADVICE } from "@gatewright/kubernetes/registration";
-import type { StatusRow } from "./read-status.ts";
 
 /** Longer than the 30 s for which an API server waits for a conversion. */
 const TIMEOUT_MS = 35_000;
@@ -14,7 +13,7 @@ const TIMEOUT_MS = 35_000;
 export async function checkConversion(
   connection: Pick<ClusterConnection, "get" | "list">,
   { metadata, spec, status }: LiveCrd,
-): Promise<Omit<StatusRow, "subject">> {
+): Promise<{ status: "ok" | "error"; details: string }> {
   const [plural, ...group] = (metadata?.name ?? "").split(".");
   const toResource = (version: string) => `${group.join(".")}/${version}/${plural}`;
   const versions = (spec?.versions ?? []).filter(({ served }) => served).map(({ name }) => name);
