@@ -7,7 +7,7 @@ variables:
       .filter(registry, variables.newImages.exists(i, image, image != 'auto' &&
         (variables.shortNames[i] == registry + '/' || variables.repositories[i].startsWith(registry + '/'))))
       .map(registry, string(variables.config.secrets[registry])).distinct()
-      .filter(name, !object.spec.?imagePullSecrets.orValue([]).exists(one, one.?name == optional.of(name)))
+      .filter(name, !object.spec.?imagePullSecrets.orValue([]).exists(secret, secret.?name == optional.of(name)))
 patch: >-
   (has(object.spec.imagePullSecrets) || variables.missing.size() == 0 ? []
     : [JSONPatch{op: 'add', path: '/spec/imagePullSecrets', value: []}]) +

@@ -1,10 +1,10 @@
 variables:
   - name: hasNodePorts
     expression: >-
-      variables.objects.map(one, one.spec.type == 'NodePort' ||
-        one.spec.type == 'LoadBalancer' && !variables.config.allowLoadBalancers &&
-        (one.spec.?allocateLoadBalancerNodePorts.orValue(true) ||
-          one.spec.?ports.orValue([]).exists(port, has(port.nodePort))))
+      variables.objects.map(service, service.spec.type == 'NodePort' ||
+        service.spec.type == 'LoadBalancer' && !variables.config.allowLoadBalancers &&
+        (service.spec.?allocateLoadBalancerNodePorts.orValue(true) ||
+          service.spec.?ports.orValue([]).exists(port, has(port.nodePort))))
 validations:
   # Services that are older than the policy can still change.
   - expression: "!variables.hasNodePorts[0] || !variables.isNew && variables.hasNodePorts[1]"

@@ -7,14 +7,15 @@ matchConditions:
         ['ConfigMap kube-root-ca.crt', 'ServiceAccount default'])
 variables:
   - name: labels
-    expression: variables.objects.map(one, one.?metadata.?labels.orValue({}))
+    expression: variables.objects.map(item, item.?metadata.?labels.orValue({}))
   # Objects that are older than the policy can still change.
   - name: denied
     expression: >-
       variables.config.labels.filter(label,
         (variables.isNew || variables.labels[0][?label] != variables.labels[1][?label]) &&
-        !(label in variables.labels[0] && variables.config.labels[label].exists(one,
-          variables.labels[0][label] == '' ? one == '' : variables.labels[0][label].matches(variables.patterns[one]))))
+        !(label in variables.labels[0] && variables.config.labels[label].exists(pattern,
+          variables.labels[0][label] == '' ? pattern == ''
+          : variables.labels[0][label].matches(variables.patterns[pattern]))))
 validations:
   - expression: variables.denied.size() == 0
     messageExpression: >-

@@ -12,7 +12,8 @@ variables:
         int(c.?lifecycle.?preStop.?sleep.?seconds.orValue(
           c.?lifecycle.?preStop.?exec.?command.orValue([]).map(word, string(word)).join(' ')
           .findAll(r'\bsleep +[0-9]+[smh]?')
-          .map(one, int(one.find('[0-9]+')) * (one.endsWith('h') ? 3600 : one.endsWith('m') ? 60 : 1)).sum())))
+          .map(sleep, int(sleep.find('[0-9]+')) *
+            (sleep.endsWith('h') ? 3600 : sleep.endsWith('m') ? 60 : 1)).sum())))
 patch: >-
   object.spec.containers.transformList(i, c, !has(c.lifecycle),
     JSONPatch{op: 'add', path: '/spec/containers/' + string(i) + '/lifecycle', value: {}}) +

@@ -2,7 +2,7 @@ variables:
   - name: denied
     expression: >-
       variables.objects[0].spec.containers.filter(c,
-        !variables.config.ignoredContainers.exists(one, c.name.matches(variables.patterns[one])) &&
+        !variables.config.ignoredContainers.exists(pattern, c.name.matches(variables.patterns[pattern])) &&
         !variables.config.probes.all(probe, probe in c))
 validations:
   # The Pods of Jobs have another restart policy, and need no probes.

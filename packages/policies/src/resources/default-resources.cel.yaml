@@ -7,8 +7,8 @@ variables:
   # The requests, and the limits. The exact name has priority over patterns, and `b*` over `*`.
   - name: defaults
     expression: >-
-      ['requests', 'limits'].map(kind, [variables.config.namespaces.map(one, string(one)).filter(one,
-        request.namespace.matches(variables.patterns[one]) && kind in variables.config.namespaces[one])]
+      ['requests', 'limits'].map(kind, [variables.config.namespaces.map(pattern, string(pattern)).filter(pattern,
+        request.namespace.matches(variables.patterns[pattern]) && kind in variables.config.namespaces[pattern])]
       .map(found, found.size() == 0 ? dyn({}) :
         variables.config.namespaces[request.namespace in found ? request.namespace : found.max()][kind])[0])
 # A limit must not be lower than the request.

@@ -6,15 +6,16 @@ variables:
       variables.objects.map(pod, variables.config.maxLimitRequestRatio.map(name,
         (pod.spec.?resources.?limits[?name].hasValue() ? [pod.spec]
           : pod.spec.?initContainers.orValue([]) + pod.spec.containers)
-        .filter(one, one.?resources.?limits[?name].orValue('0') == '0' ||
-          quantity(one.resources.limits[name]).asApproximateFloat() >=
+        .filter(c, c.?resources.?limits[?name].orValue('0') == '0' ||
+          quantity(c.resources.limits[name]).asApproximateFloat() >=
             (double(variables.config.maxLimitRequestRatio[name]) + 0.0005) *
-            quantity(one.resources.?requests[?name].orValue(one.resources.limits[name])).asApproximateFloat())
-        .map(one, 'the ' + name + ' limit of ' + one.?name.orValue('the Pod') + ' must be at most ' +
+            quantity(c.resources.?requests[?name].orValue(c.resources.limits[name])).asApproximateFloat())
+        .map(c, 'the ' + name + ' limit of ' + c.?name.orValue('the Pod') + ' must be at most ' +
           string(variables.config.maxLimitRequestRatio[name]) + ' times the request')
         .join(';')).join(';').split(';'))
   - name: denied
-    expression: variables.exceeded[0].filter(one, one != '' && (variables.isNew || !(one in variables.exceeded[1])))
+    expression: >-
+      variables.exceeded[0].filter(message, message != '' && (variables.isNew || !(message in variables.exceeded[1])))
 validations:
   - expression: variables.denied.size() == 0
     # The API server ignores a message above 5 KiB.

@@ -1,10 +1,11 @@
 variables:
   - name: replicas
     expression: >-
-      variables.objects.map(one,
-        one.?spec[?(request.kind.kind == 'HorizontalPodAutoscaler' ? 'maxReplicas' : 'replicas')].orValue(0))
+      variables.objects.map(workload,
+        workload.?spec[?(request.kind.kind == 'HorizontalPodAutoscaler' ? 'maxReplicas' : 'replicas')].orValue(0))
   - name: surges
-    expression: variables.objects.map(one, string(one.?spec.?strategy.?rollingUpdate.?maxSurge.orValue(dyn(0))))
+    expression: >-
+      variables.objects.map(workload, string(workload.?spec.?strategy.?rollingUpdate.?maxSurge.orValue(dyn(0))))
   - name: surgeValues
     expression: variables.surges.map(surge, double(surge.replace('%', '')))
 validations:

@@ -13,7 +13,8 @@ variables:
             ? '' : without.map(c, 'the container ' + c.name + ' needs resources.' + kind + '.' + name).join(';')
           )[0])[0]).join(';')).join(';').split(';'))
   - name: denied
-    expression: variables.missing[0].filter(one, one != '' && (variables.isNew || !(one in variables.missing[1])))
+    expression: >-
+      variables.missing[0].filter(message, message != '' && (variables.isNew || !(message in variables.missing[1])))
 validations:
   - expression: variables.denied.size() == 0
     # The API server ignores a message above 5 KiB.

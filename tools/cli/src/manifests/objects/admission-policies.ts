@@ -20,7 +20,7 @@ export const ORIGINAL_NAME = "gatewright.dev/name";
 const FOR_SERVER = ["gatewright-not-itself", "gatewright-not-own-reports"];
 
 const ACTIONS = { enforce: ["Deny"], warn: ["Warn", "Audit"], audit: ["Audit"] } as const;
-const TEMPLATE = "(request.kind.kind == 'CronJob' ? one.spec.jobTemplate.spec.template : one.spec.template)";
+const TEMPLATE = "(request.kind.kind == 'CronJob' ? workload.spec.jobTemplate.spec.template : workload.spec.template)";
 
 /** A kubelet creates only mirror Pods of its static Pods, which run already. */
 const NOT_MIRROR_POD = {
@@ -34,9 +34,10 @@ const NOT_MIRROR_POD = {
 const NEW_TEMPLATE = {
   name: "gatewright-new-pod-template",
   expression:
-    "!object.metadata.?ownerReferences.orValue([]).exists(one, one.apiVersion == 'batch/v1' && one.kind == 'CronJob' || " +
-    "one.apiVersion == 'apps/v1' && one.kind == 'Deployment' && one.?controller.orValue(false)) && " +
-    `(oldObject == null || [object].map(one, ${TEMPLATE}) != [oldObject].map(one, ${TEMPLATE}))`,
+    "!object.metadata.?ownerReferences.orValue([]).exists(owner, " +
+    "owner.apiVersion == 'batch/v1' && owner.kind == 'CronJob' || " +
+    "owner.apiVersion == 'apps/v1' && owner.kind == 'Deployment' && owner.?controller.orValue(false)) && " +
+    `(oldObject == null || [object].map(workload, ${TEMPLATE}) != [oldObject].map(workload, ${TEMPLATE}))`,
 };
 
 /** Returns the admission policies and bindings for the plugins with `runs: api-server`, and warnings about them. */
@@ -156,7 +157,7 @@ function listVariables(config: unknown, cel: CelSource, isForWorkloads: boolean)
     config: `dyn(${toLiteral(config ?? {})})`,
     patterns: `dyn(${toLiteral(Object.fromEntries(patterns))})`,
     objects: isForWorkloads
-      ? `[dyn(object)].map(one, ${TEMPLATE})`
+      ? `[dyn(object)].map(workload, ${TEMPLATE})`
       : "oldObject == null ? [dyn(object)] : [dyn(object), dyn(oldObject)]",
     isNew: isForWorkloads ? "true" : "oldObject == null",
   };
@@ -180,6 +181,6 @@ function selectTemplates({ matchLabels = {}, matchExpressions = [] }: LabelSelec
     return `${["In", "Exists"].includes(operator) ? "" : "!"}(${label}.hasValue()${isIn})`;
   });
   if (requirements.length === 0) return [];
-  const expression = `[object].all(one, ${requirements.join(" && ")})`;
+  const expression = `[object].all(workload, ${requirements.join(" && ")})`;
   return [{ name: "gatewright-selected-pods", expression }];
 }
