@@ -31,6 +31,7 @@ const environment = new Environment({
 /** Value of the CEL variable `authorizer` in match conditions. */
 class Authorizer {
   readonly isAuthorized: boolean | undefined;
+  readonly requestResource = this;
 
   constructor(isAuthorized: boolean | undefined) {
     this.isAuthorized = isAuthorized;
@@ -51,7 +52,8 @@ environment.registerFunction("Authorizer.allowed(): bool", ({ isAuthorized }: Au
 /** Matches the parts of a CEL expression that read only known data of an object, such as `object.metadata.name`. */
 const KNOWN_OF_OBJECTS = /\b(?:object|oldObject)(?:\.metadata(?:\.(?:name|namespace|labels)\b|\s*\))|\s*[!=]= *null)/g;
 const OBJECT = /\b(?:object|oldObject)\b/g;
-const OF_OBJECTS = /\b(?:object|oldObject|namespaceObject|params|variables)\b/;
+/** Matches variables, but not fields of the same name, such as `object.spec.params`. */
+const OF_OBJECTS = /(?<!\.\??)\b(?:object|oldObject|namespaceObject|params|variables)\b/;
 
 const programs = new Map<string, ReturnType<Environment["parse"]>>();
 

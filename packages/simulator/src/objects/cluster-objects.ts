@@ -1,5 +1,5 @@
 import { builtinResources, type ServedResource } from "@gatewright/core";
-import { NAME_LABEL } from "@gatewright/core/k8s";
+import { getPlural, isCustomGroup, NAME_LABEL } from "@gatewright/core/k8s";
 import type { Labels } from "./label-selector.ts";
 import type { SourceObject } from "./source-object.ts";
 import { asArray, asObject, asString, getLabels, getPath } from "./unstructured.ts";
@@ -27,7 +27,10 @@ export interface ClusterObjects {
   resource(group: string, resource: string): ServedResource | undefined;
 }
 
-/** Indexes objects by kind, namespace and name. Objects without a kind or a name are left out. */
+/**
+ * Indexes objects by kind, namespace and name. Objects without a kind or a name are left out. So are custom resources
+ * with the kind of a built-in resource, such as the Service of Knative.
+ */
 export function indexClusterObjects({
   objects,
   complete,
@@ -38,7 +41,7 @@ export function indexClusterObjects({
   const named = objects.flatMap((sourceObject): NamedObject[] => {
     const object = asObject(sourceObject.object);
     const [kind, name] = [asString(object["kind"]), asString(getPath(object, "metadata", "name"))];
-    if (kind === undefined || name === undefined) return [];
+    if (kind === undefined || name === undefined || looksBuiltin(object, kind)) return [];
     const namespace = asString(getPath(object, "metadata", "namespace")) ?? "";
     return [{ kind, namespace, name, sourceObject, object }];
   });
@@ -61,6 +64,14 @@ export function indexClusterObjects({
   };
 }
 
+const BUILTIN_PLURALS = new Set(builtinResources.map(({ resource }) => resource));
+
+/** Returns whether an object is a custom resource that could be taken for a built-in one. */
+function looksBuiltin(object: NamedObject["object"], kind: string): boolean {
+  const [group = ""] = asString(object["apiVersion"])?.split("/") ?? [];
+  return isCustomGroup(group) && BUILTIN_PLURALS.has(getPlural(kind));
+}
+
 function customResources(definitions: readonly NamedObject[]): ServedResource[] {
   return definitions.map(({ object }) => {
     const spec = asObject(object["spec"]);
@@ -70,7 +81,7 @@ function customResources(definitions: readonly NamedObject[]): ServedResource[] 
       group: asString(spec["group"]) ?? "",
       resource: asString(getPath(spec, "names", "plural")) ?? "",
       versions: versions.flatMap((version) => asString(getPath(version, "name")) ?? []),
-      namespaced: spec["scope"] === "Namespaced",
+      namespaced: spec["scope"] !== "Cluster",
       subresources: [...new Set(subresources)],
     };
   });
