@@ -12,8 +12,9 @@ import { applied } from "./server-side-apply.ts";
 import { createEventLog } from "./watch-log.ts";
 import { createObjects } from "./objects.ts";
 import { closed, conflict, notAllowed, notServed } from "./errors.ts";
-import { createDirectory, type FakeCustomResource, type ServedResource } from "./served-resources.ts";
-import { copyJson } from "./object-store.ts";
+import { createDirectory, type FakeCustomResource, type FakeResource } from "./served-resources.ts";
+import { copyJson, createObjectStore } from "./object-store.ts";
+import { createReads, findScopeMistake } from "./reads.ts";
 
 /** Options of `createFakeCluster`, which creates a Kubernetes cluster in memory for tests. */
 export interface FakeClusterOptions {
@@ -53,18 +54,20 @@ const GATEWRIGHT = "system:serviceaccount:gatewright-system:gatewright";
  * await admit([quota()], creates(configMap), { cluster });
  */
 export function createFakeCluster(options: FakeClusterOptions = {}): ClusterConnection {
-  const { objects: given = [], customResources = {}, username = GATEWRIGHT } = options;
+  const { objects: initial = [], customResources = {}, username = GATEWRIGHT } = options;
   const { can = ({ groups = [] }) => groups.includes("system:masters") } = options;
   const directory = createDirectory(customResources);
   const events = createEventLog();
-  const objects = createObjects(events);
+  const store = createObjectStore();
+  const reads = createReads(store);
+  const objects = createObjects(store, events);
   const closing = new AbortController();
   /** The object from the last server-side apply, for each uid and field manager. */
   const applications = new Map<string, Json>();
 
-  const find = (resource: string, namespace?: string): ServedResource => {
+  const find = (resource: string, namespace?: string): FakeResource => {
     const served = directory.find(resource);
-    const wrong = findProblem(resource, served, namespace);
+    const wrong = findScopeMistake(served, namespace);
     if (wrong !== undefined) throw notServed(wrong);
     return served;
   };
@@ -78,12 +81,8 @@ export function createFakeCluster(options: FakeClusterOptions = {}): ClusterConn
     const answer = run();
     return copyJson(answer);
   };
-  const findServed = (resource: string, { metadata }: KubernetesObject): ServedResource =>
+  const findServed = (resource: string, { metadata }: KubernetesObject): FakeResource =>
     find(resource, metadata?.namespace);
-  const inVersion = (object: KubernetesObject, { apiVersion }: ServedResource): KubernetesObject => ({
-    ...object,
-    apiVersion,
-  });
 
   const connection: ClusterConnection = {
     url: "https://fake-cluster.invalid",
@@ -91,19 +90,14 @@ export function createFakeCluster(options: FakeClusterOptions = {}): ClusterConn
     username: (limits = {}) => call(limits, () => username),
     listResources: (apiVersion, limits = {}) => call(limits, () => directory.list(apiVersion)),
     get: (resource, name, { namespace, ...limits } = {}) =>
-      call(limits, () => {
-        const served = find(resource, namespace);
-        const object = objects.get(served, name, namespace);
-        return object === undefined ? undefined : inVersion(object, served);
-      }),
+      call(limits, () => reads.get(directory.find(resource), name, namespace)),
     async list(resource, { namespace, name, labelSelector = "", limit, transform, ...rest } = {}) {
       const list = await call(rest, () => {
-        const served = directory.find(resource);
-        const all = objects.list(served, { namespace, name, labelSelector });
+        const all = reads.list(directory.find(resource), { namespace, name, labelSelector });
         const start = Number(rest.continue ?? 0);
         const end = start + (limit ?? all.length);
         return {
-          items: all.slice(start, end).map((object) => inVersion(object, served)),
+          items: all.slice(start, end),
           resourceVersion: events.version(),
           ...(end < all.length && { continue: String(end) }),
         };
@@ -121,7 +115,7 @@ export function createFakeCluster(options: FakeClusterOptions = {}): ClusterConn
       call(limits, () => {
         if (resource === ACCESS_REVIEWS) return answerAccessReview(object, can);
         const served = directory.find(resource);
-        const wrong = findProblem(resource, served, object.metadata?.namespace);
+        const wrong = findScopeMistake(served, object.metadata?.namespace);
         // Without a namespace, a create has the same URL as a list. The API server answers 405 and not 404.
         if (wrong !== undefined) throw served.namespaced ? notAllowed(wrong) : notServed(wrong);
         return dryRun ? object : objects.create(served, object);
@@ -132,7 +126,7 @@ export function createFakeCluster(options: FakeClusterOptions = {}): ClusterConn
         const served = findServed(resource, object);
         const desired = copyJson(object);
         const { name = "", namespace, resourceVersion } = desired.metadata;
-        const live = objects.get(served, name, namespace);
+        const live = store.get(served.id, name, namespace);
         if (live === undefined && resourceVersion !== undefined) {
           throw conflict(served.groupResource, name, "there is no such object");
         }
@@ -156,7 +150,7 @@ export function createFakeCluster(options: FakeClusterOptions = {}): ClusterConn
   };
   const first = { apiVersion: "v1", kind: "Namespace", metadata: { name: "default" } };
   const isNamespace = ({ kind }: KubernetesObject) => kind === "Namespace";
-  const [namespaces, others] = [given.filter(isNamespace), given.filter((object) => !isNamespace(object))];
+  const [namespaces, others] = [initial.filter(isNamespace), initial.filter((object) => !isNamespace(object))];
   for (const object of [first, ...namespaces, ...others] as KubernetesObject[]) {
     const key = directory.keyOf(object);
     const isDefault = key === "v1/namespaces" && object.metadata?.name === "default";
@@ -193,18 +187,6 @@ function answerAccessReview(review: KubernetesObject, can: NonNullable<FakeClust
   const key = [group, version, resource, subresource].filter(Boolean).join("/");
   const allowed = can({ username: user, ...others }, nonResourceAttributes ?? { verb, resource: key, namespace, name });
   return { ...review, status: { allowed } };
-}
-
-/** Returns an error message if a namespace is missing, or if a cluster-scoped resource has a namespace. */
-function findProblem(
-  resource: string,
-  { namespaced }: ServedResource,
-  namespace: string | undefined,
-): string | undefined {
-  if (namespaced === Boolean(namespace)) return undefined;
-  return namespaced
-    ? `${resource} is namespaced, but no namespace was given`
-    : `${resource} is cluster-scoped, but the namespace "${namespace}" was given`;
 }
 
 async function* versioned(events: AsyncIterable<WatchEvent>, apiVersion: string): AsyncIterable<WatchEvent> {

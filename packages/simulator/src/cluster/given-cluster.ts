@@ -1,45 +1,8 @@
-import { builtinResources, type ClusterConnection, ClusterError, type KubernetesObject } from "@gatewright/core";
+import { type ClusterConnection, ClusterError, type KubernetesObject } from "@gatewright/core";
 import { ACCESS_REVIEWS } from "@gatewright/core/cluster";
-import { getPlural } from "@gatewright/core/k8s";
-import { asObject, asString, getPath } from "../objects/unstructured.ts";
-import type { SourceObject } from "../objects/source-object.ts";
 import { createObjectStore } from "./object-store.ts";
-
-export interface ObjectResource {
-  /** `apps/v1/deployments` */
-  readonly resource: string;
-  readonly isNamespaced: boolean;
-}
-
-/**
- * Returns a function that finds the API resource of an object, such as `apps/v1/deployments`. For custom resources, the
- * function uses the CustomResourceDefinitions in `objects`.
- *
- * @param ruled - the names of resources in the rules of plugins, such as `deployments`
- */
-export function createResourceLookup(objects: readonly SourceObject[], ruled: ReadonlySet<string>) {
-  const custom = new Map<string, { plural: string; isNamespaced: boolean }>();
-  for (const { object } of objects) {
-    if (asObject(object)["kind"] !== "CustomResourceDefinition") continue;
-    const group = asString(getPath(object, "spec", "group")) ?? "";
-    const kind = asString(getPath(object, "spec", "names", "kind")) ?? "";
-    const plural = asString(getPath(object, "spec", "names", "plural"));
-    const isNamespaced = getPath(object, "spec", "scope") !== "Cluster";
-    if (plural !== undefined) custom.set(`${group}/${kind}`, { plural, isNamespaced });
-  }
-  return ({ apiVersion, kind, metadata }: KubernetesObject): ObjectResource => {
-    const group = apiVersion.includes("/") ? (apiVersion.split("/")[0] ?? "") : "";
-    const defined = custom.get(`${group}/${kind}`);
-    // Some kinds have the name of their resource, such as `Redis`.
-    const name = kind.toLowerCase();
-    const plural = defined?.plural ?? (ruled.has(name) ? name : getPlural(kind));
-    const builtin = builtinResources.find((resource) => resource.group === group && resource.resource === plural);
-    // An unknown kind is namespaced, unless its name is like `ClusterIssuer`.
-    const isUsual = metadata?.namespace !== undefined || !/^Cluster[A-Z]/.test(kind);
-    const isNamespaced = defined?.isNamespaced ?? builtin?.namespaced ?? isUsual;
-    return { resource: `${apiVersion}/${plural}`, isNamespaced };
-  };
-}
+import { createReads, getKey, type ReadResource, setApiVersion } from "./reads.ts";
+import { isNamespaced } from "./served-resources.ts";
 
 /** A simulated cluster in memory for `gatewright review`. Plugins can read its objects, but cannot change them. */
 export interface GivenCluster {
@@ -66,6 +29,14 @@ export interface GivenCluster {
  */
 export function createGivenCluster(username: string, namespace: string, isNew = false): GivenCluster {
   const store = createObjectStore();
+  // An object can be given in several versions, whose fields differ.
+  const versions = createObjectStore();
+  const find = (resource: string, { metadata }: KubernetesObject) =>
+    versions.get(resource, metadata?.name, metadata?.namespace);
+  const reads = createReads(store, (object, resource) => {
+    const { name, namespace } = object.metadata;
+    return versions.get(getKey(resource), name, namespace) ?? setApiVersion(object, resource);
+  });
   const complete = new Set<string>();
   const removed = new Set<string>();
   let missing = new Map<string, Set<string>>();
@@ -84,16 +55,18 @@ export function createGivenCluster(username: string, namespace: string, isNew = 
   };
   const refuse = () => Promise.reject(new Error("gatewright review writes nothing"));
   return {
-    find: (resource, { metadata }) => store.get(resource, metadata?.name, metadata?.namespace),
+    find,
     put(resource, object) {
       // With `generateName`, an object has no name yet, so plugins cannot know it.
       if (object.metadata?.name === undefined) return;
-      store.put(resource, object);
+      store.put(toResource(resource).id, object);
+      versions.put(resource, object);
       removed.delete(toKey(resource, object.metadata?.name, object.metadata?.namespace));
     },
     remove(resource, object) {
       if (object.metadata?.name === undefined) return;
-      store.remove(resource, object);
+      store.remove(toResource(resource).id, object);
+      versions.remove(resource, object);
       removed.add(toKey(resource, object.metadata?.name, object.metadata?.namespace));
     },
     isComplete,
@@ -108,10 +81,11 @@ export function createGivenCluster(username: string, namespace: string, isNew = 
       url: "https://given.invalid",
       namespace,
       username: async () => username,
-      listResources: async () => [],
+      listResources: async (apiVersion) => served.get(apiVersion) ?? [],
       async get(resource, name, { namespace: within, plugin } = {}) {
-        const found = store.get(resource, name, within);
-        if (found !== undefined || isComplete(resource, within)) return found;
+        if (isNotServed(resource)) return undefined;
+        const found = reads.get(toResource(resource), name, within);
+        if (isComplete(resource, within) || versions.get(resource, name, within) !== undefined) return found;
         if (removed.has(toKey(resource, name, within))) return undefined;
         throw notGiven(resource, plugin);
       },
@@ -119,7 +93,9 @@ export function createGivenCluster(username: string, namespace: string, isNew = 
         // Without a filled cache, the server asks this connection for each read.
         if (plugin === undefined) return untilAborted(signal);
         if (!isComplete(resource, within)) throw notGiven(resource, plugin);
-        const items = [...store.list(resource, { namespace: within, name, labelSelector })];
+        const items = isNotServed(resource)
+          ? []
+          : reads.list(toResource(resource), { namespace: within, name, labelSelector });
         return { items, resourceVersion: "1" };
       },
       watch: (_resource, { signal }) => untilAborted(signal),
@@ -132,6 +108,19 @@ export function createGivenCluster(username: string, namespace: string, isNew = 
       close: async () => {},
     },
   };
+}
+
+/** Unlike a fake cluster, this one accepts all resources, because their definitions can be missing. */
+function toResource(key: string): ReadResource {
+  const { group, version, resource } = splitResourceKey(key);
+  const apiVersion = [group, version].filter(Boolean).join("/");
+  return { id: `${group}/${resource}`, apiVersion, namespaced: isNamespaced(group, resource) };
+}
+
+/** Splits the key of a whole resource. Unlike `parseResourceKey`, it accepts each version, such as `v1api20200601`. */
+export function splitResourceKey(key: string): { group: string; version: string; resource: string } {
+  const [resource = "", version = "", group = ""] = key.split("/").toReversed();
+  return { group, version, resource };
 }
 
 function untilAborted(signal: AbortSignal | undefined): Promise<never> {

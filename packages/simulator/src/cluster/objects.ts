@@ -3,34 +3,30 @@ import { isEqualData } from "@gatewright/core/k8s";
 import { applyDefaults } from "../review/defaults.ts";
 import type { EventLog } from "./watch-log.ts";
 import { alreadyExists, conflict, invalid, noNamespace, notAllowed, notFound, terminating } from "./errors.ts";
-import type { ServedResource } from "./served-resources.ts";
-import { copyJson, createObjectStore, type Selection } from "./object-store.ts";
+import type { FakeResource } from "./served-resources.ts";
+import { copyJson, type ObjectStore } from "./object-store.ts";
 
-/** Stores the objects of a fake Kubernetes cluster. Changes follow the rules of the API server. */
+/** Changes the objects of a fake Kubernetes cluster by the rules of the API server. */
 export interface Objects {
-  get(served: ServedResource, name: string, namespace: string | undefined): KubernetesObject | undefined;
-  list(served: ServedResource, selection: Selection): readonly KubernetesObject[];
   /** @param created - the creationTimestamp, by default now */
-  create(served: ServedResource, object: KubernetesObject, created?: string): KubernetesObject;
+  create(served: FakeResource, object: KubernetesObject, created?: string): KubernetesObject;
   /** @throws ClusterError 404 if the object does not exist, 409 if it has changed */
-  update(served: ServedResource, object: KubernetesObject): KubernetesObject;
-  delete(served: ServedResource, name: string, options: DeletionOptions): void;
+  update(served: FakeResource, object: KubernetesObject): KubernetesObject;
+  delete(served: FakeResource, name: string, options: DeletionOptions): void;
 }
 
 const NAMESPACES = "/namespaces";
 /** Characters for the random end of generated object names, as in Kubernetes. Source: apimachinery/pkg/util/rand */
 const ALPHABET = "bcdfghjklmnpqrstvwxz2456789";
 
-export function createObjects(events: EventLog): Objects {
-  const store = createObjectStore();
+export function createObjects(store: ObjectStore, events: EventLog): Objects {
   /** The resources that have had objects, by their id. */
-  const used = new Map<string, ServedResource>();
-  const find = ({ id }: ServedResource, name: string | undefined, namespace: string | undefined) =>
+  const used = new Map<string, FakeResource>();
+  const find = ({ id }: FakeResource, name: string | undefined, namespace: string | undefined) =>
     store.get(id, name, namespace);
-  const list: Objects["list"] = ({ id }, selection) => store.list(id, selection);
   const getNamespace = (name: string) => store.get(NAMESPACES, name, undefined);
 
-  const put = (served: ServedResource, type: "ADDED" | "MODIFIED", object: KubernetesObject): KubernetesObject => {
+  const put = (served: FakeResource, type: "ADDED" | "MODIFIED", object: KubernetesObject): KubernetesObject => {
     events.append(served.id, (resourceVersion) => {
       object.metadata.resourceVersion = resourceVersion;
       return { type, object: copyJson(object) };
@@ -39,7 +35,7 @@ export function createObjects(events: EventLog): Objects {
     store.put(served.id, object);
     return object;
   };
-  const remove = (served: ServedResource, object: KubernetesObject): void => {
+  const remove = (served: FakeResource, object: KubernetesObject): void => {
     const { namespace } = object.metadata;
     store.remove(served.id, object);
     events.append(served.id, (resourceVersion) => {
@@ -51,7 +47,7 @@ export function createObjects(events: EventLog): Objects {
     if (namespace !== undefined) emptied(namespace);
   };
   const getContent = (namespace: string) =>
-    [...used.values()].flatMap((served) => list(served, { namespace }).map((object) => ({ served, object })));
+    [...used.values()].flatMap((served) => store.list(served.id, { namespace }).map((object) => ({ served, object })));
   /** Removes a namespace if it is being deleted and contains no more objects, as the namespace controller does. */
   const emptied = (name: string): void => {
     const namespace = getNamespace(name);
@@ -60,13 +56,13 @@ export function createObjects(events: EventLog): Objects {
     if (getContent(name).length > 0 || hasFinalizers(namespace)) return;
     remove(served, namespace);
   };
-  const markDeleted = (served: ServedResource, object: KubernetesObject): void => {
+  const markDeleted = (served: FakeResource, object: KubernetesObject): void => {
     const marked = copyJson(object);
     marked.metadata.deletionTimestamp = now();
     if (served.id === NAMESPACES) marked.status = { phase: "Terminating" };
     put(served, "MODIFIED", marked);
   };
-  const deleteObject = (served: ServedResource, object: KubernetesObject): void => {
+  const deleteObject = (served: FakeResource, object: KubernetesObject): void => {
     const { name = "", deletionTimestamp } = object.metadata;
     if (served.id === NAMESPACES) {
       if (deletionTimestamp === undefined) markDeleted(served, object);
@@ -80,11 +76,9 @@ export function createObjects(events: EventLog): Objects {
   };
 
   return {
-    get: find,
-    list,
-    create(served, given, created = now()) {
+    create(served, sent, created = now()) {
       if (served.subresource !== undefined) throw notAllowed();
-      const object = copyObject(given, served);
+      const object = copyObject(sent, served);
       const { metadata } = object;
       const { generateName = "", namespace } = metadata;
       if (generateName !== "") metadata.name ??= `${generateName.slice(0, 58)}${suffix()}`;
@@ -108,8 +102,8 @@ export function createObjects(events: EventLog): Objects {
       }
       return put(served, "ADDED", object);
     },
-    update(served, given) {
-      const object = copyObject(given, served);
+    update(served, sent) {
+      const object = copyObject(sent, served);
       const { name = "", namespace, resourceVersion, uid } = object.metadata;
       const before = find(served, name, namespace);
       if (before === undefined) throw notFound(served.groupResource, name);
@@ -154,7 +148,7 @@ export function createObjects(events: EventLog): Objects {
 function inPlaceOf(
   before: KubernetesObject,
   object: KubernetesObject,
-  { subresource, id }: ServedResource,
+  { subresource, id }: FakeResource,
 ): KubernetesObject {
   const { uid, creationTimestamp, deletionTimestamp, resourceVersion } = before.metadata;
   const kept = { uid, creationTimestamp, deletionTimestamp, resourceVersion };
@@ -167,10 +161,10 @@ function inPlaceOf(
 }
 
 /** Copies an object before the fake cluster stores it, so that the caller cannot change the stored object. */
-function copyObject(given: KubernetesObject, { apiVersion, namespaced }: ServedResource): KubernetesObject {
+function copyObject(sent: KubernetesObject, { apiVersion, namespaced }: FakeResource): KubernetesObject {
   // The API server never stores `stringData`, so a plugin that reads a Secret finds only `data`.
-  const isSecret = apiVersion === "v1" && given.kind === "Secret";
-  const object = copyJson(isSecret ? applyDefaults({ ...given, apiVersion }) : given);
+  const isSecret = apiVersion === "v1" && sent.kind === "Secret";
+  const object = copyJson(isSecret ? applyDefaults({ ...sent, apiVersion }) : sent);
   const metadata = { ...object.metadata };
   delete metadata.managedFields;
   if (!namespaced) delete metadata.namespace;

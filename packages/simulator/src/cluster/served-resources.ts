@@ -1,6 +1,7 @@
 import { builtinResources, type KubernetesObject } from "@gatewright/core";
 import { getPlural, parseResourceKey } from "@gatewright/core/k8s";
 import { badRequest, notServed, formatResource } from "./errors.ts";
+import type { ReadResource } from "./reads.ts";
 
 /** The definition of a custom resource in a fake Kubernetes cluster. */
 export interface FakeCustomResource {
@@ -10,10 +11,7 @@ export interface FakeCustomResource {
 }
 
 /** A resource that a fake Kubernetes cluster has, such as `apps/v1/deployments`. */
-export interface ServedResource {
-  /** The group and the resource without the version, such as `apps/deployments`. */
-  readonly id: string;
-  readonly apiVersion: string;
+export interface FakeResource extends ReadResource {
   /** The resource as the API server writes it, such as `deployments.apps`. */
   readonly groupResource: string;
   readonly namespaced: boolean;
@@ -27,7 +25,7 @@ export interface ServedResource {
 export function createDirectory(custom: Readonly<Record<string, FakeCustomResource>>) {
   return {
     /** @throws ClusterError 404 for a resource that is not served */
-    find(key: string): ServedResource {
+    find(key: string): FakeResource {
       const parts = parseResourceKey(key);
       if (parts === undefined) throw new TypeError(`"${key}" is not a resource: write it like "v1/configmaps"`);
       const { group, version, resource, subresource } = parts;
@@ -73,6 +71,6 @@ export function createDirectory(custom: Readonly<Record<string, FakeCustomResour
 }
 
 /** Returns undefined for a resource that is not built in. */
-function isNamespaced(group: string, resource: string): boolean | undefined {
+export function isNamespaced(group: string, resource: string): boolean | undefined {
   return builtinResources.find((builtin) => builtin.group === group && builtin.resource === resource)?.namespaced;
 }

@@ -9,7 +9,8 @@ import type { Place } from "./parse-manifests.ts";
 import { applyDefaults } from "../review/defaults.ts";
 import { applySchemaDefaults, getVersionSchema } from "../review/schema-defaults.ts";
 import { findManifestMistake } from "./find-manifest-mistake.ts";
-import { createResourceLookup, type GivenCluster } from "../cluster/given-cluster.ts";
+import { type GivenCluster, splitResourceKey } from "../cluster/given-cluster.ts";
+import { createResourceLookup } from "./resource-lookup.ts";
 import type { Changes, ReviewMessage } from "./report.ts";
 import { toPointer } from "./to-messages.ts";
 
@@ -61,12 +62,12 @@ export function createSubjects(
   const known = [...deleted, ...unchanged, ...given, ...objects];
   const index = indexClusterObjects({ objects: known, complete: false });
   const addDefaults = (object: KubernetesObject, resource: string): KubernetesObject => {
-    const [group, version = "", plural] = resource.split("/");
+    const { group, version, resource: plural } = splitResourceKey(resource);
     const definition = index.get("CustomResourceDefinition", "", `${plural}.${group}`)?.object;
     return applySchemaDefaults(applyDefaults(object), getVersionSchema(definition, version));
   };
   const findResource = createResourceLookup(
-    known,
+    index,
     new Set(hooks.flatMap(({ rules }) => rules.flatMap(({ resources }) => resources))),
   );
   /** Adds the default namespace to an object if necessary, and finds the API resource of the object. */
@@ -74,7 +75,8 @@ export function createSubjects(
     const object = source as KubernetesObject;
     const { resource, isNamespaced } = findResource(object);
     const { namespace: _, ...metadata } = object.metadata ?? {};
-    const namespace = object.metadata?.namespace ?? options.namespace;
+    // Helm charts often write `namespace: ""`.
+    const namespace = object.metadata?.namespace || options.namespace;
     const namespaced = { ...object, metadata: isNamespaced ? { ...metadata, namespace } : metadata };
     return { object: namespaced, resource };
   };
@@ -118,7 +120,7 @@ export function createSubjects(
     const object = addDefaults(merged, resource);
     const request = createRequest({
       operation: oldObject === null ? "CREATE" : "UPDATE",
-      resource,
+      resource: splitResourceKey(resource),
       object,
       oldObject,
       userInfo: userInfo ?? ADMINISTRATOR,
@@ -133,7 +135,7 @@ export function createSubjects(
     const oldObject = cluster.find(resource, object) ?? object;
     const request = createRequest({
       operation: "DELETE",
-      resource,
+      resource: splitResourceKey(resource),
       object: null,
       oldObject,
       userInfo: userInfo ?? ADMINISTRATOR,
@@ -174,7 +176,7 @@ function fromRecordedReview(source: SourceObject, userInfo: UserInfo | undefined
     return {
       request: createRequest({
         operation: "CREATE",
-        resource: "",
+        resource: { group: "", version: "", resource: "" },
         object,
         oldObject: null,
         userInfo: ADMINISTRATOR,

@@ -1,0 +1,47 @@
+/** Answers the reads of all clusters in memory, so that a plugin finds the same objects in a test and in a tool. */
+import type { KubernetesObject } from "@gatewright/core";
+import { notServed } from "./errors.ts";
+import type { ObjectStore, Selection } from "./object-store.ts";
+
+/** A resource in the version that a client reads. */
+export interface ReadResource {
+  /** The group and the resource, such as `apps/deployments`. All versions of a resource have the same objects. */
+  readonly id: string;
+  readonly apiVersion: string;
+  /** Undefined if the scope is not known. */
+  readonly namespaced: boolean | undefined;
+}
+
+/** Returns a key such as `apps/v1/deployments`. */
+export const getKey = ({ id, apiVersion }: ReadResource) => `${apiVersion}${id.slice(id.indexOf("/"))}`;
+
+/** Returns an object in another version of its resource. */
+type Convert = (object: KubernetesObject, resource: ReadResource) => KubernetesObject;
+
+export const setApiVersion: Convert = (object, { apiVersion }) => ({ ...object, apiVersion });
+
+export function createReads(store: ObjectStore, convert = setApiVersion) {
+  const inVersion: Convert = (object, resource) =>
+    object.apiVersion === resource.apiVersion ? object : convert(object, resource);
+  return {
+    /** @throws ClusterError 404 if the namespace does not fit the scope of the resource */
+    get(resource: ReadResource, name: string, namespace: string | undefined): KubernetesObject | undefined {
+      const mistake = findScopeMistake(resource, namespace);
+      if (mistake !== undefined) throw notServed(mistake);
+      const object = store.get(resource.id, name, namespace);
+      return object && inVersion(object, resource);
+    },
+    list: (resource: ReadResource, selection: Selection): KubernetesObject[] =>
+      store.list(resource.id, selection).map((object) => inVersion(object, resource)),
+  };
+}
+
+/** Returns an error message if a namespace is missing, or if a cluster-scoped resource has a namespace. */
+export function findScopeMistake(resource: ReadResource, namespace: string | undefined): string | undefined {
+  const { namespaced } = resource;
+  if (namespaced === undefined || namespaced === Boolean(namespace)) return undefined;
+  const key = getKey(resource);
+  return namespaced
+    ? `${key} is namespaced, but no namespace was given`
+    : `${key} is cluster-scoped, but the namespace "${namespace}" was given`;
+}

@@ -1,0 +1,24 @@
+import { expect } from "chai";
+import { describe, it } from "mocha";
+import { createGivenCluster } from "../cluster/given-cluster.ts";
+import { createSubjects } from "./create-subjects.ts";
+
+function toRequest(object: object) {
+  const options = { objects: [{ object }], given: [], namespace: "shop" };
+  return createSubjects(options, createGivenCluster("gatewright", "default"), [])[0]?.request;
+}
+
+describe("createSubjects", () => {
+  it("takes an empty namespace as none, as kubectl does", () => {
+    const metadata = { name: "a", namespace: "" };
+    expect(toRequest({ apiVersion: "v1", kind: "ConfigMap", metadata })).to.include({ namespace: "shop" });
+    expect(toRequest({ apiVersion: "example.com/v1", kind: "ClusterIssuer", metadata })).not.to.have.any.keys(
+      "namespace",
+    );
+  });
+
+  it("knows the resource of a version with an unusual name", () => {
+    const request = toRequest({ apiVersion: "example.com/v1api20200601", kind: "Widget", metadata: { name: "a" } });
+    expect(request?.resource).to.eql({ group: "example.com", version: "v1api20200601", resource: "widgets" });
+  });
+});
