@@ -31,14 +31,19 @@ const OPTIONS = { CREATE: "CreateOptions", UPDATE: "UpdateOptions", DELETE: "Del
  * Creates an admission request as the API server sends it to mutating webhooks. The objects are not copied.
  *
  * Source: `CreateV1AdmissionReview` in apiserver/pkg/admission/plugin/webhook/request/admissionreview.go
+ *
+ * @throws TypeError if `resource` is a string without a version, or with an unusual one
  */
 export function createRequest(content: RequestContent): AdmissionRequest {
   const { operation, userInfo, dryRun = true } = content;
   const object = content.object as AdmissionObject | null;
   const oldObject = content.oldObject as AdmissionObject | null;
   const parts = typeof content.resource === "string" ? parseResourcePattern(content.resource) : content.resource;
-  const resource = { group: parts?.group ?? "", version: parts?.version ?? "", resource: parts?.resource ?? "" };
-  const subResource = content.subResource ?? (parts && "subresource" in parts ? parts.subresource : undefined);
+  // No rule would match the request.
+  if (parts === undefined)
+    throw new TypeError(`${JSON.stringify(content.resource)} is not a resource: write it like "v1/pods"`);
+  const resource = { group: parts.group, version: parts.version, resource: parts.resource };
+  const subResource = content.subResource ?? ("subresource" in parts ? parts.subresource : undefined);
   const { apiVersion, kind: kindName = "", metadata } = object ?? oldObject ?? {};
   // The object of a subresource can have another group, such as the Eviction of a Pod.
   const [version = resource.version, group = ""] = apiVersion?.split("/").toReversed() ?? [undefined, resource.group];
