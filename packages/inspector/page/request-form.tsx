@@ -1,4 +1,5 @@
 import type { EditorView } from "@codemirror/view";
+import { createRequest, getPlural } from "@gatewright/core/k8s";
 import type { ComponentChildren } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { RecordedReview } from "../src/recorded-review.ts";
@@ -30,39 +31,22 @@ function withObject(request: Request, object: NonNullable<Request["object"]>): R
   return changed;
 }
 
-/** Returns the usual name of a kind's resource, by the rules of Kubernetes. A CustomResourceDefinition can differ. */
-function guessResource(kind: string): string {
-  const singular = kind.toLowerCase();
-  if (singular.endsWith("endpoints")) return singular;
-  if (/(?:s|x|ch|sh)$/.test(singular)) return `${singular}es`;
-  if (/[^aeiou]y$/.test(singular)) return `${singular.slice(0, -1)}ies`;
-  return `${singular}s`;
-}
-
 /** Returns the request that the API server sends to webhooks for an object. */
-function createRequest(
-  object: NonNullable<Request["object"]>,
-  operation: string,
-  resourceName: string,
-): Omit<Request, "userInfo"> {
-  const { apiVersion = "", kind: kindName = "", metadata: { name = "", namespace } = {} } = object;
-  if (!apiVersion || !kindName) throw new Error("The object needs apiVersion and kind.");
+function toRequest(object: NonNullable<Request["object"]>, operation: string, resource: string): Request {
+  const { apiVersion, kind } = object;
+  if (!apiVersion || !kind) throw new Error("The object needs apiVersion and kind.");
   const [version = "", group = ""] = apiVersion.split("/").reverse();
-  const kind = { group, version, kind: kindName };
-  const resource = { group, version, resource: resourceName || guessResource(kindName) };
-  return {
+  return createRequest({
+    // The server sets the uid, and the form sets the user.
     uid: "",
-    kind,
-    resource,
-    requestKind: kind,
-    requestResource: resource,
-    name,
-    // The namespace of a Namespace is its own name.
-    ...(kindName === "Namespace" ? { namespace: name } : namespace && { namespace }),
+    userInfo: {},
     operation: operation as Request["operation"],
+    resource: { group, version, resource: resource || getPlural(kind) },
     object: operation === "DELETE" ? null : object,
     oldObject: operation === "CREATE" ? null : object,
-  };
+    // The server makes it a dry run. A test case from this request must not be one.
+    dryRun: false,
+  });
 }
 
 interface Fields {
@@ -121,7 +105,7 @@ export function RequestForm(props: RequestFormProps) {
     try {
       const object = parseYaml(editor.current.state.doc.toString()) as Request["object"];
       if (typeof object !== "object" || object === null) throw new Error("The object is empty.");
-      const changed = isNew ? createRequest(object, operation, resource) : withObject(request, object);
+      const changed = isNew ? toRequest(object, operation, resource) : withObject(request, object);
       const userInfo = {
         ...request.userInfo,
         username: user,
