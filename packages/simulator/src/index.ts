@@ -26,5 +26,4 @@ export {
   type RequestReview,
   type RequestReviewOptions,
   type WebhookCall,
-  withoutServerFields,
 } from "./review/review-request.ts";

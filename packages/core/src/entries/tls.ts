@@ -2,7 +2,6 @@
 export { canonicalHosts } from "../tls/canonical-hosts.ts";
 export {
   type FileNames,
-  hasPrivateKey,
   parseSubjectAltNames,
   readCertificates,
   verifyCertificate,

@@ -89,11 +89,6 @@ export function readCertificates(pem: string): {
   return { certificates, damaged: blockCount - certificates.length };
 }
 
-/** Returns whether a text contains a private key in PEM format. */
-export function hasPrivateKey(pem: string): boolean {
-  return /-----BEGIN [A-Z ]*PRIVATE KEY-----/.test(pem);
-}
-
 /**
  * Parses a private key in any PEM format that Node.js supports.
  *

@@ -14,4 +14,4 @@ export {
   type UnlistedResource,
   type Violation,
 } from "../scan/scan-cluster.ts";
-export { createReceiverCheck, filterPlugins, getEntry } from "../scan/select-webhooks.ts";
+export { filterPlugins, getEntry } from "../scan/select-webhooks.ts";

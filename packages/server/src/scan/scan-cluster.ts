@@ -18,12 +18,12 @@ import {
   parseHooks,
   type RequestReviewOptions,
   type WebhookCall,
-  withoutServerFields,
 } from "@gatewright/simulator";
 import { formatPatch, isUndecided } from "@gatewright/simulator/manifests";
 import { createsPods, createTemplateIndex, WORKLOADS } from "./future-pods.ts";
 import { listInPages } from "./list-in-pages.ts";
 import { creationRules, getEnforcement, getResources, selectWebhooks } from "./select-webhooks.ts";
+import { withoutServerFields } from "./server-fields.ts";
 
 /** Objects of one workload that a plugin denies for the same reason. */
 export interface Violation {

@@ -1,5 +1,4 @@
 import {
-  type AdmissionRequest,
   describeServer,
   type Enforcement,
   type PluginEntry,
@@ -7,7 +6,7 @@ import {
   type ServerDescription,
   type WebhookOptions,
 } from "@gatewright/core";
-import { findNewPodTemplate, includesValue, isStored, matchesResource, resourceKey } from "@gatewright/core/k8s";
+import { includesValue, isStored, matchesResource, resourceKey } from "@gatewright/core/k8s";
 import type { ClusterObjects } from "@gatewright/simulator";
 
 type Webhooks = Readonly<Record<string, WebhookOptions>>;
@@ -83,34 +82,6 @@ export async function filterPlugins(
     }
   }
   return selected;
-}
-
-/**
- * Returns a function that tells whether plugins get one of the requests. The setup of other plugins can need servers that
- * a command cannot reach.
- */
-export function createReceiverCheck(
-  requests: readonly AdmissionRequest[],
-): (description: ServerDescription) => boolean {
-  const received = new Map(
-    requests.map(({ operation, resource, subResource = "" }) => {
-      const request = { operation: operation as string, resource: resource.resource, subResource };
-      return [JSON.stringify(request), request];
-    }),
-  );
-  // The plugins for Pods also review the Pods that workloads will create.
-  if (requests.some((request) => findNewPodTemplate(request) !== undefined)) {
-    received.set("pods", { operation: "CREATE", resource: "pods", subResource: "" });
-  }
-  return ({ endpoints }) =>
-    endpoints
-      .flatMap(({ rules }) => rules)
-      .some(({ operations, resources }) =>
-        [...received.values()].some(
-          ({ operation, resource, subResource }) =>
-            includesValue(operations, operation) && matchesResource(resources, resource, subResource),
-        ),
-      );
 }
 
 /**

@@ -3,5 +3,5 @@ export { createSubjects, type Subject, type SubjectOptions } from "./create-subj
 export { type FileError, ManifestError, parseManifests, type Place } from "./parse-manifests.ts";
 export type { Changes, ObjectReview, ReviewMessage, ReviewReport } from "./report.ts";
 export { type OfflineReview, reviewSubject, sortSubjects, type SubjectReview } from "./review-subject.ts";
-export { formatPatch, isUndecided, toDiff, toMessages, toPodMessages, toPointer } from "./to-messages.ts";
+export { formatPatch, isUndecided, toDiff, toMessages, toPointer } from "./to-messages.ts";
 export { yamlText } from "./yaml-text.ts";

@@ -1,11 +1,4 @@
-import type {
-  AdmissionObject,
-  AdmissionRequest,
-  KubernetesObject,
-  Outcome,
-  PatchOperation,
-  WebhookEndpoint,
-} from "@gatewright/core";
+import type { AdmissionObject, AdmissionRequest, Outcome, PatchOperation, WebhookEndpoint } from "@gatewright/core";
 import { isEqualData, toValidatingRequest } from "@gatewright/core/k8s";
 import type { Reviewer } from "@gatewright/core/review";
 import type { AdmissionHook } from "../match/admission-hooks.ts";
@@ -136,18 +129,4 @@ function findConversion(
   if (definition !== undefined && !hasWebhook && hasSameSchema) return undefined;
   const apiVersion = [group, version].filter(Boolean).join("/");
   return `the API server converts the object to ${apiVersion}: use this version in the file`;
-}
-
-const WRITTEN_BY_SERVER = ["uid", "resourceVersion", "generation", "creationTimestamp", "managedFields"];
-
-/** Returns an object without the fields that nobody can set in a new one, or that the scheduler writes. */
-export function withoutServerFields(existing: KubernetesObject): KubernetesObject {
-  const { status: _, ...object } = existing;
-  const metadata = without(existing.metadata, WRITTEN_BY_SERVER);
-  if (object.kind !== "Pod") return { ...object, metadata };
-  return { ...object, metadata, spec: without(object.spec, ["nodeName", "ephemeralContainers"]) };
-}
-
-function without(value: unknown, fields: readonly string[]): Record<string, unknown> {
-  return Object.fromEntries(Object.entries(value ?? {}).filter(([key]) => !fields.includes(key)));
 }

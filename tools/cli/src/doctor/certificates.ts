@@ -1,6 +1,7 @@
 import type { X509Certificate } from "node:crypto";
-import { hasPrivateKey, readCertificates } from "@gatewright/core/tls";
+import { readCertificates } from "@gatewright/core/tls";
 import { asArray, asString, asStrings, getPath } from "@gatewright/simulator/unstructured";
+import { hasPrivateKey } from "../files/has-private-key.ts";
 import { type Inventory, findBackend } from "./inventory.ts";
 import type { Webhook } from "./webhooks.ts";
 

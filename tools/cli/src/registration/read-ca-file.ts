@@ -1,4 +1,5 @@
-import { hasPrivateKey, readCertificates } from "@gatewright/core/tls";
+import { readCertificates } from "@gatewright/core/tls";
+import { hasPrivateKey } from "../files/has-private-key.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import { readInputFile } from "../terminal/terminal.ts";
 

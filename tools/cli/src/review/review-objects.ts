@@ -4,7 +4,7 @@ import { createPipeline } from "@gatewright/core/review";
 import { createRequestReview, indexClusterObjects, parseHooks, type RequestReview } from "@gatewright/simulator";
 import { createGivenCluster } from "@gatewright/simulator/cluster";
 import { getNamespaceSelectors, type InspectedConfigFile } from "@gatewright/server/config";
-import { createReceiverCheck, filterPlugins, getEntry } from "@gatewright/server/scan";
+import { filterPlugins, getEntry } from "@gatewright/server/scan";
 import { registeredConfigurations } from "../manifests/webhook-configurations.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Print } from "../terminal/progress.ts";
@@ -17,9 +17,10 @@ import {
   type SubjectOptions,
   toDiff,
   toMessages,
-  toPodMessages,
   toPointer,
 } from "@gatewright/simulator/manifests";
+import { toPodMessages } from "./pod-messages.ts";
+import { createReceiverCheck } from "./receiver-check.ts";
 
 export interface ReviewOptions extends SubjectOptions {
   readonly config: InspectedConfigFile;

@@ -1,0 +1,30 @@
+import type { AdmissionRequest, ServerDescription } from "@gatewright/core";
+import { findNewPodTemplate, includesValue, matchesResource } from "@gatewright/core/k8s";
+
+/**
+ * Returns a function that tells whether plugins get one of the requests. The setup of other plugins can need servers that
+ * a command cannot reach.
+ */
+export function createReceiverCheck(
+  requests: readonly AdmissionRequest[],
+): (description: ServerDescription) => boolean {
+  const received = new Map(
+    requests.map(({ operation, resource, subResource = "" }) => {
+      const request = { operation: operation as string, resource: resource.resource, subResource };
+      return [JSON.stringify(request), request];
+    }),
+  );
+  // The plugins for Pods also review the Pods that workloads will create.
+  if (requests.some((request) => findNewPodTemplate(request) !== undefined)) {
+    received.set("pods", { operation: "CREATE", resource: "pods", subResource: "" });
+  }
+  return ({ endpoints }) =>
+    endpoints
+      .flatMap(({ rules }) => rules)
+      .some(({ operations, resources }) =>
+        [...received.values()].some(
+          ({ operation, resource, subResource }) =>
+            includesValue(operations, operation) && matchesResource(resources, resource, subResource),
+        ),
+      );
+}
