@@ -1,5 +1,5 @@
 /** Reads and writes the Secret with a server's certificate, and finds the CAs that API servers trust, for tools. */
-export { conversionBundles, type RegisteredBundle, registeredBundles } from "./certificates/ca-bundles.ts";
+export { listConversionBundles, type RegisteredBundle, listRegisteredBundles } from "./certificates/ca-bundles.ts";
 export { type ClientConfig, getCalledHost } from "./configurations/called-host.ts";
 export {
   decodeSecret,

@@ -20,7 +20,7 @@ export {
   type Rollout,
   setUnregistered,
 } from "./registration/deployment.ts";
-export { excludedByName, forbiddenExclusions, type InstallationRef } from "./configurations/exclusions.ts";
+export { findExcludedByName, findForbiddenExclusions, type InstallationRef } from "./configurations/exclusions.ts";
 export { findOwner, findRegistrationOwner, type InstallationNames } from "./registration/find-owner.ts";
 export { getServiceError, getTemplate, type Pod } from "./registration/service.ts";
 export {

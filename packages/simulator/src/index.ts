@@ -10,7 +10,7 @@ export {
 export { type ConditionsResult, evaluateMatchConditions, type UnknownData } from "./match/match-conditions.ts";
 export { type Match, matchRequest, matchRules } from "./match/match-request.ts";
 export { type ClusterObjects, indexClusterObjects, type NamedObject } from "./objects/cluster-objects.ts";
-export { type Labels, type Selector, selectorText, toSelector } from "./objects/label-selector.ts";
+export { type Labels, type Selector, formatSelector, toSelector } from "./objects/label-selector.ts";
 export type { SourceObject } from "./objects/source-object.ts";
 export { applyDefaults } from "./review/defaults.ts";
 export {

@@ -1,4 +1,4 @@
-import { formatPatch } from "../patch/json-patch.ts";
+import { describePatch } from "../patch/json-patch.ts";
 import { formatDenial } from "./handler-context.ts";
 import type { PluginError, PluginResult } from "./run-handler.ts";
 
@@ -69,8 +69,8 @@ export function reportUnenforced(result: PluginResult): {
     });
   }
   if (changes.length > 0) {
-    const forUser = `would change: ${formatPatch(changes, true)}`;
-    add("change", `would change: ${formatPatch(changes)}`, { forUser });
+    const forUser = `would change: ${describePatch(changes, true)}`;
+    add("change", `would change: ${describePatch(changes)}`, { forUser });
   }
   if (error !== undefined) {
     add("error", "failed; the plugin is not enforced, so its error is ignored", { error });

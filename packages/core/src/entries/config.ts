@@ -1,7 +1,7 @@
 /** Validates the options of a server and of its plugins without starting them, for example in a configuration file. */
 export { validateConversions } from "../conversion/validate-conversions.ts";
 export { createIssue, toJsonPointer } from "../errors.ts";
-export { missingCluster } from "../pipeline/open-cluster.ts";
+export { findMissingCluster } from "../pipeline/open-cluster.ts";
 export { isPlugin } from "../plugin/define-plugin.ts";
 export { toJsonSchema } from "../plugin/standard-schema.ts";
 export { name as nameSchema, validateSchema } from "../plugin/validate-schema.ts";

@@ -1,5 +1,5 @@
 /** Reads, verifies, issues and renews the certificates of a webhook server. */
-export { canonicalHosts } from "../tls/canonical-hosts.ts";
+export { toCanonicalHosts } from "../tls/canonical-hosts.ts";
 export {
   type FileNames,
   parseSubjectAltNames,

@@ -3,7 +3,7 @@ import type { ErrorCode } from "../errors.ts";
 import { limitErrors, type Logger } from "../logger.ts";
 import type { Metrics } from "./metrics.ts";
 import { ALLOWED, type Outcome } from "../admission/outcome.ts";
-import { formatPatch } from "../patch/json-patch.ts";
+import { describePatch } from "../patch/json-patch.ts";
 import type { Reviewer } from "../admission/reviewer.ts";
 import type { ReviewHandler } from "./review-route.ts";
 import { type HandlerObserver, type PluginError, toPluginError } from "../admission/run-handler.ts";
@@ -174,7 +174,7 @@ function logOutcome(log: Logger, request: AdmissionRequest, outcome: Outcome, mi
   } else if (outcome.kind === "error") {
     log.error({ ...fields, plugin: plugins, errors, unenforced }, "plugin error");
   } else if (outcome.patch.length > 0) {
-    const changes = shorten(formatPatch(outcome.patch));
+    const changes = shorten(describePatch(outcome.patch));
     const plugin = outcome.changedBy?.join(",");
     log[getLevel(outcome)]({ ...fields, plugin, changes, unenforced }, "changed");
   } else if (unenforced !== undefined) {

@@ -80,14 +80,14 @@ export function restoreDigits(value: unknown, digits: IntegerDigits): void {
   }
 }
 
-/** Maximum number of changes in the text that `formatPatch` returns. */
+/** Maximum number of changes in the text that `describePatch` returns. */
 const MAX_LISTED_CHANGES = 20;
 
 /**
  * Returns the changes of a JSON Patch as text, such as `add /spec/securityContext`. The option `withValues` adds the
  * new values. Never log these values, because they can be secret.
  */
-export function formatPatch(patch: readonly PatchOperation[], withValues = false): string {
+export function describePatch(patch: readonly PatchOperation[], withValues = false): string {
   const named = patch.slice(0, MAX_LISTED_CHANGES).map((operation) => {
     const change = `${operation.op} ${operation.path}`;
     return operation.op === "remove" || !withValues ? change : `${change} ${shorten(JSON.stringify(operation.value))}`;

@@ -39,7 +39,7 @@ const NO_CLUSTER: OpenCluster = {
  * Returns the errors for a server that has no connection to a cluster: one error for each plugin that needs the
  * cluster.
  */
-export function missingCluster(webhooks: readonly LoadedWebhook[]): ConfigurationIssue[] {
+export function findMissingCluster(webhooks: readonly LoadedWebhook[]): ConfigurationIssue[] {
   return webhooks.flatMap((webhook) =>
     webhook.plugins.flatMap(({ name, access }, index) => {
       const needed = [...new Set([...access.reads.keys(), ...access.writes.keys()])];
@@ -66,7 +66,7 @@ export async function openCluster(
   clock: Clock = systemClock,
   aroundCall?: AroundClusterCall,
 ): Promise<OpenCluster> {
-  const missing = missingCluster(webhooks);
+  const missing = findMissingCluster(webhooks);
   const plugins = webhooks.flatMap((webhook) => webhook.plugins);
   if (missing.length > 0 && source === undefined) throw new ConfigurationError(missing);
   if (source === undefined) return NO_CLUSTER;

@@ -13,7 +13,7 @@ const DNS_NAME = new RegExp(`^(?=.{1,253}$)(?:\\*\\.)?(?:${LABEL}\\.)*(?!\\d+$)$
  *
  * @throws GatewrightError `GW_CONFIG_INVALID` if there is no host, or a host is not a DNS name or an IP address.
  */
-export function canonicalHosts(hosts: readonly string[]): string[] {
+export function toCanonicalHosts(hosts: readonly string[]): string[] {
   if (hosts.length === 0) throw invalid("hosts is empty: add at least one host");
   return hosts.map((host) => {
     // A zone (`fe80::1%eth0`) is valid only on one machine, and cannot be in a certificate.

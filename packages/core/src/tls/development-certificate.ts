@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import { GatewrightError } from "../errors.ts";
-import { canonicalHosts } from "./canonical-hosts.ts";
+import { toCanonicalHosts } from "./canonical-hosts.ts";
 import { reason } from "./certificate.ts";
 import { type CertificateData, readSigningCa, renewCertificate } from "./renew-certificate.ts";
 
@@ -39,7 +39,7 @@ export async function developmentCertificate({
   folder,
   hosts = ["localhost", "127.0.0.1", "::1"],
 }: DevelopmentCertificateOptions): Promise<DevelopmentCertificate> {
-  const names = canonicalHosts(hosts);
+  const names = toCanonicalHosts(hosts);
   try {
     let isReady = false;
     while (!isReady) isReady = await renewFiles(folder, names);

@@ -83,7 +83,7 @@ export function joinCas(...bundles: readonly (string | undefined)[]): string {
  * Returns the data with a new certificate if the current one is unusable, expires within 30 days, or lacks a host.
  * Otherwise returns the same object. Creates a new CA only if the current one cannot sign certificates.
  *
- * @param hosts - in the form that `canonicalHosts` returns
+ * @param hosts - in the form that `toCanonicalHosts` returns
  */
 export async function renewCertificate(data: CertificateData, hosts: readonly string[]): Promise<CertificateData> {
   const certificate = readCertificate(data);

@@ -1,9 +1,9 @@
 import { createFakeCluster } from "@gatewright/testing";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { registeredBundles } from "./ca-bundles.ts";
+import { listRegisteredBundles } from "./ca-bundles.ts";
 
-describe("registeredBundles(connection, hosts)", () => {
+describe("listRegisteredBundles(connection, hosts)", () => {
   it("returns all mutating and validating webhooks that call the Service or its URLs", async () => {
     const cluster = createFakeCluster();
     const as = { fieldManager: "test" };
@@ -31,7 +31,7 @@ describe("registeredBundles(connection, hosts)", () => {
       await cluster.create(resource, configuration, as);
     }
     const hosts = ["hook.shop.svc", "::1", "hook.example.com"];
-    const found = await registeredBundles(cluster, hosts);
+    const found = await listRegisteredBundles(cluster, hosts);
     expect(found.slice(3)).to.deep.equal([
       {
         where: "ValidatingWebhookConfiguration theirs, webhook a.example.com",

@@ -23,7 +23,7 @@ export interface RegisteredBundle {
  * @param hosts - the server's host names, such as `gatewright.default.svc`
  * @throws ClusterError if the webhook configurations cannot be listed.
  */
-export async function registeredBundles(
+export async function listRegisteredBundles(
   connection: Pick<ClusterConnection, "list">,
   hosts: readonly string[],
 ): Promise<RegisteredBundle[]> {
@@ -46,7 +46,7 @@ export async function registeredBundles(
  * @param hosts - the server's host names, such as `gatewright.default.svc`
  * @throws ClusterError if the CustomResourceDefinitions cannot be listed.
  */
-export async function conversionBundles(
+export async function listConversionBundles(
   connection: Pick<ClusterConnection, "list">,
   hosts: readonly string[],
 ): Promise<RegisteredBundle[]> {

@@ -3,14 +3,14 @@ import { isDeepStrictEqual } from "node:util";
 import { type Certificate, type CertificateProvider, ClusterError, GatewrightError } from "@gatewright/core";
 import { startCache } from "@gatewright/core/cluster";
 import {
-  canonicalHosts,
+  toCanonicalHosts,
   type CertificateData,
   findTrustError,
   renewCertificate,
   verifyCertificate,
 } from "@gatewright/core/tls";
 import { getCertificateNames } from "../names.ts";
-import { registeredBundles } from "./ca-bundles.ts";
+import { listRegisteredBundles } from "./ca-bundles.ts";
 import {
   countUsableParts,
   decodeSecret,
@@ -59,7 +59,7 @@ export function createProvider(options: SelfManagedCertificateOptions): Certific
     const namespace = options.secret?.namespace ?? serviceNamespace ?? connection.namespace;
     const secret = { name: secretName, namespace };
     const serviceHosts = getServiceHosts(service, serviceNamespace ?? namespace);
-    const hosts = canonicalHosts([...serviceHosts, ...(options.hosts ?? [])]);
+    const hosts = toCanonicalHosts([...serviceHosts, ...(options.hosts ?? [])]);
     const listeners = new Set<(certificate: Certificate) => void>();
     let current: Current | undefined;
 
@@ -71,7 +71,7 @@ export function createProvider(options: SelfManagedCertificateOptions): Certific
       const { "tls.crt": storedCert = "" } = stored;
       if (findTrustError(storedCert, { caBundle }) === undefined) return false;
       // The CA is unknown. For example, a new replica has created it, because the Secret was deleted.
-      const callers = await registeredBundles(connection, hosts);
+      const callers = await listRegisteredBundles(connection, hosts);
       const countTrusting = (cert: string) =>
         callers.filter((caller) => findTrustError(cert, caller) === undefined).length;
       return countTrusting(ownCert) > countTrusting(storedCert);

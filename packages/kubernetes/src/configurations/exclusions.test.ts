@@ -2,7 +2,7 @@ import type { Rule } from "@gatewright/core";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { endpoint, everything, pods } from "../../test/endpoints.ts";
-import { excludedByName, forbiddenExclusions } from "./exclusions.ts";
+import { findExcludedByName, findForbiddenExclusions } from "./exclusions.ts";
 
 const rule = (group: string, resource: string): Rule => ({
   ...everything,
@@ -10,26 +10,26 @@ const rule = (group: string, resource: string): Rule => ({
   resources: [resource],
 });
 
-describe("excludedByName(rules, include)", () => {
+describe("findExcludedByName(rules, include)", () => {
   it("returns excluded resources that the rules name, but not those that match a wildcard", () => {
-    expect(excludedByName([everything, pods], [])).to.deep.equal([]);
-    expect(excludedByName([rule("", "nodes/status"), pods], [])).to.deep.equal(["nodes"]);
-    expect(excludedByName([rule("*", "leases")], [])).to.deep.equal(["leases"]);
-    expect(excludedByName([rule("authentication.k8s.io", "*")], [])).to.deep.equal(["reviews"]);
+    expect(findExcludedByName([everything, pods], [])).to.deep.equal([]);
+    expect(findExcludedByName([rule("", "nodes/status"), pods], [])).to.deep.equal(["nodes"]);
+    expect(findExcludedByName([rule("*", "leases")], [])).to.deep.equal(["leases"]);
+    expect(findExcludedByName([rule("authentication.k8s.io", "*")], [])).to.deep.equal(["reviews"]);
   });
 
   it("returns nothing for disabled exclusions", () => {
-    expect(excludedByName([rule("", "nodes")], ["nodes"])).to.deep.equal([]);
+    expect(findExcludedByName([rule("", "nodes")], ["nodes"])).to.deep.equal([]);
   });
 });
 
 const messages = (more: Parameters<typeof endpoint>[2], namespace = "gatewright-system") =>
-  forbiddenExclusions([endpoint("a.example.com", "validate", more)], namespace).map(
+  findForbiddenExclusions([endpoint("a.example.com", "validate", more)], namespace).map(
     ({ pointer, message }) => `${pointer}: ${message}`,
   );
 const ACCEPT = "or set allowExclusions: true to accept that users can bypass the plugin there";
 
-describe("forbiddenExclusions(endpoints, ownNamespace)", () => {
+describe("findForbiddenExclusions(endpoints, ownNamespace)", () => {
   it("returns selectors and conditions on a plugin that must receive all requests", () => {
     const selector = { namespaceSelector: { matchLabels: { team: "a" } } };
     expect(messages(selector)).to.deep.equal([]);

@@ -236,7 +236,7 @@ function excludingUsers(exempt: WebhookEndpoint["exempt"]): MatchCondition[] {
 }
 
 /** Finds resources in a webhook's rules, such as `nodes`, that Gatewright excludes from the webhook by default. */
-export function excludedByName(
+export function findExcludedByName(
   rules: readonly Rule[],
   disableDefaultExclusions: readonly DefaultExclusion[],
 ): DefaultExclusion[] {
@@ -313,7 +313,10 @@ function listsResource({ resources }: Rule, name: string): boolean {
  * @param ownNamespace - the server's namespace
  * @returns each conflict that the operator has not accepted by `allowExclusions`
  */
-export function forbiddenExclusions(endpoints: readonly WebhookEndpoint[], ownNamespace: string): ConfigurationIssue[] {
+export function findForbiddenExclusions(
+  endpoints: readonly WebhookEndpoint[],
+  ownNamespace: string,
+): ConfigurationIssue[] {
   const found = new Map<string, ConfigurationIssue>();
   for (const endpoint of endpoints) {
     if (endpoint.allowExclusions === true) continue;
@@ -367,11 +370,11 @@ function findEmptySelections(endpoint: WebhookEndpoint, ownNamespace: string): s
     );
   }
   const getsNothing = rules.every((rule) =>
-    rule.resources.every((name) => excludedByName([{ ...rule, resources: [name] }], include).length > 0),
+    rule.resources.every((name) => findExcludedByName([{ ...rule, resources: [name] }], include).length > 0),
   );
   if (rules.length > 0 && getsNothing && !mustReceive?.resources?.includes("leases")) {
     conflicts.push(
-      `would get no requests, because the registration excludes these resources by default: set disableDefaultExclusions: [${excludedByName(rules, include).join(", ")}]`,
+      `would get no requests, because the registration excludes these resources by default: set disableDefaultExclusions: [${findExcludedByName(rules, include).join(", ")}]`,
     );
   }
   return conflicts;
@@ -391,10 +394,10 @@ function findRequestConflicts(endpoint: WebhookEndpoint): string[] {
  * @throws ConfigurationError if a plugin must receive some of these requests
  */
 export function checkExclusions(endpoints: readonly WebhookEndpoint[], ownNamespace: string, log: Logger): void {
-  const forbidden = forbiddenExclusions(endpoints, ownNamespace);
+  const forbidden = findForbiddenExclusions(endpoints, ownNamespace);
   if (forbidden.length > 0) throw new ConfigurationError(forbidden);
   for (const { name: webhook, phase, rules, disableDefaultExclusions: include = [] } of endpoints) {
-    const excluded = excludedByName(rules, include);
+    const excluded = findExcludedByName(rules, include);
     if (excluded.length === 0) continue;
     log.warn(
       { webhook, phase, excluded },

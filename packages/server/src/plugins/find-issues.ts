@@ -1,6 +1,6 @@
 import type { ConfigurationIssue } from "@gatewright/core";
 import { createIssue, loadWebhooks } from "@gatewright/core/config";
-import { excludedByName } from "@gatewright/kubernetes/registration";
+import { findExcludedByName } from "@gatewright/kubernetes/registration";
 import type { FileEntry } from "./load-plugins.ts";
 import { readCelSource } from "./cel-source.ts";
 
@@ -65,7 +65,7 @@ function* findDifferences(
   if (failurePolicy === "Ignore" && enforcement === "enforce" && matchConditions.length > 0) {
     yield "an admission policy denies a request if one of its matchConditions fails, although the webhook has failurePolicy: Ignore: remove failurePolicy, or remove runs";
   }
-  const excluded = excludedByName((validate ?? mutate)?.rules ?? [], disableDefaultExclusions);
+  const excluded = findExcludedByName((validate ?? mutate)?.rules ?? [], disableDefaultExclusions);
   if (excluded.length > 0) {
     yield `${name} would never apply to resources that are excluded by default: set disableDefaultExclusions: [${excluded.join(", ")}]`;
   }

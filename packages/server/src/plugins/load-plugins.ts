@@ -7,7 +7,7 @@ import {
   type ServerOptions,
   type WebhookOptions,
 } from "@gatewright/core";
-import { createIssue, loadWebhooks, missingCluster, toJsonPointer, toJsonSchema } from "@gatewright/core/config";
+import { createIssue, loadWebhooks, findMissingCluster, toJsonPointer, toJsonSchema } from "@gatewright/core/config";
 import { silentLogger } from "@gatewright/core/diagnostics";
 import { isRecord } from "@gatewright/core/k8s";
 import type { ImportProblem } from "./import-plugin.ts";
@@ -97,7 +97,7 @@ export async function loadFileWebhooks(
   const webhooks = Object.fromEntries(pairs) as ServerOptions["webhooks"];
   try {
     const loaded = await loadWebhooks(webhooks, silentLogger, true);
-    if (cluster === undefined) issues.push(...missingCluster(loaded));
+    if (cluster === undefined) issues.push(...findMissingCluster(loaded));
   } catch (error) {
     if (!(error instanceof ConfigurationError)) throw error;
     const { stringify } = await import("yaml");

@@ -6,7 +6,7 @@ import {
   type ServerOptions,
 } from "@gatewright/core";
 import { includesValue, isCustomGroup, isExempt, isStored, parseResourceKey } from "@gatewright/core/k8s";
-import { excludedByName, getReportsName, REPORT_APIS } from "@gatewright/kubernetes/registration";
+import { findExcludedByName, getReportsName, REPORT_APIS } from "@gatewright/kubernetes/registration";
 import { type FileEntry, joinEntries } from "../plugins/load-plugins.ts";
 import { WORKLOADS } from "../scan/future-pods.ts";
 import { creationRules, selectsResource, selectWebhooks } from "../scan/select-webhooks.ts";
@@ -32,7 +32,7 @@ function getListed(description: Endpoints): { group: string; resource: string }[
     description.endpoints.some((endpoint) =>
       creationRules({ endpoints: [endpoint] }).some((rule) => {
         const named = { ...rule, apiGroups: [served.group], resources: [served.resource] };
-        const excluded = excludedByName([named], endpoint.disableDefaultExclusions ?? []);
+        const excluded = findExcludedByName([named], endpoint.disableDefaultExclusions ?? []);
         return selectsResource(rule, served) && excluded.length === 0;
       }),
     );

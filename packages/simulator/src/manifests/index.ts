@@ -4,4 +4,4 @@ export { type FileError, ManifestError, parseManifests, type Place } from "./par
 export type { Changes, ObjectReview, ReviewMessage, ReviewReport } from "./report.ts";
 export { type OfflineReview, reviewSubject, sortSubjects, type SubjectReview } from "./review-subject.ts";
 export { formatPatch, isUndecided, toDiff, toMessages, toPointer } from "./to-messages.ts";
-export { yamlText } from "./yaml-text.ts";
+export { formatYaml } from "./format-yaml.ts";

@@ -3,7 +3,7 @@ import { ACCESS_REVIEWS } from "@gatewright/core/cluster";
 import { describeError } from "@gatewright/core/diagnostics";
 import { formatDenial } from "@gatewright/core/review";
 import jsonPatch from "fast-json-patch";
-import { yamlText } from "./yaml-text.ts";
+import { formatYaml } from "./format-yaml.ts";
 import type { Place } from "./parse-manifests.ts";
 import type { ReviewMessage } from "./report.ts";
 import type { WebhookCall } from "../review/review-request.ts";
@@ -131,7 +131,7 @@ export function toDiff(before: object, after: object): string[] {
   return jsonPatch.compare(before, after, true).flatMap((operation) => {
     if (!("value" in operation)) return [];
     const sign = operation.op === "test" ? "-" : "+";
-    const lines = yamlText({ [toField(operation.path)]: operation.value })
+    const lines = formatYaml({ [toField(operation.path)]: operation.value })
       .trimEnd()
       .split("\n");
     return lines.map((line) => `${sign} ${line}`);

@@ -1,7 +1,7 @@
 import type { AdmissionObject, AdmissionRequest } from "@gatewright/core";
 import { type AnyRule, getAttributes, isExempt, matchesLabels, matchesRule, NAME_LABEL } from "@gatewright/core/k8s";
 import type { ClusterObjects } from "../objects/cluster-objects.ts";
-import { type Labels, type Selector, selectorText } from "../objects/label-selector.ts";
+import { type Labels, type Selector, formatSelector } from "../objects/label-selector.ts";
 import type { AdmissionHook } from "./admission-hooks.ts";
 import { evaluateMatchConditions, type UnknownData } from "./match-conditions.ts";
 
@@ -55,11 +55,11 @@ export function matchRequest(
   const decidable = hook.namespaceSelector.filter(({ key }) => isKnown || key === NAME_LABEL);
   const unmet = labels && decidable.find((requirement) => !matchesLabels([requirement], labels));
   if (unmet !== undefined) {
-    const reason = `the namespaceSelector excludes the namespace ${namespace}, by "${selectorText([unmet])}"`;
+    const reason = `the namespaceSelector excludes the namespace ${namespace}, by "${formatSelector([unmet])}"`;
     return { answer: "no", field: "namespaceSelector", reason };
   }
   if (!matchesObjectSelector(hook.objectSelector, request)) {
-    const reason = `the objectSelector "${selectorText(hook.objectSelector)}" excludes the labels of the object`;
+    const reason = `the objectSelector "${formatSelector(hook.objectSelector)}" excludes the labels of the object`;
     return { answer: "no", field: "objectSelector", reason };
   }
   // CEL gets the converted kind and objects, but the resource of the original request.

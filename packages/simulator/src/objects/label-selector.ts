@@ -26,7 +26,7 @@ export function toSelector(value: unknown): Selector {
 }
 
 /** Formats a label selector in the syntax of kubectl, such as `a in (b,c),!d`. */
-export function selectorText(selector: Selector): string {
+export function formatSelector(selector: Selector): string {
   const texts = selector.map(({ key, operator, values }) => {
     if (operator === "Exists") return key;
     if (operator === "DoesNotExist") return `!${key}`;

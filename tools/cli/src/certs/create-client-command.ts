@@ -4,7 +4,7 @@ import { CommandError, exitCodes } from "../terminal/errors.ts";
 import { configOption, wholeNumber } from "../arguments/options.ts";
 import { addExamples } from "../arguments/program.ts";
 import type { Terminal } from "../terminal/terminal.ts";
-import { yamlText } from "@gatewright/simulator/manifests";
+import { formatYaml } from "@gatewright/simulator/manifests";
 import { DEFAULT_NAMESPACE } from "../arguments/cluster.ts";
 import { readServerNames, type ServerNames } from "../arguments/server-names.ts";
 
@@ -51,7 +51,7 @@ The certificate is valid for calls to ${host} until ${notAfter.toISOString().sli
 3. After that, add clientCertificates to ${config}, and apply the manifests again:
 
 `);
-  terminal.stdout.write(yamlText({ clientCertificates: { ca } }));
+  terminal.stdout.write(formatYaml({ clientCertificates: { ca } }));
 }
 
 /** Returns the host at which kube-apiserver calls the webhooks, such as `gatewright.gatewright-system.svc`. */

@@ -1,5 +1,5 @@
 import { CLOCK_SKEW_MS, generateKey, issueCa, issueLeaf } from "@gatewright/core/tls";
-import { yamlText } from "@gatewright/simulator/manifests";
+import { formatYaml } from "@gatewright/simulator/manifests";
 
 const CONFIG = "apiserver.config.k8s.io/v1";
 
@@ -45,8 +45,8 @@ export async function createClientFiles(host: string, folder: string, notAfter: 
   return {
     ca,
     files: new Map([
-      ["admission.yaml", yamlText({ apiVersion: CONFIG, kind: "AdmissionConfiguration", plugins })],
-      ["kubeconfig.yaml", yamlText({ apiVersion: "v1", kind: "Config", users: [{ name: host, user }] })],
+      ["admission.yaml", formatYaml({ apiVersion: CONFIG, kind: "AdmissionConfiguration", plugins })],
+      ["kubeconfig.yaml", formatYaml({ apiVersion: "v1", kind: "Config", users: [{ name: host, user }] })],
     ]),
   };
 }

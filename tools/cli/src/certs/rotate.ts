@@ -10,12 +10,12 @@ import {
   readCertificates,
 } from "@gatewright/core/tls";
 import {
-  conversionBundles,
+  listConversionBundles,
   decodeSecret,
   encodeSecret,
   getServiceHosts,
   isManagedByGatewright,
-  registeredBundles,
+  listRegisteredBundles,
   type Secret,
   SECRETS,
 } from "@gatewright/kubernetes/certificates";
@@ -58,7 +58,10 @@ export async function rotateCa(
 
   const deadline = Date.now() + timeoutSeconds * 1_000;
   for (;;) {
-    const callers = [...(await registeredBundles(connection, names)), ...(await conversionBundles(connection, names))];
+    const callers = [
+      ...(await listRegisteredBundles(connection, names)),
+      ...(await listConversionBundles(connection, names)),
+    ];
     // Calls of a webhook that does not trust the current certificate fail already.
     const missing = callers.find(
       (caller) => !findTrustError(old, caller) && findTrustError(cert, caller) !== undefined,

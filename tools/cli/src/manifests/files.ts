@@ -1,4 +1,4 @@
-import { yamlText } from "@gatewright/simulator/manifests";
+import { formatYaml } from "@gatewright/simulator/manifests";
 import type { Files } from "../files/write-files.ts";
 import type { ManifestObject } from "./objects/metadata.ts";
 
@@ -8,7 +8,7 @@ const NAME_REFERENCES = "name-references.yaml";
  * Formats Kubernetes objects as one YAML text with a document for each object. `heading` becomes a comment at the top.
  */
 export function yamlStream(heading: string, objects: readonly ManifestObject[]): string {
-  return comment(heading) + objects.map((object) => `---\n${yamlText(object)}`).join("");
+  return comment(heading) + objects.map((object) => `---\n${formatYaml(object)}`).join("");
 }
 
 /** Returns the objects by file name: `role.yaml` for the first Role, and `role-2.yaml` for the second. */
@@ -41,7 +41,7 @@ export function kustomizeBase(heading: string, objects: readonly ManifestObject[
     .filter((kind) => kind.endsWith("AdmissionPolicy"))
     .map((kind) => ({ kind, fieldSpecs: [{ kind: `${kind}Binding`, path: "spec/policyName" }] }));
   // Otherwise, an overlay with `namePrefix` renames a policy, and its binding refers to nothing.
-  if (nameReference.length > 0) generated.set(NAME_REFERENCES, yamlText({ nameReference }));
+  if (nameReference.length > 0) generated.set(NAME_REFERENCES, formatYaml({ nameReference }));
   const kustomization = {
     apiVersion: "kustomize.config.k8s.io/v1beta1",
     kind: "Kustomization",
@@ -50,8 +50,8 @@ export function kustomizeBase(heading: string, objects: readonly ManifestObject[
     ...(nameReference.length > 0 && { configurations: [NAME_REFERENCES] }),
   };
   return new Map([
-    ["kustomization.yaml", comment(heading) + yamlText(kustomization)],
-    ...[...files].map(([file, object]) => [file, yamlText(object)] as const),
+    ["kustomization.yaml", comment(heading) + formatYaml(kustomization)],
+    ...[...files].map(([file, object]) => [file, formatYaml(object)] as const),
     ...generated,
   ]);
 }

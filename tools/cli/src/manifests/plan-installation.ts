@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
 import { ConfigurationError, type ConfigurationIssue, describeServer, type ServerDescription } from "@gatewright/core";
 import { createIssue } from "@gatewright/core/config";
-import { forbiddenExclusions } from "@gatewright/kubernetes/registration";
+import { findForbiddenExclusions } from "@gatewright/kubernetes/registration";
 import { asObject } from "@gatewright/simulator/unstructured";
 import { createAdmissionPolicies } from "./objects/admission-policies.ts";
 import { inspectConfigFile, type InspectedConfigFile } from "@gatewright/server/config";
@@ -85,7 +85,9 @@ export async function planInstallation(
   }
   const description = await describeServer(inspected.server);
   const installation = await createInstallation(inspected, description, named);
-  const forbidden = installation.registers ? forbiddenExclusions(description.endpoints, installation.namespace) : [];
+  const forbidden = installation.registers
+    ? findForbiddenExclusions(description.endpoints, installation.namespace)
+    : [];
   const issues = [...forbidden, ...checkPluginFiles(inspected.file, installation.pluginFiles)];
   if (issues.length > 0) throw new ConfigurationError(issues.map(inspected.locate), config);
   return {

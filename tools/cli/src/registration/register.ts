@@ -18,7 +18,7 @@ import {
   findOtherOwner,
   findRegistrationOwner,
   findUnknownVersions,
-  forbiddenExclusions,
+  findForbiddenExclusions,
   getServiceError,
   getTemplate,
   type LiveCrd,
@@ -178,7 +178,7 @@ export async function planRegistration(
   const { registration } = inspected;
   const settings = registrationSettings(registration, { namespace });
   const endpoints = [...description.endpoints, reachabilityEndpoint(settings.name)];
-  const forbidden = forbiddenExclusions(endpoints, settings.namespace);
+  const forbidden = findForbiddenExclusions(endpoints, settings.namespace);
   if (forbidden.length > 0) {
     throw new ConfigurationError(forbidden.map(inspected.locate), config);
   }

@@ -4,7 +4,7 @@ import { silentLogger } from "@gatewright/core/diagnostics";
 import { isCustomGroup, parseResourceKey } from "@gatewright/core/k8s";
 import { asArray, asObject } from "@gatewright/simulator/unstructured";
 import type { Print } from "../terminal/progress.ts";
-import { yamlText } from "@gatewright/simulator/manifests";
+import { formatYaml } from "@gatewright/simulator/manifests";
 
 const DEFINITIONS = "apiextensions.k8s.io/v1/customresourcedefinitions";
 
@@ -54,12 +54,12 @@ export async function createSnapshot(
       items: items.map(withoutData),
     });
   }
-  return documents.map((document) => yamlText(document)).join("---\n");
+  return documents.map((document) => formatYaml(document)).join("---\n");
 }
 
 /** Removes the data and the annotations of a Secret, which can repeat the data, and `managedFields` of every object. */
 function withoutData(object: KubernetesObject): object {
-  // `yamlText` leaves out undefined fields.
+  // `formatYaml` leaves out undefined fields.
   const metadata = { ...object.metadata, managedFields: undefined };
   if (object.kind !== "Secret") return { ...object, metadata };
   const removed = { data: undefined, stringData: undefined };

@@ -88,8 +88,8 @@ export async function writeOutput(
   if (format === "json") {
     stdout.write(jsonText(data));
   } else if (format === "yaml") {
-    const { yamlText } = await import("@gatewright/simulator/manifests");
-    stdout.write(yamlText(data));
+    const { formatYaml } = await import("@gatewright/simulator/manifests");
+    stdout.write(formatYaml(data));
   } else {
     const text = table();
     stdout.write(typeof text === "string" ? ensureNewline(text) : formatTable(text));

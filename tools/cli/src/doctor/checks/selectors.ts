@@ -6,7 +6,7 @@ import {
   type HookRule,
   type NamedObject,
   type Selector,
-  selectorText,
+  formatSelector,
   toSelector,
 } from "@gatewright/simulator";
 import { getPath } from "@gatewright/simulator/unstructured";
@@ -78,7 +78,7 @@ function describeSelector(
   if (open.length === 0) return [];
   const excluded = isObject ? "an object" : "a namespace";
   const how = matchesLabels(open, {}) ? "with another label" : "without these labels";
-  const what = `${title} selects ${selectorText(open)}: ${excluded} ${how} is excluded`;
+  const what = `${title} selects ${formatSelector(open)}: ${excluded} ${how} is excluded`;
   return [{ where, what, fix }];
 }
 
@@ -141,7 +141,7 @@ export const selectorChecks: readonly Check[] = [
         yield createProblem(
           hook,
           selectorPointer(hook, "objectSelector"),
-          `never receives ${missed.map(requestText).join(", ")}, because these objects do not match ${selectorText(hook.objectSelector)}`,
+          `never receives ${missed.map(requestText).join(", ")}, because these objects do not match ${formatSelector(hook.objectSelector)}`,
           { fix: selectByNames(hook, context) },
         );
       }

@@ -1,4 +1,4 @@
-import { selectorText } from "@gatewright/simulator";
+import { formatSelector } from "@gatewright/simulator";
 import type { Inventory, Workload } from "../inventory.ts";
 import { matchesRequest, type Request, requestText, type TriState } from "../request.ts";
 import { getDisplayName, type Webhook } from "../webhooks.ts";
@@ -112,9 +112,9 @@ function findOtherBlocks(scenario: Scenario, context: OutageContext): BlockedBy[
 /** Describes the objects that a webhook selects, such as `objects in namespaces with team in (a)`. */
 function describeSelectors(webhook: Webhook, varying: keyof typeof VARYING): string {
   const { namespaceSelector, objectSelector } = webhook;
-  const labels = objectSelector.length > 0 ? ` with ${selectorText(objectSelector)}` : "";
+  const labels = objectSelector.length > 0 ? ` with ${formatSelector(objectSelector)}` : "";
   const isLimited = varying === "namespaces" && namespaceSelector.length > 0;
-  const place = isLimited ? ` in namespaces with ${selectorText(namespaceSelector)}` : "";
+  const place = isLimited ? ` in namespaces with ${formatSelector(namespaceSelector)}` : "";
   return `objects${labels}${place}`;
 }
 

@@ -1,4 +1,4 @@
-import { yamlText } from "@gatewright/simulator/manifests";
+import { formatYaml } from "@gatewright/simulator/manifests";
 import type { Files } from "../../files/write-files.ts";
 import { comment, nameFiles } from "../files.ts";
 import type { Installation } from "../installation.ts";
@@ -38,11 +38,11 @@ export function helmChart(
   const named = nameFiles(objects);
   const paths = [...named.keys()].map((file) => `objects/${file}`).toSorted();
   return new Map([
-    ["Chart.yaml", comment(heading) + yamlText(chart(installation, version))],
+    ["Chart.yaml", comment(heading) + formatYaml(chart(installation, version))],
     ["values.yaml", valuesText(installation)],
     ["values.schema.json", `${JSON.stringify(valuesSchema([...named.keys()], hasConfig), null, 2)}\n`],
     ...(hasConfig ? [[CONFIG_FILE, configText] as const] : []),
-    ...[...named].map(([file, object]) => [`objects/${file}`, yamlText(object)] as const),
+    ...[...named].map(([file, object]) => [`objects/${file}`, formatYaml(object)] as const),
     [
       "templates/_helpers.tpl",
       hasConfig ? helpersTemplate(CONFIG_FILE, policies) : moduleHelpersTemplate(installation.fixedNamespace),
@@ -73,11 +73,11 @@ config: ""
 
 function valuesText({ image, replicas, resources, configText }: Installation): string {
   return `# The server's image, which contains the plugins.
-${yamlText({ image })}
+${formatYaml({ image })}
 # With only one, every restart is an outage. Use null with an autoscaler.
-${yamlText({ replicas })}
+${formatYaml({ replicas })}
 # Node's heap is 60 % of the memory limit.
-${yamlText({ resources })}
+${formatYaml({ resources })}
 ${configText === undefined ? "" : CONFIG_VALUE}# Adds the release's Namespace to the objects. Use this only with helm template, because helm install needs an existing
 # Namespace.
 createNamespace: false

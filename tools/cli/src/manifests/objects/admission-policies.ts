@@ -2,7 +2,11 @@ import { createHash } from "node:crypto";
 import { ConfigurationError, type ConfigurationIssue, describeServer, type LabelSelector } from "@gatewright/core";
 import { createIssue, loadWebhooks } from "@gatewright/core/config";
 import { isRecord, workloadRules } from "@gatewright/core/k8s";
-import { forbiddenExclusions, registrationSettings, toRegisteredWebhook } from "@gatewright/kubernetes/registration";
+import {
+  findForbiddenExclusions,
+  registrationSettings,
+  toRegisteredWebhook,
+} from "@gatewright/kubernetes/registration";
 import { DEFAULT_NAMESPACE } from "../../arguments/cluster.ts";
 import { type FileEntry, hasServer, type InspectedConfigFile } from "@gatewright/server/config";
 import { type CelSource, type NamedExpression, readCelSource } from "@gatewright/server/policies";
@@ -70,7 +74,7 @@ async function toObjects(
   const settings = registrationSettings(config.registration, { namespace: DEFAULT_NAMESPACE });
   const { endpoints } = await describeServer({ webhooks: alone });
   const [endpoint] = endpoints as [(typeof endpoints)[number]];
-  const forbidden = forbiddenExclusions(endpoints, settings.namespace);
+  const forbidden = findForbiddenExclusions(endpoints, settings.namespace);
   if (forbidden.length > 0) throw new ConfigurationError(forbidden.map(config.locate), config.path);
   const { enforcement, podTemplates, mutate, validate } = plugin;
   const kind = `${cel.patch === undefined ? "Validating" : "Mutating"}AdmissionPolicy`;

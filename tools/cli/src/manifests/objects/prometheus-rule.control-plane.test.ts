@@ -7,7 +7,7 @@ import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import { findPromtool } from "../../../../../scripts/find-promtool.ts";
 import { plainInstallation } from "../../../test/installations.ts";
-import { yamlText } from "@gatewright/simulator/manifests";
+import { formatYaml } from "@gatewright/simulator/manifests";
 import { prometheusRuleObject } from "./prometheus-rule.ts";
 
 const run = promisify(execFile);
@@ -25,7 +25,7 @@ describe("alerts, tested with promtool", () => {
     }
     promtool = found;
     folder = await mkdtemp(join(tmpdir(), "gatewright-rules-"));
-    await writeFile(join(folder, "rules.yaml"), yamlText({ groups }));
+    await writeFile(join(folder, "rules.yaml"), formatYaml({ groups }));
   });
   after(async () => {
     if (folder !== undefined) await rm(folder, { recursive: true });
@@ -143,7 +143,7 @@ describe("alerts, tested with promtool", () => {
       })),
     );
     const file = join(folder, "tests.yaml");
-    await writeFile(file, yamlText({ rule_files: ["rules.yaml"], tests }));
+    await writeFile(file, formatYaml({ rule_files: ["rules.yaml"], tests }));
     const { stdout } = await run(promtool, ["test", "rules", file]).catch((error: { stdout: string; stderr: string }) =>
       expect.fail(error.stdout + error.stderr),
     );
