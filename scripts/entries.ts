@@ -18,15 +18,17 @@ interface Manifest {
   exports?: Record<string, string | { types: string }>;
 }
 
+const ROOT = join(import.meta.dirname, "..");
+
 /** Plugins and policies export only their factory, and the types of Kubernetes are generated. */
 const WITHOUT_REPORT = /^@gatewright\/(?:plugin-|policies|kubernetes-types)/;
 
 /** Returns the entries of all published packages, from their `exports`. So no entry is without a report. */
 export function listEntries(): Entry[] {
-  return globSync("{packages,tools}/*/package.json")
+  return globSync("{packages,tools}/*/package.json", { cwd: ROOT })
     .toSorted()
     .flatMap((file) => {
-      const manifest = JSON.parse(readFileSync(file, "utf8")) as Manifest;
+      const manifest = JSON.parse(readFileSync(join(ROOT, file), "utf8")) as Manifest;
       if (manifest.private === true || WITHOUT_REPORT.test(manifest.name)) return [];
       return Object.entries(manifest.exports ?? {}).flatMap(([subpath, target]) => {
         if (typeof target === "string") return [];

@@ -3,6 +3,7 @@ import { cpSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { buildPlayground } from "@gatewright/playground";
 import { build } from "vitepress";
+import { listEntries } from "../../scripts/entries.ts";
 import { readDocuments } from "./src/documents.ts";
 import { createAlertPages, createErrorPages } from "./src/errors-and-alerts.ts";
 import { addExample } from "./src/first-page.ts";
@@ -23,7 +24,7 @@ const pages = [
   ...createAlertPages(documents),
   createCommandsPage(),
   createConfigurationPage(),
-  ...(await createApiPages()),
+  ...(await createApiPages(listEntries())),
 ];
 for (const { route, markdown } of pages) {
   const file = join(site, ".cache/pages", `${route}.md`);

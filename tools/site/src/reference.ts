@@ -73,35 +73,10 @@ export function createConfigurationPage(): Page {
   return { route: "reference/configuration", source, markdown };
 }
 
-/** The entries with a promise of stability, as in `interfaces/`. */
-const ENTRIES: Record<string, string> = {
-  "packages/core/dist": "@gatewright/core",
-  "packages/core/dist/entries/cluster": "@gatewright/core/cluster",
-  "packages/core/dist/entries/config": "@gatewright/core/config",
-  "packages/core/dist/entries/diagnostics": "@gatewright/core/diagnostics",
-  "packages/core/dist/entries/k8s": "@gatewright/core/k8s",
-  "packages/core/dist/entries/review": "@gatewright/core/review",
-  "packages/core/dist/entries/tls": "@gatewright/core/tls",
-  "packages/testing/dist": "@gatewright/testing",
-  "packages/testing/dist/control-plane": "@gatewright/testing/control-plane",
-  "packages/kubernetes/dist": "@gatewright/kubernetes",
-  "packages/kubernetes/dist/certificates": "@gatewright/kubernetes/certificates",
-  "packages/kubernetes/dist/registration": "@gatewright/kubernetes/registration",
-  "packages/opentelemetry/dist": "@gatewright/opentelemetry",
-  "packages/simulator/dist": "@gatewright/simulator",
-  "packages/simulator/dist/cluster": "@gatewright/simulator/cluster",
-  "packages/simulator/dist/manifests": "@gatewright/simulator/manifests",
-  "packages/simulator/dist/objects/unstructured": "@gatewright/simulator/unstructured",
-  "packages/server/dist": "@gatewright/server",
-  "packages/server/dist/entries/config": "@gatewright/server/config",
-  "packages/server/dist/entries/policies": "@gatewright/server/policies",
-  "packages/server/dist/entries/program": "@gatewright/server/program",
-  "packages/server/dist/entries/scan": "@gatewright/server/scan",
-  "tools/cli/dist/cli": "gatewright/cli",
-};
-
 /** Returns a page for each entry. TypeDoc needs TypeScript 6, so it reads the built declarations. */
-export async function createApiPages(): Promise<Page[]> {
+export async function createApiPages(
+  entries: readonly Record<"specifier" | "name" | "types", string>[],
+): Promise<Page[]> {
   const out = "tools/site/.cache/api";
   const pluginOptions: PluginOptions & { placeInternalsInOwningModule: true } = {
     // Types without an exported name are also part of the interface.
@@ -119,9 +94,7 @@ export async function createApiPages(): Promise<Page[]> {
     ...pluginOptions,
     plugin: ["markdown", "missing-exports"].map((name) => import.meta.resolve(`typedoc-plugin-${name}`)),
     externalPattern: ["**/node_modules/**", "**/kubernetes-types/**"],
-    entryPoints: Object.keys(ENTRIES).map((module) =>
-      join(ROOT, existsSync(join(ROOT, `${module}.d.ts`)) ? `${module}.d.ts` : `${module}/index.d.ts`),
-    ),
+    entryPoints: entries.map(({ types }) => join(ROOT, types)),
     tsconfig: join(ROOT, "tools/site/src/api.tsconfig.json"),
     out: join(ROOT, out),
     router: "module",
@@ -136,12 +109,15 @@ export async function createApiPages(): Promise<Page[]> {
   });
   const project = await app.convert();
   if (project === undefined) throw new Error("TypeDoc failed. See its errors above.");
-  for (const module of project.children ?? []) module.name = ENTRIES[module.name]!;
+  // TypeDoc names a module by its path.
+  const specifiers = new Map(
+    entries.map(({ types, specifier }) => [types.replace(/(?:\/index)?\.d\.ts$/, ""), specifier]),
+  );
+  for (const module of project.children ?? []) module.name = specifiers.get(module.name)!;
   await app.generateOutputs(project);
-  return Object.values(ENTRIES).map((name) => {
+  return entries.map(({ specifier, name }) => {
     // TypeDoc numbers the file of `core/cluster`, because the type `Cluster` of core has reserved this name.
-    const source = `${out}/${name}${existsSync(join(ROOT, out, `${name}.md`)) ? "" : "-1"}.md`;
-    const route = `reference/${name.replace("@gatewright/", "").replace("/", "-")}`;
-    return { route, source, markdown: read(source) };
+    const source = `${out}/${specifier}${existsSync(join(ROOT, out, `${specifier}.md`)) ? "" : "-1"}.md`;
+    return { route: `reference/${name}`, source, markdown: read(source) };
   });
 }
