@@ -3,15 +3,15 @@ import { isRecord } from "@gatewright/core/k8s";
 type Json = Record<string, unknown>;
 
 /**
- * Returns the object `live` after a server-side apply of `given`.
+ * Returns the object `live` after a server-side apply of `desired`.
  * Fields that were only in the previous apply, `before`, are removed.
  */
-export function applied(live: Json, before: Json | undefined, given: Json): Json {
+export function applied(live: Json, before: Json | undefined, desired: Json): Json {
   const merged: Json = { ...live };
   for (const key of Object.keys(before ?? {})) {
-    if (!(key in given)) remove(merged, key, before?.[key]);
+    if (!(key in desired)) remove(merged, key, before?.[key]);
   }
-  for (const [key, value] of Object.entries(given)) {
+  for (const [key, value] of Object.entries(desired)) {
     const [now, then] = [merged[key], before?.[key]];
     if (isRecord(value)) {
       merged[key] = applied(isRecord(now) ? now : {}, isRecord(then) ? then : undefined, value);

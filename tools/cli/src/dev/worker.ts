@@ -185,7 +185,7 @@ function withoutReviews(log: Logger): Logger {
 function withoutReconcile(webhooks: ServerOptions["webhooks"]): ServerOptions["webhooks"] {
   const strip = ({ definition, config }: Plugin): Plugin => {
     const { reconcile: _, ...rest } = definition;
-    return (definePlugin(rest as never) as unknown as (given: unknown) => Plugin)(config);
+    return (definePlugin(rest as never) as unknown as (config: unknown) => Plugin)(config);
   };
   return Object.fromEntries(
     Object.entries(webhooks).map(([name, webhook]) => [

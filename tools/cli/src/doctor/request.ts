@@ -39,13 +39,13 @@ export interface Request {
  * @example
  * requestFor("v1/pods/eviction", { namespace: "shop" })
  */
-export function requestFor(resource: string, given: Partial<Request> = {}): Request {
+export function requestFor(resource: string, fields: Partial<Request> = {}): Request {
   const parts = resource.split("/");
   const group = /^v\d/.test(parts[0] ?? "") ? "" : (parts.shift() ?? "");
   const [version = "", plural = "", subresource = ""] = parts;
-  const operation = given.operation ?? "CREATE";
+  const operation = fields.operation ?? "CREATE";
   const served = builtinResources.find((builtin) => builtin.group === group && builtin.resource === plural);
-  const namespace = given.namespace ?? (served === undefined ? "" : "default");
+  const namespace = fields.namespace ?? (served === undefined ? "" : "default");
   return {
     operation,
     group,
@@ -53,11 +53,11 @@ export function requestFor(resource: string, given: Partial<Request> = {}): Requ
     resource: plural,
     subresource,
     namespace: served?.namespaced === false ? "" : namespace,
-    name: given.name ?? "example",
-    labels: operation === "CONNECT" ? undefined : (given.labels ?? {}),
-    object: given.object,
-    username: given.username ?? "kubernetes-admin",
-    groups: given.groups ?? ["system:masters", "system:authenticated"],
+    name: fields.name ?? "example",
+    labels: operation === "CONNECT" ? undefined : (fields.labels ?? {}),
+    object: fields.object,
+    username: fields.username ?? "kubernetes-admin",
+    groups: fields.groups ?? ["system:masters", "system:authenticated"],
   };
 }
 
