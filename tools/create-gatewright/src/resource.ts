@@ -73,7 +73,7 @@ export function checkResource({ group, resource }: Pick<Resource, "group" | "res
 
 /** Matches the API group of a custom resource, such as `example.com`. Such a group has at least one dot. */
 const GROUP = /^[a-z0-9][-a-z0-9]*(?:\.[a-z0-9][-a-z0-9]*)+$/;
-const VERSION = /^v[1-9]\d*(?:(?:alpha|beta)[1-9]\d*)?$/;
+const VERSION = /^v\d[-a-z0-9]*$/;
 const PLURAL = /^[a-z][-a-z0-9]*$/;
 
 /**

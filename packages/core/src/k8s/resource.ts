@@ -10,10 +10,13 @@ export interface ResourceParts {
 }
 
 const VERSION = "v[1-9]\\d*(?:(?:alpha|beta)[1-9]\\d*)?";
+// After a group with a dot, there are more: `v1beta`, `v1p1beta1`, `v1api20200601`. A CRD can have any DNS label as its
+// version, but then `example.com/widgets/status` would be a valid key, and would never match.
+const CUSTOM_VERSION = "(?<=\\.[^/]*/)v\\d[-a-z0-9]*";
 const NAME = "[a-z0-9](?:[-a-z0-9.]*[a-z0-9])?|\\*";
 // No group has the name of a version: groups are domain names, or short names such as `apps`.
 const GROUP = `(?!${VERSION}/)(?:${NAME})`;
-const PATTERN = new RegExp(`^(?:(${GROUP})/)?(${VERSION}|\\*)/(${NAME})(?:/(${NAME}))?$`, "i");
+const PATTERN = new RegExp(`^(?:(${GROUP})/)?(${VERSION}|${CUSTOM_VERSION}|\\*)/(${NAME})(?:/(${NAME}))?$`, "i");
 
 /**
  * Parses the name of a resource, such as `v1/pods`, `apps/v1/deployments` or `v1/namespaces/status`. Returns undefined

@@ -117,7 +117,7 @@ function toResource(key: string): ReadResource {
   return { id: `${group}/${resource}`, apiVersion, namespaced: isNamespaced(group, resource) };
 }
 
-/** Splits the key of a whole resource. Unlike `parseResourceKey`, it accepts each version, such as `v1api20200601`. */
+/** Splits the key of a whole resource. Unlike `parseResourceKey`, it accepts each version, also one without a number. */
 export function splitResourceKey(key: string): { group: string; version: string; resource: string } {
   const [resource = "", version = "", group = ""] = key.split("/").toReversed();
   return { group, version, resource };
