@@ -10,6 +10,7 @@ import { loadConfigFile } from "@gatewright/server";
 import * as jq from "jq-wasm";
 import { before, describe, it } from "mocha";
 import { parseAllDocuments } from "yaml";
+import { widgets } from "../../../packages/core/test/widgets.ts";
 import { configFile, gatewright } from "./plugins/gatewright-command.ts";
 
 const file = (path: string) => new URL(`../../../${path}`, import.meta.url);
@@ -130,6 +131,7 @@ async function scrapeFullServer(): Promise<Map<string, string>> {
   const options = await loadConfigFile(configFile, { importPlugin: (name) => import(name) });
   const server = await createServer({
     ...options,
+    conversions: [widgets],
     port: 0,
     metrics: { port: 0, host: "127.0.0.1" },
     log: "silent",

@@ -126,13 +126,16 @@ describe("a server with a conversion, on a real API server", () => {
     expect((await plane.request(`${path("v1alpha1")}/b`)).body.spec).to.deep.equal({ count: "2" });
   });
 
-  it("lists 2,000 objects in a version that is not stored", async () => {
-    for (let start = 0; start < 2_000; start += 50) {
+  // If its cache is behind, the API server reads from etcd and converts each object by its own call, for at most 60 s.
+  it("lists 500 objects, a page of kubectl, in a version that is not stored", async () => {
+    for (let start = 0; start < 500; start += 50) {
       const bodies = Array.from({ length: 50 }, (_, index) => widget("v1", { size: 5 }, `many-${start + index}`));
       await Promise.all(bodies.map((body) => plane.request(path("v1"), { body })));
     }
-    const { items } = (await plane.request(path("v1alpha1"))).body as { items: { spec: { count: string } }[] };
-    expect(items.filter(({ spec }) => spec.count === "5")).to.have.length(2_000);
+    const { status, text, body } = await plane.request(path("v1alpha1"));
+    expect(status, text).to.equal(200);
+    const { items } = body as { items: { spec: { count: string } }[] };
+    expect(items.filter(({ spec }) => spec.count === "5")).to.have.length(500);
   });
 
   it("shows the user why a conversion failed", async () => {
