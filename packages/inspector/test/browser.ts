@@ -20,7 +20,10 @@ async function unpackChromium() {
   };
 }
 
-/** Starts Chromium without a window. */
+/**
+ * Starts Chromium without a window. Chromium aborts its requests with `ERR_NETWORK_CHANGED` when a network interface of
+ * the machine changes. So do not run these tests during `test:cluster`.
+ */
 export async function launchBrowser(): Promise<Browser> {
   return playwright.launch(process.platform === "linux" ? await unpackChromium() : { channel: "chrome" });
 }
