@@ -18,7 +18,7 @@ import {
   type PolicyRule,
   type ResourceParts,
 } from "../k8s/resource.ts";
-import { type Rule, toRules } from "../k8s/rule.ts";
+import { includesValue, type Rule, toRules } from "../k8s/rule.ts";
 import type { AnyHook, AnyPluginDefinition, AnyReads, MustReceive, ReadSelection, Writes } from "./define-plugin.ts";
 import { callback, closed, text, validateSchema } from "./validate-schema.ts";
 
@@ -224,9 +224,13 @@ export function resolveHook(path: string, hook: AnyHook, config: unknown, { mist
   };
 }
 
-/** Returns whether a rule selects a resource or one of its subresources. */
-function selectsResource({ resources }: Rule, resource: string): boolean {
-  return resources.some((pattern) => [resource, "*"].includes(pattern.split("/")[0] ?? ""));
+/** Returns whether a rule selects a built-in resource or one of its subresources. */
+function selectsResource({ apiGroups, resources }: Rule, resource: string): boolean {
+  const names = resources.map((pattern) => pattern.split("/")[0] ?? "");
+  return (
+    includesValue(names, resource) &&
+    builtinResources.some((builtin) => builtin.resource === resource && includesValue(apiGroups, builtin.group))
+  );
 }
 
 /** Returns whether a key selects only resources of Kubernetes itself, and none of them has the scope. */

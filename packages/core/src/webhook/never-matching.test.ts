@@ -60,6 +60,7 @@ describe("settings that can never match", () => {
     [{ hook: { exemptUsernames: ["system:masters"] } }, "full name of a user"],
     [{ hook: { mustReceive: { namespaces: ["team-*"] } } }, "without wildcards"],
     [{ hook: { mustReceive: { resources: ["leases"] } } }, "on does not select it"],
+    [{ hook: { on: { "apps/v1/*": ["CREATE"] }, mustReceive: { resources: ["leases"] } } }, "on does not select it"],
     [{ read: { namespaces: ["team-*"] } }, "without wildcards"],
     [{ read: { names: ["tls-*"] } }, "without wildcards"],
     [{ read: { labelSelector: "a=b,a=c" } }, "contradict"],

@@ -128,3 +128,11 @@ async function minimize(
   }
   return kept;
 }
+
+/** Returns a copy of `target` that has the values of `source` in the fields of `changes`. */
+export function copyFields<T>(target: T, changes: readonly Change[], source: unknown): T {
+  return applyChanges(
+    target,
+    changes.map(({ path }) => ({ path, value: getAt(source, path) })),
+  );
+}

@@ -4,6 +4,7 @@ import {
   applyChanges,
   type Cause,
   type Change,
+  copyFields,
   describeChanges,
   type Fields,
   findCauses,
@@ -15,7 +16,6 @@ import {
 } from "./changes.ts";
 import { getName, kubectl, toCreateCommand } from "./commands.ts";
 import { findWriters } from "./fields.ts";
-import { copyFields, isIntendedPlace } from "./intent.ts";
 import { listParts, toSent } from "./shapes.ts";
 import {
   create,
@@ -24,6 +24,7 @@ import {
   explainAllowed,
   type Finding,
   isDenied,
+  isIntendedPlace,
   toStored,
   type Trial,
   vary,

@@ -4,6 +4,7 @@ import type { AdmissionResult } from "../admission/admit.ts";
 import {
   applyChanges,
   CONTAINER_LISTS,
+  copyFields,
   type Fields,
   findCauses,
   formatPath,
@@ -16,9 +17,8 @@ import {
 } from "./changes.ts";
 import { toCreateCommand } from "./commands.ts";
 import { lacksApplicationField } from "./containers.ts";
-import { copyFields, isIntendedPlace } from "./intent.ts";
 import { isKnownKind } from "./shapes.ts";
-import { create, describeUser, type Finding, isDenied, type Trial } from "./trial.ts";
+import { create, describeUser, type Finding, isDenied, isIntendedPlace, type Trial } from "./trial.ts";
 import type { Start } from "./updates.ts";
 import { createValidator } from "./validation.ts";
 

@@ -2,6 +2,7 @@ import type { AdmissionObject, AdmissionRequest } from "@gatewright/core";
 import {
   applyChanges,
   type Change,
+  copyFields,
   describeChanges,
   findCauses,
   getAt,
@@ -14,7 +15,6 @@ import {
 import { toUpdateCommand } from "./commands.ts";
 import { toCustomFields } from "./custom-fields.ts";
 import { findWriters, type Writer } from "./fields.ts";
-import { copyFields } from "./intent.ts";
 import { toSent } from "./shapes.ts";
 import {
   create,
