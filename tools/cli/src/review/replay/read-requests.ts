@@ -186,12 +186,8 @@ const getName = ({ request }: RecordedReview) => request.object?.metadata?.name 
  */
 function findMostSimilar(requests: readonly Reviews[], review: RecordedReview): Reviews | undefined {
   if (requests.length <= 1) return requests[0];
-  const compared = requests.map((reviews) => {
-    const changes = compareObjects(reviews.at(-1) ?? reviews[0], review);
-    // Webhooks and the API server mostly add fields, so other changes are the better sign of another request.
-    return { reviews, changes: changes.length, conflicts: changes.filter(({ op }) => op !== "add").length };
-  });
-  return compared.toSorted((a, b) => a.conflicts - b.conflicts || a.changes - b.changes)[0]?.reviews;
+  const distances = requests.map((reviews) => compareObjects(reviews.at(-1) ?? reviews[0], review).length);
+  return requests[distances.indexOf(Math.min(...distances))];
 }
 
 function compareObjects(earlier: RecordedReview, later: RecordedReview) {
