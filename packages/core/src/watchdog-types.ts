@@ -1,31 +1,58 @@
-/** The user and the namespace of a request. Conversions and `reconcile` have no user. @internal */
+import { GatewrightError } from "./errors.ts";
+
+/**
+ * Who caused a call of a plugin: the key of the circuit breaker. A review has a user and a namespace, a conversion has
+ * only a namespace, and `reconcile` has an object.
+ * @internal
+ */
 export interface Sender {
   readonly user?: string | undefined;
   readonly namespace?: string | undefined;
+  readonly object?: string;
 }
 
 /**
- * Keeps the code of one plugin or conversion from blocking the process. It needs Node, so reviews also run without it.
+ * Terminates the code of one plugin or conversion if it blocks the event loop. This is an interface because the
+ * implementation needs Node, and reviews also run in browsers.
  * @internal
  */
 export interface Watchdog {
   /**
-   * Runs a function of the plugin, and returns its result.
+   * Registers a call of the plugin. The watchdog monitors the code that `LoadedPlugin.run` runs with the result.
    *
-   * @throws GatewrightError `GW_PLUGIN_TIMEOUT` if the function computed for too long, also after an `await`
+   * @param onTerminated - called instead of any `catch` or `finally`, which terminated code doesn't run
+   * @throws GatewrightError `GW_PLUGIN_TIMEOUT` while the circuit breaker is open for this sender
    */
-  run<T>(sender: Sender, code: () => T | PromiseLike<T>): Promise<T>;
+  watch(sender: Sender, onTerminated: OnTerminated): WatchedCall;
   /**
-   * Starts `call` at once, unless the plugin has recently blocked the process for this sender.
+   * Runs a task outside of any plugin's context, and apart from other tasks. Termination drops all pending microtasks,
+   * so the task starts in a new turn of the event loop, and its caller resumes in another one.
    *
-   * @param deadline - on the clock of `performance.now()`
-   * @throws GatewrightError `GW_PLUGIN_TIMEOUT` if the call cannot start before the deadline
+   * @param task - gets a function for `watch`, which rejects the returned promise
+   * @param hasOwnTurn - skips both turns, if the caller has no other work in this turn
    */
-  throttle<T>(sender: Sender, deadline: number, call: () => Promise<T>): Promise<T>;
-  /** Runs our own code for the plugin, such as a call to the API server. That code is never ended with the plugin's. */
-  detach<T>(call: () => Promise<T>): Promise<T>;
-  /** Runs our own synchronous code inside of `run`. Only the functions that it passes to `watched` count as the plugin's. */
-  exempt(code: (watched: <T>(code: () => T) => T) => void): void;
-  /** Returns for how long slow code of all plugins has blocked the process so far, in milliseconds. */
-  blockedMs(): number;
+  isolate<T>(task: (onTerminated: OnTerminated) => T | PromiseLike<T>, hasOwnTurn?: boolean): Promise<T>;
+  /** Returns whether the plugin's reviews have kept timing out since a termination, as if it had left a lock held. */
+  isDeadlocked(): boolean;
+}
+
+/** @internal */
+export type OnTerminated = (error: TerminatedError) => void;
+
+/** One call of a plugin's function. Handlers report how it ended. @internal */
+export interface WatchedCall {
+  /** Reports that the handler has returned or thrown, even after its timeout. */
+  settled(): void;
+  timedOut(): void;
+}
+
+/** Reports that the watchdog has terminated a plugin's code. Its `stack` is the stack of that code. @internal */
+export class TerminatedError extends GatewrightError {
+  readonly plugin: string;
+
+  constructor(plugin: string, stack: readonly string[]) {
+    super("GW_PLUGIN_TIMEOUT", `"${plugin}" blocked the event loop and was terminated`);
+    this.plugin = plugin;
+    this.stack = [String(this), ...stack].join("\n");
+  }
 }

@@ -38,7 +38,7 @@ kubectl run web --image=nginx --namespace=team-a`}
 function App() {
   const [model, dispatch] = useReducer(applyEvents, emptyModel);
   const [status, setStatus] = useState<ConnectionStatus>("connecting");
-  const [selection, setSelected] = useState<RecordedReview>();
+  const [selected, setSelected] = useState<RecordedReview>();
   const [view, setView] = useState<"list" | "details" | "explain">("list");
   const [announcement, announce] = useState("");
   useEffect(() => {
@@ -62,8 +62,6 @@ function App() {
   };
 
   const { server, reviews } = model;
-  // The review of a slow handler is first shown as running, and replaced by its result.
-  const selected = selection && (reviews.get(selection.id) ?? selection);
   const isEmpty = view === "list" && reviews.size === 0 && selected === undefined;
   return (
     <div class={`app shows-${isEmpty ? "empty" : view}`}>

@@ -84,7 +84,7 @@ function matchesRest({ request, plugins, findings }: RecordedReview, filter: Fil
 /** Returns the reviews that match the filter, newest first, and the number of reviews for each result. */
 export function filterReviews(reviews: Iterable<RecordedReview>, filter: Filter) {
   const matching = [...reviews].filter((review) => matchesRest(review, filter)).reverse();
-  const counts = { allowed: 0, changed: 0, denied: 0, error: 0, running: 0 };
+  const counts = { allowed: 0, changed: 0, denied: 0, error: 0 };
   for (const { result } of matching) counts[result] += 1;
   const { result } = filter;
   const shown = result === "" ? matching : matching.filter((review) => review.result === result);

@@ -200,7 +200,7 @@ export function ReviewDetails({ review, announce }: ReviewDetailsProps) {
         <dl class="facts">
           <dt>Result</dt>
           <dd>
-            {resultNames[result]} {result === "running" ? "after" : "in"} {formatTime(review.milliseconds)}
+            {resultNames[result]} in {formatTime(review.milliseconds)}
             {request.dryRun && ", dry run"}
           </dd>
           <dt>User</dt>

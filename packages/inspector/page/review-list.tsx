@@ -145,9 +145,9 @@ export function ReviewList(props: ReviewListProps) {
   };
   const change = (change: Partial<Filter>) => setFilter({ ...filter, ...change });
   const choices = [["", "All", total] as const].concat(
-    (Object.keys(resultNames) as (keyof typeof resultNames)[])
-      .filter((result) => result !== "running" || counts.running > 0)
-      .map((result) => [result, resultNames[result], counts[result]] as never),
+    (Object.keys(resultNames) as (keyof typeof resultNames)[]).map(
+      (result) => [result, resultNames[result], counts[result]] as never,
+    ),
   );
 
   return (

@@ -90,22 +90,6 @@ describe("recordReviews(options, record)", () => {
     expect(review?.plugins[0]?.config).to.deep.equal({ names: ["a"] });
   });
 
-  it("names the plugins that still run", async () => {
-    const shown: string[] = [];
-    const create = (name: string, milliseconds: number) => {
-      const handle = () => delay(milliseconds);
-      return definePlugin({ name, validate: { on: { "v1/pods": ["CREATE"] }, handle } })();
-    };
-    const plugins = [create("slow", 50), create("fast", 1)];
-    const options = { webhooks: { "objects.example.com": { plugins } }, log: "silent" as const };
-    const started = ({ result, findings }: RecordedReview) =>
-      shown.push([result, ...findings.map(({ plugin }) => plugin)].join(" "));
-    const webhooks = await createWebhooks(recordReviews(options, () => {}, started));
-    await webhooks.review(PATH, creates("Pod", "pods", {}));
-    await webhooks.close();
-    expect(shown).to.deep.equal(["running slow", "running slow fast", "running slow"]);
-  });
-
   it("records the request, the result, and what each plugin did", async () => {
     const [review] = await record(creates("Pod", "pods", { spec: { containers: [] } }));
     expect(review).to.deep.include({ path: PATH, result: "denied", timeoutMs: 10_000, patch: [] });

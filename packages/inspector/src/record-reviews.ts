@@ -21,7 +21,6 @@ interface RunningPlugin {
   readonly config: unknown;
   readonly isPodTemplate: boolean;
   milliseconds: number;
-  isRunning: boolean;
   readonly log: RecordedLine[];
   readonly reads: RecordedRead[];
 }
@@ -30,8 +29,6 @@ interface RunningPlugin {
  * Returns the options of a server that records its reviews. Secrets are removed before a review is recorded.
  *
  * @param record - called after each recorded review
- * @param started - called before each handler, and after its end if others still run, with the review as `running`. If the handler blocks the
- *   process, this is the only trace of the review. @default none
  * @example
  * const server = await createServer(recordReviews(options, (review) => console.log(review.result)));
  * @internal
@@ -39,10 +36,9 @@ interface RunningPlugin {
 export function recordReviews<Options extends Pick<ServerOptions, "webhooks" | "aroundReview" | "aroundHandler">>(
   options: Options,
   record: (review: RecordedReview) => void,
-  started?: (review: RecordedReview) => void,
 ): Options {
   /** Reviews whose plugins are running, by the request's `uid`. */
-  const running = new Map<string, { kind: string; webhook: string; plugins: RunningPlugin[]; showRunning(): void }>();
+  const running = new Map<string, { kind: string; webhook: string; plugins: RunningPlugin[] }>();
   const mayRecord = createBudget();
   const { aroundReview: around = (_review, next) => next() } = options;
   const aroundReview: AroundReview = async (review, next) => {
@@ -51,38 +47,12 @@ export function recordReviews<Options extends Pick<ServerOptions, "webhooks" | "
     const plugins: RunningPlugin[] = [];
     const time = new Date().toISOString();
     const startedAt = performance.now();
-    const getTimes = () => {
-      const milliseconds = performance.now() - startedAt;
-      return { time, milliseconds, timeoutMs: endpoint.timeoutSeconds * 1_000 };
-    };
-    const showRunning = (): void => {
-      const warnedBy = plugins
-        .filter(({ isRunning }) => isRunning)
-        .map(({ name: plugin }) => ({ plugin, message: "still running" }));
-      if (started === undefined || warnedBy.length === 0) return;
-      const outcome: Outcome = {
-        kind: "allow",
-        errors: [],
-        warnedBy,
-        denials: [],
-        patch: [],
-        warnings: [],
-        unenforced: [],
-        auditAnnotations: new Map(),
-      };
-      const review = toRecordedReview(endpoint.path, request, outcome, plugins, getTimes());
-      started({ ...review, result: "running" });
-    };
-    if (spend !== undefined)
-      running.set(request.uid, {
-        kind: request.kind.kind,
-        webhook: endpoint.configuredName ?? endpoint.name,
-        plugins,
-        showRunning,
-      });
+    if (spend !== undefined) {
+      running.set(request.uid, { kind: request.kind.kind, webhook: endpoint.configuredName ?? endpoint.name, plugins });
+    }
     try {
       const outcome = await around(review, next);
-      const times = getTimes();
+      const times = { time, milliseconds: performance.now() - startedAt, timeoutMs: endpoint.timeoutSeconds * 1_000 };
       try {
         if (spend !== undefined) {
           spend(() => record(toRecordedReview(endpoint.path, request, outcome, plugins, times)));
@@ -112,12 +82,10 @@ export function recordReviews<Options extends Pick<ServerOptions, "webhooks" | "
       config,
       isPodTemplate,
       milliseconds: 0,
-      isRunning: true,
       log: [],
       reads: [] as RecordedRead[],
     };
     review.plugins.push(pluginCall);
-    review.showRunning();
     const startedAt = performance.now();
     const logging = { ...context, log: recordLog(context.log, pluginCall.log) };
     const recorded = wrapReads(logging, async (method, args, read) => {
@@ -127,9 +95,6 @@ export function recordReviews<Options extends Pick<ServerOptions, "webhooks" | "
     });
     const end = (): void => {
       pluginCall.milliseconds = performance.now() - startedAt;
-      pluginCall.isRunning = false;
-      // Other plugins can still run.
-      review.showRunning();
     };
     let returned: unknown;
     try {

@@ -12,8 +12,7 @@ export interface RecordedReview {
   readonly time: string;
   /** URL path of the webhook: `/validate/pods.example.com`. */
   readonly path: string;
-  /** `running`: a plugin needs long. Only in `gatewright dev`, which then replaces the review. */
-  readonly result: "allowed" | "changed" | "denied" | "error" | "running";
+  readonly result: "allowed" | "changed" | "denied" | "error";
   readonly milliseconds: number;
   /** Time that the API server waits for the answer, in milliseconds. */
   readonly timeoutMs: number;

@@ -113,7 +113,7 @@ const descriptions: Readonly<Record<string, string>> = {
   conversions:
     "Files or packages whose default export is the result of defineConversion(), one for each custom resource. Default: none.",
   maxRequestBytes: "Maximum size of a request body. The server refuses larger ones with status 413.",
-  watchdog: "Whether the server ends a handler that computes for about a second without a break. Default: true.",
+  watchdog: "Whether the server terminates a handler that blocks the event loop for 2.5 s of CPU time. Default: true.",
   shutdown: "Timeouts of the server's shutdown. Default: see its keys.",
   "shutdown.gracePeriodSeconds":
     "Seconds to continue after the server reports that it is not ready. kube-proxy and kube-apiserver need this time to stop new calls.",

@@ -5,12 +5,11 @@ export const resultNames = {
   error: "Error",
   changed: "Changed",
   allowed: "Allowed",
-  running: "Still running",
 } as const;
 
 /** The result as a colored symbol, with a name for screen readers. */
 export function ResultIcon({ result }: { result: keyof typeof resultNames }) {
-  const symbols = { denied: "✕", error: "!", changed: "~", allowed: "✓", running: "…" };
+  const symbols = { denied: "✕", error: "!", changed: "~", allowed: "✓" };
   return (
     <span class={`icon ${result}`} role="img" aria-label={resultNames[result]}>
       {symbols[result]}

@@ -21,7 +21,6 @@ describe("nameSlowPlugins()", () => {
   for (const [command, name, source] of [
     ["serve", "./plugin.ts", LOOP],
     ["review pod.json", "slow", pluginModule("slow", "setup: () => new Promise((end) => setTimeout(end, 1e9)),")],
-    ["review pod.json", "slow", pluginModule("slow").replace("handle() {", `handle() { ${LOOP}`)],
   ] as const) {
     const [cause] = /\w*\W*(?:for \(;;\)|new Promise)/.exec(source) ?? [];
     it(`names the plugin during gatewright ${command}, until Ctrl-C ends both: ${cause}`, async () => {
@@ -36,6 +35,13 @@ describe("nameSlowPlugins()", () => {
       expect(child.signalCode, text).to.equal("SIGINT");
     });
   }
+
+  it("leaves a handler that blocks the event loop to the watchdog", async () => {
+    const source = pluginModule("slow").replace("handle() {", `handle() { ${LOOP}`);
+    const { code, stdout, stderr } = await (await run("review pod.json", source)).ended;
+    expect(stdout + stderr).to.include('"slow" blocked the event loop and was terminated');
+    expect(code).to.not.equal(0);
+  });
 
   it("names a plugin that waits for a promise that never settles", async () => {
     const { code, stderr } = await (await run("manifests", "await new Promise(() => {});")).ended;

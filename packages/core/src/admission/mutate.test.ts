@@ -29,7 +29,7 @@ async function run(
   }));
   const deadline = performance.now() + 60_000;
   const { observer } = observed();
-  const results = await mutate(await loaded(entries), request, deadline, observer, new Map());
+  const results = await mutate(await loaded(entries), request, { deadline, observer }, new Map());
   expect(request).to.deep.equal(before);
   const patch = results.flatMap(({ plugin, changes }) => (isApplied(plugin, "mutate") ? changes : []));
   return { results, patch, request };
@@ -44,7 +44,7 @@ const label =
     object.metadata.labels[key] = value;
   };
 
-describe("mutate(plugins, request, deadline, observer, digits)", () => {
+describe("mutate(plugins, request, scope, digits)", () => {
   it("runs mutators one after another, each with the changes of the previous ones", async () => {
     const seen: string[] = [];
     const step =

@@ -7,7 +7,7 @@ import type { Phase } from "../webhook/endpoint.ts";
 import { joinHooks, listHooks } from "../webhook/join-hooks.ts";
 import type { LoadedPlugin } from "../webhook/loaded-plugin.ts";
 import { toPluginError } from "./plugin-error.ts";
-import { type HandlerObserver, type PluginResult, runHandler } from "./run-handler.ts";
+import { type PluginResult, type ReviewScope, runHandler } from "./run-handler.ts";
 
 /**
  * Runs the `mutate` hooks of the plugins. The hooks of enforced plugins run one after another, and each gets the object
@@ -17,8 +17,7 @@ import { type HandlerObserver, type PluginResult, runHandler } from "./run-handl
 export async function mutate(
   matched: readonly LoadedPlugin[],
   received: AdmissionRequest,
-  deadline: number,
-  observer: HandlerObserver,
+  scope: ReviewScope,
   digits: IntegerDigits,
 ): Promise<readonly PluginResult[]> {
   const plugins: LoadedPlugin[] = [];
@@ -26,7 +25,7 @@ export async function mutate(
   let request = freezeFields(received);
   const results = new Map<LoadedPlugin, PluginResult>();
   for (const plugin of plugins.filter((candidate) => isApplied(candidate, "mutate"))) {
-    const { result, object } = await runMutator(plugin, request, deadline, observer, digits);
+    const { result, object } = await runMutator(plugin, request, scope, digits);
     results.set(plugin, result);
     request = { ...request, object };
   }
@@ -36,7 +35,7 @@ export async function mutate(
   const others = plugins.filter((plugin) => !results.has(plugin));
   await Promise.all(
     others.map(async (plugin) => {
-      const { result } = await runMutator(plugin, dryRun, deadline, observer, digits);
+      const { result } = await runMutator(plugin, dryRun, scope, digits);
       results.set(plugin, result);
     }),
   );
@@ -75,14 +74,13 @@ export function isApplied(plugin: LoadedPlugin, phase: Phase): boolean {
 export async function runMutator(
   plugin: LoadedPlugin,
   request: AdmissionRequest,
-  deadline: number,
-  observer: HandlerObserver,
+  scope: ReviewScope,
   digits: IntegerDigits = new Map(),
 ): Promise<{ result: PluginResult; object: AdmissionRequest["object"] }> {
   const { object: before } = request;
   const draft = before === null ? undefined : openDraft(before);
   const view = Object.freeze({ ...request, object: draft?.object ?? null, __proto__: null });
-  const result = await runHandler(plugin, "mutate", view, deadline, observer);
+  const result = await runHandler(plugin, "mutate", view, scope);
   if (draft === undefined || result.error !== undefined) {
     draft?.close();
     return { result, object: before };
@@ -90,7 +88,7 @@ export async function runMutator(
   try {
     const object = draft.finish((path, value) => {
       warnOfSharedValue(plugin, path);
-      observer.sharedValueAdded?.(path, value);
+      scope.observer.sharedValueAdded?.(path, value);
     });
     return { result: { ...result, changes: createPatch(before, object, digits) }, object };
   } catch (cause) {

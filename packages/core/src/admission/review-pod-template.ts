@@ -6,10 +6,10 @@ import type { LoadedPlugin, LoadedWebhook } from "../webhook/loaded-plugin.ts";
 import { getsPods, mutatesNewPods, needsLabels } from "../webhook/template-mutators.ts";
 import { callMutatingWebhooks } from "./admission-order.ts";
 import { freezeFields, isApplied, runMutator, separateApplied } from "./mutate.ts";
-import type { HandlerObserver, PluginResult } from "./run-handler.ts";
+import type { PluginResult, ReviewScope } from "./run-handler.ts";
 import { validate } from "./validate.ts";
 
-export type PodTemplateReviewer = (request: AdmissionRequest, deadline: number) => Promise<readonly PluginResult[]>;
+export type PodTemplateReviewer = (request: AdmissionRequest, scope: ReviewScope) => Promise<readonly PluginResult[]>;
 
 /**
  * Creates a function that checks whether the plugins of a webhook would deny the Pods of a workload, such as a
@@ -18,13 +18,12 @@ export type PodTemplateReviewer = (request: AdmissionRequest, deadline: number) 
 export function createPodTemplateReviewer(
   webhook: LoadedWebhook,
   webhooks: readonly LoadedWebhook[],
-  observer: HandlerObserver,
 ): PodTemplateReviewer | undefined {
   const reviewing = webhook.plugins.filter(({ podTemplates }) => podTemplates !== "off");
   if (reviewing.length === 0) return undefined;
   const mutating = webhooks.filter(({ plugins }) => plugins.some(mutatesNewPods));
   const readsLabels = mutating.some((other) => needsLabels(other, webhook));
-  return async (workload, deadline) => {
+  return async (workload, scope) => {
     const template = findNewPodTemplate(workload);
     if (template === undefined || !selects(webhook, template.request)) return [];
     const { path, request } = template;
@@ -33,7 +32,7 @@ export function createPodTemplateReviewer(
     const labels = readsLabels ? await readLabels(reviewing, namespace) : undefined;
     const getAnswer = (other: LoadedWebhook) => getsPods(other, webhook, namespace, labels);
     const called = mutating.filter((other) => getAnswer(other) !== "no");
-    const { results, affectedBy } = await reviewPod(called, validators, request, deadline, observer);
+    const { results, affectedBy } = await reviewPod(called, validators, request, scope);
     // The real Pods can differ from this one, and they are reviewed in any case.
     const isUncertain = [...affectedBy].some((other) => getAnswer(other) === "maybe");
     return results.map((result) => toTemplateResult(isUncertain ? toUnenforced(result) : result, path));
@@ -49,8 +48,7 @@ async function reviewPod(
   webhooks: readonly LoadedWebhook[],
   validators: readonly LoadedPlugin[],
   request: AdmissionRequest,
-  deadline: number,
-  observer: HandlerObserver,
+  scope: ReviewScope,
 ): Promise<{ results: readonly PluginResult[]; affectedBy: ReadonlySet<LoadedWebhook> }> {
   const affectedBy = new Set<LoadedWebhook>();
   let failure: PluginResult[] = [];
@@ -65,7 +63,7 @@ async function reviewPod(
           .filter((plugin) => isApplied(plugin, "mutate"));
         let { object } = current;
         for (const mutator of mutators) {
-          const { result, object: changed } = await runMutator(mutator, { ...current, object }, deadline, observer);
+          const { result, object: changed } = await runMutator(mutator, { ...current, object }, scope);
           const hasFailed = result.denials.length > 0 || result.error !== undefined;
           if (hasFailed && mutator.enforcement === "enforce") {
             affectedBy.add(webhook);
@@ -83,7 +81,7 @@ async function reviewPod(
     },
   );
   // After a denial or an error of a mutator, the validators do not run, because they would get an incomplete Pod.
-  const results = isRejected ? failure : await validate(validators, mutated, deadline, observer);
+  const results = isRejected ? failure : await validate(validators, mutated, scope);
   return { results, affectedBy };
 }
 

@@ -4,6 +4,7 @@ import { workloadRules } from "../k8s/pod-template.ts";
 import { getAttributes, matches, matchesRule } from "../k8s/rule.ts";
 import { isMirrorPod } from "../k8s/workload.ts";
 import type { IntegerDigits } from "../patch/json-patch.ts";
+import { type OnTerminated, TerminatedError } from "../watchdog-types.ts";
 import { toEndpoint, type WebhookEndpoint } from "../webhook/endpoint.ts";
 import { applyExceptions, findCronJob } from "../webhook/exceptions.ts";
 import type { LoadedPlugin, LoadedWebhook } from "../webhook/loaded-plugin.ts";
@@ -11,7 +12,7 @@ import { separateHooks } from "../webhook/separate-versions.ts";
 import { mutate } from "./mutate.ts";
 import { ALLOWED, combineResults, type Outcome } from "./outcome.ts";
 import { createPodTemplateReviewer, type PodTemplateReviewer, toTemplatePlugin } from "./review-pod-template.ts";
-import type { HandlerObserver } from "./run-handler.ts";
+import type { HandlerObserver, ReviewScope } from "./run-handler.ts";
 import { validate } from "./validate.ts";
 
 /**
@@ -42,6 +43,12 @@ export interface ReviewOptions {
    * would review it.
    */
   tooComplex?: TooComplex | undefined;
+  /**
+   * Whether the caller has no other work in this turn of the event loop, as with an HTTP request. Otherwise, the
+   * watchdog gives the review a turn of its own.
+   * @default false
+   */
+  hasOwnTurn?: boolean;
 }
 
 /**
@@ -69,7 +76,7 @@ export function createReviewers(
   const reviewers = webhooks.flatMap((webhook) =>
     (["mutate", "validate"] as const).flatMap((phase) =>
       separateHooks(webhook, phase).map((part) => {
-        const reviewTemplate = phase === "validate" ? createPodTemplateReviewer(part, webhooks, observer) : undefined;
+        const reviewTemplate = phase === "validate" ? createPodTemplateReviewer(part, webhooks) : undefined;
         const endpoint = toEndpoint(part, phase);
         return createReviewer(endpoint, part.plugins, observer, reviewTemplate, connection);
       }),
@@ -91,39 +98,67 @@ function createReviewer(
     structuredClone(plugin[phase]?.rules ?? []).map((rule) => ({ plugin, rule })),
   );
   const hasExceptions = plugins.some(({ exceptions }) => exceptions.length > 0);
+  const watchdog = plugins[0]?.watchdog;
+
+  async function runPlugins(request: AdmissionRequest, options: ReviewOptions, scope: ReviewScope): Promise<Outcome> {
+    const { digits = new Map(), tooComplex } = options;
+    const attributes = getAttributes(request);
+    const matchedRules = allRules.filter(({ rule }) => matchesRule(rule, attributes));
+    let matched: readonly LoadedPlugin[] = [...new Set(matchedRules.map(({ plugin }) => plugin))];
+    if (matched.length === 0 && reviewTemplate === undefined) return ALLOWED;
+    if (isMirrorPod(request)) {
+      // The Pod runs already. The API server refuses many changes of it, and a denial would only hide the Pod.
+      if (phase === "mutate") return ALLOWED;
+      matched = matched.map((plugin) =>
+        plugin.enforcement === "enforce" ? { ...plugin, enforcement: "audit" } : plugin,
+      );
+    }
+    if (tooComplex !== undefined && reviewTemplate !== undefined && matches(workloadRules, request)) {
+      const reviewing = plugins.filter(({ podTemplates }) => podTemplates !== "off");
+      matched = [...matched, ...reviewing.map(toTemplatePlugin)];
+    }
+    if (hasExceptions) {
+      const cronJob = await findCronJob(matched, request, connection);
+      matched = applyExceptions(matched, request, Date.now(), cronJob);
+    }
+    if (tooComplex !== undefined) return answerTooComplex(matched, tooComplex);
+    if (phase === "validate") {
+      const results = await validate(matched, request, scope);
+      const others = (await reviewTemplate?.(request, scope)) ?? [];
+      return combineResults([...results, ...others]);
+    }
+    return combineResults(await mutate(matched, request, scope, digits));
+  }
+
   return {
     endpoint,
-    async review(request, options = {}) {
-      const { timeoutMs = 10_000, digits = new Map(), tooComplex } = options;
-      const attributes = getAttributes(request);
-      const matchedRules = allRules.filter(({ rule }) => matchesRule(rule, attributes));
-      let matched: readonly LoadedPlugin[] = [...new Set(matchedRules.map(({ plugin }) => plugin))];
-      if (matched.length === 0 && reviewTemplate === undefined) return ALLOWED;
-      const deadline = performance.now() + timeoutMs;
-      if (isMirrorPod(request)) {
-        // The Pod runs already. The API server refuses many changes of it, and a denial would only hide the Pod.
-        if (phase === "mutate") return ALLOWED;
-        matched = matched.map((plugin) =>
-          plugin.enforcement === "enforce" ? { ...plugin, enforcement: "audit" } : plugin,
-        );
-      }
-      if (tooComplex !== undefined && reviewTemplate !== undefined && matches(workloadRules, request)) {
-        const reviewing = plugins.filter(({ podTemplates }) => podTemplates !== "off");
-        matched = [...matched, ...reviewing.map(toTemplatePlugin)];
-      }
-      if (hasExceptions) {
-        const cronJob = await findCronJob(matched, request, connection);
-        matched = applyExceptions(matched, request, Date.now(), cronJob);
-      }
-      if (tooComplex !== undefined) return answerTooComplex(matched, tooComplex);
-      if (phase === "validate") {
-        const results = await validate(matched, request, deadline, observer);
-        const others = (await reviewTemplate?.(request, deadline)) ?? [];
-        return combineResults([...results, ...others]);
-      }
-      return combineResults(await mutate(matched, request, deadline, observer, digits));
+    review(request, options = {}) {
+      const deadline = performance.now() + (options.timeoutMs ?? 10_000);
+      if (watchdog === undefined) return runPlugins(request, options, { deadline, observer });
+      return watchdog
+        .isolate((fail) => runPlugins(request, options, createScope(deadline, observer, fail)), options.hasOwnTurn)
+        .catch(toTerminatedOutcome);
     },
   };
+}
+
+/** This is a separate function so that `onTerminated`, which a plugin's sockets can retain, doesn't capture the request. */
+function createScope(deadline: number, observer: HandlerObserver, fail: OnTerminated): ReviewScope {
+  const scope: ReviewScope = {
+    deadline,
+    observer,
+    onTerminated(error) {
+      scope.isTerminated = true;
+      fail(error);
+    },
+  };
+  return scope;
+}
+
+/** The results of other plugins may be lost, so the review fails even if the terminated plugin isn't enforced. */
+function toTerminatedOutcome(cause: unknown): Outcome {
+  if (!(cause instanceof TerminatedError)) throw cause;
+  return { ...ALLOWED, kind: "error", errors: [{ plugin: cause.plugin, code: cause.code, cause }] };
 }
 
 /**

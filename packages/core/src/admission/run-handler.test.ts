@@ -18,7 +18,7 @@ async function run(handle: Handler, timeoutMs = LONG, ownSeconds?: number) {
   if (step === undefined) throw new Error("not loaded");
   const request = podRequest();
   const deadline = performance.now() + timeoutMs;
-  const result = runHandler(step, "validate", request, deadline, watch.observer);
+  const result = runHandler(step, "validate", request, { deadline, observer: watch.observer });
   return { result, ...watch };
 }
 
@@ -27,7 +27,7 @@ async function getPluginError(handle: Handler, timeoutMs?: number, own?: number)
   return (await result).error;
 }
 
-describe("runHandler(plugin, phase, request, deadline, observer)", () => {
+describe("runHandler(plugin, phase, request, scope)", () => {
   it("leaves no timer after the end of the handler", async () => {
     const countTimers = async () => {
       await getPluginError(async () => {});

@@ -1,11 +1,11 @@
+import { GatewrightError } from "../errors.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { isRecord } from "../k8s/object.ts";
 import type { ReviewContext } from "../plugin/define-plugin.ts";
-import type { Sender } from "../watchdog-types.ts";
+import type { OnTerminated, WatchedCall } from "../watchdog-types.ts";
 import type { PatchOperation } from "../patch/json-patch.ts";
 import type { Phase } from "../webhook/endpoint.ts";
 import type { LoadedHook, LoadedPlugin } from "../webhook/loaded-plugin.ts";
-import { HandlerClock } from "./handler-clock.ts";
 import { createContext, type Denial } from "./handler-context.ts";
 import { type PluginError, toPluginError } from "./plugin-error.ts";
 
@@ -27,8 +27,8 @@ export type AroundHandler = (
 /** Callbacks around the code of plugins: for tracing, uncaught errors, metrics and the log. @internal */
 export interface HandlerObserver {
   aroundHandler?: AroundHandler | undefined;
-  /** Runs code of a plugin, and reports the errors that this code does not catch. `uid` is the uid of the review. */
-  runCode?<T>(plugin: LoadedPlugin, code: () => T, uid: string | undefined): T;
+  /** Returns the function that reports a plugin's uncaught errors. `uid` identifies the review that caused one. */
+  createErrorHandler?(plugin: LoadedPlugin): (error: unknown, uid: string | undefined) => void;
   /** Called when a plugin's handler ends or times out, with its duration. */
   handlerEnded?(plugin: LoadedPlugin, milliseconds: number, request: AdmissionRequest): void;
   /** Called when a mutator adds a value that it has added in another review, too. `path` is a JSON Pointer. */
@@ -47,85 +47,104 @@ export interface PluginResult {
   readonly error?: PluginError | undefined;
 }
 
-/**
- * Runs the handler of one plugin for one admission request, with a time limit. The returned promise never rejects: if
- * the handler fails, the result contains the error.
- *
- * @param request - as the handler gets it
- * @param deadline - on the clock of `performance.now()`
- */
-export function runHandler(
-  plugin: LoadedPlugin,
-  phase: Phase,
-  request: AdmissionRequest,
-  deadline: number,
-  observer: HandlerObserver,
-): Promise<PluginResult> {
-  const call = () => callHandler(plugin, phase, request, deadline, observer);
-  if (plugin.watchdog === undefined) return call();
-  return plugin.watchdog.throttle(toSender(request), deadline, call).catch((cause: unknown) => {
-    const error = toPluginError(plugin, cause);
-    return { plugin, denials: [], warnings: [], annotations: new Map(), changes: [], error };
-  });
+/** What all handlers of one review share. */
+export interface ReviewScope {
+  /** On the clock of `performance.now()`. */
+  readonly deadline: number;
+  readonly observer: HandlerObserver;
+  /** Fails the whole review. Only set if the process has a watchdog. */
+  readonly onTerminated?: OnTerminated;
+  /** Whether `onTerminated` has been called. */
+  isTerminated?: boolean;
 }
 
-async function callHandler(
+/** Longest delay of Node's timers, in milliseconds. A timer with a longer delay would fire immediately. */
+const LONGEST_TIMER_MS = 2 ** 31 - 1;
+
+/**
+ * Runs one plugin's handler for an admission request, with a timeout. If the handler fails, the result contains the
+ * error.
+ *
+ * @param request - as the handler gets it
+ */
+export async function runHandler(
   plugin: LoadedPlugin,
   phase: Phase,
   request: AdmissionRequest,
-  deadline: number,
-  observer: HandlerObserver,
+  scope: ReviewScope,
 ): Promise<PluginResult> {
+  const { deadline, observer, onTerminated } = scope;
   const hook = plugin[phase] as LoadedHook;
-  const clock = new HandlerClock(plugin, deadline);
-  const { context, findings, misuse, end } = createContext(plugin, hook, request, clock.getEnd(), (method, late) =>
+  const { uid, namespace, userInfo } = request;
+  const { aroundHandler = (call, next) => next(call.context) } = observer;
+  const started = performance.now();
+  const timeoutMs = Math.max(0, Math.min(plugin.timeoutMs, deadline - started));
+  const { context, findings, misuse, end } = createContext(plugin, hook, request, started + timeoutMs, (method, late) =>
     observer.callAfterEnd?.(plugin, method, request, late),
   );
-  const { aroundHandler: around = (call, next) => next(call.context) } = observer;
-  // Without `aroundHandler`, this is `hook.handle(request, context)`.
   const handle = () =>
-    around({ plugin: plugin.name, phase, request, context }, (handlerContext) => hook.handle(request, handlerContext));
-  const result = Promise.withResolvers<unknown>();
-  /** The duration of a handler that returns no promise. Other handlers can run before its result arrives. */
-  let syncMs: number | undefined;
-  const start = (): unknown => {
-    const called = performance.now();
-    const returned = plugin.run(handle, request.uid);
-    // A handler runs even if no time is left, because it can deny the request without waiting.
-    if (isPromiseLike(returned)) clock.startTimer(result.reject);
-    else syncMs = performance.now() - called;
-    return returned;
-  };
+    aroundHandler({ plugin: plugin.name, phase, request, context }, (wrapped) => hook.handle(request, wrapped));
+
+  let watched: WatchedCall | undefined;
+  let timeout: Error | undefined;
   let error: PluginError | undefined;
   try {
-    Promise.resolve(runWatched(plugin, request, start)).then(result.resolve, result.reject);
-    assertNoResult(await result.promise, request, phase);
+    watched = onTerminated && plugin.watchdog?.watch({ user: userInfo.username, namespace }, onTerminated);
+    // A handler runs even if no time is left, because it may be able to deny the request without waiting.
+    let returned = plugin.run(handle, { uid, watched });
+    if (isPromiseLike(returned)) {
+      const pending = Promise.resolve(returned);
+      returned = await withTimeout(pending, started + timeoutMs - performance.now(), () => {
+        watched?.timedOut();
+        void pending.then(watched?.settled, watched?.settled).catch(() => {});
+        return (timeout = createTimeoutError(plugin, timeoutMs));
+      });
+    }
+    assertNoResult(returned, request, phase);
   } catch (cause) {
     error = toPluginError(plugin, cause, "GW_PLUGIN_ERROR", phase);
   }
-  clock.stopTimer();
-  const timeout = error?.code === "GW_PLUGIN_TIMEOUT" ? (error.cause as Error) : undefined;
-  if (timeout === undefined) end();
-  // `end` aborts the signal, whose listeners are the plugin's code. If the watchdog ends one, it logs that itself.
-  else await Promise.allSettled([runWatched(plugin, request, () => plugin.run(() => end(timeout), request.uid))]);
-  observer.handlerEnded?.(plugin, syncMs ?? clock.getDuration(timeout !== undefined), request);
+
+  if (timeout === undefined) {
+    watched?.settled();
+    end();
+  } else {
+    // This aborts the signal, whose listeners are plugin code.
+    plugin.run(() => end(timeout), { uid, watched });
+  }
+  // The review has already failed, so its remaining handlers must not start.
+  if (scope.isTerminated) return new Promise(() => {});
+  observer.handlerEnded?.(plugin, performance.now() - started, request);
   // If a handler catches the error of an invalid call such as `deny("")`, it still wanted to deny the request.
   const ignored = misuse();
   if (error === undefined && ignored !== undefined) error = toPluginError(plugin, ignored);
   return { plugin, ...findings, changes: [], error };
 }
 
-/** Runs code of a plugin under the watchdog, if the process has one. */
-function runWatched({ watchdog }: LoadedPlugin, request: AdmissionRequest, code: () => unknown): unknown {
-  return watchdog === undefined ? code() : watchdog.run(toSender(request), code);
-}
-
 function isPromiseLike(value: unknown): boolean {
   return typeof (value as Partial<Promise<unknown>> | undefined)?.then === "function";
 }
 
-function toSender({ userInfo, namespace }: AdmissionRequest): Sender {
-  return { user: userInfo.username, namespace };
+/** Settles like `promise`, or rejects with the result of `onTimeout` if that takes too long. */
+async function withTimeout(promise: Promise<unknown>, milliseconds: number, onTimeout: () => Error): Promise<unknown> {
+  const result = Promise.withResolvers();
+  // Node keeps a list of timers for each duration, so fractions of a millisecond would need a new list every time.
+  const delay = Math.max(0, Math.min(Math.ceil(milliseconds), LONGEST_TIMER_MS));
+  const timer = setTimeout(() => result.reject(onTimeout()), delay);
+  promise.then(result.resolve, result.reject);
+  try {
+    return await result.promise;
+  } finally {
+    clearTimeout(timer);
+  }
+}
+
+function createTimeoutError({ name }: LoadedPlugin, timeoutMs: number): Error {
+  const reason =
+    timeoutMs === 0
+      ? "had no time left, because the review had timed out"
+      : `timed out after ${Math.round(timeoutMs)} ms`;
+  return new GatewrightError("GW_PLUGIN_TIMEOUT", `plugin "${name}" ${reason}`);
 }
 
 /**

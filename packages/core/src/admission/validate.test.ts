@@ -10,12 +10,12 @@ async function run(handlers: Record<string, Handler>): Promise<readonly PluginRe
   const request = podRequest({ oldObject: podRequest().object });
   const before = structuredClone(request);
   const { observer } = observed();
-  const results = await validate(await loaded(plugins), request, performance.now() + 60_000, observer);
+  const results = await validate(await loaded(plugins), request, { deadline: performance.now() + 60_000, observer });
   expect(request).to.deep.equal(before);
   return results;
 }
 
-describe("validate(plugins, request, deadline, observer)", () => {
+describe("validate(plugins, request, scope)", () => {
   it("runs validators in parallel, and returns their results in the order of the plugins", async () => {
     const first = gate();
     const results = await run({
@@ -44,7 +44,7 @@ describe("validate(plugins, request, deadline, observer)", () => {
       }),
     ]);
     const { observer } = observed();
-    const results = await validate(plugins, podRequest(), performance.now() + 60_000, observer);
+    const results = await validate(plugins, podRequest(), { deadline: performance.now() + 60_000, observer });
     expect(results.map(({ error: pluginError }) => pluginError)).to.deep.equal([undefined, undefined]);
   });
 

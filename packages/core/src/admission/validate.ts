@@ -3,7 +3,7 @@ import { toFrozenData } from "../k8s/object.ts";
 import { matches } from "../k8s/rule.ts";
 import type { LoadedPlugin } from "../webhook/loaded-plugin.ts";
 import { isApplied, runMutator, separateApplied } from "./mutate.ts";
-import { type HandlerObserver, type PluginResult, runHandler } from "./run-handler.ts";
+import { type PluginResult, type ReviewScope, runHandler } from "./run-handler.ts";
 
 /**
  * Runs the `validate` hooks of all plugins in parallel. The function waits for all hooks, so that the user sees every
@@ -12,8 +12,7 @@ import { type HandlerObserver, type PluginResult, runHandler } from "./run-handl
 export async function validate(
   plugins: readonly LoadedPlugin[],
   received: AdmissionRequest,
-  deadline: number,
-  observer: HandlerObserver,
+  scope: ReviewScope,
 ): Promise<readonly PluginResult[]> {
   const request = toFrozenData(received);
   return Promise.all(
@@ -21,8 +20,8 @@ export async function validate(
       .flatMap((plugin) => separateApplied(plugin, "validate", request))
       .map((plugin) =>
         isApplied(plugin, "validate")
-          ? runHandler(plugin, "validate", request, deadline, observer)
-          : validateUnenforced(plugin, request, deadline, observer),
+          ? runHandler(plugin, "validate", request, scope)
+          : validateUnenforced(plugin, request, scope),
       ),
   );
 }
@@ -34,17 +33,16 @@ export async function validate(
 async function validateUnenforced(
   plugin: LoadedPlugin,
   request: AdmissionRequest,
-  deadline: number,
-  observer: HandlerObserver,
+  scope: ReviewScope,
 ): Promise<PluginResult> {
   const dryRun = { ...request, dryRun: true };
   if (plugin.mutate !== undefined && matches(plugin.mutate.rules, request)) {
-    const { result, object } = await runMutator(plugin, dryRun, deadline, observer);
+    const { result, object } = await runMutator(plugin, dryRun, scope);
     // After such a result, an enforced validator would not run. The mutating phase has reported the result.
     if (result.error !== undefined || result.denials.length > 0) {
       return { ...result, denials: [], warnings: [], changes: [], error: undefined };
     }
     dryRun.object = object;
   }
-  return runHandler(plugin, "validate", toFrozenData(dryRun), deadline, observer);
+  return runHandler(plugin, "validate", toFrozenData(dryRun), scope);
 }

@@ -227,7 +227,9 @@ class ScopedCluster {
       return Promise.resolve(freezeShared(clone(object)));
     }
     const writeOptions: WriteOptions = { fieldManager: `gatewright-${this.#plugin}`, ...this.#limits() };
-    return detach(this.#scope, () => connection[verb](resource, object, writeOptions).then(freezeShared));
+    // The call starts later, and the plugin may change its object in the meantime.
+    const copy = clone(object);
+    return detach(this.#scope, () => connection[verb](resource, copy, writeOptions).then(freezeShared));
   }
 
   #limits(): { signal: AbortSignal; timeoutMs: number } {
@@ -324,9 +326,9 @@ class ScopedCluster {
   }
 }
 
-/** Makes a call to the API server for a plugin, outside of the code that the watchdog can end. */
+/** Makes a call to the API server for a plugin, where a termination of plugin code can't interrupt it. */
 export function detach<T>({ watchdog }: Pick<HandlerScope, "watchdog">, call: () => Promise<T>): Promise<T> {
-  return watchdog?.detach(call) ?? call();
+  return watchdog?.isolate(call) ?? call();
 }
 
 /** Returns the declaration that lets a plugin read a resource, for error messages. */

@@ -13,4 +13,3 @@ export { toFrozenData } from "../k8s/object.ts";
 export type { IntegerDigits } from "../patch/json-patch.ts";
 export { createPipeline, type Pipeline, type PipelineOptions } from "../pipeline/pipeline.ts";
 export { type ReadMethod, wrapReads } from "../plugin/wrap-reads.ts";
-export type { Sender, Watchdog } from "../watchdog-types.ts";

@@ -1,3 +1,4 @@
+import { setTimeout as delay } from "node:timers/promises";
 import { Counter } from "prom-client";
 import { convertObject } from "../conversion/convert-object.ts";
 import type { Conversion, VersionConverter } from "../conversion/define-conversion.ts";
@@ -7,6 +8,7 @@ import type { KubernetesObject } from "../k8s/object.ts";
 import { limitErrors, type Logger } from "../logger.ts";
 import { restoreDigits } from "../patch/json-patch.ts";
 import { formatCause } from "../pipeline/format-cause.ts";
+import { currentCode } from "../watchdog/current-plugin.ts";
 import { getWatchdog } from "../watchdog/watchdog.ts";
 import type { Watchdog } from "../watchdog-types.ts";
 import { type DecodedConversionReview, decodeConversionReview } from "./decode-review.ts";
@@ -16,10 +18,10 @@ import { createDurationHistogram, type Metrics } from "./metrics.ts";
 export interface ConversionHandler {
   /**
    * @param deadline - a time of `performance.now()`
-   * @param giveWay - lets other requests run during a long list
+   * @param reserve - called with the estimated memory of the parsed objects, in bytes
    * @throws BadRequestError if the body is not a ConversionReview
    */
-  convert(body: Buffer, deadline: number, giveWay: () => Promise<void>): Promise<ConversionReview>;
+  convert(body: Buffer, deadline: number, reserve: (bytes: number) => void): Promise<ConversionReview>;
 }
 
 /** Time after which a long list lets other requests run, in milliseconds. */
@@ -51,16 +53,17 @@ export function createConversionHandlers(
   for (const conversion of conversions) {
     const { crd, path } = toConversionEndpoint(conversion);
     const logError = limitErrors(log);
-    const watchdog = getWatchdog(`the conversion of ${crd}`, log.child({ crd }));
+    const watchdog = getWatchdog(log.child({ crd }));
     handlers.set(path, {
-      async convert(body, deadline, giveWay) {
+      async convert(body, deadline, reserve) {
         const decoded = decodeConversionReview(body);
+        reserve(decoded.memory);
         const { uid, desiredAPIVersion, objects } = decoded.request;
         const fields = { crd, uid, desiredAPIVersion, objects: objects.length };
         const endTimer = duration.startTimer({ crd });
         let response: ConversionResponse;
         try {
-          const version = await convertAll(conversion, decoded, deadline, giveWay, watchdog);
+          const version = await convertAll(conversion, decoded, deadline, watchdog);
           response = { uid, result: { status: "Success" }, convertedObjects: objects };
           endTimer({ result: "success" });
           // Only an object proves that the version is known, and clients must not choose labels.
@@ -85,7 +88,6 @@ async function convertAll(
   conversion: Conversion,
   { request: { desiredAPIVersion, objects }, digits, findExceededLimit }: DecodedConversionReview,
   deadline: number,
-  giveWay: () => Promise<void>,
   watchdog: Watchdog | undefined,
 ): Promise<string> {
   const [group, version = "", ...rest] = desiredAPIVersion.split("/");
@@ -104,28 +106,28 @@ async function convertAll(
       objects[index++] = result;
     } while (index < objects.length && performance.now() < turnEnd);
   };
-  // A ConversionReview names no user.
+  // A ConversionReview names no user. Lists across namespaces share a key, so that one tenant's writes can't block them.
   const [namespace, other] = new Set(objects.map(getNamespace));
   const sender = { namespace: other === undefined ? namespace : "*" };
-  const convertEach = async (): Promise<string> => {
-    while (index < objects.length) {
-      if (performance.now() > deadline) throw new Error(`timed out after ${index} of ${objects.length} objects`);
-      try {
-        if (watchdog === undefined) convertSome(conversion);
-        // Our copies of a large object take longer than the functions, and must not count for their limit.
-        else await watchdog.run(sender, () => watchdog.exempt((watched) => convertSome(wrap(conversion, watched))));
-      } catch (error) {
-        const object = formatObject((objects[index] ?? objects.at(-1)) as KubernetesObject);
-        throw new Error(`cannot convert ${object} to ${version}: ${(error as Error).message}`, { cause: error });
+  while (index < objects.length) {
+    if (performance.now() > deadline) throw new Error(`timed out after ${index} of ${objects.length} objects`);
+    try {
+      if (watchdog === undefined) convertSome(conversion);
+      else {
+        await watchdog.isolate((onTerminated) => {
+          // Only the user's functions are watched, because our copies of a large object take longer than they do.
+          const code = { plugin: conversion.resource, watched: watchdog.watch(sender, onTerminated) };
+          convertSome(wrap(conversion, (convert) => currentCode.run(code, convert)));
+        });
       }
-      if (index < objects.length) await giveWay();
+    } catch (error) {
+      const object = formatObject((objects[index] ?? objects.at(-1)) as KubernetesObject);
+      throw new Error(`cannot convert ${object} to ${version}: ${(error as Error).message}`, { cause: error });
     }
-    return version;
-  };
-  // A list of several namespaces is not throttled, because one tenant could then fail the lists of all others.
-  if (watchdog === undefined || other !== undefined) return convertEach();
-  // Conversions run one at a time, so a throttled one must not wait: the other namespaces would wait with it.
-  return watchdog.throttle(sender, performance.now(), convertEach);
+    // A timer lets the event loop go idle, which the limiter of reviews waits for.
+    if (index < objects.length) await delay(1);
+  }
+  return version;
 }
 
 /** Returns at most 63 characters, because a forged request can have any value. */

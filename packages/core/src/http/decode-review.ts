@@ -75,7 +75,7 @@ export function decodeReview(body: Buffer): DecodedReview {
   return problem === undefined ? decoded : withoutObjects(decoded, problem);
 }
 
-export interface DecodedConversionReview extends Pick<DecodedReview, "digits"> {
+export interface DecodedConversionReview extends Pick<DecodedReview, "digits" | "memory"> {
   readonly apiVersion: ConversionReview["apiVersion"];
   readonly request: ConversionRequest;
   /** Returns the limit that an object of the request exceeds, such as `1000 levels`. */
@@ -94,7 +94,7 @@ const MAX_CONVERTED_VALUES = 1.5 * 2 ** 20;
  * @throws BadRequestError with status 400, or 413 for too many values
  */
 export function decodeConversionReview(body: Buffer): DecodedConversionReview {
-  const { review, digits, values, isDeep, hasTooMany } = parseBody(body);
+  const { review, digits, memory, values, isDeep, hasTooMany } = parseBody(body);
   const { apiVersion, kind, request } = isRecord(review) ? review : {};
   if (kind !== "ConversionReview") throw badRequest("the body is not a ConversionReview");
   if (apiVersion !== "apiextensions.k8s.io/v1" && apiVersion !== "apiextensions.k8s.io/v1beta1") {
@@ -114,6 +114,7 @@ export function decodeConversionReview(body: Buffer): DecodedConversionReview {
     apiVersion,
     request: { uid, desiredAPIVersion, objects },
     digits,
+    memory,
     findExceededLimit(object) {
       if (isDeep && inspectJson(object).isDeep) return `${MAX_LEVELS} levels`;
       const isLarge =

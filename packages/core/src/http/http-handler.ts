@@ -1,6 +1,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { Router } from "@koa/router";
 import Koa, { type Context, type Middleware } from "koa";
+import { limitErrors } from "../logger.ts";
 import { countRefusal, createReviewRoute, type PathHandler, type ReviewRouteOptions } from "./review-route.ts";
 
 export interface HttpHandlerOptions extends ReviewRouteOptions {
@@ -12,6 +13,8 @@ export interface HttpHandlerOptions extends ReviewRouteOptions {
   middleware?: readonly Middleware[] | undefined;
   /** Returns why the server is not ready; empty if it is ready. */
   notReady(): Promise<string[]>;
+  /** Returns the plugins that only a restart can fix. */
+  deadlocked(): string[];
 }
 
 /** Function that handles an HTTP request in an application with `node:http`, `node:https`, Express or Connect. */
@@ -33,14 +36,22 @@ export interface HttpHandler {
 
 /** Creates the functions that answer HTTP requests: admission requests, and the probes `/healthz` and `/readyz`. */
 export function createHttpHandler(options: HttpHandlerOptions): HttpHandler {
-  const { handlers, findFallback, notReady, isDraining, log, middleware = [] } = options;
+  const { handlers, findFallback, notReady, deadlocked, isDraining, log, middleware = [] } = options;
   const answerReview = createReviewRoute(options);
   const reviews = new Router({ sensitive: true, strict: true });
   for (const [path, handler] of handlers) reviews.all(path, (ctx) => answerReview(ctx, handler));
   const koaMiddleware = reviews.routes() as Middleware;
+  const logError = limitErrors(log);
   const probes = new Router()
     .get("/healthz", (ctx) => {
-      ctx.body = "ok";
+      const plugins = deadlocked();
+      ctx.status = plugins.length === 0 ? 200 : 503;
+      ctx.body = plugins.length === 0 ? "ok" : `deadlocked: ${plugins.map((name) => `plugin ${name}`).join(", ")}`;
+      if (plugins.length === 0) return;
+      logError(
+        { plugins },
+        "failing the liveness probe, because reviews keep timing out since a handler was terminated",
+      );
     })
     .get("/readyz", async (ctx) => {
       const reasons = await notReady();

@@ -12,7 +12,6 @@ import type { LoadedPlugin } from "../webhook/loaded-plugin.ts";
 import { formatWorkload } from "../k8s/workload.ts";
 import { formatCause } from "../pipeline/format-cause.ts";
 import type { WebhookEndpoint } from "../webhook/endpoint.ts";
-import { currentCode } from "./current-plugin.ts";
 
 /**
  * A plugin is logged as slow if its review takes more than this many milliseconds. The API server also logs requests
@@ -133,19 +132,15 @@ export function createHandlerObserver(metrics: Metrics): HandlerObserver {
           : "the plugin made a call after the end of its review; check its code for promises without await",
       );
     },
-    runCode(plugin, run, uid) {
-      // Sockets and timers of the plugin can keep this object for a long time, so it must not refer to the request.
-      const onError = (error: unknown): void => {
-        const { code, cause } = toPluginError(plugin, error, "GW_PLUGIN_UNCAUGHT");
-        // A call such as `deny()` after the end of the review was already reported.
-        if (code === "GW_CONTEXT_ENDED") return;
-        report(
-          plugin,
-          { uid, code, cause: formatCause(cause) },
-          "the plugin did not catch an error; check its code for promises without await, and for event emitters without an error listener",
-        );
-      };
-      return currentCode.run({ plugin: plugin.name, onError }, run);
+    createErrorHandler: (plugin) => (error, uid) => {
+      const { code, cause } = toPluginError(plugin, error, "GW_PLUGIN_UNCAUGHT");
+      // A call such as `deny()` after the end of the review was already reported.
+      if (code === "GW_CONTEXT_ENDED") return;
+      report(
+        plugin,
+        { uid, code, cause: formatCause(cause) },
+        "the plugin did not catch an error; check its code for promises without await, and for event emitters without an error listener",
+      );
     },
   };
 }

@@ -1,6 +1,9 @@
 import { once } from "node:events";
 import { Agent } from "node:https";
+import { syncBuiltinESMExports } from "node:module";
+import { mock } from "node:test";
 import { setImmediate as nextTurn, setTimeout as delay } from "node:timers/promises";
+import v8 from "node:v8";
 import { expect } from "chai";
 import type { Middleware } from "koa";
 import { describe, it } from "mocha";
@@ -42,6 +45,10 @@ describe("a server under load", () => {
       });
       const server = await start([computes]);
       await server.call("/readyz");
+      // The limiter can't know in advance that a handler works after its await, so it learns that from one long review.
+      duration = 250;
+      await server.review(PATH, createReview());
+      [reviewed, duration] = [0, 25];
       const connections = await Promise.all(Array.from({ length: 40 }, () => server.connect()));
       for (const connection of connections) connection.write(post(PATH, createReview(), "Connection: close\r\n"));
       await until("the first review has ended", () => reviewed > 0);
@@ -56,7 +63,7 @@ describe("a server under load", () => {
     });
   }
 
-  /** Starts a server in which a large review waits for `release`, so that other large reviews cannot start. */
+  /** Starts a server in which a review takes up the whole memory budget until `release` is called. */
   async function startBlocked() {
     const held = gate();
     const reviewed: string[] = [];
@@ -72,7 +79,12 @@ describe("a server under load", () => {
       res.once("close", () => seen.closed++);
       return next();
     };
-    const server = await start([holds], { conversions: [widgets], middleware: [count] });
+    mock.method(v8, "getHeapStatistics", () => ({ heap_size_limit: 16 * MIB }));
+    syncBuiltinESMExports();
+    const server = await start([holds], { conversions: [widgets], middleware: [count] }).finally(() => {
+      mock.restoreAll();
+      syncBuiltinESMExports();
+    });
     const first = server.call(PATH, toCall(createReview({ uid: "first" }).padEnd(2 * MIB)));
     await until("the first review runs", () => reviewed.length === 1);
     const release = () => {

@@ -1,6 +1,7 @@
-/** The steps of a review: authorize > read the body > gate > decode > plugins > encode > answer. */
+/** The steps of a review: authorize > read the body > limiter > decode > plugins > encode > respond. */
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
+import { getHeapStatistics } from "node:v8";
 import type { Context } from "koa";
 import type { Outcome } from "../admission/outcome.ts";
 import type { ReviewOptions } from "../admission/reviewer.ts";
@@ -12,7 +13,7 @@ import { createConnectionAging } from "./connection-age.ts";
 import type { ConversionHandler } from "./conversion-handler.ts";
 import { decodeReview } from "./decode-review.ts";
 import { formatPluginErrors, toAdmissionResponse, toAdmissionReview } from "./encode-review.ts";
-import { createGates } from "./gate.ts";
+import { Limiter } from "./limiter.ts";
 import type { Metrics } from "./metrics.ts";
 import { REACHABILITY_PATH } from "./reachability.ts";
 
@@ -46,8 +47,11 @@ interface Answer {
 /** Status that middleware sees if the client has closed its connection before the review. nginx logs the same. */
 const CLIENT_CLOSED = 499;
 
-/** Part of its time for which a request can wait at the gate. The rest is for the plugins. */
+/** Fraction of its timeout that a request can spend in the limiter's queue. The rest is for the plugins. */
 const MAX_WAIT = 0.75;
+
+/** Memory that a request needs regardless of its size, in bytes. */
+const REQUEST_BYTES = 50_000;
 
 export function createReviewRoute(options: ReviewRouteOptions) {
   const { authorize, isDraining, log, metrics } = options;
@@ -60,7 +64,11 @@ export function createReviewRoute(options: ReviewRouteOptions) {
   const reviewBuffers = new Buffers(4 * maxRequestBytes, onBuffersFull);
   // Conversions need no client certificate, so they must not take the memory of reviews.
   const conversionBuffers = new Buffers(4 * maxRequestBytes, onBuffersFull);
-  const passGate = createGates();
+  // The rest of the heap is for the caches of plugins, and for the one request that overshoots its budget.
+  const { heap_size_limit: heapBytes } = getHeapStatistics();
+  const reviewLimiter = new Limiter(heapBytes / 4);
+  // A review can wait for a conversion, so they can't share a limiter.
+  const conversionLimiter = new Limiter(heapBytes / 16, reviewLimiter);
 
   /** Returns undefined if the client has closed its connection. */
   async function readAndReview(ctx: Context, handler: PathHandler, buffers: Buffers): Promise<Answer | undefined> {
@@ -77,24 +85,28 @@ export function createReviewRoute(options: ReviewRouteOptions) {
     authorize(req, path);
     let body = await readBody(ctx, maxRequestBytes, buffers);
     if (body === undefined) return undefined;
-    // If the client closes its connection while the review waits at the gate, the body is released at once.
+    // If the client disconnects while the request is queued, the body is released immediately.
     res.once("close", () => (body = undefined));
-    const kind = "convert" in handler ? "conversion" : "review";
-    return passGate(kind, body.length, received + MAX_WAIT * timeLimit, async ({ addMemory, giveWay }) => {
+    const limiter = "convert" in handler ? conversionLimiter : reviewLimiter;
+    const reservation = { bytes: REQUEST_BYTES + body.length, startBy: received + MAX_WAIT * timeLimit, deadline };
+    await limiter.acquire(reservation);
+    try {
       if (body === undefined) return undefined;
       if ("convert" in handler) {
-        // An answer stays in memory until the client reads it. As objects, it could take 20 times what `buffers` counts.
-        const converted = await handler.convert(body, deadline, giveWay);
+        // A response stays in memory until the client reads it. As objects, it could take 20 times what `buffers` counts.
+        const converted = await handler.convert(body, deadline, (bytes) => limiter.grow(reservation, bytes));
         return { status: 200, body: Buffer.from(JSON.stringify(converted)) };
       }
       const { apiVersion, request, memory, digits, tooComplex } = decodeReview(body);
-      addMemory(memory);
+      limiter.grow(reservation, memory);
       const timeoutMs = deadline - performance.now();
-      const outcome = await handler(request, { timeoutMs, digits, tooComplex }, req.headers);
+      const outcome = await handler(request, { timeoutMs, digits, tooComplex, hasOwnTurn: true }, req.headers);
       if (outcome.kind === "error") return { status: 500, body: formatPluginErrors(request, outcome) };
       const response = toAdmissionResponse(request, outcome);
       return { status: 200, body: toAdmissionReview(apiVersion, response) };
-    });
+    } finally {
+      limiter.release(reservation);
+    }
   }
 
   const retireConnection = createConnectionAging();

@@ -14,6 +14,8 @@ import { startControllers } from "../reconcile/manager.ts";
 import { describeError, formatCause } from "./format-cause.ts";
 import { createReviewers, type Reviewer } from "../admission/reviewer.ts";
 import type { HandlerObserver } from "../admission/run-handler.ts";
+import { watchPluginCode } from "../plugin/watch-code.ts";
+import { currentCode } from "../watchdog/current-plugin.ts";
 import { getWatchdog, startWatchdog } from "../watchdog/watchdog.ts";
 import { loadWebhooks } from "../webhook/load-webhooks.ts";
 import type { WebhookOptions } from "../webhook/options.ts";
@@ -42,6 +44,8 @@ export interface Pipeline {
    * @internal
    */
   unready(): Promise<string[]>;
+  /** Returns the names of the plugins that haven't recovered from a termination by the watchdog. @internal */
+  deadlocked(): string[];
   /** The metrics of the plugins, of their calls to the cluster, and of reconciling. @internal */
   readonly registry: Registry;
   /**
@@ -128,8 +132,8 @@ export async function createPipeline(options: PipelineOptions): Promise<Pipeline
     await cluster.close();
     throw error;
   });
-  // The watchdog starts after `setup`, which may compute for a long time.
-  const stopWatchdog = options.watchdog ? startWatchdog(log, options.started) : undefined;
+  // The watchdog starts after `setup`, which may block the event loop for a long time.
+  const stopWatchdog = options.watchdog ? startWatchdog(log) : undefined;
   const webhooks = started.map((webhook) => ({ ...webhook, plugins: webhook.plugins.map(watchPlugin) }));
   const plugins = webhooks.flatMap((webhook) => webhook.plugins);
   addExceptionMetrics(registry, plugins);
@@ -151,20 +155,21 @@ export async function createPipeline(options: PipelineOptions): Promise<Pipeline
       [...access.reads.values()].filter(({ optional }) => optional).map(({ resource }) => resource),
     ),
     unready: createReadiness(plugins, (access) => cluster.staleReads(access).filter((key) => !isConverted(key))),
+    deadlocked: () => plugins.filter(({ watchdog }) => watchdog?.isDeadlocked()).map(({ name }) => name),
     reconcile: reconciling.reconcile,
     stopReconciling: reconciling.close,
     close: () => (closing ??= close()),
   };
 }
 
-/** Returns a copy of a plugin whose code runs inside of the observer's `runCode`. */
-function observePlugin(plugin: LoadedPlugin, { runCode }: HandlerObserver): LoadedPlugin {
-  if (runCode === undefined) return plugin;
-  return { ...plugin, run: (code, uid) => plugin.run(() => runCode(plugin, code, uid)) };
+/** Returns a copy of a plugin whose code runs with `currentCode`. */
+function observePlugin(plugin: LoadedPlugin, observer: HandlerObserver): LoadedPlugin {
+  const onError = observer.createErrorHandler?.(plugin);
+  return { ...plugin, run: (code, scope) => currentCode.run({ plugin: plugin.name, onError, ...scope }, code) };
 }
 
 function watchPlugin(plugin: LoadedPlugin): LoadedPlugin {
-  return { ...plugin, watchdog: getWatchdog(`plugin "${plugin.name}"`, plugin.log) };
+  return { ...plugin, watchdog: getWatchdog(plugin.log) };
 }
 
 /** Adds a metric with the days until the exceptions of all plugins end. Expired exceptions are left out. */
@@ -230,16 +235,9 @@ async function setUpPlugin(
   const { name, config, log, definition, webhook } = plugin;
   const slow = setTimeout(() => log.warn("setup() is still running after 10 s; the server waits for it"), 10_000);
   try {
-    const state: unknown = await plugin.run(() =>
-      definition.setup?.({
-        config,
-        log,
-        webhook,
-        enforcement: plugin.enforcement,
-        namespaceSelectors,
-        metrics: createPluginMetrics(registry, plugin),
-      }),
-    );
+    const metrics = createPluginMetrics(registry, plugin);
+    const context = { config, log, webhook, enforcement: plugin.enforcement, namespaceSelectors, metrics };
+    const state: unknown = await watchPluginCode(name, () => plugin.run(() => definition.setup?.(context)));
     return { ...plugin, state };
   } catch (cause) {
     const message = `plugin "${name}" failed in setup(): ${describeError(cause)}`;

@@ -4,8 +4,8 @@ export type PluginCodeListener = (plugin: string | undefined) => void;
 let codeRuns: PluginCodeListener | undefined;
 
 /**
- * Lets `gatewright dev` name a plugin that hangs. Calls `listener` with the plugin's name before code of a plugin runs,
- * and with undefined after its end. An endless loop or a promise that never settles can be in any code of a plugin.
+ * Lets the CLI show which plugin is loading. Calls `listener` with the plugin's name before its import, the validation
+ * of its configuration and its `setup`, and with undefined after each of them.
  * @internal
  */
 export function onPluginCode(listener: PluginCodeListener | undefined): void {

@@ -8,6 +8,7 @@ import type { ClusterBackend } from "../cluster/scoped-cluster.ts";
 import { GatewrightError } from "../errors.ts";
 import type { ObjectKey, ReconcileResult } from "../plugin/reconcile-types.ts";
 import type { KubernetesObject } from "../k8s/object.ts";
+import type { WatchedCall } from "../watchdog-types.ts";
 import type { LoadedPlugin } from "../webhook/loaded-plugin.ts";
 import { startWorkQueue } from "./work-queue.ts";
 
@@ -164,10 +165,12 @@ export async function handleObject(
   });
   const context = { config, state, cluster, log: lines, signal: term.signal };
   const object = getKept(caches.map((cache) => cache.get(name, namespace)).find(Boolean)) as never;
-  const handle = () => plugin.run(() => plugin.reconcile.handle({ name, namespace, object }, context));
-  const sender = { namespace };
+  const handle = (watched?: WatchedCall) =>
+    plugin.run(() => plugin.reconcile.handle({ name, namespace, object }, context), { watched });
   try {
-    const result = await (watchdog?.throttle(sender, Infinity, () => watchdog.run(sender, handle)) ?? handle());
+    const result = await (watchdog === undefined
+      ? handle()
+      : watchdog.isolate((onTerminated) => handle(watchdog.watch({ object: formatKey(key) }, onTerminated))));
     if (misused !== undefined) throw misused;
     return toSeconds(result);
   } finally {

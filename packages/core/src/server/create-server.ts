@@ -102,6 +102,7 @@ export async function createServer(options: ServerOptions): Promise<Server> {
       findFallback: (path) =>
         selfTest.findHandler(path) ?? (registration?.removed().has(path) ? getRemovedHandler(path) : undefined),
       isDraining: drain.isDraining,
+      deadlocked: pipeline.deadlocked,
       authorize({ socket }, path) {
         if (clientIsAuthorized(socket, clientCertificates)) return;
         // Only this server knows the paths of its self-test.

@@ -95,7 +95,7 @@ describe("createWebhooks(options): Promise<Webhooks>", () => {
   }
 
   it("starts the watchdog in the application's process only with the option watchdog", async () => {
-    const isWatched = () => getWatchdog("a test", silentLogger) !== undefined;
+    const isWatched = () => getWatchdog(silentLogger) !== undefined;
     await open();
     expect(isWatched()).to.equal(false);
     await open([deny], { watchdog: true });

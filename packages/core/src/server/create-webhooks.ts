@@ -67,6 +67,7 @@ export async function createWebhooks(options: CreateWebhooksOptions): Promise<We
     metrics,
     maxRequestBytes: options.maxRequestBytes,
     notReady: unready,
+    deadlocked: pipeline.deadlocked,
     isDraining: () => isClosed,
     authorize() {
       if (isClosed) throw new BadRequestError(503, "the webhooks are closed");

@@ -100,8 +100,8 @@ export interface ServerOptions {
    */
   maxRequestBytes?: number;
   /**
-   * Starts a thread that ends a handler if it computes for about a second without a break. If the blocking code cannot be
-   * ended, the watchdog ends the process. It does nothing while a debugger can attach. See `docs/limits.md`.
+   * Starts a thread that terminates a handler after 2.5 s of CPU time without yielding to the event loop. Where
+   * termination isn't safe, the process exits instead. It's disabled while the inspector is open. See `docs/limits.md`.
    * @default true in `serve`; false in `createServer` and `createWebhooks`, whose process belongs to your application
    */
   watchdog?: boolean;

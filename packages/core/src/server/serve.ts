@@ -2,7 +2,7 @@ import { ConfigurationError, GatewrightError } from "../errors.ts";
 import { DEFAULT_GRACE_SECONDS } from "./shutdown.ts";
 import { formatCause } from "../pipeline/format-cause.ts";
 import { limitErrors, type Logger } from "../logger.ts";
-import { currentCode } from "../http/current-plugin.ts";
+import { currentCode } from "../watchdog/current-plugin.ts";
 import type { ServerOptions } from "./options.ts";
 import { createLogger } from "./create-logger.ts";
 import { createServer, type Server } from "./create-server.ts";
@@ -79,8 +79,8 @@ export function logUncaughtErrors(log: Logger): void {
   if (!isFirst) return;
   // Node also reports rejected promises here.
   process.on("uncaughtException", (error) => {
-    const { plugin, onError } = currentCode.getStore() ?? {};
-    if (onError !== undefined) return onError(error);
+    const { plugin, onError, uid } = currentCode.getStore() ?? {};
+    if (onError !== undefined) return onError(error, uid);
     const fields = { plugin, cause: formatCause(error) };
     logError?.(fields, "uncaught error; check the code for promises without await");
   });

@@ -198,7 +198,7 @@ async function loadPlugin(
     connect: undefined,
     state: undefined,
     log: pluginLog,
-    run: (code) => watchPluginCode(name, code),
+    run: (code) => code(),
   });
 }
 

@@ -5,7 +5,7 @@ import type { AnyHook, AnyPluginDefinition, MustReceive } from "../plugin/define
 import type { PolicyRule } from "../k8s/resource.ts";
 import type { AnyReconcileHook } from "../plugin/reconcile-types.ts";
 import type { Connection } from "../plugin/resolve-definition.ts";
-import type { Watchdog } from "../watchdog-types.ts";
+import type { Watchdog, WatchedCall } from "../watchdog-types.ts";
 import type { Rule } from "../k8s/rule.ts";
 import type { Enforcement, PodTemplates, RegistrationOptions, WebhookOptions } from "./options.ts";
 
@@ -86,12 +86,20 @@ export interface LoadedPlugin {
   /** A logger whose lines have the plugin's name. */
   readonly log: Logger;
   /**
-   * Runs code of the plugin, such as `setup` or a handler, so that a server knows the plugin of an uncaught error. `uid`
-   * is the uid of a review.
+   * Runs code of the plugin, such as `setup` or a handler, in an async context that names the plugin. That's how
+   * uncaught errors and a blocked event loop are attributed to it.
    */
-  readonly run: <T>(code: () => T, uid?: string) => T;
+  readonly run: <T>(code: () => T, scope?: CallScope) => T;
   /** Set in a pipeline, if the process has a watchdog. */
   readonly watchdog?: Watchdog | undefined;
+}
+
+/** Identifies one call of a plugin's function. @internal */
+export interface CallScope {
+  /** The uid of the review. */
+  readonly uid?: string;
+  /** Set if the watchdog may terminate the code. */
+  readonly watched?: WatchedCall | undefined;
 }
 
 /** Webhook after its options and the configurations of its plugins have been checked. @internal */

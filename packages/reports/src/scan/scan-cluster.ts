@@ -91,6 +91,8 @@ export interface ScanOptions {
   /** Returns whether to scan a resource, such as `v1/pods`. @default all resources that the plugins review */
   readonly isSelected?: (resource: string) => boolean;
   readonly signal?: AbortSignal;
+  /** Starts the watchdog, for a scan outside of a server. @default false */
+  readonly watchdog?: boolean;
 }
 
 /**
@@ -158,7 +160,7 @@ export async function scanObjects(
     const interceptors = parseInterceptors(options.configurations.map((object) => ({ object })));
     const reviews = await startReviews(
       selected,
-      { cluster: readOnly(connection), ...(options.log && { log: options.log }) },
+      { cluster: readOnly(connection), watchdog: options.watchdog, ...(options.log && { log: options.log }) },
       { interceptors, objects: clusterObjects, conversions: options.conversions },
     );
     try {

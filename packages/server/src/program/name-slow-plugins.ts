@@ -17,8 +17,7 @@ setInterval(() => {
 }, 1000);`;
 
 /**
- * Names on standard error each plugin whose code does not end: during its import, in `setup`, or in a handler. Without a
- * server, nothing else limits the time of a plugin.
+ * Prints the name of a plugin that hangs during its import or in `setup`, where no timeout or watchdog applies.
  *
  * @returns a function that ends this
  * @internal

@@ -64,7 +64,7 @@ export async function runPlugin(
           ? `${method}() was called after the review had timed out`
           : `${method}() was called after the end of the review: use await for all promises`,
       ),
-    runCode: (_plugin, code) => collectErrors(code, (error) => onUncaught(error)),
+    createErrorHandler: collectErrors((error) => onUncaught(error)),
   };
   const definition = await loadDefinition(testCase);
   const resources = trackSetup();

@@ -96,7 +96,7 @@ async function start(factory: AnyFactory, testCase: ListedCase, stored?: Admissi
     aroundHandler: ({ context }, next) =>
       next(wrapReads(context, (method, args, read) => playBack(testCase, method, args, read))),
     // The case itself reports promises without `await`.
-    runCode: (_plugin, code) => collectErrors(code, () => {}),
+    createErrorHandler: collectErrors(() => {}),
   };
   const entry = { plugin: factory(config), ...(timeoutSeconds !== undefined && { timeoutSeconds }) };
   const webhooks = { [PLUGINS_WEBHOOK]: { ...webhook, podTemplates: "off" as const, plugins: [entry] } };

@@ -1,25 +1,28 @@
-import { AsyncLocalStorage } from "node:async_hooks";
+import { currentCode } from "@gatewright/core/diagnostics";
 
-/** Gets the uncaught errors of the code that runs now, or that created the current promise, timer or socket. */
-const running = new AsyncLocalStorage<(error: unknown) => void>();
+/** The error handlers of tested plugins. Servers in the same process have their own. */
+const collectors = new WeakSet<object>();
 
 let isIntercepting = false;
 
 /**
- * Runs code of a tested plugin, and passes its uncaught errors to `onError`, also later ones. Test runners would report
- * such an error for another test, or end.
+ * Returns the `createErrorHandler` of an observer that passes a tested plugin's uncaught errors to `onError`, including
+ * late ones. Otherwise, the test runner would blame another test, or exit.
  */
-export function collectErrors<T>(code: () => T, onError: (error: unknown) => void): T {
+export function collectErrors(onError: (error: unknown) => void): () => typeof onError {
   if (!isIntercepting) {
     isIntercepting = true;
     const { emit } = process;
     // Test runners have their own listeners for these events, which would also get the error.
     process.emit = function (this: NodeJS.Process, event: string, ...args: unknown[]): boolean {
       const isError = event === "unhandledRejection" || event === "uncaughtException";
-      const report = isError ? running.getStore() : undefined;
-      report?.(args[0]);
-      return report !== undefined || (Reflect.apply(emit, this, [event, ...args]) as boolean);
+      const { onError: report, uid } = (isError && currentCode.getStore()) || {};
+      if (report === undefined || !collectors.has(report))
+        return Reflect.apply(emit, this, [event, ...args]) as boolean;
+      report(args[0], uid);
+      return true;
     } as typeof process.emit;
   }
-  return running.run(onError, code);
+  collectors.add(onError);
+  return () => onError;
 }

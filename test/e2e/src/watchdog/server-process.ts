@@ -1,23 +1,50 @@
-/** A server whose plugins block in the way that the label `do` of a ConfigMap names. */
+/** A server whose plugins do what the key `do` of a ConfigMap says. */
 import { createHook } from "node:async_hooks";
 import { execSync } from "node:child_process";
+import { writeSync } from "node:fs";
 import { readFile } from "node:fs/promises";
+import { open as openInspector } from "node:inspector";
 import { setTimeout as delay } from "node:timers/promises";
 import { defineConversion, definePlugin, type ReviewContext, serve } from "@gatewright/core";
 import { connectCluster } from "@gatewright/kubernetes";
+import { compute, speedUpCpuClock } from "./cpu.ts";
 
 const [folder = "", kubeconfig] = process.argv.slice(2);
 // node:test and some tracing agents do this, and `AsyncLocalStorage` before Node 24.
 if (process.env["ASYNC_HOOKS"]) createHook({ init() {} }).enable();
+if (process.env["FAST_CLOCK"]) speedUpCpuClock();
 
 const backtrack = () => /^([a-z0-9]+-?)+$/.test(`${"a".repeat(60)}_x`);
 
-function compute(milliseconds: number): void {
-  const end = performance.now() + milliseconds;
-  while (performance.now() < end);
+let schemas: Promise<void> | undefined;
+let lock = Promise.resolve();
+
+async function withLock(task: () => unknown): Promise<void> {
+  const previous = lock;
+  const { promise, resolve: unlock } = Promise.withResolvers<void>();
+  lock = promise;
+  await previous;
+  try {
+    await task();
+  } finally {
+    unlock();
+  }
 }
 
-const actions: Record<string, (context: Pick<ReviewContext, "log" | "signal" | "deny">) => unknown> = {
+/** Returns a function that waits until it has been called `count` times. */
+function createBarrier(count: number): () => Promise<void> {
+  const { promise, resolve } = Promise.withResolvers<void>();
+  return () => {
+    if (--count === 0) resolve();
+    return promise;
+  };
+}
+
+const importSource = (name: string) => import(`./slow-module.ts?${name}`);
+
+type Action = (context: Pick<ReviewContext, "log" | "signal" | "deny">) => unknown;
+
+const actions: Record<string, Action> = {
   regexp: backtrack,
   loop() {
     for (;;);
@@ -41,11 +68,32 @@ const actions: Record<string, (context: Pick<ReviewContext, "log" | "signal" | "
       JSON.stringify({ log: [1, 2, 3] });
     }
   },
-  atomics: () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0),
   abort: ({ signal }) => new Promise(() => signal.addEventListener("abort", backtrack)),
   callback: () => new Promise(() => setTimeout(backtrack)),
-  native: () => execSync("sleep 15"),
-  slow: () => compute(950),
+  native: () => execSync("sleep 4"),
+  compute30: () => compute(30),
+  compute250: () => compute(250),
+  compute500: () => compute(500),
+  compute700() {
+    writeSync(2, "computing\n");
+    compute(700);
+  },
+  compute2000: () => compute(2_000),
+  compute3500: () => compute(3_500),
+  async chunks() {
+    for (let chunk = 0; chunk < 7; chunk++) await delay(1).then(() => compute(500));
+  },
+  lazy: () => (schemas ??= Promise.resolve().then(() => compute(1_500))),
+  import: () => importSource("import"),
+  topLevelAwait: () => importSource("topLevelAwait"),
+  lock: () => withLock(() => {}),
+  lockAndBlock: () => withLock(backtrack),
+  hang: () => new Promise(() => {}),
+  outage: ({ signal }) => delay(60_000, undefined, { signal }),
+  waitFor6: createBarrier(6),
+  waitFor300: createBarrier(300),
+  wait200: () => delay(200),
+  inspect: () => void openInspector(0, "127.0.0.1"),
   debugger() {
     // oxlint-disable-next-line no-debugger
     debugger;
@@ -55,13 +103,18 @@ const actions: Record<string, (context: Pick<ReviewContext, "log" | "signal" | "
   deny: ({ deny }) => deny("no"),
 };
 
-const on = { "v1/configmaps": ["CREATE"] } as const;
+const on = { "v1/configmaps": ["CREATE", "UPDATE"] } as const;
 
-const obey = (name: string) =>
-  definePlugin({
-    name,
-    validate: { on, handle: async ({ object }, context) => void (await actions[object.data?.["do"] ?? ""]?.(context)) },
-  })();
+const obey = (name: string, phase: "mutate" | "validate" = "validate", key = "do") => {
+  const handle = async (data: Readonly<Record<string, string>> | undefined, context: Parameters<Action>[0]) =>
+    void (await actions[data?.[key] ?? ""]?.(context));
+  return phase === "mutate"
+    ? definePlugin({ name, mutate: { on, handle: ({ object }, context) => handle(object.data, context) } })()
+    : definePlugin({ name, validate: { on, handle: ({ object }, context) => handle(object.data, context) } })();
+};
+
+const obeyFive = (phase: "mutate" | "validate") =>
+  [1, 2, 3, 4, 5].map((number) => ({ plugin: obey(`${phase}-${number}`, phase), timeoutSeconds: 0.3 }));
 
 const copyAnnotations = definePlugin({
   name: "copy-annotations",
@@ -117,15 +170,21 @@ await serve({
   port: 0,
   host: "127.0.0.1",
   tls: { development: { folder } },
-  async onStart() {
-    if (process.env["SLOW_START"]) await delay(500).then(() => compute(11_000));
-    return async () => {};
-  },
+  middleware: [(ctx, next) => (ctx.path === "/slow" ? compute(3_500) : next())],
+  // An async function subscribes to the promise that it returns in a microtask, which a termination could drop.
+  aroundReview: async (_review, next) => next(),
   webhooks: {
     "guilty.example.com": { plugins: [{ plugin: obey("guilty"), timeoutSeconds: 1 }] },
-    "innocent.example.com": { plugins: [{ plugin: obey("innocent"), timeoutSeconds: 1.2 }] },
+    "innocent.example.com": { plugins: [obey("innocent")] },
+    "five.example.com": { plugins: [...obeyFive("mutate"), ...obeyFive("validate")] },
+    "pair.example.com": {
+      plugins: [
+        { plugin: obey("first"), timeoutSeconds: 1 },
+        { plugin: obey("second", "validate", "then"), enforcement: "audit" },
+      ],
+    },
     "copy.example.com": { plugins: [copyAnnotations()] },
-    ...(kubeconfig !== undefined && { "reader.example.com": { plugins: [{ plugin: reader(), timeoutSeconds: 3 }] } }),
+    ...(kubeconfig !== undefined && { "reader.example.com": { plugins: [reader()] } }),
   },
   conversions: [
     defineConversion({

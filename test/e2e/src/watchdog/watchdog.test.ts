@@ -1,122 +1,131 @@
-import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtemp, rm } from "node:fs/promises";
-import { request } from "node:https";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { text } from "node:stream/consumers";
 import { setTimeout as delay } from "node:timers/promises";
 import { connectCluster } from "@gatewright/kubernetes";
-import { creates } from "@gatewright/testing";
 import { startControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
-import { after, afterEach, before, describe, it } from "mocha";
+import { describe, it } from "mocha";
+import { ALLOWED, BLOCKED, CONTROLLER, TIMEOUT, useProcesses } from "./processes.ts";
 
-const ALLOWED = '"allowed":true';
-const TIMEOUT = "GW_PLUGIN_TIMEOUT";
+const FAST = { FAST_CLOCK: "1" };
 
-describe("the watchdog of serve()", () => {
-  let folder: string;
-  const children: ChildProcess[] = [];
-  before(async () => (folder = await mkdtemp(join(tmpdir(), "gatewright-watchdog-"))));
-  after(() => rm(folder, { recursive: true }));
-  afterEach(() => {
-    for (const child of children.splice(0)) child.kill("SIGKILL");
+describe("the watchdog", () => {
+  const { startProcess, startServer, killAll } = useProcesses();
+
+  it("terminates a handler after 2.5 s of CPU time, and logs the plugin, the user and the line", async () => {
+    const { send, prints } = await startServer();
+    expect(await send("innocent", "compute2000")).to.include(ALLOWED);
+    expect(await send("innocent", "compute3500")).to.include(TIMEOUT);
+    await prints(/"plugin":"innocent","user":"alice".*server-process\.ts:\d+.*blocked the event loop/);
   });
 
-  function startProcess(args: readonly string[], env = {}) {
-    const child = spawn(process.execPath, args, { cwd: import.meta.dirname, env: { ...process.env, ...env } });
-    children.push(child);
-    let output = "";
-    for (const stream of [child.stdout, child.stderr])
-      stream.on("data", (chunk: Buffer) => (output += chunk.toString()));
-    return {
-      exited: once(child, "exit"),
-      getOutput: () => output,
-      async prints(pattern: RegExp): Promise<RegExpExecArray> {
-        await waitUntil(() => pattern.test(output) || child.exitCode !== null, {
-          what: String(pattern),
-          timeoutMs: 180_000,
-        });
-        expect(output).to.match(pattern);
-        return pattern.exec(output) as RegExpExecArray;
-      },
+  it("terminates every kind of blocking handler, and no other review", async () => {
+    const { send, prints } = await startServer({ env: FAST });
+    let isDone = false;
+    const others = ["wait", "wait", "", "deny"].map(async (action) => {
+      while (!isDone) expect(await send("innocent", action)).to.include(action === "deny" ? '"code":403' : ALLOWED);
+    });
+    const attack = async () => {
+      for (const action of "regexp loop catch microtasks timer file floating log abort".split(" ")) {
+        expect(await send("guilty", action, `user-${action}`), action).to.include(TIMEOUT);
+        // Most samples of an asynchronous loop fall between two microtasks, where there's no stack.
+        const line = action === "microtasks" ? "" : "server-process\\.ts:\\d+";
+        await prints(new RegExp(`"plugin":"guilty","user":"user-${action}".*${line}.*${BLOCKED}`));
+      }
     };
-  }
+    await Promise.all([attack().finally(() => (isDone = true)), ...others]);
+  });
 
-  async function startServer({ flags = [] as string[], args = [] as string[], env = {} } = {}) {
-    const started = startProcess([...flags, "server-process.ts", folder, ...args], env);
-    const [, url] = await started.prints(/"url":"(.*?)"/);
-    const post = async (path: string, body: object): Promise<string> => {
-      const headers = { "content-type": "application/json" };
-      const options = { method: "POST", headers, rejectUnauthorized: false, agent: false };
-      const [answer] = await once(request(url + path, options).end(JSON.stringify(body)), "response");
-      return text(answer);
-    };
-    const review = (path: string, content: object, username: string, namespace = "shop") => {
-      const object = { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "a" }, ...content };
-      const request = { ...creates(object), namespace, userInfo: { username } };
-      return post(path, { apiVersion: "admission.k8s.io/v1", kind: "AdmissionReview", request });
-    };
-    const send = (plugin: string, action: string, user = "alice", namespace?: string) =>
-      review(`/validate/${plugin}.example.com`, { data: { do: action } }, user, namespace);
-    return { ...started, post, review, send };
-  }
+  it("loses no timer, immediate, stream or promise of other code", async () => {
+    await startProcess(["witnesses.ts"]).prints(/^terminated 24, lost none$/m);
+  });
 
-  for (const env of [{}, { ASYNC_HOOKS: "1" }]) {
-    it(`ends each kind of blocking handler, and no other review${"ASYNC_HOOKS" in env ? ", with async_hooks" : ""}`, async () => {
-      const { send, prints } = await startServer({ env });
-      let isDone = false;
-      const others = ["wait", "wait", "", "deny"].map(async (action) => {
-        while (!isDone) expect(await send("innocent", action)).to.include(action === "deny" ? '"code":403' : ALLOWED);
-      });
-      const attack = async () => {
-        for (const action of "regexp loop catch microtasks timer file floating log atomics abort".split(" ")) {
-          expect(await send("guilty", action, `user-${action}`), action).to.include(TIMEOUT);
-          await prints(new RegExp(`"plugin":"guilty","user":"user-${action}".*server-process\\.ts:\\d+.*ended code`));
-        }
-      };
-      await Promise.all([attack().finally(() => (isDone = true)), ...others]);
+  for (const [phase, action] of [
+    ["validate", "regexp"],
+    ["mutate", "regexp"],
+    ["mutate", "timer"],
+  ]) {
+    it(`stalls once if five plugins share a slow regular expression: ${phase}, ${action}`, async () => {
+      const { review, send, getOutput } = await startServer({ env: FAST });
+      const response = await review(`/${phase}/five.example.com`, { data: { do: action } }, "alice");
+      expect(response).to.match(new RegExp(`^plugin "${phase}-1" failed \\(${TIMEOUT}\\):`));
+      expect(await send("innocent", "wait")).to.include(ALLOWED);
+      expect(getOutput().split(BLOCKED)).to.have.length(2);
     });
   }
 
-  it("loses no timer, immediate, stream or promise of other code", async () => {
-    for (const env of [{}, { ASYNC_HOOKS: "1" }]) {
-      await startProcess(["witnesses.ts"], env).prints(/^ended 200, lost none$/m);
+  it("fails the whole review, even if the terminated plugin isn't enforced", async () => {
+    const { review } = await startServer({ env: FAST });
+    const sendPair = (data: object) => review("/validate/pair.example.com", { data }, "alice");
+    expect(await sendPair({ do: "deny", then: "regexp" })).to.include(`plugin "second" failed (${TIMEOUT})`);
+    // The circuit breaker only affects the plugin that was terminated.
+    expect(await sendPair({ do: "deny", then: "regexp" })).to.include('"code":403');
+    expect(await sendPair({ then: "regexp" })).to.include(ALLOWED);
+  });
+
+  it("opens the circuit breaker for one user, namespace and plugin", async () => {
+    const { send, prints, getOutput } = await startServer({ env: FAST });
+    const attacks = Array.from({ length: 40 }, () => send("guilty", "regexp", CONTROLLER));
+    for (const response of await Promise.all(attacks)) expect(response).to.include(TIMEOUT);
+    expect(getOutput().split(BLOCKED)).to.have.length(2);
+    expect(await send("guilty", "", CONTROLLER)).to.include(TIMEOUT);
+    await prints(/rejected by the circuit breaker/);
+    expect(await send("guilty", "", CONTROLLER, "other")).to.include(ALLOWED);
+    expect(await send("guilty", "", "alice")).to.include(ALLOWED);
+    expect(await send("innocent", "", CONTROLLER)).to.include(ALLOWED);
+  });
+
+  describe("and the liveness probe", () => {
+    type Server = Awaited<ReturnType<typeof startServer>>;
+    const timeOutThrice = async (send: () => Promise<string>) => {
+      for (const response of await Promise.all([send(), send(), send()])) expect(response).to.include(TIMEOUT);
+    };
+
+    it("fails it if a terminated handler has left a lock held", async () => {
+      const { send, probe, prints } = await startServer({ env: FAST });
+      expect(await send("guilty", "lockAndBlock", "mallory")).to.include(TIMEOUT);
+      expect(await probe()).to.equal("200 ok");
+      await timeOutThrice(() => send("guilty", "lock"));
+      expect(await probe()).to.equal("503 deadlocked: plugin guilty");
+      await prints(/failing the liveness probe/);
+    });
+
+    it("fails it if the termination has interrupted another plugin that held a lock", async () => {
+      const { review, probe, prints } = await startServer({ env: FAST });
+      const sendPair = (data: object, user: string) => review("/validate/pair.example.com", { data }, user);
+      expect(await sendPair({ do: "lock", then: "regexp" }, "mallory")).to.include(TIMEOUT);
+      await prints(new RegExp(BLOCKED));
+      await timeOutThrice(() => sendPair({ do: "lock" }, "alice"));
+      expect(await probe()).to.equal("503 deadlocked: plugin first");
+    });
+
+    const otherTimeouts: Record<string, [(server: Server) => Promise<unknown>, string]> = {
+      "without a termination": [async () => {}, "hang"],
+      "after it has recovered from a termination": [
+        ({ send }) => send("guilty", "timer", "mallory").then(() => send("guilty", "")),
+        "hang",
+      ],
+      "before a termination, too": [
+        ({ send }) => send("guilty", "hang").then(() => send("guilty", "regexp", "mallory")),
+        "hang",
+      ],
+      "after the termination of another plugin": [({ send }) => send("innocent", "regexp", "mallory"), "hang"],
+      "on a service that is down, right after a termination": [
+        ({ send }) => send("guilty", "regexp", "mallory"),
+        "outage",
+      ],
+    };
+    for (const [title, [prepare, action]] of Object.entries(otherTimeouts)) {
+      it(`passes it if a plugin times out ${title}`, async () => {
+        const server = await startServer({ env: FAST });
+        await prepare(server);
+        await timeOutThrice(() => server.send("guilty", action));
+        expect(await server.probe()).to.equal("200 ok");
+      });
     }
   });
 
-  it("answers other users, in the same namespace too, while one user repeats the request", async () => {
-    const { send, getOutput } = await startServer();
-    const attacks = ["mallory", "system:serviceaccount:shop:a", "system:serviceaccount:shop:b"].flatMap((user) =>
-      Array.from({ length: 40 }, (_, index) => send("guilty", index % 2 === 0 ? "regexp" : "timer", user)),
-    );
-    let isDone = false;
-    const answers = Promise.all(attacks).finally(() => (isDone = true));
-    while (!isDone) expect(await send("guilty", "deny")).to.include('"code":403');
-    for (const answer of await answers) expect(answer).to.include(TIMEOUT);
-    expect(getOutput()).to.include("timed out behind similar requests");
-  });
-
-  it("still reviews the other requests of a controller, if one of its requests was ended", async () => {
-    const { send } = await startServer();
-    const controller = "system:serviceaccount:kube-system:replicaset-controller";
-    expect(await send("guilty", "regexp", controller)).to.include(TIMEOUT);
-    expect(await send("guilty", "deny", controller)).to.include('"code":403');
-    expect(await send("guilty", "wait", controller)).to.include(ALLOWED);
-    expect(await send("guilty", "slow", controller)).to.include(TIMEOUT);
-    expect(await send("guilty", "slow", controller, "other")).to.include(ALLOWED);
-  });
-
-  it("throttles a user whose requests stay just below the limit", async () => {
-    const { send } = await startServer();
-    const answers = await Promise.all(Array.from({ length: 20 }, () => send("guilty", "slow", "mallory")));
-    // Without pauses, the 9.5 s of a review are enough for ten of them.
-    expect(answers.filter((answer) => answer.includes(ALLOWED))).to.have.length.within(1, 7);
-  });
-
-  it("ends a conversion, and converts the objects of other namespaces while a user repeats it", async () => {
-    const { post, prints } = await startServer();
+  it("terminates a conversion, and converts the objects of other namespaces while a user repeats it", async () => {
+    const { post, prints } = await startServer({ env: FAST });
     const convert = (namespace: string, ...names: string[]) => {
       const objects = names.map((name) => ({
         apiVersion: "example.com/v1",
@@ -127,7 +136,7 @@ describe("the watchdog of serve()", () => {
       const review = { apiVersion: "apiextensions.k8s.io/v1", kind: "ConversionReview", request };
       return post("/convert/things.example.com", review);
     };
-    const failure = /"Failure".*cannot convert Thing evil\/regexp to v2: .*computed for too long/;
+    const failure = /"Failure".*cannot convert Thing evil\/regexp to v2: .*was terminated/;
     expect(await convert("evil", "a", "regexp", "b")).to.match(failure);
     await prints(/"crd":"things.example.com".*server-process\.ts:\d+/);
     const attacks = Array.from({ length: 100 }, () => convert("evil", "regexp"));
@@ -135,8 +144,8 @@ describe("the watchdog of serve()", () => {
     for (const answer of await Promise.all(attacks)) expect(answer).to.include('"Failure"');
   });
 
-  it("does not count the server's own copies of a large object for a conversion", async () => {
-    const { post } = await startServer();
+  it("doesn't count the server's own copies of a large object for a conversion", async () => {
+    const { post } = await startServer({ env: FAST });
     const spec = { items: Array.from({ length: 700_000 }, () => ({})) };
     const objects = [{ apiVersion: "example.com/v1", kind: "Thing", metadata: { name: "a", namespace: "shop" }, spec }];
     const request = { uid: "1", desiredAPIVersion: "example.com/v2", objects };
@@ -147,11 +156,12 @@ describe("the watchdog of serve()", () => {
     }
   });
 
-  it("keeps the cache, the Lease and the calls of other reviews, if a handler or reconcile is ended", async () => {
+  it("keeps the cache, the Lease and the reconciler through a hundred terminations", async function () {
+    this.timeout(600_000);
     const controlPlane = await startControlPlane();
     const cluster = await connectCluster({ kubeconfig: controlPlane.kubeconfig });
     try {
-      const { send, prints } = await startServer({ args: [controlPlane.kubeconfig] });
+      const { send, prints } = await startServer({ args: [controlPlane.kubeconfig], env: FAST });
       const namespace = "default";
       const create = (name: string, data: object) =>
         cluster.create(
@@ -174,19 +184,21 @@ describe("the watchdog of serve()", () => {
       await isFollowed("first");
       const leases = await getLeases();
       expect(leases).to.have.length(1);
-      for (const round of [1, 2, 3]) {
-        const others = () => Array.from({ length: 10 }, () => send("reader", ""));
-        const [before, ended, after] = [others(), send("reader", "regexp", `user-${round}`), others()];
+      for (let round = 1; round <= 100; round++) {
+        const others = () => Array.from({ length: 3 }, () => send("reader", ""));
+        const [before, terminated, after] = [others(), send("reader", "regexp", `user-${round}`), others()];
+        // Some reconcilers are terminated, too, while the watch delivers other changes.
+        if (round % 10 === 0) await create(`stuck-${round}`, { do: "regexp" });
         await isFollowed(`during-${round}`);
-        expect(await ended).to.include(TIMEOUT);
+        expect(await terminated).to.include(TIMEOUT);
         for (const answer of await Promise.all([...before, ...after])) expect(answer).to.include(ALLOWED);
+        if (round % 10 === 0) await cluster.delete("v1/configmaps", `stuck-${round}`, { namespace });
       }
-      await create("stuck", { do: "regexp" });
-      await prints(/"plugin":"reader","namespace":"default".*ended code/);
+      await prints(/"plugin":"reader","object":"default\/stuck-.*blocked the event loop/);
       await isFollowed("last");
       expect(await getLeases()).to.deep.equal(leases);
     } finally {
-      for (const child of children) child.kill("SIGKILL");
+      killAll();
       await cluster.close();
       await controlPlane.stop();
     }
@@ -213,27 +225,51 @@ describe("the watchdog of serve()", () => {
     await prints(/"restored":\["Object.prototype.value"\]/);
   });
 
-  const endings = {
-    callback: /server-process\.ts:\d+.*plugin \\"guilty\\" blocks the process and cannot be ended/,
-    native: /native code has blocked the process for 10 s/,
-    damage: /each review fails, because a plugin has changed a built-in object/,
+  const exits = {
+    "in a timer's callback": { action: "callback", env: FAST },
+    "with async_hooks": { action: "regexp", env: { ...FAST, ASYNC_HOOKS: "1" } },
   };
-  for (const [action, reason] of Object.entries(endings)) {
-    it(`ends the process with the reason, if it cannot be saved: ${action}`, async () => {
-      const { send, exited, prints } = await startServer();
+  for (const [where, { action, env }] of Object.entries(exits)) {
+    it(`logs the same line and exits where termination isn't safe: ${where}`, async () => {
+      const { send, exited, prints } = await startServer({ env });
       await send("guilty", action).catch(() => {});
-      expect(await exited).to.not.include(0);
-      await prints(reason);
+      expect(await exited).to.deep.equal([1, null]);
+      await prints(new RegExp(`"plugin":"guilty","user":"alice".*server-process\\.ts:\\d+.*${BLOCKED}.*process exits`));
     });
   }
 
-  it("does not end a server whose start blocks the process for a long time", async () => {
-    const { send } = await startServer({ env: { SLOW_START: "1" } });
-    expect(await send("innocent", "")).to.include(ALLOWED);
+  it("exits if a plugin has damaged a built-in object that every review needs", async () => {
+    const { send, exited, prints } = await startServer();
+    await send("guilty", "damage").catch(() => {});
+    expect(await exited).to.not.include(0);
+    await prints(/each review fails, because a plugin has changed a built-in object/);
   });
 
-  it("ends nothing at a breakpoint", async () => {
-    const { send, prints, getOutput } = await startServer({ flags: ["--inspect=127.0.0.1:0"] });
+  it("only logs code that blocks outside of a handler", async () => {
+    const { post, send, prints } = await startServer();
+    await post("/slow", {});
+    expect(await send("innocent", "")).to.include(ALLOWED);
+    await prints(/server-process\.ts:\d+.*code outside of a handler is blocking the event loop/);
+  });
+
+  it("warns once at startup if --permission denies the inspector, and survives a stall", async () => {
+    const flags = ["--permission", "--allow-worker", "--allow-fs-read=*", "--allow-fs-write=*"];
+    if (process.allowedNodeEnvironmentFlags.has("--allow-net")) flags.push("--allow-net");
+    const { send, getOutput } = await startServer({ flags });
+    expect(await send("innocent", "compute500")).to.include(ALLOWED);
+    expect(getOutput().match(/--permission denies.*the watchdog is disabled/g)).to.have.length(1);
+  });
+
+  it("warns once if something opens the inspector", async () => {
+    const { send, prints, getOutput } = await startServer();
+    await send("innocent", "inspect");
+    await prints(/inspector is open.*the watchdog is disabled/);
+    expect(await send("innocent", "chunks")).to.include(ALLOWED);
+    expect(getOutput().match(/the watchdog is disabled/g)).to.have.length(1);
+  });
+
+  it("leaves a handler alone at a breakpoint", async () => {
+    const { send, prints, getOutput } = await startServer({ flags: ["--inspect=127.0.0.1:0"], env: FAST });
     const [url] = await prints(/ws:\S+/);
     const socket = new WebSocket(url);
     await once(socket, "open");
@@ -241,19 +277,18 @@ describe("the watchdog of serve()", () => {
     socket.addEventListener("message", ({ data }) => (received += String(data)));
     socket.send('{"id":1,"method":"Debugger.enable"}');
     await waitUntil(() => received.includes('{"id":1,'), { what: "the debugger" });
-    const answer = send("guilty", "debugger");
+    const answer = send("innocent", "debugger");
     await waitUntil(() => received.includes('"Debugger.paused"'), { what: "the breakpoint" });
-    // Longer than each limit of the watchdog.
-    await delay(12_000);
+    await delay(4_000);
     socket.send('{"id":2,"method":"Debugger.resume"}');
     expect(await answer).to.include(ALLOWED);
-    expect(getOutput()).to.not.include("ended");
+    expect(getOutput()).to.not.include(BLOCKED);
     socket.close();
   });
 
   it("names the plugin and its line in PluginTester", async () => {
     const { prints, exited } = startProcess(["--test", "--test-reporter=spec", "stuck-suite.ts"]);
-    await prints(/"team-name" computed for too long.*stuck-suite\.ts:\d+/s);
+    await prints(/team-name\\?" blocked the event loop.*stuck-suite\.ts:\d+/s);
     expect(await exited).to.include(1);
   });
 });

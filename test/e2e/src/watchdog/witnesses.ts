@@ -1,13 +1,13 @@
-/** Ends 200 handlers while other code waits for each kind of event, and prints the code that did not go on. */
-import { createHook } from "node:async_hooks";
+/** Terminates 24 handlers while other code waits for each kind of event, and prints the code that never resumed. */
 import { once } from "node:events";
 import { stat } from "node:fs/promises";
 import { type AddressInfo, connect, createServer } from "node:net";
 import { setImmediate as nextTurn, setTimeout as delay } from "node:timers/promises";
 import { createWebhooks, definePlugin } from "@gatewright/core";
 import { creates } from "@gatewright/testing";
+import { speedUpCpuClock } from "./cpu.ts";
 
-if (process.env["ASYNC_HOOKS"]) createHook({ init() {} }).enable();
+speedUpCpuClock();
 
 const echo = createServer((socket) => socket.pipe(socket)).listen(0, "127.0.0.1");
 await once(echo, "listening");
@@ -60,25 +60,9 @@ for (const [name, step] of Object.entries(witnesses)) {
   })();
 }
 
-/** Starts a review while other code has a chain of ticks and microtasks. Nothing else waits, so the handler starts soon. */
-async function reviewBeside(ticks: number) {
-  const chain = async () => {
-    for (let tick = 0; tick < ticks; tick++) await new Promise((resolve) => process.nextTick(resolve));
-    for (let microtask = 0; microtask < 100; microtask++) await Promise.resolve();
-    running.delete(`a chain of ${ticks} ticks`);
-  };
-  running.add(`a chain of ${ticks} ticks`);
-  const outcome = review("0", `user-${ticks}`);
-  void chain();
-  return outcome;
-}
-
-const outcomes = [];
-for (const ticks of [0, 1, 2, 3, 4, 5, 6, 7]) outcomes.push(await reviewBeside(ticks));
-// All these reviews start before the first one blocks, so none of them waits in the throttle.
-outcomes.push(...(await Promise.all(Array.from({ length: 192 }, (_, index) => review(String(index), "mallory")))));
-const ended = outcomes.filter(({ errors }) => errors[0]?.code === "GW_PLUGIN_TIMEOUT");
+const outcomes = await Promise.all(Array.from({ length: 24 }, (_, index) => review(String(index), `user-${index}`)));
+const terminated = outcomes.filter(({ errors }) => errors[0]?.code === "GW_PLUGIN_TIMEOUT");
 isDone = true;
 for (let tries = 0; running.size > 0 && tries < 100; tries++) await delay(100);
-console.log(`ended ${ended.length}, lost ${[...running].join() || "none"}`);
+console.log(`terminated ${terminated.length}, lost ${[...running].join() || "none"}`);
 process.exit();

@@ -8,7 +8,6 @@ const SYMBOLS = {
   changed: { text: "~", colour: "yellow" },
   denied: { text: "✕", colour: "red" },
   error: { text: "!", colour: "magenta" },
-  running: { text: "…", colour: "yellow" },
 } as const;
 
 /** Formats a review as lines for the terminal: the request, and the findings, changes and log lines of the plugins. */

@@ -20,10 +20,7 @@ export interface PluginRunnerOptions extends Omit<LoadMessage, "type"> {
   readonly env: NodeJS.ProcessEnv;
   /** Port for a debugger. */
   readonly debugPort: number | undefined;
-  /** Called after each review. If the process of the plugins ends during a review, the review has an error. */
   review(review: RecordedReview): void;
-  /** Called before each handler, with the review as `running`. */
-  started(review: RecordedReview): void;
   /** Called if a request of `PluginRunner.review` cannot be reviewed. */
   refused(id: string, message: string): void;
   /** Called if a load takes long, with the plugin or the file that is loading. */
@@ -176,17 +173,9 @@ export class PluginRunner {
       env: this.#options.env,
       stdio: ["ignore", "inherit", "inherit", "ipc"],
     });
-    const running = new Map<string, RecordedReview>();
     child.on("message", (message: FromWorker) => {
       if (message.type === "file") this.#watch(message.path);
-      if (message.type === "started") {
-        running.set(message.review.id, message.review);
-        this.#options.started(message.review);
-      }
-      if (message.type === "review") {
-        running.delete(message.review.id);
-        this.#options.review(message.review);
-      }
+      if (message.type === "review") this.#options.review(message.review);
       if (message.type === "refused") this.#options.refused(message.id, message.message);
     });
     child.once("exit", (code, signal) => {
@@ -195,19 +184,6 @@ export class PluginRunner {
         void this.load();
       }
       this.#workers = this.#workers.filter((worker) => worker.child !== child);
-    });
-    // Unlike `exit`, this event comes after the last message.
-    child.once("close", (code, signal) => {
-      const message = `the process of the plugins ended (${signal ?? `exit code ${code}`})`;
-      for (const review of this.#isClosed ? [] : running.values()) {
-        const findings = review.findings.map(({ plugin }) => ({
-          plugin,
-          kind: "error" as const,
-          message,
-        }));
-        const milliseconds = Date.now() - Date.parse(review.time);
-        this.#options.review({ ...review, result: "error", findings, milliseconds });
-      }
     });
     return {
       child,

@@ -30,11 +30,8 @@ export default definePlugin({
   validate: {
     on: { "v1/pods": ["CREATE"] },
     async handle({ object }, { deny }) {
-      if (object.metadata.generateName === "slow-") await new Promise((done) => setTimeout(done, 3_500));
       while (object.metadata.generateName === "loop-") {}
       if (object.metadata.generateName === "timer-") await new Promise(() => setTimeout(() => { for (;;); }));
-      if (object.metadata.generateName === "old-") await new Promise(() => {});
-      if (object.metadata.generateName === "kill-") process.kill(process.pid, "SIGKILL");
       if (object.spec.hostNetwork) deny(message);
     },
   },
@@ -185,51 +182,23 @@ describe("gatewright dev", () => {
       await answers("version 0");
     });
 
-    it("shows a handler that still runs after 3 s, and then its result", async () => {
-      await createPod(running.cluster, "slow-");
-      await running.prints("✕ CREATE pods default/slow-");
-      expect(running.getOutput())
-        .to.match(/… CREATE pods default\/slow-.*no-host-network: still running after 3 s/)
-        .and.not.include("GW_PLUGIN_TIMEOUT");
-    });
-
-    it("names a plugin with an endless loop, and its line", async () => {
+    it("names a plugin with an infinite loop, and its line", async () => {
       expect(await createPod(running.cluster, "loop-")).to.include("GW_PLUGIN_TIMEOUT");
-      const line = /! CREATE pods default\/loop-.*no-host-network.*computed for too long.*no-host-network\.ts:\d+/s;
-      await waitUntil(() => line.test(running.getOutput()), { what: "the ended review" });
-      await answers("version 0");
-    });
-
-    it("names a plugin that cannot be ended, and starts the plugins again", async () => {
-      const blocked = createPod(running.cluster, "timer-");
-      await running.prints('no-host-network\\" blocks the process and cannot be ended');
-      await running.prints("and the plugins start again");
-      expect(await blocked).to.match(/failed calling webhook|no complete response/);
-      const [, url = "", token] = /(http:\S+)#token=(\w+)/.exec(running.getOutput()) ?? [];
-      const headers = { authorization: `Bearer ${token}` };
-      const { body } = await fetch(`${url}api/events`, { headers });
-      let shown = "";
-      for await (const text of body?.pipeThrough(new TextDecoderStream()) ?? []) {
-        shown += text;
-        if (/"timer-".*the process of the plugins ended/.test(shown)) break;
-      }
-      await answers("version 0");
-    });
-
-    it("ends the reviews of a process together with the process, also after a saved change", async () => {
-      const killed = createPod(running.cluster, "kill-");
-      const ended = /! CREATE pods default\/kill-.*the process of the plugins ended \(SIGKILL\)/;
-      await waitUntil(() => ended.test(running.getOutput()), { what: "the killed review" });
-      await killed;
-      await answers("version 0");
-      const blocked = createPod(running.cluster, "old-");
-      await running.prints("… CREATE pods default/old-");
+      const line = /! CREATE pods default\/loop-.*no-host-network.*was terminated.*no-host-network\.ts:\d+/s;
+      await waitUntil(() => line.test(running.getOutput()), { what: "the terminated review" });
+      // A reload also resets the circuit breaker.
       await save("message.ts", 'export const message = "version 1";');
       await answers("version 1");
-      await running.prints("! CREATE pods default/old-");
-      await blocked;
-      expect(running.getOutput()).to.not.include("… CREATE pods default/kill-");
       await save("message.ts", files["message.ts"]);
+      await answers("version 0");
+    });
+
+    it("names a plugin that can't be terminated, and restarts the plugins", async () => {
+      const blocked = createPod(running.cluster, "timer-");
+      await running.prints("so the process exits");
+      expect(running.getOutput()).to.match(/"plugin":"no-host-network".*no-host-network\.ts:\d+.*the process exits/);
+      await running.prints("and the plugins start again");
+      expect(await blocked).to.match(/failed calling webhook|no complete response/);
       await answers("version 0");
     });
 

@@ -26,9 +26,6 @@ import { PluginRunner } from "./plugin-runner.ts";
 
 const REPLAY_MS = 35_000;
 
-/** Time after which a handler that still runs is shown, in milliseconds. */
-const SLOW_HANDLER_MS = 3_000;
-
 /** Runs `gatewright dev` until Ctrl-C or SIGTERM. */
 export async function runDev(terminal: Terminal, options: DevOptions): Promise<void> {
   const folder = resolve(terminal.cwd, ".gatewright");
@@ -73,8 +70,6 @@ async function start(
   let plugins: readonly string[] = [];
   let loadError: string | undefined;
   let loading: string | undefined;
-  /** Timers of the reviews whose handlers are running. */
-  const running = new Map<string, NodeJS.Timeout>();
   let checking = new AbortController();
   opened.push(() => checking.abort());
   let registered: WebhookConfiguration[] = [];
@@ -133,16 +128,7 @@ async function start(
     // For plugins with a client of their own.
     env: { ...terminal.env, KUBECONFIG: cluster.options.kubeconfig ?? terminal.env["KUBECONFIG"] },
     refused: (id, message) => replays.get(id)?.reject(new Error(message)),
-    started(review) {
-      clearTimeout(running.get(review.id));
-      const message = `still running after ${SLOW_HANDLER_MS / 1_000} s`;
-      const findings = review.findings.map((finding) => ({ ...finding, message }));
-      const slow = { ...review, findings, milliseconds: SLOW_HANDLER_MS };
-      running.set(review.id, setTimeout(show, SLOW_HANDLER_MS, slow).unref());
-    },
     review(review) {
-      clearTimeout(running.get(review.id));
-      running.delete(review.id);
       const replay = replays.get(review.id);
       if (replay !== undefined) replay.resolve(review);
       else show(review);

@@ -57,8 +57,6 @@ export type FromWorker =
   | { readonly type: "failed"; readonly message: string }
   /** Code of this plugin runs before the worker is ready. Undefined after its end. */
   | { readonly type: "loading"; readonly plugin: string | undefined }
-  /** A handler starts. The review has the result `running`. */
-  | { readonly type: "started"; readonly review: RecordedReview }
   | { readonly type: "review"; readonly review: RecordedReview }
   /** A request of the inspector cannot be reviewed. */
   | { readonly type: "refused"; readonly id: string; readonly message: string };
@@ -112,7 +110,6 @@ async function load(message: LoadMessage): Promise<void> {
         ...(aroundClusterCall !== undefined && { aroundClusterCall }),
       },
       (review) => send({ type: "review", review }),
-      (review) => send({ type: "started", review }),
     ),
   );
   onPluginCode(undefined);

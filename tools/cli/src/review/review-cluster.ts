@@ -38,6 +38,7 @@ export async function reviewCluster(terminal: Terminal, config: InspectedConfigF
       namespace,
       showProgress,
       log: createPluginLogger(terminal),
+      watchdog: true,
     });
   });
   const report = { ...found, ...(options.skip && { skippedPlugins: options.skip }) };

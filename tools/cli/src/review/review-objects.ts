@@ -73,6 +73,7 @@ export async function reviewObjects(options: ReviewOptions): Promise<ObjectRevie
     otherNamespaceSelectors,
     cluster: cluster.connection,
     reconcile: false,
+    watchdog: true,
     ...(log && { log }),
   };
   const pipeline = hasWebhooks ? await createPipeline(setup).catch(toCommandError) : undefined;

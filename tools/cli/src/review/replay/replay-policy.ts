@@ -80,6 +80,7 @@ export async function replayPolicy(
           webhooks,
           cluster: cluster.connection,
           reconcile: false,
+          watchdog: true,
           log,
           observer: { aroundHandler },
         }).catch(toCommandError);

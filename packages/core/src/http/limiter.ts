@@ -1,0 +1,167 @@
+/** Decides when reviews and conversions start. See "Overload" in docs/limits.md. */
+import { setImmediate } from "node:timers";
+import { setImmediate as nextTurn, setTimeout as delay } from "node:timers/promises";
+import { BadRequestError } from "../errors.ts";
+
+/** How long requests can keep the event loop busy before new ones have to wait, in milliseconds. */
+const SLICE_MS = 20;
+
+/** Maximum number of queued requests that start in one turn of the event loop. */
+const BATCH_SIZE = 64;
+
+/**
+ * A handler that does its work after an `await` looks cheap when it starts, so too many of them fit into a slice. Once
+ * requests have overrun a slice by `overrunMs`, each one gets a head start over the next for `durationMs`.
+ */
+const PACING = { overrunMs: 200, headStartMs: 1, durationMs: 30_000 };
+
+/** Longest pause after a time slice, in milliseconds. The event loop of a busy application is never idle. */
+const MAX_PAUSE_MS = 100;
+
+/** A request's claim on a limiter. Times are on the clock of `performance.now()`. */
+export interface Reservation {
+  /** Estimated memory, in bytes. A running request can raise it through `Limiter.grow`. */
+  bytes: number;
+  /** The request is rejected if it hasn't started by this time. */
+  readonly startBy: number;
+  /** The reservation expires at this time, because the watchdog can terminate a request before it releases it. */
+  readonly deadline: number;
+}
+
+interface QueuedRequest {
+  readonly reservation: Reservation;
+  start(): void;
+  reject(error: Error): void;
+}
+
+/**
+ * Starts requests in FIFO order while they fit into a memory budget, and pauses between time slices so that the server
+ * keeps accepting connections and handling probes. A request that exceeds the whole budget runs alone.
+ */
+export class Limiter {
+  readonly #budget: number;
+  readonly #preferred: Limiter | undefined;
+  #used = 0;
+  /** The running requests, with the times at which they started. */
+  readonly #running = new Map<Reservation, number>();
+  #queue: QueuedRequest[] = [];
+  #isDraining = false;
+  #sliceEnd = getBusyTime() + SLICE_MS;
+  #nextSlice: NodeJS.Immediate | undefined;
+  #yieldUntil = 0;
+  #paceUntil = 0;
+  /** The end of the latest request's head start, or 0 once a request has finished. */
+  #headStartEnd = 0;
+
+  /**
+   * @param budget - memory for all running requests, in bytes
+   * @param preferred - a limiter whose queued requests get at least as much time as the requests of this one
+   */
+  constructor(budget: number, preferred?: Limiter) {
+    this.#budget = budget;
+    this.#preferred = preferred;
+  }
+
+  /**
+   * Waits until a request may start. Call `release` when it has finished.
+   *
+   * @throws BadRequestError with status 429 if the request can't start by `reservation.startBy`
+   */
+  acquire(reservation: Reservation): Promise<void> {
+    return new Promise((start, reject) => {
+      if (this.#isDraining || !this.#canStart(reservation)) {
+        this.#queue.push({ reservation, start, reject });
+        if (!this.#isDraining) void this.#drain();
+        return;
+      }
+      this.#reserve(reservation);
+      start();
+      // As long as nothing is queued, each turn of the event loop gets a new slice. Short reviews then never pause.
+      this.#nextSlice ??= setImmediate(() => {
+        this.#nextSlice = undefined;
+        if (!this.#isDraining) this.#sliceEnd = getBusyTime() + SLICE_MS;
+      });
+    });
+  }
+
+  /** Adds memory to the reservation of a running request, in bytes. */
+  grow(reservation: Reservation, bytes: number): void {
+    reservation.bytes += bytes;
+    if (this.#running.has(reservation)) this.#used += bytes;
+  }
+
+  release(reservation: Reservation): void {
+    const started = this.#running.get(reservation);
+    if (started === undefined) return;
+    this.#running.delete(reservation);
+    this.#used -= reservation.bytes;
+    const now = performance.now();
+    this.#yieldUntil = now + (now - started);
+    this.#headStartEnd = 0;
+    if (getBusyTime() > this.#sliceEnd + PACING.overrunMs) this.#paceUntil = now + PACING.durationMs;
+  }
+
+  #canStart({ bytes }: Reservation): boolean {
+    if (this.#used > 0 && this.#used + bytes > this.#budget) return false;
+    const now = performance.now();
+    if (this.#preferred !== undefined && this.#preferred.#isDraining && now < this.#yieldUntil) return false;
+    return now >= this.#headStartEnd && getBusyTime() < this.#sliceEnd;
+  }
+
+  #reserve(reservation: Reservation): void {
+    const now = performance.now();
+    this.#running.set(reservation, now);
+    this.#used += reservation.bytes;
+    if (now < this.#paceUntil) this.#headStartEnd = now + PACING.headStartMs;
+  }
+
+  async #drain(): Promise<void> {
+    this.#isDraining = true;
+    while (this.#queue.length > 0) {
+      await waitUntilIdle();
+      setImmediate(() => {
+        this.#dropExpired();
+        this.#sliceEnd = getBusyTime() + SLICE_MS;
+      });
+      do {
+        // Each request has its own callback, so that the watchdog can terminate one without affecting the others.
+        for (const _ of this.#queue.slice(0, BATCH_SIZE)) setImmediate(() => this.#startNext());
+        await nextTurn();
+      } while (this.#queue[0] !== undefined && this.#canStart(this.#queue[0].reservation));
+    }
+    this.#isDraining = false;
+  }
+
+  #startNext(): void {
+    const [next] = this.#queue;
+    if (next === undefined || !this.#canStart(next.reservation)) return;
+    this.#queue.shift();
+    this.#reserve(next.reservation);
+    next.start();
+  }
+
+  #dropExpired(): void {
+    const now = performance.now();
+    for (const reservation of this.#running.keys()) if (now > reservation.deadline) this.release(reservation);
+    const { expired = [], waiting = [] } = Object.groupBy(this.#queue, ({ reservation }) =>
+      now > reservation.startBy ? "expired" : "waiting",
+    );
+    this.#queue = waiting;
+    for (const { reject } of expired) {
+      reject(new BadRequestError(429, "the server is overloaded: the request could not start in time"));
+    }
+  }
+}
+
+/** Waits until the event loop has been idle. One turn isn't enough, because libuv accepts one connection per turn. */
+async function waitUntilIdle(): Promise<void> {
+  const end = performance.now() + MAX_PAUSE_MS;
+  const { idleTime } = performance.nodeTiming;
+  do await delay(1);
+  while (performance.nodeTiming.idleTime === idleTime && performance.now() < end);
+}
+
+/** Returns how long the event loop has been busy so far, in milliseconds. */
+function getBusyTime(): number {
+  return performance.now() - performance.nodeTiming.idleTime;
+}

@@ -1,0 +1,116 @@
+import { setImmediate } from "node:timers";
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { GatewrightError } from "../errors.ts";
+import { limitErrors, type Logger } from "../logger.ts";
+import type { OnTerminated, Sender, TerminatedError, Watchdog, WatchedCall } from "../watchdog-types.ts";
+import { restoreBuiltIns } from "./built-ins.ts";
+import { currentCode } from "./current-plugin.ts";
+
+/** How long the circuit breaker stays open for a sender, in milliseconds. */
+const BREAKER_MS = 60_000;
+
+/** Number of consecutive timeouts after a termination at which a plugin counts as deadlocked. */
+const DEADLOCK_TIMEOUTS = 3;
+
+/** Number of terminations in this process. Each one can also interrupt running calls of other plugins. */
+let terminations = 0;
+
+/** What the sampler needs to know about a call. */
+export interface TerminableCall extends WatchedCall {
+  readonly sender: Sender;
+  /** Opens the circuit breaker, fails the caller and logs `message`. */
+  terminated(error: TerminatedError, message: string): void;
+}
+
+/** Tracks the calls of one plugin or conversion: its circuit breaker, and whether it recovers from a termination. */
+export class PluginWatchdog implements Watchdog {
+  readonly #logError: ReturnType<typeof limitErrors>;
+  /** When the breaker closes again for each sender, on the clock of `performance.now()`. */
+  readonly #openUntil = new Map<string, number>();
+  /** Whether a termination has interrupted a call, and no later call has settled. */
+  #wasInterrupted = false;
+  #consecutiveTimeouts = 0;
+  /** The value of `terminations` during the last call that settled. */
+  #lastSettled = 0;
+
+  constructor(log: Logger) {
+    this.#logError = limitErrors(log);
+  }
+
+  watch(sender: Sender, onTerminated: OnTerminated): TerminableCall {
+    if (this.#isOpen(sender)) {
+      const reason = "the plugin was terminated less than a minute ago, on a request from the same sender";
+      throw new GatewrightError("GW_PLUGIN_TIMEOUT", `rejected by the circuit breaker: ${reason}`);
+    }
+    const terminationsAtStart = terminations;
+    const timedOut = (): void => {
+      if (terminationsAtStart === terminations) this.#consecutiveTimeouts++;
+      // A plugin that was already timing out has another problem, which a restart wouldn't fix.
+      else if (this.#consecutiveTimeouts === 0 && this.#lastSettled < terminations) this.#wasInterrupted = true;
+    };
+    return {
+      sender,
+      timedOut,
+      settled: () => {
+        this.#restoreBuiltIns(sender);
+        // An older call proves nothing, because it may have passed the lock before the termination.
+        if (terminationsAtStart !== terminations) return;
+        this.#lastSettled = terminations;
+        this.#wasInterrupted = false;
+        this.#consecutiveTimeouts = 0;
+      },
+      terminated: (error, message) => {
+        terminations++;
+        timedOut();
+        this.#openUntil.set(toKey(sender), performance.now() + BREAKER_MS);
+        onTerminated(error);
+        // The terminated code may have been called by the logger.
+        setImmediate(this.#logError, { ...sender, code: error.code, cause: error.stack }, message);
+      },
+    };
+  }
+
+  isolate<T>(task: (onTerminated: OnTerminated) => T | PromiseLike<T>, hasOwnTurn = false): Promise<T> {
+    const { promise, resolve, reject } = Promise.withResolvers<T>();
+    const start = () => task(inNextTurn(reject));
+    if (hasOwnTurn) {
+      // An async function that returns our promise subscribes to it in a microtask, which has to run before the task.
+      Promise.resolve().then().then(start).then(resolve, reject);
+      return promise;
+    }
+    currentCode.run(undefined, () => {
+      const result = nextTurn().then(start);
+      result.finally(() => this.#restoreBuiltIns({})).then(inNextTurn(resolve), inNextTurn(reject));
+    });
+    return promise;
+  }
+
+  isDeadlocked(): boolean {
+    return this.#wasInterrupted && this.#consecutiveTimeouts >= DEADLOCK_TIMEOUTS;
+  }
+
+  #isOpen(sender: Sender): boolean {
+    if (this.#openUntil.size === 0) return false;
+    const now = performance.now();
+    for (const [key, until] of this.#openUntil) if (until < now) this.#openUntil.delete(key);
+    return this.#openUntil.has(toKey(sender));
+  }
+
+  #restoreBuiltIns(sender: Sender): void {
+    const restored = restoreBuiltIns();
+    if (restored.length === 0) return;
+    this.#logError(
+      { ...sender, restored: restored.slice(0, 10).map((name) => name.slice(0, 100)) },
+      "reverted prototype pollution; don't assign to keys that come from a request, such as constructor or __proto__",
+    );
+  }
+}
+
+function inNextTurn<T>(settle: (result: T) => void): (result: T) => void {
+  return (result) => void setImmediate(settle, result);
+}
+
+/** Includes the namespace, because one controller sends requests on behalf of all tenants. */
+function toKey({ user, namespace, object }: Sender): string {
+  return JSON.stringify([user, namespace, object]);
+}

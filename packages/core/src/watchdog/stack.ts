@@ -1,0 +1,42 @@
+/** Reads the stack of the code that blocks the event loop. This only works during a sample, on top of that code. */
+
+/** Returns the top of the stack, in lines such as `    at handle (file:///app/team.ts:9:5)`. */
+export function formatStack(): string[] {
+  const lines = String(captureStack(Error.prepareStackTrace)).split("\n");
+  // The sampler's expression separates our own frames from the blocking code.
+  const start = lines.findIndex((line) => /^\s*at <anonymous>:1:/.test(line)) + 1;
+  return lines.slice(start, start + 10);
+}
+
+/**
+ * Returns what the blocking code is doing.
+ * - `loading`: it loads or evaluates a module, which could never be imported again if it were terminated.
+ * - `runtime`: it's inside Node or the logger right now, whose state the whole process shares.
+ */
+export function getActivity(): "loading" | "runtime" | "other" {
+  const all = captureStack((_error, sites) => sites) as NodeJS.CallSite[];
+  const sites = all.slice(all.findIndex((site) => isTopLevel(site) && !site.getFileName()) + 1);
+  const isLoading = sites.some((site) => {
+    const file = site.getFileName() ?? "";
+    // After a top-level await, the module loader is no longer on the stack.
+    return file.startsWith("node:internal/modules/") || (file.startsWith("file:") && isTopLevel(site));
+  });
+  if (isLoading) return "loading";
+  const innermost = sites.map((site) => site.getFileName()).find(Boolean);
+  return /^node:|[\\/](?:pino|sonic-boom)[\\/]/.test(innermost ?? "node:") ? "runtime" : "other";
+}
+
+function isTopLevel(site: NodeJS.CallSite): boolean {
+  return !site.getFunctionName() && site.getEnclosingLineNumber() === 1 && site.getEnclosingColumnNumber() === 1;
+}
+
+/** Source: https://v8.dev/docs/stack-trace-api */
+function captureStack(prepare: typeof Error.prepareStackTrace): unknown {
+  const { prepareStackTrace, stackTraceLimit } = Error;
+  Object.assign(Error, { prepareStackTrace: prepare, stackTraceLimit: Infinity });
+  try {
+    return new Error().stack;
+  } finally {
+    Object.assign(Error, { prepareStackTrace, stackTraceLimit });
+  }
+}

@@ -1,0 +1,20 @@
+function getCpuMs(): number {
+  const { user, system } = realCpuUsage();
+  return (user + system) / 1_000;
+}
+
+const realCpuUsage = process.threadCpuUsage.bind(process);
+
+/** Blocks the event loop for this much CPU time, however long that takes on a busy machine. */
+export function compute(milliseconds: number): void {
+  const end = getCpuMs() + milliseconds;
+  while (getCpuMs() < end) for (let step = 0; step < 100_000; step++);
+}
+
+/** Makes the watchdog see 20 times the real CPU time, so that a termination takes less than a second. */
+export function speedUpCpuClock(): void {
+  process.threadCpuUsage = () => {
+    const { user, system } = realCpuUsage();
+    return { user: 20 * user, system: 20 * system };
+  };
+}

@@ -1,0 +1,72 @@
+import { type ChildProcess, spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdtemp, rm } from "node:fs/promises";
+import { request } from "node:https";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { text } from "node:stream/consumers";
+import { creates } from "@gatewright/testing";
+import { waitUntil } from "@gatewright/testing/control-plane";
+import { expect } from "chai";
+import { after, afterEach, before } from "mocha";
+
+export const ALLOWED = '"allowed":true';
+export const TIMEOUT = "GW_PLUGIN_TIMEOUT";
+export const BLOCKED = "plugin code blocked the event loop";
+export const CONTROLLER = "system:serviceaccount:kube-system:replicaset-controller";
+
+/** Returns functions that start the scripts of this folder. Their processes are killed after each test. */
+export function useProcesses() {
+  let folder: string;
+  const children: ChildProcess[] = [];
+  const killAll = (): void => {
+    for (const child of children.splice(0)) child.kill("SIGKILL");
+  };
+  before(async () => (folder = await mkdtemp(join(tmpdir(), "gatewright-watchdog-"))));
+  after(() => rm(folder, { recursive: true }));
+  afterEach(killAll);
+
+  function startProcess(args: readonly string[], env = {}) {
+    const child = spawn(process.execPath, args, { cwd: import.meta.dirname, env: { ...process.env, ...env } });
+    children.push(child);
+    let output = "";
+    for (const stream of [child.stdout, child.stderr]) {
+      stream.on("data", (chunk: Buffer) => (output += chunk.toString()));
+    }
+    return {
+      child,
+      exited: once(child, "exit"),
+      getOutput: () => output,
+      async prints(pattern: RegExp): Promise<RegExpExecArray> {
+        const isOver = () => pattern.test(output) || child.stdout.closed;
+        await waitUntil(isOver, { what: String(pattern), timeoutMs: 100_000 });
+        expect(output).to.match(pattern);
+        return pattern.exec(output) as RegExpExecArray;
+      },
+    };
+  }
+
+  async function startServer({ flags = [] as string[], args = [] as string[], env = {} } = {}) {
+    const started = startProcess([...flags, "server-process.ts", folder, ...args], env);
+    const [, url] = await started.prints(/"url":"(.*?)"/);
+    const call = async (method: string, path: string, body?: object) => {
+      const headers = { "content-type": "application/json" };
+      const options = { method, headers, rejectUnauthorized: false, agent: false };
+      const [response] = await once(request(url + path, options).end(JSON.stringify(body)), "response");
+      return { status: response.statusCode as number, body: await text(response) };
+    };
+    const post = async (path: string, body: object) => (await call("POST", path, body)).body;
+    const review = (path: string, content: object, username: string, namespace = "shop", isUpdate = false) => {
+      const object = { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "a" }, ...content };
+      const update = isUpdate && { operation: "UPDATE", oldObject: object };
+      const request = { ...creates(object), ...update, namespace, userInfo: { username } };
+      return post(path, { apiVersion: "admission.k8s.io/v1", kind: "AdmissionReview", request });
+    };
+    const send = (webhook: string, action: string, user = "alice", namespace?: string) =>
+      review(`/validate/${webhook}.example.com`, { data: { do: action } }, user, namespace);
+    const probe = async () => Object.values(await call("GET", "/healthz")).join(" ");
+    return { ...started, post, review, send, probe };
+  }
+
+  return { startProcess, startServer, killAll };
+}
