@@ -9,23 +9,23 @@ import { expect } from "chai";
 import { after, afterEach, before, describe, it } from "mocha";
 import { conversionReview, largestReviews, review } from "./large-reviews.ts";
 
-/** The memory limit of the container in the manifests. */
-const MEMORY_LIMIT_MEBIBYTES = 768;
-
 const CONVERT = "/convert/widgets.shop.example.com";
 
 const pathOf = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 
-describe("a server with the heap limit of the manifests", () => {
+/**
+ * Starts a server with the heap that the manifests derive from a memory limit, and checks its peak memory after each
+ * test. The limits are in tools/cli/src/manifests/resources.ts.
+ */
+function useServer(limitMebibytes: number, marginMebibytes: number) {
   let folder: string;
   let server: ChildProcess;
   let port: number;
   const agent = new Agent({ keepAlive: true, rejectUnauthorized: false });
   before("start the server", async () => {
     folder = await mkdtemp(join(tmpdir(), "gatewright-overload-"));
-    const manifests = pathOf("../../../../tools/cli/src/manifests/snapshots/least.yaml");
-    const [limit = ""] = /--max-old-space-size=\d+/.exec(await readFile(manifests, "utf8")) ?? [];
-    // V8 chooses this size in a container with 768 MiB. On a large machine, its young objects take 144 MiB more.
+    const limit = `--max-old-space-size=${Math.floor(0.6 * limitMebibytes)}`;
+    // V8 chooses this size in a container of this size. On a large machine, its young objects take 144 MiB more.
     const semiSpace = "--max-semi-space-size=16";
     server = fork(pathOf("server-process.ts"), [folder], { execArgv: [limit, semiSpace] });
     [port] = await once(server, "message");
@@ -39,7 +39,7 @@ describe("a server with the heap limit of the manifests", () => {
   afterEach("check the memory of the server", async () => {
     const status = await readFile(`/proc/${server.pid}/status`, "utf8");
     const [, kibibytes] = /VmHWM:\s+(\d+) kB/.exec(status) ?? [];
-    expect(Number(kibibytes) / 1024).to.be.below(MEMORY_LIMIT_MEBIBYTES);
+    expect(Number(kibibytes) / 1024).to.be.below(limitMebibytes - marginMebibytes);
   });
 
   /** Sends a review. Returns the status of the answer. */
@@ -52,6 +52,12 @@ describe("a server with the heap limit of the manifests", () => {
     await once(answer, "end");
     return answer.statusCode;
   }
+
+  return { send, agent, getPort: () => port };
+}
+
+describe("a server with the default resources", () => {
+  const { send } = useServer(768, 0);
 
   it("answers the largest reviews of all shapes", async () => {
     for (const [index, [shape, createBody]] of [...largestReviews].entries()) {
@@ -80,6 +86,10 @@ describe("a server with the heap limit of the manifests", () => {
     const sent = Array.from({ length: 200 }, () => send("/validate/slow.gatewright.dev", body));
     expect(new Set(await Promise.all(sent))).to.deep.equal(new Set([200]));
   });
+});
+
+describe("a server with the default resources for conversions", () => {
+  const { send, agent, getPort } = useServer(1_024, 200);
 
   it("answers twelve conversions that are full of 1e308", async () => {
     const body = conversionReview(170, 1_000, "1e308");
@@ -89,6 +99,13 @@ describe("a server with the heap limit of the manifests", () => {
 
   it("answers a conversion of the objects with the most values", async () => {
     expect(await send(CONVERT, conversionReview(2, 786_000, "{}"), "300s")).to.equal(200);
+  });
+
+  it("keeps a margin during four conversions of 19.7 MB with the most values", async () => {
+    const body = conversionReview(2, 1, `"${"a".repeat(7_500_000)}"${",{}".repeat(780_000)}`);
+    // The server closes some connections, because the bodies and responses don't fit into its buffers together.
+    const statuses = await Promise.all([1, 2, 3, 4].map(() => send(CONVERT, body, "300s").catch(() => undefined)));
+    expect(statuses).to.include(200);
   });
 
   it("answers three conversions of 20 MB and a large review at the same time", async () => {
@@ -105,7 +122,7 @@ describe("a server with the heap limit of the manifests", () => {
     const headers = { "content-type": "application/json" };
     const clients = [];
     for (let count = 0; count < 12; count++) {
-      const sent = request({ port, path: `${CONVERT}?timeout=30s`, method: "POST", headers, agent });
+      const sent = request({ port: getPort(), path: `${CONVERT}?timeout=30s`, method: "POST", headers, agent });
       clients.push(sent.on("error", () => {}).end(body));
       // The server can close the connection.
       await once(sent, "response").catch(() => {});
@@ -119,7 +136,7 @@ describe("a server with the heap limit of the manifests", () => {
     const attacker = new Agent({ rejectUnauthorized: false });
     const headers = { "content-type": "application/json" };
     const conversions = Array.from({ length: 70 }, () =>
-      request({ port, path: `${CONVERT}?timeout=30s`, method: "POST", headers, agent: attacker }).end(body),
+      request({ port: getPort(), path: `${CONVERT}?timeout=30s`, method: "POST", headers, agent: attacker }).end(body),
     );
     let converted = 0;
     const answers = conversions.map((sent) =>

@@ -23,7 +23,7 @@ import { egressRules, listProxies } from "./objects/network-policy.ts";
 import { checkDependencies } from "./check-dependencies.ts";
 import { formatOverview } from "./overview.ts";
 import { getAccess } from "./permissions.ts";
-import { MEASURED_RESOURCES } from "./resources.ts";
+import { CONVERSION_RESOURCES, MEASURED_RESOURCES } from "./resources.ts";
 import {
   checkInstallation,
   checkPluginFiles,
@@ -203,7 +203,7 @@ export async function createInstallation(
   return {
     ...deployment,
     image,
-    resources: deployment.resources ?? MEASURED_RESOURCES,
+    resources: deployment.resources ?? (description.conversions.length > 0 ? CONVERSION_RESOURCES : MEASURED_RESOURCES),
     serviceMonitor: labelled(deployment.serviceMonitor),
     prometheusRule: labelled(deployment.prometheusRule),
     grafanaDashboard: labelled(deployment.grafanaDashboard, DASHBOARD_LABELS),

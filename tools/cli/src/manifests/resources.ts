@@ -13,6 +13,9 @@ export const MEASURED_RESOURCES: Resources = {
   limits: { memory: "768Mi" },
 };
 
+/** The same with conversion webhooks. The largest ConversionReviews take about 750 MiB, and caches need room, too. */
+export const CONVERSION_RESOURCES: Resources = { ...MEASURED_RESOURCES, limits: { memory: "1Gi" } };
+
 /**
  * Returns the size of Node's heap in MiB, which is 60 % of the container's memory limit. Returns undefined without a
  * memory limit.
