@@ -1,6 +1,6 @@
 /**
- * A Gatewright server as a user runs it, with run-as-nonroot. EXTRA is a number of plugins whose rules match no Pod, or
- * `inspector`.
+ * A Gatewright server as a user runs it, with run-as-nonroot. EXTRA is a number of plugins whose rules match no Pod,
+ * `inspector` or `no-watchdog`.
  * Usage: node gatewright-server.ts CERT KEY PORT EXTRA
  */
 import { createServer, definePlugin, type ServerOptions } from "@gatewright/core";
@@ -9,7 +9,7 @@ import runAsNonRoot from "@gatewright/plugin-run-as-nonroot";
 const [certFile, keyFile, port, extra] = process.argv.slice(2) as [string, string, string, string];
 
 const hasInspector = extra === "inspector";
-const idlePlugins = Array.from({ length: hasInspector ? 0 : Number(extra) }, (_, index) =>
+const idlePlugins = Array.from({ length: Number(extra) || 0 }, (_, index) =>
   definePlugin({
     name: `idle-${index}`,
     mutate: {
@@ -24,7 +24,7 @@ const idlePlugins = Array.from({ length: hasInspector ? 0 : Number(extra) }, (_,
 const options: ServerOptions = {
   host: "127.0.0.1",
   port: Number(port),
-  watchdog: true,
+  watchdog: extra !== "no-watchdog",
   tls: { files: { cert: certFile, key: keyFile } },
   webhooks: { "pods.gatewright.dev": { plugins: [runAsNonRoot(), ...idlePlugins] } },
 };

@@ -22,12 +22,13 @@ export function listVariants(checkout: OtherCheckout | undefined, isQuick: boole
       ? []
       : [{ name: `run-as-nonroot at ${checkout.name}`, script: checkout.serverScript, extra: "0", beside: [bare] }];
   const script = "gatewright-server.ts";
-  const ours = { name: "run-as-nonroot", script, extra: "0", beside: [bare, ...others] };
+  const unwatched = { name: "without the watchdog", script, extra: "no-watchdog", beside: [bare] };
+  const ours = { name: "run-as-nonroot", script, extra: "0", beside: [bare, unwatched, ...others] };
   const features = [
     { name: "and 100 idle plugins", script, extra: "100", beside: [ours] },
     { name: "and the inspector", script, extra: "inspector", beside: [ours] },
   ];
-  return [bare, ours, ...(isQuick ? [] : features), ...others];
+  return [bare, ours, unwatched, ...(isQuick ? [] : features), ...others];
 }
 
 /** The number of rounds, and the seconds of load in each round. */

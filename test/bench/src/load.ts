@@ -6,18 +6,18 @@ import { pinned } from "./server-process.ts";
 /** The duration of a load, or its number of reviews. */
 export type Length = { seconds: number } | { reviews: number };
 
-export type Load = { url: string; body: string } & Length;
+export type Load = { url: string; body: string; connections?: number } & Length;
 
 const run = promisify(execFile);
 
 /**
- * Sends load to one server from another core, over 16 connections that stay open. Returns the number of answers.
+ * Sends load to one server from another core, over keep-alive connections (16 by default). Returns the number of answers.
  *
  * @throws Error if an answer is not 2xx
  */
-export async function sendLoad({ url, body, ...length }: Load): Promise<number> {
+export async function sendLoad({ url, body, connections = 16, ...length }: Load): Promise<number> {
   const cli = createRequire(import.meta.url).resolve("autocannon/autocannon.js");
-  const args = [cli, "-j", "-n", "-c", "16", "-m", "POST"];
+  const args = [cli, "-j", "-n", "-c", String(connections), "-m", "POST"];
   args.push(...("seconds" in length ? ["-d", String(length.seconds)] : ["-a", String(length.reviews)]));
   args.push("-H", "content-type=application/json", "-b", body);
   const [command, ...rest] = pinned("load", process.execPath, [...args, url]) as [string];

@@ -13,6 +13,8 @@ import { benchOverload } from "./stress/overload.ts";
 import { cores } from "./server-process.ts";
 import { soak } from "./stress/soak.ts";
 import { benchStart } from "./start.ts";
+import { benchWaitingPlugin } from "./stress/waiting-plugin.ts";
+import { countPromises } from "./promises.ts";
 
 const help = `npm run bench -- [--against COMMIT] [--rounds N] [--seconds N] [--quick] [--no-api-server] [--out FILE]
 
@@ -27,7 +29,7 @@ Runs our server and a bare one on the same core, with load from another core, an
 
 npm run bench -- --soak [--reviews N]
 
-Sends N reviews (default 1000000) to one server, while certificates are renewed, handlers are ended and the API server
+Sends N reviews (default 1000000) to one server, while certificates are renewed, handlers are terminated and the API server
 restarts. Fails if memory or open handles grow, or if a cache or a Lease stops.`;
 
 const { values } = parseArgs({
@@ -62,6 +64,8 @@ async function bench(rounds: number, seconds: number): Promise<void> {
     const sections = [
       await benchStart(other, certificate, rounds * 2, log),
       await benchDirect(variants, certificate, { rounds, seconds }, log),
+      await benchWaitingPlugin(certificate, { rounds, seconds }, log),
+      await countPromises(certificate),
       await benchExampleServer(other, folder, Math.ceil(rounds / 3), log),
     ];
     if (!values.quick) sections.push(await benchOverload(certificate, log));

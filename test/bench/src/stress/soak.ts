@@ -131,7 +131,7 @@ async function renewCertificate(server: Soak): Promise<void> {
 async function endHandler(server: Soak, round: number): Promise<void> {
   const stuck = JSON.parse(REVIEW);
   stuck.request.name = STUCK_PODS[round % STUCK_PODS.length];
-  stuck.request.userInfo.username = `mallory-${round % 3}`;
+  stuck.request.userInfo.username = `mallory-${round}`;
   const { status, body } = await post(server, "stuck", JSON.stringify(stuck));
   if (status !== 500 || !body.includes("GW_PLUGIN_TIMEOUT")) {
     throw new Error(`round ${round}: the handler for ${stuck.request.name} was not ended: ${status} ${body}`);

@@ -1,0 +1,45 @@
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { Agent, request } from "node:https";
+import { promiseHooks } from "node:v8";
+import { createServer } from "@gatewright/core";
+import runAsNonRoot from "@gatewright/plugin-run-as-nonroot";
+import type { Certificate } from "./certificate.ts";
+import { PATH, review } from "./reviews.ts";
+import { median } from "./statistics.ts";
+
+/** Counts the promises that one review creates. Unlike timings, this has no noise. Returns a Markdown table. */
+export async function countPromises({ certFile, keyFile }: Certificate): Promise<string> {
+  const rows = [];
+  for (const watchdog of [true, false]) {
+    const server = await createServer({
+      host: "127.0.0.1",
+      port: 0,
+      watchdog,
+      shutdown: { gracePeriodSeconds: 0 },
+      tls: { files: { cert: certFile, key: keyFile } },
+      webhooks: { "pods.gatewright.dev": { plugins: [runAsNonRoot()] } },
+    });
+    const agent = new Agent({ keepAlive: true, ca: readFileSync(certFile) });
+    const counts: number[] = [];
+    for (let round = 0; round < 101; round++) {
+      const sent = request(server.url + PATH, {
+        method: "POST",
+        headers: { "content-type": "application/json" },
+        agent,
+      });
+      const responded = once(sent.end(review(4)), "response");
+      let count = 0;
+      const stop = promiseHooks.onInit(() => count++) as () => void;
+      sent.once("response", stop);
+      const [response] = await responded;
+      await once(response.resume(), "end");
+      // Our own `await` creates one.
+      counts.push(count - 1);
+    }
+    agent.destroy();
+    await server.close();
+    rows.push(`| run-as-nonroot${watchdog ? "" : " without the watchdog"} | ${median(counts)} |`);
+  }
+  return ["### Promises per review", "", "| server | promises |", "|---|---|", ...rows, ""].join("\n");
+}

@@ -1,0 +1,38 @@
+/**
+ * A server that awaits a service for 20 ms in each review. KIND is `gatewright`, or `koa` for a plain Koa application.
+ * Usage: node waiting-server.ts CERT KEY PORT KIND
+ */
+import { readFileSync } from "node:fs";
+import { createServer as createHttpsServer } from "node:https";
+import { json } from "node:stream/consumers";
+import { setTimeout as delay } from "node:timers/promises";
+import { createServer, definePlugin } from "@gatewright/core";
+import Koa from "koa";
+
+const [cert, key, port, kind] = process.argv.slice(2) as [string, string, string, string];
+
+if (kind === "koa") {
+  const app = new Koa().use(async (ctx) => {
+    const { apiVersion, request } = (await json(ctx.req)) as { apiVersion: string; request: { uid: string } };
+    await delay(20);
+    ctx.body = { apiVersion, kind: "AdmissionReview", response: { uid: request.uid, allowed: true } };
+  });
+  // The load generator resets its connections at the end of a round.
+  app.silent = true;
+  const handle = app.callback();
+  createHttpsServer({ cert: readFileSync(cert), key: readFileSync(key) }, (req, res) => void handle(req, res)).listen(
+    Number(port),
+    "127.0.0.1",
+    () => console.log("listening"),
+  );
+} else {
+  const waits = definePlugin({ name: "waits", validate: { on: { "v1/pods": ["CREATE"] }, handle: () => delay(20) } });
+  await createServer({
+    host: "127.0.0.1",
+    port: Number(port),
+    watchdog: true,
+    tls: { files: { cert, key } },
+    webhooks: { "pods.gatewright.dev": { plugins: [waits()] } },
+  });
+  console.log("listening");
+}
