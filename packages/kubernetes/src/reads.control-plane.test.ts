@@ -1,3 +1,4 @@
+import { setTimeout as delay } from "node:timers/promises";
 import {
   type ClusterConnection,
   type DeepReadonly,
@@ -26,7 +27,7 @@ describe("the options of reads, with a real API server", () => {
   before(async () => {
     plane = await useControlPlane(import.meta.filename, {
       controllerManager: false,
-      users: { nobody: [], getter: [] },
+      users: { nobody: [], getter: [], lister: [] },
     });
   });
   afterEach(async () => {
@@ -203,5 +204,35 @@ describe("the options of reads, with a real API server", () => {
     expect(await get()).to.equal("login");
     await plane.request(`${path}/login`, { method: "PUT", body: { metadata: { name: "login" } } });
     expect(await get()).to.equal(undefined);
+  });
+
+  it("is not ready until RBAC allows watch as well as list, even if the resource is optional", async () => {
+    const resource = "example.com/v1/watchables";
+    const grant = async (verb: string) => {
+      const metadata = { name: `lister-${verb}` };
+      const rules = [{ apiGroups: ["example.com"], resources: ["watchables"], verbs: [verb] }];
+      await create(`/apis/${RBAC}/v1/clusterroles`, { metadata, rules });
+      await create(`/apis/${RBAC}/v1/clusterrolebindings`, {
+        metadata,
+        roleRef: { apiGroup: RBAC, kind: "ClusterRole", name: metadata.name },
+        subjects: [{ kind: "User", name: "lister" }],
+      });
+    };
+    await define("watchables", "Watchable");
+    await grant("list");
+    const required = await start(resource, {}, { user: "lister" });
+    const optional = await start(resource, { optional: true }, { user: "lister" });
+    await waitUntil(async () => Array.isArray(await required.list()), { what: "the list permission" });
+
+    // An optional resource gets a grace period of 8 s at startup, so observe for longer than that.
+    for (const until = performance.now() + 10_000; performance.now() < until; await delay(50)) {
+      for (const { pipeline } of [required, optional]) {
+        expect(await pipeline.unready()).to.deep.equal([`reader (cannot watch ${resource})`]);
+      }
+    }
+
+    await grant("watch");
+    await required.untilReady();
+    await optional.untilReady();
   });
 });

@@ -21,7 +21,7 @@ export interface Reflector {
   readonly synced: Promise<void>;
   /** Returns whether the store is up to date, except for events that are still on their way. */
   isCurrent(): boolean;
-  /** Returns whether the store has been out of date for more than 8 s. */
+  /** Returns whether no watch has started yet, or the last one ended more than 10 s ago. */
   isStale(): boolean;
   /** Returns false if the store is stale. An optional resource counts only at the start, and for a missing right. */
   isReady(): boolean;
@@ -78,18 +78,17 @@ export function startReflector(options: ReflectorOptions): Reflector {
   /** The error of the last list; undefined after a successful one. */
   let listError: unknown;
   /** The errors since the last success. `backoff` is the exponent of the next delay. */
-  let failures = { count: 0, backoff: 0, hasBrokenWatch: false };
+  let failures = { count: 0, backoff: 0, hasBrokenWatch: false, isForbidden: false };
 
-  const markSynced = (objects: readonly KubernetesObject[], validAt: number): void => {
+  const markSynced = (objects: readonly KubernetesObject[]): void => {
     store.replace(objects);
     synced = true;
     first.resolve();
-    freshness.confirm(validAt);
   };
 
   const markHealthy = (): void => {
     if (failures.count > 0) log.info({ resource, failures: failures.count }, "watching the resource again");
-    failures = { count: 0, backoff: 0, hasBrokenWatch: false };
+    failures = { count: 0, backoff: 0, hasBrokenWatch: false, isForbidden: false };
   };
 
   const list = async (): Promise<string> => {
@@ -103,7 +102,8 @@ export function startReflector(options: ReflectorOptions): Reflector {
     });
     if (!installed) log.info({ resource }, "the cluster now has the optional resource");
     installed = true;
-    markSynced(items, listedAt);
+    markSynced(items);
+    freshness.recordList(listedAt);
     lists++;
     return resourceVersion;
   };
@@ -178,7 +178,8 @@ export function startReflector(options: ReflectorOptions): Reflector {
     // After a 410, a new list can start without a long delay, unless the last list was a moment ago and did not help.
     if (status === 410 && clock.now() - listedAt >= HEALTHY_WATCH_MS) failures.backoff = 0;
     freshness.endWatch();
-    const firstLevel = status === 403 ? "error" : "warn";
+    failures.isForbidden = status === 403;
+    const firstLevel = failures.isForbidden ? "error" : "warn";
     log[failures.count++ === 0 ? firstLevel : "debug"]({ resource, err: error }, "cannot watch the resource; retrying");
     const wait = Math.min(MAX_BACKOFF_MS, BACKOFF_MS * 2 ** failures.backoff++) * (1 + clock.random());
     return Math.max(wait, Math.min(retryAfterSeconds * 1000, LIST_MS));
@@ -203,8 +204,9 @@ export function startReflector(options: ReflectorOptions): Reflector {
     if (installed) log.info({ resource }, "the cluster does not have the optional resource; plugins see no objects");
     installed = false;
     version = undefined;
-    failures = { count: 0, backoff: 0, hasBrokenWatch: false };
-    markSynced([], clock.now() + INSTALL_CHECK_MS);
+    failures = { count: 0, backoff: 0, hasBrokenWatch: false, isForbidden: false };
+    markSynced([]);
+    freshness.confirm(clock.now() + INSTALL_CHECK_MS);
     await clock.delay(INSTALL_CHECK_MS, stopping.signal);
   };
 
@@ -221,11 +223,11 @@ export function startReflector(options: ReflectorOptions): Reflector {
 
   const isReady = (): boolean => {
     if (!freshness.isStale()) return true;
-    if (!options.optional) return false;
+    if (!options.optional || failures.isForbidden) return false;
     const { status } = (listError ?? {}) as Partial<ClusterError>;
     // The first list can wait half a minute for a conversion webhook. After a 404, the discovery has yet to answer.
     if (listError === undefined || status === 404) return clock.now() > startedAt + STALE_AFTER_MS;
-    return status !== 403;
+    return true;
   };
 
   const running = run();

@@ -1,0 +1,115 @@
+import { expect } from "chai";
+import { describe, it } from "mocha";
+import { MINUTE, SECOND, watchedSource } from "../../test/reflector-fixture.ts";
+import { expired, type ScriptedCluster, unreachable } from "../../test/scripted-cluster.ts";
+import { ClusterError } from "../errors.ts";
+
+type Parts = Parameters<Parameters<typeof watchedSource>[0]>[0];
+
+const failure = (status: number) => new ClusterError("the watch failed", { status, reason: "" });
+
+/** Advances the clock in steps of 100 ms, and returns the distinct values of `isReady()` in order of appearance. */
+async function observe({ clock, reflector }: Parts, milliseconds: number, beforeStep = () => {}): Promise<boolean[]> {
+  const seen = new Set<boolean>();
+  for (let elapsed = 0; elapsed < milliseconds; elapsed += 100) {
+    beforeStep();
+    await clock.advance(100);
+    seen.add(reflector.isReady());
+  }
+  return [...seen];
+}
+
+describe("the readiness of a reflector whose lists succeed", () => {
+  for (const optional of [false, true]) {
+    const resource = optional ? "an optional resource" : "a required resource";
+
+    it(`is never ready while watching ${resource} is forbidden`, () =>
+      watchedSource(
+        async (parts) => {
+          expect(await observe(parts, MINUTE)).to.deep.equal([false]);
+          parts.cluster.opened = "ok";
+          expect(await observe(parts, 11 * SECOND)).to.include(true);
+        },
+        (cluster) => (cluster.opened = failure(403)),
+        optional,
+      ));
+
+    it(`becomes unready after the permission to watch ${resource} is revoked`, () =>
+      watchedSource(
+        async (parts) => {
+          await parts.clock.advance(MINUTE);
+          parts.cluster.opened = failure(403);
+          parts.cluster.newest().end();
+          expect(await observe(parts, 10 * SECOND)).to.deep.equal([true]);
+          expect(await observe(parts, MINUTE)).to.deep.equal([false]);
+        },
+        undefined,
+        optional,
+      ));
+  }
+
+  const brokenWatches: Record<string, (cluster: ScriptedCluster) => void> = {
+    "is rejected with 405": (cluster) => {
+      cluster.opened = failure(405);
+      cluster.newest().end();
+    },
+    "gets no response": (cluster) => {
+      cluster.opened = "hang";
+      cluster.newest().end();
+    },
+    "ends immediately": (cluster) => cluster.newest().end(),
+    "fails with 410 as its first event": (cluster) => cluster.newest().fail(expired()),
+  };
+  for (const [what, breakWatch] of Object.entries(brokenWatches)) {
+    it(`becomes unready if every watch ${what}`, () =>
+      watchedSource(async (parts) => {
+        await observe(parts, 11 * SECOND, () => breakWatch(parts.cluster));
+        expect(await observe(parts, MINUTE, () => breakWatch(parts.cluster))).to.deep.equal([false]);
+      }));
+
+    it(`stays ready if every watch of an optional resource ${what}`, () =>
+      watchedSource(
+        async (parts) => {
+          expect(await observe(parts, MINUTE, () => breakWatch(parts.cluster))).to.deep.equal([true]);
+        },
+        undefined,
+        true,
+      ));
+  }
+
+  const interruptions: Record<string, (cluster: ScriptedCluster) => void> = {
+    "times out": (cluster) => cluster.newest().end(),
+    "expires with 410": (cluster) => cluster.newest().fail(expired()),
+    "is silent": () => {},
+  };
+  for (const [what, interrupt] of Object.entries(interruptions)) {
+    it(`stays ready and current if a healthy watch ${what}`, () =>
+      watchedSource(async (parts) => {
+        const expectCurrent = () => expect(parts.reflector.isCurrent()).to.equal(true);
+        for (let round = 0; round < 3; round++) {
+          expect(await observe(parts, MINUTE, expectCurrent)).to.deep.equal([true]);
+          interrupt(parts.cluster);
+        }
+      }));
+  }
+
+  it("stays ready while the API server restarts within 5 s", () =>
+    watchedSource(async (parts) => {
+      const { cluster, clock } = parts;
+      await clock.advance(MINUTE);
+      const { listed, revision } = cluster;
+      cluster.listed = cluster.revision = unreachable();
+      cluster.newest().fail(unreachable());
+      expect(await observe(parts, 5 * SECOND)).to.deep.equal([true]);
+      Object.assign(cluster, { listed, revision });
+      expect(await observe(parts, MINUTE)).to.deep.equal([true]);
+    }));
+
+  it("is current but not ready between the first list and the start of the watch", () =>
+    watchedSource(
+      async ({ reflector }) => {
+        expect([reflector.isCurrent(), reflector.isReady()]).to.deep.equal([true, false]);
+      },
+      (cluster) => (cluster.opened = "hang"),
+    ));
+});
