@@ -17,6 +17,7 @@ import { type ControlPlane, startControlPlane, waitUntil } from "@gatewright/tes
 import { makeCertificate } from "../certificate.ts";
 import { review } from "../reviews.ts";
 import type { Addresses, Usage } from "./soak-server.ts";
+import { sustainedGrowth } from "./sustained-growth.ts";
 
 const ROUNDS = 20;
 const CLIENTS = 16;
@@ -101,15 +102,12 @@ async function runRounds(server: Soak, reviews: number): Promise<Usage[]> {
   return usages;
 }
 
-/** Compares the lowest values of the second and the last quarter. In the first quarter, V8 still compiles code. */
 function expectNoGrowth(usages: readonly Usage[]): void {
-  const quarter = ROUNDS / 4;
   const grown: string[] = [];
   console.log();
   for (const key of Object.keys(TOLERANCE) as (keyof Usage)[]) {
-    const values = usages.map((usage) => usage[key]);
-    const growth = Math.min(...values.slice(-quarter)) - Math.min(...values.slice(quarter, 2 * quarter));
-    console.log(`Growth of ${key}: ${growth.toFixed(1)} (limit: ${TOLERANCE[key]})`);
+    const growth = sustainedGrowth(usages.map((usage) => usage[key]));
+    console.log(`Sustained growth of ${key}: ${growth.toFixed(1)} (limit: ${TOLERANCE[key]})`);
     if (growth > TOLERANCE[key]) grown.push(key);
   }
   if (grown.length > 0) throw new Error(`the server leaks: ${grown.join(", ")}`);
