@@ -22,7 +22,7 @@ const MIN_BYTES = 2 ** 20;
  */
 export function parseQuantity(quantity: unknown): number | undefined {
   const [, number, suffix = ""] =
-    /^([-+]?(?:\d+\.?\d*|\.\d+))([eE][-+]?\d+|[numk]|[MGTPE]|[KMGTPE]i)?$/.exec(String(quantity)) ?? [];
+    /^([-+]?(?:\d+(?:\.\d*)?|\.\d+))([eE][-+]?\d+|[numk]|[MGTPE]|[KMGTPE]i)?$/.exec(String(quantity)) ?? [];
   if (number === undefined) return undefined;
   if (suffix.endsWith("i")) return Number(number) * 1024 ** ("KMGTPE".indexOf(suffix[0] ?? "") + 1);
   return Number(number + (DECIMAL_SUFFIXES[suffix] ?? suffix));
@@ -71,7 +71,7 @@ const BINARY = ["", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"];
  * @internal
  */
 export function toQuantity(value: unknown): unknown {
-  const pattern = /^\+?(\d+\.?\d*|\.\d+)([num]|k|Ki|[MGTPE]i?)?$/;
+  const pattern = /^\+?(\d+(?:\.\d*)?|\.\d+)([num]|k|Ki|[MGTPE]i?)?$/;
   const [, number, suffix = ""] = pattern.exec(String(value)) ?? [];
   if (number === undefined) return value;
   const [suffixes, base] = suffix.endsWith("i") ? [BINARY, 1024] : [DECIMAL, 1000];
