@@ -37,7 +37,7 @@ export function findSnippets(file: string, markdown: string): Snippet[] {
   const snippets: Snippet[] = [];
   let open: (Snippet & { fence: string; lines: string[] }) | undefined;
   for (const [index, text] of markdown.split(/\r?\n/).entries()) {
-    const [, indent = "", fence = "", info = ""] = /^(\s*)(`{3,}|~{3,})(.*)$/.exec(text) ?? [];
+    const [, indent = "", fence = "", info = ""] = /^(\s*)(`{3,}|~{3,})(.*)/.exec(text) ?? [];
     if (open === undefined) {
       // Text with backticks after the fence is inline code.
       if (fence === "" || info.includes("`")) continue;

@@ -40,7 +40,7 @@ export function findSignerMistake(signer: Signer): string | undefined {
   if (!/^https?:\/\/[^\s*\\]+$/.test(issuer) || issuer === `${GITHUB_ISSUER}/`) {
     return `issuer must be the exact URL, such as ${GITHUB_ISSUER}`;
   }
-  const workflow = /^https:\/\/github\.com\/([^@]*\*[^@]*(@.+)?|[^@]+\/\.github\/workflows\/[^@]+@.+)$/;
+  const workflow = /^https:\/\/github\.com\/([^@*]*\*[^@]*(@.+)?|[^@]+\/\.github\/workflows\/[^@]+@.+)$/;
   const hasShortRef = /^[^@]*@(?!refs\/|[a-f\d]{40}$)[^*]*$/.test(identity);
   if (issuer === GITHUB_ISSUER && (!workflow.test(identity) || hasShortRef)) {
     return "identity must be a workflow, such as https://github.com/example/shop/.github/workflows/release.yml@refs/heads/main";

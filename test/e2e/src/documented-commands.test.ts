@@ -63,7 +63,7 @@ function toLocal(command: string): string {
     .replaceAll(/npx gatewright|node packages\/cli\/dist\/main\.js/g, "gatewright")
     .replace("doctor -c gatewright.config.ts", "doctor -c gatewright.yaml")
     .replace(/^(?:\w+=\S* )+(?=npm run dev)/, "")
-    .replace(/npm create gatewright\S*(.*?)(?: --(?= )|$)/, "create-gatewright$1")
+    .replace(/npm create gatewright\S*((?: .*?)??)(?: --(?= )|$)/, "create-gatewright$1")
     .replace(/npx --no -- (@gatewright\/[\w-]+)/, (_, name: string) =>
       Object.keys(readJson(`test/e2e/node_modules/${name}/package.json`).bin).join(),
     );
@@ -76,7 +76,7 @@ function toSignature(command: string): string {
 }
 
 const journey = read("test/e2e/src/cluster/journey.ts")
-  .match(/(?<=run\(["`]|^ +|^ +timeout .*)gatewright [^"`\n]+/gm)
+  .match(/(?<=run\(["`]|^ +(?:timeout .*)?)gatewright [^"`\n]+/gm)
   ?.map(toSignature);
 
 describe("the commands in Markdown files", () => {

@@ -143,7 +143,7 @@ async function scrapeFullServer(): Promise<Map<string, string>> {
   });
   try {
     const response = await fetch(`http://127.0.0.1:${server.metricsPort}/metrics`);
-    const lines = (await response.text()).matchAll(/^# HELP (\S+)(.*)$/gm);
+    const lines = (await response.text()).matchAll(/^# HELP (\S+)(.*)/gm);
     return new Map([...lines].map(([, name = "", help = ""]) => [name, help]));
   } finally {
     await server.close();

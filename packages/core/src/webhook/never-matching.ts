@@ -146,12 +146,12 @@ const FIELD_VALUES: Readonly<Record<string, readonly [values: RegExp, example: s
   "resource.resource": [/^[^A-Z/*]+$/, "pods"],
   "resource.group": [/^(?!core$)[^A-Z/*]*$/, "apps"],
   "kind.group": [/^(?!core$)[^A-Z/*]*$/, "apps"],
-  "kind.kind": [/^[^/*]*[A-Z][^/*]*$/, "Pod"],
+  "kind.kind": [/^[^A-Z/*]*[A-Z][^/*]*$/, "Pod"],
   "userInfo.username": [/^[^*]*$/, "alice"],
 };
 
 const COMPARISON =
-  /(?<![\w."'])request\.([\w.]+)\s*(?:[=!]=\s*("[^"]*"|'[^']*')(?!\s*[+.])|in\s*\[((?:\s*(?:"[^"]*"|'[^']*')\s*,?)*)\s*\])/g;
+  /(?<![\w."'])request\.([\w.]+)\s*(?:[=!]=\s*("[^"]*"|'[^']*')(?!\s*[+.])|in\s*\[\s*((?:(?:"[^"]*"|'[^']*')\s*(?:,\s*)?)*)\])/g;
 
 /** Finds comparisons with values that no request has. The server does not evaluate CEL, so it finds no other mistakes. */
 function* findConditionMistakes(expression: string): Generator<string> {

@@ -109,7 +109,7 @@ export async function loadFileWebhooks(
     if (!(error instanceof ConfigurationError)) throw error;
     const { stringify } = await import("yaml");
     for (const [index, issue] of error.issues.entries()) {
-      const [, entry = "", inEntry = ""] = /^(.*?\/plugins\/\d+)(.*)$/s.exec(issue.pointer) ?? [];
+      const [, entry = "", inEntry = ""] = /^(.*?\/plugins\/\d+)(.*)/s.exec(issue.pointer) ?? [];
       // This entry was already reported.
       if (entry !== "" && !schemas.has(entry)) continue;
       // Only the last of several issues at one place gets the example.

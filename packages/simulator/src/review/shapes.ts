@@ -38,7 +38,7 @@ export function getShapes(type: string): ReadonlyMap<string, Shape> | undefined 
 }
 
 function parseShape(text: string): Shape {
-  const [, prefix = "", type = "", tags = ""] = /^(\W*)([^,]+)(.*)$/.exec(text) ?? [];
+  const [, prefix = "", type = "", tags = ""] = /^(\W*)([^,]+)(.*)/.exec(text) ?? [];
   const form = FORMS[prefix] ?? "value";
   const zero = form === "value" ? getZero(type) : null;
   return { type, form, isRequired: tags.includes("required"), empty: tags.includes("always") ? zero : undefined };

@@ -84,7 +84,7 @@ const readingSecret = (field: string, add: (name: string) => Fields): Equivalent
   reason: "A Pod can read a Secret through env, envFrom, a volume and a projected volume.",
 });
 
-const REGISTRY = /^[^/]+\.[^/:]+(?=\/)/;
+const REGISTRY = /^[^/]+\.[^/:.]*[^/:](?=\/)/;
 const DOMAIN = /[^.]+(?=\.[^.]+$)/;
 const hasNoTag = (image = "") => /^[^:@]+$/.test(image);
 const otherHost = (host = "") => (host.startsWith("*.") ? "*.unrelated.test" : "unrelated.test");

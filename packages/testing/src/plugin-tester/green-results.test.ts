@@ -53,7 +53,7 @@ describe("PluginTester with a plugin that allows only emptyDir", () => {
       suite,
     );
     expect(failures).to.equal("");
-    for (const text of [bypass, missing]) expect(text).to.match(/^tried .*\d+ × CREATE pods/);
+    for (const text of [bypass, missing]) expect(text).to.match(/^tried .*\d × CREATE pods/);
   });
 });
 

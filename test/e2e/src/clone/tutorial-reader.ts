@@ -55,7 +55,7 @@ export function createReader(root: string): Reader {
     const isReleased = commands.startsWith("npm create");
     const cwd = isReleased ? root : join(root, "clone");
     mkdirSync(cwd, { recursive: true });
-    return sh(commands.replace(/^npm (?:run create|create \S+)(.*?) -- /, `${script}$1 `), cwd);
+    return sh(commands.replace(/^npm (?:run create|create \S+)((?: .*?)??) -- /, `${script}$1 `), cwd);
   }
 
   async function expectOutput(session: string): Promise<void> {

@@ -27,7 +27,7 @@ export interface CaBundle {
  * a `problem`.
  */
 export function parseCaBundle(base64: string): CaBundle {
-  if (!/^[A-Za-z0-9+/\s]*={0,2}\s*$/.test(base64)) return { certificates: [], problem: "is not base64" };
+  if (!/^[A-Za-z0-9+/\s]*(?:={1,2}\s*)?$/.test(base64)) return { certificates: [], problem: "is not base64" };
   const text = Buffer.from(base64, "base64").toString("utf8");
   const { certificates, damaged } = readCertificates(text);
   if (hasPrivateKey(text)) {

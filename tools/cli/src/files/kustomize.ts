@@ -155,7 +155,7 @@ export async function buildKustomization(
 
 function toError({ text, place }: Reference): FileError {
   // The address of a git repository can start with its host: `github.com/example/app`
-  const isRemote = /:|^[^/]+\.[^/]+\/[^/]/.test(text) && !text.startsWith("..");
+  const isRemote = /:|^[^/][^/.]*\.[^/]+\/[^/]/.test(text) && !text.startsWith("..");
   return { message: `${text} ${isRemote ? "is not downloaded" : "does not exist"}`, place };
 }
 

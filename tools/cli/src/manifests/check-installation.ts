@@ -316,7 +316,7 @@ export function checkPluginConfigs({ file, options }: InspectedConfigFile): Loca
 
 /** Matches the imports in a TypeScript file. Type imports do not match, because Node removes them. */
 const IMPORT =
-  /^\s*(?:import(?!\s+type\b)\s*(?:[^"';]*?\bfrom\s*)?|export(?!\s+type\b)\s[^"';=(]*?\bfrom\s*)["']([^"']+)["']/gm;
+  /^\s*(?:import(?!\s+type\b)(?:[^"';]*?\bfrom)?\s*|export(?!\s+type\b)\s[^"';=(]*?\bfrom\s*)["']([^"']+)["']/gm;
 
 /**
  * Finds imports that fail when the server loads a plugin file in its pods. Plugin files can import only

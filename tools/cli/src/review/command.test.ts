@@ -67,8 +67,8 @@ note  k8s/values.yaml:1:1 is no Kubernetes object with a name
     ];
     const { code, out } = await review(runAsNonRoot, ["-"], documents.join("---"));
     expect(code).to.equal(1);
-    expect(out).to.match(/-:2:.*\s+batch\/v1 has no kind Cronjob: use CronJob/);
-    expect(out).to.match(/-:17:.*\s+spec.containers must be a list/);
+    expect(out).to.match(/-:2:.*(?:\n\s*| )batch\/v1 has no kind Cronjob: use CronJob/);
+    expect(out).to.match(/-:17:.*(?:\n\s*| )spec.containers must be a list/);
     expect(out).to.include("spec.containers is required");
     expect(out).to.include("spec.containers[0].env must be a list");
     expect(out).to.include("spec.containers[0] must be a map");

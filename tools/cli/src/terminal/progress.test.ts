@@ -23,7 +23,7 @@ describe("withProgress(terminal, what, work)", () => {
     };
     const failed = withProgress(terminal, "reading", work, 0).catch(({ message }) => message);
     expect(await failed).to.equal("torn");
-    const [first, last] = terminal.errWithProgress().split(/\d+ s.*\d+ s/s);
+    const [first, last] = terminal.errWithProgress().split(/\d+ s.*\d s/s);
     expect([first, last]).to.deep.equal(["\rreading … ", "\u001B[K\r\u001B[K"]);
   });
 });
