@@ -38,18 +38,20 @@ describe("npm create gatewright", () => {
 
   it("creates a project whose tests pass", () => expectTestsToPass(project.folder));
 
-  it("creates a project whose image has no inspector, simulator or reports", async () => {
+  it("creates a project whose image has no inspector, simulator, reports or linter", async () => {
     const paths = await project.expectRun("npm", "ls", "--omit=dev", "--all", "--parseable");
     const ours = paths.match(/(?<=node_modules.@gatewright.)[\w-]+$/gm);
     expect(ours).to.have.members(["core", "kubernetes", "kubernetes-types", "policies", "server"]);
+    expect(paths).to.not.match(/node_modules.(?:eslint|oxlint)/);
   });
 
-  it("finds promises that a plugin does not await", async () => {
+  it("rejects floating promises and catastrophic backtracking in npm test", async () => {
     const file = join(project.folder, "plugins/require-team.ts");
     const source = readFileSync(file, "utf8");
     const mistakes = {
       "no-floating-promises": 'fetch("http://127.0.0.1/notify");',
       "no-misused-promises": "[1].forEach(async () => deny(await Promise.resolve('no')));",
+      "no-super-linear-backtracking": "if (!/^([a-z]+-?)+$/.test('team')) deny('no');",
     };
     for (const [rule, mistake] of Object.entries(mistakes)) {
       writeFileSync(file, source.replace("{ deny }) {\n", `$&      ${mistake}\n`));
