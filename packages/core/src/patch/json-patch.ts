@@ -36,11 +36,13 @@ export function isLargeInteger(value: unknown): value is number {
 }
 
 /** Matches the strings in a JSON text, and the integers with 16 to 19 digits. Kubernetes stores no larger ones exactly. */
+// Only an unterminated string backtracks, and valid JSON has none. The unrolled form overflows V8's stack sooner.
+// oxlint-disable-next-line regexp/no-super-linear-backtracking
 const STRINGS_AND_INTEGERS = /"(?:[^"\\]+|\\.)*"|(?<![\d.])-?\d{16,19}(?![\d.eE])/g;
 
 /**
  * Parses JSON like `JSON.parse`, and also returns the exact digits of large integers, which JavaScript rounds. This
- * takes several times as long as `JSON.parse`.
+ * takes several times as long as `JSON.parse`. The text must already be known to be valid JSON.
  */
 export function parseJson(text: string): { value: unknown; digits: IntegerDigits } {
   const integers = new Set<string>();

@@ -54,6 +54,7 @@ const stuck = definePlugin({
     async handle({ name = "" }, { deny }) {
       if (name.endsWith("-after-await")) await setImmediate();
       if (name.startsWith("loop")) for (;;);
+      // oxlint-disable-next-line regexp/no-super-linear-backtracking -- triggers the watchdog
       if (name.startsWith("regexp") && !/^([a-z0-9]+-?)+$/.test(`${"a".repeat(62)}_`)) deny("no");
     },
   },
