@@ -1,4 +1,3 @@
-import { setTimeout as delay } from "node:timers/promises";
 import { type AdmissionRequest, createWebhooks, definePlugin, type Plugin } from "@gatewright/core";
 import { createFakeCluster } from "@gatewright/testing";
 import { expect } from "chai";

@@ -47,7 +47,7 @@ export class Limiter {
   #queue: QueuedRequest[] = [];
   #isDraining = false;
   #sliceEnd = getBusyTime() + SLICE_MS;
-  #nextSlice: NodeJS.Immediate | undefined;
+  #isRenewing = false;
   #yieldUntil = 0;
   #paceUntil = 0;
   /** The end of the latest request's head start, or 0 once a request has finished. */
@@ -76,11 +76,7 @@ export class Limiter {
       }
       this.#reserve(reservation);
       start();
-      // As long as nothing is queued, each turn of the event loop gets a new slice. Short reviews then never pause.
-      this.#nextSlice ??= setImmediate(() => {
-        this.#nextSlice = undefined;
-        if (!this.#isDraining) this.#sliceEnd = getBusyTime() + SLICE_MS;
-      });
+      this.#renewSliceInNextTurn();
     });
   }
 
@@ -113,6 +109,16 @@ export class Limiter {
     this.#running.set(reservation, now);
     this.#used += reservation.bytes;
     if (now < this.#paceUntil) this.#headStartEnd = now + PACING.headStartMs;
+  }
+
+  /** As long as nothing is queued, each turn of the event loop gets a new slice, so short reviews never pause. */
+  #renewSliceInNextTurn(): void {
+    if (this.#isRenewing) return;
+    this.#isRenewing = true;
+    setImmediate(() => {
+      this.#isRenewing = false;
+      if (!this.#isDraining) this.#sliceEnd = getBusyTime() + SLICE_MS;
+    });
   }
 
   async #drain(): Promise<void> {

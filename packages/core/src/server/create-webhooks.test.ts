@@ -99,7 +99,8 @@ describe("createWebhooks(options): Promise<Webhooks>", () => {
     await open();
     expect(isWatched()).to.equal(false);
     await open([deny], { watchdog: true });
-    expect(isWatched()).to.equal(true);
+    // The watchdog can't run on Node.js 22.18.
+    expect(isWatched()).to.equal("threadCpuUsage" in process);
   });
 
   for (const [name, host] of Object.entries(hosts)) {

@@ -15,6 +15,13 @@ const DEADLOCK_TIMEOUTS = 3;
 /** Number of terminations in this process. Each one can also interrupt running calls of other plugins. */
 let terminations = 0;
 
+let settledCalls = 0;
+
+/** Returns how many handlers have finished in this process. */
+export function countSettledCalls(): number {
+  return settledCalls;
+}
+
 /** What the sampler needs to know about a call. */
 export interface TerminableCall extends WatchedCall {
   readonly sender: Sender;
@@ -52,6 +59,7 @@ export class PluginWatchdog implements Watchdog {
       sender,
       timedOut,
       settled: () => {
+        settledCalls++;
         this.#restoreBuiltIns(sender);
         // An older call proves nothing, because it may have passed the lock before the termination.
         if (terminationsAtStart !== terminations) return;
@@ -75,7 +83,10 @@ export class PluginWatchdog implements Watchdog {
     const start = () => task(inNextTurn(reject));
     if (hasOwnTurn) {
       // An async function that returns our promise subscribes to it in a microtask, which has to run before the task.
-      Promise.resolve().then().then(start).then(resolve, reject);
+      Promise.resolve()
+        .then(() => {})
+        .then(start)
+        .then(resolve, reject);
       return promise;
     }
     currentCode.run(undefined, () => {

@@ -7,7 +7,7 @@ import { isMainThread } from "node:worker_threads";
 import type { Logger } from "../logger.ts";
 import { TerminatedError, type Watchdog } from "../watchdog-types.ts";
 import { currentCode } from "./current-plugin.ts";
-import { PluginWatchdog, type TerminableCall } from "./plugin-watchdog.ts";
+import { countSettledCalls, PluginWatchdog, type TerminableCall } from "./plugin-watchdog.ts";
 import { type Sampler, startSampler } from "./sampler.ts";
 import { formatStack, getActivity } from "./stack.ts";
 
@@ -73,7 +73,11 @@ function assertSupported(): void {
  */
 function createSampleHandler(): (cpuMs: number) => boolean {
   const usedByCall = new Map<TerminableCall | undefined, number>();
+  let settledCalls = countSettledCalls();
   return (cpuMs) => {
+    // Queues such as p-limit can run the tasks of many reviews in the context of the first one. That's progress.
+    if (settledCalls !== countSettledCalls()) usedByCall.clear();
+    settledCalls = countSettledCalls();
     // A developer can pause at a breakpoint, or step through a loop, for any length of time.
     if (inspectorUrl() !== undefined) return false;
     const activity = getActivity();

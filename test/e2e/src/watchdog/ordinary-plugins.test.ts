@@ -28,6 +28,13 @@ describe("the limiter and the watchdog, with ordinary plugins", () => {
     await expectAllowed(100, () => send("innocent", "wait200", CONTROLLER));
   });
 
+  it("don't charge the work of a shared queue to the review that started it", async () => {
+    const { review } = await startServer();
+    await expectAllowed(40, () =>
+      review("/validate/innocent.example.com?timeout=30s", { data: { do: "queued" } }, "a"),
+    );
+  });
+
   it("let a plugin initialize lazily for 1.5 s", async () => {
     const { send } = await startServer();
     for (let review = 0; review < 3; review++) await expectAllowed(1, () => send("innocent", "lazy"));

@@ -40,6 +40,16 @@ function createBarrier(count: number): () => Promise<void> {
   };
 }
 
+const queue: (() => void)[] = [];
+
+/** Runs the tasks of all reviews in the async context of the first one, as p-limit 3 does. */
+async function enqueue(task: () => void): Promise<void> {
+  const { promise, resolve } = Promise.withResolvers<void>();
+  if (queue.push(() => resolve(task())) > 1) return promise;
+  while (queue.length < 40) await delay(10);
+  for (const run of queue) await Promise.resolve().then(run);
+}
+
 const importSource = (name: string) => import(`./slow-module.ts?${name}`);
 
 type Action = (context: Pick<ReviewContext, "log" | "signal" | "deny">) => unknown;
@@ -92,6 +102,7 @@ const actions: Record<string, Action> = {
   outage: ({ signal }) => delay(60_000, undefined, { signal }),
   waitFor6: createBarrier(6),
   waitFor300: createBarrier(300),
+  queued: () => enqueue(() => compute(100)),
   wait200: () => delay(200),
   inspect: () => void openInspector(0, "127.0.0.1"),
   debugger() {
@@ -175,12 +186,12 @@ await serve({
   aroundReview: async (_review, next) => next(),
   webhooks: {
     "guilty.example.com": { plugins: [{ plugin: obey("guilty"), timeoutSeconds: 1 }] },
-    "innocent.example.com": { plugins: [obey("innocent")] },
+    "innocent.example.com": { plugins: [obey("innocent")], timeoutSeconds: 30 },
     "five.example.com": { plugins: [...obeyFive("mutate"), ...obeyFive("validate")] },
     "pair.example.com": {
       plugins: [
         { plugin: obey("first"), timeoutSeconds: 1 },
-        { plugin: obey("second", "validate", "then"), enforcement: "audit" },
+        { plugin: obey("second", "validate", "second"), enforcement: "audit" },
       ],
     },
     "copy.example.com": { plugins: [copyAnnotations()] },

@@ -56,10 +56,10 @@ describe("the watchdog", () => {
   it("fails the whole review, even if the terminated plugin isn't enforced", async () => {
     const { review } = await startServer({ env: FAST });
     const sendPair = (data: object) => review("/validate/pair.example.com", { data }, "alice");
-    expect(await sendPair({ do: "deny", then: "regexp" })).to.include(`plugin "second" failed (${TIMEOUT})`);
+    expect(await sendPair({ do: "deny", second: "regexp" })).to.include(`plugin "second" failed (${TIMEOUT})`);
     // The circuit breaker only affects the plugin that was terminated.
-    expect(await sendPair({ do: "deny", then: "regexp" })).to.include('"code":403');
-    expect(await sendPair({ then: "regexp" })).to.include(ALLOWED);
+    expect(await sendPair({ do: "deny", second: "regexp" })).to.include('"code":403');
+    expect(await sendPair({ second: "regexp" })).to.include(ALLOWED);
   });
 
   it("opens the circuit breaker for one user, namespace and plugin", async () => {
@@ -92,7 +92,7 @@ describe("the watchdog", () => {
     it("fails it if the termination has interrupted another plugin that held a lock", async () => {
       const { review, probe, prints } = await startServer({ env: FAST });
       const sendPair = (data: object, user: string) => review("/validate/pair.example.com", { data }, user);
-      expect(await sendPair({ do: "lock", then: "regexp" }, "mallory")).to.include(TIMEOUT);
+      expect(await sendPair({ do: "lock", second: "regexp" }, "mallory")).to.include(TIMEOUT);
       await prints(new RegExp(BLOCKED));
       await timeOutThrice(() => sendPair({ do: "lock" }, "alice"));
       expect(await probe()).to.equal("503 deadlocked: plugin first");

@@ -196,7 +196,7 @@ describe("gatewright dev", () => {
     it("names a plugin that can't be terminated, and restarts the plugins", async () => {
       const blocked = createPod(running.cluster, "timer-");
       await running.prints("so the process exits");
-      expect(running.getOutput()).to.match(/"plugin":"no-host-network".*no-host-network\.ts:\d+.*the process exits/);
+      expect(running.getOutput()).to.match(/"plugin":"no-host-network".*no-host-network\.ts:\d.*the process exits/);
       await running.prints("and the plugins start again");
       expect(await blocked).to.match(/failed calling webhook|no complete response/);
       await answers("version 0");
