@@ -128,11 +128,13 @@ describe("Gatewright in a cluster", function () {
         (kind) => result[kind] > 0 && !allowed.includes(kind),
       );
       if (error === undefined && unexpected.length === 0) return;
+      error ??= new Error(unexpected.map((kind) => `${result[kind]} writes ${kind}`).join(", "));
+      // Mocha prints errors only after the last step, so an interrupted run would lose them.
+      console.log("      step failed:", error);
       await printState();
       // The next step needs a server that works.
       await install().catch(console.log);
-      if (error !== undefined) throw error;
-      throw new Error(unexpected.map((kind) => `${result[kind]} writes ${kind}`).join(", "));
+      throw error;
     });
   }
 
