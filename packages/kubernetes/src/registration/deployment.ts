@@ -37,6 +37,8 @@ interface Deployment extends KubernetesObject {
 /**
  * Creates a function that returns the state of the server's rollout, by rules similar to those of `kubectl rollout
  * status`. A rollout is complete only after `settleSeconds`, because kube-proxy can still send requests to old Pods.
+ * If the function also gets the Service, it waits again after the Service is recreated, because kube-proxy doesn't
+ * route a new cluster IP immediately.
  *
  * @param now - returns the time of a monotonic clock, in milliseconds
  * @internal
@@ -44,11 +46,11 @@ interface Deployment extends KubernetesObject {
 export function createRolloutCheck(
   settings: Pick<RegistrationSettings, "deployment" | "namespace" | "isDeploymentOptional" | "settleMs">,
   now: () => number = () => performance.now(),
-): (found: KubernetesObject | undefined) => Rollout {
+): (found: KubernetesObject | undefined, service?: KubernetesObject) => Rollout {
   const label = `${settings.namespace}/${settings.deployment}`;
   /** The last complete rollout, and when it was first seen. */
   let complete: { id: string; since: number } | undefined;
-  return (found) => {
+  return (found, service) => {
     if (found === undefined && settings.isDeploymentOptional) return { state: "complete" };
     const rollout = getRolloutStatus(found, label);
     const { uid, generation } = found?.metadata ?? {};
@@ -56,10 +58,10 @@ export function createRolloutCheck(
       complete = undefined;
       return rollout;
     }
-    const id = `${uid} ${generation}`;
+    const id = `${uid} ${generation} ${service?.metadata?.uid}`;
     if (complete?.id !== id) complete = { id, since: now() };
     if (now() - complete.since >= settings.settleMs) return rollout;
-    const reason = "the rollout is complete; waiting for settleSeconds, until kube-proxy stops calls to old replicas";
+    const reason = "the rollout is complete; waiting for settleSeconds, until kube-proxy has updated its routes";
     return { state: "waiting", reason };
   };
 }

@@ -8,7 +8,7 @@ import { createRolloutCheck, getDeployment, isUnregistered } from "./deployment.
 import { findRegistrationOwner } from "./find-owner.ts";
 import type { RegistrationSettings } from "./registration-settings.ts";
 import { createRoleUpdate } from "./rollout-roles.ts";
-import { getServiceError, getTemplate, type Pod } from "./service.ts";
+import { getServiceError, getTemplate, type Pod, SERVICES } from "./service.ts";
 import { type WebhookConfiguration, webhookConfigurations } from "../configurations/webhook-configurations.ts";
 import {
   findOtherOwner,
@@ -85,12 +85,13 @@ export class Registrar {
       await this.#unregister("gatewright unregister was run");
       return "gatewright unregister was run; run gatewright register to register the webhooks again";
     }
-    const rollout = this.#checkRollout(deployment);
+    const error = await this.getCallError(deployment);
+    // Read the Service after checking it. Otherwise, a Service created between the two calls would skip the wait.
+    const rollout = this.#checkRollout(deployment, await this.#getService());
     if (rollout.state === "leaving") {
       if (deployment !== undefined) return rollout.reason;
       throw new Error(`${rollout.reason}: set deployment.name to the Deployment of this server`);
     }
-    const error = await this.getCallError(deployment);
     if (error !== undefined) throw new Error(error);
     const [deleted] = this.#deleted;
     if (deleted !== undefined) throw new Error(`${deleted} was deleted: apply the manifests again`);
@@ -157,6 +158,12 @@ export class Registrar {
     const { certificate, settings } = this.#task;
     // The Service comes first: if its name is wrong, the certificate must not get this name.
     return (await this.#getServiceError(deployment)) ?? getTrustError(certificate, settings);
+  }
+
+  async #getService(): Promise<KubernetesObject | undefined> {
+    const { connection, settings } = this.#task;
+    const { service } = settings.clientConfig;
+    return service && connection.get(SERVICES, service.name, { namespace: service.namespace });
   }
 
   async #getServiceError(deployment: KubernetesObject | undefined): Promise<string | undefined> {

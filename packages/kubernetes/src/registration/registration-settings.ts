@@ -31,7 +31,7 @@ export interface RegisterWebhooksOptions {
   certManagerCertificate?: string;
   /**
    * Time between the end of a rollout and a change of the webhooks, in seconds. During this time, proxies may still
-   * send calls to older replicas.
+   * send calls to older replicas. The server waits equally long after its Service is recreated.
    *
    * The server's `shutdown.gracePeriodSeconds` has the same purpose, and should be equally long.
    * @default 10

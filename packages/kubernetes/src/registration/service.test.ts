@@ -74,4 +74,16 @@ describe("startRegistration(options, context): the Service", () => {
       await untilRegistered(connection, "the webhooks", isRegistered);
     });
   }
+
+  it("waits for settleSeconds before it registers the webhooks for a recreated Service", async () => {
+    const connection = installation();
+    const server = await servers.start(connection, { settleSeconds: 0.5 });
+    await untilCurrent(server);
+    await connection.delete("v1/services", "gatewright", scope);
+    await untilRegistered(connection, "no webhooks", (live) => !isRegistered(live));
+    const createdAt = performance.now();
+    await connection.create("v1/services", service(), AS_TEST);
+    await untilRegistered(connection, "the webhooks", isRegistered);
+    expect(performance.now() - createdAt).to.be.at.least(500);
+  });
 });
