@@ -82,7 +82,13 @@ export class Registrar {
     const { connection, settings, unready } = this.#task;
     const deployment = await getDeployment(connection, settings);
     if (isUnregistered(deployment)) {
-      await this.#unregister("gatewright unregister was run");
+      this.#written = undefined;
+      // `gatewright register` clears the annotation before it writes the configurations, so they are left over only if
+      // the annotation is still set after they were read.
+      const { mutate, validate } = await readConfigurations(connection, settings.name);
+      if ((mutate ?? validate) !== undefined && isUnregistered(await getDeployment(connection, settings))) {
+        await this.#unregister("gatewright unregister was run");
+      }
       return "gatewright unregister was run; run gatewright register to register the webhooks again";
     }
     const error = await this.getCallError(deployment);

@@ -1,11 +1,19 @@
-import type { ClusterConnection } from "@gatewright/core";
+import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
 import { createFakeCluster } from "@gatewright/testing";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { AS_TEST, installation, NAMESPACE, scale, isRegistered, useServers } from "../../test/installation.ts";
+import {
+  AS_TEST,
+  installation,
+  NAMESPACE,
+  scale,
+  isRegistered,
+  untilCurrent,
+  useServers,
+} from "../../test/installation.ts";
 import { edit, issueFor, registered, untilRegistered } from "../../test/registering.ts";
 import { CONFIGURATIONS } from "../configurations/webhook-configurations.ts";
-import { setUnregistered } from "./deployment.ts";
+import { DEPLOYMENTS, setUnregistered } from "./deployment.ts";
 
 describe("startRegistration(options, context): unregistration", () => {
   const servers = useServers();
@@ -82,6 +90,35 @@ describe("startRegistration(options, context): unregistration", () => {
     expect(await server.metric("drift_total")).to.equal(0);
     await setUnregistered(real, installed, false);
     await untilRegistered(real, "the webhooks again", isRegistered);
+  });
+
+  it("keeps webhooks that gatewright register writes right after the server has read the annotation", async () => {
+    const real = installation();
+    const installed = { namespace: NAMESPACE, deployment: "gatewright" };
+    let onRead: (() => Promise<void>) | undefined;
+    const connection: ClusterConnection = {
+      ...real,
+      async get(resource, name, options) {
+        const found = await real.get(resource, name, options);
+        if (resource === DEPLOYMENTS) await onRead?.();
+        return found;
+      },
+    };
+    const server = await servers.start(connection);
+    await untilCurrent(server);
+    const { validate } = await registered(real);
+    const { labels, annotations } = validate?.metadata ?? {};
+    const configuration = { ...validate, metadata: { name: "gatewright", labels, annotations } } as KubernetesObject;
+    await setUnregistered(real, installed, true);
+    await real.delete(CONFIGURATIONS.validate, "gatewright");
+    await server.says("gatewright unregister was run");
+    onRead = async () => {
+      onRead = undefined;
+      await setUnregistered(real, installed, false);
+      await real.apply(CONFIGURATIONS.validate, configuration, AS_TEST);
+    };
+    await untilCurrent(server);
+    expect(server.lines.filter((line) => line.startsWith("warn:"))).to.deep.equal([]);
   });
 
   it("registers no webhooks while the server's pod is being deleted", async () => {
