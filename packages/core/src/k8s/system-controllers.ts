@@ -17,6 +17,17 @@ const OF_KUBE_SYSTEM =
 /**
  * User names of Kubernetes' own components and controllers, for example for `exemptUsernames`. The group of all service
  * accounts in kube-system has other accounts, too.
+ *
+ * **Warning: controllers act on behalf of users, so exempting a controller also exempts those users.** With the role
+ * `edit`, a user can make:
+ *
+ * - the garbage collector delete an object, by adding a dangling owner reference to it;
+ * - workload controllers create any Pod or PersistentVolumeClaim;
+ * - the autoscaler scale a workload;
+ * - the Deployment controller replace a Pod template, with the annotation `deprecated.deployment.rollback.to`.
+ *
+ * Exempt controllers only if you also validate the request that triggers them. For example, a hook that denies DELETE
+ * must also deny changes to `metadata.ownerReferences`.
  */
 export const SYSTEM_CONTROLLERS: readonly string[] = [
   "system:apiserver",

@@ -127,6 +127,7 @@ export interface Hook<On extends ReviewedResources, Config = unknown> {
   /**
    * Users for whose requests `handle` is not called, such as `SYSTEM_CONTROLLERS`. If no other hook of the webhook needs
    * such a request, the API server does not send it. An outage of the server then does not stop these users.
+   * Controllers act on behalf of users, so read the warning on `SYSTEM_CONTROLLERS` before you exempt one.
    * @default none
    */
   exemptUsernames?: readonly string[] | ((config: Config) => readonly string[]);
