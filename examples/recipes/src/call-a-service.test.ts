@@ -41,5 +41,10 @@ PluginTester.run(plugin, {
     { request: creates(bad), message },
     { request: updates(good, bad), message },
     { request: updates(good, debugged, { subResource: "ephemeralcontainers" }), message },
+    {
+      name: "an image volume",
+      request: creates(pod("nginx:1.29", { volumes: [{ name: "tools", image: { reference: "nginx:old" } }] })),
+      message,
+    },
   ],
 });

@@ -1,9 +1,11 @@
 import { type DeepReadonly, definePlugin, type Kinds } from "@gatewright/core";
 
 function getImages(pod: DeepReadonly<Kinds["v1/pods"]> | null) {
-  const { initContainers, containers, ephemeralContainers } = pod?.spec ?? {};
+  const { initContainers, containers, ephemeralContainers, volumes = [] } = pod?.spec ?? {};
   const all = [initContainers, containers, ephemeralContainers].flatMap((list) => list ?? []);
-  return new Set(all.map(({ image = "" }) => image));
+  // A container can run programs from an image volume.
+  const mounted = volumes.flatMap(({ image }) => image?.reference ?? []);
+  return new Set([...all.map(({ image = "" }) => image), ...mounted]);
 }
 
 export default definePlugin({

@@ -12,6 +12,7 @@ const configMap = (currency: string, metadata = {}) => ({
   data: { currency },
 });
 const [stored, changed] = [configMap("EUR"), configMap("USD")];
+const missingOwner = { apiVersion: "v1", kind: "Secret", name: "missing", uid: "1" };
 const message = "the Argo CD application shop manages settings: change it in Git";
 
 PluginTester.run(plugin, {
@@ -27,6 +28,11 @@ PluginTester.run(plugin, {
   denies: [
     { request: updates(stored, changed), message },
     { request: deletes(stored), message },
+    {
+      name: "an owner reference, which makes the garbage collector delete the object",
+      request: updates(stored, configMap("EUR", { ownerReferences: [missingOwner] })),
+      message,
+    },
     {
       name: "the removal of the annotation",
       request: updates(stored, configMap("EUR", { annotations: {} })),

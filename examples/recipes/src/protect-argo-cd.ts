@@ -9,10 +9,13 @@ import {
 const TRACKING_ID = "argocd.argoproj.io/tracking-id";
 const ARGO_CD = "system:serviceaccount:argocd:argocd-application-controller";
 
-/** Leaves out the status, finalizers and other annotations, which controllers change. */
+/** Returns the protected fields. Controllers change the status, finalizers and other annotations. */
 function getContent(object: DeepReadonly<KubernetesObject>) {
-  const { labels, annotations } = object.metadata ?? {};
-  const metadata = { labels, id: annotations?.[TRACKING_ID] };
+  const { labels, annotations, ownerReferences } = object.metadata ?? {};
+  // Exempt controllers act on these two fields for any user: the garbage collector deletes an object
+  // whose owners are gone, and the Deployment controller rolls back to any matching ReplicaSet.
+  const triggers = [ownerReferences, annotations?.["deprecated.deployment.rollback.to"]];
+  const metadata = { labels, id: annotations?.[TRACKING_ID], triggers };
   return { ...object, metadata, status: undefined };
 }
 

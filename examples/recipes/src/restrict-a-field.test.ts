@@ -1,4 +1,4 @@
-import { PluginTester, updates } from "@gatewright/testing";
+import { creates, PluginTester, updates } from "@gatewright/testing";
 import plugin from "./restrict-a-field.ts";
 
 const metadata = { name: "web" };
@@ -9,6 +9,12 @@ const deployment = (spec: object) => ({
   spec,
 });
 const scale = (spec: object) => ({ apiVersion: "autoscaling/v1", kind: "Scale", metadata, spec });
+const autoscaler = (kind: string) => ({
+  apiVersion: "autoscaling/v2",
+  kind: "HorizontalPodAutoscaler",
+  metadata,
+  spec: { scaleTargetRef: { apiVersion: "apps/v1", kind, name: "web" }, maxReplicas: 10 },
+});
 const [two, ten] = [deployment({ replicas: 2 }), deployment({ replicas: 10 })];
 const message = "only the group sre may change this field";
 
@@ -17,6 +23,7 @@ PluginTester.run(plugin, {
   allows: [
     { name: "a member of the group", request: updates(two, ten, { groups: ["sre"] }) },
     { name: "another field", request: updates(two, deployment({ replicas: 2, paused: true })) },
+    { name: "an autoscaler of a StatefulSet", request: creates(autoscaler("StatefulSet")) },
   ],
   denies: [
     { request: updates(two, ten, { groups: ["developers"] }), message, field: "spec.replicas" },
@@ -28,5 +35,7 @@ PluginTester.run(plugin, {
       }),
       message,
     },
+    { request: creates(autoscaler("Deployment")), message },
+    { name: "a kind in lower case", request: creates(autoscaler("deployment")), message },
   ],
 });

@@ -8,14 +8,27 @@ export default definePlugin({
     required: ["group"],
     properties: { group: { type: "string" } },
   },
-  validate: {
-    // `kubectl scale` updates the subresource, not the Deployment.
-    on: { "apps/v1/deployments": ["UPDATE"], "apps/v1/deployments/scale": ["UPDATE"] },
-    exemptUsernames: SYSTEM_CONTROLLERS,
-    handle(request, { config, deny }) {
-      if (!hasChanged(request, ({ spec }) => spec?.replicas)) return;
-      if (request.userInfo.groups?.includes(config.group)) return;
-      deny(`only the group ${config.group} may change this field`, { field: "spec.replicas" });
+  validate: [
+    {
+      // `kubectl scale` updates the subresource, not the Deployment.
+      on: { "apps/v1/deployments": ["UPDATE"], "apps/v1/deployments/scale": ["UPDATE"] },
+      exemptUsernames: SYSTEM_CONTROLLERS,
+      handle(request, { config, deny }) {
+        if (!hasChanged(request, ({ spec }) => spec?.replicas)) return;
+        if (request.userInfo.groups?.includes(config.group)) return;
+        deny(`only the group ${config.group} may change this field`, { field: "spec.replicas" });
+      },
     },
-  },
+    {
+      // The autoscaler's controller is exempt above, and scales for anyone who can create an autoscaler.
+      on: { "autoscaling/v2/horizontalpodautoscalers": ["CREATE", "UPDATE"] },
+      handle(request, { config, deny }) {
+        // The controller also accepts the kind in lower case.
+        if (request.object.spec?.scaleTargetRef?.kind?.toLowerCase() !== "deployment") return;
+        if (!hasChanged(request, ({ spec }) => spec)) return;
+        if (request.userInfo.groups?.includes(config.group)) return;
+        deny(`only the group ${config.group} may change this field`, { field: "spec" });
+      },
+    },
+  ],
 });

@@ -1,13 +1,13 @@
 import { createFakeCluster, creates, PluginTester, updates } from "@gatewright/testing";
 import plugin from "./unique-values.ts";
 
-const service = (name: string, hosts: string) => ({
+const service = (name: string, hosts: string, key = "hostname") => ({
   apiVersion: "v1",
   kind: "Service",
   metadata: {
     name,
     namespace: "default",
-    annotations: { "external-dns.alpha.kubernetes.io/hostname": hosts },
+    annotations: { [`external-dns.alpha.kubernetes.io/${key}`]: hosts },
   },
 });
 const web = service("web", "shop.example.com");
@@ -25,6 +25,16 @@ PluginTester.run(plugin, {
   denies: [
     { request: creates(duplicate), message },
     { request: updates(search, duplicate), message },
+    {
+      name: "whitespace that ExternalDNS removes",
+      request: creates(service("search", "shop .example.com\u0085")),
+      message,
+    },
+    {
+      name: "an internal hostname",
+      request: creates(service("search", "shop.example.com", "internal-hostname")),
+      message,
+    },
     {
       name: "another spelling, in a list",
       request: creates(service("search", "a.example.com, Shop.example.com.")),

@@ -1,11 +1,13 @@
 import { type DeepReadonly, definePlugin, type Kinds } from "@gatewright/core";
 
-const ANNOTATION = "external-dns.alpha.kubernetes.io/hostname";
+const ANNOTATIONS = ["hostname", "internal-hostname"].map((key) => `external-dns.alpha.kubernetes.io/${key}`);
 
 /** Returns the hosts in one spelling: for DNS, `Shop.example.com.` is `shop.example.com`. */
 function getHosts(service: DeepReadonly<Kinds["v1/services"]> | null) {
-  const hosts = service?.metadata.annotations?.[ANNOTATION]?.split(",") ?? [];
-  return hosts.map((host) => host.trim().replace(/\.$/, "").toLowerCase()).filter(Boolean);
+  const list = ANNOTATIONS.map((key) => service?.metadata.annotations?.[key] ?? "").join(",");
+  // ExternalDNS also removes spaces inside a hostname.
+  const hosts = list.replace(/\p{White_Space}/gu, "").split(",");
+  return hosts.map((host) => host.replace(/\.$/, "").toLowerCase()).filter(Boolean);
 }
 
 export default definePlugin({

@@ -25,7 +25,8 @@ export default definePlugin({
   validate: {
     on: { "apps/v1/deployments": ["CREATE", "UPDATE"] },
     async handle(request, { config, state: clock, can, deny, audit }) {
-      if (!hasChanged(request, ({ spec }) => spec?.template)) return;
+      const isResumed = request.oldObject?.spec?.paused && !request.object.spec?.paused;
+      if (!isResumed && !hasChanged(request, ({ spec }) => spec?.template)) return;
       const parts = clock.formatToParts(Date.now());
       const now = Object.fromEntries(parts.map(({ type, value }) => [type, value]));
       const [day, hour] = [now["weekday"] ?? "", Number(now["hour"])];

@@ -15,7 +15,8 @@ import { names, readRecipeFile } from "./recipes.ts";
 const RBAC = "rbac.authorization.k8s.io";
 const ALL = { apiGroups: ["*"], resources: ["*"] };
 const VERBS = ["get", "list", "watch", "create", "update", "patch", "delete"];
-const USERS = { alice: ["developers"], bob: ["developers", "sre"], gatewright: [] };
+const USERS = { alice: ["developers"], bob: ["developers", "sre"], eve: [], gatewright: [] };
+const AS_ARGO_CD = "--as=system:serviceaccount:argocd:argocd-application-controller --as-group=developers";
 
 let plane: ControlPlane;
 /** The namespace of the current test. */
@@ -110,7 +111,18 @@ describe("recipes on a real API server", () => {
     await install("restrict-a-field");
     await kubectl("scale deployment web --replicas=0", { denial: "only the group sre" });
     await kubectl("scale deployment web --replicas=1", { user: "bob" });
-    await kubectl("autoscale deployment web --min=3 --max=4");
+    await grantEdit();
+    const spec = { scaleTargetRef: { apiVersion: "apps/v1", kind: "Deployment", name: "web" }, maxReplicas: 4 };
+    const autoscaler = {
+      apiVersion: "autoscaling/v1",
+      kind: "HorizontalPodAutoscaler",
+      metadata: { name: "web" },
+      spec,
+    };
+    expectDenial(await apply(autoscaler, "eve"), "only the group sre");
+    await kubectl("autoscale deployment web --min=3 --max=4", { user: "bob" });
+    await kubectl('patch hpa web --patch={"spec":{"minReplicas":4}}', { user: "eve", denial: "only the group sre" });
+    await kubectl("label hpa web team=shop", { user: "eve" });
     const path = `/apis/apps/v1/namespaces/${namespace}/deployments/web`;
     await waitUntil(async () => (await plane.request(path)).body.spec.replicas === 3, {
       what: "the autoscaler",
@@ -170,6 +182,13 @@ describe("recipes on a real API server", () => {
     await kubectl("rollout restart deployment web", { user: "bob", denial: "no rollouts now" });
   });
 
+  it("working-hours allows pausing a rollout, but not resuming it", async () => {
+    await install("working-hours");
+    await grantEdit();
+    await kubectl("rollout pause deployment web", { user: "eve" });
+    await kubectl("rollout resume deployment web", { user: "eve", denial: "no rollouts now" });
+  });
+
   it("team-limits counts each spelling of a quantity", async () => {
     const { allowed = [] } = await install("team-limits");
     for (const storage of ["+21Gi", "1e12", "0.5Ti"]) {
@@ -180,10 +199,48 @@ describe("recipes on a real API server", () => {
 
   it("protect-argo-cd allows Argo CD, but no administrator", async () => {
     await install("protect-argo-cd");
-    const argoCd = "system:serviceaccount:argocd:argocd-application-controller";
     const label = "label configmap settings --namespace=shop";
-    await kubectl(`${label} a=1 --as=${argoCd} --as-group=developers`, { user: "admin" });
+    await kubectl(`${label} a=1 ${AS_ARGO_CD}`, { user: "admin" });
     await kubectl(`${label} b=1`, { user: "admin", denial: "change it in Git" });
+  });
+
+  it("protect-argo-cd denies changes that make an exempt controller act for a user", async () => {
+    await install("protect-argo-cd");
+    await grantEdit();
+    await kubectl("create deployment web --image=nginx");
+    await kubectl(`annotate deployment web argocd.argoproj.io/tracking-id=shop:apps/Deployment:${namespace}/web`);
+    const denied = { user: "eve", denial: "change it in Git" };
+    // The garbage collector would delete the Deployment.
+    const ownerReferences = [{ apiVersion: "v1", kind: "ConfigMap", name: "missing", uid: "1" }];
+    await kubectl(`patch deployment web --patch=${JSON.stringify({ metadata: { ownerReferences } })}`, denied);
+    // The Deployment controller would copy the Pod template from a ReplicaSet, which the user can create.
+    await kubectl("annotate deployment web deprecated.deployment.rollback.to=7", denied);
+    await kubectl("annotate deployment web example.com/note=hello", { user: "eve" });
+  });
+
+  it("protect-argo-cd allows cascading deletion and namespace deletion", async () => {
+    await install("protect-argo-cd");
+    const configMaps = `/api/v1/namespaces/${namespace}/configmaps`;
+    const createManaged = async (name: string, ownerReferences: object[] = []) => {
+      const annotations = { "argocd.argoproj.io/tracking-id": `shop:/ConfigMap:${namespace}/${name}` };
+      const response = await plane.request(configMaps, { body: { metadata: { name, annotations, ownerReferences } } });
+      expectSuccess(response);
+      return { apiVersion: "v1", kind: "ConfigMap", name, uid: response.body.metadata.uid, blockOwnerDeletion: true };
+    };
+    const waitForDeletion = (path: string) =>
+      waitUntil(async () => (await plane.request(path)).status === 404, {
+        what: `the deletion of ${path}`,
+        timeoutMs: 120_000,
+      });
+    for (const cascade of ["background", "foreground", "orphan"]) {
+      await createManaged(`${cascade}-dependent`, [await createManaged(cascade)]);
+      await kubectl(`delete configmap ${cascade} --cascade=${cascade} --wait=false ${AS_ARGO_CD}`, { user: "admin" });
+      await waitForDeletion(`${configMaps}/${cascade}`);
+      if (cascade !== "orphan") await waitForDeletion(`${configMaps}/${cascade}-dependent`);
+    }
+    await kubectl("delete configmap orphan-dependent", { denial: "change it in Git" });
+    await kubectl(`delete namespace ${namespace} --wait=false`);
+    await waitForDeletion(`${configMaps}/orphan-dependent`);
   });
 });
 
@@ -236,6 +293,12 @@ async function grant(kind: "User" | "Group", name: string, rules: object[]): Pro
     roleRef,
     subjects: [{ apiGroup: RBAC, kind, name }],
   });
+}
+
+/** Gives the user eve the built-in role `edit` in the namespace of the current test. */
+async function grantEdit(): Promise<void> {
+  await kubectl("create rolebinding eve --clusterrole=edit --user=eve", { user: "admin" });
+  await waitUntil(() => kubectl("auth can-i patch deployments", { user: "eve" }), { what: "the role edit" });
 }
 
 function pathOf({ apiVersion, kind, metadata }: KubernetesObject): string {
