@@ -6,9 +6,10 @@ const sidecar = {
   image: "fluent/fluent-bit:4.0",
   volumeMounts: [{ name: "logs", mountPath: "/logs" }],
 };
+const nativeSidecar = { ...sidecar, restartPolicy: "Always" };
 const volume = { name: "logs", emptyDir: {} };
 const app = { name: "app", image: "nginx" };
-const proxy = { name: "proxy", image: "envoy" };
+const migrate = { name: "migrate", image: "flyway" };
 const own = { name: "logs", hostPath: { path: "/var/log/web" } };
 const data = { name: "data", emptyDir: {} };
 
@@ -26,7 +27,7 @@ PluginTester.run(injectSidecar, {
     { name: "not wanted", request: creates(pod({ "sidecar.example.com/inject": "false" })) },
     {
       name: "injected before",
-      request: creates(pod(injected, { containers: [app, sidecar], volumes: [volume] })),
+      request: creates(pod(injected, { initContainers: [nativeSidecar], containers: [app], volumes: [volume] })),
     },
     {
       name: "a container of its own with the sidecar's name",
@@ -43,33 +44,33 @@ PluginTester.run(injectSidecar, {
     {
       name: "container, volume and annotation",
       request: creates(pod(wanted)),
-      object: pod(injected, { containers: [app, sidecar], volumes: [volume] }),
+      object: pod(injected, { initContainers: [nativeSidecar], containers: [app], volumes: [volume] }),
     },
     {
-      name: "at the end of both lists",
-      request: creates(pod(wanted, { containers: [app, proxy], volumes: [data] })),
-      object: pod(injected, { containers: [app, proxy, sidecar], volumes: [data, volume] }),
+      name: "before other init containers, and after other volumes",
+      request: creates(pod(wanted, { initContainers: [migrate], containers: [app], volumes: [data] })),
+      object: pod(injected, { initContainers: [nativeSidecar, migrate], containers: [app], volumes: [data, volume] }),
     },
     {
       name: "a volume of that name is there",
       request: creates(pod(wanted, { containers: [app], volumes: [own] })),
-      object: pod(injected, { containers: [app, sidecar], volumes: [own] }),
+      object: pod(injected, { initContainers: [nativeSidecar], containers: [app], volumes: [own] }),
     },
     {
       name: "marked, but the container is not there",
       request: creates(pod(injected)),
-      object: pod(injected, { containers: [app, sidecar], volumes: [volume] }),
+      object: pod(injected, { initContainers: [nativeSidecar], containers: [app], volumes: [volume] }),
     },
     {
       name: "no volume",
       config: { container: sidecar },
       request: creates(pod(wanted)),
-      object: pod(injected, { containers: [app, sidecar] }),
+      object: pod(injected, { initContainers: [nativeSidecar], containers: [app] }),
     },
     {
       name: "containers: null",
       request: creates(pod(wanted, { containers: null })),
-      object: pod(injected, { containers: [sidecar], volumes: [volume] }),
+      object: pod(injected, { initContainers: [nativeSidecar], containers: null, volumes: [volume] }),
     },
   ],
   rejectsConfig: [

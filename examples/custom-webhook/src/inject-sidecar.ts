@@ -6,7 +6,7 @@ const WANTED = "sidecar.example.com/inject";
 /** The annotation with the name of the injected container. */
 const INJECTED = "sidecar.example.com/injected";
 
-/** Adds a container, and optionally a volume, to Pods that ask for the sidecar. */
+/** Adds a native sidecar, and optionally a volume, to Pods that ask for the sidecar. */
 export default definePlugin({
   name: "inject-sidecar",
   config: {
@@ -15,7 +15,7 @@ export default definePlugin({
     required: ["container"],
     properties: {
       container: {
-        description: "As in a pod's spec.containers.",
+        description: "As in a pod's spec.initContainers.",
         type: "object",
         required: ["name", "image"],
         properties: {
@@ -48,8 +48,9 @@ export default definePlugin({
         return;
       }
 
+      // In `containers`, a sidecar would keep Jobs from completing.
       // The configuration is read-only, so the Pod needs a copy.
-      (spec.containers ??= []).push(clone(container));
+      (spec.initContainers ??= []).unshift({ ...clone(container), restartPolicy: "Always" });
       if (volume && !spec.volumes?.some(({ name }) => name === volume.name)) {
         (spec.volumes ??= []).push(clone(volume));
       }

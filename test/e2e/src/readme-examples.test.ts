@@ -163,13 +163,15 @@ describe("the code of the guides", () => {
     expect(status?.message).to.include("denied the request: spec.hostNetwork: host network is not allowed");
   });
 
-  it("mutate.md: adds the label and one agent", async () => {
+  it("mutate.md: adds the label and one native sidecar", async () => {
     const plugin = await importFile(await writeGuide("mutate"), "plugins/log-agent.ts");
-    const containers = [...pod().spec.containers, { name: "log-agent", image: "registry.example.com/log-agent:1" }];
+    const agent = { name: "log-agent", image: "registry.example.com/log-agent:1" };
+    const initContainers = [{ ...agent, restartPolicy: "Always" }];
+    const debug = { labels: { logs: "debug" } };
     await runSuites(() =>
       PluginTester.run(plugin, {
-        allows: [creates(pod({ containers }, { labels: { logs: "debug" } }))],
-        patches: [{ request: creates(pod()), object: pod({ containers }, { labels: { logs: "standard" } }) }],
+        allows: [creates(pod({ initContainers }, debug)), creates(pod({ containers: [agent] }, debug))],
+        patches: [{ request: creates(pod()), object: pod({ initContainers }, { labels: { logs: "standard" } }) }],
       }),
     );
   });
@@ -218,8 +220,11 @@ describe("the code of the guides", () => {
     const plugin = await importFile(folder, "plugins/max-storage.ts");
     await runSuites(() =>
       PluginTester.run(plugin, {
-        allows: [creates(claim({}, "100Gi"))],
-        denies: [{ request: creates(claim({}, "101Gi")), message: /at most 100Gi/ }],
+        allows: [creates(claim({}, "100Gi")), updates(claim({}, "200Gi"), claim({ team: "shop" }, "200Gi"))],
+        denies: [
+          { request: creates(claim({}, "101Gi")), message: /at most 100Gi/ },
+          { request: updates(claim({}), claim({}, "101Gi")), message: /at most 100Gi/ },
+        ],
         rejectsConfig: [{ config: { gibibytes: 0 }, message: /1/, pointer: "/gibibytes" }],
       }),
     );

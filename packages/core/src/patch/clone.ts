@@ -10,7 +10,7 @@ export type DeepWritable<T> = T extends object ? { -readonly [K in keyof T]: Dee
  * parts of the mutator's object. Instances of classes are not copied.
  *
  * @example
- * spec.containers.push(clone(SIDECAR));
+ * (spec.initContainers ??= []).unshift(clone(SIDECAR));
  */
 export function clone<T>(value: T): DeepWritable<T>;
 export function clone(value: unknown): unknown {

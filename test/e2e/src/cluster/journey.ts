@@ -715,7 +715,7 @@ describe("Gatewright in a cluster", function () {
       npm run vendor -- ${project}`);
     const getSidecar = () =>
       run(`kubectl run web --namespace writes --image busybox:1.37 --annotations sidecar.example.com/inject=true \
-        --dry-run=server --output jsonpath='{.spec.containers[1].image}'`);
+        --dry-run=server --output jsonpath='{.spec.initContainers[0].image}'`);
 
     await sh(`${installation}`, project);
     expect(await getSidecar()).to.equal("fluent/fluent-bit:4.0");

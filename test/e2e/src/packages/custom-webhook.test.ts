@@ -155,12 +155,12 @@ describe("examples/custom-webhook, installed from a registry", () => {
       });
     });
 
-    it("injects the sidecar after the Pod's own container", async () => {
+    it("injects the sidecar as an init container", async () => {
       const mutated = await review("mutate", "pod");
       expect(mutated.allowed).to.equal(true);
       const paths = (patchOf(mutated) as { path: string }[]).map(({ path }) => path);
       expect(paths).to.have.members([
-        "/spec/containers/1",
+        "/spec/initContainers",
         "/spec/volumes",
         "/metadata/annotations/sidecar.example.com~1injected",
       ]);
