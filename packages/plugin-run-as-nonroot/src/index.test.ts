@@ -14,6 +14,7 @@ const defaults = { runAsNonRoot: true, runAsUser: 1234 };
 /** The settings of a container whose image defines a user. */
 const image = { runAsNonRoot: true };
 const root7 = { runAsNonRoot: false, runAsUser: 7 };
+const userNamespace = { hostUsers: false } as PodSecurity;
 
 /** Returns a case in which the plugin changes only the pod's settings, to `after`. */
 const sets = (
@@ -46,12 +47,16 @@ PluginTester.run("run-as-nonroot", plugin, {
     sets("a Pod with uid 0, which asks for root", root, asksForRoot),
     sets("a Pod with a container that asks for root", {}, defaults, [asksForRoot]),
     {
-      name: "a Pod with an image that has a user: only the other containers get the uid",
-      request: creates(having({ initContainers: [{ name: "i" }] }, pod({}, [image, {}, root7]))),
-      object: having(
-        { initContainers: [{ name: "i", securityContext: { runAsUser: 1234 } }] },
-        pod({ runAsNonRoot: true }, [image, { runAsUser: 1234 }, root7]),
-      ),
+      ...sets("a Pod in which only some containers are non-root, with a warning", {}, defaults, [image, {}, root7]),
+      warnings: [
+        'container "c0" runs as uid 1234 instead of the user of its image; to keep that user, set ' +
+          "spec.securityContext.runAsNonRoot: true",
+      ],
+    },
+    {
+      name: "a Pod with hostUsers: false, like any other Pod",
+      request: creates(having(userNamespace, pod())),
+      object: having(userNamespace, pod(defaults)),
     },
   ],
   allows: [
@@ -182,6 +187,12 @@ PluginTester.run("run-as-nonroot: strict", plugin, {
       name: "the Pod of kubectl debug node that asks for root",
       request: creates(having({ nodeName: "node-1" } as PodSecurity, pod({}, [asksForRoot]))),
       field: "spec.containers[0].securityContext.runAsUser",
+      message: ROOT,
+    },
+    {
+      name: "uid 0 in a Pod with hostUsers: false",
+      request: creates(having(userNamespace, pod(asksForRoot))),
+      field: "spec.securityContext.runAsUser",
       message: ROOT,
     },
     denies("uid 0 in a container", [image, root], "containers[0].securityContext.runAsUser", ROOT),

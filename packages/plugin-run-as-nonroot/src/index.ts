@@ -62,7 +62,11 @@ export default definePlugin({
       const isOpen = settings.some((own) => typeof own.runAsUser !== "number");
       // Only tools for debugging a node create pods with `nodeName`, and their users expect root.
       if (spec.nodeName && isOpen) warn(notRootOnNode(config.skippedNamespaces));
-      if (config.runAsUser !== null) setUser(spec, containers, config.runAsUser);
+      if (config.runAsUser === null) return;
+      // The uid goes into the Pod, so that containers that are added later inherit it, too.
+      spec.securityContext.runAsUser = config.runAsUser;
+      const index = settings.findIndex((own) => own.runAsNonRoot === true && typeof own.runAsUser !== "number");
+      if (index !== -1) warn(replacesImageUser(containers[index]?.name, config.runAsUser));
     },
   },
   validate: {
@@ -93,15 +97,10 @@ function isSkipped(spec: DeepReadonly<PodSpec>, namespace: string, skippedNamesp
   return isForWindows(spec) || skippedNamespaces.includes(namespace);
 }
 
-/** Sets the uid of all containers that have neither a uid nor `runAsNonRoot: true`. */
-function setUser(pod: PodSpec, containers: NonNullable<PodSpec["containers"]>, runAsUser: number): void {
-  const withoutUser = containers.filter(({ securityContext }) => typeof securityContext?.runAsUser !== "number");
-  // With `runAsNonRoot: true`, a container keeps the user of its image, who possibly owns files in the image.
-  const open = withoutUser.filter(({ securityContext }) => securityContext?.runAsNonRoot !== true);
-  for (const target of open.length === withoutUser.length ? [pod] : open) {
-    target.securityContext ??= {};
-    target.securityContext.runAsUser = runAsUser;
-  }
+/** Returns a warning for a container with `runAsNonRoot: true`, whose files probably belong to its image's user. */
+function replacesImageUser(container: string | undefined, uid: number): string {
+  const advice = "to keep that user, set spec.securityContext.runAsNonRoot: true";
+  return `container "${container}" runs as uid ${uid} instead of the user of its image; ${advice}`;
 }
 
 /** Returns a warning for users of `kubectl debug node`, because the new pod will not run as root. */

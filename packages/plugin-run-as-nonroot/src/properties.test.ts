@@ -1,3 +1,4 @@
+import { definePlugin } from "@gatewright/core";
 import { admit, createPipeline, creates, type Pipeline } from "@gatewright/testing";
 import { expect } from "chai";
 import fc from "fast-check";
@@ -55,6 +56,23 @@ function withoutNulls(said: SecurityContext | null | undefined): SecurityContext
 
 const all = ({ initContainers, containers }: PodSecurity) => [...(initContainers ?? []), ...(containers ?? [])];
 
+const nonRoot = { name: "non-root", securityContext: { runAsNonRoot: true } };
+
+/** Creates an idempotent plugin that adds one container to each Pod. */
+function createInjector(list: "containers" | "initContainers", own: SecurityContext | null | undefined) {
+  const injected = { name: "injected", ...(own && { securityContext: withoutNulls(own) as object }) };
+  return definePlugin({
+    name: "injector",
+    mutate: {
+      on: { "v1/pods": ["CREATE"] },
+      handle({ object: { spec } }) {
+        if (!spec || spec[list]?.some(({ name }) => name === injected.name)) return;
+        spec[list] = [...(spec[list] ?? []), injected];
+      },
+    },
+  })();
+}
+
 describe("run-as-nonroot, for any Pod", () => {
   let lenient: Pipeline;
   let strict: Pipeline;
@@ -103,13 +121,49 @@ describe("run-as-nonroot, for any Pod", () => {
     }
   });
 
-  test("keeps the image's user of containers with runAsNonRoot: true", async (pod) => {
-    const { spec } = await create(lenient, pod);
-    for (const [index, container] of all(pod).entries()) {
-      if (container.securityContext?.runAsNonRoot !== true) continue;
-      const after = all(spec)[index] as ContainerSecurity;
-      expect(startsAs(spec, after, 26)).to.equal(startsAs(pod, container, 26));
-    }
+  test("does not change a Pod whose containers are all non-root by their own settings", async (pod) => {
+    const toNonRoot = ({ name, securityContext }: ContainerSecurity) => ({
+      name,
+      securityContext: securityContext?.runAsUser ? securityContext : { runAsNonRoot: true },
+    });
+    const { patches } = await create(lenient, { ...pod, initContainers: [], containers: all(pod).map(toNonRoot) });
+    expect(patches).to.deep.equal([]);
+  });
+
+  it("gives the same result whether an injector runs before or after it", () => {
+    const configs = fc.constantFrom({}, { strict: true }, { runAsUser: null });
+    const lists = fc.constantFrom("containers", "initContainers");
+    const property = fc.asyncProperty(pods, runAs, lists, configs, async (pod, own, list, config) => {
+      const [ours, injector] = [plugin(config), createInjector(list, own)];
+      const results = [];
+      for (const [first, second] of [
+        [ours, injector],
+        [injector, ours],
+      ] as const) {
+        const webhooks = { "a.gatewright.dev": { plugins: [first] }, "b.gatewright.dev": { plugins: [second] } };
+        const pipeline = await createPipeline({ webhooks });
+        const { spec, denials } = await create(pipeline, pod);
+        await pipeline.close();
+        results.push({ spec, denials });
+      }
+      expect(results[0]).to.deep.equal(results[1]);
+    });
+    const examples = [
+      [{ containers: [nonRoot, { name: "plain" }] }, undefined, "containers", {}],
+      [{ containers: [{ name: "plain" }] }, nonRoot.securityContext, "containers", {}],
+    ];
+    return fc.assert(property, { examples: examples as never });
+  });
+
+  it("lets kubectl debug start a root image, unless the Pod itself sets runAsNonRoot", () => {
+    const property = fc.asyncProperty(pods, async (pod) => {
+      if (pod.securityContext?.runAsNonRoot === true) return;
+      const { spec, patches } = await create(lenient, pod);
+      const uid = startsAs(spec, { name: "debugger" }, 0);
+      expect(uid).not.to.equal("refused");
+      if (patches.length > 0) expect(uid).to.equal(pod.securityContext?.runAsUser ?? 1234);
+    });
+    return fc.assert(property, { examples: [[{ containers: [nonRoot, { name: "plain" }] }]] });
   });
 
   test("denies the Pods that the kubelet would not start because of uid 0", async (pod) => {
