@@ -1,5 +1,13 @@
 import { createHash } from "node:crypto";
-import { type Dispatcher, EnvHttpProxyAgent, fetch, type RequestInit, type Response } from "undici";
+import {
+  type buildConnector,
+  type Dispatcher,
+  EnvHttpProxyAgent,
+  fetch,
+  Pool,
+  type RequestInit,
+  type Response,
+} from "undici";
 import { DIGEST } from "./images.ts";
 
 /** The size of a manifest that the OCI distribution specification asks clients to support. */
@@ -37,7 +45,15 @@ export function createDispatcher(): Dispatcher {
     httpsProxy: readProxy("HTTPS_PROXY"),
     headersTimeout: SILENCE_MS,
     bodyTimeout: SILENCE_MS,
+    clientFactory: createProxyPool,
   });
+}
+
+/** Creates the connections to a proxy. undici would send the proxy's IP address as SNI, which Node 26 rejects. */
+function createProxyPool(origin: URL, options: object): Dispatcher {
+  const { connect } = options as { connect: buildConnector.connector };
+  // Without `servername`, the connector derives the SNI from the host, and omits it for an IP address.
+  return new Pool(origin, { connect: (target, callback) => connect({ ...target, servername: "" }, callback) });
 }
 
 interface Connection {

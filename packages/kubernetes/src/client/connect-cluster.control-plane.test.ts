@@ -1,3 +1,5 @@
+import { subscribe, unsubscribe } from "node:diagnostics_channel";
+import type { TLSSocket } from "node:tls";
 import type { ClusterConnection, ClusterError } from "@gatewright/core";
 import { KubeConfig } from "@kubernetes/client-node";
 import { expect } from "chai";
@@ -48,6 +50,22 @@ describe("connectCluster({ kubeconfig }), with a real API server", () => {
     const error = await failure(connect({ "tls-server-name": "elsewhere.example.com" }));
     expect(error.message).to.contain("Host: elsewhere.example.com. is not in the cert's altnames");
     await (await connect({ "tls-server-name": "kubernetes.default.svc" })).close();
+  });
+
+  it("expects an IP address in tls-server-name in the certificate, without sending it as SNI", async () => {
+    // Node 26 rejects an IP address as SNI, but Node 24 only warns.
+    const names: unknown[] = [];
+    const onConnected = (message: unknown) => names.push((message as { socket: TLSSocket }).socket.servername);
+    subscribe("undici:client:connected", onConnected);
+    try {
+      await (await connect({ "tls-server-name": "127.0.0.1" })).close();
+    } finally {
+      unsubscribe("undici:client:connected", onConnected);
+    }
+    expect(names).not.to.be.empty;
+    expect(names).not.to.include("127.0.0.1");
+    const error = await failure(connect({ "tls-server-name": "192.0.2.1" }));
+    expect(error.message).to.contain("IP: 192.0.2.1 is not in the cert's list");
   });
 
   it("connects through the proxy in proxy-url", async () => {

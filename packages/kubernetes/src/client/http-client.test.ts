@@ -4,6 +4,7 @@ import { freePorts } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { collectGarbage } from "../../../core/test/kept-memory.ts";
+import { readServerNames } from "../../../core/test/server-names.ts";
 import type { Credentials } from "./credentials.ts";
 import { createConnectionPools } from "./http-client.ts";
 
@@ -24,5 +25,19 @@ describe("createConnectionPools(url)", () => {
       unsubscribe("net.client.socket", onSocket);
       await pools.destroy();
     }
+  });
+
+  it("does not send the IP address of an HTTPS proxy as SNI", async () => {
+    const origin = "https://127.0.0.1:1";
+    const names = await readServerNames(async (proxyUrl) => {
+      const pools = createConnectionPools(origin);
+      const pool = pools.of({ key: "", tls: {}, proxyUrl } as Credentials, "calls");
+      try {
+        await pool.request({ origin, method: "GET", path: "/" });
+      } finally {
+        await pools.destroy();
+      }
+    });
+    expect(names).to.deep.equal([]);
   });
 });

@@ -1,4 +1,6 @@
+import { isIP } from "node:net";
 import { setTimeout as delay } from "node:timers/promises";
+import { checkServerIdentity, type PeerCertificate } from "node:tls";
 import { ClusterError } from "@gatewright/core";
 import { buildConnector, type Dispatcher, Pool, ProxyAgent } from "undici";
 import type { CredentialProvider, Credentials } from "./credentials.ts";
@@ -157,8 +159,14 @@ function connect(
   destroyed: AbortSignal,
   connections: number | undefined,
 ): Dispatcher {
+  const { servername = "" } = tls;
   const connectOptions = {
     ...tls,
+    // A kubeconfig's `tls-server-name` can be an IP address, which Node 26 rejects as SNI.
+    ...(isIP(servername) > 0 && {
+      servername: "",
+      checkServerIdentity: (_: string, certificate: PeerCertificate) => checkServerIdentity(servername, certificate),
+    }),
     keepAlive: true,
     keepAliveInitialDelay: 30_000,
     timeout: 5_000,
@@ -186,7 +194,14 @@ function connect(
   };
   return proxyUrl === undefined
     ? new Pool(new URL(url).origin, { ...options, connect: openSocket })
-    : new ProxyAgent({ ...options, uri: proxyUrl, requestTls: connectOptions });
+    : new ProxyAgent({ ...options, uri: proxyUrl, requestTls: connectOptions, clientFactory: createProxyPool });
+}
+
+/** Creates the connections to a proxy. undici would send the proxy's IP address as SNI, which Node 26 rejects. */
+function createProxyPool(origin: URL, options: object): Dispatcher {
+  const { connect } = options as { connect: buildConnector.connector };
+  // Without `servername`, the connector derives the SNI from the host, and omits it for an IP address.
+  return new Pool(origin, { connect: (target, callback) => connect({ ...target, servername: "" }, callback) });
 }
 
 /** Reads the body of a successful response. Returns undefined if it is not JSON. */
