@@ -23,8 +23,7 @@ describe("etcd-leader-guard with client certificates of etcd", () => {
   after(() => etcd?.stop());
 
   const tls = (files: { certFile: string; keyFile: string }, more: object = {}) => ({
-    // Node 26 does not accept an IP address as the name in a certificate.
-    tls: { caFile: etcd.tls.caFile, serverName: "localhost", ...files, ...more },
+    tls: { caFile: etcd.tls.caFile, ...files, ...more },
   });
 
   it("logs in as the user in the certificate's common name", async () => {

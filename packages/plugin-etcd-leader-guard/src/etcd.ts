@@ -1,5 +1,7 @@
 import { readFile } from "node:fs/promises";
-import { InterceptingCall } from "@grpc/grpc-js";
+import { isIP } from "node:net";
+import { checkServerIdentity } from "node:tls";
+import { Channel, type ClientOptions, credentials, InterceptingCall } from "@grpc/grpc-js";
 import { noop } from "cockatiel";
 import type { Etcd3, IKeyValue, IOptions } from "etcd3";
 import type { ClusterConfig } from "./config.ts";
@@ -67,7 +69,7 @@ export async function withMembers<T>(
   async function connect(url: string): Promise<Etcd3> {
     let token = "";
     const client = new Etcd3({
-      ...(await readOptions(config)),
+      ...(await readOptions(config, url)),
       hosts: url,
       defaultCallOptions: () => ({
         deadline: Math.min(Date.now() + callMs, deadline),
@@ -100,24 +102,29 @@ export async function withMembers<T>(
   }
 }
 
-async function readOptions({ tls }: ClusterConfig): Promise<Omit<IOptions, "hosts">> {
+async function readOptions({ tls }: ClusterConfig, url: string): Promise<Omit<IOptions, "hosts">> {
+  const isSecure = tls !== undefined || url.startsWith("https:");
   return {
     // By default, etcd3 repeats failed calls.
     faultHandling: { global: noop, host: () => noop },
-    ...(tls && {
-      credentials: {
-        rootCertificate: await readFile(tls.caFile),
-        ...(tls.certFile && { certChain: await readFile(tls.certFile) }),
-        ...(tls.keyFile && { privateKey: await readFile(tls.keyFile) }),
-      },
-    }),
-    grpcOptions: {
-      "grpc.enable_http_proxy": 0,
-      ...(tls?.serverName && {
-        "grpc.ssl_target_name_override": tls.serverName,
-        "grpc.default_authority": tls.serverName,
-      }),
-    },
+    grpcOptions: { "grpc.enable_http_proxy": 0, ...(isSecure && (await readTlsOptions(tls, url))) },
+  };
+}
+
+/** Returns gRPC options that verify the member's certificate against `serverName`, or else the URL's host. */
+async function readTlsOptions(tls: ClusterConfig["tls"], url: string): Promise<ClientOptions> {
+  const name = tls?.serverName ?? new URL(url).hostname.replace(/^\[|\]$/g, "");
+  const files = [tls?.caFile, tls?.keyFile, tls?.certFile];
+  const [ca, key, cert] = await Promise.all(files.map(async (file) => (file ? readFile(file) : null)));
+  const secure = credentials.createSsl(ca, key, cert, {
+    checkServerIdentity: (_, certificate) => checkServerIdentity(name, certificate),
+  });
+  return {
+    // grpc-js always sends SNI, and Node 26 rejects an IP address there. The placeholder isn't used for verification.
+    "grpc.ssl_target_name_override": isIP(name) ? "etcd.invalid" : name,
+    ...(tls?.serverName && { "grpc.default_authority": tls.serverName }),
+    // The `credentials` option of etcd3 doesn't accept `checkServerIdentity`.
+    channelFactoryOverride: (address, _, options) => new Channel(address, secure, options),
   };
 }
 
