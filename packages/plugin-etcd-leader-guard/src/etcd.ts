@@ -20,6 +20,8 @@ export interface AnsweringMember {
   readonly voters: readonly string[];
   /** The record of the last allowed deletion, until it expires. Its value is a `RecordedPod` as JSON. */
   readonly record: IKeyValue | undefined;
+  /** The cluster's active alarms, such as `NOSPACE`. During an alarm, etcd rejects writes. */
+  readonly alarms: readonly string[];
 }
 
 export interface UnhealthyMember {
@@ -28,6 +30,7 @@ export interface UnhealthyMember {
   readonly id?: string;
   /** Whether no process listens at the member's URL. A busy member may also not answer in time. */
   readonly isStopped?: boolean;
+  readonly alarms?: readonly string[];
   /** The end of a sentence for the user: "does not answer (connect ECONNREFUSED 10.0.0.7:2379)". */
   readonly problem: string;
 }
@@ -130,10 +133,13 @@ async function readTlsOptions(tls: ClusterConfig["tls"], url: string): Promise<C
 
 async function ask(pod: string, connecting: Promise<Etcd3>, { members: configured }: ClusterConfig): Promise<Member> {
   let id: string | undefined;
+  let alarms: string[] = [];
   try {
     const client = await connecting;
     const status = await client.maintenance.status();
     id = status.header.member_id;
+    // An alarm has the form "memberID:123 alarm:NOSPACE".
+    alarms = status.errors.flatMap((error) => /alarm:\s*(\w+)/.exec(error)?.[1] ?? []);
     if (status.isLearner) return { pod, id, problem: "is a learner" };
     const { kvs } = await client.kv.range({ key: RECORD });
     // This list is up to date, because the member has just answered a linearizable read.
@@ -151,10 +157,11 @@ async function ask(pod: string, connecting: Promise<Etcd3>, { members: configure
       term: Number(status.raftTerm),
       voters: members.filter(({ isLearner }) => !isLearner).map(({ ID }) => ID),
       record: kvs[0],
+      alarms,
     };
   } catch (error) {
     const reason = describeError(error);
-    if (id !== undefined) return { pod, id, problem: `has no quorum (${reason})` };
+    if (id !== undefined) return { pod, id, alarms, problem: `has no quorum (${reason})` };
     const { GRPCUnavailableError } = await importEtcd3();
     const isStopped = error instanceof GRPCUnavailableError && !/etcdserver/.test(error.message);
     return { pod, isStopped, problem: `does not answer (${reason})` };

@@ -6,6 +6,8 @@ import { expect } from "chai";
 import { after, afterEach, before, beforeEach, describe, it } from "mocha";
 import { createPod, createPods, openGuard, readRecord, readRecordLease, deleteRecord } from "../test/guarded-etcd.ts";
 
+const BREAK_GLASS = "etcd-leader-guard.gatewright.dev/break-glass";
+
 describe("etcd-leader-guard with three members", () => {
   let etcd: EtcdCluster;
   let pods: ClusterConnection;
@@ -41,6 +43,7 @@ describe("etcd-leader-guard with three members", () => {
     expect(status?.message).to.match(
       /etcd cluster "main": pod etcd-\d is the leader; 3 of 3 voters are healthy. First transfer the leadership to etcd-\d: etcdctl move-leader [0-9a-f]+ --endpoints http/,
     );
+    expect(status?.message).to.include(BREAK_GLASS);
     const evicted = await guard.evicts(leader.name);
     expect(evicted.status).to.deep.include({ code: 429, message: status?.message });
     expect(await readRecord(etcd)).to.equal(undefined);
@@ -113,6 +116,27 @@ describe("etcd-leader-guard with three members", () => {
     expect(await readRecord(etcd)).to.equal(undefined);
     expect(await etcd.leader()).to.equal(leader);
   });
+
+  for (const alarm of ["NOSPACE", "CORRUPT"]) {
+    it(`names the alarm ${alarm} and the override, in a dry run and in the real request`, async () => {
+      const [leader, follower] = await getRoles();
+      const setAlarm = (action: string) => etcd.call("/v3/maintenance/alarm", { action, alarm, memberID: leader.id });
+      const guard = openGuard(etcd, pods, { leader: "transfer" });
+      await setAlarm("ACTIVATE");
+      try {
+        for (const { name } of [follower, leader]) {
+          const { status } = await guard.deletes(name);
+          expect(status?.message).to.include(`alarm ${alarm}`).and.include(BREAK_GLASS);
+          expect(status?.message).not.to.match(/Try again|Wait until/);
+          expect((await guard.deletes(name, { dryRun: true })).status).to.deep.equal(status);
+        }
+      } finally {
+        await setAlarm("DEACTIVATE");
+      }
+      await etcd.healthy();
+      expect(await guard.deletes(follower.name)).to.include({ allowed: true });
+    });
+  }
 
   it("transfers the leadership before the leader's Pod is deleted", async () => {
     const [leader] = await getRoles();

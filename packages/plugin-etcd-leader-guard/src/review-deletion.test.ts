@@ -19,13 +19,14 @@ function healthy(pod: string, more: Partial<AnsweringMember> = {}): AnsweringMem
     term: 7,
     voters: getNames(3),
     record: undefined,
+    alarms: [],
     ...more,
   };
 }
 
 /** Returns the reason why a Pod cannot be deleted, or undefined. */
-async function getDenial(name: string, members: readonly Member[], isDryRun = true) {
-  const pods = members.map(({ pod }) => toPod(createPod(pod, { uid: pod, creationTimestamp }) as never));
+async function getDenial(name: string, members: readonly Member[], isDryRun = true, status = {}) {
+  const pods = members.map(({ pod }) => toPod(createPod(pod, { uid: pod, creationTimestamp }, status) as never));
   const pod = pods.find((candidate) => candidate.name === name) as ReturnType<typeof toPod>;
   const config = { name: "main", namespace: "etcd", members: {}, leader: "transfer" } as const;
   return (await reviewDeletion({ pod, pods, members, config, isDryRun })).denial;
@@ -81,6 +82,27 @@ describe("reviewDeletion({ pod, pods, members, config, isDryRun })", () => {
     const kv = { txn: async () => ({ succeeded: false }) };
     const members = withRecord("etcd-1", 0, {}, { kv });
     expect(await getDenial("etcd-1", members, false)).to.include("Another Pod is being deleted.");
+  });
+
+  it("names the override if etcd rejects the record", async () => {
+    const kv = { txn: () => Promise.reject(new Error("etcdserver: permission denied")) };
+    expect(await getDenial("etcd-1", withRecord("etcd-1", 0, {}, { kv }), false)).to.match(
+      /permission denied\. .*kubectl annotate pod etcd-1 /,
+    );
+  });
+
+  it("names the override if the leadership stays with the Pod", async () => {
+    const kv = { txn: async () => ({ succeeded: true }) };
+    const maintenance = { moveLeader: async () => ({}), status: async () => ({ leader: "etcd-0" }) };
+    expect(await getDenial("etcd-0", withRecord("etcd-0", 0, {}, { kv, maintenance }), false)).to.match(
+      /not transferred\. .*kubectl annotate pod etcd-0 /,
+    );
+  });
+
+  it("names an alarm that has made the Pods fail their readiness probes", async () => {
+    const members = getNames(3).map((pod) => healthy(pod, { alarms: ["NOSPACE"] }));
+    const denial = await getDenial("etcd-1", members, true, { conditions: [] });
+    expect(denial).to.include("Each member is not ready. etcd has the alarm NOSPACE").and.not.include("Wait until");
   });
 
   it("denies the deletion of a leader that does not answer reads, or does not answer at all", async () => {

@@ -65,6 +65,10 @@ export async function reviewDeletion(deletion: Deletion): Promise<Result> {
   const problems = new Map(members.map((member) => [member.pod, findProblem(member, pods, latest)]));
   const [first] = problems.values();
   const isSame = members.length > 1 && [...problems.values()].every((problem) => problem === first);
+  // A member without a quorum may not know that an alarm was disarmed.
+  const alarms = [...new Set(latest?.alarms ?? members.flatMap((member) => member.alarms ?? []))];
+  // Every denial that may not end by itself names the override.
+  const override = `To delete it anyway, which can stop etcd: kubectl annotate pod ${name} --namespace ${namespace} '${BREAK_GLASS}=<reason>', then try again.`;
   const advice = [
     ...(isSame && first !== undefined
       ? [`Each member ${first}.`]
@@ -72,7 +76,10 @@ export async function reviewDeletion(deletion: Deletion): Promise<Result> {
     ...(latest && latest.voters.length > members.length
       ? [`List all ${latest.voters.length} voters in the option "members", or remove old members from etcd.`]
       : []),
-    `Wait until the other members are healthy. To delete it anyway, which can stop etcd: kubectl annotate pod ${name} --namespace ${namespace} '${BREAK_GLASS}=<reason>', then try again.`,
+    alarms.length > 0
+      ? `etcd has the alarm ${alarms.join(" and ")}, so it rejects writes until you fix the cause and run etcdctl alarm disarm.`
+      : "Wait until the other members are healthy.",
+    override,
   ].join(" ");
   if (latest === undefined) {
     // The StatefulSet creates the next Pod only after this one is deleted.
@@ -104,9 +111,11 @@ export async function reviewDeletion(deletion: Deletion): Promise<Result> {
     return deny(`${count} ${advice}`);
   }
   if (isLeader && leader === undefined) return deny(advice);
+  // The deletion couldn't be recorded. A dry run writes nothing, so it wouldn't notice that by itself.
+  if (alarms.length > 0) return deny(advice);
   if (isLeader && config.leader === "deny") {
     const command = `etcdctl move-leader ${BigInt(next.id).toString(16)} --endpoints ${config.members[name]}`;
-    return deny(`First transfer the leadership to ${next.pod}: ${command}`);
+    return deny(`First transfer the leadership to ${next.pod}: ${command} (or set "leader: transfer"). ${override}`);
   }
 
   try {
@@ -119,9 +128,9 @@ export async function reviewDeletion(deletion: Deletion): Promise<Result> {
     }
     if (!isLeader || leader === undefined) return {};
     if (await moveLeader(leader, next.id)) return { newLeader: next.pod };
-    return deny("The leadership was not transferred. Try again.");
+    return deny(`The leadership was not transferred. ${override}`);
   } catch (error) {
-    return deny(`A call to etcd failed: ${describeError(error)}. Try again.`);
+    return deny(`A call to etcd failed: ${describeError(error)}. This may be temporary. ${override}`);
   }
 }
 
