@@ -18,6 +18,8 @@ export interface AuditedCluster extends Cluster {
 
 /** `audit.k8s.io/v1` Event, with the fields that the suites read. */
 export interface AuditEvent {
+  user: { username: string };
+  responseStatus?: { code: number };
   objectRef?: { resource: string; name?: string; namespace?: string };
   annotations?: Record<string, string>;
 }

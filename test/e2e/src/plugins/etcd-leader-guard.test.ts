@@ -4,7 +4,7 @@ import { type EtcdCluster, startEtcd } from "@gatewright/test-helpers";
 import { type ApiRequest, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, before, beforeEach, describe, it } from "mocha";
-import { sharedCluster } from "../shared-control-plane.ts";
+import { type AuditEvent, sharedCluster } from "../shared-control-plane.ts";
 import { useTestBed } from "../test-fixture.ts";
 
 const webhook = "etcd.e2e.gatewright.dev";
@@ -93,6 +93,19 @@ describe("etcd-leader-guard, for the Pods of a StatefulSet", () => {
       await patch(path, undo);
     });
   }
+
+  it("denies the garbage collector's deletion of the leader's Pod after a dangling owner reference", async () => {
+    const { uid, ownerReferences } = (await bed.plane.request(`${pods()}/etcd-0`)).body.metadata;
+    const dangling = { apiVersion: "v1", kind: "ConfigMap", name: "missing", uid: "missing", controller: true };
+    expect((await patch("etcd-0", { metadata: { ownerReferences: [dangling] } })).status).to.equal(200);
+    const isDenial = ({ user, objectRef, responseStatus }: AuditEvent) =>
+      user.username.endsWith(":generic-garbage-collector") &&
+      objectRef?.namespace === bed.namespace &&
+      responseStatus?.code === 403;
+    await waitUntil(async () => (await (await sharedCluster()).auditEvents()).some(isDenial), { what: "the denial" });
+    expect(await uids()).to.include(uid);
+    await patch("etcd-0", { metadata: { ownerReferences } });
+  });
 
   it("deletes one of all Pods with kubectl delete --selector", async () => {
     const before = await uids();
