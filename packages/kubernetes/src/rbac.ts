@@ -3,6 +3,9 @@ import { type CertificateAccess, getCertificateNames, getRegistrationNames, type
 
 export const RBAC = "rbac.authorization.k8s.io";
 const READ = ["get", "list", "watch"];
+// With the admission plugin OwnerReferencesPermissionEnforcement, as on OpenShift, changing an object's owners requires
+// `delete`. This adds no privilege: whoever sets an owner can already have the garbage collector delete the object.
+const SET_OWNER = ["patch", "delete"];
 
 /** Returns the name of the Lease for leader election. Only the replica that holds this Lease registers the webhooks. */
 export function getLeaseName(name: string): string {
@@ -45,7 +48,7 @@ export function registrationPolicyRules(options: RegistrationAccess = {}): {
         (resource): PolicyRule => ({
           apiGroups: [RBAC],
           resources: [resource],
-          verbs: ["get", "patch"],
+          verbs: ["get", ...SET_OWNER],
           resourceNames: [deployment],
         }),
       ),
@@ -117,16 +120,16 @@ export function rolloutRolePolicyRules(name: string): {
   cluster: PolicyRule[];
   namespace: PolicyRule[];
 } {
-  const allow = (verb: string, resource: string, role: string): PolicyRule => ({
+  const allow = (verbs: string[], resource: string, role: string): PolicyRule => ({
     apiGroups: [RBAC],
     resources: [resource],
-    verbs: [verb],
+    verbs,
     resourceNames: [role],
   });
   const rolloutRole = getRolloutRoleName(name);
   return {
-    cluster: [allow("patch", "clusterroles", rolloutRole)],
-    namespace: [allow("get", "roles", name), allow("patch", "roles", rolloutRole)],
+    cluster: [allow([...SET_OWNER], "clusterroles", rolloutRole)],
+    namespace: [allow(["get"], "roles", name), allow(["patch"], "roles", rolloutRole)],
   };
 }
 

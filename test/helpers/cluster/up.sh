@@ -45,7 +45,8 @@ done
 start etcd etcd --data-dir "$state/etcd" --listen-client-urls unix://etcd.sock --listen-peer-urls unix://peer.sock \
   --advertise-client-urls http://unused:1
 start kube-apiserver kube-apiserver --etcd-servers="unix://$pki/etcd.sock" --bind-address="$nodes.1" --advertise-address="$nodes.1" \
-  --service-cluster-ip-range="$services" --authorization-mode=Node,RBAC --enable-admission-plugins=NodeRestriction --allow-privileged \
+  --service-cluster-ip-range="$services" --authorization-mode=Node,RBAC --allow-privileged \
+  --enable-admission-plugins=NodeRestriction,OwnerReferencesPermissionEnforcement \
   --client-ca-file=ca.crt --tls-cert-file=apiserver.crt --tls-private-key-file=apiserver.key \
   --kubelet-client-certificate=admin.crt --kubelet-client-key=admin.key --kubelet-certificate-authority=ca.crt \
   --kubelet-preferred-address-types=InternalIP --service-account-issuer=https://kubernetes.default.svc.cluster.local \

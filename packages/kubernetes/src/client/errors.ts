@@ -26,6 +26,18 @@ export function parseJson(text: string): unknown {
   }
 }
 
+/** Advice for the denials of OwnerReferencesPermissionEnforcement (kubernetes/plugin/pkg/admission/gc). */
+const OWNER_ADVICE = [
+  [
+    "cannot set an ownerRef on a resource you can't delete",
+    ". To change owner references in this cluster, grant the RBAC permission to delete this object",
+  ],
+  [
+    "refers to a resource you can't set finalizers on",
+    ". Remove blockOwnerDeletion, or grant the RBAC permission to update the owner's finalizers subresource",
+  ],
+] as const;
+
 /**
  * Creates a `ClusterError` from an error response of the API server or a proxy, with the message of this response.
  *
@@ -41,7 +53,8 @@ export function toClusterError(apiCall: string, code: number, text: string, retr
   const missing = code === 403 ? missingRight(apiCall, detail) : undefined;
   if (missing !== undefined) return missing;
   const seconds = Number(status.details?.retryAfterSeconds ?? retryAfter);
-  return new ClusterError(`${apiCall}: ${code} ${reason}${detail === "" ? "" : `: ${detail}`}`, {
+  const advice = OWNER_ADVICE.find(([text]) => detail.includes(text))?.[1] ?? "";
+  return new ClusterError(`${apiCall}: ${code} ${reason}${detail === "" ? "" : `: ${detail}`}${advice}`, {
     status: code,
     reason,
     cause: body,
@@ -145,4 +158,9 @@ export function missingRight(apiCall: string, message: string): ClusterError | u
   // The place in the code does not matter for a missing right, so the error has no stack.
   error.stack = `${error.name}: ${error.message}`;
   return error;
+}
+
+/** Returns whether an error is from `missingRight`. Admission controllers and quotas also respond with 403. */
+export function isMissingPermission(error: unknown): boolean {
+  return error instanceof ClusterError && error.message.includes(": 403 Forbidden: ServiceAccount ");
 }

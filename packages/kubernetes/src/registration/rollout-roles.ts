@@ -37,7 +37,10 @@ export function createRoleUpdate(
     // which then fails.
     const binding =
       kind === "ClusterRole" ? await connection.get(`${apiVersion}/clusterrolebindings`, name) : undefined;
-    const { ownerReferences = [] } = binding?.metadata ?? role.metadata;
+    // Copying another controller's references would require RBAC permissions for its objects on OpenShift.
+    const ownerReferences = (binding?.metadata?.ownerReferences ?? [])
+      .filter((owner) => owner.kind === "Namespace")
+      .map((owner) => ({ apiVersion: "v1", kind: "Namespace", name: owner.name, uid: owner.uid }));
     const metadata = { name: getRolloutRoleName(name), ...scope, ownerReferences };
     const copy: Role = { apiVersion, kind, metadata, rules: role.rules ?? [] };
     await connection.apply(resource, copy, { fieldManager: "gatewright-registration" });

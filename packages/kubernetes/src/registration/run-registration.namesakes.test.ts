@@ -1,6 +1,7 @@
 import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
 import { expect } from "chai";
 import { describe, it } from "mocha";
+import { toClusterError } from "../client/errors.ts";
 import { AS_TEST, installation, NAMESPACE, isRegistered, useServers } from "../../test/installation.ts";
 import { edit, registered, untilRegistered } from "../../test/registering.ts";
 
@@ -37,16 +38,29 @@ describe("startRegistration(options, context): installations with the same name"
     await untilRegistered(connection, "the webhooks", isRegistered);
   });
 
-  it("logs how to restore missing RBAC rights", async () => {
+  /** Starts a server whose reads of ClusterRoles fail with a 403. */
+  const startForbidden = (message: string) => {
     const real = installation();
     const connection: ClusterConnection = {
       ...real,
       async get(resource, name, options) {
         if (resource !== CLUSTER_ROLES) return real.get(resource, name, options);
-        throw Object.assign(new Error("forbidden"), { status: 403 });
+        throw toClusterError("GET https://a", 403, JSON.stringify({ kind: "Status", message }));
       },
     };
-    const server = await servers.start(connection);
+    return servers.start(connection);
+  };
+
+  it("logs how to restore missing RBAC permissions", async () => {
+    const server = await startForbidden(
+      `User "system:serviceaccount:${NAMESPACE}:gatewright" cannot get resource "clusterroles" in API group "rbac.authorization.k8s.io" at the cluster scope`,
+    );
     await server.says(`add the ServiceAccount of namespace ${NAMESPACE}`);
+  });
+
+  it("doesn't blame the ClusterRoleBinding for a denial by an admission controller", async () => {
+    const server = await startForbidden('admission webhook "other.example.com" denied the request');
+    await server.says("other.example.com");
+    expect(server.lines.join("\n")).not.to.include("ClusterRoleBinding");
   });
 });

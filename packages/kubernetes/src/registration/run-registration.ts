@@ -2,6 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { Registration, RegistrationContext } from "@gatewright/core/config";
 import { type Cache, type HeldLease, runWithLease, startCache } from "@gatewright/core/cluster";
 import { Gauge } from "prom-client";
+import { isMissingPermission } from "../client/errors.ts";
 import { getLeaseName } from "../rbac.ts";
 import { sleep } from "./sleep.ts";
 import { addOwnCa, findUntrusting, isCallTo } from "./ca-bundle.ts";
@@ -189,7 +190,7 @@ class ReplicaRegistration implements Registration {
       // 409 means that another client has written at the same time.
       const isExpected = signal.aborted || status === 409 || isLogged;
       if (!isExpected) this.#error = { message, loggedAt: now };
-      const fields = status === 403 ? { reason: message, advice } : { reason: message };
+      const fields = isMissingPermission(err) ? { reason: message, advice } : { reason: message };
       log[isExpected ? "debug" : "error"](fields, "cannot register the webhooks; retrying");
       return message;
     }

@@ -110,6 +110,8 @@ function flags(dir: string, port: number, settings: ApiServerSettings): string[]
     "--service-cluster-ip-range",
     "10.0.0.0/24",
     "--allow-privileged=true",
+    // OpenShift enables it by default. Changing owner references then needs the RBAC permission to delete the object.
+    "--enable-admission-plugins=OwnerReferencesPermissionEnforcement",
     // From 1.37 on, Endpoints of the Service `kubernetes` cannot have a loopback address.
     "--endpoint-reconciler-type=none",
     // Tests need no fairness between clients, which costs a tenth of the CPU time of a start.

@@ -1,0 +1,83 @@
+import type { ClusterConnection, KubernetesObject, Logger, PolicyRule } from "@gatewright/core";
+import { type ControlPlane, startControlPlane, waitUntil } from "@gatewright/testing/control-plane";
+import { expect } from "chai";
+import { after, before, describe, it } from "mocha";
+import { connectCluster } from "../client/connect-cluster.ts";
+import { RBAC, registrationPolicyRules, rolloutRolePolicyRules } from "../rbac.ts";
+import { findRegistrationOwner } from "./find-owner.ts";
+import { createRoleUpdate, RULES_ANNOTATION } from "./rollout-roles.ts";
+
+const ACCOUNT = "system:serviceaccount:default:hook";
+const names = { deployment: "hook", namespace: "default" };
+const annotations = { [RULES_ANNOTATION]: "1" };
+const deployment = { apiVersion: "apps/v1", kind: "Deployment", spec: { template: { metadata: { annotations } } } };
+const options = { fieldManager: "test" };
+
+describe("owner references, with the admission plugin OwnerReferencesPermissionEnforcement", () => {
+  let plane: ControlPlane;
+  let connection: ClusterConnection;
+
+  before(async () => {
+    plane = await startControlPlane({ users: { [ACCOUNT]: [] }, controllerManager: false });
+    connection = await connectCluster({ kubeconfig: plane.kubeconfigFor(ACCOUNT) });
+    const [registration, rollout] = [
+      registrationPolicyRules({ deployment: { name: "hook" } }),
+      rolloutRolePolicyRules("hook"),
+    ];
+    const configMaps: PolicyRule = { apiGroups: [""], resources: ["configmaps"], verbs: ["create", "update"] };
+    const items = [
+      ...createRoles("ClusterRole", [...registration.cluster, ...rollout.cluster]),
+      ...createRoles("Role", [...registration.namespace, ...rollout.namespace, configMaps]),
+    ];
+    const input = { apiVersion: "v1", kind: "List", items };
+    expect(await plane.kubectl(["apply", "--namespace=default", "-f", "-"], { input })).to.include({ exitCode: 0 });
+    for (const path of [`/apis/${RBAC}/v1/clusterroles/hook`, `/apis/${RBAC}/v1/namespaces/default/roles/hook`]) {
+      await waitUntil(async () => (await plane.request(path, { user: ACCOUNT })).status === 200, { what: path });
+    }
+  });
+  after(async () => {
+    await connection?.close();
+    await plane?.stop();
+  });
+
+  it("are set on the installation's roles, without copying the references of other controllers", async () => {
+    await findRegistrationOwner(connection, names, deployment);
+    const warnings: unknown[] = [];
+    const log = { warn: ({ err }: { err: Error }) => warnings.push(err.message) } as unknown as Logger;
+    await createRoleUpdate(connection, names, new Set(["default"]), log)(deployment);
+    expect(warnings).to.deep.equal([]);
+    const { metadata }: KubernetesObject = (await plane.request(`/apis/${RBAC}/v1/clusterroles/hook-rollout`)).body;
+    expect(metadata?.ownerReferences?.map(({ kind }) => kind)).to.deep.equal(["Namespace"]);
+  });
+
+  it("fail with an error that names the missing RBAC permission", async () => {
+    const configMap = (name: string, ...ownerReferences: (typeof foreignOwner)[]) => ({
+      apiVersion: "v1",
+      kind: "ConfigMap",
+      metadata: { name, namespace: "default", ownerReferences },
+    });
+    await connection.create("v1/configmaps", configMap("a"), options);
+    const changed = configMap("a", { ...foreignOwner, blockOwnerDeletion: false });
+    expect(await connection.update("v1/configmaps", changed, options).catch(String)).to.include(
+      "grant the RBAC permission to delete this object",
+    );
+    expect(await connection.create("v1/configmaps", configMap("b", foreignOwner), options).catch(String)).to.include(
+      "grant the RBAC permission to update the owner's finalizers",
+    );
+  });
+});
+
+/** A reference such as an operator adds to the objects that it installs. */
+const foreignOwner = { apiVersion: "v1", kind: "Node", name: "other", uid: "1", blockOwnerDeletion: true };
+
+/** Returns a role, its rollout role, and a binding that another controller owns. */
+function createRoles(kind: string, rules: PolicyRule[]): object[] {
+  const apiVersion = `${RBAC}/v1`;
+  const metadata = { name: "hook", annotations, ownerReferences: [foreignOwner] };
+  const roleRef = { apiGroup: RBAC, kind, name: "hook" };
+  return [
+    { apiVersion, kind, metadata, rules },
+    { apiVersion, kind, metadata: { name: "hook-rollout" } },
+    { apiVersion, kind: `${kind}Binding`, metadata, roleRef, subjects: [{ kind: "User", name: ACCOUNT }] },
+  ];
+}
