@@ -9,6 +9,7 @@ export {
   readCertificates,
   verifyCertificate,
 } from "../tls/certificate.ts";
+export { tlsOptions } from "../tls/client-auth.ts";
 export {
   developmentCertificate,
   type DevelopmentCertificate,

@@ -1,5 +1,5 @@
 import type { Socket } from "node:net";
-import {
+import tls, {
   type PeerCertificate,
   type SecureContextOptions,
   type TlsOptions as NodeTlsOptions,
@@ -37,6 +37,7 @@ export function clientIsAuthorized(socket: Socket, clients: ClientCertificateOpt
 
 type Pair = Pick<Certificate, "cert" | "key">;
 
+/** Returns the TLS options for an HTTPS server that API servers call. @internal */
 export function tlsOptions(certificate: Pair, clients: ClientCertificateOptions | undefined): NodeTlsOptions {
   return {
     ...contextOptions(certificate, clients),
@@ -68,7 +69,17 @@ function contextOptions({ cert, key }: Pair, clients: ClientCertificateOptions |
     key,
     // Without `ca`, Node loads all public CAs and accepts their certificates from clients.
     ca: clients?.ca ?? [],
-    minVersion: "TLSv1.2",
+    // Node's flags can make these settings stricter, but not weaker.
+    minVersion: tls.DEFAULT_MIN_VERSION === "TLSv1.3" ? "TLSv1.3" : "TLSv1.2",
+    ciphers: restrictCiphers(tls.DEFAULT_CIPHERS),
     honorCipherOrder: true,
   };
+}
+
+/** Restricts an OpenSSL cipher list to AEAD suites with forward secrecy. */
+function restrictCiphers(ciphers: string): string {
+  // All TLS 1.3 suites qualify, and OpenSSL rejects a list for TLS 1.2 that has only exclusions.
+  if (ciphers.split(":").every((name) => /^!?TLS_/.test(name))) return ciphers;
+  // The hash names select suites by their HMAC, which AEAD suites don't have.
+  return `${ciphers}:!MD5:!SHA1:!SHA256:!SHA384:!kRSA`;
 }

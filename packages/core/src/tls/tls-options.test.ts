@@ -79,6 +79,56 @@ describe("applyCertificate(server, certificate, clients)", () => {
   });
 });
 
+for (const isReloaded of [false, true]) {
+  describe(`TLS settings ${isReloaded ? "after a certificate reload" : "at startup"}`, () => {
+    const { DEFAULT_CIPHERS, DEFAULT_MIN_VERSION } = tls;
+    const restore = () => Object.assign(tls, { DEFAULT_CIPHERS, DEFAULT_MIN_VERSION });
+
+    /** Returns the cipher suites that a server accepts when Node's flags have set these defaults. */
+    async function scan(defaults: object = {}): Promise<string[]> {
+      const pem = await (await createAuthority()).issue();
+      Object.assign(tls, defaults);
+      let server: TestServer;
+      try {
+        server = await serve(pem);
+        if (isReloaded) applyCertificate(server.server, verifyCertificate(pem), undefined);
+      } finally {
+        restore();
+      }
+      const accepted: string[] = [];
+      for (const name of tls.getCiphers().map((cipher) => cipher.toUpperCase())) {
+        const version = name.startsWith("TLS_") ? "TLSv1.3" : "TLSv1.2";
+        const offer = { ciphers: name, minVersion: version, maxVersion: version, rejectUnauthorized: false } as const;
+        if (await get(server, offer).catch(() => false)) accepted.push(name);
+      }
+      await server.close();
+      return accepted;
+    }
+
+    it("accept only AEAD cipher suites, including those of kube-apiserver", async () => {
+      const accepted = await scan();
+      expect(accepted.filter((name) => !/GCM|CCM|POLY1305/.test(name))).to.deep.equal([]);
+      expect(accepted).to.include.members(["TLS_AES_128_GCM_SHA256", "ECDHE-ECDSA-AES128-GCM-SHA256"]);
+    });
+
+    it("respect --tls-min-v1.3", async () => {
+      const accepted = await scan({ DEFAULT_MIN_VERSION: "TLSv1.3" });
+      expect(accepted).to.include("TLS_AES_128_GCM_SHA256");
+      expect(accepted.filter((name) => !name.startsWith("TLS_"))).to.deep.equal([]);
+    });
+
+    it("respect --tls-cipher-list, except for suites without AEAD", async () => {
+      const suites = ["ECDHE-ECDSA-AES256-GCM-SHA384", "TLS_AES_256_GCM_SHA384"];
+      const list = [...suites, "ECDHE-ECDSA-AES256-SHA"].join(":");
+      expect(await scan({ DEFAULT_CIPHERS: list })).to.have.members(suites);
+    });
+
+    it("respect a --tls-cipher-list that has only TLS 1.3 suites", async () => {
+      expect(await scan({ DEFAULT_CIPHERS: "TLS_AES_256_GCM_SHA384" })).to.deep.equal(["TLS_AES_256_GCM_SHA384"]);
+    });
+  });
+}
+
 /** Runs `start` with the defaults of `--tls-min-v1.0`, which Gatewright's servers must not use. */
 function leniently<Started>(start: () => Started): Started {
   const strict = tls.DEFAULT_MIN_VERSION;

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { request as send } from "node:http";
 import { createServer } from "node:https";
 import type { AddressInfo } from "node:net";
-import { developmentCertificate } from "@gatewright/core/tls";
+import { developmentCertificate, tlsOptions } from "@gatewright/core/tls";
 
 export interface Forwarder {
   readonly port: number;
@@ -24,29 +24,34 @@ export async function forwardRequests(
   getPort: (path: string) => number | undefined,
 ): Promise<Forwarder> {
   const { certFile, keyFile, caFile } = await developmentCertificate({ folder, hosts });
-  const [cert, key, ca] = await Promise.all([certFile, keyFile, caFile].map((file) => readFile(file, "utf8")));
-  const server = createServer({ cert, key, keepAliveTimeout: 100_000 }, (request, response) => {
-    const refuse = (message: string): void => {
-      if (response.headersSent) response.destroy();
-      else response.writeHead(503, { "Content-Type": "text/plain" }).end(message);
-    };
-    const { method, url = "/", headers } = request;
-    const [path = ""] = url.split("?");
-    const port = path.startsWith(secretPath) ? getPort(path.slice(secretPath.length)) : undefined;
-    if (port === undefined) {
-      request.resume();
-      return refuse("the plugins are not running: see the output of gatewright dev");
-    }
-    const forwarded = send({ host: "127.0.0.1", port, path: url, method, headers });
-    // The API server does not wait longer than the timeout of the webhook.
-    response.on("close", () => forwarded.destroy());
-    forwarded.on("response", (answer) => {
-      response.writeHead(answer.statusCode ?? 502, answer.headers);
-      answer.pipe(response);
-    });
-    forwarded.on("error", ({ message }) => refuse(`the plugins do not answer: ${message}`));
-    request.pipe(forwarded);
-  });
+  const [cert = "", key = "", ca] = await Promise.all(
+    [certFile, keyFile, caFile].map((file) => readFile(file, "utf8")),
+  );
+  const server = createServer(
+    { ...tlsOptions({ cert, key }, undefined), keepAliveTimeout: 100_000 },
+    (request, response) => {
+      const refuse = (message: string): void => {
+        if (response.headersSent) response.destroy();
+        else response.writeHead(503, { "Content-Type": "text/plain" }).end(message);
+      };
+      const { method, url = "/", headers } = request;
+      const [path = ""] = url.split("?");
+      const port = path.startsWith(secretPath) ? getPort(path.slice(secretPath.length)) : undefined;
+      if (port === undefined) {
+        request.resume();
+        return refuse("the plugins are not running: see the output of gatewright dev");
+      }
+      const forwarded = send({ host: "127.0.0.1", port, path: url, method, headers });
+      // The API server does not wait longer than the timeout of the webhook.
+      response.on("close", () => forwarded.destroy());
+      forwarded.on("response", (answer) => {
+        response.writeHead(answer.statusCode ?? 502, answer.headers);
+        answer.pipe(response);
+      });
+      forwarded.on("error", ({ message }) => refuse(`the plugins do not answer: ${message}`));
+      request.pipe(forwarded);
+    },
+  );
   server.listen(0, host);
   await once(server, "listening");
   return {
