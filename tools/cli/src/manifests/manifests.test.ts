@@ -144,7 +144,7 @@ webhooks: { pods.example.com: { plugins: [{ plugin: "@gatewright/plugin-run-as-n
     const policy = objectsIn(terminal.out()).find(({ kind }) => kind === "NetworkPolicy");
     const { egress } = (policy?.["spec"] ?? {}) as { egress: object[] };
     // The first rules are for DNS and the API server.
-    return { egress: egress.slice(2), warnings: terminal.err() };
+    return { egress: egress.slice(3), warnings: terminal.err() };
   }
   const CONNECTS = "connects: (config) => config.urls,";
 

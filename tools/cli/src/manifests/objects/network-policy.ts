@@ -10,6 +10,15 @@ const API_SERVER_PORTS = [443, 6443];
 const MONITORING = {
   namespaceSelector: { matchLabels: { "kubernetes.io/metadata.name": "monitoring" } },
 };
+const dnsPorts = (port: number) => (["UDP", "TCP"] as const).map((protocol) => ({ port, protocol }));
+const DNS = [
+  { ports: dnsPorts(53) },
+  // OpenShift's DNS Pods listen on 5353, and a NetworkPolicy sees the port of the Pod instead of the Service's.
+  {
+    to: [{ namespaceSelector: { matchLabels: { "kubernetes.io/metadata.name": "openshift-dns" } } }],
+    ports: dnsPorts(5353),
+  },
+];
 
 export function networkPolicyObject(
   installation: Installation,
@@ -25,7 +34,6 @@ export function networkPolicyObject(
     ...(metricsPort === undefined ? [] : [{ from: [MONITORING], ports: [{ port: "metrics", ...TCP }] }]),
     ...more,
   ];
-  const dns = (["UDP", "TCP"] as const).map((protocol) => ({ port: 53, protocol }));
   const toApiServer =
     addresses === undefined ? { ports: API_SERVER_PORTS.map((port) => ({ port, ...TCP })) } : { to: addresses };
   return {
@@ -36,7 +44,7 @@ export function networkPolicyObject(
       podSelector: { matchLabels: selectorLabels(installation) },
       policyTypes: ["Ingress", "Egress"],
       ingress,
-      egress: [{ ports: dns }, ...(usesCluster ? [toApiServer] : []), ...egress],
+      egress: [...DNS, ...(usesCluster ? [toApiServer] : []), ...egress],
     },
   } satisfies ObjectToWrite<"networking.k8s.io/v1/networkpolicies">;
 }
