@@ -45,6 +45,68 @@ describe("Pods that Kubernetes creates", () => {
     expect(created.spec).not.to.have.property("imagePullSecrets");
   });
 
+  const random = "[bcdfghjklmnpqrstvwxz2456789]{5}";
+  for (const [kind, name, pattern, fields] of [
+    ["StatefulSet", "db", "db-2", { ordinals: { start: 2 } }],
+    ["Deployment", "web", `web-[4-9bcdf]{1,10}-${random}`, {}],
+    ["ReplicaSet", "set", `set-${random}`, {}],
+    ["Job", "once", `once-${random}`, {}],
+    ["Job", "indexed", `indexed-0-${random}`, { completionMode: "Indexed", completions: 1 }],
+    ["CronJob", "often", `often-\\d{8}-${random}`, { schedule: "* * * * *" }],
+  ] as const) {
+    it(`have names like the Pod that podTemplates reviews for the ${kind} ${name}`, async () => {
+      const byName = definePlugin({
+        name: "by-name",
+        validate: {
+          on: createdPods,
+          handle(request, { deny }) {
+            if (!new RegExp(`^${pattern}$`).test(request.name ?? "")) deny(`unexpected name ${request.name}`);
+          },
+        },
+      });
+      await bed.serve([{ plugin: byName(), podTemplates: "deny" }]);
+      const isBatch = kind.endsWith("Job");
+      const labels = { named: name };
+      const template = {
+        metadata: { labels },
+        spec: { ...pod(name).spec, ...(isBatch && { restartPolicy: "Never" }) },
+      };
+      const common = isBatch ? { template } : { template, selector: { matchLabels: labels } };
+      const spec = { ...fields, ...(kind === "CronJob" ? { jobTemplate: { spec: common } } : common) };
+      const workload = { apiVersion: isBatch ? "batch/v1" : "apps/v1", kind, metadata: { name }, spec };
+      const { exitCode, stderr } = await bed.kubectl(["create", "-f", "-"], workload);
+      expect(exitCode, stderr).to.equal(0);
+      if (kind === "CronJob") {
+        // The controller starts a missed run immediately.
+        const status = { lastScheduleTime: new Date(Date.now() - 120_000).toISOString() };
+        await bed.kubectl([
+          "patch",
+          kind,
+          name,
+          "--subresource=status",
+          "--type=merge",
+          "-p",
+          JSON.stringify({ status }),
+        ]);
+      }
+      const path = `/api/v1/namespaces/${bed.namespace}/pods?labelSelector=named=${name}`;
+      await waitUntil(async () => (await bed.plane.request(path)).body.items.length > 0, { what: "the real Pod" });
+      await bed.kubectl(["delete", kind, name, "--wait=false"]);
+    });
+  }
+
+  it("are exempt if an exception names the Pod of a StatefulSet", async () => {
+    const exceptions = [{ namespace: bed.namespace, name: "legacy-0", reason: "old", until: "2099-01-01" }];
+    await bed.serve([{ plugin: never(), exceptions, podTemplates: "deny" }]);
+    const labels = { app: "legacy" };
+    const spec = { selector: { matchLabels: labels }, template: { metadata: { labels }, spec: pod("legacy").spec } };
+    const workload = { apiVersion: "apps/v1", kind: "StatefulSet", metadata: { name: "legacy" }, spec };
+    const { exitCode, stderr } = await bed.kubectl(["create", "-f", "-"], workload);
+    expect(exitCode, stderr).to.equal(0);
+    const path = `/api/v1/namespaces/${bed.namespace}/pods/legacy-0`;
+    await waitUntil(async () => (await bed.plane.request(path)).status === 200, { what: "the real Pod" });
+  });
+
   it("are exempt if a user creates their Job from a CronJob with an exception", async () => {
     const { namespace } = bed;
     const exceptions = [{ namespace, name: "report", reason: "old", until: "2099-01-01" }];

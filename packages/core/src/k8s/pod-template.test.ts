@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { createWorkloadRequest } from "../../test/reviews.ts";
-import { createPod, findNewPodTemplate } from "./pod-template.ts";
+import { createPod, findNewPodTemplate, isFromPodTemplate } from "./pod-template.ts";
 
 describe("createPod(workload): AdmissionObject", () => {
   it("returns the template's Pod with the API server's defaults and an owner", () => {
@@ -24,8 +24,8 @@ describe("createPod(workload): AdmissionObject", () => {
       apiVersion: "v1",
       kind: "Pod",
       metadata: {
-        name: "web-xxxxx",
-        generateName: "web-",
+        name: "web-5d4f8c7b96-xxxxx",
+        generateName: "web-5d4f8c7b96-",
         namespace: "shop",
         labels: { app: "web" },
         annotations: { a: "b" },
@@ -47,6 +47,30 @@ describe("createPod(workload): AdmissionObject", () => {
       status: {},
     });
     expect(deployment).to.deep.equal(before);
+  });
+
+  const long = "a".repeat(60);
+  const indexed = { completionMode: "Indexed" };
+  for (const [kind, metadata, spec, name] of [
+    ["StatefulSet", { name: "db" }, {}, "db-0"],
+    ["StatefulSet", { name: "db" }, { ordinals: { start: 3 } }, "db-3"],
+    ["DaemonSet", { name: "agent" }, {}, "agent-xxxxx"],
+    ["Job", { generateName: "once-" }, {}, "once-xxxxx-xxxxx"],
+    ["Job", { name: long }, {}, `${long.slice(0, 58)}xxxxx`],
+    ["Job", { name: long }, indexed, `${long.slice(0, 55)}-0-xxxxx`],
+    ["CronJob", { name: "report" }, { jobTemplate: { spec: indexed } }, "report-29000000-0-xxxxx"],
+  ] as const) {
+    it(`names the Pod of a ${kind} ${name}, and isFromPodTemplate recognizes it in a dry run`, () => {
+      const object = createPod({ kind, metadata, spec });
+      expect(object.metadata?.name).to.equal(name);
+      expect([true, false].map((dryRun) => isFromPodTemplate({ dryRun, object }))).to.deep.equal([true, false]);
+    });
+  }
+
+  it("differs from a real Pod of a StatefulSet, which reports review as a dry run", () => {
+    const labels = { "controller-revision-hash": "db-6c9b7f5d48" };
+    const object = { metadata: { name: "db-0", generateName: "db-", labels } };
+    expect(isFromPodTemplate({ dryRun: true, object })).to.equal(false);
   });
 
   it("adds the requests that the API server derives from limits, also those of the Pod itself", () => {
@@ -77,11 +101,11 @@ describe("findNewPodTemplate(request): PodTemplate | undefined", () => {
     const found = findNewPodTemplate(createWorkloadRequest("CronJob"));
     expect(found?.path).to.equal("spec.jobTemplate.spec.template");
     const { object, ...request } = found?.request ?? { object: null };
-    expect(object?.metadata?.generateName).to.equal("web-");
+    expect(object?.metadata?.generateName).to.equal("web-29000000-");
     expect(request).to.deep.include({
       operation: "CREATE",
       namespace: "default",
-      name: "web-xxxxx",
+      name: "web-29000000-xxxxx",
       dryRun: true,
       resource: { group: "", version: "v1", resource: "pods" },
       oldObject: null,

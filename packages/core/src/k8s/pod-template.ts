@@ -96,8 +96,34 @@ function createPodRequest(
   return createRequest({ uid, operation: "CREATE", resource: "v1/pods", namespace, userInfo, object, oldObject: null });
 }
 
+// Placeholders have the format of the real values. They are constant, so that reports don't change between scans.
+const TEMPLATE_HASH = "5d4f8c7b96";
+const SCHEDULED_MINUTE = "29000000";
+const MAX_PREFIX_LENGTH = 58;
+const REVISION_LABEL = "controller-revision-hash";
+
 /** The API server adds five random characters instead. */
-const toPodName = (generateName: string) => `${generateName.slice(0, 58)}xxxxx`;
+const toGeneratedName = (generateName: string) => `${generateName.slice(0, MAX_PREFIX_LENGTH)}xxxxx`;
+
+/**
+ * Returns the name that a workload's controller gives to its first Pod.
+ *
+ * Source: `newStatefulSetPod`, `generateReplicaSetName`, `getJobName` and `podGenerateNameWithIndex` in
+ * kubernetes/pkg/controller
+ */
+function getPodName({ kind, spec }: AdmissionObject, workload: string): { name: string; generateName: string } {
+  const { ordinals, jobTemplate } = asRecord(spec);
+  if (kind === "StatefulSet") {
+    const { start } = asRecord(ordinals);
+    return { name: `${workload}-${typeof start === "number" ? start : 0}`, generateName: `${workload}-` };
+  }
+  let parent = workload;
+  if (kind === "Deployment") parent += `-${TEMPLATE_HASH}`;
+  if (kind === "CronJob") parent += `-${SCHEDULED_MINUTE}`;
+  const { completionMode } = asRecord(kind === "CronJob" ? asRecord(jobTemplate)["spec"] : spec);
+  const generateName = completionMode === "Indexed" ? `${parent.slice(0, MAX_PREFIX_LENGTH - 3)}-0-` : `${parent}-`;
+  return { name: toGeneratedName(generateName), generateName };
+}
 
 /**
  * Returns whether a request is for a Pod that Gatewright has made from the template of a workload. The real Pod is
@@ -105,29 +131,36 @@ const toPodName = (generateName: string) => `${generateName.slice(0, 58)}xxxxx`;
  */
 export function isFromPodTemplate(request: {
   readonly dryRun?: boolean | undefined;
-  readonly object: { readonly metadata?: { readonly name?: string; readonly generateName?: string } } | null;
+  readonly object: {
+    readonly metadata?: {
+      readonly name?: string;
+      readonly generateName?: string;
+      readonly labels?: Readonly<Record<string, string>>;
+    };
+  } | null;
 }): boolean {
-  const { name, generateName } = request.object?.metadata ?? {};
-  return request.dryRun === true && generateName !== undefined && name === toPodName(generateName);
+  const { name, generateName, labels } = request.object?.metadata ?? {};
+  if (request.dryRun !== true || generateName === undefined) return false;
+  // The name of a StatefulSet's Pod has no placeholder, but its revision label has one.
+  return name === toGeneratedName(generateName) || labels?.[REVISION_LABEL] === `${generateName}${TEMPLATE_HASH}`;
 }
 
 /** Returns the Pod that a Kubernetes controller would create from the template of a workload. @internal */
 export function createPod(workload: AdmissionObject): AdmissionObject {
   // Like GetPodFromTemplate in kubernetes/pkg/controller/controller_utils.go.
-  const { apiVersion, kind, metadata: { name = "", namespace, uid } = {} } = workload;
+  const { apiVersion, kind, metadata: { name: givenName, generateName, namespace, uid } = {} } = workload;
+  const name = String(givenName || toGeneratedName(String(generateName ?? "")));
   const { metadata, spec = {} } = getPodTemplate(workload) ?? {};
   const { labels, annotations, finalizers } = asRecord(metadata);
-  const generateName = `${name}-`;
   // The owner is the workload itself, because the ReplicaSet of a Deployment does not exist yet.
   const owner = { apiVersion, kind, name, uid, controller: true, blockOwnerDeletion: true };
   const pod = {
     apiVersion: "v1",
     kind: "Pod",
     metadata: {
-      name: toPodName(generateName),
-      generateName,
+      ...getPodName(workload, name),
       namespace,
-      labels,
+      labels: kind === "StatefulSet" ? { ...asRecord(labels), [REVISION_LABEL]: `${name}-${TEMPLATE_HASH}` } : labels,
       annotations,
       finalizers,
       ownerReferences: [owner],

@@ -116,7 +116,10 @@ function getNames(request: AdmissionRequest): string[] {
   const metadata = (object ?? oldObject)?.metadata;
   // The mutating phase does not know the full name of an object with `generateName`. Both phases use the prefix.
   const generated = operation === "CREATE" ? metadata?.generateName : undefined;
-  return [generated || name || metadata?.name || "", findWorkload(request)?.name ?? ""];
+  const workload = findWorkload(request);
+  const names = [generated || name || metadata?.name || "", workload?.name ?? ""];
+  // The StatefulSet controller sets `generateName` too, but chooses the name itself.
+  return workload?.kind === "StatefulSet" ? [...names, metadata?.name ?? ""] : names;
 }
 
 /** Returns whether a text matches a pattern such as `batch-*`. A `*` matches any text, including an empty one. */
