@@ -149,7 +149,7 @@ export function isFromPodTemplate(request: {
 export function createPod(workload: AdmissionObject): AdmissionObject {
   // Like GetPodFromTemplate in kubernetes/pkg/controller/controller_utils.go.
   const { apiVersion, kind, metadata: { name: givenName, generateName, namespace, uid } = {} } = workload;
-  const name = String(givenName || toGeneratedName(String(generateName ?? "")));
+  const name = asString(givenName) || toGeneratedName(asString(generateName));
   const { metadata, spec = {} } = getPodTemplate(workload) ?? {};
   const { labels, annotations, finalizers } = asRecord(metadata);
   // The owner is the workload itself, because the ReplicaSet of a Deployment does not exist yet.
@@ -251,6 +251,10 @@ function listContainers(spec: Record<string, unknown>): Record<string, unknown>[
 
 function asRecord(value: unknown): Record<string, unknown> {
   return isRecord(value) ? value : {};
+}
+
+function asString(value: unknown): string {
+  return typeof value === "string" ? value : "";
 }
 
 function listRecords(value: unknown): Record<string, unknown>[] {

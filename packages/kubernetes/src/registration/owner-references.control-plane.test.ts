@@ -10,7 +10,12 @@ import { createRoleUpdate, RULES_ANNOTATION } from "./rollout-roles.ts";
 const ACCOUNT = "system:serviceaccount:default:hook";
 const names = { deployment: "hook", namespace: "default" };
 const annotations = { [RULES_ANNOTATION]: "1" };
-const deployment = { apiVersion: "apps/v1", kind: "Deployment", spec: { template: { metadata: { annotations } } } };
+const deployment = {
+  apiVersion: "apps/v1",
+  kind: "Deployment",
+  metadata: {},
+  spec: { template: { metadata: { annotations } } },
+};
 const options = { fieldManager: "test" };
 
 describe("owner references, with the admission plugin OwnerReferencesPermissionEnforcement", () => {

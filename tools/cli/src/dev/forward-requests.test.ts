@@ -22,7 +22,7 @@ describe("forwardRequests(folder, options, getPort)", () => {
         .finally(() => socket.destroy());
     };
     const results = [await accepts("AESGCM"), await accepts("SHA1:SHA256:SHA384")];
-    await forwarder.close();
+    forwarder.close();
     await rm(folder, { recursive: true });
     expect(results).to.deep.equal([true, false]);
   });
