@@ -10,6 +10,11 @@ describe("parseQuantity(quantity)", () => {
     expect(invalid).to.deep.equal([undefined, undefined, undefined, undefined]);
   });
 
+  it("wraps an exponent at 32 bits, as the API server does", () => {
+    const quantities = ["1e-4294967284", "1e4294967299", "1.25e-2147483648", "1.5e-3"];
+    expect(quantities.map(parseQuantity)).to.deep.equal([1e12, 1_000, Infinity, 0.0015]);
+  });
+
   it("accepts a sign, which the API server does not remove", () => {
     expect(["+21Gi", "+5", "-500m"].map(parseQuantity)).to.deep.equal([21 * 2 ** 30, 5, -0.5]);
   });

@@ -25,7 +25,12 @@ export function parseQuantity(quantity: unknown): number | undefined {
     /^([-+]?(?:\d+(?:\.\d*)?|\.\d+))([eE][-+]?\d+|[numk]|[MGTPE]|[KMGTPE]i)?$/.exec(String(quantity)) ?? [];
   if (number === undefined) return undefined;
   if (suffix.endsWith("i")) return Number(number) * 1024 ** ("KMGTPE".indexOf(suffix[0] ?? "") + 1);
-  return Number(number + (DECIMAL_SUFFIXES[suffix] ?? suffix));
+  if (!/\d/.test(suffix)) return Number(number + (DECIMAL_SUFFIXES[suffix] ?? ""));
+  // The API server keeps the exponent in an int32, and stores the text as it is. So `1e-4294967284` means `1e12`.
+  // Source: `ParseQuantity` in apimachinery/pkg/api/resource/quantity.go
+  const [whole, fraction = ""] = number.split(".");
+  const exponent = BigInt.asIntN(32, BigInt(suffix.slice(1)) - BigInt(fraction.length));
+  return Number(`${whole}${fraction}e${exponent}`);
 }
 
 /**
