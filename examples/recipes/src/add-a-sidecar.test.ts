@@ -19,8 +19,14 @@ PluginTester.run(plugin, {
       name: "a Pod with its own log-shipper",
       request: creates(pod("true", { containers: [{ name: "log-shipper", image: "own" }] })),
     },
+    { name: "a Windows Pod", request: creates(pod("true", { os: { name: "windows" } })) },
   ],
   patches: [
+    {
+      name: "the sidecar shares the resources of a Pod that sets them",
+      request: creates(pod("true", { resources: { requests: { memory: "100Mi" } } })),
+      object: ({ spec }) => assert.equal(spec.initContainers[0].resources?.requests, undefined),
+    },
     {
       request: creates(pod("true")),
       object: ({ spec }) => assert.equal(spec.initContainers[0].image, image),

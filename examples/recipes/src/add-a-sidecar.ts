@@ -1,6 +1,7 @@
-import { definePlugin } from "@gatewright/core";
+import { clone, definePlugin } from "@gatewright/core";
 
 const NAME = "log-shipper";
+const RESOURCES = { requests: { cpu: "10m", memory: "64Mi" }, limits: { cpu: "200m", memory: "64Mi" } };
 
 export default definePlugin({
   name: "add-a-sidecar",
@@ -14,7 +15,7 @@ export default definePlugin({
     // An update cannot add a container.
     on: { "v1/pods": ["CREATE"] },
     handle({ object: { metadata, spec } }, { config }) {
-      if (metadata.labels?.["example.com/ship-logs"] !== "true") return;
+      if (metadata.labels?.["example.com/ship-logs"] !== "true" || spec.os?.name === "windows") return;
       // The API server can call a mutator twice, and users create copies of Pods.
       const all = [...(spec.initContainers ?? []), ...(spec.containers ?? [])];
       if (all.some(({ name }) => name === NAME)) return;
@@ -23,11 +24,9 @@ export default definePlugin({
         name: NAME,
         image: config.image,
         restartPolicy: "Always",
-        // A ResourceQuota can require resources, and Pod Security this securityContext.
-        resources: {
-          requests: { cpu: "10m", memory: "64Mi" },
-          limits: { cpu: "200m", memory: "64Mi" },
-        },
+        // A ResourceQuota can require resources. If the Pod sets its own, the sidecar has to fit into those.
+        resources: spec.resources ? {} : clone(RESOURCES),
+        // Pod Security can require these settings.
         securityContext: {
           runAsNonRoot: true,
           runAsUser: 65532,

@@ -36,6 +36,7 @@ PluginTester.run(plugin, {
       message,
     },
     { request: creates(autoscaler("Deployment")), message },
+    { name: "retargeting an autoscaler", request: updates(autoscaler("Deployment"), autoscaler("Other")), message },
     { name: "a kind in lower case", request: creates(autoscaler("deployment")), message },
   ],
 });

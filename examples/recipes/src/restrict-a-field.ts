@@ -24,7 +24,8 @@ export default definePlugin({
       on: { "autoscaling/v2/horizontalpodautoscalers": ["CREATE", "UPDATE"] },
       handle(request, { config, deny }) {
         // The controller also accepts the kind in lower case.
-        if (request.object.spec?.scaleTargetRef?.kind?.toLowerCase() !== "deployment") return;
+        const kinds = [request.object, request.oldObject].map((object) => object?.spec?.scaleTargetRef?.kind);
+        if (!kinds.some((kind) => kind?.toLowerCase() === "deployment")) return;
         if (!hasChanged(request, ({ spec }) => spec)) return;
         if (request.userInfo.groups?.includes(config.group)) return;
         deny(`only the group ${config.group} may change this field`, { field: "spec" });

@@ -37,6 +37,14 @@ describe("on a Friday in summer, at 16:00 in Berlin", () => {
       { request, message },
       { request: emergency("bob"), message: "you need the verb emergency-rollout on deployments" },
       { request: creates(deployment("web:1")), message },
+      {
+        name: "a rollback by annotation, which would stop the Deployment's controller until it's allowed",
+        request: updates(deployment("web:1"), {
+          ...deployment("web:1"),
+          metadata: { name: "web", annotations: { "deprecated.deployment.rollback.to": "1" } },
+        }),
+        message,
+      },
       { name: "7:00 in Phoenix", request, config: { timeZone: "America/Phoenix" }, message },
       {
         name: "Saturday in Auckland",
@@ -50,6 +58,7 @@ describe("on a Friday in summer, at 16:00 in Berlin", () => {
         message,
       },
     ],
+    acceptedBypasses: { "status metadata.annotations": "only controllers may write the status" },
     rejectsConfig: [{ config: { timeZone: "UTC", fromHour: 22 }, message: /greater than fromHour/ }],
   });
 });

@@ -1,6 +1,7 @@
 import { definePlugin, hasChanged } from "@gatewright/core";
 
 const REASON = "example.com/emergency";
+const ROLLBACK = "deprecated.deployment.rollback.to";
 const DAYS = ["Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"];
 const FORMAT = { weekday: "short", hour: "numeric", hourCycle: "h23" } as const;
 
@@ -26,7 +27,9 @@ export default definePlugin({
     on: { "apps/v1/deployments": ["CREATE", "UPDATE"] },
     async handle(request, { config, state: clock, can, deny, audit }) {
       const isResumed = request.oldObject?.spec?.paused && !request.object.spec?.paused;
-      if (!isResumed && !hasChanged(request, ({ spec }) => spec?.template)) return;
+      const isRollback =
+        request.object.metadata.annotations?.[ROLLBACK] && !request.oldObject?.metadata.annotations?.[ROLLBACK];
+      if (!isResumed && !isRollback && !hasChanged(request, ({ spec }) => spec?.template)) return;
       const parts = clock.formatToParts(Date.now());
       const now = Object.fromEntries(parts.map(({ type, value }) => [type, value]));
       const [day, hour] = [now["weekday"] ?? "", Number(now["hour"])];

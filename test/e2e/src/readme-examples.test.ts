@@ -205,7 +205,10 @@ describe("the code of the guides", () => {
     await runSuites(() =>
       PluginTester.run(plugin, {
         cluster: () => createFakeCluster({ objects }),
-        allows: [{ request: creates(ingress("shop", "tls", "other")), warnings: ["Secret other does not exist"] }],
+        allows: [
+          { request: creates(ingress("shop", "tls", "other")), warnings: ["Secret other does not exist"] },
+          { request: creates(ingress("shop", ...Array<string>(10).fill("tls"), "eleventh")), warnings: [] },
+        ],
         denies: [{ request: creates(ingress("vault")), message: "namespace vault is private" }],
       }),
     );
