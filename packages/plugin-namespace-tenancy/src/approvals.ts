@@ -44,19 +44,29 @@ export async function listApprovals(cluster: Cluster<Kept>): Promise<readonly Ap
 }
 
 /**
- * Approves the annotations of a namespace.
+ * Records that the annotations of a namespace are stored. Rejects with 409 Conflict if their approval has changed.
+ *
+ * @param pending - the approval as the caller has read it, or undefined if there is none
+ */
+export async function markStored(
+  cluster: Cluster<Kept>,
+  namespace: NamespaceObject,
+  pending: Approval | undefined,
+): Promise<void> {
+  const role = toRole(cluster, namespace, namespace.metadata?.resourceVersion ?? "");
+  if (pending === undefined) await cluster.create(ROLES, role);
+  else await cluster.apply(ROLES, { ...role, metadata: { ...role.metadata, ...pending.preconditions } });
+}
+
+/**
+ * Returns the Role that approves the annotations of a namespace.
  *
  * @param version - the `resourceVersion` of the Namespace before the write, or of the stored Namespace
  * @param sender - the sender of a write that is not stored yet
  */
-export async function writeApproval(
-  cluster: Cluster<Kept>,
-  namespace: NamespaceObject,
-  version: string,
-  sender?: Sender,
-): Promise<void> {
+function toRole(cluster: Cluster<Kept>, namespace: NamespaceObject, version: string, sender?: Sender) {
   const { name = "", uid = "" } = namespace.metadata ?? {};
-  await cluster.apply(ROLES, {
+  return {
     apiVersion: "rbac.authorization.k8s.io/v1",
     kind: "Role",
     metadata: {
@@ -75,7 +85,7 @@ export async function writeApproval(
       },
     },
     rules: [APPROVAL_RULE],
-  });
+  } as const;
 }
 
 /**
@@ -156,7 +166,7 @@ export async function approve(write: Write, context: Context): Promise<Problem[]
   }
   state.runningApprovals.add(sender);
   try {
-    await writeApproval(cluster, object, version, sender);
+    await cluster.apply(ROLES, toRole(cluster, object, version, sender));
   } finally {
     state.runningApprovals.delete(sender);
   }

@@ -68,7 +68,8 @@ export const reads = {
       const read = (key: string) => metadata.annotations?.[key] ?? "";
       return {
         name: metadata.name ?? "",
-        resourceVersion: metadata.resourceVersion,
+        // Without the uid, server-side apply would create a deleted approval again.
+        preconditions: { uid: metadata.uid ?? "", resourceVersion: metadata.resourceVersion ?? "" },
         of: metadata.labels?.[APPROVAL_LABEL] ?? "",
         uid: read(`${PREFIX}uid`),
         // These are empty after the write is stored.

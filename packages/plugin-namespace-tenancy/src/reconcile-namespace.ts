@@ -1,4 +1,4 @@
-import type { DeepReadonly, ReconcileContext } from "@gatewright/core";
+import type { ClusterError, DeepReadonly, ReconcileContext } from "@gatewright/core";
 import {
   type Approval,
   findApproved,
@@ -7,9 +7,9 @@ import {
   isSameTenants,
   KEYS,
   listApprovals,
+  markStored,
   NOBODY,
   type Tenants,
-  writeApproval,
 } from "./approvals.ts";
 import type { Config } from "./config.ts";
 import { getOwnership, type NamespaceObject, OWNERS } from "./ownership.ts";
@@ -48,36 +48,60 @@ export async function reconcileNamespace(
   }
 }
 
-/** Notes that approved annotations were stored. The server restores only those, because an approved write can fail. */
+/**
+ * Marks the approval of the current annotations as stored. The server restores only those, because an approved write
+ * can fail.
+ *
+ * Either cache can be behind, and a change back to earlier annotations reuses the name of their approval. So each write
+ * has a precondition, and other approvals are deleted only after it has succeeded.
+ */
 async function confirm(namespace: Namespace, approvals: readonly Approval[], context: Context) {
-  const name = getApprovalName(namespace);
-  const current = approvals.find((approval) => approval.name === name);
-  const isNeeded =
-    !isSameTenants(getTenants(namespace), NOBODY) ||
-    approvals.some(({ uid, isStored }) => isStored && uid === namespace.metadata.uid);
-  if (isNeeded && !current?.isStored) {
-    const version = namespace.metadata.resourceVersion;
-    await writeApproval(context.cluster, namespace, version);
+  const { cluster } = context;
+  const { uid, resourceVersion } = namespace.metadata;
+  const hasTenants = !isSameTenants(getTenants(namespace), NOBODY);
+  if (!hasTenants && approvals.every((approval) => approval.uid !== uid)) {
+    return deleteOutdated(approvals, namespace, context);
   }
-  const others = approvals.filter((approval) => approval !== current || !isNeeded);
+  const name = getApprovalName(namespace);
+  const current = await cluster.get(ROLES, name, { namespace: cluster.namespace });
+  const others = approvals.filter((approval) => approval.name !== name);
+  if (current?.isStored) {
+    const isSuperseded = others.some((other) => other.isStored && other.uid === uid && other.version > current.version);
+    // The annotations were either forged or approved again. In the second case, the precondition fails.
+    if (isSuperseded) return deleteApproval(current, context);
+  } else if (current !== undefined && current.version >= Number(resourceVersion) && !isExpired(current)) {
+    // This approval is for a later write, which the Namespace cache doesn't have yet.
+    await deletePending(others, namespace, context);
+    return { requeueAfterSeconds: PENDING_SECONDS };
+  } else if (current !== undefined || hasTenants) {
+    try {
+      await markStored(cluster, namespace, current);
+    } catch (error) {
+      return ignoreOutdated(error as ClusterError);
+    }
+  }
   return deleteOutdated(others, namespace, context);
 }
 
+const isExpired = ({ isStored, time }: Approval) => !isStored && time < Date.now() - PENDING_SECONDS * 1_000;
+
 /** Deletes approvals that no write can use any more. Otherwise, a removed member could write old annotations again. */
-async function deleteOutdated(approvals: readonly Approval[], namespace: Namespace | undefined, { cluster }: Context) {
+async function deleteOutdated(approvals: readonly Approval[], namespace: Namespace | undefined, context: Context) {
   let isPending = false;
-  for (const { name, resourceVersion, uid, version, isStored, time } of approvals) {
+  for (const approval of approvals) {
+    const { uid, version, isStored } = approval;
     const isOlder = version < Number(namespace?.metadata.resourceVersion ?? Infinity);
     // The API server reviews a write again if the Namespace has changed since the review.
     const isReplaced = isOlder && (isStored || uid === namespace?.metadata.uid);
-    const isExpired = !isStored && time < Date.now() - PENDING_SECONDS * 1_000;
-    if (!isReplaced && !isExpired) {
-      isPending = true;
-      continue;
-    }
-    await cluster.delete(ROLES, name, { namespace: cluster.namespace, resourceVersion }).catch(ignoreOutdated);
+    if (isReplaced || isExpired(approval)) await deleteApproval(approval, context);
+    else isPending = true;
   }
   return isPending ? { requeueAfterSeconds: PENDING_SECONDS } : undefined;
+}
+
+async function deleteApproval({ name, preconditions }: Approval, { cluster }: Context): Promise<undefined> {
+  const { resourceVersion } = preconditions;
+  await cluster.delete(ROLES, name, { namespace: cluster.namespace, resourceVersion }).catch(ignoreOutdated);
 }
 
 /** Deletes the outdated approvals of a namespace with forged annotations. The server needs the stored one to restore them. */
@@ -87,7 +111,7 @@ function deletePending(approvals: readonly Approval[], namespace: Namespace, con
 }
 
 /** Ignores that an object was changed or deleted meanwhile, because this starts the next call. */
-function ignoreOutdated(error: { status?: number }): void {
+function ignoreOutdated(error: { status?: number }): undefined {
   if (error.status !== 404 && error.status !== 409) throw error;
 }
 

@@ -1,0 +1,190 @@
+import { setImmediate } from "node:timers/promises";
+import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
+import { admit, createPipeline, updates } from "@gatewright/testing";
+import { expect } from "chai";
+import fc from "fast-check";
+import { describe, it } from "mocha";
+import { belongsTo, createCluster, namespace } from "../test/objects.ts";
+import { getTenants, isSameTenants } from "./approvals.ts";
+import namespaceTenancy from "./index.ts";
+import { ROLE_BINDINGS, ROLES } from "./reads.ts";
+import { type RoleBinding, toName } from "./role-bindings.ts";
+
+const NAMESPACES = "v1/namespaces";
+const NAME = "team-a";
+const fieldManager = "test";
+
+/** Owner first. There are only a few lists, so that changes often return to an earlier one. */
+const TENANTS = [["alice"], ["alice", "bob"], ["carol", "bob"], []];
+
+type Step =
+  /** A reviewed change. If it isn't stored, another webhook has denied it. */
+  | { type: "change"; tenants: string[]; isStored: boolean }
+  | { type: "forge"; tenants: string[] }
+  /** Delivers the next event of a watch. */
+  | { type: "deliver"; resource: string }
+  /** Replaces the leader by the standby replica, whose caches are behind, or by a new one. */
+  | { type: "failover" | "restart" };
+
+const toAnnotations = ([owner, ...members]: string[]) => (owner === undefined ? {} : belongsTo([owner], members));
+
+const hasTenants = (object: KubernetesObject, tenants: string[]) =>
+  isSameTenants(getTenants(object), getTenants(namespace(NAME, toAnnotations(tenants))));
+
+/** Lets all pending work finish. The fake cluster uses no I/O, so this doesn't depend on the machine's load. */
+async function settle(): Promise<void> {
+  for (let turn = 0; turn < 10; turn++) await setImmediate();
+}
+
+/** Starts a replica whose watches hold back each event until the test delivers it. */
+async function startReplica(cluster: ClusterConnection) {
+  const held = new Map<string, (() => void)[]>();
+  let isLagging = true;
+  async function* holdBack<T>(resource: string, events: AsyncIterable<T>) {
+    for await (const event of events) {
+      if (isLagging) await new Promise<void>((resume) => held.set(resource, [...(held.get(resource) ?? []), resume]));
+      yield event;
+    }
+  }
+  const leadership = Promise.withResolvers<void>();
+  const pipeline = await createPipeline({
+    webhooks: { "tenancy.example.com": { plugins: [namespaceTenancy({ administrators: ["root"] })] } },
+    cluster: {
+      ...cluster,
+      watch: async (resource, options) => holdBack(resource, await cluster.watch(resource, options)),
+    },
+    started: leadership.promise,
+  });
+  await settle();
+  const setLagging = (value: boolean) => {
+    isLagging = value;
+    for (const waiting of held.values()) for (const resume of waiting.splice(0)) resume();
+  };
+  return {
+    pipeline,
+    lead: leadership.resolve,
+    deliver: (resource: string) => held.get(resource)?.shift()?.(),
+    setLagging,
+    close() {
+      setLagging(false);
+      return pipeline.close();
+    },
+  };
+}
+
+/** Runs the steps, lets the watches catch up, and expects the owners and members of the last approved change. */
+async function expectLastApproved(steps: readonly Step[]): Promise<void> {
+  const cluster = createCluster(namespace(NAME));
+  let leader = await startReplica(cluster);
+  let standby = await startReplica(cluster);
+  let expected: string[] = [];
+  const get = async () => (await cluster.get(NAMESPACES, NAME)) as KubernetesObject;
+  const withTenants = (object: KubernetesObject, tenants: string[]) => ({
+    ...object,
+    metadata: { ...object.metadata, annotations: toAnnotations(tenants) },
+  });
+  const isMarked = async () => {
+    const { items } = await cluster.list(ROLES);
+    return items.every(({ metadata }) => metadata?.annotations?.["tenancy.gatewright.dev/stored"] === "true");
+  };
+  try {
+    leader.lead();
+    await settle();
+    for (const step of steps) {
+      if (step.type === "change") {
+        const before = await get();
+        const after = withTenants(before, step.tenants);
+        // Owners have to wait until the server has reverted a forgery.
+        if (!hasTenants(before, expected) || hasTenants(before, step.tenants)) continue;
+        const { allowed } = await admit(leader.pipeline, updates(before, after, { user: "root" }));
+        if (allowed && step.isStored) {
+          await cluster.update(NAMESPACES, after, { fieldManager });
+          expected = step.tenants;
+        }
+      } else if (step.type === "forge") {
+        // The server can restore a change only after it has marked its approval as stored.
+        if (await isMarked())
+          await cluster.update(NAMESPACES, withTenants(await get(), step.tenants), { fieldManager });
+      } else if (step.type === "deliver") {
+        leader.deliver(step.resource);
+      } else {
+        await leader.pipeline.stopReconciling();
+        await leader.close();
+        const started = await startReplica(cluster);
+        if (step.type === "failover") [leader, standby] = [standby, started];
+        else leader = started;
+        leader.lead();
+      }
+      await settle();
+    }
+    leader.setLagging(false);
+    await settle();
+    await settle();
+    expect(getTenants(await get())).to.deep.equal(getTenants(namespace(NAME, toAnnotations(expected))));
+    const bindings = (await cluster.list(ROLE_BINDINGS)).items as unknown as RoleBinding[];
+    expect(bindings.flatMap(({ subjects = [] }) => subjects.map(toName))).to.have.members(expected);
+  } finally {
+    await leader.close();
+    await standby.close();
+    await cluster.close();
+  }
+}
+
+describe("the reconciler of namespace-tenancy with lagging watches", () => {
+  const change = (...tenants: string[]): Step => ({ type: "change", tenants, isStored: true });
+  const deliver = (resource: string, count = 1): Step[] => Array(count).fill({ type: "deliver", resource });
+  const ownedByAlice = [change("alice"), ...deliver(ROLES), ...deliver(NAMESPACES), ...deliver(ROLES)];
+
+  it("keeps a member removed if the Namespace watch is behind the Role watch", () =>
+    expectLastApproved([
+      ...ownedByAlice,
+      change("alice", "bob"),
+      change("alice"),
+      ...deliver(ROLES, 5),
+      ...deliver(NAMESPACES),
+      ...deliver(ROLES, 5),
+    ]));
+
+  it("reverts the forged return of a member whose approval is still in the cache", () =>
+    expectLastApproved([
+      ...ownedByAlice,
+      change("alice", "bob"),
+      ...deliver(ROLES),
+      ...deliver(NAMESPACES),
+      ...deliver(ROLES, 2),
+      change("alice"),
+      ...deliver(ROLES),
+      ...deliver(NAMESPACES),
+      { type: "forge", tenants: ["alice", "bob"] },
+      ...deliver(ROLES),
+      ...deliver(NAMESPACES),
+    ]));
+
+  it("keeps all owners removed if the cache doesn't show the earlier approval as stored", () =>
+    expectLastApproved([change("alice"), change(), ...deliver(ROLES, 2), ...deliver(NAMESPACES, 2)]));
+
+  it("ends with the last approved change after any delays and restarts", async () => {
+    const step = fc.oneof<fc.WeightedArbitrary<Step>[]>(
+      {
+        weight: 4,
+        arbitrary: fc.record({
+          type: fc.constant("change"),
+          tenants: fc.constantFrom(...TENANTS),
+          isStored: fc.constantFrom(true, true, true, false),
+        }),
+      },
+      {
+        weight: 10,
+        arbitrary: fc.record({
+          type: fc.constant("deliver"),
+          resource: fc.constantFrom(NAMESPACES, NAMESPACES, ROLES, ROLES, ROLES, ROLE_BINDINGS),
+        }),
+      },
+      { weight: 1, arbitrary: fc.record({ type: fc.constant("forge"), tenants: fc.constantFrom(...TENANTS) }) },
+      { weight: 1, arbitrary: fc.record({ type: fc.constantFrom("failover", "restart") }) },
+    );
+    await fc.assert(fc.asyncProperty(fc.array(step, { maxLength: 40, size: "max" }), expectLastApproved), {
+      numRuns: 100,
+    });
+  });
+});
