@@ -1,5 +1,13 @@
 import type { KubernetesObject } from "@gatewright/core";
-import { createFakeCluster, creates, deletes, PluginTester, reconcile, updates } from "@gatewright/testing";
+import {
+  createFakeCluster,
+  createPipeline,
+  creates,
+  deletes,
+  PluginTester,
+  reconcile,
+  updates,
+} from "@gatewright/testing";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import plugin from "./index.ts";
@@ -114,6 +122,11 @@ PluginTester.run("namespace-quota", plugin, {
       message: "only administrators can delete configmaps kube-root-ca.crt",
     },
     {
+      name: "the deletion of the quota by the garbage collector, after a user has given it an owner",
+      request: deletes(quota, { serviceAccount: "kube-system:generic-garbage-collector" }),
+      message: "only administrators can change resourcequotas gatewright-quota",
+    },
+    {
       name: "a change of labels that select another rule",
       request: updates(namespace("old"), namespace("old", { labels: { large: "" } })),
       message: "only administrators can change labels that select another quota",
@@ -202,6 +215,32 @@ describe("namespace-quota: the ResourceQuota and the LimitRange of a namespace",
 
     await run({ excludedNamespaces: ["old"] });
     expect(await getSpecs()).to.deep.equal([undefined, undefined]);
+  });
+
+  it("lose owner references that a user added while the webhook wasn't registered", async () => {
+    const limitRange = { limits: [{ type: "Container", default: { cpu: "1" } }] };
+    const ownerReferences = [{ apiVersion: "v1", kind: "ConfigMap", name: "trigger", uid: "1" }];
+    const metadata = { name: "gatewright-quota", namespace: "old", ownerReferences };
+    const planted = [
+      { ...quota, metadata },
+      { apiVersion: "v1", kind: "LimitRange", metadata, spec: limitRange },
+    ];
+    const cluster = createFakeCluster({ objects: [old, ...planted] });
+    const rules = [{ quota: { pods: 1 }, limitRange }];
+    const webhooks = { "quota.example.com": { plugins: [plugin({ rules })] } };
+    const pipeline = await createPipeline({ webhooks, cluster, reconcile: false });
+    try {
+      await pipeline.reconcile();
+      for (const copy of planted)
+        await cluster.update(`v1/${copy.kind.toLowerCase()}s`, copy, { fieldManager: "test" });
+      await pipeline.reconcile();
+    } finally {
+      await pipeline.close();
+    }
+    for (const resource of ["v1/resourcequotas", "v1/limitranges"]) {
+      const found = await cluster.get(resource, metadata.name, { namespace: "old" });
+      expect(found?.metadata).not.to.have.property("ownerReferences");
+    }
   });
 
   it("are not created in system namespaces and in the server's namespace", async () => {

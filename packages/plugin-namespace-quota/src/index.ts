@@ -102,7 +102,8 @@ export default definePlugin({
           continue;
         }
         const key = JSON.stringify(spec);
-        if (found && JSON.stringify(found.spec) === state.storedSpecs.get(key)) continue;
+        // The update removes owner references, for which the garbage collector would keep trying to delete the object.
+        if (found && !found.hasOwner && JSON.stringify(found.spec) === state.storedSpecs.get(key)) continue;
         const metadata = { name: NAME, namespace, labels: LABELS };
         const written = { apiVersion: "v1", kind, metadata, spec };
         if (found) {

@@ -28,6 +28,7 @@ export const reads = (config: Config) => ({
     names: [NAME],
     keep: (quota: DeepReadonly<Kinds["v1/resourcequotas"]>) => ({
       isOwn: isOwn(quota),
+      hasOwner: Boolean(quota.metadata.ownerReferences?.length),
       createdAt: getCreation(quota),
       spec: quota.spec,
       status: quota.status,
@@ -37,6 +38,7 @@ export const reads = (config: Config) => ({
     names: [NAME],
     keep: (range: DeepReadonly<Kinds["v1/limitranges"]>) => ({
       isOwn: isOwn(range),
+      hasOwner: Boolean(range.metadata.ownerReferences?.length),
       spec: range.spec,
     }),
   },

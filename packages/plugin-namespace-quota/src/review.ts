@@ -17,6 +17,7 @@ export const SETTLE_MS = 2_000;
 const MAX_WAIT_MS = 600_000;
 
 const MANAGED = ["resourcequotas", "limitranges"];
+const NAMESPACE_CONTROLLER = "system:serviceaccount:kube-system:namespace-controller";
 
 /** Describes a change that only administrators can make. Returns undefined for all other requests. */
 export function getProtectedChange(
@@ -31,8 +32,11 @@ export function getProtectedChange(
     const isSame = !object || !oldObject || findRule(object, config) === findRule(oldObject, config);
     return isSame ? undefined : "change labels that select another quota";
   }
-  // Kubernetes counts the objects, and deletes them with their namespace or owner.
-  const isController = SYSTEM_CONTROLLERS.includes(userInfo.username ?? "");
+  const { username = "" } = userInfo;
+  const isNamespaceEnding = namespace?.isEnding === true || username === NAMESPACE_CONTROLLER;
+  // Kubernetes counts the objects, and deletes them with their namespace. Any other deletion by a controller comes from
+  // the garbage collector, which deletes what users choose by owner references.
+  const isController = SYSTEM_CONTROLLERS.includes(username) && (operation !== "DELETE" || isNamespaceEnding);
   // A new namespace may not be in the cache yet.
   const hasRule = namespace === undefined || namespace.rule !== undefined;
   if (hasRule && MANAGED.includes(resource) && !isController) {
@@ -43,9 +47,6 @@ export function getProtectedChange(
       return "limit the number of ResourceQuotas and LimitRanges";
     }
   }
-  // The garbage collector deletes what users choose by owner references.
-  const isNamespaceEnding =
-    namespace?.isEnding === true || userInfo.username === "system:serviceaccount:kube-system:namespace-controller";
   const isBuiltIn = operation === "DELETE" && BUILT_IN.get(resource) === name;
   if (!isBuiltIn || isNamespaceEnding || !isCounted(resource, namespace)) return undefined;
   // Without this object, the quota would have space for one more object of the user.
