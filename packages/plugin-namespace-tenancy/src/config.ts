@@ -70,8 +70,34 @@ export const CONFIG = {
       description:
         "Labels and annotations of a namespace that its tenants cannot set. A key that ends with a slash is a prefix. " +
         "Your list replaces the default.",
-      default: ["pod-security.kubernetes.io/", "scheduler.alpha.kubernetes.io/", "quota.gatewright.dev/"],
+      default: [
+        "pod-security.kubernetes.io/",
+        "scheduler.alpha.kubernetes.io/",
+        "quota.gatewright.dev/",
+        "openshift.io/",
+        "security.openshift.io/",
+        "network.openshift.io/",
+        "policy-group.network.openshift.io/",
+        "workload.openshift.io/",
+        "k8s.ovn.org/",
+      ],
       examples: [["pod-security.kubernetes.io/", "plan"]],
+    },
+    allowedValues: {
+      description:
+        "Values with which tenants, or mutating webhooks in their requests, can add a protected key to their namespace. " +
+        "Your map replaces the default.",
+      type: "object",
+      additionalProperties: { type: "array", items: { type: "string" } },
+      default: {
+        "pod-security.kubernetes.io/enforce": ["restricted"],
+        "pod-security.kubernetes.io/enforce-version": ["latest"],
+        "pod-security.kubernetes.io/audit": ["restricted"],
+        "pod-security.kubernetes.io/audit-version": ["latest"],
+        "pod-security.kubernetes.io/warn": ["restricted"],
+        "pod-security.kubernetes.io/warn-version": ["latest"],
+      },
+      examples: [{ "pod-security.kubernetes.io/enforce": ["baseline", "restricted"] }],
     },
     maxNamespacesPerOwner: {
       description: "Maximum number of namespaces that a user can create. Each one takes memory in every server.",
@@ -104,6 +130,10 @@ export function checkConfig(config: Config): ConfigurationIssue[] {
   }
   for (const [index, key] of config.protectedKeys.entries()) {
     check(["protectedKeys", index], key, "label or annotation", findKeyProblem(key));
+  }
+  for (const key of Object.keys(config.allowedValues)) {
+    const problem = key.endsWith("/") ? "write an exact key, not a prefix" : findKeyProblem(key);
+    check(["allowedValues", key], key, "label or annotation", problem);
   }
   const checkRole = (path: ConfigurationIssue["path"], name: string) => {
     const problem = /[/%*]|^\.\.?$|^\s|\s$/.test(name) ? "write only its exact name" : undefined;

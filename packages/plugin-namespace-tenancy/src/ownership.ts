@@ -96,7 +96,8 @@ export async function isReserved(
   const trusted = [...administrators, ...controllers, ...provisioners];
   return (
     name === "default" ||
-    name.startsWith("kube-") ||
+    // OpenShift rejects project requests for these names, and gives some of these namespaces extra privileges.
+    /^(kube|kubernetes|openshift)(-|$)/.test(name) ||
     name === cluster.namespace ||
     trusted.some((user) => isAccountsOf(user, name)) ||
     reservedNames.some((pattern) =>

@@ -22,7 +22,7 @@ const clusterAs = (username: string) => createFakeCluster({ username, objects: [
 PluginTester.run("namespace-tenancy: reserved names", namespaceTenancy, {
   cluster: () => clusterAs("system:serviceaccount:gatewright-home:gatewright"),
   patches: [
-    ...["infra-team", "no-account"].map((name) => ({
+    ...["infra-team", "no-account", "kubeflow", "openshifters"].map((name) => ({
       config,
       request: creates(namespace(name)),
       object: () => {},
@@ -54,6 +54,10 @@ PluginTester.run("namespace-tenancy: reserved names", namespaceTenancy, {
     },
   ],
   denies: [
+    ...["openshift", "openshift-logging", "kubernetes", "kubernetes-dashboard", "kube"].map((name) => ({
+      request: creates(namespace(name)),
+      message: reserved(name),
+    })),
     ...["default", "kube-alice", "gatewright-home", "flux-system", "operations", "portal", "infra", "shared-cache"].map(
       (name) => ({ config, request: creates(namespace(name)), message: reserved(name) }),
     ),

@@ -37,6 +37,9 @@ const FIELD_MANAGER = "gatewright-namespace-tenancy";
 /** The user who asked OpenShift for a project. OpenShift creates its namespace as a service account. */
 const REQUESTER = "openshift.io/requester";
 
+/** Annotations that only describe an OpenShift project, and that the prefix `openshift.io/` doesn't protect. */
+const DESCRIPTIONS = ["openshift.io/display-name", "openshift.io/description"];
+
 /** Makes the creator of a new namespace its owner. Administrators and controllers do not become owners. */
 export function setOwner(
   { object, userInfo: user }: { object: KubernetesObject; userInfo: User },
@@ -141,9 +144,10 @@ async function findCreationProblems(
     return [{ message }];
   }
   const problems = [...wrong];
-  if (!isOfController) problems.push(...guarded.map((field) => isProtected(user, name, field)));
-  const others = owners.filter((owner) => !isNamed(user, [owner]));
   const isProvisioner = isNamed(user, config.provisioners);
+  const allowed = [...findAllowedFields(null, object, config), ...(isProvisioner ? [getField(REQUESTER)] : [])];
+  if (!isOfController) problems.push(...findProtected(user, name, guarded, allowed));
+  const others = owners.filter((owner) => !isNamed(user, [owner]));
   if (others.length > 0 && !isProvisioner) {
     const message = `${formatUser(user)} may not create namespace ${quoteName(name)} for other owners (${formatNames(others)})`;
     problems.push({ message, field: getField(OWNERS) });
@@ -208,9 +212,11 @@ async function findUpdateProblems(
     const message = `${formatUser(user)} may not delete namespace ${quoteName(name)}: its name is reserved for the administrators in the configuration of namespace-tenancy`;
     return [{ message }];
   }
+  // Even a strict value does harm in another namespace: `restricted` would block the Pods of kube-system.
+  const allowed = role === "outsider" ? [] : findAllowedFields(before, object, config);
   // An owner reference to a missing object makes the garbage collector delete the namespace. The labels of Pod Security
   // decide who can use a node as root, also in a namespace without an owner.
-  const problems = isController(user, config) ? [] : guarded.map((field) => isProtected(user, name, field));
+  const problems = isController(user, config) ? [] : findProtected(user, name, guarded, allowed);
   if (changed === undefined) return problems;
   if (role === "member" && now.state === "owned") {
     return [...problems, onlyOwners(user, now, "change its owners and members")];
@@ -239,8 +245,24 @@ function findEverybody(has: readonly string[], had: readonly string[]): Problem[
 
 const getField = (annotation: string) => `metadata.annotations[${annotation}]`;
 
-const isProtected = (user: User, name: string, field: string) =>
-  mayNotChange(user, name, field, "this key is protected");
+function findProtected(user: User, name: string, guarded: readonly string[], allowed: readonly string[]): Problem[] {
+  return guarded
+    .filter((field) => !allowed.includes(field))
+    .map((field) => mayNotChange(user, name, field, "this key is protected"));
+}
+
+/**
+ * Returns the labels and annotations that a write adds with one of their `allowedValues`. A validating webhook can't tell
+ * whether the user or a mutating webhook added them.
+ */
+function findAllowedFields(before: NamespaceObject | null, after: NamespaceObject, config: Config): string[] {
+  return (["annotations", "labels"] as const).flatMap((map) =>
+    Object.entries(config.allowedValues)
+      .filter(([key]) => before?.metadata?.[map]?.[key] === undefined)
+      .filter(([key, values]) => values.some((value) => value === after.metadata?.[map]?.[key]))
+      .map(([key]) => `metadata.${map}[${key}]`),
+  );
+}
 
 const onlyAdministrators = (user: User, name: string, field: string) =>
   mayNotChange(user, name, field, "only an administrator can");
@@ -265,7 +287,9 @@ function findChanges(before: Namespace, after: Namespace, protectedKeys: readonl
       if (key.startsWith(PREFIX)) ownership.push(`metadata.${map}[${key}]`);
       else if (
         protectedKeys.some((protectedKey) =>
-          protectedKey.endsWith("/") ? key.startsWith(protectedKey) : key === protectedKey,
+          protectedKey.endsWith("/")
+            ? key.startsWith(protectedKey) && !DESCRIPTIONS.includes(key)
+            : key === protectedKey,
         )
       )
         guarded.push(`metadata.${map}[${key}]`);
