@@ -132,7 +132,8 @@ async function expectLastApproved(steps: readonly Step[]): Promise<void> {
 
 describe("the reconciler of namespace-tenancy with lagging watches", () => {
   const change = (...tenants: string[]): Step => ({ type: "change", tenants, isStored: true });
-  const deliver = (resource: string, count = 1): Step[] => Array(count).fill({ type: "deliver", resource });
+  const deliver = (resource: string, count = 1): Step[] =>
+    Array.from({ length: count }, () => ({ type: "deliver", resource }));
   const ownedByAlice = [change("alice"), ...deliver(ROLES), ...deliver(NAMESPACES), ...deliver(ROLES)];
 
   it("keeps a member removed if the Namespace watch is behind the Role watch", () =>
