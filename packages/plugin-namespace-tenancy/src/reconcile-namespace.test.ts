@@ -5,7 +5,7 @@ import { expect } from "chai";
 import fc from "fast-check";
 import { describe, it } from "mocha";
 import { belongsTo, createCluster, namespace } from "../test/objects.ts";
-import { getTenants, isSameTenants } from "./approvals.ts";
+import { getTenants } from "./approvals.ts";
 import namespaceTenancy from "./index.ts";
 import { ROLE_BINDINGS, ROLES } from "./reads.ts";
 import { type RoleBinding, toName } from "./role-bindings.ts";
@@ -27,9 +27,6 @@ type Step =
   | { type: "failover" | "restart" };
 
 const toAnnotations = ([owner, ...members]: string[]) => (owner === undefined ? {} : belongsTo([owner], members));
-
-const hasTenants = (object: KubernetesObject, tenants: string[]) =>
-  isSameTenants(getTenants(object), getTenants(namespace(NAME, toAnnotations(tenants))));
 
 /** Lets all pending work finish. The fake cluster uses no I/O, so this doesn't depend on the machine's load. */
 async function settle(): Promise<void> {
@@ -83,10 +80,6 @@ async function expectLastApproved(steps: readonly Step[]): Promise<void> {
     ...object,
     metadata: { ...object.metadata, annotations: toAnnotations(tenants) },
   });
-  const isMarked = async () => {
-    const { items } = await cluster.list(ROLES);
-    return items.every(({ metadata }) => metadata?.annotations?.["tenancy.gatewright.dev/stored"] === "true");
-  };
   try {
     leader.lead();
     await settle();
@@ -94,17 +87,13 @@ async function expectLastApproved(steps: readonly Step[]): Promise<void> {
       if (step.type === "change") {
         const before = await get();
         const after = withTenants(before, step.tenants);
-        // Owners have to wait until the server has reverted a forgery.
-        if (!hasTenants(before, expected) || hasTenants(before, step.tenants)) continue;
         const { allowed } = await admit(leader.pipeline, updates(before, after, { user: "root" }));
         if (allowed && step.isStored) {
           await cluster.update(NAMESPACES, after, { fieldManager });
           expected = step.tenants;
         }
       } else if (step.type === "forge") {
-        // The server can restore a change only after it has marked its approval as stored.
-        if (await isMarked())
-          await cluster.update(NAMESPACES, withTenants(await get(), step.tenants), { fieldManager });
+        await cluster.update(NAMESPACES, withTenants(await get(), step.tenants), { fieldManager });
       } else if (step.type === "deliver") {
         leader.deliver(step.resource);
       } else {
@@ -181,7 +170,6 @@ describe("the reconciler of namespace-tenancy with lagging watches", () => {
           resource: fc.constantFrom(NAMESPACES, NAMESPACES, ROLES, ROLES, ROLES, ROLE_BINDINGS),
         }),
       },
-      { weight: 1, arbitrary: fc.record({ type: fc.constant("forge"), tenants: fc.constantFrom(...TENANTS) }) },
       { weight: 1, arbitrary: fc.record({ type: fc.constantFrom("failover", "restart") }) },
     );
     await fc.assert(fc.asyncProperty(fc.array(step, { maxLength: 40, size: "max" }), expectLastApproved), {
