@@ -55,8 +55,9 @@ function complete(result: unknown, input: KubernetesObject, apiVersion: string):
   const { apiVersion: _apiVersion, kind: _kind, metadata: returned, ...content } = result;
   const metadata = { ...input.metadata };
   for (const key of ["labels", "annotations"] as const) {
-    if (!isRecord(returned) || !Object.hasOwn(returned, key)) continue;
-    const entries = Object.entries(returned[key] ?? {}).filter(([, value]) => value !== undefined);
+    const replacement = isRecord(returned) ? returned[key] : undefined;
+    if (replacement === undefined || replacement === null) continue;
+    const entries = Object.entries(replacement).filter(([, value]) => value !== undefined);
     const [wrong] = entries.find(([, value]) => typeof value !== "string") ?? [];
     if (wrong !== undefined) throw new TypeError(`metadata.${key}["${wrong}"] is not a string`);
     if (entries.length === 0) delete metadata[key];

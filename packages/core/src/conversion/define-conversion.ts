@@ -22,8 +22,9 @@ export type ObjectInVersion<
 
 /**
  * The result of `toHub` or `fromHub`: all fields of the other version, also `status`. The server sets `apiVersion` and
- * `kind`. API servers let a conversion change only the labels and annotations of `metadata`. If the result leaves out
- * one of these two keys, its value stays. A field with the value undefined is left out.
+ * `kind`. API servers let a conversion change only the labels and annotations of `metadata`. Each of the two is
+ * preserved if it is omitted, undefined or null, and replaced otherwise, so `{}` removes all entries. Any other field
+ * with the value undefined is dropped.
  */
 export type ConvertedObject<T> = ConvertedFields<Omit<T, "apiVersion" | "kind" | "metadata">> & {
   readonly metadata?: ConvertedFields<ObjectMeta> | undefined;

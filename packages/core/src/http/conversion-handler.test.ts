@@ -61,6 +61,19 @@ describe("a server with conversions", () => {
     ]);
   });
 
+  for (const [returned, expected] of [
+    [undefined, "keeps"],
+    [null, "keeps"],
+    [{}, "removes"],
+  ] as const) {
+    it(`${expected} the labels and annotations if a function returns ${JSON.stringify(returned)} for them`, async () => {
+      const { convert } = await start(withToHub(() => ({ metadata: { labels: returned, annotations: returned } })));
+      const metadata = { name: "a", labels: { a: "1" }, annotations: { a: "1" } };
+      const { convertedObjects } = await convert("v2", [{ ...v1, metadata }]);
+      expect(convertedObjects[0].metadata).to.deep.equal(expected === "keeps" ? metadata : { name: "a" });
+    });
+  }
+
   it("gives a function metadata, and returns metadata, if the object has none", async () => {
     const { convert } = await start(withToHub((object) => ({ spec: Reflect.get(object, "metadata") })));
     const { convertedObjects } = await convert("v2", [{ apiVersion: v1.apiVersion, kind: "Widget" }]);
