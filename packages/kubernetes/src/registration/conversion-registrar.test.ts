@@ -3,7 +3,7 @@ import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { AS_TEST, installation, NAMESPACE, roll, untilCurrent, useServers } from "../../test/installation.ts";
-import { issueFor, untilRegistered } from "../../test/registering.ts";
+import { edit, issueFor, untilRegistered } from "../../test/registering.ts";
 import { CRDS, type LiveCrd } from "./conversion-webhooks.ts";
 import { setUnregistered } from "./deployment.ts";
 
@@ -44,6 +44,22 @@ describe("startRegistration(options, context): conversions", () => {
     const service = { name: "gatewright", namespace: NAMESPACE, port: 443, path: `/convert/${crd}` };
     expect((await getClientConfig(connection))?.service).to.deep.equal(service);
   });
+
+  for (const conversion of [undefined, { strategy: "None" }]) {
+    it(`reverts spec.conversion: ${JSON.stringify(conversion)} without a backoff, but backs off for other drift`, async () => {
+      const connection = await withCrd(installation());
+      const server = await servers.start(connection, { conversions, repairMs: 600_000 });
+      await untilCas(connection, servers.certificate().ca);
+      for (let count = 0; count < 3; count++) {
+        await edit<LiveCrd>(connection, CRDS, crd, ({ spec = {} }) => void Object.assign(spec, { conversion }));
+        await untilCas(connection, servers.certificate().ca);
+      }
+      const redirect = ({ spec }: LiveCrd) =>
+        void Object.assign(spec?.conversion?.webhook?.clientConfig?.service ?? {}, { name: "other" });
+      await edit(connection, CRDS, crd, redirect);
+      await server.says("another client has changed the conversion again");
+    });
+  }
 
   it("adds the CA of a new replica, and removes the old CA after the rollout", async () => {
     const connection = await withCrd(installation());

@@ -140,8 +140,10 @@ export class ConversionRegistrar {
     const content = `${live.metadata?.uid} ${options.caBundle}`;
     const last = this.#written.get(crd);
     const isRepair = last?.content === content;
-    // Each write makes all API servers end the watches of this resource.
-    if (isRepair && performance.now() < last.repairedAt + times.repairMs) {
+    // Each write makes all API servers end the watches of this resource, so repeated repairs back off. The strategy
+    // `None` can't wait, because it silently drops fields.
+    const canWait = live.spec?.conversion?.strategy === "Webhook";
+    if (isRepair && canWait && performance.now() < last.repairedAt + times.repairMs) {
       return waitFor("another client has changed the conversion again");
     }
     if (!isLeader()) return undefined;
