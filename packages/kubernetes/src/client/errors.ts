@@ -134,9 +134,6 @@ export function getErrorMessage(error: unknown): string {
 const FORBIDDEN_MESSAGE =
   /User "system:serviceaccount:([^:"]+):([^"]+)" cannot (\S+) resource "([^"]+)" in API group "[^"]*" (?:at the cluster scope|in the namespace "([^"]+)")/;
 
-/** Matches resources, such as `pods`, whose rules for the server's own namespace are in the server's Role. */
-const IN_ROLE = /^(?:deployments|namespaces|pods|secrets)$/;
-
 /**
  * Creates an error that says which RBAC right a ServiceAccount lacks, and which role needs this right. Returns
  * undefined for all other messages of the API server.
@@ -148,8 +145,7 @@ export function missingRight(apiCall: string, message: string): ClusterError | u
   const [found, accountNamespace = "", name = "", verb = "", resource = "", namespace] =
     FORBIDDEN_MESSAGE.exec(message) ?? [];
   if (found === undefined) return undefined;
-  const isInRole = resource === "leases" || (namespace === accountNamespace && IN_ROLE.test(resource));
-  const role = namespace !== undefined && isInRole ? `Role ${namespace}/${name}` : `ClusterRole ${name}`;
+  const role = namespace === undefined ? `ClusterRole ${name}` : `Role ${namespace}/${name}`;
   const where = namespace === undefined ? "" : ` in namespace ${namespace}`;
   const error = new ClusterError(
     `${apiCall}: 403 Forbidden: ServiceAccount ${accountNamespace}/${name} may not ${verb} ${resource}${where}. Add this right to ${role}, or apply the output of gatewright manifests again.`,

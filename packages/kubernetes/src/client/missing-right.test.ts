@@ -10,7 +10,11 @@ describe("toClusterError(apiCall, code, text) for a missing right", () => {
   const rows: [cannot: string, said: string][] = [
     [
       'get resource "pods" in API group "" in the namespace "other"',
-      "may not get pods in namespace other. Add this right to ClusterRole hook",
+      "may not get pods in namespace other. Add this right to Role other/hook",
+    ],
+    [
+      'list resource "nodes" in API group "" at the cluster scope',
+      "may not list nodes. Add this right to ClusterRole hook",
     ],
     [
       'update resource "secrets" in API group "" in the namespace "gates"',
