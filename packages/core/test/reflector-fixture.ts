@@ -1,5 +1,6 @@
 // A reflector with a scripted API server and a fake clock.
 import { expect } from "chai";
+import type { ObjectSelection } from "../src/cluster/cluster.ts";
 import { startReflector } from "../src/cluster/reflector.ts";
 import { createStore, freezeShared } from "../src/cluster/store.ts";
 import { createFakeClock, settled } from "./fake-clock.ts";
@@ -17,15 +18,20 @@ export async function watchedSource(
   test: (parts: ReturnType<typeof start>) => Promise<void>,
   prepare: (cluster: ReturnType<typeof createScriptedCluster>) => void = () => {},
   optional = false,
+  selection: ObjectSelection = {},
 ): Promise<void> {
-  const parts = start(prepare, optional);
+  const parts = start(prepare, optional, selection);
   await settled();
   await test(parts);
   await parts.reflector.close();
   expect(parts.clock.waiting()).to.equal(0);
 }
 
-function start(prepare: (cluster: ReturnType<typeof createScriptedCluster>) => void, optional: boolean) {
+function start(
+  prepare: (cluster: ReturnType<typeof createScriptedCluster>) => void,
+  optional: boolean,
+  selection: ObjectSelection,
+) {
   const [clock, cluster, store, log] = [
     createFakeClock(),
     createScriptedCluster(),
@@ -35,7 +41,7 @@ function start(prepare: (cluster: ReturnType<typeof createScriptedCluster>) => v
   cluster.listed = { items: [namespace("a", "7")], resourceVersion: "10" };
   prepare(cluster);
   const options = { connection: cluster, resource: "v1/namespaces", store, log, clock };
-  const reflector = startReflector({ ...options, optional, transform: freezeShared });
+  const reflector = startReflector({ ...options, optional, selection, transform: freezeShared });
   const names = () => store.list().map(({ metadata }) => metadata?.name);
   return { clock, cluster, store, log, reflector, names };
 }

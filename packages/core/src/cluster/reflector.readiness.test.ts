@@ -19,6 +19,33 @@ async function observe({ clock, reflector }: Parts, milliseconds: number, before
   return [...seen];
 }
 
+describe("the readiness of a reflector for one namespace", () => {
+  const selection = { namespace: "shop" };
+
+  it("stays ready after its Role is deleted, but doesn't serve stale objects", () =>
+    watchedSource(
+      async (parts) => {
+        await parts.clock.advance(MINUTE);
+        parts.cluster.listed = failure(403);
+        parts.cluster.opened = failure(403);
+        parts.cluster.newest().end();
+        expect(await observe(parts, MINUTE)).to.deep.equal([true]);
+        expect([parts.reflector.isCurrent(), parts.reflector.isStale()]).to.deep.equal([false, true]);
+      },
+      undefined,
+      false,
+      selection,
+    ));
+
+  it("is never ready if watching is forbidden from the start", () =>
+    watchedSource(
+      async (parts) => void expect(await observe(parts, MINUTE)).to.deep.equal([false]),
+      (cluster) => (cluster.opened = failure(403)),
+      false,
+      selection,
+    ));
+});
+
 describe("the readiness of a reflector whose lists succeed", () => {
   for (const optional of [false, true]) {
     const resource = optional ? "an optional resource" : "a required resource";

@@ -23,7 +23,10 @@ export interface Reflector {
   isCurrent(): boolean;
   /** Returns whether no watch has started yet, or the last one ended more than 10 s ago. */
   isStale(): boolean;
-  /** Returns false if the store is stale. An optional resource counts only at the start, and for a missing right. */
+  /**
+   * Returns false if the store is stale. An optional resource counts only at the start, and for a missing right. A
+   * permission that is revoked in a single namespace doesn't count.
+   */
   isReady(): boolean;
   /** Returns the error of the last list, if the store is stale because an optional resource is not available. */
   getOutage(): Error | undefined;
@@ -72,6 +75,7 @@ export function startReflector(options: ReflectorOptions): Reflector {
   /** The version from which the next watch starts. Undefined if all objects must be listed. */
   let version: string | undefined;
   let synced = false;
+  let hasWatched = false;
   let installed = true;
   let lists = 0;
   let listedAt = Number.NEGATIVE_INFINITY;
@@ -146,6 +150,7 @@ export function startReflector(options: ReflectorOptions): Reflector {
         open: (signal) => connection.watch(resource, { ...selection, resourceVersion, timeoutSeconds, signal }),
         onOpen() {
           openedAt = clock.now();
+          hasWatched = true;
           // The API server answers 200, and then sends the error of a watch as its first event.
           freshness.startWatch(openedAt + (failures.hasBrokenWatch ? SHORT_WATCH_MS : 0), openedAt + SILENCE_MS);
         },
@@ -223,6 +228,8 @@ export function startReflector(options: ReflectorOptions): Reflector {
 
   const isReady = (): boolean => {
     if (!freshness.isStale()) return true;
+    // Deleting a namespace also deletes the server's Role in it. That must not take down all replicas and their plugins.
+    if (failures.isForbidden && hasWatched && selection?.namespace !== undefined) return true;
     if (!options.optional || failures.isForbidden) return false;
     const { status } = (listError ?? {}) as Partial<ClusterError>;
     // The first list can wait half a minute for a conversion webhook. After a 404, the discovery has yet to answer.
