@@ -27,7 +27,7 @@ describe("the options of reads, with a real API server", () => {
   before(async () => {
     plane = await useControlPlane(import.meta.filename, {
       controllerManager: false,
-      users: { nobody: [], getter: [], lister: [] },
+      users: { nobody: [], getter: [], lister: [], cacher: [] },
     });
   });
   afterEach(async () => {
@@ -204,6 +204,25 @@ describe("the options of reads, with a real API server", () => {
     expect(await get()).to.equal("login");
     await plane.request(`${path}/login`, { method: "PUT", body: { metadata: { name: "login" } } });
     expect(await get()).to.equal(undefined);
+  });
+
+  it("caches the Secrets of several namespaces with only a Role in each", async () => {
+    const namespaces = ["one", "two"];
+    const { list, pipeline, untilReady } = await start("v1/secrets", { namespaces }, { user: "cacher" });
+    expect(pipeline.policyRules.flatMap(({ resources }) => resources)).to.not.include("secrets");
+    for (const [namespace, rules] of pipeline.namespacedPolicyRules) {
+      const metadata = { name: namespace };
+      await create("/api/v1/namespaces", { metadata });
+      await create(`/api/v1/namespaces/${namespace}/secrets`, { metadata });
+      await create(`/apis/${RBAC}/v1/namespaces/${namespace}/roles`, { metadata, rules });
+      await create(`/apis/${RBAC}/v1/namespaces/${namespace}/rolebindings`, {
+        metadata,
+        roleRef: { apiGroup: RBAC, kind: "Role", name: namespace },
+        subjects: [{ kind: "User", name: "cacher" }],
+      });
+    }
+    await untilReady();
+    expect(await list()).to.deep.equal(namespaces);
   });
 
   it("is not ready until RBAC allows watch as well as list, even if the resource is optional", async () => {

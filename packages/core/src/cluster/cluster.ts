@@ -1,5 +1,6 @@
 import type { Watchdog } from "../watchdog-types.ts";
 import type { Kinds, Scopes } from "@gatewright/kubernetes-types";
+import { getWholeResource } from "../k8s/resource.ts";
 import type { SideEffects } from "../k8s/rule.ts";
 import type { DeepReadonly, KubernetesObject } from "../k8s/object.ts";
 
@@ -207,6 +208,14 @@ export function getSelections(
   namespace: string,
 ): readonly ObjectSelection[] {
   return ownNamespace ? selections.map((selection) => ({ ...selection, namespace })) : selections;
+}
+
+/**
+ * Returns whether `names` in `reads` limits a write. RBAC sees only the name in a request's URL, and a `create` has one
+ * only for a subresource, such as `v1/pods/eviction`.
+ */
+export function isLimitedByName(verb: string, resource: string): boolean {
+  return verb !== "create" || getWholeResource(resource) !== resource;
 }
 
 /**

@@ -21,6 +21,7 @@ function open(
   {
     verbs = all,
     resource = "v1/resourcequotas",
+    read: readResource = "v1/namespaces",
     current = true,
     selection = {},
     isCached = true,
@@ -28,6 +29,8 @@ function open(
     verbs?: WriteVerb[];
     /** The resource that the plugin can write. */
     resource?: string;
+    /** The resource that the plugin can read. */
+    read?: string;
     current?: boolean;
     selection?: ObjectSelection;
     isCached?: boolean;
@@ -35,7 +38,7 @@ function open(
 ) {
   const connection = createRecordedCluster();
   const keep = ({ metadata }: KubernetesObject) => metadata;
-  const read = { resource: "v1/namespaces", keep, selections: [selection], cache: isCached };
+  const read = { resource: readResource, keep, selections: [selection], cache: isCached };
   const transform = createTransform(read);
   const store = createStore(transform);
   store.replace([namespace("a", "1")]);
@@ -55,7 +58,7 @@ function open(
     lists: () => 1,
   };
   const access = {
-    reads: new Map([["v1/namespaces", read]]),
+    reads: new Map([[readResource, read]]),
     writes: new Map([[resource, new Set(verbs)]]),
   };
   const backend = {
@@ -222,6 +225,27 @@ describe("createScopedCluster(plugin, access, backend): (scope) => Cluster", () 
       "delete",
       "create",
     ]);
+  });
+
+  it("limits writes to the namespaces in reads, and subresources to the names", async () => {
+    const selection = { namespace: "a", name: "q" };
+    const write = (resource: string) => open({}, { resource, read: QUOTAS, selection }).cluster;
+    const [cluster, status] = [write(QUOTAS), write(`${QUOTAS}/status`)];
+    const elsewhere = { ...quota, metadata: { name: "q", namespace: "b" } };
+    for (const call of [
+      () => cluster.create(QUOTAS, elsewhere),
+      () => cluster.update(QUOTAS, elsewhere),
+      () => cluster.apply(QUOTAS, elsewhere),
+      () => cluster.delete(QUOTAS, "q", { namespace: "b" }),
+      () => status.update(`${QUOTAS}/status`, elsewhere),
+    ]) {
+      expectRefusal(call, 'with the namespace "b": add it to namespaces in reads');
+    }
+    const renamed = { ...quota, metadata: { name: "other", namespace: "a" } };
+    expectRefusal(() => status.create(`${QUOTAS}/status`, renamed), 'with the name "other"');
+    await status.create(`${QUOTAS}/status`, quota);
+    await cluster.create(QUOTAS, renamed);
+    await cluster.apply(QUOTAS, quota);
   });
 
   it("suggests a cache of one namespace for an undeclared list of Secrets", () => {

@@ -3,13 +3,14 @@ import type {
   DeclaredRead,
   ClusterDeleteOptions,
   NamespaceOption,
+  ObjectName,
   ObjectSelection,
   WriteVerb,
   ClusterAccess,
   HandlerScope,
   ScopedClusterFactory,
 } from "./cluster.ts";
-import { getSelections } from "./cluster.ts";
+import { getSelections, isLimitedByName } from "./cluster.ts";
 import type { ClusterConnection, WriteOptions } from "./connection.ts";
 import { ClusterError, GatewrightError } from "../errors.ts";
 import type { KubernetesObject } from "../k8s/object.ts";
@@ -173,8 +174,7 @@ class ScopedCluster {
     if (!isName(name) || (namespace && !isName(namespace))) {
       return rejected(404, "NotFound", `delete ${resource}: ${JSON.stringify(name)} does not exist`);
     }
-    this.#expectNamespace("delete", resource, namespace);
-    this.#expectName("delete", resource, name);
+    this.#expectSelected("delete", resource, { name, namespace });
     const { logWrite } = this.#scope;
     if (logWrite) return Promise.resolve(logWrite("delete", resource, { name, namespace }));
     const callOptions = { ...options, namespace: namespace || undefined };
@@ -219,8 +219,7 @@ class ScopedCluster {
     const { connection } = this.#openForWriting(verb, resource, needed);
     const nameMistake = unusableName(object, verb === "create");
     if (nameMistake !== undefined) return rejected(422, "Invalid", `${verb} ${resource}: ${nameMistake}`);
-    this.#expectNamespace(verb, resource, object.metadata?.namespace);
-    if (verb !== "create") this.#expectName(verb, resource, object.metadata?.name);
+    this.#expectSelected(verb, resource, object.metadata ?? {});
     const { logWrite } = this.#scope;
     if (logWrite) {
       logWrite(verb, resource, object.metadata ?? {});
@@ -271,10 +270,13 @@ class ScopedCluster {
     );
   }
 
-  /** Refuses to change objects that `reads` excludes by their names. */
-  #expectName(verb: string, resource: string, name: string | undefined): void {
+  /** Rejects writes outside of the namespaces and names in `reads`, as the generated RBAC rules do. */
+  #expectSelected(verb: string, resource: string, { name, namespace }: ObjectName): void {
+    this.#expectNamespace(verb, resource, namespace);
     const { selections = [{}] } = this.#access.reads.get(getWholeResource(resource)) ?? {};
-    if (selections.some((selection) => (selection.name ?? name) === name)) return;
+    const inside = selections.filter((selection) => isWithin(selection, namespace));
+    if (inside.length === 0) this.#refuseOutside(verb, resource, "namespace", namespace);
+    if (!isLimitedByName(verb, resource) || inside.some((selection) => (selection.name ?? name) === name)) return;
     this.#refuseOutside(verb, resource, "name", name);
   }
 

@@ -8,7 +8,11 @@ export type Keep<Key, Kept> = (object: DeepReadonly<ObjectOf<Key & string>>) => 
 export interface ReadSelection<Key, Kept> {
   /** Required for a cache. @default with `cache: false`, the whole object */
   readonly keep?: Keep<Key, Kept>;
-  /** @default all namespaces */
+  /**
+   * Limits reads and writes of the resource to these namespaces. The server gets a Role in each, so they must exist
+   * before you install it.
+   * @default all namespaces
+   */
   readonly namespaces?: readonly string[];
   /**
    * Selects the server's namespace, `cluster.namespace`, instead of `namespaces`. The plugin can then write the resource
@@ -18,7 +22,7 @@ export interface ReadSelection<Key, Kept> {
   readonly ownNamespace?: boolean;
   /** The names of the objects. The plugin can then change and delete only these objects, too. @default all names */
   readonly names?: readonly string[];
-  /** As in `kubectl --selector`: `app=etcd`. @default all labels */
+  /** As in `kubectl --selector`: `app=etcd`. Doesn't limit writes or RBAC permissions. @default all labels */
   readonly labelSelector?: string;
   /**
    * Whether the cluster can lack the resource, such as a custom resource without its CRD. The plugin is then ready, and

@@ -3,7 +3,7 @@ import { validateConversions } from "../conversion/validate-conversions.ts";
 import { ConfigurationError } from "../errors.ts";
 import { silentLogger } from "../logger.ts";
 import type { PolicyRule } from "../k8s/resource.ts";
-import { namespacedPolicyRules, policyRules } from "../webhook/rbac.ts";
+import { listRbacNotes, namespacedPolicyRules, policyRules } from "../webhook/rbac.ts";
 import type { Connection } from "../plugin/resolve-definition.ts";
 import type { ServerOptions } from "./options.ts";
 import { loadWebhooks } from "../webhook/load-webhooks.ts";
@@ -26,10 +26,12 @@ export interface ServerDescription {
   /** RBAC rules that the plugins need. */
   readonly policyRules: readonly PolicyRule[];
   /**
-   * More RBAC rules, for a Role in each of these namespaces. They allow `reads` with `ownNamespace`, or with `cache: false`
-   * and `namespaces`. The key of the server's own namespace is empty.
+   * More RBAC rules, for a Role in each of these namespaces. They cover resources whose `reads` have `namespaces`
+   * or `ownNamespace`. The key of the server's own namespace is empty.
    */
   readonly namespacedPolicyRules: ReadonlyMap<string, readonly PolicyRule[]>;
+  /** A sentence for each declared limit that RBAC can't express, such as a label selector. */
+  readonly rbacNotes: readonly string[];
   /** Resources that the plugins read, such as `v1/namespaces`. */
   readonly reads: readonly string[];
   /** Services that the plugins call, apart from the API server. */
@@ -58,6 +60,7 @@ export async function describeServer({
     conversions: conversions.map(toConversionEndpoint),
     policyRules: policyRules(plugins, cluster !== undefined, readsNamespaces(loaded)),
     namespacedPolicyRules: namespacedPolicyRules(plugins),
+    rbacNotes: plugins.flatMap(({ access }) => listRbacNotes(access)),
     reads: [...new Set(plugins.flatMap(({ access }) => [...access.reads.keys()]))],
     connections: plugins.flatMap(({ connections }) => connections),
     untested: loaded.flatMap(listUntested),

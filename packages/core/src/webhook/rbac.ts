@@ -1,5 +1,11 @@
 import { ACCESS_REVIEWS } from "../cluster/access-review.ts";
-import type { ClusterAccess, DeclaredRead } from "../cluster/cluster.ts";
+import {
+  type ClusterAccess,
+  type DeclaredRead,
+  getSelections,
+  isLimitedByName,
+  type ObjectSelection,
+} from "../cluster/cluster.ts";
 import { readsJobs } from "./exceptions.ts";
 import type { LoadedPlugin } from "./loaded-plugin.ts";
 import { getWholeResource, type PolicyRule, parseResourceKey } from "../k8s/resource.ts";
@@ -34,7 +40,7 @@ export function policyRules(
 }
 
 /**
- * Returns the RBAC rules for `reads` with `ownNamespace`, or with `cache: false` and `namespaces`, by namespace. The key
+ * Returns the RBAC rules for resources whose `reads` have `namespaces` or `ownNamespace`, by namespace. The key
  * of the server's own namespace is empty.
  */
 export function namespacedPolicyRules(plugins: readonly Pick<LoadedPlugin, "access">[]): Map<string, PolicyRule[]> {
@@ -58,22 +64,39 @@ interface Grant {
 
 function listGrants({ reads, writes }: ClusterAccess): Grant[] {
   const grants: Grant[] = [];
-  for (const [key, read] of reads) {
-    const names = listNames(read);
-    const verbs = read.cache === false ? ["get"] : READ;
-    if (read.ownNamespace) grants.push({ key, verbs, names, namespace: "" });
-    else if (read.cache !== false) grants.push({ key, verbs, names });
-    else grants.push(...read.selections.map(({ namespace }) => ({ key, verbs, names, namespace })));
-  }
+  const add = (key: string, verbs: readonly string[], read: DeclaredRead | undefined, isByName = true) => {
+    if (verbs.length === 0) return;
+    // An empty list of namespaces or names has no selections, and must grant nothing.
+    const selections = read === undefined ? [{}] : getSelections(read, "");
+    for (const [namespace, group] of Map.groupBy(selections, (selection: ObjectSelection) => selection.namespace)) {
+      grants.push({ key, verbs, namespace, names: isByName ? listNames(group) : [] });
+    }
+  };
+  for (const [key, read] of reads) add(key, read.cache === false ? ["get"] : READ, read);
   for (const [key, verbs] of writes) {
     const read = reads.get(getWholeResource(key));
-    const namespace = read?.ownNamespace ? "" : undefined;
-    // RBAC cannot limit `create` to a name.
-    if (verbs.has("create")) grants.push({ key, verbs: ["create"], namespace });
-    const others = [...verbs].filter((verb) => verb !== "create");
-    if (others.length > 0) grants.push({ key, verbs: others, names: listNames(read), namespace });
+    const unnamed = [...verbs].filter((verb) => !isLimitedByName(verb, key));
+    const named = [...verbs].filter((verb) => isLimitedByName(verb, key));
+    add(key, unnamed, read, false);
+    add(key, named, read);
   }
   return grants;
+}
+
+/** Returns a sentence for each limit in a plugin's `reads` that RBAC can't express. */
+export function listRbacNotes({ reads, writes }: ClusterAccess): string[] {
+  const notes: string[] = [];
+  for (const [key, { selections }] of reads) {
+    const labelSelector = selections[0]?.labelSelector;
+    if (labelSelector) {
+      notes.push(`RBAC can't restrict access by label: this covers ${key} with any labels, not only ${labelSelector}`);
+    }
+    const names = listNames(selections).join(", ");
+    if (names !== "" && writes.get(key)?.has("create")) {
+      notes.push(`RBAC can't restrict create by name: this covers new ${key} with any name, not only ${names}`);
+    }
+  }
+  return notes;
 }
 
 /** Joins the grants for the same objects to one rule. */
@@ -98,8 +121,8 @@ function toRules(grants: readonly Grant[]): PolicyRule[] {
   return [...rules.values()];
 }
 
-function listNames(read: DeclaredRead | undefined): string[] {
-  return [...new Set(read?.selections.flatMap(({ name }) => name ?? []))];
+function listNames(selections: readonly ObjectSelection[]): string[] {
+  return [...new Set(selections.flatMap(({ name }) => name ?? []))];
 }
 
 function leaseRules(resourceNames: readonly string[]): PolicyRule[] {

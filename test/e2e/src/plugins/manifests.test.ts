@@ -19,6 +19,8 @@ describe("the output of gatewright manifests, applied with kubectl", () => {
   before(async () => {
     ({ plane, folder } = await sharedCluster());
     manifests = await gatewright("manifests", "-c", configFile);
+    // The etcd guard gets a Role in this namespace.
+    await plane.request("/api/v1/namespaces", { body: { metadata: { name: "etcd" } } });
   });
   // Otherwise, the servers of other suites would wait for its rollout.
   after(() => plane?.kubectl(["delete", "deployment", name, "--namespace", namespace]));

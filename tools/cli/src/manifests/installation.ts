@@ -13,6 +13,8 @@ export interface Need {
   /** Undefined for the rules of a ClusterRole. */
   readonly namespace: string | undefined;
   readonly rules: readonly PolicyRule[];
+  /** Where the rules are wider than the plugin's declaration, because RBAC can't express a limit. */
+  readonly notes?: readonly string[];
 }
 
 /** Labels by which Prometheus or Grafana finds an object. */

@@ -48,6 +48,29 @@ webhooks:
       - { plugin: "@gatewright/plugin-namespace-quota", config: { rules: [{ quota: { pods: 50 } }] } }
 `;
 
+const LIMITS = `
+import { definePlugin } from "${import.meta.resolve("@gatewright/core")}";
+import { defineConfig } from "${import.meta.resolve("@gatewright/server")}";
+const validate = { on: { "v1/pods": ["CREATE"] }, handle() {} };
+const keep = () => true;
+const copier = definePlugin({
+  name: "copier",
+  reads: {
+    "v1/secrets": { keep, namespaces: ["shop"], labelSelector: "shared=true" },
+    "v1/configmaps": { keep, names: ["settings"] },
+    "coordination.k8s.io/v1/leases": { keep, names: ["leader"] },
+  },
+  writes: { "v1/configmaps": ["create", "patch"] },
+  validate,
+});
+const holder = definePlugin({
+  name: "holder",
+  reads: { "coordination.k8s.io/v1/leases": { keep, names: ["other"] } },
+  policyRules: [{ apiGroups: ["coordination.k8s.io"], resources: ["leases"], verbs: ["get"], resourceNames: ["third"] }],
+  validate,
+});
+export default defineConfig({ webhooks: { "pods.example.com": { plugins: [copier(), holder()] } }, deployment: {} });`;
+
 const IN_API_SERVER = `
 webhooks: { a.example.com: { plugins: [{ plugin: "@gatewright/policies/no-latest-tag", runs: api-server }] } }`;
 
@@ -79,6 +102,27 @@ describe("the first comment of the manifests", () => {
       .and.not.include("authorizer.");
   });
 
+  it("shows the limits of a plugin that RBAC can't enforce", async () => {
+    const { comment } = await run({ "gatewright.config.mjs": LIMITS });
+    expect(
+      comment.slice(comment.indexOf("#   plugin copier"), comment.indexOf("#   tls.secret")).split("\n"),
+    ).to.deep.equal([
+      "#   plugin copier",
+      "#     get, list, watch, patch: configmaps named settings cluster-wide",
+      "#     get, list, watch: leases named leader cluster-wide",
+      "#     create: configmaps cluster-wide",
+      "#     get, list, watch: secrets in shop",
+      "#     RBAC can't restrict access by label: this covers v1/secrets with any labels, not only shared=true",
+      "#     RBAC can't restrict create by name: this covers new v1/configmaps with any name, not only settings",
+      "#   plugin holder",
+      "#     get, list, watch: leases named other cluster-wide",
+      "#     get: leases named third cluster-wide",
+      "#   context.can: each plugin can ask whether a user has a right",
+      "#     create: subjectaccessreviews cluster-wide",
+      "",
+    ]);
+  });
+
   it("shows the requests of admission policies without a server", async () => {
     const { comment } = await run({ "gatewright.yaml": IN_API_SERVER });
     expect(comment)
@@ -89,6 +133,7 @@ describe("the first comment of the manifests", () => {
   for (const [title, files, args] of [
     ["a custom resource", { "gatewright.config.mjs": WIDGETS }, []],
     ["several plugins, events and reports", { "gatewright.yaml": PLUGINS }, []],
+    ["reads in single namespaces", { "gatewright.config.mjs": LIMITS }, []],
     ["Leases in another namespace", {}, ["-c", EVERYTHING]],
   ] as const) {
     it(`lists exactly the rights of the roles for ${title}`, async () => {

@@ -166,7 +166,8 @@ function formatNeeds(needs: readonly Need[]): string[] {
     const lines = [...Map.groupBy(rights, ({ verbs, limits }) => `${verbs} ${limits}`).values()].map(
       (same) => `${same[0]?.verbs}: ${join(same.flatMap(({ resources }) => resources))} ${same[0]?.limits}`,
     );
-    return [reason, ...indent(lines)];
+    const notes = new Set(group.flatMap((need) => need.notes ?? []));
+    return [reason, ...indent([...lines, ...notes])];
   });
 }
 

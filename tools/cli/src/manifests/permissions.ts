@@ -17,13 +17,16 @@ export async function getAccess(
 ): Promise<Access> {
   const { file, options, entries, registration, secretName } = inspected;
   const leaseNamespace = file.leaderElection?.namespace ?? namespace;
-  const toNeeds = (reason: string, { policyRules, namespacedPolicyRules }: ServerDescription): Need[] => {
+  const toNeeds = (
+    reason: string,
+    { policyRules, namespacedPolicyRules, rbacNotes: notes }: ServerDescription,
+  ): Need[] => {
     const { cluster, leases } = apart(policyRules);
     return [
       { reason, namespace: undefined, rules: cluster },
       { reason, namespace: leaseNamespace, rules: leases },
       ...[...namespacedPolicyRules].map(([key, rules]) => ({ reason, namespace: key || namespace, rules })),
-    ];
+    ].map((need) => ({ ...need, notes }));
   };
   const features: Need[] = [];
   const add = (reason: string, where: string | undefined, rules: readonly PolicyRule[]) =>
@@ -124,8 +127,13 @@ function listSharedNeeds(rules: readonly PolicyRule[], ofPlugins: readonly Need[
 function apart(rules: readonly PolicyRule[]): { cluster: PolicyRule[]; leases: PolicyRule[] } {
   // The Lease rules need only a Role, because all these Leases are in one namespace.
   // Core puts the Lease rules last: one to create Leases, and one for the Leases with the plugins' names.
-  const last = rules.at(-1);
-  const held = last?.resources[0] === "leases" && last.resourceNames !== undefined;
+  // A plugin's own rules for Leases can be last, too.
+  const [create, last] = [rules.at(-2), rules.at(-1)];
+  const held =
+    create?.resources[0] === "leases" &&
+    create.verbs.join() === "create" &&
+    last?.resources[0] === "leases" &&
+    last.resourceNames?.every((name) => name.startsWith("gatewright-"));
   const from = held ? rules.length - 2 : rules.length;
   return { cluster: rules.slice(0, from), leases: rules.slice(from) };
 }
