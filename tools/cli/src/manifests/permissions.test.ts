@@ -1,3 +1,5 @@
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
 import type { PolicyRule } from "@gatewright/core";
 import { expect } from "chai";
 import { describe, it } from "mocha";
@@ -24,6 +26,10 @@ export default definePlugin({
   validate: { on: { "v1/pods": ["CREATE"] }, handle() {} },
 });
 `;
+const MODULE = `import { defineConfig } from "${import.meta.resolve("@gatewright/server")}";
+import reader from "./reader.mjs";
+export default defineConfig({ deployment: {}, webhooks: { "pods.example.com": { plugins: [reader()] } } });
+`;
 
 describe("the roles of gatewright manifests", () => {
   const folder = useConfigurations();
@@ -48,5 +54,15 @@ describe("the roles of gatewright manifests", () => {
       "gatewright-system get configmaps settings",
       "shop get configmaps settings",
     ]);
+  });
+
+  it("pin a Helm chart to the server's namespace if a plugin names it, so that its rules don't move", async () => {
+    await folder.write("reader.mjs", PLUGIN.replace("@gatewright/core", import.meta.resolve("@gatewright/core")));
+    await folder.write("config.mjs", MODULE);
+    const terminal = createTestTerminal({ cwd: folder.path() });
+    const args = ["manifests", "-c", "config.mjs", "--image", "a/b:1", "-o", "helm", "--output-dir", "chart"];
+    expect(await runGatewright(args, terminal), terminal.err()).to.equal(0);
+    const helpers = await readFile(join(folder.path(), "chart/templates/_helpers.tpl"), "utf8");
+    expect(helpers).to.include("install with --namespace gatewright-system");
   });
 });

@@ -200,6 +200,12 @@ export async function createInstallation(
   const { gracePeriodSeconds = DEFAULT_GRACE_SECONDS, drainSeconds = DEFAULT_DRAIN_SECONDS } = shutdown;
   const { issuerRef } = file.tls?.certManager ?? {};
   const pluginFiles = await readPluginFiles(inspected);
+  // Rules for a named namespace are in the server's own Role if the names are equal, so that Role must not move.
+  const named = [
+    file.deployment?.namespace,
+    file.leaderElection?.namespace,
+    ...description.namespacedPolicyRules.keys(),
+  ];
   return {
     ...deployment,
     image,
@@ -210,7 +216,7 @@ export async function createInstallation(
     // NetworkPolicies do not apply to Pods in the network of their node.
     networkPolicy: enabled && !deployment.hostNetwork ? { apiServer, ingress, egress } : undefined,
     configText: text,
-    fixedNamespace: file.deployment?.namespace,
+    fixedNamespace: named.includes(deployment.namespace) ? deployment.namespace : undefined,
     pluginFiles,
     configMapName: getConfigMapName(deployment.name, text ?? "", pluginFiles),
     port,

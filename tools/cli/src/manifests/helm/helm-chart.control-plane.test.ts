@@ -103,6 +103,20 @@ describe("Helm chart, rendered by helm", () => {
     expect(byId(objects)).to.deep.equal(byId(expected));
   });
 
+  it("merges the Roles if a plugin names the namespace of the release", async () => {
+    const rules = fullInstallation.namespacedRules.flatMap((role) => role.rules);
+    const namespace = "shared";
+    const expected = manifests({ ...fullInstallation, namespace, namespacedRules: [{ namespace, rules }] });
+    const objects = await render(fullInstallation, { createNamespace: true }, namespace);
+    expect(objects.map(id)).to.have.members(expected.map(id));
+    expect(byId(objects)["Role shared/web-hooks"].rules).to.have.deep.members(rules);
+  });
+
+  it("rejects another namespace if a plugin names the server's namespace", async () => {
+    const installation = { ...plainInstallation, fixedNamespace: "shop" };
+    expect(await refusal(installation, {})).to.include("install with --namespace shop");
+  });
+
   it("does not change the text of the configuration, from the chart or from the values", async () => {
     const { configText = "" } = plainInstallation;
     const text = `# {{ .Values.image }} "quoted" \\ ü 😀 <&>\n\n${configText.trimEnd()}\n# trailing space: \n\n# no newline at the end`;

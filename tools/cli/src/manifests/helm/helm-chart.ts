@@ -24,7 +24,7 @@ export function helmChart(
   version: string,
   policies: readonly string[] = [],
 ): Files {
-  const { namespace, configText } = installation;
+  const { namespace, fixedNamespace, configText } = installation;
   const hasConfig = configText !== undefined;
   const objects = manifests({
     ...installation,
@@ -45,7 +45,7 @@ export function helmChart(
     ...[...named].map(([file, object]) => [`objects/${file}`, formatYaml(object)] as const),
     [
       "templates/_helpers.tpl",
-      hasConfig ? helpersTemplate(CONFIG_FILE, policies) : moduleHelpersTemplate(installation.fixedNamespace),
+      hasConfig ? helpersTemplate(CONFIG_FILE, policies, fixedNamespace) : moduleHelpersTemplate(fixedNamespace),
     ],
     ["templates/objects.yaml", objectsTemplate(configMapPrefix(installation.name), paths)],
     ["templates/NOTES.txt", notesTemplate(installation)],

@@ -3,8 +3,9 @@
  *
  * @param file - path in the chart of the configuration that the chart was created from
  * @param policies - plugins that need no RBAC rules, so that users can add them
+ * @param namespace - the namespace that the configuration names
  */
-export function helpersTemplate(file: string, policies: readonly string[]): string {
+export function helpersTemplate(file: string, policies: readonly string[], namespace: string | undefined): string {
   return `{{- define "gatewright.config" -}}
 {{- $text := .Values.config | default (.Files.Get "${file}") -}}
 {{- $written := .Files.Get "${file}" | fromYaml -}}
@@ -16,7 +17,7 @@ export function helpersTemplate(file: string, policies: readonly string[]): stri
 {{- if ne $namespace .Release.Namespace -}}
 {{- fail (printf "the configuration has deployment.namespace: %v, but the release is in %s: remove this line, or install with --namespace %v" $namespace .Release.Namespace $namespace) -}}
 {{- end -}}
-{{- range concat (keys $written) (keys $config) | uniq | sortAlpha -}}
+${requireNamespace(namespace)}{{- range concat (keys $written) (keys $config) | uniq | sortAlpha -}}
 {{- if and (ne . "webhooks") (ne (get $written . | toJson) (get $config . | toJson)) -}}
 {{- fail (printf "%s in config differs from the configuration of this chart, and its ports, RBAC and certificates would be wrong: ${ANEW}" .) -}}
 {{- end -}}
@@ -53,14 +54,19 @@ ${HEAP}`;
  */
 export function moduleHelpersTemplate(namespace: string | undefined): string {
   return `{{- define "gatewright.config" -}}
-{{- $namespace := "${namespace ?? ""}" | default .Release.Namespace -}}
-{{- if ne $namespace .Release.Namespace -}}
-{{- fail (printf "the configuration in the image has deployment.namespace: %v, but the release is in %s: install with --namespace %v" $namespace .Release.Namespace $namespace) -}}
-{{- end -}}
-webhooks: {}
+${requireNamespace(namespace)}webhooks: {}
 {{- end -}}
 
 ${HEAP}`;
+}
+
+/** Returns template lines that reject a release in any other namespace. */
+function requireNamespace(namespace: string | undefined): string {
+  if (namespace === undefined) return "";
+  return `{{- if ne "${namespace}" .Release.Namespace -}}
+{{- fail (printf "the configuration or a plugin names the server's namespace ${namespace}, but the release is in %s: install with --namespace ${namespace}, or set deployment.namespace and create the chart again" .Release.Namespace) -}}
+{{- end -}}
+`;
 }
 
 const HEAP = `{{- /* Node's heap gets 60 % of the container's memory limit. Without a limit, this is empty. */ -}}

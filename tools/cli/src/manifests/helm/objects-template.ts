@@ -17,6 +17,7 @@ export function objectsTemplate(configMapPrefix: string, paths: readonly string[
   return `{{- $config := include "gatewright.config" . -}}
 {{- $configMapName := printf "${configMapPrefix}-%s" (sha256sum $config | trunc 10) -}}
 {{- $webhookNames := (fromYaml $config).webhooks | keys | sortAlpha | join "|" -}}
+{{- $roles := dict -}}
 {{- range $path := list ${paths.map((path) => JSON.stringify(path)).join(" ")} }}
 {{- $file := base $path | trimSuffix ".yaml" }}
 {{- $text := $.Files.Get $path | replace "${namespace}" $.Release.Namespace }}
@@ -63,10 +64,22 @@ export function objectsTemplate(configMapPrefix: string, paths: readonly string[
 {{- $_ := set $object.spec "replicas" (int .) }}
 {{- end }}
 {{- end }}
-{{- if or (ne $file "namespace") $.Values.createNamespace }}
----
-{{ mergeOverwrite $object (get $.Values.patches $file | default dict) | toYaml }}
+{{- $object = mergeOverwrite $object (get $.Values.patches $file | default dict) }}
+{{- if has $object.kind (list "Role" "RoleBinding") }}
+{{- /* If a plugin names the release's namespace, two files describe the same object. */}}
+{{- $id := list $object.kind $object.metadata.namespace $object.metadata.name | join "/" }}
+{{- with (get $roles $id | default dict).rules }}
+{{- $_ := set $object "rules" (concat . $object.rules) }}
 {{- end }}
+{{- $_ := set $roles $id $object }}
+{{- else if or (ne $file "namespace") $.Values.createNamespace }}
+---
+{{ toYaml $object }}
+{{- end }}
+{{- end }}
+{{- range $roles }}
+---
+{{ toYaml . }}
 {{- end }}
 `;
 }
