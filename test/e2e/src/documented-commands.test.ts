@@ -134,6 +134,7 @@ describe("the commands in Markdown files", () => {
       cp ${resolve("tools/cli/test/crontabs.yaml")} crd.yaml
       kubectl create -f crd.yaml
       kubectl create deployment web --image=nginx
+      kubectl create namespace etcd
       echo '${JSON.stringify(oldConfiguration)}' | kubectl create -f -`);
     expect(code, output).to.equal(0);
   }
