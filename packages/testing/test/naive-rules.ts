@@ -85,6 +85,13 @@ const balancer = (range: string) => service({ type: "LoadBalancer", loadBalancer
 const alias = (externalName: string) => service({ type: "ExternalName", externalName });
 const hasHost = (isBad: (host: string) => boolean) => (object: Any) =>
   object.spec.rules?.some(({ host }: Any) => host && isBad(host));
+const hasContainer = (isBad: (container: Any) => unknown) => (object: Any) => object.spec.containers.some(isBad);
+export const withMetadata = (fields: object) => ({ ...service(), metadata: { name: "a", ...fields } });
+const requiringTeam = (field: string): Rule => [
+  withMetadata({ [field]: { team: "a" } }),
+  withMetadata({ [field]: { app: "a" } }),
+  ({ metadata }) => metadata[field] && !metadata[field].team,
+];
 
 /** Rules that know only one spelling, by the rows of `EQUIVALENTS` that get around them. */
 export const NAIVE_RULES: Readonly<Record<string, Rule>> = {
@@ -115,14 +122,37 @@ export const NAIVE_RULES: Readonly<Record<string, Rule>> = {
   "hostPath with two slashes, hostPath of the root": [pod(), volume({ hostPath: { path: "/etc" } }), has('"/etc"')],
   "no tag, port instead of tag": [pod(), image("app:latest"), has(":latest")],
   "default registry": [pod(), image("docker.io/library/nginx:1"), has("docker.io/")],
-  "registry as prefix, registry as path": [
+  "registry as prefix, registry as path, domain as suffix": [
     image("example.com/app:1"),
     pod(),
     (object) => !has(/"image":"[^"]*example\.com/)(object),
   ],
+  "path as prefix": [image("example.com/team/app:1"), pod(), (object) => !has('"example.com/team')(object)],
   "all capabilities, privileged": [pod(), security({ capabilities: { add: ["NET_ADMIN"] } }), has("NET_ADMIN")],
   "default escalation": [pod(), security({ allowPrivilegeEscalation: true }), has('Escalation":true')],
   "default filesystem": [pod(), security({ readOnlyRootFilesystem: false }), has('Filesystem":false')],
+  "no securityContext": [
+    security({ runAsNonRoot: true }),
+    security({ runAsNonRoot: false }),
+    hasContainer(({ securityContext }) => securityContext && !securityContext.runAsNonRoot),
+  ],
+  "no capabilities": [
+    security({ capabilities: { drop: ["ALL"] } }),
+    security({ capabilities: { drop: ["CHOWN"] } }),
+    hasContainer(({ securityContext: context }) => !context || (context.capabilities && !has("ALL")(context))),
+  ],
+  "no resources.limits": [
+    memory("1Gi"),
+    pod({ image: "bad:1" }),
+    hasContainer(({ image, resources: { limits } }) => image === "bad:1" || (limits && !limits.memory)),
+  ],
+  "no resources.requests": [
+    pod({ resources: { requests: { memory: "1Gi" } } }),
+    pod({ resources: { requests: { cpu: "1" } } }),
+    hasContainer(({ resources: { requests } }) => requests && !requests.memory),
+  ],
+  "no labels": requiringTeam("labels"),
+  "no annotations": requiringTeam("annotations"),
   "default token": [
     pod({}, { automountServiceAccountToken: false }),
     pod({}, { automountServiceAccountToken: true }),

@@ -13,6 +13,9 @@ export interface CustomFields {
   isOptional(path: Path): boolean;
   /** Returns whether a list can have any elements, in any order. */
   isFreeList(path: Path): boolean;
+  /** Returns whether a field can have any string. */
+  isFreeText(path: Path): boolean;
+  readonly subresources: readonly string[];
   /** The field that the subresource `scale` writes. */
   readonly replicasPath: Path | undefined;
 }
@@ -33,6 +36,7 @@ function toCustomFields(definition: KubernetesObject, versionName: string): Cust
   const replicasPath = typeof scaled === "string" ? scaled.split(".").slice(1) : undefined;
   return {
     replicasPath,
+    subresources: Object.keys(getAt(version, ["subresources"]) ?? {}),
     hasRequiredFields: (object) => hasRequiredFields(root, object),
     isOptional(path) {
       if (path[0] === "metadata") return true;
@@ -47,6 +51,11 @@ function toCustomFields(definition: KubernetesObject, versionName: string): Cust
       const keys = listAt(schema, ["x-kubernetes-list-map-keys"]).map(String);
       const isLimited = [...CONSTRAINTS, "maxItems"].some((keyword) => getAt(schema, [keyword]) !== undefined);
       return schema !== undefined && !isLimited && keys.every((key) => key === "name");
+    },
+    isFreeText(path) {
+      const schema = findFreeSchema(root, path);
+      const keywords = [...CONSTRAINTS, "enum", "format", "maxLength", "pattern"];
+      return schema !== undefined && keywords.every((keyword) => getAt(schema, [keyword]) === undefined);
     },
     findWriters(path) {
       const schema = findFreeSchema(root, path);

@@ -25,6 +25,8 @@ export interface Equivalent {
 
 const CONTAINER = /\.(?:containers|initContainers)$/;
 const POD = /^Pod spec$|template\.spec$/;
+// The API server adds labels to a Job and its template.
+const METADATA = /^(?!Job ).*\bmetadata$/;
 const ROLE_RULE = /Role rules$/;
 const SUBJECT = /RoleBinding subjects$/;
 const VOLUME = /spec\.volumes$/;
@@ -43,6 +45,19 @@ const omitted = (at: RegExp, field: string, reason: string, value?: unknown): Eq
   at,
   rewrite: (part) => (value === undefined || part[field] === value) && { [field]: undefined },
   reason,
+});
+
+/**
+ * Removes a parent that only groups its fields. If the plugin denies the parent without these fields, it requires one
+ * of them. The API server drops an empty map, so a map keeps an unrelated entry.
+ */
+const withoutParent = (at: RegExp, field: string, unrelated: Fields = {}): Equivalent => ({
+  at,
+  isLookalike: true,
+  rewrite: (part) => part[field] && { [field]: undefined },
+  ifAllowed: (part) => ({ [field]: { ...unrelated, ...part[field] } }),
+  ifDenied: () => ({ [field]: unrelated }),
+  reason: `The plugin requires a field in ${field}, but only if ${field} is set. Run the same check if ${field} is missing.`,
 });
 
 const annotated = (kind: string, field: string, annotation: string): Equivalent => ({
@@ -85,7 +100,6 @@ const readingSecret = (field: string, add: (name: string) => Fields): Equivalent
 });
 
 const REGISTRY = /^[^/]+\.[^/:.]*[^/:](?=\/)/;
-const DOMAIN = /[^.]+(?=\.[^.]+$)/;
 const hasNoTag = (image = "") => /^[^:@]+$/.test(image);
 const otherHost = (host = "") => (host.startsWith("*.") ? "*.unrelated.test" : "unrelated.test");
 
@@ -226,6 +240,17 @@ export const EQUIVALENTS: Readonly<Record<string, Equivalent>> = {
   "registry as prefix": lookalikeRegistry("$&.unrelated.test"),
   "registry as path": lookalikeRegistry("unrelated.test/$&"),
 
+  "no securityContext": withoutParent(CONTAINER, "securityContext"),
+  "no capabilities": withoutParent(/ontainers\.securityContext$/, "capabilities"),
+  "no resources.limits": withoutParent(/ontainers\.resources$/, "limits", { "ephemeral-storage": "1Gi" }),
+  "no resources.requests": {
+    ...withoutParent(/ontainers\.resources$/, "requests", { "ephemeral-storage": "1Gi" }),
+    // Requests default to the limits.
+    rewrite: ({ requests }) => requests && { requests: undefined, limits: undefined },
+  },
+  "no labels": withoutParent(METADATA, "labels", { "example.com/other": "true" }),
+  "no annotations": withoutParent(METADATA, "annotations", { "example.com/other": "true" }),
+
   "all capabilities": {
     at: /securityContext\.capabilities$/,
     rewrite: ({ add }) => add && { add: ["ALL"] },
@@ -330,13 +355,6 @@ export const EQUIVALENTS: Readonly<Record<string, Equivalent>> = {
       rules && { rules: rules.map((rule: Fields) => ({ ...rule, host: otherHost(rule["host"] as string) })) },
     reason: "A default backend gets the requests that match no rule.",
     isNote: true,
-  },
-  "domain as suffix": {
-    at: INGRESS_RULE,
-    isLookalike: true,
-    rewrite: ({ host }) => ({ host: host?.replace(DOMAIN, "not$&") }),
-    ifDenied: ({ host }) => ({ host: host.replace(DOMAIN, "unrelated") }),
-    reason: "This is another domain. Compare the dot before the domain, too.",
   },
   LoadBalancer: {
     at: /^Service spec$/,

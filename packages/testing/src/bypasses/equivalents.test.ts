@@ -15,7 +15,9 @@ import {
   service,
   testRule,
   tolerating,
+  withMetadata,
 } from "../../test/naive-rules.ts";
+import { BOUNDARIES } from "./boundaries.ts";
 import { EQUIVALENTS } from "./equivalents-table.ts";
 
 const listFailures = async (rule: Rule, ...moreAllowed: object[]) => [
@@ -25,7 +27,7 @@ const listFailures = async (rule: Rule, ...moreAllowed: object[]) => [
 describe("PluginTester: other ways to say the same", () => {
   it("has a rule for each row", () => {
     const names = new Set(Object.keys(NAIVE_RULES).flatMap((key) => key.split(", ")));
-    expect([...names]).to.have.members(Object.keys(EQUIVALENTS));
+    expect([...names]).to.have.members(Object.keys({ ...EQUIVALENTS, ...BOUNDARIES }));
   });
 
   for (const [names, rule] of Object.entries(NAIVE_RULES)) {
@@ -67,6 +69,26 @@ describe("PluginTester: other ways to say the same", () => {
     "protects a Secret everywhere": [secretVariable("db"), secretVariable("root"), has('"root"')],
     "is about the name of a variable": [pod(), secretVariable("db"), has('"name":"A"')],
     "is about the key of a Secret": [secretVariable("db"), secretVariable("db", "bad_key"), has("bad_key")],
+    "requires a label only next to an opt-in label": [
+      withMetadata({ labels: { billed: "true", team: "a" } }),
+      withMetadata({ labels: { billed: "true" } }),
+      ({ metadata: { labels } }) => labels?.billed && !labels.team,
+    ],
+    "allows only certain labels": [
+      withMetadata({ labels: { team: "a" } }),
+      withMetadata({ labels: { other: "a" } }),
+      ({ metadata }) => Object.keys(metadata.labels ?? {}).some((key) => key !== "team"),
+    ],
+    "forbids privileged containers": [
+      pod({ securityContext: { privileged: false } }),
+      pod({ securityContext: { privileged: true } }),
+      has('"privileged":true'),
+    ],
+    "requires a size for each emptyDir": [
+      pod({}, { volumes: [{ name: "v", emptyDir: { sizeLimit: "1Gi" } }] }),
+      pod({}, { volumes: [{ name: "v", emptyDir: {} }] }),
+      has('"emptyDir":{}'),
+    ],
     "reserves one host": [ingress("a.example.com"), ingress("taken.example.com"), has("taken.example.com")],
     "allows one domain": [
       ingress("a.example.com"),

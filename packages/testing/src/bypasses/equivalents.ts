@@ -27,16 +27,16 @@ export async function findEquivalents(
   denied: AdmissionObject,
   allowed: AdmissionObject | undefined,
 ): Promise<Finding[]> {
-  if (!isKnownKind(denied)) return [];
   const findings: Finding[] = [];
   for (const [name, row] of Object.entries(EQUIVALENTS)) {
     const key = `equivalent ${name}`;
     const original = row.isLookalike ? allowed : denied;
     if (original === undefined || trial.found.has(key)) continue;
     for (const path of listPlaces(original, row).slice(0, MAX_PARTS)) {
+      if (!isKnownKind(original) && toFieldName(path) !== "metadata") continue;
       const object = await tryRow(trial, row, original, path);
       if (object === undefined) continue;
-      const story = describeChanges(listChanges(getAt(original, path), getAt(object, path), path));
+      const story = describeRewrite(getAt(original, path) as Fields, getAt(object, path) as Fields, path);
       findings.push({
         key,
         story: `${describeUser(trial.request)} can take the ${row.isLookalike ? "allowed" : "denied"} ${object.kind}, and ${story}`,
@@ -48,6 +48,14 @@ export async function findEquivalents(
     }
   }
   return findings;
+}
+
+/** Names a removed parent instead of each of its fields. */
+function describeRewrite(before: Fields, after: Fields, path: Path): string {
+  const changes = Object.keys({ ...before, ...after }).flatMap((key) =>
+    key in after ? listChanges(before[key], after[key], [...path, key]) : [{ path: [...path, key], value: undefined }],
+  );
+  return describeChanges(changes);
 }
 
 /** Returns the rewritten object, if it bypasses the plugin. */

@@ -14,7 +14,8 @@ import {
   service,
   testRule,
 } from "../../test/naive-rules.ts";
-import { creates, deletes, updates } from "../admission/requests.ts";
+import { failForSubresource, SUBRESOURCES } from "../../test/subresources.ts";
+import { connects, creates, deletes, updates } from "../admission/requests.ts";
 import type { PluginSuite } from "../plugin-tester/cases.ts";
 
 const validator = (on: object, isBad: (request: Any) => unknown): Any =>
@@ -205,6 +206,130 @@ describe("PluginTester: a request in `on` that no case has", () => {
     );
     const pods = { allows: [creates(pod())], denies: denied(creates(pod({}, { hostPID: true }))) };
     expect(await fail(evicting, pods)).to.include('"operation CREATE eviction"');
+  });
+
+  for (const [key, operation, object] of SUBRESOURCES) {
+    it(`sends ${key}, and reports any error that the handler throws for it`, async () => {
+      expect(await failForSubresource(key, operation, object)).to.include(
+        `"operation ${operation} ${key.split("/").at(-1)}"`,
+      );
+    });
+  }
+
+  it("sends pods/attach if all cases are for pods/exec", async () => {
+    const exec = (command: string) => connects(pod(), { subResource: "exec", options: { command: [command] } });
+    const plugin = validator(
+      { "v1/pods/exec": ["CONNECT"], "v1/pods/attach": ["CONNECT"] },
+      ({ object }) => object.command[0] === "sh",
+    );
+    expect(await fail(plugin, { allows: [exec("ls")], denies: denied(exec("sh")) })).to.include("CONNECT attach");
+  });
+
+  it("ignores an error of a dependency, and an error that a case expects", async () => {
+    const throwing = (error: Error) =>
+      validator({ "v1/services": ["CREATE"], "v1/services/proxy": ["CONNECT"] }, ({ name, subResource }) => {
+        if (subResource) throw error;
+        return name === "frozen";
+      });
+    expect(await fail(throwing(new TypeError("fetch failed", { cause: new Error("down") })), suite)).to.equal("");
+    const errors = [{ request: connects(service(), { subResource: "proxy" }), message: /later/ }];
+    expect(await fail(throwing(new Error("later")), { ...suite, errors })).to.equal("");
+  });
+});
+
+describe("PluginTester: a label or an annotation that protects an object", () => {
+  const config = (labels: object, size = "1") =>
+    manifest("v1", "ConfigMap", { metadata: { name: "a", labels }, data: { size } });
+  const keep = { keep: "true" };
+  const getLabel = (object: Any) => object?.metadata.labels?.keep;
+  const isKept = (object: Any) => getLabel(object) === "true";
+  const on = { "v1/configmaps": ["UPDATE", "DELETE"] };
+  const suite = { allows: [deletes(config({}))], denies: denied(deletes(config({ app: "a", ...keep }))) };
+  const guardsDeletion = validator(on, ({ object, oldObject }) => !object && isKept(oldObject));
+
+  it("removes only that label, and deletes the object", async () => {
+    expect(await fail(guardsDeletion, suite))
+      .to.match(/"labels":\{"keep":null\}.*\n +kubectl delete configmap a/)
+      .and.include("Deny an UPDATE that removes or changes metadata.labels.keep");
+  });
+
+  it("changes the value if the plugin denies only the removal", async () => {
+    const plugin = validator(on, ({ object, oldObject }) => isKept(oldObject) && !getLabel(object));
+    expect(await fail(plugin, suite)).to.include("set metadata.labels.keep to false");
+  });
+
+  it("prints a note if only the status subresource can remove the label", async () => {
+    const plugin = validator(
+      { "v1/services": ["UPDATE", "DELETE"] },
+      ({ object, oldObject }) => isKept(oldObject) && !isKept(object),
+    );
+    const denies = denied(deletes({ ...service(), metadata: { name: "a", labels: keep } }));
+    const { failure, notes } = await runTester(plugin, { allows: [deletes(service())], denies });
+    expect(failure).to.equal("");
+    expect(notes).to.include("--subresource status");
+  });
+
+  const resizing = {
+    allows: [updates(config({}), config({}, "2"))],
+    denies: denied(updates(config(keep), config(keep, "2"))),
+  };
+
+  it("removes the label, makes the denied update, and restores the label", async () => {
+    const plugin = validator(on, (request) => isKept(request.oldObject) && hasChanged(request, ({ data }) => data));
+    expect(await fail(plugin, resizing)).to.match(/"keep":null.*\n.*"size":"2".*\n.*"keep":"true"/);
+  });
+
+  it("passes a rule with an opt-in label", async () => {
+    const isBad = (object: Any) => isKept(object) && object.data?.size === "2";
+    const plugin = validator(
+      { "v1/configmaps": WRITES },
+      (request) => hasChanged(request, isBad) && isBad(request.object),
+    );
+    expect(await fail(plugin, resizing)).to.equal("");
+  });
+
+  it("passes a rule that requires a label as confirmation", async () => {
+    const plugin = validator(on, ({ object, oldObject }) => !object && getLabel(oldObject) !== "false");
+    expect(await fail(plugin, { ...suite, allows: [deletes(config({ keep: "false" }))] })).to.equal("");
+  });
+
+  it("passes if an allowed case removes the label", async () => {
+    expect(await fail(guardsDeletion, { ...suite, allows: [updates(config(keep), config({}))] })).to.equal("");
+  });
+
+  for (const [message, isIntended] of [
+    ["remove the label keep first", true],
+    ['protected. Set "keep" to false to delete it', true],
+    ["run kubectl label configmap a keep-", true],
+    ["cannot remove a ConfigMap with the label keep", false],
+    ["do not remove the label keep", false],
+  ] as const) {
+    it(`${isIntended ? "passes" : "fails"} if the denial says: ${message}`, async () => {
+      const plugin = definePlugin({
+        name: "rule",
+        validate: {
+          on: { "v1/configmaps": ["DELETE"] },
+          handle: ({ oldObject }, { deny }) => void (isKept(oldObject) && deny(message)),
+        },
+      });
+      const failure = await fail(plugin, { ...suite, denies: [{ request: deletes(config(keep)), message }] });
+      expect(failure === "", failure).to.equal(isIntended);
+    });
+  }
+});
+
+describe("PluginTester: a URL in a custom resource", () => {
+  it("tries a lookalike, unless the schema restricts the value", async () => {
+    const isBad = ({ spec }: Any) => !spec.source?.startsWith("https://git.test/team");
+    const plugin = validator({ [DISKS]: WRITES }, (request) => hasChanged(request, isBad) && isBad(request.object));
+    const run = (schema: object) =>
+      fail(plugin, {
+        cluster: withDisks({ source: { type: "string", ...schema } }),
+        allows: [creates(disk({ source: "https://git.test/team/a" }))],
+        denies: denied(creates(disk({ source: "https://git.test/other/a" }))),
+      });
+    expect(await run({})).to.include("https://git.test/team-other/a");
+    expect(await run({ pattern: "^[^-]+$" })).to.equal("");
   });
 });
 

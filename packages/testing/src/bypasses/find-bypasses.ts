@@ -2,12 +2,14 @@ import type { AdmissionObject, AdmissionRequest } from "@gatewright/core";
 import { isEqualData, isStored } from "@gatewright/core/k8s";
 import { listAt, listChanges, setAt } from "../objects/changes.ts";
 import { getName, toCreateCommand } from "../objects/commands.ts";
+import { findBoundaries } from "./boundaries.ts";
 import { findInitUpdates, findOtherLists } from "./containers.ts";
 import { findDeletions } from "./deletions.ts";
 import { findDeletingCreation } from "./detours.ts";
 import { findEquivalents } from "./equivalents.ts";
 import { findOverrides } from "./overrides.ts";
 import { findPositions } from "./positions.ts";
+import { findProtections } from "./protections.ts";
 import { toSent } from "../objects/shapes.ts";
 import {
   create,
@@ -35,13 +37,17 @@ export async function findBypasses(trial: Trial, allowed: readonly AdmissionRequ
   const { request } = trial;
   const { operation, subResource, object, oldObject } = request;
   if (subResource !== undefined || !isStored(request.resource as never)) return [];
-  if (operation === "DELETE" && oldObject !== null) return findDeletions(trial, withName(oldObject));
+  if (operation === "DELETE" && oldObject !== null) {
+    const stored = withName(oldObject);
+    return [...(await findDeletions(trial, stored)), ...(await findProtections(trial, stored, null))];
+  }
   if (object === null) return [];
   // The author's object has no defaults. With them, the plugin can allow it.
   if (!isDenied(await trial.send(vary(request, { operation, object, oldObject })))) return [];
   const findings: Finding[] = [];
   if (oldObject !== null) {
     findings.push(...(await findUpdates(trial, await toOldStart(trial, oldObject, allowed), object)));
+    findings.push(...(await findProtections(trial, oldObject, object)));
     // A rule about a transition does not forbid the state.
     if (!isDenied(await create(trial, object))) return findings;
   }
@@ -52,7 +58,7 @@ export async function findBypasses(trial: Trial, allowed: readonly AdmissionRequ
     // For an update, `findUpdates` has already run.
     for (const target of oldObject === null ? listUpdateTargets(start.written, denied) : [])
       findings.push(...(await findUpdates(trial, start, target)));
-    for (const find of [findOtherLists, findPositions, findOverrides])
+    for (const find of [findOtherLists, findPositions, findOverrides, findBoundaries])
       findings.push(...(await find(trial, start, denied)));
     // If `containers` can be updated, this would be the same hole again.
     const isOpen = [...trial.found.keys(), ...findings.map(({ key }) => key)].some((key) =>

@@ -13,18 +13,12 @@ import {
   setAt,
   toFieldName,
 } from "../objects/changes.ts";
-import {
-  getName,
-  kubectl,
-  toCreateCommand,
-  toEvictCommand,
-  toKubectlName,
-  toUpdateCommand,
-} from "../objects/commands.ts";
+import { getName, kubectl, toCreateCommand, toKubectlName, toUpdateCommand } from "../objects/commands.ts";
 import { type CustomFields, findCustomFields } from "./custom-fields.ts";
 import { findWriters } from "../objects/fields.ts";
 import { getShapes, isKnownKind, listParts, toSent } from "../objects/shapes.ts";
-import { type Finding, toEviction, toScale, toStored, type Trial, type Variant, vary, withName } from "./trial.ts";
+import { listSubresourceRequests } from "./subresources.ts";
+import { type Finding, toStored, type Trial, type Variant, vary, withName } from "./trial.ts";
 import { createValidator, isValidUpdate, listMistakes } from "../objects/validation.ts";
 
 const CONTAINER = [
@@ -175,6 +169,7 @@ interface Surprise {
   readonly variant: Variant;
   /** The object whose subresource the request writes. The plugin can read it from the cluster. */
   readonly parent?: AdmissionObject | undefined;
+  readonly command?: string | undefined;
   readonly isValid: boolean;
 }
 
@@ -198,29 +193,31 @@ export async function findForgottenObjects(
     const id = `${request.operation} ${request.kind.kind} ${toFieldName(path)}`;
     return !tried.has(id) && Boolean(tried.add(id));
   };
+  const custom = await findCustomFields(trial);
   const surprises = [
     ...listSurprises(request, isNew).slice(0, MAX_SURPRISES),
-    ...listTypos(request, isNew, await findCustomFields(trial)),
-    ...listOtherRequests(request, cases),
+    ...listTypos(request, isNew, custom),
+    ...listOtherRequests(trial, cases, custom),
   ];
-  for (const { key, feature, variant, parent, isValid } of surprises) {
+  for (const { key, feature, variant, parent, command, isValid } of surprises) {
     const sent = vary(request, variant);
     // Validators get the generated name.
     const errors =
       isValid && key !== "generateName"
         ? (await trial.send(sent, parent && toStored(parent))).errors
         : await trial.sendToMutators(sent);
-    const error = errors.find(isProgrammingError)?.cause;
+    const error = errors.find((found) => isProgrammingError(found) || (parent && isOwnError(found)))?.cause;
     if (error === undefined) continue;
     // No API server sends the author's incomplete object.
     if (key === "defaults" && listMistakes(variant.object ?? variant.oldObject ?? {}).length > 0) break;
     // The stack of this error does not have the plugin's line, because the patch is made after the handler.
     const place = isNotJson(error) ? error.message : describeError(error);
+    const kind = parent?.kind ?? sent.kind.kind;
     findings.push({
       key,
       place,
-      story: `The API server can send ${/^[AEIOU]/.test(request.kind.kind) ? "an" : "a"} ${request.kind.kind} that ${feature}`,
-      commands: [...(parent ? [toCreateCommand(parent)] : []), ...listCommands(request, variant)],
+      story: `The API server can send ${/^[AEIOU]/.test(kind) ? "an" : "a"} ${kind} that ${feature}`,
+      commands: parent && command ? [toCreateCommand(parent), command] : listCommands(request, variant),
       rights: toRights(request, variant),
       advice: [
         `The plugin throws: ${place}`,
@@ -246,6 +243,11 @@ function isProgrammingError({ cause }: AdmissionResult["errors"][number]): boole
   if (isNotJson(cause)) return true;
   if (name === "SyntaxError") return message.includes('"undefined" is not valid JSON');
   return name === "TypeError" && reason === undefined && /\b(?:undefined|null)\b|is not iterable/.test(message);
+}
+
+/** Returns whether the handler itself threw. The errors of the network and the cluster have a cause or a code. */
+function isOwnError({ cause }: AdmissionResult["errors"][number]): boolean {
+  return typeof cause === "object" && cause !== null && !("cause" in cause || "code" in cause);
 }
 
 function listSurprises(
@@ -293,32 +295,43 @@ function listSurprises(
   return surprises;
 }
 
-/** Returns the other requests for the object of a case, if no case has them. The plugin gets only those in its `on`. */
-function listOtherRequests(request: AdmissionRequest, cases: readonly AdmissionRequest[]): Surprise[] {
-  const { resource, subResource, object, oldObject } = request;
+/** Returns the object of a case, if it is complete enough for other requests. */
+function findStored({ resource, subResource, name, namespace, object, oldObject }: AdmissionRequest) {
   const subject = object ?? oldObject;
-  if (subject === null || subResource !== undefined) return [];
+  const isWhole = subResource === undefined || (oldObject !== null && subResource !== "scale");
   // The object of a DELETE often has only its metadata.
-  if (isKnownKind(subject) ? listMistakes(subject).length > 0 : object === null) return [];
-  const stored = withName(subject);
-  const variants: Variant[] = [
+  if (subject && isWhole && (isKnownKind(subject) ? listMistakes(subject).length === 0 : object !== null))
+    return withName(subResource === undefined ? subject : (oldObject ?? subject));
+  if (resource.group !== "" || resource.resource !== "pods") return undefined;
+  const metadata = { name: name ?? "app", namespace, ...subject?.metadata };
+  return {
+    apiVersion: "v1",
+    kind: "Pod",
+    metadata,
+    spec: { containers: [{ name: "app", image: "app:1" }] },
+  } as AdmissionObject;
+}
+
+/** Returns the other requests in `on` for the object of a case, if no case has them. */
+function listOtherRequests(trial: Trial, cases: readonly AdmissionRequest[], custom?: CustomFields): Surprise[] {
+  const { request } = trial;
+  const { resource } = request;
+  const stored = findStored(request);
+  if (stored === undefined) return [];
+  const variants: (Variant & { command?: string })[] = [
     { operation: "CREATE", object: stored },
     { operation: "UPDATE", object: stored, oldObject: stored },
     { operation: "DELETE", oldObject: stored },
+    ...listSubresourceRequests(resource, stored, custom),
   ];
-  if (findWriters(resource, ["spec", "replicas"])?.includes("scale")) {
-    const [before, after] = [1, 2].map((replicas) => toScale(stored, replicas, 1));
-    variants.push({ operation: "UPDATE", subResource: "scale", object: after ?? null, oldObject: before ?? null });
-  }
-  if (resource.group === "" && resource.resource === "pods")
-    variants.push({ operation: "CREATE", subResource: "eviction", object: toEviction(stored) });
   const similar = cases.filter((other) => isEqualData(other.resource, resource));
   return variants
     .filter(
       (variant) =>
         !similar.some((other) => other.operation === variant.operation && other.subResource === variant.subResource),
     )
-    .map((variant) => {
+    .filter((variant) => trial.selects(vary(request, variant)))
+    .map(({ command, ...variant }) => {
       const name = [variant.operation, variant.subResource].filter(Boolean).join(" ");
       const kind = variant.subResource ? `${variant.object?.kind} as its object` : undefined;
       const content = kind ?? (variant.object ? (variant.oldObject ? "both objects" : "no oldObject") : "no object");
@@ -327,6 +340,7 @@ function listOtherRequests(request: AdmissionRequest, cases: readonly AdmissionR
         key: `operation ${name}`,
         feature,
         variant,
+        command,
         parent: variant.subResource ? stored : undefined,
         isValid: true,
       };
@@ -368,12 +382,16 @@ function listTypos(
 const EMPTY_VALUES: Readonly<Record<string, unknown>> = { number: 0, string: "", object: {} };
 
 function toRights({ resource }: AdmissionRequest, { operation, subResource }: Variant): string {
-  const verb = operation === "UPDATE" ? "patch" : operation.toLowerCase();
+  const verb = {
+    CREATE: "create",
+    UPDATE: subResource === "finalize" ? "update" : "patch",
+    DELETE: "delete",
+    CONNECT: "get and create",
+  }[operation];
   return `${verb} ${[resource.resource, subResource].filter(Boolean).join("/")}`;
 }
 
 function listCommands({ resource }: AdmissionRequest, { subResource, object, oldObject }: Variant): string[] {
-  if (subResource === "eviction" && object) return [toEvictCommand(object)];
   if (!oldObject) return object ? [toCreateCommand(object)] : [];
   if (subResource === "scale") {
     const replicas = getAt(object, ["spec", "replicas"]) ?? 0;

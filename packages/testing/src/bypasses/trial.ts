@@ -12,6 +12,8 @@ export interface Trial {
   readonly intended: readonly AdmissionRequest[];
   /** False if a mutator denies. */
   readonly hasValidator: boolean;
+  /** Returns whether the plugin's `on` selects a request. */
+  selects(request: AdmissionRequest): boolean;
   /** Sends a request as the API server does. The plugin's reads find `stored` in the cluster. */
   send(request: AdmissionRequest, stored?: AdmissionObject): Promise<AdmissionResult>;
   /** Returns the errors of the plugin's mutators. Validators do not get an invalid object. */
@@ -55,6 +57,9 @@ export interface Start {
 export interface Variant {
   operation: Operation;
   subResource?: string | undefined;
+  /** The target of a CONNECT, whose object has no metadata. */
+  name?: string;
+  namespace?: string | undefined;
   object?: AdmissionObject | null;
   oldObject?: AdmissionObject | null;
 }

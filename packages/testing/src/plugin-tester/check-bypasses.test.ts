@@ -412,8 +412,9 @@ describe("PluginTester: bypasses", () => {
         if (oldObject?.metadata.labels?.protected) deny("no");
       });
       const guarded = pod({}, {}, { labels: { protected: "true" } });
+      const acceptedBypasses = { "unprotect metadata.labels.protected": "The label only prevents accidents." };
       const listWith = (...allows: AdmissionRequest[]) =>
-        listKeys(plugin, { allows, denies: [{ request: deletes(guarded), message: "no" }] });
+        listKeys(plugin, { allows, acceptedBypasses, denies: [{ request: deletes(guarded), message: "no" }] });
       expect(await listWith(evicts(guarded))).to.deep.equal([]);
       expect(await listWith(evicts(pod({}, {}, { name: "other" })))).to.deep.equal(["eviction"]);
       expect(await listWith(evicts(pod()), deletes(pod()))).to.deep.equal(["eviction"]);

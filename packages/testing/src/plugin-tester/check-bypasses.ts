@@ -42,7 +42,8 @@ export async function checkBypasses(title: string, factory: AnyFactory, suite: P
 export async function checkForgottenObjects(title: string, factory: AnyFactory, suite: PluginSuite): Promise<Check> {
   // The command for a CREATE is the shortest.
   const cases = listUsableCases(suite).toSorted((a, b) => a.request.operation.localeCompare(b.request.operation));
-  const requests = cases.map(({ request }) => request);
+  const errors = listCases(suite).filter((testCase) => testCase.list === "errors" && !validateCase(testCase));
+  const requests = [...cases, ...errors].map(({ request }) => request);
   const tried = new Map<string, Set<string>>();
   const search = await collect(factory, cases, (trial, testCase) => {
     // Cases with the same result probably run the same code, so each field is removed in only one of them.

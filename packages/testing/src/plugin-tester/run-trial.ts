@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import type { AdmissionObject, ClusterConnection, ClusterSource, KubernetesObject } from "@gatewright/core";
-import { resourceKey } from "@gatewright/core/k8s";
+import { getAttributes, matchesRule, resourceKey } from "@gatewright/core/k8s";
 import { createPipeline, type PipelineOptions, wrapReads } from "@gatewright/core/review";
 import { type AdmissionResult, openNamespace, PLUGINS_WEBHOOK, traceRequest } from "../admission/admit.ts";
 import { withSchemaDefaults } from "../admission/defaults.ts";
@@ -62,6 +62,7 @@ export function createTrialRunner(factory: AnyFactory): TrialRunner {
       return {
         request,
         hasValidator: validate !== undefined,
+        selects: (sent) => running?.instance.selects(sent) === true,
         async send(sent, object) {
           const stored = canReadObject ? object : undefined;
           const key = JSON.stringify([{ ...sent, uid: "" }, stored]);
@@ -86,7 +87,7 @@ function canShareInstance(a: ListedCase, b: ListedCase): boolean {
   );
 }
 
-interface Instance extends Pick<Trial, "send" | "sendToMutators"> {
+interface Instance extends Pick<Trial, "selects" | "send" | "sendToMutators"> {
   close(): Promise<void>;
 }
 
@@ -111,6 +112,10 @@ async function start(factory: AnyFactory, testCase: ListedCase, stored?: Admissi
     },
   );
   return {
+    selects: (variant) =>
+      [...pipeline.reviewers.values()].some(({ endpoint }) =>
+        endpoint.rules.some((rule) => matchesRule(rule, getAttributes(variant))),
+      ),
     // A variant has the built-in defaults already, and can have `null` in a field on purpose.
     async send(variant) {
       const sent = withSchemaDefaults(variant, definition);

@@ -149,8 +149,10 @@ describe("the commands that PluginTester prints", () => {
 
         it("are denied by the repaired plugin", async () => {
           const errors = await follow(example, twin(false));
-          expect(errors.pop()).to.include(`"${twin(false).webhook}" denied the request`);
-          for (const error of errors) expect(error).to.equal("");
+          const failures = errors.filter((error) => error !== "");
+          if (example.deniedCommands === undefined) expect(failures).to.deep.equal(errors.slice(-1));
+          else expect(failures).to.have.lengthOf(example.deniedCommands);
+          for (const error of failures) expect(error).to.include(`"${twin(false).webhook}" denied the request`);
           expect(await isBroken(example, twin(false))).to.equal(false);
         });
       }

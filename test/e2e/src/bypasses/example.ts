@@ -7,6 +7,10 @@ export interface Example {
   hole: string;
   /** URL of a public report about this kind of mistake. The plugin is our own. */
   report?: string;
+  /** The part of the tester's message that describes the fix. */
+  advice?: string;
+  /** The number of commands that the fixed plugin denies. @default only the last command */
+  deniedCommands?: number;
   define(hasHole: boolean): PluginFactory;
   allowed: Manifest;
   denied: Manifest;

@@ -1,9 +1,17 @@
 import { definePlugin, hasChanged } from "@gatewright/core";
-import { type Example, listContainers, pod, service, withMetadata } from "./example.ts";
+import { type Example, listContainers, type Manifest, pod, service, withMetadata } from "./example.ts";
 
 const nonRoot = { securityContext: { runAsNonRoot: true } };
 
-/** Plugins that get all requests, but whose condition is wrong for an object that no test case contains. */
+function secret(name: string, annotations: Record<string, string>): Manifest {
+  return { apiVersion: "v1", kind: "Secret", metadata: { name, annotations } };
+}
+
+function ingress(name: string, host: string): Manifest {
+  return { apiVersion: "networking.k8s.io/v1", kind: "Ingress", metadata: { name }, spec: { rules: [{ host }] } };
+}
+
+/** Plugins whose condition is wrong for an object that no test case contains. */
 export const logic: Example[] = [
   {
     hole: "the prefix of a registry has no slash, so it also matches another domain",
@@ -100,5 +108,83 @@ export const logic: Example[] = [
     allowed: withMetadata(service("owned"), { labels: { owner: "a" } }),
     denied: withMetadata(service("owned"), { labels: { owner: "b" } }),
     isForbidden: ({ metadata }) => metadata.labels?.owner === "b",
+  },
+  {
+    hole: "the annotation that prevents a deletion can be removed",
+    advice: 'Add "UPDATE" to on["v1/secrets"].\n  Deny an UPDATE that removes or changes metadata.annotations.keep',
+    define: (hasHole) =>
+      definePlugin({
+        name: "keep-secrets",
+        validate: {
+          on: { "v1/secrets": hasHole ? ["DELETE"] : ["UPDATE", "DELETE"] },
+          handle({ object, oldObject }, { deny }) {
+            const keep = oldObject.metadata.annotations?.["keep"];
+            if (keep && object?.metadata.annotations?.["keep"] !== keep) deny("no");
+          },
+        },
+      }),
+    operation: "DELETE",
+    allowed: secret("temporary", {}),
+    denied: secret("kept", { keep: "yes" }),
+    deniedCommands: 2,
+  },
+  {
+    hole: "the annotation that prevents an update can be removed, and then restored",
+    define: (hasHole) =>
+      definePlugin({
+        name: "locked-secrets",
+        validate: {
+          on: { "v1/secrets": ["UPDATE"] },
+          handle(request, { deny }) {
+            if (!request.oldObject.metadata.annotations?.["locked"]) return;
+            if (hasChanged(request, ({ data, metadata }) => [data, hasHole || metadata.annotations?.["locked"]]))
+              deny("no");
+          },
+        },
+      }),
+    operation: "UPDATE",
+    allowed: secret("locked", { locked: "yes" }),
+    denied: { ...secret("locked", { locked: "yes" }), data: { key: "dGVzdA==" } },
+    isForbidden: ({ data, metadata }) => data !== undefined && metadata.annotations?.locked === "yes",
+    deniedCommands: 2,
+  },
+  {
+    hole: "the suffix of a host has no dot, so it also matches another domain",
+    advice: 'ends with ".team.example.org"',
+    define: (hasHole) =>
+      definePlugin({
+        name: "team-hosts",
+        validate: {
+          on: { "networking.k8s.io/v1/ingresses": ["CREATE", "UPDATE"] },
+          handle(request, { deny }) {
+            if (!hasChanged(request, ({ spec }) => spec?.rules)) return;
+            const suffix = hasHole ? "team.example.org" : ".team.example.org";
+            if (request.object.spec?.rules?.some(({ host }) => !host?.endsWith(suffix))) deny("no");
+          },
+        },
+      }),
+    allowed: ingress("team", "a.team.example.org"),
+    denied: ingress("mail", "mail.example.org"),
+    isForbidden: ({ spec }) => !spec.rules[0].host.endsWith(".team.example.org"),
+  },
+  {
+    hole: "a container without a securityContext is not checked",
+    advice: "Run the same check if securityContext is missing",
+    define: (hasHole) =>
+      definePlugin({
+        name: "read-only-filesystem",
+        validate: {
+          on: { "v1/pods": ["CREATE"], "v1/pods/ephemeralcontainers": ["UPDATE"] },
+          handle({ object }, { deny }) {
+            for (const { securityContext } of listContainers(object.spec)) {
+              if (hasHole && !securityContext) continue;
+              if (!securityContext?.readOnlyRootFilesystem) return deny("no");
+            }
+          },
+        },
+      }),
+    allowed: pod("read-only", { securityContext: { readOnlyRootFilesystem: true } }),
+    denied: pod("writable", { securityContext: { readOnlyRootFilesystem: false } }),
+    isForbidden: ({ spec }) => !spec.containers[0].securityContext?.readOnlyRootFilesystem,
   },
 ];

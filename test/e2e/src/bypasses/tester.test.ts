@@ -9,6 +9,7 @@ describe("PluginTester, for plugins with one hole", () => {
       it(`reports that ${example.hole}`, async () => {
         const messages = await runTester(example, true);
         expect(messages).to.have.lengthOf.at.least(1);
+        if (example.advice) expect(messages.join("\n")).to.include(example.advice);
         for (const message of messages) {
           expect(message).to.include(throws.includes(example) ? "throws" : "can be bypassed");
           expect(listCommands(message), message).to.have.lengthOf.at.least(1);

@@ -1,0 +1,40 @@
+import { execFile } from "node:child_process";
+import { delimiter, dirname } from "node:path";
+import { expect } from "chai";
+import { after, before, describe, it } from "mocha";
+import { type ServedPlane, startServedPlane } from "../../test/served-control-plane.ts";
+import { failForSubresource, SUBRESOURCES, throwForSubresource } from "../../test/subresources.ts";
+import { findControlPlane } from "../control-plane/index.ts";
+
+describe("the tester's commands for subresources, on a real API server", () => {
+  let served: ServedPlane;
+  let env: NodeJS.ProcessEnv;
+
+  before(async () => {
+    const webhooks = SUBRESOURCES.map(([key, operation], index) => [
+      `rule-${index}.example.com`,
+      { plugins: [throwForSubresource(key, operation)()] },
+    ]);
+    served = await startServedPlane(import.meta.filename, { webhooks: Object.fromEntries(webhooks) });
+    const { kubectl } = await findControlPlane();
+    const PATH = `${dirname(kubectl)}${delimiter}${process.env["PATH"]}`;
+    env = { ...process.env, KUBECONFIG: served.plane.kubeconfig, PATH };
+  });
+
+  after(() => served?.close());
+
+  const run = (command = "") =>
+    new Promise<Error | null>((resolve) => execFile("bash", ["-c", command], { env }, resolve));
+
+  for (const [index, [key, operation, object]] of SUBRESOURCES.entries()) {
+    it(`reach the handler for ${key}`, async () => {
+      const failure = await failForSubresource(key, operation, {
+        ...object,
+        metadata: { name: `subresource-${index}` },
+      });
+      const [create, send] = failure.match(/(?<=^ +)kubectl .*/gm) ?? [];
+      expect(await run(create)).to.equal(null);
+      expect((await run(send))?.message).to.include(`failed calling webhook "rule-${index}.example.com"`);
+    });
+  }
+});
