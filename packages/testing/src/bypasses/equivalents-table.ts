@@ -118,6 +118,10 @@ const mapSizes = (resources: Fields, change: (size: string) => string) =>
     ),
   );
 
+function replaceLimits(cpu: string, memory: string): Rewrite {
+  return ({ limits }) => ({ limits: { ...limits, cpu: limits?.cpu && cpu, memory: limits?.memory && memory } });
+}
+
 /**
  * The rows, by the name in their key. `equivalents.control-plane.test.ts` checks that a real API server accepts the
  * object of each row.
@@ -335,6 +339,9 @@ export const EQUIVALENTS: Readonly<Record<string, Equivalent>> = {
   },
   "no limit": {
     ...omitted(/ontainers\.resources$/, "limits", "A container without a limit can use more."),
+    // The rule must be a maximum for CPU or memory. Without a limit, a container gets no GPU at all.
+    ifAllowed: replaceLimits("1m", "1Mi"),
+    ifDenied: replaceLimits("1000", "1023Gi"),
     isNote: true,
   },
   "storage class annotation": annotated(

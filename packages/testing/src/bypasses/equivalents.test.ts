@@ -54,6 +54,20 @@ describe("PluginTester: other ways to say the same", () => {
     expect(notes).not.to.include("default user");
   });
 
+  const limitRules: Record<string, [allowed: object, denied: object, isDenied: (limits: Any) => unknown]> = {
+    "forbids CPU limits": [{}, { cpu: "1" }, ({ cpu }) => cpu],
+    "allows one GPU": [{ "nvidia.com/gpu": "1" }, { "nvidia.com/gpu": "2" }, (all) => all["nvidia.com/gpu"] > 1],
+    "requires whole CPUs": [{ cpu: "1" }, { cpu: "1500m" }, ({ cpu }) => cpu?.endsWith("m")],
+    "has a minimum": [{ cpu: "4" }, { cpu: "1" }, ({ cpu }) => (parseQuantity(cpu) ?? 2) < 2],
+  };
+  for (const [name, [allowed, denied, isDenied]] of Object.entries(limitRules)) {
+    it(`prints no note about a missing limit for a rule that ${name}`, async () => {
+      const limited = (values: object) => pod({ resources: { limits: { memory: "1Gi", ...values } } });
+      const isBad = ({ spec }: Any) => spec.containers.some(({ resources }: Any) => isDenied(resources?.limits ?? {}));
+      expect((await testRule([limited(allowed), limited(denied), isBad])).notes).not.to.include("no limit");
+    });
+  }
+
   const images = ({ spec }: Any): string[] => spec.containers.map(({ image }: Any) => image);
   const limits = ({ spec }: Any) =>
     spec.containers.map(({ resources }: Any) => parseQuantity(resources?.limits?.memory) ?? Infinity);
