@@ -47,7 +47,7 @@ export async function findDeletions(trial: Trial, object: AdmissionObject): Prom
             trial,
             sent,
             result,
-            "The object of this request is an Eviction, so read the Pod with cluster.get().",
+            'The object of this request is an Eviction, so add "v1/pods" to reads, and read the Pod with cluster.get().',
           ),
         ],
       });
