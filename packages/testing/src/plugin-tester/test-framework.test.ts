@@ -1,6 +1,14 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { findTestFramework } from "./test-framework.ts";
+import { collectNotes } from "../../test/collect-notes.ts";
+import { endTest, findTestFramework } from "./test-framework.ts";
+
+describe("endTest(context, text, isSkipped)", () => {
+  it("prints the reason if the framework can't skip a running test", async () => {
+    const { notes } = await collectNotes(() => endTest({}, "no pair", true));
+    expect(notes).to.deep.equal(["PluginTester skipped a test, although it's reported as passed: no pair"]);
+  });
+});
 
 describe("findTestFramework({ describe, it })", () => {
   it("explains in vitest without globals that PluginTester.describe and PluginTester.it must be set", () => {

@@ -22,25 +22,15 @@ export interface TestContext {
 
 /** Shows a text with the result of the running test, and can mark this test as skipped. */
 export async function endTest(context: TestContext | undefined, text: string, isSkipped: boolean): Promise<void> {
-  if (context?.skip === undefined) return endJestTest(text, isSkipped);
+  if (context?.skip === undefined) {
+    // Jest has no API to skip a running test.
+    if (isSkipped) console.warn(`PluginTester skipped a test, although it's reported as passed: ${text}`);
+    return;
+  }
   if (context.test !== undefined && context.diagnostic === undefined) context.test.title += ` (${text})`;
   if (isSkipped) return context.skip(text);
   context.diagnostic?.(text);
   await context.annotate?.(text);
-}
-
-/** Jest has no API to skip a running test, so this function changes the state of its runner. */
-function endJestTest(text: string, isSkipped: boolean): void {
-  const key = Object.getOwnPropertySymbols(globalThis).find(({ description }) => description === "JEST_STATE_SYMBOL");
-  const state = key && (Reflect.get(globalThis, key) as { currentlyRunningTest?: { name: string } | null });
-  const test = state?.currentlyRunningTest;
-  if (!test) {
-    if (isSkipped) console.warn(`PluginTester cannot mark a test as skipped in this test framework: ${text}`);
-    return;
-  }
-  test.name += ` (${text})`;
-  // Jest sets the status to "done" after the test.
-  if (isSkipped) Object.defineProperty(test, "status", { get: () => "skip", set() {} });
 }
 
 /**
