@@ -202,6 +202,9 @@ for (const [name, plugin] of Object.entries(all)) {
   const cases = recorded.flatMap((review) => evaluate(review)).filter((testCase) => testCase.plugin === name);
   const suite: Record<string, object[]> = {};
   for (const { list, testCase } of cases) (suite[list] ??= []).push(testCase);
-  const acceptedBypasses = name === "limits" ? { eviction: "The plugin only provides a denied DELETE to copy." } : {};
+  const acceptedBypasses = {
+    limits: { eviction: "The plugin only provides a denied DELETE to copy." },
+    owner: { "no pair": "The plugin denies every new object." },
+  }[name];
   PluginTester.run(`copied test cases of ${name}`, plugin as never, { ...suite, acceptedBypasses } as never);
 }

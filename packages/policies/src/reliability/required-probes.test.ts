@@ -10,6 +10,11 @@ PluginTester.run(plugin, {
   allows: [
     creates(pod({ readinessProbe: probe }, { restartPolicy })),
     {
+      name: "a container with both required probes",
+      config: { probes: ["readinessProbe", "livenessProbe"] },
+      request: creates(pod({ readinessProbe: probe, livenessProbe: probe }, { restartPolicy })),
+    },
+    {
       name: "an ignored sidecar",
       config: { ignoredContainers: ["pro*"] },
       request: creates(pod({}, { restartPolicy, containers: [sidecar] })),

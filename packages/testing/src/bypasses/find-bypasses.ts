@@ -69,6 +69,13 @@ export async function findBypasses(trial: Trial, allowed: readonly AdmissionRequ
   return [...findings, ...(await findEquivalents(trial, object, starts[0]?.written))];
 }
 
+/** Returns whether the search has an object to start from: the old object of the denied request, or an allowed one. */
+export async function hasPair(trial: Trial, allowed: readonly AdmissionRequest[]): Promise<boolean> {
+  const { subResource, object, oldObject } = trial.request;
+  if (subResource !== undefined) return false;
+  return oldObject !== null || (object !== null && (await listStarts(trial, object, allowed)).length > 0);
+}
+
 /** An update cannot change the number of a Pod's containers. So each denied container replaces the first allowed one. */
 function listUpdateTargets(allowed: AdmissionObject, denied: AdmissionObject): AdmissionObject[] {
   const path = ["spec", "containers"];

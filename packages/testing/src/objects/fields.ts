@@ -141,17 +141,17 @@ export function findWriters(
 }
 
 /**
- * Returns the path of an immutable field that a plugin changed in an UPDATE, such as `/spec/storageClassName`. The API
+ * Returns the paths of immutable fields that a plugin changed in an UPDATE, such as `/spec/storageClassName`. The API
  * server refuses such an update.
  */
-export function findImmutableChange(
+export function listImmutableChanges(
   { operation, resource, subResource, oldObject }: AdmissionRequest,
   { object, patches }: Pick<AdmissionResult, "object" | "patches">,
-): string | undefined {
-  if (operation !== "UPDATE" || subResource !== undefined) return undefined;
+): string[] {
+  if (operation !== "UPDATE" || subResource !== undefined) return [];
   const get = (document: unknown, path: string): unknown => jsonPatch.getValueByPointer(document, path);
   const isImmutable = (path: string) => findWriters(resource, path.split("/").slice(1))?.includes("update") === false;
   return patches
     .flatMap(({ patch }) => patch.map(({ path }) => path))
-    .find((path) => isImmutable(path) && !isEqualJson(get(object, path), get(oldObject, path)));
+    .filter((path) => isImmutable(path) && !isEqualJson(get(object, path), get(oldObject, path)));
 }

@@ -3,6 +3,7 @@ import type { AdmissionObject } from "@gatewright/core";
 import { type AdmissionResult, PLUGINS_WEBHOOK } from "../admission/admit.ts";
 import { copyJson, isEqualJson } from "../admission/json.ts";
 import { withNamespace } from "../admission/requests.ts";
+import { describeAcceptance } from "./accepted-findings.ts";
 import type { ExpectedText, ListedCase } from "./cases.ts";
 
 /** Compares the result of a request with the test case, and returns the first difference. */
@@ -113,6 +114,8 @@ export function matchesText(expected: ExpectedText, actual: string): boolean {
 
 /** A reason why a test case fails, with the actual and the expected value. */
 export interface Problem {
+  /** The key in `acceptedBypasses`. An invalid case or an unexpected result has none. */
+  key?: string;
   message: string;
   /** Shown with `expected` as a diff. */
   actual?: unknown;
@@ -136,6 +139,7 @@ export function getFailure(title: string | undefined, problems: readonly Problem
   if ("expected" in first) lines.push(formatDiff(first.actual, first.expected));
   if (first.hint !== undefined) lines.push(first.hint);
   for (const { message } of others) lines.push(`also: ${message}`);
+  lines.push(...new Set(problems.flatMap(({ key }) => key ?? []).map(describeAcceptance)));
   // Node's AssertionError has a property `diff`, which vitest uses as its own.
   // Some versions of Node also append a second diff to the message.
   const failure = new Error(lines.join("\n"));

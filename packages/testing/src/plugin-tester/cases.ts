@@ -145,7 +145,7 @@ export interface PluginSuite<Config = unknown> {
   errors?: readonly ErrorCase<Config>[];
   rejectsConfig?: readonly RejectedConfigCase[];
   /**
-   * The reasons why findings of the tester are intended, by the key in the failure's message.
+   * The reasons why findings of the tester are intended, by the key in the message of the failure, note or skipped test.
    * An entry fails if it matches no finding, or if it has no reason.
    * @default none
    * @example
@@ -230,12 +230,11 @@ export function validateCase(testCase: ListedCase): string | undefined {
     return "a case in patches needs patch or object";
   }
   if (list === "errors" && testCase.message === undefined) return "a case in errors needs message";
-  const impossible = findImpossible(request);
-  return impossible && `no API server accepts this request: ${impossible}`;
+  return undefined;
 }
 
 /** Returns why the API server refuses a request, whatever the plugin answers. Such a case proves nothing. */
-function findImpossible({ operation, subResource, object, oldObject }: AdmissionRequest): string | undefined {
+export function findImpossible({ operation, subResource, object, oldObject }: AdmissionRequest): string | undefined {
   if (object === null) return undefined;
   const isChanged = (...path: string[]) => !isEqualJson(getPath(object, ...path), getPath(oldObject, ...path));
   if (operation === "UPDATE") {
@@ -252,7 +251,8 @@ function findImpossible({ operation, subResource, object, oldObject }: Admission
     );
   }
   if (operation === "CREATE" && subResource !== undefined) {
-    return `pods/${subResource} has no CREATE of a Pod; write updates(pod, changed, { subResource: "${subResource}" })`;
+    const update = `updates(pod, changed, { subResource: "${subResource}" })`;
+    return `pods/${subResource} has no CREATE of a Pod; write evicts(pod) for an eviction, connects() for a connection, or ${update} for an update`;
   }
   return undefined;
 }

@@ -33,7 +33,7 @@ const suiteOf = (allowed: object, denied: object, more: PluginSuite = {}): Plugi
 async function check(plugin: Any, suite: PluginSuite): Promise<string> {
   const { result, notes } = await collectNotes(() => runSuite(plugin, suite as never));
   const results = Object.entries(result);
-  expect(results.filter(([name, error]) => error && !name.startsWith("variants: "))).to.deep.equal([]);
+  expect(results.filter(([name, error]) => error && !/^variants: |acceptedBypasses/.test(name))).to.deep.equal([]);
   const failures = results.flatMap(([, error]) => error?.message ?? []);
   return [...failures, ...notes.filter((note) => note.includes("the roles edit and admin"))].join("\n");
 }

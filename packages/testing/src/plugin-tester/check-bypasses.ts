@@ -1,45 +1,64 @@
 import type { AdmissionRequest } from "@gatewright/core";
-import { isCustomGroup, isEqualData } from "@gatewright/core/k8s";
-import { findBypasses } from "../bypasses/find-bypasses.ts";
+import { isCustomGroup, isEqualData, isStored } from "@gatewright/core/k8s";
+import { findBypasses, hasPair } from "../bypasses/find-bypasses.ts";
 import { findForgottenObjects } from "../bypasses/forgotten-objects.ts";
 import { type Finding, type Trial, vary } from "../bypasses/trial.ts";
-import { type ListedCase, listCases, type PluginSuite, validateCase } from "./cases.ts";
+import { describeAcceptance } from "./accepted-findings.ts";
+import { findImpossible, type ListedCase, listCases, type PluginSuite, validateCase } from "./cases.ts";
 import type { AnyFactory } from "./run-plugin.ts";
 import { createTrialRunner, hasSameSettings } from "./run-trial.ts";
 
-/** Matches the keys of findings for which the plugin throws. All other keys are bypasses. */
-const FORGOTTEN = /^(?:missing |empty |null |operation |generateName$|defaults$)/;
-
 /** The result of a test that sends variants of the cases. */
 interface Check {
-  readonly failure: string | undefined;
+  /** Follows the suite's title, above the findings. */
+  readonly headline: string;
+  readonly findings: readonly Finding[];
   /** Describes the variants that were sent. */
   readonly tried: string;
   /** Why the test could not run in full, and the remedy. */
-  readonly gap: string | undefined;
+  readonly gaps: readonly { key: string; message: string }[];
 }
 
+/** Returns whether a case denies a change of a stored object. The tester knows no bypasses for other cases. */
+export function deniesWrite({ list, request }: ListedCase): boolean {
+  return (
+    list === "denies" && request?.resource && request.operation !== "CONNECT" && isStored(request.resource as never)
+  );
+}
+
+const NO_PAIR = {
+  key: "no pair",
+  message:
+    "no pair of an allowed and a denied object to start from: add a case to allows with the same user, name, " +
+    "namespace and config as a denied case, but with allowed values. Neither case can use a subresource or podTemplates",
+};
+
+const NO_VARIANTS = {
+  key: "no optional fields",
+  message: "tried nothing: add a case with a whole object that has optional fields",
+};
+
 /** Tries other ways to the states that a suite denies. */
-export async function checkBypasses(title: string, factory: AnyFactory, suite: PluginSuite): Promise<Check> {
+export async function checkBypasses(factory: AnyFactory, suite: PluginSuite): Promise<Check> {
   const cases = listUsableCases(suite);
   const allowed = cases.filter(({ list }) => list === "allows" || list === "patches").map(({ request }) => request);
-  const denied = cases.filter(({ list }) => list === "denies");
-  const search = await collect(factory, denied, (trial, testCase) =>
-    findBypasses({ ...trial, intended: listIntended(cases, testCase) }, allowed),
-  );
-  const accepted = Object.entries(suite.acceptedBypasses ?? {}).filter(([key]) => !FORGOTTEN.test(key));
-  const remedy =
-    denied.length === 0
-      ? "if the plugin denies requests, add a case to denies"
-      : "add an allowed and a denied case for the same resource, without a subresource";
+  const denied = cases.filter(deniesWrite);
+  let unpaired = denied.length;
+  const search = await collect(factory, denied, async (trial, testCase) => {
+    if (await hasPair(trial, allowed)) unpaired--;
+    return findBypasses({ ...trial, intended: listIntended(cases, testCase) }, allowed);
+  });
+  const { findings, tried, gaps } = summarize(search, cases);
   return {
-    failure: report(`${title} can be bypassed`, search.findings, new Map(accepted)),
-    ...summarize(search, remedy),
+    headline: "can be bypassed",
+    findings,
+    tried: unpaired === 0 ? tried : `${tried}; no pair for ${unpaired} of ${denied.length} denied cases`,
+    gaps: unpaired === denied.length || search.variants.size === 0 ? [NO_PAIR, ...gaps] : gaps,
   };
 }
 
 /** Sends objects that authors forget. */
-export async function checkForgottenObjects(title: string, factory: AnyFactory, suite: PluginSuite): Promise<Check> {
+export async function checkForgottenObjects(factory: AnyFactory, suite: PluginSuite): Promise<Check> {
   // The command for a CREATE is the shortest.
   const cases = listUsableCases(suite).toSorted((a, b) => a.request.operation.localeCompare(b.request.operation));
   const errors = listCases(suite).filter((testCase) => testCase.list === "errors" && !validateCase(testCase));
@@ -55,28 +74,38 @@ export async function checkForgottenObjects(title: string, factory: AnyFactory, 
     tried.set(branch, tried.get(branch) ?? new Set());
     return findForgottenObjects(trial, tried.get(branch) as Set<string>, requests);
   });
-  const accepted = Object.entries(suite.acceptedBypasses ?? {}).filter(([key]) => FORGOTTEN.test(key));
-  return {
-    failure: report(`${title} throws for an object that the API server can send`, search.findings, new Map(accepted)),
-    ...summarize(search, "add a case with a whole object that has optional fields"),
-  };
+  const check = { headline: "throws for an object that the API server can send", ...summarize(search, cases) };
+  // The tester removes no fields from these requests, so another case wouldn't help.
+  const hasFields =
+    cases.length === 0 ||
+    cases.some(({ request }) => request.operation !== "CONNECT" && request.subResource !== "eviction");
+  return hasFields && search.variants.size === 0 ? { ...check, gaps: [...check.gaps, NO_VARIANTS] } : check;
 }
 
-function summarize({ variants, unknownResources }: Search, remedy: string): Omit<Check, "failure"> {
+function summarize(
+  { findings, variants, unknownResources }: Search,
+  cases: readonly ListedCase[],
+): Omit<Check, "headline"> {
   const counts = [...Map.groupBy(variants.values(), (way) => way)].map(([way, { length }]) => `${length} × ${way}`);
-  const tried = `tried ${counts.join(", ") || "nothing"}`;
-  if (unknownResources.size === 0) return { tried, gap: variants.size === 0 ? `${tried}: ${remedy}` : undefined };
-  const gap =
-    `the fields of ${[...unknownResources].join(", ")} are not known without the CustomResourceDefinition: ` +
-    'add to the suite crdFile: new URL("crd.yaml", import.meta.url)';
-  return { tried, gap };
+  const needsSchema = cases
+    .flatMap(({ request }) => Object.keys({ ...request.object, ...request.oldObject }))
+    .some((field) => !["apiVersion", "kind", "metadata"].includes(field));
+  const gaps = (needsSchema ? [...unknownResources] : []).map((resource) => ({
+    key: `no CRD ${resource}`,
+    message:
+      `the fields of ${resource} are not known without the CustomResourceDefinition: ` +
+      'add to the suite crdFile: new URL("crd.yaml", import.meta.url)',
+  }));
+  return { findings: [...findings.values()], tried: `tried ${counts.join(", ") || "nothing"}`, gaps };
 }
 
 /** The review of a Pod template is only an early answer: the plugin reviews each Pod again. */
 function listUsableCases(suite: PluginSuite): ListedCase[] {
   return listCases(suite).filter(
     (testCase) =>
-      validateCase(testCase) === undefined && testCase.list !== "errors" && (testCase.podTemplates ?? "off") === "off",
+      (validateCase(testCase) ?? findImpossible(testCase.request)) === undefined &&
+      testCase.list !== "errors" &&
+      (testCase.podTemplates ?? "off") === "off",
   );
 }
 
@@ -149,28 +178,11 @@ function observe(trial: Trial, { variants, unknownResources }: Search): Trial {
 }
 
 /** Prints the notes, and returns the message of the failure, if there is one. */
-function report(
-  headline: string,
-  findings: ReadonlyMap<string, Finding>,
-  accepted: ReadonlyMap<string, unknown>,
-): string | undefined {
-  const unaccepted = [...findings.values()].filter(({ key }) => !accepted.has(key));
-  const { open = [], notes = [] } = Object.groupBy(unaccepted, ({ isNote }) => (isNote ? "notes" : "open"));
+export function report(headline: string, findings: readonly Finding[]): string | undefined {
+  const { open = [], notes = [] } = Object.groupBy(findings, ({ isNote }) => (isNote ? "notes" : "open"));
   for (const note of notes) console.warn(`Note, which does not fail the test: ${headline}\n${format(note)}`);
-  const mistakes = [...accepted].flatMap(([key, reason]) => {
-    const entry = `acceptedBypasses[${JSON.stringify(key)}]`;
-    if (!findings.has(key)) {
-      const known = [...findings.keys()].map((other) => JSON.stringify(other)).join(", ");
-      return [`${entry} matches no finding. ${known ? `Remove it, or use one of these keys: ${known}` : "Remove it"}`];
-    }
-    const hasReason = typeof reason === "string" && /\p{L}/u.test(reason) && reason !== PLACEHOLDER;
-    return hasReason ? [] : [`${entry} has no reason. Write why this is intended`];
-  });
-  const paragraphs = [...(open.length > 0 ? [`${headline}\n${open.map(format).join("\n\n")}`] : []), ...mistakes];
-  return paragraphs.length > 0 ? paragraphs.join("\n\n") : undefined;
+  return open.length > 0 ? `${headline}\n${open.map(format).join("\n\n")}` : undefined;
 }
-
-const PLACEHOLDER = "<your reason>";
 
 function format({ key, story, commands, rights, advice }: Finding): string {
   const lines = [
@@ -178,7 +190,7 @@ function format({ key, story, commands, rights, advice }: Finding): string {
     ...commands.map((command) => `  ${command}`),
     `This needs the right to ${rights}.`,
     ...advice.flatMap((text) => text.split("\n")),
-    `If this is intended, add to the suite: acceptedBypasses: { ${JSON.stringify(key)}: "${PLACEHOLDER}" }`,
+    describeAcceptance(key),
   ];
   return lines.map((line) => `  ${line}`).join("\n");
 }

@@ -2,7 +2,7 @@ import type { AdmissionRequest } from "@gatewright/core";
 import type { Trace } from "../admission/admit.ts";
 import type { Problem } from "./assertions.ts";
 import { updates } from "../admission/requests.ts";
-import { findImmutableChange } from "../objects/fields.ts";
+import { listImmutableChanges } from "../objects/fields.ts";
 
 /**
  * Returns update requests as Kubernetes controllers send them, for example to remove a finalizer.
@@ -46,9 +46,13 @@ function listControllerUpdates(request: AdmissionRequest): Record<string, Admiss
   };
 }
 
-const ADVICE =
+const DENIAL_ADVICE =
   "Controllers must be able to update objects that are older than the plugin. Otherwise, Jobs do not complete, and " +
-  'objects are not deleted. Write only "CREATE" in on, or check only the changed fields, with hasChanged()';
+  "objects are not deleted. Deny only if hasChanged() is true for the fields that the rule reads";
+
+const MUTATION_ADVICE =
+  'Keep "UPDATE" in on, but set the field only if hasChanged() is true for exactly this field. ' +
+  "Without UPDATE, a second kubectl apply fails if the plugin has overwritten a value from the manifest";
 
 /**
  * Checks that a plugin does not prevent updates of an object, especially those of Kubernetes controllers: the plugin must
@@ -61,21 +65,24 @@ export async function checkUpdates(
   request: AdmissionRequest,
   trace: Trace,
 ): Promise<Problem[]> {
-  const changed = findChange(trace);
-  if (changed !== undefined) {
-    return [{ message: `the plugin changed ${changed}, ${IMMUTABLE}` }];
-  }
+  const problems = checkImmutable(trace, "");
   for (const [change, update] of Object.entries(listControllerUpdates(request))) {
     const answer = await send(update);
-    const path = findChange(answer);
-    const problem = answer.result.allowed
-      ? path && `changed ${path} in an update that only ${change}, ${IMMUTABLE}`
-      : `denied an update that only ${change}: ${answer.result.status?.message}`;
-    if (problem !== undefined) return [{ message: `the plugin ${problem}. ${ADVICE}` }];
+    const { allowed, status } = answer.result;
+    const message = `the plugin denied an update that only ${change}: ${status?.message}`;
+    if (allowed) problems.push(...checkImmutable(answer, ` in an update that only ${change}`));
+    else problems.push({ key: `controller ${change}`, message, hint: DENIAL_ADVICE });
   }
-  return [];
+  return problems.filter(({ key }, index) => problems.findIndex((other) => other.key === key) === index);
 }
 
-const findChange = ({ sent, mutated, result }: Trace) => findImmutableChange(sent, { ...result, object: mutated });
-
-const IMMUTABLE = "but this field is immutable, so the API server refuses the update";
+function checkImmutable({ sent, mutated, result }: Trace, when: string): Problem[] {
+  return listImmutableChanges(sent, { ...result, object: mutated }).map((path) => ({
+    key: `immutable ${path
+      .slice(1)
+      .replaceAll(/\/\d+\b/g, "")
+      .replaceAll("/", ".")}`,
+    message: `the plugin changed ${path}${when}, but this field is immutable, so the API server rejects the update`,
+    hint: MUTATION_ADVICE,
+  }));
+}

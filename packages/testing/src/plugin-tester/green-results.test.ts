@@ -4,7 +4,7 @@ import { expect } from "chai";
 import { describe, it } from "mocha";
 import { pod, pods } from "../../test/pods.ts";
 import { runSuite } from "../../test/run-suite.ts";
-import { creates, updates } from "../admission/requests.ts";
+import { connects, creates, updates } from "../admission/requests.ts";
 import type { PluginSuite } from "./cases.ts";
 
 // oxlint-disable-next-line typescript/no-explicit-any -- the plugins have the mistakes that our types prevent
@@ -23,8 +23,8 @@ async function run(plugin: Any, suite: PluginSuite) {
     failures: Object.values(results)
       .flatMap((error) => error?.message ?? [])
       .join("\n"),
-    bypass: notes["variants: has no bypass"],
-    missing: notes["variants: handles missing fields"],
+    bypass: notes["variants: tries known bypasses"],
+    missing: notes["variants: tries missing fields"],
   };
 }
 
@@ -43,7 +43,7 @@ describe("PluginTester with a plugin that allows only emptyDir", () => {
     );
     expect(failures).to.include('allows "emptyDir": the request was denied');
     expect(failures).to.include('The API server first sets /spec/volumes/1 to {"name":"kube-api-access-');
-    expect(bypass).to.equal('skipped: the case allows "emptyDir" has failed: repair it first');
+    expect(bypass).to.equal('skipped: the case allows "emptyDir" has failed: fix it first');
     expect(missing).to.equal(bypass);
   });
 
@@ -54,6 +54,56 @@ describe("PluginTester with a plugin that allows only emptyDir", () => {
     );
     expect(failures).to.equal("");
     for (const text of [bypass, missing]) expect(text).to.match(/^tried .*\d × CREATE pods/);
+  });
+});
+
+describe("PluginTester without a pair of an allowed and a denied object", () => {
+  const service = (type: string, namespace = "shop") => ({
+    apiVersion: "v1",
+    kind: "Service",
+    metadata: { name: "a", namespace },
+    spec: { type, ports: [{ port: 80 }] },
+  });
+  const nodePorts = (...operations: string[]) =>
+    validator({ "v1/services": operations }, (request, { deny }) => {
+      if (request.userInfo.username === "network-team" || request.namespace === "network") return;
+      if (hasChanged(request, ({ spec }: Any) => spec.type) && request.object.spec.type !== "ClusterIP") deny("no");
+    });
+  const denies = [{ request: creates(service("NodePort")), message: "no" }];
+  const exempt = [creates(service("NodePort"), { user: "network-team" }), creates(service("NodePort", "network"))];
+
+  it("skips the search if the cases differ only by user or namespace", async () => {
+    for (const request of exempt) {
+      const { failures, bypass } = await run(nodePorts("CREATE"), { allows: [request], denies });
+      expect(failures).to.equal("");
+      expect(bypass).to.match(/^skipped: .*add a case to allows.*same user.*"no pair"/);
+    }
+  });
+
+  it("finds the update after the author follows the advice, and passes after the fix", async () => {
+    const suite = { allows: [...exempt, creates(service("ClusterIP"))], denies };
+    expect((await run(nodePorts("CREATE"), suite)).failures).to.include('"update spec.type"');
+    const { failures, bypass } = await run(nodePorts("CREATE", "UPDATE"), suite);
+    expect(failures).to.equal("");
+    expect(bypass).to.match(/^tried .*UPDATE services/);
+  });
+
+  it("reports the unpaired cases instead of skipping if the suite accepts them", async () => {
+    const acceptedBypasses = { "no pair": "The rule is about the user." };
+    const { failures, bypass } = await run(nodePorts("CREATE"), { allows: exempt, denies, acceptedBypasses });
+    expect(failures).to.equal("");
+    expect(bypass).to.match(/^tried .*; no pair for 1 of 1 denied cases$/);
+  });
+
+  it("declares no bypass test for a rule about kubectl exec", async () => {
+    const plugin = validator(
+      { "v1/pods/exec": ["CONNECT"] },
+      ({ name }, { deny }) => void (name === "db" && deny("no")),
+    );
+    const exec = (name: string) => connects(pod(name), { subResource: "exec" });
+    const result = await run(plugin, { allows: [exec("web")], denies: [{ request: exec("db"), message: "no" }] });
+    expect(result).to.include({ failures: "", bypass: undefined });
+    expect(result.missing).to.match(/^tried /);
   });
 });
 
@@ -91,13 +141,13 @@ describe("PluginTester with an injector", () => {
     });
   }
 
-  it("passes with an expected object without defaults, and skips the search for a bypass", async () => {
+  it("passes with an expected object without defaults, and declares no bypass test", async () => {
     const { failures, bypass } = await run(
       injector(() => {}),
       suiteFor({}),
     );
     expect(failures).to.equal("");
-    expect(bypass).to.match(/^skipped: tried nothing: .*add a case to denies/);
+    expect(bypass).to.equal(undefined);
   });
 
   it("fails if the API server refuses the changed object", async () => {
@@ -127,6 +177,21 @@ describe("PluginTester with a custom resource", () => {
       expect(failures).to.equal("");
       expect(bypass).to.match(/^skipped: .*disks\.example\.com.*CustomResourceDefinition.*crdFile: new URL/);
     }
+  });
+
+  it("needs no CRD if the cases have only metadata, as in a generated project", async () => {
+    const labeled = (labels: object) => ({
+      apiVersion: "example.com/v1",
+      kind: "Disk",
+      metadata: { name: "a", labels },
+    });
+    const getTeam = ({ metadata }: Any) => metadata.labels?.team;
+    const plugin = validator({ "example.com/v1/disks": ["CREATE", "UPDATE"] }, (request, { deny }) => {
+      if (hasChanged(request, getTeam) && !getTeam(request.object)) deny("no");
+    });
+    const denies = [{ request: creates(labeled({})), message: "no" }];
+    const { bypass, missing } = await run(plugin, { allows: [creates(labeled({ team: "a" }))], denies });
+    for (const text of [bypass, missing]) expect(text).to.match(/^tried .*UPDATE disks/);
   });
 
   it("finds the update with crdFile, and passes if the plugin checks updates", async () => {
@@ -160,6 +225,7 @@ describe("PluginTester with a request that no API server accepts", () => {
     [creates(debugged), 'add "v1/pods/ephemeralcontainers": ["UPDATE"] to on'],
     [updates(pod("a"), debugged), "only the subresource ephemeralcontainers adds ephemeral containers"],
     [creates(debugged, { subResource: "ephemeralcontainers" }), "pods/ephemeralcontainers has no CREATE"],
+    [creates(pod("a"), { subResource: "eviction" }), "write evicts(pod)"],
     [updates(pod("b"), pod("a")), "an update cannot change metadata.name"],
   ] as const) {
     it(`refuses the case: ${reason}`, async () => {

@@ -3,14 +3,16 @@ import type { ConfigInput, ConfigSchema, PluginFactory, StandardConfigSchema } f
 import {
   describeRequest,
   expectSuite,
+  findImpossible,
   type ListedCase,
   listCases,
   validateCase,
   type PluginSuite,
   type RejectedConfigCase,
 } from "./cases.ts";
+import { checkAccepted, describeAcceptance } from "./accepted-findings.ts";
 import { getFailure, type Problem } from "./assertions.ts";
-import { checkBypasses, checkForgottenObjects } from "./check-bypasses.ts";
+import { checkBypasses, checkForgottenObjects, deniesWrite, report } from "./check-bypasses.ts";
 import type { AnyFactory } from "./run-plugin.ts";
 import { runRejectedConfig, runCase } from "./run-case.ts";
 import { type Describe, endTest, findTestFramework, type It, type TestContext } from "./test-framework.ts";
@@ -26,23 +28,13 @@ export interface PluginTester {
    * Declares a test for each case. Each test runs a new instance of the plugin, from setup to close.
    * The plugin gets the object with the default values of the API server.
    *
-   * In addition to the fields of the case, a test checks that:
-   * - the API server would send the request to the plugin
-   * - the API server would accept the changed object
-   * - a second mutation allows the patched object, and does not change it again
-   * - controllers can update finalizers, annotations and status of a denied or patched object
-   * - updates do not change immutable fields
-   * - a dry run has the same result and no effect
-   * - the plugin calls no method after the end of the review
-   * - the plugin catches its errors, also in promises without `await`
-   * - the plugin's `close` closes the resources of its `setup`
-   * - no case occurs twice
+   * Each test also checks the rules for all plugins: for example, a mutator must be idempotent, a dry run must have no
+   * side effects, and controllers must be able to remove finalizers.
    *
-   * Two more tests send variants of the cases, as dry runs. They fail if a user can reach a denied state in another way,
-   * or if the plugin throws for an object without an optional field. Mutators also get custom resources without
-   * required fields. See `acceptedBypasses`. A test that cannot try its variants is skipped, with the reason.
+   * Up to two more tests send variants of the cases as dry runs, to try known bypasses and missing fields.
+   * If the cases give such a test nothing to start from, it's skipped with advice.
    *
-   * A suite fails without a case under `allows`, or without a case that denies, patches, warns or annotates.
+   * Use `acceptedBypasses` to accept a finding of any of these checks.
    *
    * @param plugin - the function that `definePlugin` returns. Do not call this function.
    */
@@ -96,9 +88,18 @@ function declare(title: string, factory: AnyFactory, suite: PluginSuite, at: Err
   const { describe, it } = findTestFramework(PluginTester);
   const tests = [...requestTests(factory, suite), ...configTests(factory, suite)];
   const failed = new Set<string>();
+  const accepted = suite.acceptedBypasses ?? {};
+  const reported = new Set<string>();
+  const omitAccepted = <T extends { key?: string }>(findings: readonly T[]): T[] => {
+    for (const { key } of findings) if (key !== undefined) reported.add(key);
+    return findings.filter(({ key }) => key === undefined || !Object.hasOwn(accepted, key));
+  };
+  const pending = new Set<unknown>();
   const test = ({ list, title: name, run }: Declared): void => {
+    pending.add(run);
     it(name, async () => {
-      const problems = await run();
+      const problems = omitAccepted(await run());
+      pending.delete(run);
       if (problems.length === 0) return;
       // These tests have no variants.
       if (!["suite", "rejectsConfig", "errors"].includes(list)) failed.add(`${list} "${name}"`);
@@ -112,17 +113,35 @@ function declare(title: string, factory: AnyFactory, suite: PluginSuite, at: Err
     test({ list: "suite", title: "has cases of both kinds", run: async () => balance(suite) });
     // These tests come last, so that their requests cannot affect a case.
     describe("variants", () => {
-      const checks = { "has no bypass": checkBypasses, "handles missing fields": checkForgottenObjects };
+      const checks = {
+        ...(listCases(suite).some(deniesWrite) && { "tries known bypasses": checkBypasses }),
+        "tries missing fields": checkForgottenObjects,
+      };
       for (const [name, check] of Object.entries(checks)) {
+        pending.add(check);
         // With a named parameter, mocha and Jest would wait for a callback.
         it(name, async function (this: TestContext | undefined, ...[context]: TestContext[]) {
-          const { failure, tried, gap } = await check(title, factory, suite);
+          const { headline, findings, tried, gaps } = await check(factory, suite);
+          const [gap] = omitAccepted(gaps).map(({ key, message }) => `${message}. ${describeAcceptance(key)}`);
+          const failure = report(`${title} ${headline}`, omitAccepted(findings));
+          pending.delete(check);
           if (failure !== undefined) throw getFailure(undefined, [{ message: failure }], at);
           const [first] = failed;
-          const skipped = first === undefined ? gap : `the case ${first} has failed: repair it first`;
+          const skipped = first === undefined ? gap : `the case ${first} has failed: fix it first`;
           await endTest(context ?? this, skipped ?? tried, skipped !== undefined);
         });
       }
+    });
+    if (Object.keys(accepted).length === 0) return;
+    // Without its own group, mocha would run this test first.
+    describe("acceptedBypasses", () => {
+      it("has a finding and a reason for each entry", async function (this: TestContext | undefined, ...[
+        context,
+      ]: TestContext[]) {
+        if (pending.size + failed.size > 0) return endTest(context ?? this, "another test failed or didn't run", true);
+        const message = checkAccepted(accepted, reported).join("\n");
+        if (message !== "") throw getFailure(title, [{ message }], at);
+      });
     });
   });
 }
@@ -143,10 +162,13 @@ function requestTests(factory: AnyFactory, suite: PluginSuite): Declared[] {
     title: getTitle(testCase),
     run: async () => {
       const twin = cases.slice(0, index).find((earlier) => isSame(earlier, testCase));
-      if (twin !== undefined) return [duplicate(twin)];
       const wrong = validateCase(testCase);
       if (wrong !== undefined) return [{ message: wrong }];
-      return runCase(factory, testCase);
+      const problems = twin === undefined ? [] : [duplicate(twin)];
+      const impossible = findImpossible(testCase.request);
+      if (impossible)
+        problems.push({ key: "impossible request", message: `no API server accepts this request: ${impossible}` });
+      return [...problems, ...(await runCase(factory, testCase))];
     },
   }));
 }
@@ -157,8 +179,8 @@ function configTests(factory: AnyFactory, { rejectsConfig = [], cluster }: Plugi
     title: testCase.name ?? JSON.stringify(testCase.config),
     run: async () => {
       const twin = rejectsConfig.slice(0, index).find(({ config }) => isEqualJson(config, testCase.config));
-      if (twin !== undefined) return [{ message: "two cases have the same configuration" }];
-      return runRejectedConfig(factory, testCase, cluster);
+      const problems = twin ? [{ key: "duplicate case", message: "two cases have the same configuration" }] : [];
+      return [...problems, ...(await runRejectedConfig(factory, testCase, cluster))];
     },
   }));
 }
@@ -178,7 +200,7 @@ function isSame(a: ListedCase, b: ListedCase): boolean {
 
 function duplicate({ list, name, request }: ListedCase): Problem {
   const which = `${list} "${name ?? describeRequest(request)}"`;
-  return { message: `two cases have the same request and configuration: ${which}` };
+  return { key: "duplicate case", message: `two cases have the same request and configuration: ${which}` };
 }
 
 /**
@@ -192,8 +214,7 @@ function balance(suite: PluginSuite): Problem[] {
     testCase.list === "patches" ||
     (testCase.warnings ?? []).length > 0 ||
     Object.keys(testCase.auditAnnotations ?? {}).length > 0;
-  return [
-    ...(cases.some(({ list }) => list === "allows") ? [] : [{ message: "no case is allowed: add a case to allows" }]),
-    ...(cases.some(does) ? [] : [{ message: "no case is denied or changed: add a case to denies or patches" }]),
-  ];
+  const noAllowed = { key: "no allowed case", message: "no case is allowed: add a case to allows" };
+  const noDenied = { key: "no denied case", message: "no case is denied or changed: add a case to denies or patches" };
+  return [...(cases.some(({ list }) => list === "allows") ? [] : [noAllowed]), ...(cases.some(does) ? [] : [noDenied])];
 }

@@ -112,7 +112,7 @@ describe("PluginTester.run(plugin, suite)", () => {
       const results = await runSuite(judging, { denies: [{ request, message: "no host PID" }] });
       const message = results["denies: CREATE pods shop/a"]?.message;
       if (expected === undefined) expect(message).to.equal(undefined);
-      else expect(message).to.include(expected).and.include('Write only "CREATE" in on');
+      else expect(message).to.include(expected).and.include("only if hasChanged()");
     }
   });
 

@@ -23,17 +23,22 @@ export async function runCase(factory: AnyFactory, testCase: ListedCase): Promis
   } catch (error) {
     return [{ message: `the case could not run: ${getMessage(error)}` }];
   }
+  const unsent: Problem[] = [];
+  const excluded = ran.real.skipped.find(({ field }) => field !== "rules");
+  // `exemptUsernames` is the plugin's own way to allow a request.
+  const isExempt = testCase.list === "allows" && excluded?.excludedBy === "gatewright-not-exempt-users";
   // The plugin did not receive the request, so the result says nothing about the plugin.
-  if (!ran.covered) {
-    const excluded = ran.real.skipped.find(({ field }) => field !== "rules");
-    if (excluded === undefined) return [notCovered(factory(testCase.config), testCase, ran.real.status?.message)];
-    // `exemptUsernames` is the plugin's own way to allow a request.
-    const isExempt = testCase.list === "allows" && excluded.excludedBy === "gatewright-not-exempt-users";
-    if (!isExempt) return [notSent(testCase, excluded)];
+  if (!ran.covered && !isExempt) {
+    const problem = excluded
+      ? notSent(testCase, excluded)
+      : notCovered(factory(testCase.config), testCase, ran.real.status?.message);
+    // Only an allowed case can pass without the plugin.
+    if (testCase.list !== "allows") return [problem];
+    unsent.push({ ...problem, key: "request not sent" });
   }
   const wrong = await findResultProblems(factory, testCase, ran);
   const explained = wrong.map((problem) => ({ ...problem, hint: ran.hint }));
-  return [...ran.uncaught, ...explained, ...ran.others];
+  return [...unsent, ...ran.uncaught, ...explained, ...ran.others];
 }
 
 function notSent(testCase: ListedCase, skipped: SkippedWebhook): Problem {
@@ -101,13 +106,13 @@ async function findResultProblems(
     const inDryRun = findProblem(testCase, dry);
     if (inDryRun === undefined) return [];
     const message = `in a dry run, ${inDryRun.message}; dryRun must not change the result`;
-    return [{ ...inDryRun, message }];
+    return [{ ...inDryRun, key: "dry run", message }];
   }
   // If the request succeeds without an earlier dry run, the dry run has changed something.
   const alone = await runPlugin(factory, testCase, { dryRunFirst: false });
   if (findProblem(testCase, alone.real) !== undefined) return [problem];
   const message = `after a dry run of the same request, ${problem.message}; a dry run must have no effect`;
-  return [{ ...problem, message }];
+  return [{ ...problem, key: "dry run", message }];
 }
 
 /** An error in a plugin's configuration, with the JSON Pointer to the wrong value. */

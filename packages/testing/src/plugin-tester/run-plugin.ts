@@ -69,7 +69,7 @@ export async function runPlugin(
   const definition = await loadDefinition(testCase);
   const resources = trackSetup();
   const plugin = observePlugin(factory(config), resources, (error) =>
-    others.push({ message: `close() threw: ${getMessage(error)}` }),
+    others.push({ key: "close error", message: `close() threw: ${getMessage(error)}` }),
   );
   const entry = { plugin, ...(timeoutSeconds !== undefined && { timeoutSeconds }) };
   const webhooks = { [PLUGINS_WEBHOOK]: { ...webhook, podTemplates, plugins: [entry] } };
@@ -95,7 +95,7 @@ export async function runPlugin(
     ran = { dry: dry?.result, real, covered: reviews > 0, hint: undefined };
     if (real.allowed && real.patches.length > 0) {
       const again = await sendRequest(pipeline, "mutate", { ...trace.sent, object: trace.mutated }, namespaceLabels);
-      others.push(...checkSecondCall(again.answers));
+      others.push(...checkSecondCall(again.answers).map((problem) => ({ ...problem, key: "reinvocation" })));
     }
     if (list === "denies" || list === "patches") {
       // If the API server refuses the change, the updates would fail for the same reason.
@@ -117,13 +117,13 @@ export async function runPlugin(
   const open = (await resources.listOpen()).join(", ");
   if (open !== "") {
     const message = `still open after close(): ${open}; close everything that setup() opened`;
-    others.push({ message });
+    others.push({ key: "open handles", message });
   }
   onUncaught = (error) => {
     const { name } = plugin;
     console.error(`plugin "${name}" did not catch an error, after the end of its test:`, error);
   };
-  return { ...ran, uncaught: [...uncaught].map((message) => ({ message })), others };
+  return { ...ran, uncaught: [...uncaught].map((message) => ({ key: "unawaited work", message })), others };
 }
 
 const hasTimeout = ({ result }: Trace) => result.errors.some(({ code }) => code === "GW_PLUGIN_TIMEOUT");

@@ -23,6 +23,7 @@ export function checkSharedValue(
   );
   if (found === undefined) return undefined;
   return {
-    message: `the mutator adds the same value at ${path} in each review, and the value contains "${found}" of this request, which can reach other objects; add a copy: clone(value), of @gatewright/core`,
+    key: "shared value",
+    message: `the mutator adds the same value at ${path} in each review, and the value contains "${found}" of this request, which can reach other objects; copy the value with clone() from @gatewright/core, then change and add only the copy`,
   };
 }

@@ -34,7 +34,7 @@ function expectReadable(output: string): void {
   expect(output).to.include(
     'careless, denies "fails: a promise without await": the plugin did not catch an error: nobody waits',
   );
-  expect(output).to.include('the case allows "fails: it is denied" has failed: repair it first');
+  expect(output).to.include('the case allows "fails: it is denied" has failed: fix it first');
   expect(output).not.to.match(/unhandled|asynchronous activity/i);
   // Each diff occurs once, even if a runner adds its own diff.
   expect(output.match(/[+] actual - expected/g)).to.have.length(2);
@@ -61,7 +61,7 @@ describe("PluginTester in a test framework", () => {
     const { code, output } = await run([mocha, "--no-config", "globals.ts"]);
     expect(code, output).to.equal(3);
     expect(output).to.include("7 passing").and.include("4 pending");
-    expect(output).to.include('- has no bypass (the case allows "fails: it is denied" has failed');
+    expect(output).to.include('- tries known bypasses (the case allows "fails: it is denied" has failed');
   });
 
   it("declares tests in vitest if PluginTester.describe and PluginTester.it are set", async () => {

@@ -27,7 +27,9 @@ describe("npm create gatewright", () => {
   const passed = /^[ℹ#] pass [4-9]$/m;
 
   async function expectTestsToPass(folder: string): Promise<void> {
-    expect(await project.expectRun("npm", "test", "--prefix", folder)).to.match(passed);
+    expect(await project.expectRun("npm", "test", "--prefix", folder))
+      .to.match(passed)
+      .and.match(/^[ℹ#] skipped 0$/m);
   }
 
   async function expectManifests(config: string): Promise<void> {

@@ -1,0 +1,18 @@
+const PLACEHOLDER = "<your reason>";
+
+export function describeAcceptance(key: string): string {
+  return `If this is intended, add to the suite: acceptedBypasses: { ${JSON.stringify(key)}: "${PLACEHOLDER}" }`;
+}
+
+/** Checks that each entry of `acceptedBypasses` has a reason, and matches one of the keys that the tests reported. */
+export function checkAccepted(accepted: Readonly<Record<string, unknown>>, reported: ReadonlySet<string>): string[] {
+  return Object.entries(accepted).flatMap(([key, reason]) => {
+    const entry = `acceptedBypasses[${JSON.stringify(key)}]`;
+    if (!reported.has(key)) {
+      const known = [...reported].map((other) => JSON.stringify(other)).join(", ");
+      return `${entry} matches no finding. Remove it${known && `, or use one of these keys: ${known}`}`;
+    }
+    const hasReason = typeof reason === "string" && /\p{L}/u.test(reason) && reason !== PLACEHOLDER;
+    return hasReason ? [] : `${entry} has no reason. Write why this is intended`;
+  });
+}
