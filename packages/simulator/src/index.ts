@@ -12,7 +12,7 @@ export { type Match, matchRequest, matchRules } from "./match/match-request.ts";
 export { type ClusterObjects, indexClusterObjects, type NamedObject } from "./objects/cluster-objects.ts";
 export { type LabelMap, type Selector, formatSelector, toSelector } from "./objects/label-selector.ts";
 export type { SourceObject } from "./objects/source-object.ts";
-export { applyDefaults } from "./review/defaults.ts";
+export { applyDefaults, applyFieldDefaults } from "./review/defaults.ts";
 export { getShapes, type Shape } from "./review/shapes.ts";
 export {
   type Dispatch,

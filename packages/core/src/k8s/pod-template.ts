@@ -241,8 +241,10 @@ function sumRequests(spec: Record<string, unknown>, name: string): unknown {
     sidecars,
   );
   const total = Math.max(starting, running);
+  // Requests are multiples of 1m, so rounding removes only the floating-point error of the sum.
+  if (!Number.isInteger(total)) return toQuantity(`${Math.round(total * 1000)}m`);
   const isBinary = typeof first === "string" && first.endsWith("i");
-  return toQuantity(isBinary ? `${total / 1024}Ki` : total);
+  return toQuantity(isBinary ? `${(total / 1024).toFixed(10)}Ki` : total);
 }
 
 function listContainers(spec: Record<string, unknown>): Record<string, unknown>[] {

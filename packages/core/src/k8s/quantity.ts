@@ -70,22 +70,55 @@ function findMistake(resource: string, text: string): string | undefined {
 const DECIMAL = ["n", "u", "m", "", "k", "M", "G", "T", "P", "E"];
 const BINARY = ["", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"];
 
+const NANOS_PER_UNIT = 10n ** 9n;
+const MAX_BINARY_NANOS = (2n ** 63n - 1n) * NANOS_PER_UNIT;
+
+/** The lengths are limited, so that a quantity can't cause arithmetic on huge numbers. */
+const QUANTITY = /^([-+]?)(?=\.?\d)(\d{0,64})(?:\.(\d{0,64}))?([eE][-+]?\d{1,2}|[numk]|Ki|[MGTPE]i?)?$/;
+
 /**
- * Returns the canonical form of a Kubernetes quantity, such as `500m` for the number 0.5. Source:
- * apimachinery/pkg/api/resource/quantity.go
+ * Returns a quantity as the API server serializes it, such as `500m` for the number 0.5. Returns other values unchanged.
+ * Source: apimachinery/pkg/api/resource/quantity.go
+ *
+ * @param decimals - the number of decimal places to round up to
  * @internal
  */
-export function toQuantity(value: unknown): unknown {
-  const pattern = /^\+?(\d+(?:\.\d*)?|\.\d+)([num]|k|Ki|[MGTPE]i?)?$/;
-  const [, number, suffix = ""] = pattern.exec(String(value)) ?? [];
-  if (number === undefined) return value;
-  const [suffixes, base] = suffix.endsWith("i") ? [BINARY, 1024] : [DECIMAL, 1000];
-  let amount = Number(number);
-  let index = suffixes.indexOf(suffix);
-  if (amount === 0) return "0";
-  for (; !Number.isInteger(amount) && index > 0; index--) {
-    amount = Number((amount * base).toPrecision(15));
-  }
-  for (; amount % base === 0 && index < suffixes.length - 1; index++) amount /= base;
-  return `${Math.ceil(amount)}${suffixes[index]}`;
+export function toQuantity(value: unknown, decimals: 3 | 9 = 9): unknown {
+  const [text, sign, whole = "", fraction = "", suffix = ""] = QUANTITY.exec(String(value)) ?? [];
+  if (text === undefined) return value;
+  const digits = `${BigInt(whole)}${fraction}`;
+  const power = Math.max(0, BINARY.indexOf(suffix));
+  const exponent = power > 0 ? 0 : Number((DECIMAL_SUFFIXES[suffix] ?? suffix).slice(1));
+  const scale = exponent - fraction.length;
+
+  // The API server keeps text that passes its quick test for the canonical form, such as `1.500` and `+1Gi`.
+  const looksCanonical =
+    power > 0
+      ? fraction === "" && digits.length + 3 * power <= 14 && Number(digits) % 8 !== 0
+      : digits.length <= 18 && scale % 3 === 0 && !digits.startsWith("0") && !digits.endsWith("000");
+  if (looksCanonical && scale >= -decimals) return text;
+
+  const numerator = BigInt(digits) * 1024n ** BigInt(power) * 10n ** BigInt(Math.max(0, scale + decimals));
+  const denominator = 10n ** BigInt(Math.max(0, -scale - decimals));
+  const nanos = ((numerator + denominator - 1n) / denominator) * 10n ** BigInt(9 - decimals);
+  if (nanos === 0n) return "0";
+  const magnitude = power > 0 ? formatBinary(nanos) : formatDecimal(nanos, /\d/.test(suffix));
+  return sign === "-" ? `-${magnitude}` : magnitude;
+}
+
+function formatBinary(nanos: bigint): string {
+  if (nanos > MAX_BINARY_NANOS) return formatBinary(MAX_BINARY_NANOS);
+  let amount = nanos / NANOS_PER_UNIT;
+  if (amount < 1024n || nanos % NANOS_PER_UNIT !== 0n) return formatDecimal(nanos, false);
+  let index = 0;
+  for (; amount % 1024n === 0n; index++) amount /= 1024n;
+  return `${amount}${BINARY[index]}`;
+}
+
+function formatDecimal(nanos: bigint, hasExponent: boolean): string {
+  let amount = nanos;
+  let index = 0;
+  for (; amount % 1000n === 0n; index++) amount /= 1000n;
+  const suffix = DECIMAL[index];
+  return suffix === undefined || (hasExponent && suffix !== "") ? `${amount}e${3 * index - 9}` : `${amount}${suffix}`;
 }

@@ -3,7 +3,7 @@ import { createPod } from "@gatewright/core/k8s";
 import { expect } from "chai";
 import jsonPatch from "fast-json-patch";
 import { describe, it } from "mocha";
-import { applyDefaults } from "./defaults.ts";
+import { applyDefaults, applyFieldDefaults } from "./defaults.ts";
 
 const apply = (apiVersion: string, kind: string, spec: unknown) =>
   applyDefaults({ apiVersion, kind, metadata: { name: "a" }, spec });
@@ -22,7 +22,23 @@ describe("applyDefaults(object)", () => {
   it("does not add a default again after a webhook removed it", () => {
     const pod = apply("v1", "Pod", { containers: [{ name: "a", image: "a" }] });
     const { tolerations: _, ...spec } = pod.spec as Record<string, unknown>;
-    expect(applyDefaults({ ...pod, spec }).spec).to.deep.equal(spec);
+    expect(applyFieldDefaults({ ...pod, spec }).spec).to.deep.equal(spec);
+  });
+
+  it("adds the token volume and the tolerations to a new Pod that sets its priority", () => {
+    const containers = [{ name: "a", image: "a" }];
+    expect(apply("v1", "Pod", { containers, priority: 0 })).to.deep.equal(apply("v1", "Pod", { containers }));
+  });
+
+  it("doesn't run admission plugins on a Pod from a cluster", () => {
+    const spec = { containers: [{ name: "a", image: "a" }], priority: 0 };
+    const pod = applyDefaults({ apiVersion: "v1", kind: "Pod", metadata: { name: "a", uid: "1" }, spec });
+    expect(pod.spec).not.to.have.any.keys("volumes", "tolerations");
+  });
+
+  it("rounds resource quantities up to thousandths", () => {
+    const { spec } = apply("v1", "ResourceQuota", { hard: { cpu: 0.0001, memory: "1.1Gi" } });
+    expect(spec).to.deep.equal({ hard: { cpu: "1m", memory: "1181116006400m" } });
   });
 
   it("adds only the changes of admission plugins to the Pod that core creates from a template", () => {

@@ -12,6 +12,20 @@ type Fields = Record<string, unknown>;
  * @internal
  */
 export function applyDefaults(object: KubernetesObject): KubernetesObject {
+  const copy = applyFieldDefaults(object);
+  if (copy.apiVersion !== "v1" || copy.kind !== "Pod") return copy;
+  const spec = asObject(copy.spec);
+  // A Pod from a cluster has passed admission, where a webhook may have removed what the admission plugins added.
+  const isAdmitted = getPath(copy, "metadata", "uid") !== undefined && spec["priority"] !== undefined;
+  if (!isAdmitted) runAdmissionPlugins(spec);
+  return copy;
+}
+
+/**
+ * Like `applyDefaults`, but without the built-in admission plugins. The API server does this after each webhook's patch.
+ * @internal
+ */
+export function applyFieldDefaults(object: KubernetesObject): KubernetesObject {
   const type = `${object.apiVersion} ${object.kind}`;
   const table = OBJECTS[type];
   const copy = decodeObject(object);
@@ -107,11 +121,8 @@ const TOKEN_PATH = "/var/run/secrets/kubernetes.io/serviceaccount";
 // In a real cluster, the last five characters are random.
 const TOKEN_VOLUME = "kube-api-access-x7k2p";
 
-/** Sets the default values that Pods have, but Pod templates do not. */
-function setPodDefaults(_pod: Fields, spec: Fields): void {
-  setPodOnlyDefaults(spec);
-  // Only the API server sets this field. A webhook can have removed what admission plugins added before.
-  if (spec["priority"] !== undefined) return;
+/** Applies the admission plugins DefaultTolerationSeconds, Priority and ServiceAccount to a Pod. */
+function runAdmissionPlugins(spec: Fields): void {
   const tolerations = listFields(spec["tolerations"]);
   const missing = ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"].filter(
     (taint) => !tolerations.some(({ key = taint, effect = "NoExecute" }) => key === taint && effect === "NoExecute"),
@@ -126,9 +137,9 @@ function setPodDefaults(_pod: Fields, spec: Fields): void {
     })),
   ];
   const { priorityClassName } = spec;
-  if (priorityClassName === undefined) spec["priority"] = 0;
-  if (priorityClassName === "system-cluster-critical") spec["priority"] = 2_000_000_000;
-  if (priorityClassName === "system-node-critical") spec["priority"] = 2_000_001_000;
+  if (priorityClassName === undefined) spec["priority"] ??= 0;
+  if (priorityClassName === "system-cluster-critical") spec["priority"] ??= 2_000_000_000;
+  if (priorityClassName === "system-node-critical") spec["priority"] ??= 2_000_001_000;
   if (spec["automountServiceAccountToken"] !== false) mountToken(spec);
 }
 
@@ -195,7 +206,7 @@ export function addMetadata(object: Fields, field: string, added: Fields): void 
 
 /** Functions that set default values which depend on other fields, by API version and kind. */
 const COMPUTED: Readonly<Record<string, (object: Fields, spec: Fields) => void>> = {
-  "v1 Pod": setPodDefaults,
+  "v1 Pod": (_, spec) => setPodOnlyDefaults(spec),
   "v1 ReplicationController"(object, spec) {
     copyLabels(object, spec);
     const labels = getPath(spec, "template", "metadata", "labels");

@@ -7,7 +7,7 @@ import { convertLike, findConversion } from "../match/convert-objects.ts";
 import type { UnknownData } from "../match/match-conditions.ts";
 import { type Match, matchRequest } from "../match/match-request.ts";
 import type { ClusterObjects } from "../objects/cluster-objects.ts";
-import { applyDefaults, isSameWhenDecoded, mountTokenAgain } from "./defaults.ts";
+import { applyFieldDefaults, isSameWhenDecoded, mountTokenAgain } from "./defaults.ts";
 import { prepareRequest } from "./prepare-object.ts";
 
 /** One call of a webhook that `dispatchRequest` asks for. @internal */
@@ -148,7 +148,7 @@ function createDefaultingSteps(
   const typed = (object: AdmissionObject) => object as unknown as KubernetesObject;
   const untyped = (object: KubernetesObject) => object as unknown as AdmissionObject;
   return {
-    applyDefaults: (object) => untyped(applyDefaults(typed(object))),
+    applyDefaults: (object) => untyped(applyFieldDefaults(typed(object))),
     isChanged: (before, after) =>
       !isSameWhenDecoded(typed(before), typed(after)) || (before === request.object && hasNewTimestamp(request)),
     rerunAdmissionPlugins: (object) =>

@@ -55,7 +55,7 @@ export function decode(value: unknown, type: string): unknown {
   const fields: Record<string, unknown> = {};
   for (const [name, content] of Object.entries(value)) {
     const shape = shapes.get(name);
-    if (shape !== undefined && isSet(content, shape)) fields[name] = decodeField(content, shape);
+    if (shape !== undefined && isSet(content, shape)) fields[name] = decodeField(content, shape, type);
   }
   for (const [name, shape] of shapes) {
     if (isRecord(shape.empty)) fields[name] ??= decode({}, shape.type);
@@ -70,8 +70,18 @@ function isSet(content: unknown, { type, form, empty }: Shape): boolean {
   return empty !== undefined || typeof content !== "object" || Object.keys(content).length > 0;
 }
 
-function decodeField(content: unknown, { type, form }: Shape): unknown {
-  const decodeElement = (element: unknown) => decode(element ?? getZero(type), type);
+/** The types whose maps of quantities keep their precision. The API server rounds all others up to thousandths. */
+const UNROUNDED = new Set([
+  "CapacityRequirements",
+  "DeviceRequestAllocationResult",
+  "NodeAllocatableResourceClaimStatus",
+  "Overhead",
+]);
+
+function decodeField(content: unknown, { type, form }: Shape, parent: string): unknown {
+  const isRounded = type === "Quantity" && form === "map" && !UNROUNDED.has(parent);
+  const decodeElement = (element: unknown) =>
+    isRounded ? toQuantity(element ?? 0, 3) : decode(element ?? getZero(type), type);
   if (form === "list") return Array.isArray(content) ? content.map(decodeElement) : structuredClone(content);
   if (form !== "map") return decode(content, type);
   if (!isRecord(content)) return structuredClone(content);

@@ -1,7 +1,7 @@
 import { setImmediate } from "node:timers/promises";
 import { type AdmissionRequest, definePlugin, type Plugin } from "@gatewright/core";
 import { createPipeline, type PipelineOptions, toFrozenData, wrapReads } from "@gatewright/core/review";
-import { applyDefaults } from "@gatewright/simulator";
+import { applyFieldDefaults } from "@gatewright/simulator";
 import jsonPatch from "fast-json-patch";
 import { type AdmissionResult, openNamespace, PLUGINS_WEBHOOK, type Trace, traceRequest } from "../admission/admit.ts";
 import { isEqualJson } from "../admission/json.ts";
@@ -143,7 +143,7 @@ function checkSecondCall(answers: readonly Answer[]): Problem[] {
       return [{ message: `a second call of mutate denied the changed object: ${denial}; ${rule}. ${advice}` }];
     }
     // The API server drops an empty map, for example, so a mutator can add it again.
-    if (patch.length > 0 && !isEqualJson(before, applyDefaults(after as never))) {
+    if (patch.length > 0 && !isEqualJson(before, applyFieldDefaults(after as never))) {
       return [{ message: `a second call of mutate changed the object again; ${rule}`, actual: patch, expected: [] }];
     }
   }

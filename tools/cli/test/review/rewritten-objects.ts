@@ -26,6 +26,17 @@ const claim = (spec: object) =>
 const appArmor = (name: string) => `container.apparmor.security.beta.kubernetes.io/${name}`;
 const term = { topologyKey: "zone", labelSelector: {}, matchLabelKeys: ["app", "missing"] };
 const limits = { cpu: 1, memory: "1Gi" };
+const amounts = "0 0.0001 .5 0.9765625 1 1. +1 01 +8 1.1 1.5 1.234 1.500 1.000 1000 1024 1.0000000001 123456789".split(
+  " ",
+);
+const suffixes = ["", "n", "u", "m", "k", "G", "Ki", "Gi", "Ti", "Ei", "e0", "e2", "E3", "e-4"];
+const quantities = [
+  0.0001,
+  1e-7,
+  1.234,
+  129e6,
+  ...amounts.flatMap((amount) => suffixes.map((suffix) => amount + suffix)),
+];
 const exported = {
   uid: "1",
   creationTimestamp: "2001-01-01T00:00:00Z",
@@ -74,6 +85,33 @@ export const rewrittenObjects: Readonly<Record<string, KubernetesObject>> = {
     exported,
   ),
   "an exported Pod": { ...pod({}, exported), status: { phase: "Running" } },
+  "a Pod that sets its priority": pod({ priority: 0 }),
+  "a Pod that sets its priority and its class": pod({
+    priority: 2_000_001_000,
+    priorityClassName: "system-node-critical",
+  }),
+  "Pod-level requests that are sums of fractions": pod({
+    resources: { limits: { cpu: 2, memory: "4Gi" } },
+    containers: [0.1, 0.2, 0.0001].map((cpu, index) => ({
+      ...container,
+      name: `c${index}`,
+      resources: { requests: { cpu, memory: "1.1Gi" } },
+    })),
+  }),
+  "quantities in a resource list": pod({
+    containers: quantities.map((memory, index) => ({
+      ...container,
+      name: `c${index}`,
+      resources: { limits: { memory } },
+    })),
+  }),
+  "quantities outside a resource list": pod({
+    volumes: quantities.map((sizeLimit, index) => ({ name: `v${index}`, emptyDir: { sizeLimit } })),
+  }),
+  "the overhead of a RuntimeClass": create("node.k8s.io/v1", "RuntimeClass", {
+    handler: "a",
+    overhead: { podFixed: { cpu: 0.0001 } },
+  }),
   "an exported custom resource": create("example.com/v1", "Widget", { status: { phase: "Ready" } }, exported),
   "a custom resource without the subresource status": create("example.com/v2", "Widget", {
     status: { phase: "Ready" },

@@ -4,7 +4,7 @@ import { type AroundHandler, createPipeline } from "@gatewright/core/review";
 import { ACCESS_REVIEWS } from "@gatewright/core/cluster";
 import { applyPatch, isEqualData, toValidatingRequest } from "@gatewright/core/k8s";
 import {
-  applyDefaults,
+  applyFieldDefaults,
   createRequestReview,
   indexClusterObjects,
   parseInterceptors,
@@ -204,7 +204,7 @@ function toRecordedRequest(
   if (request.resource.version !== mutated.resource.version) return toValidatingRequest(mutated);
   const { object } = reviews[0].request;
   try {
-    const before = applyDefaults(applyPatch(object, recordedPatch));
+    const before = applyFieldDefaults(applyPatch(object, recordedPatch));
     const changes = jsonPatch.compare(before, mutated.object as object) as PatchOperation[];
     const changed = applyPatch(request.object, changes) as unknown as AdmissionObject;
     return { ...request, object: changed };
