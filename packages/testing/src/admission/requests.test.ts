@@ -98,3 +98,10 @@ describe("requests for tests", () => {
     expect(seen).to.deep.equal(["CREATE ", "UPDATE ", "DELETE ", "CREATE eviction", "CONNECT exec"]);
   });
 });
+
+describe("the resource option", () => {
+  it("keeps a built-in resource cluster-scoped", () => {
+    const node = { apiVersion: "v1", kind: "Node", metadata: { name: "a" } };
+    expect(creates(node, { resource: "v1/nodes" })).not.to.have.property("namespace");
+  });
+});

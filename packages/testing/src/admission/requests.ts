@@ -1,7 +1,7 @@
 import type { AdmissionObject, AdmissionRequest, Operation, UserInfo } from "@gatewright/core";
 import { createRequest } from "@gatewright/core/k8s";
 import { copyJson } from "./json.ts";
-import { parseResource, resourceOfKind } from "./resources.ts";
+import { isNamespaced, parseResource, resourceOfKind } from "./resources.ts";
 
 /** A Kubernetes object of any type. */
 export interface AnyObject {
@@ -17,7 +17,7 @@ export interface RequestOptions extends UserOptions {
   /** A subresource, such as `"status"`, `"ephemeralcontainers"` or `"scale"`. */
   subResource?: string;
   /**
-   * The object's namespace. Use `""` for a cluster-scoped custom resource.
+   * The object's namespace. Use `""` for a cluster-scoped custom resource that isn't in the suite's `crdFile`.
    * @default the object's namespace, otherwise "default"; none for built-in cluster-scoped kinds
    */
   namespace?: string;
@@ -29,7 +29,7 @@ export interface RequestOptions extends UserOptions {
   /**
    * The resource, if it does not follow from the kind.
    * `"widgets"` gets the group and version of the object. `"apps/v1/deployments"` contains a group and version.
-   * @default the usual plural of the kind
+   * @default the plural in the suite's `crdFile`, otherwise the usual plural of the kind
    */
   resource?: string;
   /** Fields of the CreateOptions, UpdateOptions or DeleteOptions, such as `fieldManager`. */
@@ -152,10 +152,9 @@ function build(
 ): AdmissionRequest {
   const { apiVersion, kind, metadata = {} } = about;
   if (!apiVersion || !kind) throw new Error(`${operation}: the object needs apiVersion and kind`);
-  const { namespaced, ...resource } =
-    facts.resource === undefined
-      ? resourceOfKind(apiVersion, kind)
-      : { ...parseResource(facts.resource, apiVersion), namespaced: undefined };
+  const resource =
+    facts.resource === undefined ? resourceOfKind(apiVersion, kind) : parseResource(facts.resource, apiVersion);
+  const namespaced = isNamespaced(resource.group, resource.resource);
   const name = facts.name ?? metadata.name ?? "";
   if (operation === "CREATE" && name === "" && !metadata.generateName) {
     throw new Error(`CREATE: the ${kind} needs metadata.name or metadata.generateName`);

@@ -57,6 +57,6 @@ function splitApiVersion(apiVersion: string): [group: string, version: string] {
 }
 
 /** Returns whether the objects of a built-in resource are in namespaces. Returns undefined for a custom resource. */
-function isNamespaced(group: string, resource: string): boolean | undefined {
+export function isNamespaced(group: string, resource: string): boolean | undefined {
   return builtinResources.find((builtin) => builtin.group === group && builtin.resource === resource)?.namespaced;
 }

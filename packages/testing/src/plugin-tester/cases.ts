@@ -8,6 +8,7 @@ import type {
 } from "@gatewright/core";
 import { getPath } from "@gatewright/simulator/unstructured";
 import { isEqualJson, type JsonPatchOperation } from "../admission/json.ts";
+import { resolveResource } from "./definitions.ts";
 
 /** A text that a test case expects: a string that must be equal, or a pattern that must match. */
 export type ExpectedText = string | RegExp;
@@ -130,9 +131,9 @@ export interface PluginSuite<Config = unknown> {
    */
   cluster?: () => ClusterConnection | Promise<ClusterConnection>;
   /**
-   * A YAML or JSON file with the CustomResourceDefinitions of the cases. The tester needs them for default values, and to
-   * know which fields can change.
-   * @default the definitions in `cluster`
+   * A YAML or JSON file with the CustomResourceDefinitions of the cases. The tester uses their plurals, scopes and
+   * default values, and learns which fields can change.
+   * @default the schemas of the definitions in `cluster`
    * @example
    * crdFile: new URL("../crd.yaml", import.meta.url)
    */
@@ -177,7 +178,12 @@ export function listCases(suite: PluginSuite): ListedCase[] {
   ];
   const { config, cluster, webhook, crdFile } = suite;
   const shared = { config, ...(cluster && { cluster }), ...(webhook && { webhook }), ...(crdFile && { crdFile }) };
-  return cases.map((item) => ({ ...shared, ...item }));
+  return cases.map((item) => {
+    const testCase = { ...shared, ...item };
+    // `validateCase` reports a case without a request.
+    if (crdFile && item.request?.operation) testCase.request = resolveResource(item.request, crdFile);
+    return testCase;
+  });
 }
 
 const suiteKeys = [

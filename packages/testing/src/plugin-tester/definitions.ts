@@ -1,22 +1,67 @@
-import { readFile } from "node:fs/promises";
-import type { KubernetesObject } from "@gatewright/core";
+import { readFileSync } from "node:fs";
+import type { AdmissionRequest, ClusterSource, KubernetesObject } from "@gatewright/core";
 import { isCustomGroup } from "@gatewright/core/k8s";
 import { parseManifests } from "@gatewright/simulator/manifests";
+import { getPath } from "@gatewright/simulator/unstructured";
 import { findDefinition } from "../admission/defaults.ts";
-import type { ListedCase } from "./cases.ts";
+import { copyJson } from "../admission/json.ts";
+
+interface DefinitionLookup {
+  request: AdmissionRequest;
+  cluster?: ClusterSource;
+  crdFile?: string | URL;
+}
 
 /**
  * Returns the CustomResourceDefinition of a case's resource, from `crdFile` or else from `cluster`.
  *
  * @throws Error if `crdFile` cannot be read, or has no definition
  */
-export async function loadDefinition({ request, cluster, crdFile }: ListedCase): Promise<KubernetesObject | undefined> {
+export async function loadDefinition({
+  request,
+  cluster,
+  crdFile,
+}: DefinitionLookup): Promise<KubernetesObject | undefined> {
   const { group, resource } = request.resource;
   if (crdFile === undefined || !isCustomGroup(group)) return findDefinition(request, cluster);
-  const definitions = parseManifests(String(crdFile), await readFile(crdFile, "utf8"))
+  const found = readDefinitions(crdFile).find(({ metadata }) => metadata?.name === `${resource}.${group}`);
+  return found ?? findDefinition(request, cluster);
+}
+
+/** Applies the plural and the scope in `crdFile` to a request. Builders such as `creates()` can only guess them. */
+export function resolveResource(request: AdmissionRequest, crdFile: string | URL): AdmissionRequest {
+  const { resource, kind } = request;
+  const definition = readDefinitions(crdFile).find(
+    ({ spec }) =>
+      getPath(spec, "group") === resource.group &&
+      // The object of a subresource can have another kind, such as Scale.
+      (kind.group === resource.group
+        ? getPath(spec, "names", "kind") === kind.kind
+        : getPath(spec, "names", "plural") === resource.resource),
+  );
+  const plural = getPath(definition, "spec", "names", "plural");
+  if (typeof plural !== "string") return request;
+  const resolved = copyJson(request);
+  resolved.resource.resource = plural;
+  if (resolved.requestResource) resolved.requestResource.resource = plural;
+  if (getPath(definition, "spec", "scope") === "Cluster") {
+    delete resolved.namespace;
+    delete resolved.object?.metadata?.namespace;
+    delete resolved.oldObject?.metadata?.namespace;
+  }
+  return resolved;
+}
+
+/** Every case reads the file several times, and a CRD bundle can have megabytes of YAML. */
+let lastParsed: { text: string; definitions: KubernetesObject[] } | undefined;
+
+function readDefinitions(crdFile: string | URL): KubernetesObject[] {
+  const text = readFileSync(crdFile, "utf8");
+  if (lastParsed?.text === text) return lastParsed.definitions;
+  const definitions = parseManifests(String(crdFile), text)
     .map(({ object }) => object as KubernetesObject)
     .filter((object) => object?.kind === "CustomResourceDefinition");
   if (definitions.length === 0) throw new Error(`crdFile has no CustomResourceDefinition: ${String(crdFile)}`);
-  const found = definitions.find(({ metadata }) => metadata?.name === `${resource}.${group}`);
-  return found ?? findDefinition(request, cluster);
+  lastParsed = { text, definitions };
+  return definitions;
 }

@@ -209,7 +209,9 @@ describe("PluginTester with a custom resource", () => {
 
   it("fails if crdFile has no CRD", async () => {
     const wrong = { ...suite, crdFile: new URL("../../package.json", import.meta.url) };
-    expect((await run(smallDisks(["CREATE"]), wrong)).failures).to.include("crdFile has no CustomResourceDefinition");
+    expect(await run(smallDisks(["CREATE"]), wrong).catch(String)).to.include(
+      "crdFile has no CustomResourceDefinition",
+    );
   });
 });
 
