@@ -65,12 +65,13 @@ export interface Filter {
 export const noFilter: Filter = { result: "", plugin: "", namespace: "", text: "" };
 
 /** Returns whether a review matches all parts of the filter, except for `result`. */
-function matchesRest({ request, plugins, findings }: RecordedReview, filter: Filter): boolean {
+function matchesRest({ path, request, plugins, findings }: RecordedReview, filter: Filter): boolean {
   if (filter.plugin !== "" && !plugins.some(({ name }) => name === filter.plugin)) return false;
   if (filter.namespace !== "" && request.namespace !== filter.namespace) return false;
   const words = filter.text.toLowerCase().split(/\s+/).filter(Boolean);
   if (words.length === 0) return true;
   const text = [
+    path,
     request.operation,
     describeObject(request),
     request.userInfo.username,

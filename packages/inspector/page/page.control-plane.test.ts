@@ -143,6 +143,17 @@ describe("page of the inspector", () => {
     expect(problems).to.deep.equal([]);
   });
 
+  it("names the webhook in each row, and finds reviews by webhook", async () => {
+    store.add(deniedPod({ id: "1", path: "/mutate/sidecar.example.com", result: "changed", findings: [] }));
+    store.add(deniedPod());
+    await page.goto((await serve()).url);
+    await reviews().nth(1).waitFor();
+    expect(await reviews("validate pods.example.com").count()).to.equal(1);
+    await page.getByRole("searchbox").fill("sidecar.example");
+    await reviews("Denied").waitFor({ state: "detached" });
+    expect(await reviews("mutate sidecar.example.com").count()).to.equal(1);
+  });
+
   it("connects again after a restart of the server, and removes the reviews from before the restart", async () => {
     store.add(deniedPod());
     const inspector = await serve();

@@ -10,8 +10,7 @@ const Row = memo(function Row(props: { review: RecordedReview; isSelected: boole
   const { review, isSelected } = props;
   const { request, findings } = review;
   const [finding] = findings;
-  // `mutate` or `validate`: the API server often calls two webhooks for one request.
-  const [, phase] = review.path.split("/");
+  const [, phase, webhook] = review.path.split("/");
   return (
     <li id={`review-${review.id}`} role="option" aria-selected={isSelected}>
       <ResultIcon result={review.result} />
@@ -19,13 +18,11 @@ const Row = memo(function Row(props: { review: RecordedReview; isSelected: boole
         <b>{request.operation}</b> {describeObject(request)}
       </span>
       <time title={review.time}>{formatClock(review.time)}</time>
-      <span class="why">
-        <span>
-          {phase} by {request.userInfo.username}
-        </span>
-        {finding && <span>{`${finding.plugin}: ${finding.message.slice(0, 200)}`}</span>}
+      <span class="call" title={review.path}>
+        {phase} <span>{webhook}</span> by {request.userInfo.username}
       </span>
       <span class="duration">{formatTime(review.milliseconds)}</span>
+      {finding && <span class="why">{`${finding.plugin}: ${finding.message.slice(0, 200)}`}</span>}
     </li>
   );
 });
