@@ -79,7 +79,7 @@ export function createProject(folder: string, { template, resource, crd }: Proje
 }
 
 /** Names the plugin and the sample after the kind, and gives the commands the CustomResourceDefinition. */
-function getCrdReplacements({ kind }: Resource): Record<string, string> {
+function getCrdReplacements({ kind, resource, group }: Resource): Record<string, string> {
   const name = kind.toLowerCase();
   // A kind such as Function is a reserved word.
   const variable = `${name.replaceAll("-", "")}Plugin`;
@@ -91,7 +91,13 @@ function getCrdReplacements({ kind }: Resource): Record<string, string> {
     "with-team": name,
     "--sample": "--sample crd.yaml",
     "gatewright review": "gatewright review --objects crd.yaml --new-cluster",
-    "npx gatewright manifests": "kubectl apply --server-side -f crd.yaml\nnpx gatewright manifests",
+    "The container image contains": [
+      `First check that the CRD is installed: \`kubectl get crd ${resource}.${group}\`.`,
+      "If it belongs to an operator or a Helm chart, install it from there, because `crd.yaml` is only a copy and could",
+      "overwrite a newer version. If you maintain the CRD yourself, run `kubectl apply --server-side -f crd.yaml`.",
+      "",
+      "The container image contains",
+    ].join("\n"),
     "objects to try":
       "objects to try |\n| `crd.yaml` | after a change, run `npx gatewright types crd.yaml --out plugins/kinds.ts`",
   };
@@ -122,15 +128,13 @@ export function getVersion(): string {
 
 /** Adds to the test of a new project what the tester cannot derive from the kind. */
 function adaptTest(text: string, { resource, kind }: Resource, crd?: Crd): string {
-  const options = [
+  if (crd === undefined) {
     // The test derives usual plurals, such as `deployments`, from the kind.
-    ...(getPlural(kind) === resource ? [] : [`resource: "${resource}"`]),
-    ...(crd?.isNamespaced === false ? ['namespace: ""'] : []),
-  ].join(", ");
-  const adapted = options === "" ? text : text.replaceAll(/\b((?:creates|updates)\(.*\))\)/g, `$1, { ${options} })`);
-  if (crd === undefined) return adapted;
+    if (getPlural(kind) === resource) return text;
+    return text.replaceAll(/\b((?:creates|updates)\(.*\))\)/g, `$1, { resource: "${resource}" })`);
+  }
   const fields = JSON.stringify(crd.fields, undefined, 2).replaceAll(/^( +)"([a-z]\w*)":/gim, "$1$2:");
-  return adapted
+  return text
     .replace("labels } }", "labels }, ...fields }")
     .replace("  allows:", '  crdFile: new URL("../crd.yaml", import.meta.url),\n$&')
     .replace("function withLabels", (start) => `const fields = ${fields};\n\n${start}`);

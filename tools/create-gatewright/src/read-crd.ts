@@ -14,7 +14,6 @@ export interface Crd {
   readonly types: string;
   /** The fields of a sample, except `apiVersion`, `kind` and `metadata`. */
   readonly fields: Readonly<Record<string, unknown>>;
-  readonly isNamespaced: boolean;
 }
 
 interface Definition {
@@ -23,7 +22,6 @@ interface Definition {
   metadata?: { name?: string; labels?: object; annotations?: object; resourceVersion?: string };
   spec: {
     group: string;
-    scope: string;
     names: { kind: string; plural: string };
     versions: { name: string; served: boolean; storage?: boolean; schema: { openAPIV3Schema: Schema } }[];
   };
@@ -44,7 +42,7 @@ export async function readCrd(file: string, kind?: string): Promise<{ resource: 
   const manifest = isPlain ? text : toManifest(definition);
   // This also checks the definition.
   const types = await generateTypes(file, manifest);
-  const { group, scope, names, versions } = definition.spec;
+  const { group, names, versions } = definition.spec;
   const served = versions.filter((version) => version.served);
   // The storage version works without a conversion webhook.
   const version = served.find(({ storage }) => storage) ?? served[0];
@@ -55,7 +53,6 @@ export async function readCrd(file: string, kind?: string): Promise<{ resource: 
       manifest,
       types,
       fields: createSampleFields(version.schema.openAPIV3Schema),
-      isNamespaced: scope === "Namespaced",
     },
   };
 }

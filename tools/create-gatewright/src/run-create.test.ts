@@ -207,9 +207,19 @@ describe("runCreate(args, process)", () => {
       expect(JSON.parse(read("package.json")).scripts.dev).to.include("--sample crd.yaml samples/function.yaml");
     });
 
-    it("tests a cluster-scoped resource without a namespace", async () => {
-      await runWith(crd("Zone", { scope: "Cluster" }), "--template", "mutate");
-      expect(read("plugins/zone.test.ts")).to.include('creates(withLabels({}), { namespace: "" })');
+    it("leaves the plural and the scope of the test requests to crdFile", async () => {
+      await runWith(
+        crd("Zone", { scope: "Cluster", names: { kind: "Zone", plural: "zonen" } }),
+        "--template",
+        "mutate",
+      );
+      expect(read("plugins/zone.test.ts")).to.include("creates(withLabels({}))");
+    });
+
+    it("doesn't apply the CRD in the README's deployment commands", async () => {
+      await runWith(crd("Zone"));
+      expect(read("README.md")).not.to.match(/^kubectl apply.*crd\.yaml/m);
+      expect(read("README.md")).to.include("kubectl get crd zones.example.com");
     });
 
     it("copies only the definition of --kind, without the fields of its cluster", async () => {
