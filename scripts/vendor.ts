@@ -1,12 +1,12 @@
 /** Installs the packages of this clone in another project, as tarballs in its folder `vendor`: `npm run vendor`. */
-import { execFileSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import * as fs from "node:fs";
 import { join, resolve } from "node:path";
 
 const HELP = `Usage: npm run vendor -- FOLDER [PACKAGE...]
 
 Copies the packages of this clone to FOLDER/vendor, and installs the named ones in the npm project in FOLDER.
-Updates the packages of Gatewright that the project already has.
+Updates the packages of Gatewright that the project already has, and records the commit in FOLDER/vendor/COMMIT.
 
 Example: npm run vendor -- ../my-webhook @gatewright/core @gatewright/kubernetes`;
 
@@ -57,8 +57,10 @@ export function vendorPackages(folder: string, added: readonly string[] = []): v
   if (unknown !== undefined) {
     throw new Error(`${unknown} is not a package of Gatewright. Choose from:\n${names.join("\n")}`);
   }
-  console.log(`Copying Gatewright's packages to ${join(folder, "vendor")}`);
+  const commit = describeCommit(ROOT);
+  console.log(`Copying Gatewright's packages to ${join(folder, "vendor")} (commit ${commit})`);
   pack(resolve(folder, "vendor"));
+  fs.writeFileSync(join(folder, "vendor/COMMIT"), `${commit}\n`);
   writeJson(file, useTarballs(readJson(file), added));
   removeInstalled(folder);
   console.log("Installing the dependencies");
@@ -70,6 +72,14 @@ export function vendorPackages(folder: string, added: readonly string[] = []): v
   } catch (error) {
     throw new Error(`npm install failed. Run it again in ${folder}.`, { cause: error });
   }
+}
+
+/** Returns the hash of a clone's commit, with `-dirty` if tracked files have changed, or `unknown` without Git. */
+export function describeCommit(clone: string): string {
+  // Without --git-dir, an unpacked source archive would get the commit of an enclosing repository.
+  const args = ["--git-dir=.git", "describe", "--always", "--dirty", "--abbrev=40", "--exclude=*"];
+  const { status, stdout } = spawnSync("git", args, { cwd: clone, encoding: "utf8" });
+  return status === 0 ? stdout.trim() : "unknown";
 }
 
 /** Packs all packages, so that the project can add any of them without the clone. */

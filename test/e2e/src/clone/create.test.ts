@@ -46,6 +46,7 @@ describe("projects with the packages of a clone", () => {
     const ours = Object.entries(packages).filter(([path]) => path.includes("gatewright"));
     expect(ours).not.to.have.length(0);
     for (const [path, { resolved }] of ours) expect(resolved, path).to.match(/^file:vendor\//);
+    expect(read(`${folder}/vendor/COMMIT`)).to.match(/^[\da-f]{40}(?:-dirty)?\n$/);
   }
 
   it("work after a move, with another package and with a plugin from the template package", async () => {
