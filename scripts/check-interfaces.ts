@@ -7,7 +7,7 @@ import { globSync, mkdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { CompilerState, Extractor, ExtractorConfig, ExtractorLogLevel } from "@microsoft/api-extractor";
 import { type Entry, listEntries } from "./entries.ts";
-import { findStabilityErrors, findUnstableImports, listNames } from "./stability.ts";
+import { findStabilityErrors, findUnstableImports, getPackage, listNames } from "./stability.ts";
 
 /** The files that users read and copy. */
 const FOR_USERS = [
@@ -80,7 +80,13 @@ const reports = entries.map((entry) => {
   console.log(`${entry.specifier}: ${stable.length} stable names, ${others.length} for tools`);
   return report;
 });
-errors.push(...findStabilityErrors(reports));
+const exportedAliases = [...new Map(entries.map(({ folder, specifier }) => [folder, getPackage(specifier)]))].flatMap(
+  ([folder, packageName]) =>
+    globSync(`${folder}/dist/**/*.d.ts`)
+      .flatMap((file) => readFileSync(file, "utf8").match(/(?<=^export type )\w+/gm) ?? [])
+      .map((name) => `${packageName} ${name}`),
+);
+errors.push(...findStabilityErrors(reports, new Set(exportedAliases)));
 
 const stable = new Map(reports.map((report) => [report.specifier, listNames(report).stable]));
 for (const file of globSync(FOR_USERS, { exclude: (name) => /(?:^|\/)(?:node_modules|dist)$/.test(name) })) {

@@ -16,11 +16,29 @@ describe("findStabilityErrors", () => {
 
   it("reports an internal type in a stable signature, even through another type", () => {
     const serve = "// @public\nexport function serve(options: Options): void;";
-    const options = "// @public\ninterface Options {\n    key?: Key;\n}";
+    const options = "// @public\nexport interface Options {\n    key?: Key;\n}";
     expect(findStabilityErrors([main(serve, options, key("internal"))])).to.deep.equal([
       "@gatewright/core: Key is @internal, but the stable Options uses it",
     ]);
-    expect(findStabilityErrors([main(serve, options, key("public")), tools(key("public", "export "))])).to.be.empty;
+    expect(findStabilityErrors([main(serve, options, key("public", "export ")), tools(key("public", "export "))])).to.be
+      .empty;
+  });
+
+  describe("a type in a stable signature", () => {
+    const getKey = "// @public\nexport function getKey(): Key;";
+    const error = "@gatewright/core: the stable getKey uses Key, which users can't import; export it";
+
+    it("needs an export from an entry for users", () => {
+      expect(findStabilityErrors([main(getKey, key("public")), tools(key("public", "export "))])).to.deep.equal([
+        error,
+      ]);
+    });
+
+    it("needs no export if TypeScript inlines it", () => {
+      const reports = [main(getKey, "// @public\ntype Key = 1 | 2;")];
+      expect(findStabilityErrors(reports)).to.deep.equal([]);
+      expect(findStabilityErrors(reports, new Set(["@gatewright/core Key"]))).to.deep.equal([error]);
+    });
   });
 
   it("accepts an internal type in an internal member", () => {
@@ -36,10 +54,10 @@ describe("findStabilityErrors", () => {
     ]);
   });
 
-  it("reports the 101st name of core", () => {
-    const names = Array.from({ length: 101 }, (_, index) => `// @public\nexport type Name${index} = string;`);
+  it("reports the 151st name of core", () => {
+    const names = Array.from({ length: 151 }, (_, index) => `// @public\nexport type Name${index} = string;`);
     expect(findStabilityErrors([main(...names.slice(1))])).to.deep.equal([]);
-    expect(findStabilityErrors([main(...names)])).to.deep.equal(["@gatewright/core has 101 names, and may have 100"]);
+    expect(findStabilityErrors([main(...names)])).to.deep.equal(["@gatewright/core has 151 names, and may have 150"]);
   });
 });
 

@@ -11,18 +11,47 @@ export interface Report {
 interface Declaration {
   readonly isExported: boolean;
   readonly isInternal: boolean;
+  readonly kind: string;
   /** The names in the declaration, without those of its `@internal` members. */
   readonly uses: readonly string[];
 }
 
 /** The most names that the main entry of core may have. */
-const MAX_CORE_NAMES = 100;
+const MAX_CORE_NAMES = 150;
 
-const DECLARATION = /^(export )?(?:abstract class|class|const|enum|function|interface|type) (\w+)/m;
+/** Types in stable signatures that need no export, because no value that a user receives has them as its type. */
+const NEVER_INFERRED = new Set([
+  // Base interfaces
+  "Denial",
+  "Hook",
+  "HttpHandler",
+  "ObjectSelection",
+  "RegistrationOptions",
+  "RequestFacts",
+  // Lookups that the compiler resolves to other types
+  "ChangeableRequests",
+  "ObjectInVersion",
+  "Requests",
+  "Unchecked",
+  "VersionOf",
+  // Inference and error messages for the arguments of `definePlugin` and `defineConversion`
+  "CachedRead",
+  "Checked",
+  "ConversionDefinition",
+  "Examples",
+  "Infer",
+  "InferredResources",
+  "PluginDefinition",
+  "Readable",
+  "ReconcileHook",
+  "UnknownResourceRequest",
+]);
+
+const DECLARATION = /^(export )?(abstract class|class|const|enum|function|interface|type) (\w+)/m;
 /** Matches a member from its tag to the end of its last line. */
 const INTERNAL_MEMBER = /^( +)\/\/ @internal.*\n\1\S.*\n(?:\1 .*\n|\1[})].*\n)*/gm;
 
-const getPackage = (specifier: string) => /^(?:@[^/]+\/)?[^/]+/.exec(specifier)?.[0];
+export const getPackage = (specifier: string) => /^(?:@[^/]+\/)?[^/]+/.exec(specifier)?.[0];
 
 /** API Extractor numbers declarations that have the same name. */
 const withoutNumber = (name: string) => name.replace(/_\d$/, "");
@@ -30,10 +59,11 @@ const withoutNumber = (name: string) => name.replace(/_\d$/, "");
 function parseReport({ text, ...entry }: Report) {
   const declarations = new Map<string, Declaration>();
   for (const block of text.replaceAll("\r", "").split("\n\n")) {
-    const [, exported, name] = DECLARATION.exec(block) ?? [];
+    const [, exported, kind = "", name] = DECLARATION.exec(block) ?? [];
     if (name === undefined) continue;
     const code = `${block}\n`.replace(INTERNAL_MEMBER, "").replaceAll(/\/\/.*|\/\*[^]*?\*\/|"[^"\n]*"/g, "");
     declarations.set(name, {
+      kind,
       isExported: exported !== undefined,
       isInternal: /^\/\/ @internal/m.test(block),
       // A name before a colon is that of a member or a parameter.
@@ -62,13 +92,26 @@ export function listNames(report: Report): { stable: string[]; others: string[] 
   return { stable, others: [...entry.own, ...entry.reexports].filter((name) => !stable.includes(name)) };
 }
 
-/** Returns a message for each name with a wrong tag, and for each name that means two things. */
-export function findStabilityErrors(reports: readonly Report[]): string[] {
+/**
+ * Returns a message for each name that has a wrong tag, means two things, or needs an export. Without the export, a
+ * package that infers the type can't emit its declarations (TS2883, TS4023).
+ *
+ * @param exportedAliases - the type aliases that their own module exports, such as `@gatewright/core Phase`. TypeScript
+ *   refers to these by name, and inlines all other aliases.
+ */
+export function findStabilityErrors(
+  reports: readonly Report[],
+  exportedAliases: ReadonlySet<string> = new Set(),
+): string[] {
   const entries = new Map(reports.map((report) => [report.specifier, parseReport(report)]));
   const errors = new Set<string>();
   const toKey = (entry: Entry, name: string) => `${getPackage(entry.specifier)} ${withoutNumber(name)}`;
 
-  // A type in a stable signature is stable, too, even if users cannot import it.
+  const importable = new Set([...entries.values()].flatMap(getStableNames));
+  const needsExport = (entry: Entry, name: string, { kind }: Declaration) =>
+    kind === "type" ? exportedAliases.has(toKey(entry, name)) : kind === "interface" || kind.endsWith("class");
+
+  // A type in a stable signature is stable, too.
   const promised = new Set<string>();
   const visited = new Set<Declaration>();
   const visit = (entry: Entry | undefined, name: string, user: string): void => {
@@ -78,8 +121,15 @@ export function findStabilityErrors(reports: readonly Report[]): string[] {
     if (entry === undefined || declaration === undefined || visited.has(declaration)) return;
     visited.add(declaration);
     promised.add(toKey(entry, name));
-    if (declaration.isInternal) errors.add(`${entry.specifier}: ${name} is @internal, but the stable ${user} uses it`);
-    else for (const used of declaration.uses) visit(entry, used, name);
+    if (declaration.isInternal) {
+      errors.add(`${entry.specifier}: ${name} is @internal, but the stable ${user} uses it`);
+      return;
+    }
+    const declared = withoutNumber(name);
+    if (needsExport(entry, name, declaration) && !importable.has(declared) && !NEVER_INFERRED.has(declared)) {
+      errors.add(`${entry.specifier}: the stable ${user} uses ${declared}, which users can't import; export it`);
+    }
+    for (const used of declaration.uses) visit(entry, used, name);
   };
   for (const entry of entries.values()) for (const name of getStableNames(entry)) visit(entry, name, name);
 

@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -27,12 +27,42 @@ export default definePlugin({
   },
 });`;
 
+/** Exports values without type annotations, so the compiler has to name their types in the declarations. */
+const INFERRED = `import * as core from "@gatewright/core";
+declare function members<T>(): { [Key in keyof T]: T[Key] };
+type On = { "v1/pods": ["CREATE", "UPDATE"]; "v1/pods/exec": ["CONNECT"]; "example.com/v1/widgets": ["CREATE"] };
+export const denials = (outcome: core.Outcome) => outcome.denials;
+export const validated = (request: core.ValidateRequest<On>) => request.operation === "CREATE" && request;
+export const mutated = (request: core.MutateRequest<On>) => ({ ...request });
+export const resource = core.builtinResources[0];
+export const selector = core.parseLabelSelector("a=b");
+export const all = {
+  outcome: members<core.Outcome>(),
+  request: members<core.AdmissionRequest>(),
+  status: members<core.AdmissionStatus>(),
+  context: members<core.ReviewContext>(),
+  cluster: members<core.Cluster<{ "v1/pods": string }>>(),
+  connection: members<Omit<core.ClusterConnection, "watch">>(),
+  log: members<core.Logger>(),
+  metrics: members<core.PluginMetrics>(),
+  factory: members<core.PluginFactory>(),
+  definition: members<core.Plugin["definition"]>(),
+  hook: members<core.ValidateHook<On>>(),
+  read: members<core.ReadSelection<"v1/pods", string>>(),
+  converter: members<core.VersionConverter>(),
+  description: members<core.ServerDescription>(),
+  endpoint: members<core.WebhookEndpoint>(),
+  webhooks: members<Omit<core.Webhooks, "koaMiddleware">>(),
+  options: members<Omit<core.ServerOptions, "onStart" | "middleware">>(),
+};`;
+
 describe("types of a package from --template package", () => {
   let root: string;
   beforeEach(() => {
     root = mkdtempSync(join(tmpdir(), "published-types-"));
     mkdirSync(join(root, "node_modules/@gatewright"), { recursive: true });
     symlinkSync(CORE, join(root, "node_modules/@gatewright/core"));
+    symlinkSync(join(CORE, "../kubernetes-types"), join(root, "node_modules/@gatewright/kubernetes-types"));
     symlinkSync(dirname(getFolder("@types/node")), join(root, "node_modules/@types"));
   });
   afterEach(() => rmSync(root, { recursive: true }));
@@ -49,6 +79,14 @@ describe("types of a package from --template package", () => {
     const compiler = join(getFolder("typescript"), "bin/tsc");
     return spawnSync(process.execPath, [compiler], { cwd: folder, encoding: "utf8" }).stdout;
   }
+
+  it("can be inferred from the values that Gatewright provides", () => {
+    const folder = join(root, "user");
+    expect(compile(folder, { "inferred.ts": INFERRED })).to.equal("");
+    expect(readFileSync(join(folder, "dist/inferred.d.ts"), "utf8")).not.to.match(
+      /import\("(?:\.|@gatewright\/core\/)/,
+    );
+  });
 
   it("do not collide with the kinds of other packages if each package declares its own in a .d.ts file", () => {
     for (const name of ["first", "second"]) {

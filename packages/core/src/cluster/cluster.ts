@@ -51,7 +51,7 @@ export interface NamespaceOption {
 export type NamespacedKey = { [Key in keyof Scopes]: Scopes[Key] extends "Namespaced" ? Key : never }[keyof Scopes];
 
 /** Has no values. The compiler shows the text, and an editor does not offer it as a completion. */
-export interface Mistake<Text> {
+export interface TypeHint<Text> {
   readonly text: Text;
   readonly value: never;
 }
@@ -92,7 +92,7 @@ export interface Cluster<Kept = Record<never, never>> {
    * @throws GatewrightError `GW_UNDECLARED_ACCESS` if `reads` does not include the object
    */
   get<Key extends keyof Kept>(
-    resource: Key | Mistake<"First declare the resource in the plugin's reads">,
+    resource: Key | TypeHint<"First declare the resource in the plugin's reads">,
     name: string | undefined,
     options: [Extract<Key, NamespacedKey>] extends [never] ? NamespaceOption : { namespace: string | undefined },
   ): Promise<DeepReadonly<Kept[Key]> | undefined>;
@@ -100,9 +100,9 @@ export interface Cluster<Kept = Record<never, never>> {
   get<Key extends keyof Kept | (string & Record<never, never>)>(
     resource: Key extends keyof Kept
       ? Key extends NamespacedKey
-        ? Mistake<`${Key} has namespaces: add { namespace } after the name`>
+        ? TypeHint<`${Key} has namespaces: add { namespace } after the name`>
         : Key
-      : Mistake<"First declare the resource in the plugin's reads">,
+      : TypeHint<"First declare the resource in the plugin's reads">,
     name: string | undefined,
   ): Promise<Key extends keyof Kept ? DeepReadonly<Kept[Key]> | undefined : Unchecked>;
   /**
@@ -112,7 +112,7 @@ export interface Cluster<Kept = Record<never, never>> {
    * @throws GatewrightError `GW_UNDECLARED_ACCESS` if `reads` does not include the objects, or has `cache: false`
    */
   list<Key extends keyof Kept>(
-    resource: Key | Mistake<"First declare the resource in the plugin's reads">,
+    resource: Key | TypeHint<"First declare the resource in the plugin's reads">,
     options?: NamespaceOption,
   ): Promise<readonly DeepReadonly<Exclude<Kept[Key], undefined>>[]>;
   /**

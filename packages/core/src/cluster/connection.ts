@@ -89,7 +89,8 @@ export interface WatchEvent {
  * `@gatewright/kubernetes` connects to a real cluster. `createFakeCluster` of `@gatewright/testing` creates a cluster
  * in memory.
  *
- * A connection needs no cache and no access checks for plugins, because `@gatewright/core` adds both.
+ * Don't implement this type: some of its methods are internal. For custom credentials, pass a `kubeconfig` to
+ * `connectCluster`. To observe calls, use the server option `aroundClusterCall`.
  *
  * Resources have names such as `apps/v1/deployments`, which `parseResourceKey` parses. Calls that the API server
  * refuses reject with a `ClusterError`, which has the status and the reason of the answer. Calls without an answer

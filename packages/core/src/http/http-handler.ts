@@ -18,7 +18,7 @@ export interface HttpHandlerOptions extends ReviewRouteOptions {
 }
 
 /** Function that handles an HTTP request in an application with `node:http`, `node:https`, Express or Connect. */
-export type NodeHandler = (request: IncomingMessage, response: ServerResponse, next?: () => void) => void;
+type NodeHandler = (request: IncomingMessage, response: ServerResponse, next?: () => void) => void;
 
 /** Functions that answer admission requests in an application: one for Node's HTTP server, and one for Koa. */
 export interface HttpHandler {

@@ -23,7 +23,7 @@ import { readsNamespaces } from "../webhook/template-mutators.ts";
 
 /**
  * The started plugins of all webhooks, without an HTTP server. A review passes only through one of the `reviewers`.
- * `createPipeline` returns this object.
+ * Don't implement this type: most of its members are internal. Call `createPipeline` instead.
  */
 export interface Pipeline {
   /** The reviewer for each phase of each webhook. The key is the `path` of the phase's endpoint. @internal */

@@ -37,7 +37,7 @@ export interface StandardConfigSchema<Input = unknown, Output = unknown> {
 }
 
 /** Result of the validation by a Standard Schema: the output, or the mistakes. */
-export type StandardResult<Output> =
+type StandardResult<Output> =
   | { readonly value: Output; readonly issues?: undefined }
   | {
       readonly issues: readonly {

@@ -1,6 +1,6 @@
 import type { SideEffects } from "../k8s/rule.ts";
 import type { AccessSubject, NonResourceAttributes, ResourceAttributes } from "../cluster/access-review.ts";
-import type { Cluster, Mistake, ResourceKey, WriteVerb } from "../cluster/cluster.ts";
+import type { Cluster, TypeHint, ResourceKey, WriteVerb } from "../cluster/cluster.ts";
 import type { ConfigurationIssue } from "../errors.ts";
 import type { ConfigInput, ConfigOf, ConfigSchema, StandardConfigSchema } from "./config-types.ts";
 import type { Logger } from "../logger.ts";
@@ -357,7 +357,11 @@ const brand = Symbol.for("gatewright.dev/plugin");
 /** Version of the plugin interface. Increase it with each change that breaks plugins. A server refuses other versions. */
 export const INTERFACE_VERSION = 1;
 
-/** Plugin together with its configuration. Add this object to the `plugins` list of a webhook. */
+/**
+ * Plugin together with its configuration. Add this object to the `plugins` list of a webhook.
+ *
+ * Don't implement this type: it has an internal marker. Call the function that `definePlugin` returns instead.
+ */
 export interface Plugin {
   /** Version of the plugin interface in the `@gatewright/core` that the plugin uses. */
   readonly interfaceVersion: number;
@@ -383,7 +387,7 @@ export type PluginFactory<Schema extends ConfigSchema | StandardConfigSchema | u
   ): Plugin;
   readonly definition: AnyPluginDefinition;
   /** Does not exist at run time. The compiler shows this text for `plugins: [myPlugin]`. */
-  readonly plugin: Mistake<"Call the plugin, as in plugins: [myPlugin()]">;
+  readonly plugin: TypeHint<"Call the plugin, as in plugins: [myPlugin()]">;
 };
 
 /**

@@ -2,7 +2,7 @@ import type { ObjectOf, Unchecked } from "../cluster/cluster.ts";
 import type { DeepReadonly } from "../k8s/object.ts";
 
 /** Function that returns what a plugin keeps of an object, as JSON data. With undefined, the plugin ignores the object. */
-export type Keep<Key, Kept> = (object: DeepReadonly<ObjectOf<Key & string>>) => Kept;
+type Keep<Key, Kept> = (object: DeepReadonly<ObjectOf<Key & string>>) => Kept;
 
 /** Objects of one resource that a plugin reads. No other objects are in the cache. */
 export interface ReadSelection<Key, Kept> {

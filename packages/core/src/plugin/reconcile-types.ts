@@ -56,7 +56,7 @@ export interface ReconcileResult {
  * Returns the names of the objects that a plugin must reconcile after a change of another object. The function is
  * called with the old and the new state of the changed object, and must have no side effects.
  */
-export type MapFunc<Kept = unknown> = (
+type MapFunc<Kept = unknown> = (
   changed: ReconcileRequest<Kept> & { readonly object: DeepReadonly<Kept> },
 ) => ObjectKey | readonly ObjectKey[] | undefined;
 

@@ -194,10 +194,10 @@ type KindOf<Key> = Key extends keyof Kinds ? Kinds[Key] : KubernetesObject;
 
 type ScopeOf<Key> = [Resolve<Key>] extends [NamespacedKey] ? Namespaced : unknown;
 
-interface Namespaced {
+type Namespaced = {
   /** The object's namespace. */
   readonly namespace: string;
-}
+};
 
 /** The operations of a key in `on` that the API server also knows for the resource. */
 type OperationsOf<On, Key extends keyof On> = On[Key] extends readonly unknown[]

@@ -349,7 +349,7 @@ export function resolvePolicyRules(
 const DEFAULT_PORTS: Readonly<Record<string, number>> = { "http:": 80, "https:": 443 };
 
 /** A service outside of the server that a plugin calls. */
-export interface Connection {
+export interface OutboundConnection {
   /** DNS name or IP address. */
   readonly host: string;
   readonly port: number;
@@ -359,7 +359,7 @@ export function resolveConnections(
   { connects }: AnyPluginDefinition,
   config: unknown,
   mistakes: string[],
-): readonly Connection[] {
+): readonly OutboundConnection[] {
   const urls = evaluate("connects", connects, config, textsSchema, mistakes) ?? [];
   return urls.map((url, index) => {
     const { protocol = "", hostname = "", port = "" } = URL.canParse(url) ? new URL(url) : {};

@@ -4,7 +4,7 @@ import { ConfigurationError } from "../errors.ts";
 import { silentLogger } from "../logger.ts";
 import type { PolicyRule } from "../k8s/resource.ts";
 import { listRbacNotes, namespacedPolicyRules, policyRules } from "../webhook/rbac.ts";
-import type { Connection } from "../plugin/resolve-definition.ts";
+import type { OutboundConnection } from "../plugin/resolve-definition.ts";
 import type { ServerOptions } from "./options.ts";
 import { loadWebhooks } from "../webhook/load-webhooks.ts";
 import { listEndpoints, type WebhookEndpoint } from "../webhook/endpoint.ts";
@@ -35,7 +35,7 @@ export interface ServerDescription {
   /** Resources that the plugins read, such as `v1/namespaces`. */
   readonly reads: readonly string[];
   /** Services that the plugins call, apart from the API server. */
-  readonly connections: readonly Connection[];
+  readonly connections: readonly OutboundConnection[];
   /** Enforced plugins whose errors do not stop a rollout, because the self-test of a new replica cannot find them. */
   readonly untested: readonly UntestedPlugin[];
 }

@@ -4,7 +4,7 @@ import type { Logger } from "../logger.ts";
 import type { AnyHook, AnyPluginDefinition, MustReceive } from "../plugin/define-plugin.ts";
 import type { PolicyRule } from "../k8s/resource.ts";
 import type { AnyReconcileHook } from "../plugin/reconcile-types.ts";
-import type { Connection } from "../plugin/resolve-definition.ts";
+import type { OutboundConnection } from "../plugin/resolve-definition.ts";
 import type { Watchdog, WatchedCall } from "../watchdog-types.ts";
 import type { Rule } from "../k8s/rule.ts";
 import type { Enforcement, PodTemplates, RegistrationOptions, WebhookOptions } from "./options.ts";
@@ -76,7 +76,7 @@ export interface LoadedPlugin {
   /** RBAC rules that the plugin needs in addition to those for `access`. */
   readonly policyRules: readonly PolicyRule[];
   /** Services that the plugin calls, apart from the API server. */
-  readonly connections: readonly Connection[];
+  readonly connections: readonly OutboundConnection[];
   /** Creates `context.cluster`. Its calls fail if the plugin has no cluster, as in the result of `loadWebhooks`. */
   readonly openCluster: ScopedClusterFactory;
   /** Returns the connection for `context.can`. Undefined if the plugin has no cluster. */
