@@ -37,7 +37,7 @@ function keep({ metadata }: DeepReadonly<KubernetesObject>) {
 /** Starts the reconciler of a test plugin, with an in-memory cluster and a fake clock. */
 export async function reconciling(
   hook: Partial<AnyReconcileHook> & Pick<AnyReconcileHook, "handle">,
-  { connection = createFakeCluster({ objects: [namespace("shop")] }), identity = "one" } = {},
+  { connection = createFakeCluster({ namespace: "default", objects: [namespace("shop")] }), identity = "one" } = {},
 ) {
   const clock = createFakeClock();
   const log = createRecordingLogger();

@@ -105,7 +105,7 @@ const owner = definePlugin({
     on,
     async handle({ namespace, operation }, { cluster, can, deny, warn }) {
       const found = await cluster.get("v1/namespaces", namespace);
-      if ((await cluster.list("v1/namespaces")).length !== 2) throw new Error("not two");
+      if ((await cluster.list("v1/namespaces")).length !== 3) throw new Error("not three");
       if (found?.owner !== "jane") throw new Error("not found");
       if (!(await can({ verb: "get", resource: "v1/secrets", namespace }))) throw new Error("may not");
       if (operation === "CREATE") {

@@ -172,7 +172,7 @@ PluginTester.run("namespace-tenancy: RoleBindings and tokens", namespaceTenancy,
     },
     {
       name: "a Lease of Gatewright's registration in the server's namespace",
-      request: creates(lease("policies-registration", "default")),
+      request: creates(lease("policies-registration", "gatewright-system")),
       message: /^user "alice" may not write Lease policies-registration/,
     },
     {

@@ -13,15 +13,21 @@ const namespace = (name: string, labels = {}) => ({
 });
 
 describe("createFakeCluster({ objects, customResources })", () => {
-  it("starts with the namespace default and the given objects", async () => {
+  it("starts with default, the server's namespace and the given objects", async () => {
     const objects = [configMap("shop", "a"), namespace("shop"), namespace("default", { team: "a" })];
     const cluster = createFakeCluster({ objects });
     const { items } = await cluster.list("v1/namespaces");
-    expect(items.map(({ metadata }) => metadata?.name)).to.deep.equal(["default", "shop"]);
-    expect(items[0]?.metadata?.labels).to.include({ team: "a" });
+    expect(items.map(({ metadata }) => metadata?.name)).to.have.members(["default", "gatewright-system", "shop"]);
+    expect((await cluster.get("v1/namespaces", "default"))?.metadata?.labels).to.include({ team: "a" });
     expect((await cluster.get("v1/configmaps", "a", { namespace: "shop" }))?.kind).to.equal("ConfigMap");
     expect(() => createFakeCluster({ objects: [configMap("shop", "a")] })).to.throw(
       'namespaces "shop" not found (add the Namespace to objects: createFakeCluster({ objects }))',
+    );
+  });
+
+  it("derives the server's user from its namespace", async () => {
+    expect(await createFakeCluster({ namespace: "hooks" }).username()).to.equal(
+      "system:serviceaccount:hooks:gatewright",
     );
   });
 

@@ -5,6 +5,7 @@ import { admit } from "./admission/admit.ts";
 import { reconcile } from "./admission/reconcile.ts";
 import { createFakeCluster } from "@gatewright/simulator/cluster";
 import { PluginTester } from "./plugin-tester/plugin-tester.ts";
+import { runCase } from "./plugin-tester/run-case.ts";
 import { toDryRun, creates } from "./admission/requests.ts";
 
 const on = { "v1/configmaps": ["CREATE"] } as const;
@@ -49,6 +50,15 @@ const configMap = (of: string) => ({
 const shops = () => createFakeCluster({ objects: [namespace("shop"), namespace("ice", { frozen: "" })] });
 
 describe("PluginTester.run(plugin, { cluster })", () => {
+  it("excludes the namespace of the cluster's server, even for a plugin without reads", async () => {
+    const plugin = definePlugin({ name: "plain", validate: { on, handle() {} } });
+    const cluster = () => createFakeCluster({ namespace: "hooks" });
+    const run = (name: string) =>
+      runCase(() => plugin(), { list: "allows", request: creates(configMap(name)), cluster });
+    expect(await run("gatewright-system")).to.deep.equal([]);
+    expect((await run("hooks"))[0]?.message).to.include('disableDefaultExclusions: ["own-namespace"]');
+  });
+
   PluginTester.run(freezer, {
     cluster: shops,
     allows: [

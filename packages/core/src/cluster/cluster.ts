@@ -153,7 +153,11 @@ export interface Cluster<Kept = Record<never, never>> {
    * @throws ClusterError 404 NotFound if there is no such object
    */
   delete(resource: ResourceKey, name: string, options?: ClusterDeleteOptions): Promise<void>;
-  /** The namespace of the server's Pod. Outside of a cluster: the namespace of the kubeconfig's context. */
+  /**
+   * The server's namespace: `deployment.namespace`, by default `gatewright-system`. In a test, set it with
+   * `createFakeCluster({ namespace })`. A running server without that setting uses the namespace of its Pod, or of its
+   * kubeconfig context.
+   */
   readonly namespace: string;
   /**
    * Returns the name of this server's user at the API server. Reviews of the server's own writes have the same

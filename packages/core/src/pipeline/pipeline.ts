@@ -28,6 +28,8 @@ import { readsNamespaces } from "../webhook/template-mutators.ts";
 export interface Pipeline {
   /** The reviewer for each phase of each webhook. The key is the `path` of the phase's endpoint. @internal */
   readonly reviewers: ReadonlyMap<string, Reviewer>;
+  /** The namespace of the connection in `cluster`. Undefined if the pipeline started without a connection. @internal */
+  readonly namespace: string | undefined;
   /** RBAC rules that the plugins need. @internal */
   readonly policyRules: readonly PolicyRule[];
   /**
@@ -148,6 +150,7 @@ export async function createPipeline(options: PipelineOptions): Promise<Pipeline
   let closing: Promise<void> | undefined;
   return {
     reviewers: createReviewers(webhooks, observer, cluster.backend?.connection),
+    namespace: (typeof options.cluster === "function" ? cluster.backend?.connection : options.cluster)?.namespace,
     registry,
     policyRules: policyRules(plugins, options.cluster !== undefined, readsNamespaces(webhooks)),
     namespacedPolicyRules: namespacedPolicyRules(plugins),

@@ -83,7 +83,7 @@ describe("startControllers(plugins, backend, options): the leader", () => {
 
   it("requests the Lease only after the caches are filled", async () => {
     const { handle, seen } = noting();
-    const cluster = createFakeCluster();
+    const cluster = createFakeCluster({ namespace: "default" });
     const listed = Promise.withResolvers<void>();
     const connection: ClusterConnection = {
       ...cluster,

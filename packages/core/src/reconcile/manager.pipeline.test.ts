@@ -33,7 +33,7 @@ function reconciler() {
 
 async function pipelineWith(more: Partial<PipelineOptions> = {}) {
   const { life, plugin } = reconciler();
-  const cluster = createFakeCluster();
+  const cluster = createFakeCluster({ namespace: "default" });
   const pipeline = await createPipeline({
     webhooks: { "a.example.com": { plugins: [plugin] } },
     cluster,
@@ -67,7 +67,7 @@ describe("createPipeline({ reconcile, leaderElection })", () => {
   it("uses the configured namespace and identity for its Leases", async () => {
     const leaderElection = { namespace: "gatewright", identity: "gatewright-0" };
     const own = { apiVersion: "v1", kind: "Namespace", metadata: { name: "gatewright" } };
-    const cluster = createFakeCluster({ objects: [own] });
+    const cluster = createFakeCluster({ namespace: "default", objects: [own] });
     const { life, pipeline } = await pipelineWith({ cluster, leaderElection });
     await until("the plugin has reconciled", () => life.length === 3);
     const lease = await cluster.get(LEASES, "gatewright-reconciler", { namespace: "gatewright" });
@@ -115,7 +115,7 @@ describe("createPipeline({ reconcile, leaderElection })", () => {
     for (const enforcement of ["warn", "audit"] as const) {
       const log = createRecordingLogger();
       const a = { apiVersion: "v1", kind: "Namespace", metadata: { name: "a" } };
-      const cluster = createFakeCluster({ objects: [a, old] });
+      const cluster = createFakeCluster({ namespace: "default", objects: [a, old] });
       const pipeline = await createPipeline({
         webhooks: { "a.example.com": { plugins: [{ plugin, enforcement }] } },
         cluster,
@@ -141,7 +141,7 @@ describe("createServer({ plugins that reconcile })", () => {
 
   it("has metrics of the reconciled objects, and the RBAC rules for them", async () => {
     const { life, plugin } = reconciler();
-    const { server } = await start([plugin], { cluster: () => createFakeCluster() });
+    const { server } = await start([plugin], { cluster: () => createFakeCluster({ namespace: "default" }) });
     await until("the plugin has reconciled", () => life.length === 2);
     const { body } = await getPlain(`http://127.0.0.1:${server.metricsPort}/metrics`);
     expect(body).to.include('gatewright_reconcile_total{plugin="reconciler",result="success"} 1\n');
@@ -157,7 +157,7 @@ describe("createServer({ plugins that reconcile })", () => {
   });
 
   it("requests no Lease if the server does not start", async () => {
-    const cluster = createFakeCluster();
+    const cluster = createFakeCluster({ namespace: "default" });
     const tls = async () => {
       await settled();
       throw new Error("no certificate");

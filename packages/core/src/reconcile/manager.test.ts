@@ -44,7 +44,7 @@ describe("startControllers(plugins, backend, options): ControllerManager", () =>
       },
     };
     const objects = [namespace("shop"), configMap("shop", "a", "gone")];
-    const connection = createFakeCluster({ objects });
+    const connection = createFakeCluster({ namespace: "default", objects });
     const { close } = await reconciling({ handle, watches }, { connection });
     expect(since()).to.have.members(["default", "shop", "gone is gone"]);
     await connection.create("v1/configmaps", configMap("shop", "broken"), asTest);
@@ -59,7 +59,7 @@ describe("startControllers(plugins, backend, options): ControllerManager", () =>
 
   it("reconciles an object that `reads` ignores only once, if the plugin kept it before", async () => {
     const { handle, since } = noting();
-    const connection = createFakeCluster({ objects: [namespace("shop", { ignored: "" })] });
+    const connection = createFakeCluster({ namespace: "default", objects: [namespace("shop", { ignored: "" })] });
     const { close } = await reconciling({ handle }, { connection });
     for (const ignored of ["1", "2"]) {
       await connection.update("v1/namespaces", namespace("default", { ignored }), asTest);
@@ -71,7 +71,7 @@ describe("startControllers(plugins, backend, options): ControllerManager", () =>
 
   it("logs an error, and does not report a deletion, if `reads` throws for an object", async () => {
     const { handle, since } = noting();
-    const connection = createFakeCluster({ objects: [namespace("shop", { broken: "" })] });
+    const connection = createFakeCluster({ namespace: "default", objects: [namespace("shop", { broken: "" })] });
     const { log, close } = await reconciling({ handle }, { connection });
     expect(since()).to.deep.equal(["default"]);
     const [line] = log.lines.filter(({ level }) => level === "warn");

@@ -127,7 +127,7 @@ describe("server.close()", () => {
   });
 
   it("releases the Leases while the server still answers requests", async () => {
-    const cluster = createFakeCluster();
+    const cluster = createFakeCluster({ namespace: "default" });
     const answers: (number | undefined)[] = [];
     let call: (path: string) => Promise<{ status: number | undefined }>;
     const guarded: ClusterConnection = {

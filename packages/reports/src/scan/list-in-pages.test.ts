@@ -12,7 +12,7 @@ describe("listInPages(connection, resource, options)", () => {
       kind: "Namespace",
       metadata: { name },
     }));
-    const cluster = createFakeCluster({ objects });
+    const cluster = createFakeCluster({ namespace: "default", objects });
     const found: unknown[] = [];
     const foundAtCall: number[] = [];
     const list: ClusterConnection["list"] = async (...call) => {

@@ -18,15 +18,20 @@ import { createReads, findScopeMistake } from "./reads.ts";
 export interface FakeClusterOptions {
   /**
    * The initial objects, in any order, with their Namespaces.
-   * The namespace `default` always exists. Objects can have a `creationTimestamp` in the past.
+   * `default` and the server's namespace always exist. Objects can have a `creationTimestamp` in the past.
    * Objects with a `deletionTimestamp` and finalizers are terminating.
    */
   objects?: readonly KubernetesObject[];
   /** Custom resources by key, such as `{ "example.com/v1/widgets": { kind: "Widget" } }`. @default none */
   customResources?: Readonly<Record<string, FakeCustomResource>>;
   /**
+   * The server's namespace, as in `deployment.namespace`. Plugins get it as `cluster.namespace`, and webhooks exclude it.
+   * @default "gatewright-system"
+   */
+  namespace?: string;
+  /**
    * The user name that `username()` returns.
-   * @default "system:serviceaccount:gatewright-system:gatewright"
+   * @default "system:serviceaccount:<namespace>:gatewright"
    */
   username?: string;
   /**
@@ -37,8 +42,6 @@ export interface FakeClusterOptions {
 }
 
 type Json = Record<string, unknown>;
-
-const GATEWRIGHT = "system:serviceaccount:gatewright-system:gatewright";
 
 /**
  * Creates a fake Kubernetes cluster in memory, for tests without an API server.
@@ -52,7 +55,8 @@ const GATEWRIGHT = "system:serviceaccount:gatewright-system:gatewright";
  * await admit([quota()], creates(configMap), { cluster });
  */
 export function createFakeCluster(options: FakeClusterOptions = {}): ClusterConnection {
-  const { objects: initial = [], customResources = {}, username = GATEWRIGHT } = options;
+  const { objects: initial = [], customResources = {}, namespace: ownNamespace = "gatewright-system" } = options;
+  const { username = `system:serviceaccount:${ownNamespace}:gatewright` } = options;
   const { can = ({ groups = [] }) => groups.includes("system:masters") } = options;
   const directory = createDirectory(customResources);
   const events = createEventLog();
@@ -84,7 +88,7 @@ export function createFakeCluster(options: FakeClusterOptions = {}): ClusterConn
 
   const connection: ClusterConnection = {
     url: "https://fake-cluster.invalid",
-    namespace: "default",
+    namespace: ownNamespace,
     username: (limits = {}) => call(limits, () => username),
     listResources: (apiVersion, limits = {}) => call(limits, () => directory.list(apiVersion)),
     get: (resource, name, { namespace, ...limits } = {}) =>
@@ -146,15 +150,14 @@ export function createFakeCluster(options: FakeClusterOptions = {}): ClusterConn
       closing.abort(closed());
     },
   };
-  const first = { apiVersion: "v1", kind: "Namespace", metadata: { name: "default" } };
   const isNamespace = ({ kind }: KubernetesObject) => kind === "Namespace";
   const [namespaces, others] = [initial.filter(isNamespace), initial.filter((object) => !isNamespace(object))];
-  for (const object of [first, ...namespaces, ...others] as KubernetesObject[]) {
-    const key = directory.keyOf(object);
-    const isDefault = key === "v1/namespaces" && object.metadata?.name === "default";
-    const served = findServed(key, object);
-    if (isDefault && object !== first) objects.update(served, object);
-    else objects.create(served, object, object.metadata?.creationTimestamp ?? undefined);
+  const implicit = [...new Set(["default", ownNamespace])]
+    .filter((name) => !namespaces.some(({ metadata }) => metadata?.name === name))
+    .map((name): KubernetesObject => ({ apiVersion: "v1", kind: "Namespace", metadata: { name } }));
+  for (const object of [...implicit, ...namespaces, ...others]) {
+    const served = findServed(directory.keyOf(object), object);
+    objects.create(served, object, object.metadata?.creationTimestamp ?? undefined);
   }
   // Last, because nothing can be created in a terminating namespace.
   for (const object of [...others, ...namespaces]) {

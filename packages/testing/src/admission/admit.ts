@@ -125,10 +125,11 @@ export async function openNamespace(
       : [];
     return { cluster: () => createFakeCluster({ objects }), namespaceLabels, close };
   }
-  if (!name || namespaceLabels || !Object.values(webhooks).some(selectsByLabels))
-    return { cluster, namespaceLabels, close };
+  // Even if no plugin uses the cluster, its namespace is excluded from the webhooks.
   const connection = typeof cluster === "function" ? await cluster() : cluster;
   const closeOwn = connection === cluster ? close : () => connection.close();
+  if (!name || namespaceLabels || !Object.values(webhooks).some(selectsByLabels))
+    return { cluster: connection, namespaceLabels, close: closeOwn };
   const namespace = await connection.get("v1/namespaces", name).catch(async (error: unknown) => {
     await closeOwn();
     throw error;

@@ -14,8 +14,11 @@ import { callWebhook, type WebhookCall } from "./call-webhook.ts";
 import { findRefusal } from "./refusals.ts";
 import { getRejection } from "./result.ts";
 
-/** The names of an installation with the default settings. Its own namespace is excluded, too. */
-export const INSTALLATION = { name: "gatewright", namespace: "gatewright-system" };
+/** Returns the server's namespace, which its webhooks exclude. */
+export function getOwnNamespace({ namespace }: Pipeline): string {
+  // A kubeconfig without a namespace yields `default`, where `gatewright manifests` never installs a server.
+  return namespace === undefined || namespace === "default" ? "gatewright-system" : namespace;
+}
 
 /** Returns the webhooks that a server with this pipeline would register, with their default exclusions. */
 function listInterceptors(pipeline: Pipeline): Interceptor[] {
@@ -26,9 +29,10 @@ function listInterceptors(pipeline: Pipeline): Interceptor[] {
 
 const registered = new WeakMap<Pipeline, Interceptor[]>();
 
-function createInterceptors({ reviewers }: Pipeline): Interceptor[] {
-  const endpoints = [...reviewers.values()].map(({ endpoint }) => endpoint);
-  const configurations = webhookConfigurations(endpoints, { ...INSTALLATION, clientConfig: { service: INSTALLATION } });
+function createInterceptors(pipeline: Pipeline): Interceptor[] {
+  const service = { name: "gatewright", namespace: getOwnNamespace(pipeline) };
+  const endpoints = [...pipeline.reviewers.values()].map(({ endpoint }) => endpoint);
+  const configurations = webhookConfigurations(endpoints, { ...service, clientConfig: { service } });
   return parseInterceptors(configurations.map((object) => ({ object })));
 }
 

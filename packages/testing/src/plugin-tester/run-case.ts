@@ -3,7 +3,6 @@ import type { DefaultExclusion } from "@gatewright/core/config";
 import { NAME_LABEL, resourceKey } from "@gatewright/core/k8s";
 import { createPipeline } from "@gatewright/core/review";
 import { PLUGINS_WEBHOOK, type SkippedWebhook } from "../admission/admit.ts";
-import { INSTALLATION } from "../admission/send-request.ts";
 import { createFakeCluster } from "@gatewright/simulator/cluster";
 import { findProblem, matchesText, type Problem } from "./assertions.ts";
 import { describeRequest, type ListedCase, type RejectedConfigCase } from "./cases.ts";
@@ -30,7 +29,7 @@ export async function runCase(factory: AnyFactory, testCase: ListedCase): Promis
   // The plugin did not receive the request, so the result says nothing about the plugin.
   if (!ran.covered && !isExempt) {
     const problem = excluded
-      ? notSent(testCase, excluded)
+      ? notSent(testCase, excluded, ran.ownNamespace)
       : notCovered(factory(testCase.config), testCase, ran.real.status?.message);
     // Only an allowed case can pass without the plugin.
     if (testCase.list !== "allows") return [problem];
@@ -41,16 +40,21 @@ export async function runCase(factory: AnyFactory, testCase: ListedCase): Promis
   return [...unsent, ...ran.uncaught, ...explained, ...ran.others];
 }
 
-function notSent(testCase: ListedCase, skipped: SkippedWebhook): Problem {
-  const advice = findAdvice(testCase, skipped);
+function notSent(testCase: ListedCase, skipped: SkippedWebhook, ownNamespace: string): Problem {
+  const advice = findAdvice(testCase, skipped, ownNamespace);
   return {
     message: `the API server would not send ${describeRequest(testCase.request)} to the plugin: ${skipped.reason}${advice ? `; ${advice}` : ""}`,
   };
 }
 
-function findAdvice({ request, webhook }: ListedCase, { field, excludedBy = "" }: SkippedWebhook): string | undefined {
+function findAdvice(
+  { request, webhook }: ListedCase,
+  { field, excludedBy = "" }: SkippedWebhook,
+  ownNamespace: string,
+): string | undefined {
   const isByNamespace = excludedBy === NAME_LABEL || excludedBy === "gatewright-not-system-namespaces";
-  const exclusion = isByNamespace ? NAMESPACES.get(request.namespace ?? "") : CONDITIONS.get(excludedBy);
+  const ofNamespace = request.namespace === ownNamespace ? "own-namespace" : NAMESPACES.get(request.namespace ?? "");
+  const exclusion = isByNamespace ? ofNamespace : CONDITIONS.get(excludedBy);
   if (exclusion !== undefined && !webhook?.disableDefaultExclusions?.includes(exclusion)) {
     return `this is a default exclusion; if your server disables it, set webhook: { disableDefaultExclusions: ["${exclusion}"] }`;
   }
@@ -61,7 +65,6 @@ function findAdvice({ request, webhook }: ListedCase, { field, excludedBy = "" }
 const NAMESPACES = new Map<string, DefaultExclusion>([
   ["kube-system", "kube-system"],
   ["kube-node-lease", "kube-system"],
-  [INSTALLATION.namespace, "own-namespace"],
 ]);
 
 /** The values of `disableDefaultExclusions`, by the name of the match condition. */

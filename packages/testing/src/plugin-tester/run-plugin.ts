@@ -7,7 +7,7 @@ import { type AdmissionResult, openNamespace, PLUGINS_WEBHOOK, type Trace, trace
 import { isEqualJson } from "../admission/json.ts";
 import { toDryRun } from "../admission/requests.ts";
 import { getRejection } from "../admission/result.ts";
-import { type Answer, sendRequest } from "../admission/send-request.ts";
+import { type Answer, getOwnNamespace, sendRequest } from "../admission/send-request.ts";
 import { findProblem, type Problem } from "./assertions.ts";
 import type { ListedCase } from "./cases.ts";
 import { checkUpdates } from "./controller-updates.ts";
@@ -25,6 +25,7 @@ export interface PluginRun {
   real: AdmissionResult;
   /** Whether a hook of the plugin got the request. */
   covered: boolean;
+  ownNamespace: string;
   /** The reason of a wrong result, if the reason is a step of the API server that the case does not show. */
   hint: string | undefined;
   /** Promises without `await` and other errors that the plugin did not catch. They can be the reason of a wrong result. */
@@ -123,7 +124,12 @@ export async function runPlugin(
     const { name } = plugin;
     console.error(`plugin "${name}" did not catch an error, after the end of its test:`, error);
   };
-  return { ...ran, uncaught: [...uncaught].map((message) => ({ key: "unawaited work", message })), others };
+  return {
+    ...ran,
+    ownNamespace: getOwnNamespace(pipeline),
+    uncaught: [...uncaught].map((message) => ({ key: "unawaited work", message })),
+    others,
+  };
 }
 
 const hasTimeout = ({ result }: Trace) => result.errors.some(({ code }) => code === "GW_PLUGIN_TIMEOUT");
