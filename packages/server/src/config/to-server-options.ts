@@ -30,7 +30,7 @@ export function toServerOptions(file: ConfigFile, webhooks: ServerOptions["webho
       otherNamespaceSelectors: Object.fromEntries(otherSelectors),
     }),
     ...(tls === undefined ? {} : { tls: toCertificateOptions({ ...file, tls }, folder) }),
-    ...(cluster === undefined ? {} : { cluster: toClusterSource(cluster, folder) }),
+    ...(cluster === undefined ? {} : { cluster: toClusterSource(cluster, folder, file) }),
     ...(registration === undefined ? {} : { registration: toRegistration(file) }),
     webhooks,
   };
@@ -100,16 +100,18 @@ export function certificateSettings(file: ConfigFile): FileCertificate | undefin
 
 /**
  * Converts the key `cluster` of a configuration file to a function that connects to the cluster. Relative paths start
- * in `folder`.
+ * in `folder`. As in the registration, `deployment.namespace` takes precedence over the namespace of the login.
  */
 export function toClusterSource(
   { kubeconfig, ...rest }: NonNullable<ConfigFile["cluster"]>,
   folder: string,
+  { deployment }: ConfigFile,
 ): () => Promise<ClusterConnection> {
   const settings = kubeconfig === undefined ? rest : { ...rest, kubeconfig: resolve(folder, kubeconfig) };
   return async () => {
     const { connectCluster } = await import("@gatewright/kubernetes");
-    return connectCluster(settings);
+    const connection = await connectCluster(settings);
+    return { ...connection, namespace: deployment?.namespace ?? connection.namespace };
   };
 }
 

@@ -27,7 +27,14 @@ export interface LoadConfigOptions {
  * await serve(options);
  */
 export async function loadConfigFile(path: string | URL, options: LoadConfigOptions = {}): Promise<ServerOptions> {
-  const inspected = await inspectConfigFile(path, { env: process.env, ...options });
+  return loadServerOptions(await inspectConfigFile(path, { env: process.env, ...options }), options);
+}
+
+/** Imports the optional features of a configuration file, and returns the options for `createServer`. */
+export async function loadServerOptions(
+  inspected: InspectedConfigFile,
+  options: LoadConfigOptions,
+): Promise<ServerOptions> {
   const { file, locate } = inspected;
   const server = requireServer(inspected);
   const { packages, issues } = await importFeatures(file, { file: inspected.path, importPlugin: options.importPlugin });

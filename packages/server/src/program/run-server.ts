@@ -39,14 +39,15 @@ async function start({ cwd = ".", config, port, kubeconfig, context, ...loading 
   const { serve } = await import("@gatewright/core");
   const { createLogger, logUncaughtErrors } = await import("@gatewright/core/diagnostics");
   const { toClusterSource } = await import("../config/to-server-options.ts");
-  const { loadConfigFile } = await import("../loader/load-config-file.ts");
+  const { inspectConfigFile, loadServerOptions } = await import("../loader/load-config-file.ts");
   // Plugins can cause such errors during their import, too.
   logUncaughtErrors(createLogger());
-  const options = await loadConfigFile(resolve(cwd, config ?? findConfig(cwd)), loading);
+  const inspected = await inspectConfigFile(resolve(cwd, config ?? findConfig(cwd)), { env: process.env, ...loading });
+  const options = await loadServerOptions(inspected, loading);
   if (port !== undefined) options.port = port;
   if ((kubeconfig ?? context) !== undefined) {
     const settings = { ...(kubeconfig !== undefined && { kubeconfig }), ...(context !== undefined && { context }) };
-    options.cluster = toClusterSource(settings, cwd);
+    options.cluster = toClusterSource(settings, cwd, inspected.file);
   }
   const { cluster } = options;
   let exitCode: ExitCode = exitCodes.refused;
