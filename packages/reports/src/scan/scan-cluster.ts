@@ -83,6 +83,8 @@ export interface ScanOptions {
   readonly configurations: readonly KubernetesObject[];
   /** For plugins that select different versions of one resource. @default none */
   readonly conversions?: readonly Conversion[] | undefined;
+  /** What plugins get from `cluster.namespace` and `cluster.username()`. @default the connection's values */
+  readonly server?: { readonly namespace: string; readonly username: string };
   /** Scans only this namespace. @default all namespaces, and cluster-scoped objects */
   readonly namespace?: string | undefined;
   readonly showProgress: (line: string) => void;
@@ -108,6 +110,8 @@ type OnReview = (
 const PODS = "v1/pods";
 
 const READY_TIMEOUT_MS = 30_000;
+/** Every cache is unready while it fills, so the reasons are only shown after this time. */
+const WARM_UP_MS = 10_000;
 
 /**
  * Runs the plugins for existing objects of a cluster, as if each object were created again. Writes nothing to the
@@ -158,9 +162,20 @@ export async function scanObjects(
   const clusterObjects = indexClusterObjects({ objects, complete: true });
   if (rules.length > 0) {
     const interceptors = parseInterceptors(options.configurations.map((object) => ({ object })));
+    // Plugins also see the selectors of webhooks that aren't part of the scan.
+    const otherNamespaceSelectors = Object.fromEntries(
+      Object.entries(webhooks).flatMap(([name, { namespaceSelector }]) =>
+        namespaceSelector === undefined ? [] : [[name, namespaceSelector]],
+      ),
+    );
     const reviews = await startReviews(
       selected,
-      { cluster: readOnly(connection), watchdog: options.watchdog, ...(options.log && { log: options.log }) },
+      {
+        cluster: readOnly(connection, options),
+        otherNamespaceSelectors,
+        watchdog: options.watchdog,
+        ...(options.log && { log: options.log }),
+      },
       { interceptors, objects: clusterObjects, conversions: options.conversions },
     );
     try {
@@ -265,12 +280,12 @@ export function getOwner(object: KubernetesObject): { apiVersion: string; kind: 
 }
 
 /** Returns a connection that rejects all writes, so that plugins cannot change the cluster. */
-function readOnly(connection: ClusterConnection): ClusterConnection {
+function readOnly(connection: ClusterConnection, { server }: ScanOptions): ClusterConnection {
   const refuse = () => Promise.reject(new Error("gatewright review --cluster writes nothing"));
   return {
     url: connection.url,
-    namespace: connection.namespace,
-    username: (...call) => connection.username(...call),
+    namespace: server?.namespace ?? connection.namespace,
+    username: async (...call) => server?.username ?? connection.username(...call),
     listResources: (...call) => connection.listResources(...call),
     get: (...call) => connection.get(...call),
     list: (...call) => connection.list(...call),
@@ -286,11 +301,12 @@ function readOnly(connection: ClusterConnection): ClusterConnection {
 
 /** Waits until the plugins have filled their caches. Otherwise, they would call the API server for each object. */
 async function untilReady(reviews: Reviews, { showProgress, signal }: ScanOptions): Promise<void> {
-  const until = performance.now() + READY_TIMEOUT_MS;
+  const startedAt = performance.now();
   for (;;) {
     const unready = await reviews.unready();
-    if (unready.length === 0 || performance.now() > until) return;
-    showProgress(`waiting for ${unready.join(", ")}`);
+    const elapsed = performance.now() - startedAt;
+    if (unready.length === 0 || elapsed > READY_TIMEOUT_MS) return;
+    showProgress(`waiting for ${elapsed < WARM_UP_MS ? "the plugins to become ready" : unready.join(", ")}`);
     await delay(50, undefined, { signal });
   }
 }

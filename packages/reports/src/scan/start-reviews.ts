@@ -35,7 +35,7 @@ export interface Reviews {
  */
 export async function startReviews(
   webhooks: Webhooks,
-  pipelineOptions: Pick<PipelineOptions, "cluster" | "log" | "watchdog">,
+  pipelineOptions: Pick<PipelineOptions, "cluster" | "log" | "otherNamespaceSelectors" | "watchdog">,
   reviewOptions: Omit<RequestReviewOptions, "reviewers">,
 ): Promise<Reviews> {
   const mutators = listEntries(

@@ -10,6 +10,19 @@ import type { Terminal } from "../terminal/terminal.ts";
 /** Namespace in which `gatewright manifests` installs the server by default. */
 export const DEFAULT_NAMESPACE = "gatewright-system";
 
+/** The name, namespace and ServiceAccount user of an installed server. */
+export interface ServerIdentity {
+  readonly name: string;
+  readonly namespace: string;
+  readonly username: string;
+}
+
+/** Returns the identity that `gatewright manifests` gives the server of a configuration file. */
+export function getServerIdentity({ deployment }: Pick<ServerNames, "deployment">): ServerIdentity {
+  const { name = "gatewright", namespace = DEFAULT_NAMESPACE } = deployment ?? {};
+  return { name, namespace, username: `system:serviceaccount:${namespace}:${name}` };
+}
+
 export interface ClusterOptions {
   readonly kubeconfig?: string;
   readonly context?: string;

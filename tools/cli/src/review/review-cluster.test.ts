@@ -44,11 +44,13 @@ async function scan(
   {
     within,
     conversions,
+    showProgress = () => {},
     around = (cluster) => cluster,
     ...policy
   }: {
     within?: string;
     conversions?: Conversion[];
+    showProgress?: (line: string) => void;
     around?: (cluster: ClusterConnection) => ClusterConnection;
   } & Partial<WebhookOptions> = {},
 ) {
@@ -64,7 +66,7 @@ async function scan(
   const written = new Error("something was written");
   const refuse = () => Promise.reject(written);
   const watched = { ...cluster, create: refuse, update: refuse, apply: refuse, delete: refuse };
-  const options = { webhooks, configurations, namespace: within, showProgress() {} };
+  const options = { webhooks, configurations, namespace: within, showProgress };
   try {
     return await scanCluster(around(watched), { ...options, conversions });
   } finally {
@@ -73,6 +75,24 @@ async function scan(
 }
 
 describe("scanCluster(connection, options)", () => {
+  it("doesn't report a cache that is still filling as a failure", async () => {
+    const reader = definePlugin({
+      name: "reader",
+      reads: { "v1/secrets": () => true },
+      validate: { on: { "v1/configmaps": ["CREATE"] }, handle() {} },
+    });
+    const lines: string[] = [];
+    const waiting = Promise.withResolvers<void>();
+    await scan([], [reader()], {
+      showProgress(line) {
+        lines.push(line);
+        if (line.startsWith("waiting")) waiting.resolve();
+      },
+      around: (cluster) => ({ ...cluster, watch: (...call) => waiting.promise.then(() => cluster.watch(...call)) }),
+    });
+    expect(lines.join("\n")).to.include("waiting for").and.not.include("cannot watch");
+  });
+
   const shop = namespace("shop");
   const objects = [
     shop,

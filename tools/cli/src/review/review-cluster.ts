@@ -1,4 +1,4 @@
-import { type ClusterOptions, withCluster } from "../arguments/cluster.ts";
+import { type ClusterOptions, getServerIdentity, withCluster } from "../arguments/cluster.ts";
 import type { InspectedConfigFile } from "@gatewright/server/config";
 import { scanCluster, type ScanReport, type ScanWarning, type Violation } from "@gatewright/reports/scan";
 import { registeredConfigurations } from "../manifests/webhook-configurations.ts";
@@ -35,6 +35,7 @@ export async function reviewCluster(terminal: Terminal, config: InspectedConfigF
       webhooks,
       conversions,
       configurations,
+      server: getServerIdentity(config.file),
       namespace,
       showProgress,
       log: createPluginLogger(terminal),

@@ -13,9 +13,10 @@ import {
 import { createGivenCluster } from "@gatewright/simulator/cluster";
 import { type RecordedReview, redactPatch } from "@gatewright/inspector";
 import jsonPatch from "fast-json-patch";
-import type { InspectedConfigFile } from "@gatewright/server/config";
+import { getNamespaceSelectors, type InspectedConfigFile } from "@gatewright/server/config";
 import { filterPlugins } from "@gatewright/reports/scan";
 import { createReceiverCheck } from "../receiver-check.ts";
+import { getServerIdentity } from "../../arguments/cluster.ts";
 import { registeredConfigurations } from "../../manifests/webhook-configurations.ts";
 import { createSubjects, type ReviewMessage, toMessages } from "@gatewright/simulator/manifests";
 import { toCommandError } from "../review-objects.ts";
@@ -54,8 +55,8 @@ export async function replayPolicy(
   log: Logger,
   hasOtherReads: (plugin: string) => boolean = () => false,
 ): Promise<ReplayedPolicy> {
-  const { name = "gatewright", namespace = "gatewright-system" } = config.file.deployment ?? {};
-  const cluster = createGivenCluster(`system:serviceaccount:${namespace}:${name}`, namespace);
+  const { namespace, username } = getServerIdentity(config.file);
+  const cluster = createGivenCluster(username, namespace);
   const configurations = await registeredConfigurations(config);
   const interceptors = parseInterceptors(configurations.map((object) => ({ object })));
   createSubjects({ given, objects: [], namespace: "default" }, cluster, interceptors);
@@ -78,6 +79,7 @@ export async function replayPolicy(
       ? undefined
       : await createPipeline({
           webhooks,
+          otherNamespaceSelectors: getNamespaceSelectors(config.file),
           cluster: cluster.connection,
           reconcile: false,
           watchdog: true,
