@@ -37,6 +37,8 @@ export interface ObjectReview {
   /** `unknown` has priority over `changed` and `allowed`, and `denied` over `unknown`. */
   readonly result: "allowed" | "changed" | "denied" | "unknown";
   readonly messages: readonly ReviewMessage[];
+  /** The webhooks whose rules match the object or its Pods, but whose selectors or match conditions exclude it. */
+  readonly skippedWebhooks?: readonly { readonly webhook: string; readonly reason: string }[];
   /** Changes by all enforced mutators. */
   readonly patch: readonly PatchOperation[];
   /** Lines that show the changes, such as `+ spec.replicas: 2`. Only with `--diff`. */

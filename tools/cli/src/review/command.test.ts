@@ -57,6 +57,26 @@ note  k8s/values.yaml:1:1 is no Kubernetes object with a name
 `);
   });
 
+  it("names each webhook that skips an object, and the reason", async () => {
+    const selective = runAsNonRoot.replace("{", "{ namespaceSelector: { matchLabels: { team: a } },");
+    const job = `
+apiVersion: batch/v1
+kind: Job
+metadata: { name: c }
+spec: { template: { spec: { containers: [{ name: a, image: a }] } } }`;
+    const input = [namespace("default"), pod("a", ROOT), pod("b", ROOT), job].join("---");
+    const reason = 'the namespaceSelector excludes the namespace default, by "team in (a)"';
+    const { code, out } = await review(selective, ["-"], input);
+    expect(out).to.equal(`\
+note  webhook a.example.com was skipped for Pod default/a and 2 more: ${reason}
+4 objects: all allowed
+`);
+    expect(code).to.equal(0);
+    const [unmatched, skipped] = await reviewJson(selective, ["-"], input);
+    expect(unmatched).not.to.have.property("skippedWebhooks");
+    expect(skipped?.skippedWebhooks).to.deep.equal([{ webhook: "a.example.com", reason }]);
+  });
+
   it("denies a kind in the wrong case, and a Pod without a list of containers", async () => {
     const documents = [
       "apiVersion: batch/v1\nkind: Cronjob\nmetadata: { name: a }\n",

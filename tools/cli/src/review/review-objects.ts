@@ -5,6 +5,7 @@ import { createRequestReview, indexClusterObjects, parseInterceptors, type Reque
 import { createGivenCluster } from "@gatewright/simulator/cluster";
 import { getNamespaceSelectors, type InspectedConfigFile } from "@gatewright/server/config";
 import { filterPlugins, getEntry } from "@gatewright/reports/scan";
+import { getServerIdentity } from "../arguments/cluster.ts";
 import { registeredConfigurations } from "../manifests/webhook-configurations.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Print } from "../terminal/progress.ts";
@@ -41,8 +42,7 @@ export interface ReviewOptions extends SubjectOptions {
 export async function reviewObjects(options: ReviewOptions): Promise<ObjectReview[]> {
   const { config, given, newCluster = false, showProgress } = options;
   const { unchanged = [], deleted = [] } = options.changes ?? {};
-  const { name = "gatewright", namespace = "gatewright-system" } = config.file.deployment ?? {};
-  const username = `system:serviceaccount:${namespace}:${name}`;
+  const { namespace, username } = getServerIdentity(config.file);
   const cluster = createGivenCluster(username, namespace, newCluster);
   const configurations = await registeredConfigurations(config);
   const interceptors = parseInterceptors(configurations.map((object) => ({ object })));
@@ -129,12 +129,26 @@ export async function reviewObjects(options: ReviewOptions): Promise<ObjectRevie
             }
           : message,
       );
-      results.set(subject, toObjectReview(subject, result, advised, options));
+      const skippedWebhooks = listSkippedWebhooks(pods === undefined ? [result] : [result, pods]);
+      results.set(subject, {
+        ...toObjectReview(subject, result, advised, options),
+        ...(skippedWebhooks.length > 0 && { skippedWebhooks }),
+      });
     }
     return subjects.flatMap((subject) => results.get(subject) ?? []);
   } finally {
     await pipeline?.close();
   }
+}
+
+function listSkippedWebhooks(reviews: readonly RequestReview[]): NonNullable<ObjectReview["skippedWebhooks"]> {
+  // A webhook is registered once for each phase, and can get both a workload and its Pods.
+  const called = new Set(reviews.flatMap(({ calls }) => calls.map(({ endpoint }) => endpoint.name)));
+  const reasons = new Map<string, string>();
+  for (const { interceptor, field, reason } of reviews.flatMap(({ skipped }) => skipped)) {
+    if (field !== "rules" && !called.has(interceptor.name)) reasons.set(interceptor.name, reason);
+  }
+  return [...reasons].map(([webhook, reason]) => ({ webhook, reason }));
 }
 
 function toObjectReview(

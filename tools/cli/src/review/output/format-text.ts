@@ -17,7 +17,7 @@ const MAX_NOTES = 5;
 
 /** Formats a review report as text for people: a line for each message, and a summary. */
 export function formatText(report: ReviewReport, paint: Paint): string {
-  const { objects, notes, skippedPlugins = [], errors } = report;
+  const { objects, skippedPlugins = [], errors } = report;
   const lines: string[] = [];
   // One missing resource can make the results of all objects unknown.
   const unknown = new Map<string, { line: string; others: number }>();
@@ -45,9 +45,22 @@ export function formatText(report: ReviewReport, paint: Paint): string {
   }
   if (errors.length > 0) lines.push(`${paint("faint", "note")}  --exclude skips what is not applied: --exclude PATH`);
   for (const plugin of skippedPlugins) lines.push(`${paint("faint", "note")}  ${plugin} was skipped (--skip)`);
-  for (const note of notes.slice(0, MAX_NOTES)) lines.push(`${paint("faint", "note")}  ${oneLine(note)}`);
-  if (notes.length > MAX_NOTES) lines.push(`      and ${notes.length - MAX_NOTES} more notes`);
+  for (const notes of [describeSkippedWebhooks(objects), report.notes]) {
+    for (const note of notes.slice(0, MAX_NOTES)) lines.push(`${paint("faint", "note")}  ${oneLine(note)}`);
+    if (notes.length > MAX_NOTES) lines.push(`      and ${notes.length - MAX_NOTES} more notes`);
+  }
   return [...lines, formatSummary(objects, errors.length, paint), ""].join("\n");
+}
+
+/** Returns one note for all objects that a webhook skips for the same reason. */
+function describeSkippedWebhooks(objects: readonly ObjectReview[]): string[] {
+  const skips = objects.flatMap((object) => (object.skippedWebhooks ?? []).map((skip) => ({ ...skip, object })));
+  const groups = Map.groupBy(skips, ({ webhook, reason }) => `${webhook} ${reason}`);
+  return [...groups.values()].flatMap(([first, ...others]) => {
+    if (first === undefined) return [];
+    const more = others.length > 0 ? ` and ${others.length} more` : "";
+    return `webhook ${first.webhook} was skipped for ${formatName(first.object)}${more}: ${first.reason}`;
+  });
 }
 
 function formatPlace({ file, line, column }: Place): string {
