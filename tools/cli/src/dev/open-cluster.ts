@@ -5,7 +5,7 @@ import { dirname, join, resolve } from "node:path";
 import { createInterface } from "node:readline/promises";
 import { setTimeout as delay } from "node:timers/promises";
 import type { ClusterConnection, WebhookEndpoint } from "@gatewright/core";
-import { type ClusterOptions, openCluster } from "../arguments/cluster.ts";
+import { type ClusterOptions, openCluster, type ServerIdentity, toConnectOptions } from "../arguments/cluster.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import { shellQuote } from "../terminal/output.ts";
 import type { Terminal } from "../terminal/terminal.ts";
@@ -18,7 +18,7 @@ const NOT_SERVED = /no matches for kind|could not find the requested resource/;
 /** The cluster that calls the plugins of `gatewright dev`. */
 export interface DevCluster {
   readonly connection: ClusterConnection;
-  /** With these options, plugins connect to the same cluster. */
+  /** The options of `connection`. */
   readonly options: { readonly kubeconfig?: string; readonly context?: string };
   /** The address of this machine for the API server. */
   readonly host: string;
@@ -30,6 +30,8 @@ export interface DevCluster {
   readonly exportCommand?: string;
   /** One line for the terminal. */
   readonly description: string;
+  /** Prepares the cluster for a server's plugins, and returns the options with which they connect. */
+  prepare(server: ServerIdentity): Promise<DevCluster["options"]>;
   /** Returns the webhooks as they are registered in this cluster. */
   limit(endpoints: readonly WebhookEndpoint[]): readonly WebhookEndpoint[];
   /** Creates the objects of `--sample`. */
@@ -87,9 +89,12 @@ export async function startOwnCluster(
     throw new CommandError(`${error.message}\n${advice}`, exitCodes.refused);
   });
   await writeFile(kubeconfig, await readFile(plane.kubeconfig), { mode: 0o600 });
+  const { setUpServiceAccount } = await import("./service-account.ts");
+  const connection = await openCluster(terminal, { kubeconfig });
   return {
-    connection: await openCluster(terminal, { kubeconfig }),
+    connection,
     options: { kubeconfig },
+    prepare: async (server) => ({ kubeconfig: await setUpServiceAccount(plane, connection, server) }),
     name: NAME,
     host: "127.0.0.1",
     isOwn: true,
@@ -116,6 +121,7 @@ export async function startOwnCluster(
           log("Apply the CustomResourceDefinition with kubectl. It survives a restart.");
         }
       }
+      if (hasDefinitions) await plane.kubectl(["wait", "crd", "--all", "--for=condition=Established", "--timeout=5s"]);
     },
     close: () => plane.stop(),
   };
@@ -137,12 +143,11 @@ export async function openUserCluster(terminal: Terminal, folder: string, option
   const connection = await openCluster(terminal, options);
   const { namespace = connection.namespace, host = findAddress() } = options;
   await confirm(terminal, folder, `${connection.url} namespace ${namespace}`, options.yes === true);
+  const login = toConnectOptions(terminal, options);
   return {
     connection,
-    options: {
-      ...(options.kubeconfig && { kubeconfig: resolve(terminal.cwd, options.kubeconfig) }),
-      ...(options.context && { context: options.context }),
-    },
+    options: login,
+    prepare: async () => login,
     name: `${NAME}-${getUser()}`,
     host,
     isOwn: false,

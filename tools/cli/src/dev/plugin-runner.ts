@@ -1,10 +1,9 @@
 import { type ChildProcess, fork } from "node:child_process";
 import { basename, dirname, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import type { ConversionEndpoint, WebhookEndpoint } from "@gatewright/core";
 import type { RecordedReview } from "@gatewright/inspector";
 import { type FileWatcher, watchFiles } from "./watch-files.ts";
-import type { FromWorker, LoadMessage, ToWorker } from "./worker.ts";
+import type { FromWorker, LoadMessage, PreparedCluster, Requirements, ToWorker } from "./worker.ts";
 
 /** Time in which an editor writes all files of one change, in milliseconds. */
 const SETTLE_MS = 50;
@@ -20,6 +19,8 @@ export interface PluginRunnerOptions extends Omit<LoadMessage, "type"> {
   readonly env: NodeJS.ProcessEnv;
   /** Port for a debugger. */
   readonly debugPort: number | undefined;
+  /** Called before new plugins are set up. If the function throws, the previous plugins continue. */
+  prepare(requirements: Requirements): Promise<PreparedCluster>;
   review(review: RecordedReview): void;
   /** Called if a request of `PluginRunner.review` cannot be reviewed. */
   refused(id: string, message: string): void;
@@ -29,11 +30,7 @@ export interface PluginRunnerOptions extends Omit<LoadMessage, "type"> {
    * Called when new plugins are ready, before the previous ones end. `saved` is the changed file, and undefined at the
    * start. If the function throws, the previous plugins continue.
    */
-  loaded(
-    endpoints: readonly WebhookEndpoint[],
-    saved: string | undefined,
-    conversions: readonly ConversionEndpoint[],
-  ): Promise<void>;
+  loaded(ready: Extract<FromWorker, { type: "ready" }>, saved: string | undefined): Promise<void>;
   failed(message: string): void;
   /** Called when the process of the plugins has ended by itself. The plugins then start again. */
   crashed(reason: string): void;
@@ -115,8 +112,8 @@ export class PluginRunner {
 
   async #load(saved: string | undefined): Promise<void> {
     if (this.#isClosed) return;
-    const { config, skip, cluster, reconciles, secretPath, debugPort } = this.#options;
-    const { loading, loaded, failed } = this.#options;
+    const { config, skip, reconciles, secretPath, debugPort } = this.#options;
+    const { prepare, loading, loaded, failed } = this.#options;
     const worker = this.#spare;
     this.#pending = worker;
     const file = basename(config);
@@ -124,16 +121,22 @@ export class PluginRunner {
     const timer = setInterval(() => {
       if (shown !== current) loading((shown = current), saved);
     }, SHOW_LOADING_MS);
-    const answered = new Promise<Extract<FromWorker, { type: "ready" | "failed" }>>((done) => {
+    const answered = new Promise<Extract<FromWorker, { type: "ready" | "failed" }>>((respond) => {
       worker.child.on("message", (message: FromWorker) => {
         if (message.type === "loading") current = message.plugin ?? file;
-        if (message.type === "ready" || message.type === "failed") done(message);
+        if (message.type === "prepare") {
+          prepare(message.requirements).then(
+            (prepared) => worker.send({ type: "prepared", ...prepared }),
+            (error: Error) => respond({ type: "failed", message: error.message }),
+          );
+        }
+        if (message.type === "ready" || message.type === "failed") respond(message);
       });
       worker.child.once("exit", (code, signal) => {
-        done({ type: "failed", message: `the plugins ended the process (${signal ?? code})` });
+        respond({ type: "failed", message: `the plugins ended the process (${signal ?? code})` });
       });
     });
-    worker.send({ type: "load", config, skip, cluster, reconciles, secretPath });
+    worker.send({ type: "load", config, skip, reconciles, secretPath });
     const answer = await answered;
     clearInterval(timer);
     const isCurrent = this.#pending === worker;
@@ -151,7 +154,7 @@ export class PluginRunner {
     const previous = this.#workers;
     this.#workers = [worker, ...previous];
     try {
-      await loaded(answer.endpoints, saved, answer.conversions);
+      await loaded(answer, saved);
     } catch (error) {
       // For example, the API server refuses a match condition.
       this.#workers = this.#workers.filter((other) => other !== worker);
@@ -189,7 +192,8 @@ export class PluginRunner {
       child,
       port: 0,
       paths: new Set(),
-      send: (message) => void (child.connected && child.send(message)),
+      // Without a callback, a message to a worker that was just killed would emit an `error` event.
+      send: (message) => void child.send(message, () => {}),
     };
   }
 

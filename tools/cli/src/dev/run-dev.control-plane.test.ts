@@ -10,7 +10,7 @@ import { connectCluster } from "@gatewright/kubernetes";
 import { type ControlPlane, startControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
-import { configFolders } from "@gatewright/test-helpers/config-folder";
+import { configFolders, pluginModule } from "@gatewright/test-helpers/config-folder";
 
 const MAIN = fileURLToPath(new URL("../../dist/main.js", import.meta.url));
 
@@ -182,6 +182,17 @@ describe("gatewright dev", () => {
       await answers("version 0");
     });
 
+    it("creates the new namespace when deployment.namespace changes", async () => {
+      await save("gatewright.yaml", `${files["gatewright.yaml"]}\ndeployment: { namespace: hooks }`);
+      const exists = async () => (await running.cluster.get("v1/namespaces", "hooks")) !== undefined;
+      await waitUntil(exists, { what: "the namespace" });
+      await save("gatewright.yaml", files["gatewright.yaml"]);
+      await save("message.ts", 'export const message = "version 1";');
+      await answers("version 1");
+      await save("message.ts", files["message.ts"]);
+      await answers("version 0");
+    });
+
     it("names a plugin with an infinite loop, and its line", async () => {
       expect(await createPod(running.cluster, "loop-")).to.include("GW_PLUGIN_TIMEOUT");
       const line = /! CREATE pods default\/loop-.*no-host-network.*was terminated.*no-host-network\.ts:\d+/s;
@@ -301,6 +312,27 @@ export default defineConfig({
     await prints("second /validate/pods.example.com");
     await cluster.close();
     await end(child);
+  });
+
+  it("prints one line for a missing CRD, unless it is optional or --sample installs it", async () => {
+    const reads = `reads: {
+      "example.com/v1/widgets": () => true,
+      "example.com/v1/gadgets": { keep: () => true, optional: true },
+      "stable.example.com/v1/crontabs": () => true,
+    },`;
+    const folder = await createFolder({
+      "gatewright.yaml":
+        "cluster: {}\nwebhooks: { a.example.com: { plugins: [{ plugin: ./a.ts }, { plugin: ./b.ts }] } }",
+      "a.ts": pluginModule("a", reads),
+      "b.ts": pluginModule("b", reads),
+    });
+    const crd = fileURLToPath(new URL("../../test/crontabs.yaml", import.meta.url));
+    const { child, prints, getOutput } = run(folder, ["--sample", crd]);
+    await prints("Inspector:");
+    await end(child);
+    expect(getOutput().match(/^.*example\.com\/v1.*$/gm)).to.deep.equal([
+      "! the cluster doesn't serve example.com/v1/widgets (read by a, b): install its CRD with kubectl apply, or fix the key in reads",
+    ]);
   });
 
   it("leaves out the plugins of --skip", async () => {

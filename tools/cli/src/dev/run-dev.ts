@@ -14,6 +14,7 @@ import {
   removeConfigurations,
   writeConfigurations,
 } from "@gatewright/kubernetes/registration";
+import type { ServerIdentity } from "../arguments/cluster.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { createConversionRegistration } from "./register-conversions.ts";
@@ -21,6 +22,7 @@ import { checkTypes } from "./check-types.ts";
 import { explainMatch } from "../inspect/explain-match.ts";
 import { formatReview } from "./format-review.ts";
 import { type Forwarder, forwardRequests } from "./forward-requests.ts";
+import { findMissingReads, formatMissingReads, type PluginRead } from "./missing-resources.ts";
 import { type DevCluster, type DevOptions, openUserCluster, startOwnCluster } from "./open-cluster.ts";
 import { PluginRunner } from "./plugin-runner.ts";
 
@@ -73,6 +75,7 @@ async function start(
   let checking = new AbortController();
   opened.push(() => checking.abort());
   let registered: WebhookConfiguration[] = [];
+  let reads: readonly PluginRead[] = [];
 
   // The inspector is first, because its port shows whether another `gatewright dev` runs.
   const inspector = await startInspector({
@@ -106,7 +109,8 @@ async function start(
   const isExternal = (options.kubeconfig ?? options.context) !== undefined;
   const cluster: DevCluster = await (isExternal ? openUserCluster : startOwnCluster)(terminal, folder, options);
   opened.push(() => cluster.close());
-  const unregister = () => removeConfigurations(cluster.connection, cluster.name, `${cluster.name}/${cluster.name}`);
+  const owner = cluster.isOwn ? undefined : `${cluster.name}/${cluster.name}`;
+  const unregister = () => removeConfigurations(cluster.connection, cluster.name, owner);
   // This runs after the runner is closed, which could still register new plugins.
   opened.push(unregister);
   const converting = createConversionRegistration(cluster, print);
@@ -117,11 +121,16 @@ async function start(
     store.add(review);
     terminal.stdout.write(formatReview(review, terminal.colours));
   };
+  const printMissingReads = async () =>
+    formatMissingReads(await findMissingReads(cluster.connection, reads)).forEach(print);
   const debugPort = options.inspect === true ? 9229 : options.inspect;
   const runner = new PluginRunner({
     config: resolve(terminal.cwd, options.config),
     skip: options.skip,
-    cluster: { ...cluster.options, url: cluster.connection.url },
+    prepare: async (requirements) => ({
+      cluster: { ...(await cluster.prepare(requirements.server)), url: cluster.connection.url },
+      missing: await findMissingReads(cluster.connection, requirements.reads),
+    }),
     reconciles: cluster.isOwn,
     secretPath,
     debugPort,
@@ -139,11 +148,12 @@ async function start(
       const what = saved === undefined ? "" : `↻ ${relative(terminal.cwd, saved)} saved: `;
       print(`${what}still loading ${plugin}; this can take a while on a busy machine`);
     },
-    async loaded(endpoints, saved, conversions) {
+    async loaded({ endpoints, conversions, requirements }, saved) {
       const url = `https://${cluster.host}:${forwarder.port}${secretPath}`;
       await converting.update(conversions, url, forwarder.ca);
       registered = await register(
         cluster,
+        requirements.server,
         url,
         forwarder.ca,
         // At a breakpoint, the API server waits as long as it can.
@@ -157,7 +167,11 @@ async function start(
       void checkTypes(terminal.cwd, checking.signal).then((errors) => errors.forEach(print));
       const count = `${plugins.length} ${plugins.length === 1 ? "plugin runs" : "plugins run"}`;
       print(saved === undefined ? count : `↻ ${relative(terminal.cwd, saved)} saved: ${count}`);
-      await checkCustomResources(endpoints, cluster.connection, createLogger("warn"));
+      reads = requirements.reads;
+      // At startup, `--sample` can still install the CRDs.
+      if (saved !== undefined) await printMissingReads();
+      const optional = reads.filter((read) => read.optional).map(({ resource }) => resource);
+      await checkCustomResources(endpoints, cluster.connection, createLogger("warn"), optional);
     },
     crashed(reason) {
       loadError = `the process of the plugins ended (${reason}), and the plugins start again`;
@@ -190,20 +204,23 @@ async function start(
   await runner.load();
   if (registered.length > 0) await expectCalls(cluster, forwarder);
   await cluster.createSamples?.();
+  await printMissingReads();
   const kubectl = cluster.exportCommand ? `\nIn another terminal:  ${cluster.exportCommand}` : "";
   return `${cluster.description}${kubectl}\nInspector: ${inspector.url}\n`;
 }
 
 async function register(
-  { connection, name, limit }: DevCluster,
+  { connection, name, isOwn, limit }: DevCluster,
+  server: ServerIdentity,
   url: string,
   ca: string,
   endpoints: readonly WebhookEndpoint[],
 ): Promise<WebhookConfiguration[]> {
   const desired = webhookConfigurations([...limit(endpoints), reachabilityEndpoint(name)], {
     name,
-    deployment: name,
-    namespace: name,
+    // In a shared cluster, the configurations must not claim to belong to the real installation.
+    deployment: isOwn ? server.name : name,
+    namespace: isOwn ? server.namespace : name,
     caBundle: ca,
     clientConfig: { url },
   });

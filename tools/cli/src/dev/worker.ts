@@ -19,12 +19,28 @@ import {
   type ServerOptions,
   type WebhookEndpoint,
 } from "@gatewright/core";
-import { createLogger, logUncaughtErrors, onPluginCode } from "@gatewright/core/diagnostics";
+import { loadWebhooks } from "@gatewright/core/config";
+import { createLogger, logUncaughtErrors, onPluginCode, silentLogger } from "@gatewright/core/diagnostics";
 import { type RecordedReview, recordReviews } from "@gatewright/inspector";
 import { connectCluster } from "@gatewright/kubernetes";
 import Koa from "koa";
-import { inspectConfigFile } from "@gatewright/server/config";
+import { getNamespaceSelectors, inspectConfigFile } from "@gatewright/server/config";
+import { getServerIdentity, type ServerIdentity } from "../arguments/cluster.ts";
+import type { PluginRead } from "./missing-resources.ts";
 import type { DevCluster } from "./open-cluster.ts";
+
+/** What the plugins of a configuration file need from the cluster. */
+export interface Requirements {
+  readonly server: ServerIdentity;
+  readonly reads: readonly PluginRead[];
+}
+
+export interface PreparedCluster {
+  /** The cluster of `gatewright dev`. Plugins use it instead of the cluster in the configuration file. */
+  readonly cluster: DevCluster["options"] & { readonly url: string };
+  /** The reads whose resource isn't installed. */
+  readonly missing: readonly PluginRead[];
+}
 
 export type ToWorker =
   | {
@@ -32,13 +48,13 @@ export type ToWorker =
       readonly config: string;
       /** Plugins to leave out. */
       readonly skip?: readonly string[] | undefined;
-      /** The cluster of `gatewright dev`. Plugins use it instead of the cluster in the configuration file. */
-      readonly cluster: DevCluster["options"] & { readonly url: string };
       /** Whether plugins with `reconcile` may change the cluster. */
       readonly reconciles: boolean;
       /** First part of all URL paths. Without it, other users of this machine could send reviews. */
       readonly secretPath: string;
     }
+  /** The response to `prepare`. */
+  | ({ readonly type: "prepared" } & PreparedCluster)
   /** Opens the port for a debugger. */
   | { readonly type: "debug"; readonly port: number }
   | { readonly type: "review"; readonly path: string; readonly request: AdmissionRequest }
@@ -48,8 +64,10 @@ export type LoadMessage = Extract<ToWorker, { type: "load" }>;
 
 export type FromWorker =
   | { readonly type: "file"; readonly path: string }
+  | { readonly type: "prepare"; readonly requirements: Requirements }
   | {
       readonly type: "ready";
+      readonly requirements: Requirements;
       readonly port: number;
       readonly endpoints: readonly WebhookEndpoint[];
       readonly conversions: readonly ConversionEndpoint[];
@@ -83,24 +101,29 @@ registerHooks({
 });
 
 async function load(message: LoadMessage): Promise<void> {
-  const { config, skip, cluster, reconciles, secretPath } = message;
+  const { config, skip, reconciles, secretPath } = message;
   onPluginCode((plugin) => send({ type: "loading", plugin }));
-  const { options } = await inspectConfigFile(config, {
+  const { file, options } = await inspectConfigFile(config, {
     importPlugin: (name) => import(name),
     env: process.env,
     skip,
   });
   const { leaderElection, maxRequestBytes, aroundReview, aroundHandler, aroundClusterCall, middleware = [] } = options;
-  const log = withoutReviews(createLogger("warn"));
-  logUncaughtErrors(log);
+  const logger = createLogger("warn");
+  logUncaughtErrors(logger);
+  const requirements = { server: getServerIdentity(file), reads: await listReads(options) };
+  send({ type: "prepare", requirements });
+  const [{ cluster, missing }] = (await once(process, "message")) as [PreparedCluster];
+  const log = withoutDuplicates(logger, missing);
   const webhooks = await createWebhooks(
     recordReviews(
       {
         webhooks: reconciles ? options.webhooks : withoutReconcile(options.webhooks),
         conversions: options.conversions ?? [],
+        otherNamespaceSelectors: getNamespaceSelectors(file),
         log,
         watchdog: options.watchdog ?? true,
-        ...(options.cluster !== undefined && { cluster: () => connect(cluster) }),
+        ...(options.cluster !== undefined && { cluster: () => connect(cluster, requirements.server) }),
         // In a cluster with other users, `gatewright dev` writes nothing.
         ...(reconciles && options.events === true && { events: true }),
         ...(leaderElection !== undefined && { leaderElection }),
@@ -146,13 +169,25 @@ async function load(message: LoadMessage): Promise<void> {
     if (message.type === "close") void close();
   });
   const { port } = server.address() as AddressInfo;
-  send({ type: "ready", port, endpoints: webhooks.endpoints, conversions: webhooks.conversions });
+  send({ type: "ready", requirements, port, endpoints: webhooks.endpoints, conversions: webhooks.conversions });
+}
+
+async function listReads({ webhooks, conversions = [] }: ServerOptions): Promise<PluginRead[]> {
+  const loaded = await loadWebhooks(webhooks, silentLogger, conversions.length > 0);
+  return loaded
+    .flatMap(({ plugins }) => plugins)
+    .flatMap(({ name, access }) =>
+      [...access.reads.values()].map(({ resource, optional = false }) => ({ plugin: name, resource, optional })),
+    );
 }
 
 /** @throws Error if the options now select another cluster */
-async function connect({ url, ...options }: LoadMessage["cluster"]): Promise<ClusterConnection> {
+async function connect(
+  { url, ...options }: PreparedCluster["cluster"],
+  { namespace }: ServerIdentity,
+): Promise<ClusterConnection> {
   const connection = await connectCluster(options);
-  if (connection.url === url) return connection;
+  if (connection.url === url) return { ...connection, namespace };
   await connection.close();
   throw new Error(
     `the kubeconfig's current context is now ${connection.url}, but the webhooks are registered in ${url}: ` +
@@ -160,19 +195,23 @@ async function connect({ url, ...options }: LoadMessage["cluster"]): Promise<Clu
   );
 }
 
-/** Returns a logger without the lines about failed reviews, because `gatewright dev` prints each review itself. */
-function withoutReviews(log: Logger): Logger {
+/** Returns a logger without the lines about failed reviews and missing resources, which `gatewright dev` prints itself. */
+function withoutDuplicates(log: Logger, missing: readonly PluginRead[]): Logger {
+  const isMissingResource = (fields: object | string): boolean => {
+    const { resource, err } = (fields ?? {}) as { resource?: string; err?: { status?: number } };
+    return err?.status === 404 && missing.some((read) => read.resource === resource);
+  };
   const without =
     (level: "warn" | "error", message: string) =>
     (...line: [object | string, string?]): void => {
-      if (line[1] !== message) (log[level] as (...given: unknown[]) => void)(...line);
+      if (line[1] !== message && !isMissingResource(line[0])) (log[level] as (...given: unknown[]) => void)(...line);
     };
   return {
     debug: log.debug.bind(log),
     info: log.info.bind(log),
     warn: without("warn", "slow plugin"),
     error: without("error", "plugin error"),
-    child: (fields) => withoutReviews(log.child(fields)),
+    child: (fields) => withoutDuplicates(log.child(fields), missing),
   };
 }
 
