@@ -219,7 +219,6 @@ function debugs(own: SecurityContext, before: SecurityContext[], after: Security
 const inEphemeral = (index: number, key = "runAsUser") => `spec.ephemeralContainers[${index}].securityContext.${key}`;
 
 PluginTester.run("run-as-nonroot: ephemeral containers", plugin, {
-  acceptedBypasses: { "no pair": "The other suites search for bypasses, starting from new Pods." },
   allows: [
     { name: "the Pod before it's debugged", request: creates(pod(defaults)) },
     {

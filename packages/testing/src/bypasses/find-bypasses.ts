@@ -71,8 +71,7 @@ export async function findBypasses(trial: Trial, allowed: readonly AdmissionRequ
 
 /** Returns whether the search has an object to start from: the old object of the denied request, or an allowed one. */
 export async function hasPair(trial: Trial, allowed: readonly AdmissionRequest[]): Promise<boolean> {
-  const { subResource, object, oldObject } = trial.request;
-  if (subResource !== undefined) return false;
+  const { object, oldObject } = trial.request;
   return oldObject !== null || (object !== null && (await listStarts(trial, object, allowed)).length > 0);
 }
 

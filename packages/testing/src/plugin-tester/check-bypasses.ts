@@ -19,18 +19,16 @@ interface Check {
   readonly gaps: readonly { key: string; message: string }[];
 }
 
-/** Returns whether a case denies a change of a stored object. The tester knows no bypasses for other cases. */
+/** Returns whether a case denies a write to a stored object. The tester knows no bypasses for other cases. */
 export function deniesWrite({ list, request }: ListedCase): boolean {
-  return (
-    list === "denies" && request?.resource && request.operation !== "CONNECT" && isStored(request.resource as never)
-  );
+  return list === "denies" && request?.resource && !request.subResource && isStored(request.resource as never);
 }
 
 const NO_PAIR = {
   key: "no pair",
   message:
     "no pair of an allowed and a denied object to start from: add a case to allows with the same user, name, " +
-    "namespace and config as a denied case, but with allowed values. Neither case can use a subresource or podTemplates",
+    "namespace and config as a denied case, but with allowed values. Neither case can use podTemplates",
 };
 
 const NO_VARIANTS = {
@@ -75,10 +73,8 @@ export async function checkForgottenObjects(factory: AnyFactory, suite: PluginSu
     return findForgottenObjects(trial, tried.get(branch) as Set<string>, requests);
   });
   const check = { headline: "throws for an object that the API server can send", ...summarize(search, cases) };
-  // The tester removes no fields from these requests, so another case wouldn't help.
-  const hasFields =
-    cases.length === 0 ||
-    cases.some(({ request }) => request.operation !== "CONNECT" && request.subResource !== "eviction");
+  // The tester removes no fields from most subresources, so another case wouldn't help.
+  const hasFields = cases.length === 0 || cases.some(({ request }) => request.subResource === undefined);
   return hasFields && search.variants.size === 0 ? { ...check, gaps: [...check.gaps, NO_VARIANTS] } : check;
 }
 

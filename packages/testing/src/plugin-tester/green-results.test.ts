@@ -95,6 +95,22 @@ describe("PluginTester without a pair of an allowed and a denied object", () => 
     expect(bypass).to.match(/^tried .*; no pair for 1 of 1 denied cases$/);
   });
 
+  it("skips nothing for a rule about a subresource, because no other case would help", async () => {
+    const plugin = validator({ "v1/services/status": ["UPDATE"] }, (request, { deny }) => {
+      if (request.userInfo.username !== "metallb" && hasChanged(request, ({ status }: Any) => status.loadBalancer))
+        deny("no");
+    });
+    const withStatus = (loadBalancer: object) => ({ ...service("LoadBalancer"), status: { loadBalancer } });
+    const assign = (user: string) =>
+      updates(withStatus({}), withStatus({ ingress: [{ ip: "192.0.2.1" }] }), { user, subResource: "status" });
+    const result = await run(plugin, {
+      allows: [assign("metallb")],
+      denies: [{ request: assign("bob"), message: "no" }],
+    });
+    expect(result).to.include({ failures: "", bypass: undefined });
+    expect(result.missing).to.match(/^tried /);
+  });
+
   it("declares no bypass test for a rule about kubectl exec", async () => {
     const plugin = validator(
       { "v1/pods/exec": ["CONNECT"] },
@@ -232,12 +248,12 @@ describe("PluginTester with a request that no API server accepts", () => {
   ] as const) {
     it(`refuses the case: ${reason}`, async () => {
       const plugin = noDebugging({ "v1/pods": ["CREATE", "UPDATE"] });
-      const { failures, bypass } = await run(plugin, {
+      const { failures, missing } = await run(plugin, {
         allows: [creates(pod("a"))],
         denies: [{ request, message: "no" }],
       });
       expect(failures).to.include("no API server accepts this request").and.include(reason);
-      expect(bypass).to.match(/^skipped: /);
+      expect(missing).to.match(/^skipped: /);
     });
   }
 
