@@ -5,28 +5,29 @@ import jsonPatch from "fast-json-patch";
  * explains how to fix each error.
  */
 export const errorCodes = {
-  GW_NODE_TOO_OLD: "The version of Node is too old.",
+  GW_NODE_TOO_OLD: "The Node.js version is too old.",
   GW_CONFIG_INVALID: "The configuration does not match its schema, or two settings contradict each other.",
   GW_CONFIG_UNREADABLE: "The configuration file cannot be read, or is not valid YAML.",
-  GW_PLUGIN_INVALID: "The code or the definition of a plugin is not valid, so the server did not start.",
-  GW_PLUGIN_NOT_FOUND: "The file or package of a plugin does not exist.",
+  GW_PLUGIN_INVALID: "A plugin's code or definition is invalid, so the server did not start.",
+  GW_PLUGIN_NOT_FOUND: "A plugin's file or package does not exist.",
   GW_PLUGIN_SETUP: "A plugin's `setup` threw an error, so the server did not start.",
-  GW_CERTIFICATE: "A certificate or key is missing or damaged, or they do not match.",
-  GW_CLUSTER_CONFIG: "The settings for the connection to the cluster are missing or not valid.",
-  GW_CLUSTER: "The API server refused or did not answer a call.",
-  GW_UNDECLARED_ACCESS: "A plugin used a resource of the cluster that it does not declare in `reads` or `writes`.",
-  GW_DRY_RUN_WRITE: "A plugin wrote to the cluster during the review of a dry run.",
+  GW_CERTIFICATE: "A certificate or key is missing or malformed, or they do not match.",
+  GW_CLUSTER_CONFIG: "The cluster connection settings are missing or invalid.",
+  GW_CLUSTER: "The API server rejected a request or did not respond.",
+  GW_UNDECLARED_ACCESS: "A plugin accessed a resource that it does not declare in `reads` or `writes`.",
+  GW_DRY_RUN_WRITE: "A plugin wrote to the cluster during a dry-run request.",
   GW_RECONCILE_ENDED: "A plugin used the cluster in `reconcile` after its server lost the Lease or was closed.",
   GW_LISTEN: "The server cannot listen on its address and port.",
   GW_BAD_REVIEW: "The request is not a valid AdmissionReview.",
   GW_PLUGIN_ERROR: "A plugin threw an error during a review.",
-  GW_PLUGIN_UNCAUGHT: "A plugin did not catch an error, such as that of a promise without `await`.",
+  GW_PLUGIN_UNCAUGHT: "A plugin caused an uncaught exception or an unhandled promise rejection.",
   GW_PLUGIN_TIMEOUT: "A plugin timed out.",
   GW_PATCH_NOT_JSON: "A mutator set a value that JSON does not support.",
-  GW_READ_ONLY: "A mutator used its object after its end, or added a value that it had changed in another review.",
-  GW_CONTEXT_ENDED: "A plugin called `deny`, `warn`, `audit` or a method of `cluster` after the end of its review.",
-  GW_INVALID_ARGUMENT: "A plugin called `deny`, `warn`, `audit` or `hasChanged` with an argument that is not valid.",
-  GW_BAD_METRIC: "A plugin declared or used one of its metrics with a value that is not valid.",
+  GW_READ_ONLY:
+    "A mutator used its object after it had finished, or added a value that it had modified in another review.",
+  GW_CONTEXT_ENDED: "A plugin called `deny`, `warn`, `audit` or a method of `cluster` after its review had finished.",
+  GW_INVALID_ARGUMENT: "A plugin called `deny`, `warn`, `audit` or `hasChanged` with an invalid argument.",
+  GW_BAD_METRIC: "A plugin declared or updated a metric with an invalid value.",
 } as const;
 
 /** Code of a Gatewright error, such as `GW_CONFIG_INVALID`. `docs/errors.md` explains how to fix each error. */

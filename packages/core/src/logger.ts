@@ -37,7 +37,7 @@ export function limitErrors(log: Logger): (fields: object, message: string) => v
     }
     if (logged === ERRORS_PER_MINUTE) return;
     log.error(fields, message);
-    if (++logged === ERRORS_PER_MINUTE) log.warn("more errors of this kind are not logged for up to a minute");
+    if (++logged === ERRORS_PER_MINUTE) log.warn("suppressing similar errors for up to a minute");
   };
 }
 

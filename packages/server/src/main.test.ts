@@ -57,7 +57,7 @@ describe("gatewright-server", () => {
     [{}, ["--port=65536"], "It must be a whole number from 0 to 65535."],
     [{}, [], "the file does not exist [GW_CONFIG_UNREADABLE]\nto use another configuration file, use -c FILE"],
     [{ "gatewright.yaml": `${CONFIG}prot: 1` }, [], 'did you mean "port"'],
-    [{ "gatewright.yaml": CONFIG, "gatewright.config.ts": "" }, [], "several configurations"],
+    [{ "gatewright.yaml": CONFIG, "gatewright.config.ts": "" }, [], "multiple configuration files"],
     [{ "gatewright.yaml": withPlugin("./a.mjs"), "a.mjs": "await new Promise(() => {});" }, [], "never settles"],
   ] as const) {
     it(`exits with 2 and says ${JSON.stringify(message)}`, async () => {

@@ -28,7 +28,7 @@ describe("nameSlowPlugins()", () => {
       let text = "";
       for await (const chunk of child.stderr as Readable) {
         text += chunk;
-        if (text.includes(`the plugin ${name} has not ended after 5 s`)) break;
+        if (text.includes(`the plugin ${name} is still running after 5 s`)) break;
       }
       child.kill("SIGINT");
       await ended;
@@ -43,9 +43,9 @@ describe("nameSlowPlugins()", () => {
     expect(code).to.not.equal(0);
   });
 
-  it("names a plugin that waits for a promise that never settles", async () => {
+  it("names a plugin that is waiting for a promise that never settles", async () => {
     const { code, stderr } = await (await run("manifests", "await new Promise(() => {});")).ended;
-    expect(stderr).to.equal("the plugin ./plugin.ts waits for a promise that never settles\n");
+    expect(stderr).to.equal("the plugin ./plugin.ts is waiting for a promise that never settles\n");
     expect(code).to.equal(2);
   });
 });

@@ -121,7 +121,7 @@ describe("the end of a review", () => {
       audit: () => audit("a", "b"),
     })) {
       expect(call)
-        .to.throw(GatewrightError, `plugin "one" called ${verb}() after the end of its review`)
+        .to.throw(GatewrightError, `plugin "one" called ${verb}() after its review had finished`)
         .with.property("code", "GW_CONTEXT_ENDED");
     }
     expect(late).to.deep.equal(["deny", "warn", "audit"]);

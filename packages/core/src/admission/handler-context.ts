@@ -86,8 +86,8 @@ export function createContext(
     const { aborted: hasTimedOut } = abort.signal;
     callAfterEnd(method, hasTimedOut);
     const advice = hasTimedOut
-      ? "after its review had timed out: pass the signal of the context to slow calls"
-      : "after the end of its review: use await for all promises";
+      ? "after its review had timed out: pass context.signal to slow calls"
+      : "after its review had finished: await all promises";
     throw new GatewrightError("GW_CONTEXT_ENDED", `plugin "${plugin.name}" called ${method}() ${advice}`);
   };
   // Rounded down, because a deadline that is less than a millisecond early does no harm.

@@ -97,7 +97,7 @@ async function readLabels(
   } catch (error) {
     plugin?.log.warn(
       { namespace, cause: String(error) },
-      "cannot read a Namespace, so a workload gets only warnings if a mutator with a namespaceSelector changes its Pod",
+      "cannot read a Namespace, so a workload only gets warnings if a mutator with a namespaceSelector changes its Pod",
     );
     return undefined;
   }

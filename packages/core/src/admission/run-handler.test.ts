@@ -41,7 +41,7 @@ describe("runHandler(plugin, phase, request, scope)", () => {
       for (const handle of [() => value, async () => value]) {
         const pluginError = await getPluginError(handle);
         expect(pluginError?.code).to.equal("GW_PLUGIN_ERROR");
-        expect(pluginError?.cause).to.have.property("message").that.includes("call the deny function");
+        expect(pluginError?.cause).to.have.property("message").that.includes("call context.deny()");
       }
     }
   });
@@ -115,7 +115,7 @@ describe("runHandler(plugin, phase, request, scope)", () => {
     const { result: hanging, steps } = await run(() => new Promise<void>(() => {}), -1);
     const { error: timeout } = await hanging;
     expect(timeout?.code).to.equal("GW_PLUGIN_TIMEOUT");
-    expect(String(timeout?.cause)).to.include("had no time left");
+    expect(String(timeout?.cause)).to.include("was not run");
     expect(steps).to.deep.equal(["one"]);
   });
 

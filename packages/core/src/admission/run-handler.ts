@@ -142,7 +142,7 @@ async function withTimeout(promise: Promise<unknown>, milliseconds: number, onTi
 function createTimeoutError({ name }: LoadedPlugin, timeoutMs: number): Error {
   const reason =
     timeoutMs === 0
-      ? "had no time left, because the review had timed out"
+      ? "was not run because the review had already timed out"
       : `timed out after ${Math.round(timeoutMs)} ms`;
   return new GatewrightError("GW_PLUGIN_TIMEOUT", `plugin "${name}" ${reason}`);
 }
@@ -157,12 +157,12 @@ function assertNoResult(returned: unknown, request: AdmissionRequest, phase: Pha
     phase === "mutate" ? returned === false || (isRecord(returned) && "allowed" in returned) : returned !== undefined;
   if (isDecision) {
     throw new TypeError(
-      "the handler returned a value, but a return value does not deny a request: call the deny function of the context instead",
+      "the handler returned a value, but a return value does not deny a request: call context.deny() instead",
     );
   }
   if (phase === "mutate" && isChange(returned, request)) {
     throw new TypeError(
-      "the handler returned an object or a JSON Patch, but a return value changes nothing: change the object of the request instead",
+      "the handler returned an object or a JSON Patch, but return values are ignored: modify request.object in place instead",
     );
   }
 }

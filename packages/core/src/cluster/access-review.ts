@@ -69,7 +69,7 @@ function toResourceAttributes({ verb, resource, namespace, name, ...others }: Re
   const parts = correct === resource ? parseResourceKey(correct ?? "") : undefined;
   if (parts === undefined || !isVerb(verb)) {
     const example = `can({ verb: "get", resource: "${correct ?? "v1/secrets"}" })`;
-    refuse(`needs a verb in lower case, and a resource with its apiVersion: ${example}`);
+    refuse(`needs a lowercase verb and a resource with its apiVersion: ${example}`);
   }
   return { verb, ...parts, namespace, name };
 }
@@ -80,7 +80,7 @@ function toNonResourceAttributes(path: unknown, { verb, ...others }: Record<stri
   );
   if (unknown !== undefined) refuse(`with a path has no key ${unknown}: use verb, path and as`);
   if (!isText(path) || !path.startsWith("/") || !isVerb(verb)) {
-    refuse('needs a verb in lower case, and a path that begins with a slash: can({ verb: "get", path: "/metrics" })');
+    refuse('needs a lowercase verb and a path that begins with a slash: can({ verb: "get", path: "/metrics" })');
   }
   return { verb, path };
 }

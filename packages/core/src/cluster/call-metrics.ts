@@ -24,7 +24,7 @@ export function countCalls(
 ): ClusterConnection {
   const calls = new Counter({
     name: "gatewright_cluster_calls_total",
-    help: "Calls to the API server, by HTTP status; 0 for calls without an answer",
+    help: "Calls to the API server, by HTTP status; 0 for calls that got no response",
     // All labels have few values. The reason of an error is not a label, because webhooks can return any text as the
     // reason.
     labelNames: ["resource", "verb", "code"],

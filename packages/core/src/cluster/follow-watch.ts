@@ -52,7 +52,7 @@ export async function followWatch({ clock, signal, open, onOpen, onEvent }: Foll
     // A stream may end without an error when its signal aborts.
     watch.signal.throwIfAborted();
     if (!hasEvents && clock.now() - started < SHORT_WATCH_MS) {
-      throw new Error("the API server ended the watch immediately");
+      throw new Error("the API server closed the watch immediately");
     }
   } catch (error) {
     if (error !== SILENT) throw error;

@@ -48,8 +48,7 @@ export async function checkOptionalResource(
         ? findResourceMistake(parts)?.problem
         : `the cluster has "${formatResourceKey({ ...parts, resource: similar })}"`;
     if (reason === undefined) return;
-    const message =
-      "a plugin sees no objects of an optional resource, whose name may be wrong; check the key in `reads`";
+    const message = "an optional resource was not found and its name may be misspelled; check the key in `reads`";
     log.warn({ resource, reason }, message);
   } catch (err) {
     log.debug({ resource, err }, "cannot check the name of the optional resource");

@@ -91,7 +91,7 @@ export function startReflector(options: ReflectorOptions): Reflector {
   };
 
   const markHealthy = (): void => {
-    if (failures.count > 0) log.info({ resource, failures: failures.count }, "watching the resource again");
+    if (failures.count > 0) log.info({ resource, failures: failures.count }, "watch re-established");
     failures = { count: 0, backoff: 0, hasBrokenWatch: false, isForbidden: false };
   };
 
@@ -104,7 +104,7 @@ export function startReflector(options: ReflectorOptions): Reflector {
       timeoutMs: LIST_MS,
       transform,
     });
-    if (!installed) log.info({ resource }, "the cluster now has the optional resource");
+    if (!installed) log.info({ resource }, "the optional resource is now installed");
     installed = true;
     markSynced(items);
     freshness.recordList(listedAt);
@@ -119,7 +119,7 @@ export function startReflector(options: ReflectorOptions): Reflector {
   const detectRestore = (revision: string | undefined): boolean => {
     if (revision === undefined || version === undefined || !isLower(revision, version)) return false;
     const message =
-      "the API server has an older state than the cache, probably because etcd was restored from a backup; reading all objects again";
+      "the API server has an older state than the cache, probably because etcd was restored from a backup; relisting all objects";
     log.warn({ resource, revision, before: version }, message);
     version = undefined;
     freshness.invalidate();
@@ -206,7 +206,7 @@ export function startReflector(options: ReflectorOptions): Reflector {
   /** Empties the store until the next check, if the cluster does not have an optional resource. Throws other errors. */
   const waitForInstallation = async (error: unknown): Promise<void> => {
     await ignoreNotInstalled(options, connection, { signal: stopping.signal })(error);
-    if (installed) log.info({ resource }, "the cluster does not have the optional resource; plugins see no objects");
+    if (installed) log.info({ resource }, "the optional resource is not installed; plugins see no objects");
     installed = false;
     version = undefined;
     failures = { count: 0, backoff: 0, hasBrokenWatch: false, isForbidden: false };

@@ -26,7 +26,7 @@ const conversionsSchema = {
       versions: {
         type: "object",
         minProperties: 1,
-        errorMessage: "must have each version except the hub: { v1: { toHub, fromHub } }",
+        errorMessage: "must list every version except the hub: { v1: { toHub, fromHub } }",
         propertyNames: version,
         additionalProperties: {
           ...closed,

@@ -41,7 +41,7 @@ export function createConversionHandlers(
   const duration = createDurationHistogram(
     registry,
     "conversion_duration_seconds",
-    "Duration of ConversionReviews, without reading and decoding; the result is success or failure",
+    "Duration of ConversionReviews, excluding reading and decoding; the result is success or failure",
     ["crd", "result"],
   );
   const converted = new Counter({

@@ -259,7 +259,7 @@ describe("createHttpHandler(options): HttpHandler", () => {
     const client = await server.connect();
     client.write(post(PATH, createReview(), "Connection: close\r\n"));
     expect(await readAll(client)).to.equal("");
-    expect(JSON.stringify(server.log.written())).to.include("take too much memory");
+    expect(JSON.stringify(server.log.written())).to.include("use too much memory");
   });
 
   it("answers 413 to bodies of more than 20 MiB by default", async () => {

@@ -12,7 +12,7 @@ import { GatewrightError } from "../errors.ts";
 export async function listen(
   server: Server,
   { port, host }: { port: number; host?: string | undefined },
-  otherPort = "PORT=9443 npm start, gatewright serve --port 9443, or the option port",
+  otherPort = "PORT=9443 npm start, gatewright serve --port 9443, or the port option",
 ): Promise<number> {
   try {
     server.listen({ port, ...(host === undefined ? {} : { host }) });
@@ -20,7 +20,8 @@ export async function listen(
     return (server.address() as AddressInfo).port;
   } catch (cause) {
     const { code, message } = cause as NodeJS.ErrnoException;
-    const advice = code === "EADDRINUSE" ? `; stop the other program, or use another port: ${otherPort}` : "";
+    const advice =
+      code === "EADDRINUSE" ? `; stop the process that is using it, or use another port: ${otherPort}` : "";
     throw new GatewrightError("GW_LISTEN", `cannot listen: ${message}${advice}`, { cause });
   }
 }

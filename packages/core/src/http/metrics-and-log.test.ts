@@ -228,7 +228,7 @@ describe("createHandlerObserver(metrics): StepObserver", () => {
     const late: Handler = (_request, context) => void ({ deny } = context);
     const { handler: reviewHandler, written, metrics } = await reviewed("validate", { late });
     await reviewHandler();
-    expect(() => deny("no")).to.throw(/after the end of its review/);
+    expect(() => deny("no")).to.throw(/after its review had finished/);
     const [line] = written();
     expect(line).to.include({ level: "error", uid: UID, method: "deny", code: "GW_CONTEXT_ENDED" });
     expect(await metrics()).to.match(

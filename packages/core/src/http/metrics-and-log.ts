@@ -129,7 +129,7 @@ export function createHandlerObserver(metrics: Metrics): HandlerObserver {
         { uid, method, code: "GW_CONTEXT_ENDED" },
         hasTimedOut
           ? "the plugin made a call after its review had timed out"
-          : "the plugin made a call after the end of its review; check its code for promises without await",
+          : "the plugin made a call after its review had finished; check its code for unawaited promises",
       );
     },
     createErrorHandler: (plugin) => (error, uid) => {
@@ -139,7 +139,7 @@ export function createHandlerObserver(metrics: Metrics): HandlerObserver {
       report(
         plugin,
         { uid, code, cause: formatCause(cause) },
-        "the plugin did not catch an error; check its code for promises without await, and for event emitters without an error listener",
+        "the plugin did not catch an error; check its code for unawaited promises, and for event emitters without an error listener",
       );
     },
   };

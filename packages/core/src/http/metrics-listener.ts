@@ -27,7 +27,7 @@ export async function listenForScrapes(
     );
   });
   limitConnections(server, 100);
-  await listen(server, address, "the option metrics.port");
+  await listen(server, address, "the metrics.port option");
   // Without this listener, a connection that cannot be accepted would end the process.
   server.on("error", onError);
   return server;

@@ -32,11 +32,11 @@ export function createMetrics() {
     registry,
     reviewDuration: histogram(
       "review_duration_seconds",
-      "Duration of reviews, without reading and decoding; the result error means that a plugin failed",
+      "Duration of reviews, excluding reading and decoding; the result error means that a plugin failed",
       ["webhook", "phase", "result"],
     ),
     handlerDuration: histogram("handler_duration_seconds", "Duration of a plugin's handler", ["webhook", "plugin"]),
-    handlerErrors: counter("handler_errors_total", "Errors of plugins, by error code", ["webhook", "plugin", "code"]),
+    handlerErrors: counter("handler_errors_total", "Plugin errors, by error code", ["webhook", "plugin", "code"]),
     unenforced: counter(
       "unenforced_total",
       "Results of plugins that were not enforced, because of warn, audit or an exception",
@@ -49,10 +49,10 @@ export function createMetrics() {
     ),
     badRequests: counter(
       "bad_requests_total",
-      "Requests that were refused because they are not valid reviews or the server is overloaded, by HTTP status",
+      "Requests that were rejected because they are not valid reviews or the server is overloaded, by HTTP status",
       ["status"],
     ),
-    certificateReloadFailures: counter("certificate_reload_failures_total", "Failed reloads of the certificate"),
+    certificateReloadFailures: counter("certificate_reload_failures_total", "Failed certificate reloads"),
     tlsHandshakeFailures: counter("tls_handshake_failures_total", "Failed TLS handshakes"),
   };
 }

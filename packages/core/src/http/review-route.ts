@@ -59,7 +59,7 @@ export function createReviewRoute(options: ReviewRouteOptions) {
   const logError = limitErrors(log);
   const onBuffersFull = (): void => {
     metrics.badRequests.inc({ status: 503 });
-    logError({}, "closed a connection, because the bodies of all reviews take too much memory");
+    logError({}, "closed a connection because in-flight request bodies use too much memory");
   };
   const reviewBuffers = new Buffers(4 * maxRequestBytes, onBuffersFull);
   // Conversions need no client certificate, so they must not take the memory of reviews.
@@ -130,7 +130,7 @@ export function createReviewRoute(options: ReviewRouteOptions) {
     } catch (error) {
       if (!(error instanceof BadRequestError)) log.error({ err: error }, "internal error");
       const { status, message } = error instanceof BadRequestError ? error : { status: 500, message: "internal error" };
-      if (status === 429) logError({}, "refused a request, because the server is overloaded; add replicas or CPU");
+      if (status === 429) logError({}, "rejected a request because the server is overloaded; add replicas or CPU");
       countRefusal(options, status, message);
       answer = { status, body: message };
     }
@@ -165,7 +165,7 @@ function estimateSize(value: unknown): number {
 /** Counts and logs a request that gets no review. */
 export function countRefusal({ log, metrics }: ReviewRouteOptions, status: number, reason: string): void {
   metrics.badRequests.inc({ status });
-  log.debug({ status, reason }, "request refused");
+  log.debug({ status, reason }, "request rejected");
 }
 
 /** Default time limit for a review, in milliseconds. Kubernetes has the same default. */

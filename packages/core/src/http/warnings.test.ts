@@ -39,7 +39,7 @@ describe("truncateWarnings(warnings): string[]", () => {
       ["a\nb", "c\r\nd\u2028e"],
       ["a", "b", "c", "d", "e"],
     ],
-    "escapes control characters, and replaces half a surrogate pair": [
+    "escapes control characters, and replaces a lone surrogate": [
       ["a\tb\u001b[1m\u0000\ud800"],
       ["a b\\u001b[1m\\u0000\ufffd"],
     ],

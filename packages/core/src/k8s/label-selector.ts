@@ -62,7 +62,7 @@ export function chooseLabels(
 /** Returns why a selector, or a part of it, can never match. */
 export function findSelectorMistake(requirements: readonly LabelRequirement[]): string | undefined {
   for (const { key, values = [] } of requirements) {
-    if (!LABEL_KEY.test(key)) return `"${key}" is not a valid key of a label`;
+    if (!LABEL_KEY.test(key)) return `"${key}" is not a valid label key`;
     const invalid = values.find((value) =>
       key === NAME_LABEL ? !NAMESPACE_NAME.test(value) : value.length > 63 || !VALUE.test(value),
     );

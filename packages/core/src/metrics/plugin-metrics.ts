@@ -57,7 +57,7 @@ export function createPluginMetrics(registry: Registry, owner: Owner): PluginMet
         } else if (!series.has(key)) {
           if (series.size >= MAX_SERIES || key.length > MAX_LABELS_LENGTH) {
             const message =
-              "the metric has too many series or too long labels, so new series are dropped; use labels with few, short values";
+              "the metric has too many series or its labels are too long, so new series are dropped; use labels with few, short values";
             if (!isLogged) owner.log.warn({ metric }, message);
             isLogged = true;
             return;

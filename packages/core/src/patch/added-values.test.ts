@@ -56,7 +56,7 @@ describe("a constant that a mutator adds and then changes", () => {
         setRole(spec["init"], namespace);
       });
       expect(await review("blue")).to.include("role-of-blue");
-      expect(await review("green")).to.match(/\/spec\/.*\/env has data of another review.*clone\(/);
+      expect(await review("green")).to.match(/\/spec\/.*\/env contains data from another review.*clone\(/);
     });
   }
 
@@ -68,7 +68,7 @@ describe("a constant that a mutator adds and then changes", () => {
       if (namespace === "blue") throw new Error("no");
     });
     await review("blue");
-    expect(await review("green")).to.include("has data of another review");
+    expect(await review("green")).to.include("contains data from another review");
   });
 
   it("does not reach a review that runs at the same time", async () => {

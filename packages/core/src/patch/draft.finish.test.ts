@@ -96,8 +96,8 @@ describe("Draft.finish(): object", () => {
     "a function": [{ toJSON: () => 1 }, /^\/spec\/extra\/x\/toJSON .*function/],
     "a bigint": [1n, /bigint/],
     "undefined in an array": [[undefined], /^\/spec\/extra\/x\/0 .*undefined/],
-    "half a surrogate pair": ["\ud800", /half a surrogate pair/],
-    "half a surrogate pair as a key": [{ "\udc00": "x" }, /half a surrogate pair/],
+    "a lone surrogate": ["\ud800", /a lone surrogate/],
+    "a lone surrogate as a key": [{ "\udc00": "x" }, /a lone surrogate/],
     "a circle": [circle, /^\/spec\/extra\/x\/self\/self\/.*a circular reference/],
   };
   const changes: Record<string, [make: (draft: Pod) => unknown, message: RegExp]> = {

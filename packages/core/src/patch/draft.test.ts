@@ -79,7 +79,7 @@ describe("draft.close(): void", () => {
     const { labels } = object;
     draft.close();
     for (const use of uses) {
-      expect(() => use(labels)).to.throw(GatewrightError, /used after the mutator had ended/);
+      expect(() => use(labels)).to.throw(GatewrightError, /used after the mutator had finished/);
     }
   });
 });

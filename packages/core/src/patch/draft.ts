@@ -112,7 +112,7 @@ class Part implements ProxyHandler<Members> {
     if (!this.draft.hasEnded) return;
     throw new GatewrightError(
       "GW_READ_ONLY",
-      "the mutator's object was used after the mutator had ended or timed out: use await for all promises, and copy values that you need later",
+      "the mutator's object was used after the mutator had finished or timed out: await all promises, and copy values that you need later",
     );
   }
 }
@@ -173,7 +173,7 @@ function toJson(value: unknown, before: unknown, progress: Progress): unknown {
   if (use === "changed" || (part !== undefined && part.draft !== progress.draft)) {
     throw new GatewrightError(
       "GW_READ_ONLY",
-      `${toJsonPointer(...path)} has data of another review, because the mutator changed a value that its reviews share: add a copy with clone(value) from @gatewright/core. A spread such as { ...value } copies only the first level`,
+      `${toJsonPointer(...path)} contains data from another review, because the mutator changed a value that its reviews share: add a copy with clone(value) from @gatewright/core. A spread such as { ...value } only makes a shallow copy`,
     );
   }
   if (use === "unchanged" && Object.keys(value).length > 0) progress.onShared?.(toJsonPointer(...path), value);
@@ -183,7 +183,10 @@ function toJson(value: unknown, before: unknown, progress: Progress): unknown {
     throw invalidValueError(path.slice(0, 1), `more than ${MAX_OBJECTS} changed objects and lists`);
   }
   if (path.length >= MAX_LEVELS) {
-    throw invalidValueError([...path.slice(0, 8), "…"], "a circular reference, or more than 1,000 levels");
+    throw invalidValueError(
+      [...path.slice(0, 8), "…"],
+      "a circular reference, or a value nested more than 1,000 levels deep",
+    );
   }
   const now = part?.members ?? value;
   const old = isObject(before) && Array.isArray(before) === Array.isArray(now) ? before : undefined;
@@ -213,7 +216,7 @@ function toJson(value: unknown, before: unknown, progress: Progress): unknown {
       delete object[key];
       continue;
     }
-    if (!key.isWellFormed()) throw invalidValueError([...path, key], "half a surrogate pair");
+    if (!key.isWellFormed()) throw invalidValueError([...path, key], "a lone surrogate");
     object[key] = convert(key);
     count++;
   }
@@ -223,7 +226,7 @@ function toJson(value: unknown, before: unknown, progress: Progress): unknown {
 function expectJson(value: unknown, path: readonly (string | number)[]): void {
   if (value === null || typeof value === "boolean") return;
   if (typeof value === "string") {
-    if (!value.isWellFormed()) throw invalidValueError(path, "a string with half a surrogate pair");
+    if (!value.isWellFormed()) throw invalidValueError(path, "a string with a lone surrogate");
   } else if (typeof value !== "number") {
     throw invalidValueError(path, typeof value);
   } else if (!Number.isFinite(value)) {

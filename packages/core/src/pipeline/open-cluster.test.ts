@@ -212,7 +212,7 @@ describe("context.can", () => {
     for (const [mistake, advice] of [
       [{ resource: "v1/pod" }, 'resource: "v1/pods"'],
       [{ resource: "deployments" }, 'resource: "apps/v1/deployments"'],
-      [{ verb: "GET" }, "a verb in lower case"],
+      [{ verb: "GET" }, "a lowercase verb"],
       [{ subresource: "log" }, "has no key subresource"],
       [{ path: "/metrics" }, "with a path has no key resource"],
       [{ resource: undefined, path: "metrics" }, "begins with a slash"],

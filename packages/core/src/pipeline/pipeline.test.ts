@@ -192,7 +192,7 @@ describe("createPipeline(options): Promise<Pipeline>", () => {
     const { reviewers } = await createPipeline({ webhooks: { [NAME]: { plugins } }, observer });
     await reviewers.get(`/validate/${NAME}`)?.review(podRequest());
     expect(steps).to.deep.equal(["a", "b"]);
-    expect(() => deny("late")).to.throw(GatewrightError, /called deny\(\) after the end of its review/);
+    expect(() => deny("late")).to.throw(GatewrightError, /called deny\(\) after its review had finished/);
     expect(late).to.deep.equal(["a deny"]);
   });
 

@@ -179,7 +179,7 @@ function watchPlugin(plugin: LoadedPlugin): LoadedPlugin {
 function addExceptionMetrics(registry: Registry, plugins: readonly LoadedPlugin[]): void {
   new Gauge({
     name: "gatewright_exception_days_left",
-    help: "Days until an exception of a plugin ends",
+    help: "Days until a plugin's exception expires",
     labelNames: ["webhook", "plugin", "exception"],
     registers: [registry],
     collect() {
@@ -236,7 +236,10 @@ async function setUpPlugin(
   namespaceSelectors: Readonly<Record<string, LabelSelector>>,
 ): Promise<LoadedPlugin> {
   const { name, config, log, definition, webhook } = plugin;
-  const slow = setTimeout(() => log.warn("setup() is still running after 10 s; the server waits for it"), 10_000);
+  const slow = setTimeout(
+    () => log.warn("setup() is still running after 10 s; startup is blocked until it finishes"),
+    10_000,
+  );
   try {
     const metrics = createPluginMetrics(registry, plugin);
     const context = { config, log, webhook, enforcement: plugin.enforcement, namespaceSelectors, metrics };

@@ -62,7 +62,7 @@ const usernamesSchema = {
     // Excludes the groups of Kubernetes, and service accounts without a namespace or a name.
     pattern:
       "^(?!group:|system:(?:serviceaccounts(?::|$)|(?:masters|nodes|authenticated|unauthenticated)$|serviceaccount:(?![^:]+:[^:]+$)))[^*]+$",
-    errorMessage: "must be the full name of a user, not a group or a wildcard: system:serviceaccount:shop:deployer",
+    errorMessage: "must be a full username, not a group or a wildcard: system:serviceaccount:shop:deployer",
   },
 };
 

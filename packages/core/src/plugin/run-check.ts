@@ -32,7 +32,7 @@ export function runCheck<Method extends "checkConfig" | "checkConflicts">(
   const advice =
     result instanceof Promise
       ? "must not be async"
-      : 'must return a list such as [{ path: ["rules", 0], message: "is empty" }], or [] if there is no mistake';
+      : 'must return a list such as [{ path: ["rules", 0], message: "is empty" }], or [] if there are no issues';
   return [{ code: "GW_PLUGIN_INVALID", pointer, message: `${subject} ${advice}` }];
 }
 

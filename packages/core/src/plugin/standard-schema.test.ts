@@ -75,7 +75,7 @@ for (const [library, schema] of Object.entries(schemas)) {
       expect(others).to.deep.equal([]);
     });
 
-    it("rejects misspelt keys", async () => {
+    it("rejects misspelled keys", async () => {
       expect(await listMistakes(schema, { rules: [{ image: "a", tga: "b" }] })).to.deep.equal([
         '/config/rules/0/tga: unknown key "tga" (did you mean "tag"?); known keys: image, tag',
       ]);

@@ -34,7 +34,7 @@ export function toJsonSchema(schema: ConfigSchema | StandardConfigSchema): Reado
       vendor === "valibot"
         ? "wrap it in toStandardJsonSchema() of @valibot/to-json-schema"
         : "use a library with Standard JSON Schema, such as zod 4.2 or newer (not zod/mini)";
-    throw new Error(`this schema of ${vendor} has no JSON Schema, which is needed to find misspelt keys: ${advice}`);
+    throw new Error(`this schema of ${vendor} has no JSON Schema, which is needed to find misspelled keys: ${advice}`);
   }
   return jsonSchema.input({ target: "draft-07", libraryOptions: LIBRARY_OPTIONS.get(vendor) ?? {} });
 }

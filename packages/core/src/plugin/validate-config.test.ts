@@ -65,7 +65,7 @@ describe("validateConfig(schema, input, pointer)", () => {
     "a number in a list of strings": [
       { mode: "strict", names: ["a", 1] },
       "/at/names/1",
-      "must be string, not number: write it in quotes",
+      "must be string, not number: put it in quotes",
     ],
     "a missing configuration": [undefined, "/at", '"mode" is missing'],
     "a function": [{ mode: () => "strict" }, "/at", "must be plain data, without functions and class instances"],

@@ -14,7 +14,7 @@ export const callback = { isFunction: true, errorMessage: "must be a function" }
 export const name = {
   type: "string",
   pattern: "^[a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?$",
-  errorMessage: "must be a name of lower-case letters, digits and hyphens",
+  errorMessage: "must consist of lowercase letters, digits and hyphens",
 } as const;
 
 /**
@@ -97,7 +97,7 @@ function describeType(types: readonly string[], value: unknown): string {
   const found = Array.isArray(value) ? "array" : typeof value;
   // In YAML, `true` and `1.20` are no strings.
   const isUnquoted = types.includes("string") && ["boolean", "number"].includes(found);
-  return `must be ${wanted}, not ${found}${isUnquoted ? ": write it in quotes" : ""}`;
+  return `must be ${wanted}, not ${found}${isUnquoted ? ": put it in quotes" : ""}`;
 }
 
 function describeEnum(allowed: readonly unknown[], value: unknown): string {

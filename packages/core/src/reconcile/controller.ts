@@ -23,19 +23,19 @@ export function createReconcileMetrics(registry: Registry, plugins: readonly str
   const metrics = {
     total: new Counter({
       name: name("total"),
-      help: "Calls of reconcile.handle, by result",
+      help: "Calls to reconcile.handle, by result",
       registers,
       labelNames: ["plugin", "result"],
     }),
     seconds: new Counter({
       name: name("seconds_total"),
-      help: "Duration of all calls of reconcile.handle",
+      help: "Total duration of calls to reconcile.handle",
       labelNames: ["plugin"],
       registers,
     }),
     active: new Gauge({
       name: name("active"),
-      help: "Running calls of reconcile.handle",
+      help: "In-flight calls to reconcile.handle",
       labelNames: ["plugin"],
       registers,
     }),
@@ -151,7 +151,7 @@ export async function handleObject(
     assertActive(verb) {
       const pluginCall = `plugin "${plugin.name}" called ${verb}()`;
       if (ended) {
-        const reason = "after the end of reconcile.handle: use await for all promises";
+        const reason = "after reconcile.handle had finished: await all promises";
         throw new GatewrightError("GW_CONTEXT_ENDED", `${pluginCall} ${reason}`);
       }
       if (term.signal.aborted || !term.isHeld()) throw leadershipLostError(pluginCall);

@@ -86,7 +86,7 @@ describe("startLeaderElection(options): HeldLease", () => {
     expect(work).to.include({ terms: 2, running: 1 });
     expect(levels().filter((line) => !line.startsWith("debug"))).to.deep.equal([
       "info: this server is now the leader for reconciling objects",
-      "warn: cannot get or renew the Lease; retrying",
+      "warn: cannot acquire or renew the Lease; retrying",
       "warn: this server lost the Lease, so it is no longer the leader for reconciling objects",
       "info: this server is now the leader for reconciling objects",
     ]);
@@ -141,7 +141,7 @@ describe("startLeaderElection(options): HeldLease", () => {
     await closing;
     expect(lease.releases).to.equal(0);
     expect(levels().at(-1)).to.equal(
-      "warn: this server is no longer the leader, but its work as the leader has not ended in time; another server takes over when the Lease expires",
+      "warn: this server is no longer the leader, but its in-flight work did not finish in time; another server takes over when the Lease expires",
     );
     expect(clock.waiting()).to.equal(0);
   });

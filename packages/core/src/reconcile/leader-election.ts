@@ -46,7 +46,7 @@ export function startLeaderElection(options: ElectionOptions): HeldLease {
       const { status } = err as Partial<ClusterError>;
       const first = status === 403 ? "error" : "warn";
       const level = status === 409 || failures++ > 0 ? "debug" : first;
-      log[level]({ err }, "cannot get or renew the Lease; retrying");
+      log[level]({ err }, "cannot acquire or renew the Lease; retrying");
       return undefined;
     }
   };
@@ -95,7 +95,7 @@ export function startLeaderElection(options: ElectionOptions): HeldLease {
       timeout.abort();
       if (result === "late")
         log.warn(
-          "this server is no longer the leader, but its work as the leader has not ended in time; another server takes over when the Lease expires",
+          "this server is no longer the leader, but its in-flight work did not finish in time; another server takes over when the Lease expires",
         );
       else await release();
       return;

@@ -60,7 +60,7 @@ describe("startControllers(plugins, backend, options): the leader", () => {
       },
     });
     expect(() => late?.get("v1/namespaces", "shop"))
-      .to.throw("use await for all promises")
+      .to.throw("await all promises")
       .with.property("code", "GW_CONTEXT_ENDED");
     await close();
   });

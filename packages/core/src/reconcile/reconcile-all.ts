@@ -60,7 +60,7 @@ export async function reconcileAll(plugins: readonly ReconcilingPlugin[], backen
       handles.set(key, count);
       if (count > MAX_RECONCILES) {
         throw new Error(
-          `plugin "${plugin.name}" reconciled ${formatKey(key)} ${MAX_RECONCILES} times, because its own writes started it again: ` +
+          `plugin "${plugin.name}" reconciled ${formatKey(key)} ${MAX_RECONCILES} times, because its own writes kept triggering it: ` +
             "write only if the object differs from the desired state",
         );
       }

@@ -74,7 +74,7 @@ describe("createServer({ registration, tls }): Promise<Server>", () => {
         return scripted().open(context);
       },
     });
-    expect(body).to.equal("not ready: registration (the webhook configurations were not read yet)");
+    expect(body).to.equal("not ready: registration (the webhook configurations have not been read yet)");
     expect((await call("/readyz")).body).to.equal("ok");
   });
 

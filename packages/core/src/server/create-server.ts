@@ -67,7 +67,7 @@ export async function createServer(options: ServerOptions): Promise<Server> {
   const { log, metrics, cluster, pipeline, endpoints } = webhooks;
   const onCertificateError = (err: unknown): void => {
     metrics.certificateReloadFailures.inc();
-    log.error({ err }, "cannot load the certificate; the server continues with the current one");
+    log.error({ err }, "cannot load the certificate; keeping the current one");
   };
   // Functions that close the parts of the server. They are called in reverse order, after an error below or at the end.
   const opened: (() => Promise<void>)[] = [webhooks.close];
@@ -205,7 +205,7 @@ async function closeInReverse(opened: readonly (() => Promise<void>)[], log: Log
     try {
       await close();
     } catch (err) {
-      log.error({ err }, "a step of the shutdown failed; the shutdown continues");
+      log.error({ err }, "a shutdown step failed; continuing to shut down");
     }
   }
 }

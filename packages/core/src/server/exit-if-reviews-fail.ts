@@ -36,6 +36,9 @@ export function exitIfReviewsFail(): void {
     const patch = createPatch(request.object, changed, digits);
     encodeReview(apiVersion, toAdmissionResponse(toFrozenData(request), { ...ALLOWED, patch }));
   } catch (error) {
-    exitProcess({ cause: formatCause(error) }, "each review fails, because a plugin has changed a built-in object");
+    exitProcess(
+      { cause: formatCause(error) },
+      "all reviews are failing because a plugin has modified a built-in object",
+    );
   }
 }

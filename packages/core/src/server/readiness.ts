@@ -25,7 +25,7 @@ export function createReadinessCheck(parts: ServerParts): () => Promise<string[]
     // its configuration.
     const unregistered =
       registration === undefined
-        ? ["the webhook configurations were not read yet"]
+        ? ["the webhook configurations have not been read yet"]
         : registration === "none"
           ? []
           : (registration.unready?.() ?? []);

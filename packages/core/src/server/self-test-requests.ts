@@ -81,7 +81,7 @@ export function listUntested(webhook: LoadedWebhook): UntestedPlugin[] {
     const reason =
       setting === undefined
         ? `it has no sample for ${[...new Set(resources)].join(", ")}`
-        : `its samples possibly do not match ${setting}`;
+        : `its samples may not match ${setting}`;
     return [{ plugin: plugin.name, reason }];
   });
 }

@@ -56,7 +56,7 @@ describe("the self-test of a new server", () => {
       },
     });
     const { call, log } = await start([broken], { registration: registration(true) });
-    const body = "not ready: plugin broken failed in the self-test";
+    const body = "not ready: plugin broken failed the self-test";
     expect(await call("/readyz")).to.include({ status: 503, body });
     expect(await call("/readyz")).to.include({ status: 503, body });
     const errors = log.lines.filter(({ level }) => level === "error");
@@ -88,7 +88,7 @@ describe("the self-test of a new server", () => {
     const { call } = await start(webhooks, { registration: registration(true) });
     const { status, body } = await call("/readyz");
     expect(status).to.equal(503);
-    expect(body).to.match(/plugin hangs failed in the self-test|the self-test is running/);
+    expect(body).to.match(/plugin hangs failed the self-test|the self-test is running/);
   });
 
   it("fails in a rollout if the server already needs most of its container's memory", async () => {
@@ -104,7 +104,7 @@ describe("the self-test of a new server", () => {
     }
   });
 
-  it("fails in a rollout if a plugin blocks the server for seconds", async () => {
+  it("fails in a rollout if a plugin is blocking the event loop for seconds", async () => {
     const blocks = plugin("blocks", {
       validate() {
         Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2_100);
@@ -113,7 +113,7 @@ describe("the self-test of a new server", () => {
     const { call } = await start([blocks], { registration: registration(true) });
     await until("the self-test has ended", async () => {
       const { body } = await call("/readyz");
-      return body === "not ready: a plugin blocks the server";
+      return body === "not ready: a plugin is blocking the event loop";
     });
   });
 
@@ -144,7 +144,7 @@ describe("the self-test of a new server", () => {
 
   for (const [key, options, reason] of [
     ["example.com/v1/widgets", {}, "it has no sample for example.com/v1/widgets"],
-    ["v1/pods", when("has(object.spec.volumes)"), "its samples possibly do not match the match condition mine"],
+    ["v1/pods", when("has(object.spec.volumes)"), "its samples may not match the match condition mine"],
   ] as const) {
     it(`passes, and describeServer names the plugin, if ${reason}`, async () => {
       const webhooks = throwing(key, options);

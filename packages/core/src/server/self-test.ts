@@ -92,7 +92,7 @@ export function createSelfTest(reviewers: ReadonlyMap<string, Reviewer>, log: Lo
         const { operation, resource } = request;
         log.error(
           { webhook: endpoint.name, plugin, code, operation, resource, cause: formatCause(cause) },
-          "the plugin failed in the self-test of the server; fix the plugin, or let it ignore the user gatewright:self-test",
+          "the plugin failed the server's self-test; fix the plugin, or make it ignore the user gatewright:self-test",
         );
       }
       return outcome;
@@ -131,8 +131,8 @@ export function createSelfTest(reviewers: ReadonlyMap<string, Reviewer>, log: Lo
       clearInterval(sampling);
       sample();
     }
-    const reasons = [...failed].map((plugin) => `plugin ${plugin} failed in the self-test`);
-    if (blockedMs > MAX_BLOCK_MS) reasons.push("a plugin blocks the server");
+    const reasons = [...failed].map((plugin) => `plugin ${plugin} failed the self-test`);
+    if (blockedMs > MAX_BLOCK_MS) reasons.push("a plugin is blocking the event loop");
     if (hasTooLittleMemory()) reasons.push("the container's memory limit is too low");
     if (reasons.length === 0) handlers.clear();
     return reasons;

@@ -49,14 +49,14 @@ export async function serve(options: ServerOptions): Promise<Server | undefined>
     const open = process.getActiveResourcesInfo().filter((type) => !expectedResources.includes(type));
     log.warn(
       { open },
-      "the process cannot end, because these resources are still open; close them in the plugin's close()",
+      "the process cannot exit because these resources are still open; close them in the plugin's close()",
     );
     process.exit();
   };
   for (const name of SIGNALS) {
     // Before the listeners of plugins, because a listener that throws an error stops the next ones.
     process.prependListener(name, (signal) => {
-      log.info({ signal }, `closing in ${seconds} s; a second signal closes now`);
+      log.info({ signal }, `closing in ${seconds} s; send a second signal to close immediately`);
       close();
     });
   }
@@ -82,7 +82,7 @@ export function logUncaughtErrors(log: Logger): void {
     const { plugin, onError, uid } = currentCode.getStore() ?? {};
     if (onError !== undefined) return onError(error, uid);
     const fields = { plugin, cause: formatCause(error) };
-    logError?.(fields, "uncaught error; check the code for promises without await");
+    logError?.(fields, "uncaught error; check the code for unawaited promises");
   });
 }
 

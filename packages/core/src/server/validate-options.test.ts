@@ -49,7 +49,7 @@ describe("validateOptions(options)", () => {
 
   it("rejects an invalid namespace and identity for the Lease", () => {
     expect(mistakes({ leaderElection: { namespace: "A", identity: "" } })).to.deep.equal([
-      "/leaderElection/namespace: must be a name of lower-case letters, digits and hyphens [GW_CONFIG_INVALID]",
+      "/leaderElection/namespace: must consist of lowercase letters, digits and hyphens [GW_CONFIG_INVALID]",
       "/leaderElection/identity: must not be empty [GW_CONFIG_INVALID]",
     ]);
   });
@@ -116,11 +116,11 @@ describe("validateOptions(options)", () => {
     const key = "-----BEGIN PRIVATE KEY-----";
     for (const wrong of [1, "PEM", ca + key, key + ca]) {
       const [first] = mistakes({ clientCertificates: { ca: wrong } });
-      expect(first).to.include(`${at}/ca: must be the PEM text of a CA certificate`);
+      expect(first).to.include(`${at}/ca: must be a PEM-encoded CA certificate`);
     }
     const damaged = { clientCertificates: { ca: ca.replace("MII", "AAA") } };
     expect(() => validateOptions({ webhooks: {}, ...damaged })).to.throw(
-      "clientCertificates.ca has a damaged or incomplete certificate",
+      "clientCertificates.ca contains a malformed or incomplete certificate",
     );
     expect(mistakes({ clientCertificates: { ca, names: ["kube-apiserver"] } })).to.deep.equal([]);
     for (const names of ["alice", []]) {

@@ -10,7 +10,7 @@ const port = {
   type: "integer",
   minimum: 0,
   maximum: 65_535,
-  errorMessage: "must be a port: a whole number from 0 to 65535",
+  errorMessage: "must be a port number from 0 to 65535",
 } as const;
 
 const seconds = {
@@ -65,7 +65,7 @@ export const serverSchemas = {
       ca: {
         type: "string",
         pattern: "^(?![\\s\\S]*PRIVATE KEY)[\\s\\S]*-----BEGIN CERTIFICATE-----",
-        errorMessage: "must be the PEM text of a CA certificate, without a private key",
+        errorMessage: "must be a PEM-encoded CA certificate, without a private key",
       },
       names,
     },

@@ -45,7 +45,7 @@ describe("verifyCertificate(pem, names)", () => {
     const pkcs1 = createPrivateKey(rsa.key).export({ type: "pkcs1", format: "pem" }) as string;
     expect(() => verifyCertificate(rsa)).not.to.throw();
     expect(() => verifyCertificate({ ...rsa, key: pkcs1 })).not.to.throw();
-    expect(await refusal(await selfSignedRsa(512))).to.match(/OpenSSL refuses a\/tls\.crt: .*too small/);
+    expect(await refusal(await selfSignedRsa(512))).to.match(/OpenSSL rejected a\/tls\.crt: .*too small/);
   });
 
   it("throws an error with the file and its mistake", async () => {
@@ -56,7 +56,7 @@ describe("verifyCertificate(pem, names)", () => {
       passphrase: "secret",
     }) as string;
     const damaged = pair.cert.replace(/\n.{10}/, "\nAAAAAAAAAA");
-    const badCert = /^a\/tls\.crt has a damaged or incomplete certificate$/;
+    const badCert = /^a\/tls\.crt contains a malformed or incomplete certificate$/;
     const badKey = /^a\/tls\.key must be a PEM private key without a passphrase$/;
     const cases: [CertificatePem, RegExp][] = [
       [{ ...pair, cert: "" }, /^a\/tls\.crt has no PEM certificate$/],
@@ -71,7 +71,7 @@ describe("verifyCertificate(pem, names)", () => {
         /^a\/tls\.crt has .* in the wrong order: .* of a\/tls\.key must be first/,
       ],
       [{ ...pair, ca: "" }, /^a\/ca\.crt has no PEM certificate$/],
-      [{ ...pair, ca: authority.cert.slice(0, 99) }, /^a\/ca\.crt has a damaged or incomplete certificate$/],
+      [{ ...pair, ca: authority.cert.slice(0, 99) }, /^a\/ca\.crt contains a malformed or incomplete certificate$/],
     ];
     for (const [pem, message] of cases) expect(await refusal(pem)).to.match(message);
   });

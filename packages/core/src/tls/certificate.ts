@@ -51,7 +51,7 @@ export function verifyCertificate(pem: CertificatePem, names: FileNames = {}): C
     // OpenSSL has more rules, such as a minimum key size. With an empty `ca`, it does not load the public CAs.
     createSecureContext({ cert: pem.cert, key: pem.key, ca: [] });
   } catch (cause) {
-    throw failure(`OpenSSL refuses ${certName}: ${reason(cause)}`, cause);
+    throw failure(`OpenSSL rejected ${certName}: ${reason(cause)}`, cause);
   }
   return {
     ...pem,
@@ -70,7 +70,7 @@ export function verifyCertificate(pem: CertificatePem, names: FileNames = {}): C
 export function parseChain(pem: string, name: string): [X509Certificate, ...X509Certificate[]] {
   const { certificates, damaged } = readCertificates(pem);
   // Another process can still be writing the file.
-  if (damaged > 0) throw failure(`${name} has a damaged or incomplete certificate`);
+  if (damaged > 0) throw failure(`${name} contains a malformed or incomplete certificate`);
   if (certificates.length === 0) throw failure(`${name} has no PEM certificate`);
   return certificates as [X509Certificate, ...X509Certificate[]];
 }

@@ -131,7 +131,7 @@ describe("developmentCertificate(options)", () => {
       const error = await catchError(() => developmentCertificate({ folder }));
       expect(error).to.include({ code: "GW_CERTIFICATE" });
       expect(error.message)
-        .to.include(`the certificate in ${folder} is damaged, expires soon or is not for localhost`)
+        .to.include(`the certificate in ${folder} is malformed, expires soon or is not valid for localhost`)
         .and.include("delete ca.key, ca.crt, tls.key, tls.crt");
       expect((await readdir(folder)).sort()).to.deep.equal(Object.keys(files).sort());
       for (const [name, content] of Object.entries(files)) {

@@ -65,7 +65,7 @@ async function renewFiles(folder: string, hosts: readonly string[]): Promise<boo
     // Another process can have replaced the certificate since then.
     if (!isDeepStrictEqual(await readFiles(folder), found)) return;
     if (Object.keys(found).length > 0 && readSigningCa(found) === undefined) {
-      const message = `the certificate in ${folder} is damaged, expires soon or is not for ${hosts.join(", ")}, and its ca.crt and ca.key cannot renew it: delete ${FILES.join(", ")}, or set tls.files to use your own certificate`;
+      const message = `the certificate in ${folder} is malformed, expires soon or is not valid for ${hosts.join(", ")}, and its ca.crt and ca.key cannot renew it: delete ${FILES.join(", ")}, or set tls.files to use your own certificate`;
       throw new GatewrightError("GW_CERTIFICATE", message);
     }
     for (const name of FILES) {

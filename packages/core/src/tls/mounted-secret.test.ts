@@ -26,7 +26,10 @@ describe("watchCertificateFiles(files, options), with a mounted Secret", () => {
     const { source, errors, untilServed } = await follow(mounted.files);
     for (const [change, message] of [
       [() => mounted.swap({ cert: b.cert, key: foreign }), "is not the key of the certificate"],
-      [() => mounted.swap({ cert: b.cert.slice(0, -40), key: foreign }), "has a damaged or incomplete certificate"],
+      [
+        () => mounted.swap({ cert: b.cert.slice(0, -40), key: foreign }),
+        "contains a malformed or incomplete certificate",
+      ],
       [() => mounted.unmount(), "cannot be read: ENOENT"],
     ] as const) {
       await change();

@@ -47,7 +47,7 @@ export function findTrustError(
   const { certificates: served, damaged } = readCertificates(chain);
   const [leaf] = served;
   if (leaf === undefined || damaged > 0) {
-    return trustError("the served chain has no certificate, or a damaged one: replace it");
+    return trustError("the served chain has no certificate, or a malformed one: replace it");
   }
   return checkCertificate(leaf, "the certificate", at) ?? checkIssuers(served, caBundle, at) ?? checkNames(leaf, host);
 }

@@ -122,7 +122,7 @@ describe("loadWebhooks(webhooks, log)", () => {
     "an empty list of plugins": [{ [NAME]: { plugins: [] } }, [`${at}/plugins: must list at least one plugin`]],
     "a timeout of 31 s": [
       { [NAME]: { plugins: [testPlugin], timeoutSeconds: 31 } },
-      [`${at}/timeoutSeconds: must be whole seconds from 1 to 30`],
+      [`${at}/timeoutSeconds: must be a whole number of seconds from 1 to 30`],
     ],
     "a timeout of 0 s": [
       { [NAME]: { plugins: [{ plugin: testPlugin, timeoutSeconds: 0 }] } },
@@ -191,7 +191,7 @@ describe("loadWebhooks(webhooks, log)", () => {
     };
     expect(await wrong({ [NAME]: { plugins: [testPlugin], ...invalid } })).to.deep.equal([
       `${at}/namespaceSelector/matchLabel: unknown key "matchLabel" (did you mean "matchLabels"?); known keys: matchLabels, matchExpressions`,
-      `${at}/objectSelector/matchLabels/a: must be string, not number: write it in quotes`,
+      `${at}/objectSelector/matchLabels/a: must be string, not number: put it in quotes`,
       `${at}/objectSelector/matchExpressions/0/key: must not be empty`,
       `${at}/objectSelector/matchExpressions/0/operator: must be one of "In", "NotIn", "Exists", "DoesNotExist" (did you mean "In"?)`,
       `${at}/matchConditions/0/name: must be a name of letters, digits, -, _ and ., which does not start with gatewright-`,

@@ -103,7 +103,7 @@ export async function loadWebhooks(
     for (const part of separateVersions(webhook, log)) {
       for (const [added, plugin] of listAddedNames(part, name)) {
         if (Object.hasOwn(webhooks, added) || addedNames.has(added)) {
-          const message = `rename the webhook ${added}: plugin "${plugin}" needs a webhook with this name, because it selects other versions than the plugins before it`;
+          const message = `rename the webhook ${added}: plugin "${plugin}" needs a webhook with this name, because it selects different versions than the plugins before it`;
           issues.push(createIssue(at, message));
         }
         addedNames.add(added);

@@ -235,7 +235,7 @@ export const webhookSchema = {
       minimum: 1,
       maximum: 30,
       default: 10,
-      errorMessage: "must be whole seconds from 1 to 30",
+      errorMessage: "must be a whole number of seconds from 1 to 30",
     },
     plugins: { type: "array", minItems: 1, errorMessage: "must list at least one plugin" },
     namespaceSelector: labelSelector,

@@ -108,7 +108,7 @@ describe("separateVersions(webhook, log)", () => {
     const error = await loadWebhooks(webhooks, log).catch((thrown: unknown) => thrown);
     expect(error).to.be.instanceOf(ConfigurationError);
     expect((error as ConfigurationError).issues.map(({ message }) => message)).to.deep.equal([
-      `rename the webhook p1.${NAME}: plugin "p1" needs a webhook with this name, because it selects other versions than the plugins before it`,
+      `rename the webhook p1.${NAME}: plugin "p1" needs a webhook with this name, because it selects different versions than the plugins before it`,
     ]);
   });
 });

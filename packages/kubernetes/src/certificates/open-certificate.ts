@@ -131,7 +131,7 @@ export function createProvider(options: SelfManagedCertificateOptions): Certific
         // The server can get its RBAC rights a moment after its start.
         const isLate = performance.now() - startedAt > START_MS;
         if (isLate || !(err instanceof ClusterError)) throw err;
-        log.warn({ err }, "cannot read or write the Secret of the certificate yet; retrying");
+        log.warn({ err }, "cannot read or write the certificate's Secret yet; retrying");
         await delay(RETRY_MS);
       }
     }

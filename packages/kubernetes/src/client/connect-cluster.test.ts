@@ -80,7 +80,7 @@ describe("connectCluster({ kubeconfig })", () => {
       expect(error).to.include({ status: 401 });
     }
     expect(warnings).to.have.length(1);
-    expect(warnings[0]).to.match(/^cannot renew the login of context "a" .*cannot read the kubec/);
+    expect(warnings[0]).to.match(/^cannot refresh the credentials of context "a" .*cannot read the kubec/);
     await write("b", "second");
     expect(await cluster.get("v1/pods", "x", { namespace: "default" })).to.deep.equal({});
     await cluster.close();

@@ -80,7 +80,7 @@ describe("connectCluster(options) with changing credential files", () => {
       what: "the warning",
     });
     expect(await cluster.username()).to.equal("carol");
-    expect(warnings[0]).to.match(/cannot renew the login of .*key values mismatch/);
+    expect(warnings[0]).to.match(/cannot refresh the credentials of .*key values mismatch/);
     await write("tls.key", dave.key);
     await becomes("dave");
   });

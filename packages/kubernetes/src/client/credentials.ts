@@ -97,7 +97,7 @@ export async function createCredentialProvider(
         login = opened;
         lastWarning = "";
       } catch (err) {
-        const warning = `cannot renew the login of ${login.description}; continuing with the old one: ${getErrorMessage(err)}`;
+        const warning = `cannot refresh the credentials of ${login.description}; continuing with the previous ones: ${getErrorMessage(err)}`;
         if (warning !== lastWarning) log.warn({ err }, warning);
         lastWarning = warning;
         // A copy, so that other refused calls do not run the login program again.

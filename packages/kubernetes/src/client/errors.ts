@@ -148,7 +148,7 @@ export function missingRight(apiCall: string, message: string): ClusterError | u
   const role = namespace === undefined ? `ClusterRole ${name}` : `Role ${namespace}/${name}`;
   const where = namespace === undefined ? "" : ` in namespace ${namespace}`;
   const error = new ClusterError(
-    `${apiCall}: 403 Forbidden: ServiceAccount ${accountNamespace}/${name} may not ${verb} ${resource}${where}. Add this right to ${role}, or apply the output of gatewright manifests again.`,
+    `${apiCall}: 403 Forbidden: ServiceAccount ${accountNamespace}/${name} may not ${verb} ${resource}${where}. Add this permission to ${role}, or apply the output of gatewright manifests again.`,
     { status: 403, reason: "Forbidden" },
   );
   // The place in the code does not matter for a missing right, so the error has no stack.

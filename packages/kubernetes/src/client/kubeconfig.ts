@@ -124,7 +124,7 @@ export async function openKubeconfig(kubeconfig?: string | LoadedKubeconfig, con
       await config.applyToHTTPSOptions(options).catch((error: NodeJS.ErrnoException) => {
         if (!error.syscall?.startsWith("spawn")) throw error;
         const { installHint = "Install it, or correct its path in the kubeconfig" } = exec;
-        throw new Error(`cannot run the login program: ${error.message}. ${installHint}`);
+        throw new Error(`cannot run the exec credential plugin: ${error.message}. ${installHint}`);
       });
       return options;
     },

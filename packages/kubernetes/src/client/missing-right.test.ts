@@ -10,19 +10,19 @@ describe("toClusterError(apiCall, code, text) for a missing right", () => {
   const rows: [cannot: string, said: string][] = [
     [
       'get resource "pods" in API group "" in the namespace "other"',
-      "may not get pods in namespace other. Add this right to Role other/hook",
+      "may not get pods in namespace other. Add this permission to Role other/hook",
     ],
     [
       'list resource "nodes" in API group "" at the cluster scope',
-      "may not list nodes. Add this right to ClusterRole hook",
+      "may not list nodes. Add this permission to ClusterRole hook",
     ],
     [
       'update resource "secrets" in API group "" in the namespace "gates"',
-      "may not update secrets in namespace gates. Add this right to Role gates/hook",
+      "may not update secrets in namespace gates. Add this permission to Role gates/hook",
     ],
     [
       'create resource "leases" in API group "coordination.k8s.io" in the namespace "leases"',
-      "may not create leases in namespace leases. Add this right to Role leases/hook",
+      "may not create leases in namespace leases. Add this permission to Role leases/hook",
     ],
   ];
   for (const [cannot, said] of rows) {

@@ -31,7 +31,7 @@ export async function checkCustomResources(
       if (existing.length === 0 || existing.includes(resource)) continue;
       log.warn(
         { resource: `${group}/${version}/${resource}`, existing },
-        "a plugin gets no requests for a resource, because the cluster does not have this resource; correct the key in `on`",
+        "a plugin gets no requests for a resource that the cluster does not serve; correct the key in `on`",
       );
     }
   } catch (err) {

@@ -42,7 +42,7 @@ export function getTrustError(
   if (trustError !== undefined) return trustError.message;
   // cert-manager writes the CA.
   if (caBundle !== undefined || certManager !== undefined) return undefined;
-  return "the CA of the certificate is unknown: set tls.files.ca";
+  return "the certificate's CA is unknown: set tls.files.ca";
 }
 
 /**

@@ -100,7 +100,7 @@ export class ConversionRegistrar {
     if (!isLeader() && this.isTrusted()) return undefined;
     const live = (await connection.get(CRDS, endpoint.crd)) as LiveCrd | undefined;
     if (live === undefined) {
-      const message = "the conversion webhook is registered when its CustomResourceDefinition is installed";
+      const message = "the conversion webhook will be registered once its CustomResourceDefinition is installed";
       return { level: "warn", message, reason: "the CustomResourceDefinition does not exist", isLasting: true };
     }
     // A new replica does not wait for the leader, which can have another CA. The write starts the next update.
@@ -149,7 +149,7 @@ export class ConversionRegistrar {
     if (!isLeader()) return undefined;
     await writeConversion(connection, live, endpoint, options);
     this.#written.set(crd, { content, repairedAt: isRepair ? performance.now() : -Infinity });
-    if (isRepair) log.warn({ crd }, "another client had changed the conversion webhook, which is now restored");
+    if (isRepair) log.warn({ crd }, "reverted another client's change to the conversion webhook");
     else log.info({ crd }, "registered the conversion webhook");
     const missing = findMissingConversion(live);
     if (missing !== undefined) log.warn({ crd }, missing);

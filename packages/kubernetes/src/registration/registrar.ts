@@ -68,7 +68,7 @@ export class Registrar {
     this.#updateRoles = createRoleUpdate(connection, settings, roleNamespaces, log);
     this.#drifts = new Counter({
       name: "gatewright_registration_drift_total",
-      help: "Changes of the webhook configurations by other clients",
+      help: "Changes made to the webhook configurations by other clients",
       registers: [registry],
     });
   }
@@ -96,7 +96,7 @@ export class Registrar {
     const rollout = this.#checkRollout(deployment, await this.#getService());
     if (rollout.state === "leaving") {
       if (deployment !== undefined) return rollout.reason;
-      throw new Error(`${rollout.reason}: set deployment.name to the Deployment of this server`);
+      throw new Error(`${rollout.reason}: set deployment.name to this server's Deployment`);
     }
     if (error !== undefined) throw new Error(error);
     const [deleted] = this.#deleted;
@@ -210,7 +210,7 @@ export class Registrar {
     const configuration = settings.name;
     if (isChanged && this.#written === before) {
       this.#drifts.inc();
-      const message = "another client had changed the webhook configurations, which are now restored";
+      const message = "reverted another client's changes to the webhook configurations";
       log.warn({ configuration }, message);
       await sleep(times.repairMs, signal);
     } else if (isChanged) {

@@ -58,7 +58,7 @@ export function createRoleUpdate(
       if (isComplete) done = hash;
     } catch (err) {
       const role = getRolloutRoleName(name);
-      const message = "cannot remove the rights that the former version needed; retrying";
+      const message = "cannot remove the RBAC permissions that the previous version needed; retrying";
       if (reported !== hash) log.warn({ err, role }, message);
       reported = hash;
     }

@@ -18,7 +18,7 @@ describe("startRegistration(options, context): changes by other clients", () => 
       if (webhook !== undefined) webhook.timeoutSeconds = 1;
     });
     await untilRegistered(connection, "the repair", (live) => getTimeout(live) === 10);
-    await server.says("another client had changed the webhook configurations");
+    await server.says("reverted another client's changes to the webhook configurations");
     expect(await server.metric("drift_total")).to.equal(1);
     await server.registration.close();
 

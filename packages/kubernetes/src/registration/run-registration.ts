@@ -129,7 +129,7 @@ class ReplicaRegistration implements Registration {
     cache.subscribe((_, after) => {
       this.#registrar.onObjectChanged(object, after).catch((err: unknown) => {
         const message =
-          "cannot unregister the webhooks after the deletion of an object. If requests fail, run gatewright unregister";
+          "cannot unregister the webhooks after an object was deleted. If requests fail, run gatewright unregister";
         log.warn({ err, object }, message);
       });
       this.#changed.abort();
@@ -207,7 +207,7 @@ class ReplicaRegistration implements Registration {
           this.set(Number(isTrue()));
         },
       });
-    const leader = "1 if this server holds the Lease of the registration";
+    const leader = "1 if this server holds the registration Lease";
     add("leader", leader, () => this.#lease.isHeld());
     const current = "1 if the webhook configurations are up to date; only the leader sets it";
     add("current", current, () => this.#isCurrent);
@@ -244,9 +244,9 @@ class ReplicaRegistration implements Registration {
   }
 
   unready(): string[] {
-    if (!this.#caches.every((cache) => cache.isSynced())) return ["the webhook configurations were not read yet"];
+    if (!this.#caches.every((cache) => cache.isSynced())) return ["the webhook configurations have not been read yet"];
     if (!this.#conversions.caches.every((cache) => cache.isSynced())) {
-      return ["the CustomResourceDefinitions of the conversions were not read yet"];
+      return ["the CustomResourceDefinitions of the conversions have not been read yet"];
     }
     this.#isStarted ||= this.#isTrusted() && this.#conversions.isTrusted();
     return this.#isStarted ? [] : ["the registered webhooks do not trust this server's CA yet"];

@@ -21,11 +21,11 @@ describe("startRegistration(options, context): the Service", () => {
   for (const [what, spec, message] of [
     ["selects other Pods", { selector: { app: "shop" } }, "selects Pods with app=shop"],
     ["has another port", { ports: [{ port: 8443 }] }, "has no port 443"],
-    ["has another target port", { ports: [{ port: 443 }] }, "sends calls to port 443"],
+    ["has another target port", { ports: [{ port: 443 }] }, "forwards to port 443"],
     [
       "has a target port that the Pod does not declare",
       { ports: [{ port: 443, targetPort: "web" }] },
-      "sends calls to port web",
+      "forwards to port web",
     ],
   ] as const) {
     it(`logs an error and registers nothing while the Service ${what}`, async () => {

@@ -36,7 +36,7 @@ export async function getServiceError(
   if (settings.clientConfig.service === undefined) return undefined;
   const { name, namespace, port = 443 } = settings.clientConfig.service;
   const label = `Service ${namespace}/${name}`;
-  const advice = "set registration.service to the Service of this server";
+  const advice = "set registration.service to this server's Service";
   const service = (await connection.get(SERVICES, name, { namespace })) as Service | undefined;
   if (service === undefined) return `${label} does not exist: create it, or ${advice}`;
   if (service.metadata?.deletionTimestamp !== undefined) return `${label} is being deleted`;
@@ -61,5 +61,5 @@ export async function getServiceError(
   const declared = spec?.containers?.flatMap((container) => container.ports ?? []);
   const target = declared?.find(({ name }) => name === targetPort)?.containerPort ?? targetPort;
   if (target === server.port) return undefined;
-  return `${label} sends calls to port ${target}, but the server listens on port ${server.port}: change the Service's targetPort`;
+  return `${label} forwards to port ${target}, but the server listens on port ${server.port}: change the Service's targetPort`;
 }

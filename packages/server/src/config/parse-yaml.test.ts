@@ -47,7 +47,7 @@ describe("parseYaml(text)", () => {
       "a: !secret b\n": ["1:4 not YAML: Unresolved tag: !secret"],
       "a: 1\n---\nb: 2\n": ["2:1 a second YAML document starts here (---), but the file must have only one"],
       "a: `b`\nc: [1, 2\nd: 'e'f\n": [
-        "1:4 not YAML: Plain value cannot start with reserved character `; write the value in quotes",
+        "1:4 not YAML: Plain value cannot start with reserved character `; quote the value",
         "3:1 not YAML: Flow sequence in block collection must be sufficiently indented and end with a ]",
       ],
     })) {

@@ -143,7 +143,7 @@ function getMessage({ code, message }: YAMLError): string {
     case "DUPLICATE_KEY":
       return "this key is set twice";
     case "BAD_SCALAR_START":
-      return `not YAML: ${message}; write the value in quotes`;
+      return `not YAML: ${message}; quote the value`;
     case "BLOCK_AS_IMPLICIT_KEY":
       return `not YAML: ${message}; correct the line's indentation, or write a value with ": " in quotes`;
     default:

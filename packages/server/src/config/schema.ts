@@ -32,7 +32,7 @@ const deployment = {
       type: ["integer", "null"],
       minimum: 1,
       default: 2,
-      errorMessage: "must be a whole number above 0, or null with an autoscaler",
+      errorMessage: "must be a positive integer, or null if you use an autoscaler",
     },
     resources: { type: "object" },
     priorityClassName: { ...text, default: "system-cluster-critical" },

@@ -71,7 +71,7 @@ describe("defineConfig(config)", () => {
     [{ webhooks, reports: {} }, "/reports: needs a cluster"],
     [withPlugins(factory), "/plugins/0: must be a plugin: call the function"],
     [withPlugins({ plugin: "./a.ts" }), "/plugins/0: must be a plugin: import the plugin"],
-    [withPlugins({ plugin: factory(), config: {} }), "/plugins/0/config: is a key of YAML files"],
+    [withPlugins({ plugin: factory(), config: {} }), "/plugins/0/config: is only supported in YAML files"],
     [undefined, '"webhooks" is missing'],
   ] as const) {
     it(`throws ${message}`, () => {

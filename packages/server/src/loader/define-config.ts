@@ -100,7 +100,8 @@ function toDeclaration(config: Config): Declaration {
   const issues = validateSchema(functionsSchema, functions, "");
   issues.push(...validateConversions(conversions));
   if ("tracing" in data) {
-    const message = "is a key of YAML files: write defineConfig(withTracing({ … })) with @gatewright/opentelemetry";
+    const message =
+      "is only supported in YAML files: write defineConfig(withTracing({ … })) with @gatewright/opentelemetry";
     issues.push(createIssue("/tracing", message));
   }
   const plugins = new Map<string, Plugin>();
@@ -108,7 +109,7 @@ function toDeclaration(config: Config): Declaration {
     const entry = isRecord(item) && !isPlugin(item) ? item : { plugin: item };
     const { plugin } = entry;
     if ("config" in entry) {
-      const message = "is a key of YAML files: pass the configuration to the plugin, as in myPlugin({ … })";
+      const message = "is only supported in YAML files: pass the configuration to the plugin, as in myPlugin({ … })";
       issues.push(createIssue(`${pointer}/config`, message));
     }
     if (isPlugin(plugin)) plugins.set(pointer, plugin);

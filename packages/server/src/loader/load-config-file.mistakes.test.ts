@@ -20,7 +20,7 @@ const keys =
 
 const messages = [
   `2:1: /prt: unknown key "prt" (did you mean "port"?); ${keys}`,
-  "3:1: /port: must be a port: a whole number from 0 to 65535 [GW_CONFIG_INVALID]",
+  "3:1: /port: must be a port number from 0 to 65535 [GW_CONFIG_INVALID]",
   "4:1: /host: has no value; it must be string [GW_CONFIG_INVALID]",
   '5:1: /log: must be one of "debug", "info", "warn", "error", "silent" (did you mean "info"?) [GW_CONFIG_INVALID]',
   '6:1: /metrics: "port" is missing [GW_CONFIG_INVALID]',
@@ -33,14 +33,14 @@ const messages = [
   "13:1: /maxRequestBytes: has no value; it must be integer [GW_CONFIG_INVALID]",
   "15:3: /webhooks/pods: a webhook's name must be a domain name with at least three parts: pods.example.com [GW_CONFIG_INVALID]",
   '16:5: /webhooks/pods/failurePolicy: must be one of "Fail", "Ignore" (did you mean "Fail"?) [GW_CONFIG_INVALID]',
-  "17:5: /webhooks/pods/timeoutSeconds: must be whole seconds from 1 to 30 [GW_CONFIG_INVALID]",
+  "17:5: /webhooks/pods/timeoutSeconds: must be a whole number of seconds from 1 to 30 [GW_CONFIG_INVALID]",
   '20:9: /webhooks/pods/plugins/0/config: "mode" is missing [GW_CONFIG_INVALID]',
   '20:19: /webhooks/pods/plugins/0/config/maxx: unknown key "maxx" (did you mean "max"?); known keys: max, mode [GW_CONFIG_INVALID]',
   "20:28: /webhooks/pods/plugins/0/config/max: must be integer, not string [GW_CONFIG_INVALID]",
   '21:9: /webhooks/pods/plugins/0/enforcment: unknown key "enforcment" (did you mean "enforcement"?); known keys: plugin, runs, enforcement, podTemplates, timeoutSeconds, exceptions, config [GW_CONFIG_INVALID]',
   '22:9: /webhooks/pods/plugins/1: must be a map: plugin: "@gatewright/plugin-run-as-nonroot" [GW_CONFIG_INVALID]',
   "23:9: /webhooks/pods/plugins/2/plugin: the file limit.js does not exist [GW_PLUGIN_NOT_FOUND]",
-  '24:9: /webhooks/pods/plugins/3/plugin: the package "@example/plugin-qota" is not installed for .: if @example/plugin-qota is your own project, run the server in its folder or its image; if it is a published package that you trust, run npm install @example/plugin-qota [GW_PLUGIN_NOT_FOUND]',
+  '24:9: /webhooks/pods/plugins/3/plugin: the package "@example/plugin-qota" is not installed for .: if @example/plugin-qota is your own project, run the server in its directory or its image; if it is a published package that you trust, run npm install @example/plugin-qota [GW_PLUGIN_NOT_FOUND]',
   '25:3: /webhooks/none.example.com: "plugins" is missing [GW_CONFIG_INVALID]',
   '27:5: /webhooks/empty.example.com/plugins: must list at least one plugin: - plugin: "@gatewright/plugin-run-as-nonroot" [GW_CONFIG_INVALID]',
   "28:3: /webhooks/null.example.com: has no value; it must be object [GW_CONFIG_INVALID]",
@@ -137,10 +137,10 @@ describe("mistakes in a configuration file", () => {
     const at = "/webhooks/b.example.com/plugins/0/config";
     expect(refused.map((line) => line.replace(/^\S+ /, "").replace(/ \[GW\S+$/, ""))).to.deep.equal([
       '/webhooks/a.example.com/plugins/0/config: "names" is missing; for example config: { names: [ a ] }',
-      `${at}/names/0: must be string, not number: write it in quotes; for example names: [ a, "b: c" ]`,
+      `${at}/names/0: must be string, not number: put it in quotes; for example names: [ a, "b: c" ]`,
       `${at}/amount: must be string, not array`,
       `${at}/amount: must be number, not array; for example amount: 500m`,
-      `${at}/plain: must be string, not number: write it in quotes`,
+      `${at}/plain: must be string, not number: put it in quotes`,
       `${at}/nmes: unknown key "nmes" (did you mean "names"?); known keys: names, amount, plain`,
     ]);
   });

@@ -138,8 +138,8 @@ webhooks:
     const webhooks = "webhooks: { a.b.c: { plugins: [{ plugin: ./plain.js }] } }";
     const { cert } = await createAuthority("Clients");
     const wrong = [
-      ["ca.crt", "must be the PEM text of a CA certificate, without a private key"],
-      [`${cert}-----BEGIN PRIVATE KEY-----`, "must be the PEM text of a CA certificate"],
+      ["ca.crt", "must be a PEM-encoded CA certificate, without a private key"],
+      [`${cert}-----BEGIN PRIVATE KEY-----`, "must be a PEM-encoded CA certificate"],
     ];
     for (const [ca, message] of wrong) {
       const text = `clientCertificates: { ca: ${JSON.stringify(ca)} }\n${webhooks}`;

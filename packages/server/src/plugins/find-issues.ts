@@ -25,7 +25,7 @@ export async function findApiServerIssues(entries: readonly FileEntry[]): Promis
     if (inApiServer && cel === undefined) {
       const reason = isPolicy(specifier)
         ? `(gatewright policies ${name} shows the reason)`
-        : "because only @gatewright/policies have a version in CEL";
+        : "because only @gatewright/policies have a CEL implementation";
       add(`the API server cannot run ${name} ${reason}: remove runs`);
       continue;
     }
@@ -59,7 +59,7 @@ function* findDifferences(
   const { failurePolicy, matchConditions = [], disableDefaultExclusions = [] } = webhook ?? {};
   const exception = exceptions.find(({ endsAt }) => Date.now() < endsAt);
   if (exception !== undefined) {
-    yield `the API server cannot end the exception for ${exception.namespace} after ${exception.until}, because CEL has no clock: remove runs until then, or replace the exception by a namespaceSelector or by matchConditions`;
+    yield `the API server cannot expire the exception for ${exception.namespace} after ${exception.until}, because CEL has no clock: remove runs until then, or replace the exception with a namespaceSelector or matchConditions`;
   }
   if (failurePolicy === "Ignore" && enforcement === "enforce" && matchConditions.length > 0) {
     yield "an admission policy denies a request if one of its matchConditions fails, although the webhook has failurePolicy: Ignore: remove failurePolicy, or remove runs";

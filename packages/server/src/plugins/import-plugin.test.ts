@@ -59,10 +59,10 @@ describe("importPlugin(specifier, config, source)", () => {
   it("returns advice for a missing file or package", async () => {
     expect(await outcome("./god.js")).to.equal("GW_PLUGIN_NOT_FOUND the file FOLDER/god.js does not exist");
     expect(await outcome("plugins/typed.ts")).to.equal(
-      'GW_PLUGIN_NOT_FOUND the package "plugins/typed.ts" is not installed; for a file in the same folder, write "./plugins/typed.ts"',
+      'GW_PLUGIN_NOT_FOUND the package "plugins/typed.ts" is not installed; for a file in the same directory, write "./plugins/typed.ts"',
     );
     expect(await outcome("@nobody/plugin-has-this/sub")).to.equal(
-      'GW_PLUGIN_NOT_FOUND the package "@nobody/plugin-has-this/sub" is not installed for FOLDER: if @nobody/plugin-has-this is your own project, run the server in its folder or its image; if it is a published package that you trust, run npm install @nobody/plugin-has-this',
+      'GW_PLUGIN_NOT_FOUND the package "@nobody/plugin-has-this/sub" is not installed for FOLDER: if @nobody/plugin-has-this is your own project, run the server in its directory or its image; if it is a published package that you trust, run npm install @nobody/plugin-has-this',
     );
     expect(await outcome("@gatewright/plugin-x")).to.match(/run npm .* @gatewright\/plugin-x$/);
     expect(await outcome("data:text/javascript,1")).to.equal(

@@ -84,13 +84,13 @@ export async function importModule(
   if (hint !== "") return notFound(`there is no package ${specifier}${hint}`);
   const start = `the package ${JSON.stringify(specifier)} is not installed`;
   if (existsSync(path)) {
-    return notFound(`${start}; for a file in the same folder, write "./${specifier}"`);
+    return notFound(`${start}; for a file in the same directory, write "./${specifier}"`);
   }
   const name = packageName(specifier);
   // Anyone can publish a package with the name of a private project.
   const advice = name.startsWith("@gatewright/")
     ? getInstallAdvice(name)
-    : `if ${name} is your own project, run the server in its folder or its image; if it is a published package that you trust, run npm install ${name}`;
+    : `if ${name} is your own project, run the server in its directory or its image; if it is a published package that you trust, run npm install ${name}`;
   return notFound(`${start} for ${folder}: ${advice}`);
 }
 

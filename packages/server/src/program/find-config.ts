@@ -17,6 +17,6 @@ export const DEFAULT_CONFIG = "gatewright.config.{ts,js,mjs} or gatewright.yaml"
 export function findConfig(folder: string): string {
   const found = FILES.filter((name) => existsSync(resolve(folder, name)));
   if (found.length <= 1) return found[0] ?? YAML_FILE;
-  const message = `this folder has several configurations, ${found.join(" and ")}: keep one, or choose one with -c FILE`;
+  const message = `this directory has multiple configuration files, ${found.join(" and ")}: keep one, or choose one with -c FILE`;
   throw new CommandError(message, exitCodes.wrongUsage);
 }

@@ -12,8 +12,8 @@ setInterval(() => {
   last = calls;
   if (length === 0 || seconds !== 5) return;
   const name = Buffer.from(text.slice(0, length)).toString();
-  const advice = "check it for endless loops, and for promises that never settle";
-  require("node:fs").writeSync(2, "\\nthe plugin " + name + " has not ended after 5 s: " + advice + "\\n");
+  const advice = "check it for infinite loops and promises that never settle";
+  require("node:fs").writeSync(2, "\\nthe plugin " + name + " is still running after 5 s: " + advice + "\\n");
 }, 1000);`;
 
 /**
@@ -41,7 +41,7 @@ export async function nameSlowPlugins(): Promise<() => void> {
   // Node ends the process if nothing can settle the promise any more.
   const explain = (): void => {
     if (running === undefined) return;
-    process.stderr.write(`the plugin ${running} waits for a promise that never settles\n`);
+    process.stderr.write(`the plugin ${running} is waiting for a promise that never settles\n`);
     process.exitCode = exitCodes.wrongUsage;
   };
   process.once("beforeExit", explain);

@@ -5,16 +5,16 @@ import type { RunServerOptions } from "./run-server.ts";
 
 export const HELP = `Usage: gatewright-server [options]
 
-Runs the server of a configuration file until SIGTERM or Ctrl-C. Plugins are
-searched in the file's folder, beside this program, and in the working directory.
+Runs a server from a configuration file until SIGTERM or Ctrl-C. Plugins are
+resolved from the file's directory, this executable and the working directory.
 
 Options:
-  -c, --config <file>  the configuration file; by default
+  -c, --config <file>  configuration file; defaults to
                        ${DEFAULT_CONFIG}
-  --kubeconfig <file>  kubeconfig of the cluster; overrides the file
-  --context <name>     context of the kubeconfig; by default the current one
+  --kubeconfig <file>  path to a kubeconfig; overrides the file
+  --context <name>     kubeconfig context; defaults to the current one
   --port <number>      port to listen on; overrides the file; 0 selects a free port
-  -h, --help           show this text
+  -h, --help           show this help
 `;
 
 const options = {

@@ -97,7 +97,7 @@ describe("reconcile(plugin, { cluster }): Promise<void>", () => {
       }),
     ],
     "an error if the plugin reconciles an object again and again": [
-      'plugin "handling" reconciled default 100 times, because its own writes started it again',
+      'plugin "handling" reconciled default 100 times, because its own writes kept triggering it',
       handling(async ({ name }, { cluster }) => {
         const labels = { change: `${changes++}` };
         const metadata = { name, labels };

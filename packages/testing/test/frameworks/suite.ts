@@ -41,7 +41,7 @@ export function declareSuite(): void {
         auditAnnotations: { class: "standard" },
       },
     ],
-    rejectsConfig: [{ config: { class: 1 }, message: "must be string, not number: write it in quotes" }],
+    rejectsConfig: [{ config: { class: 1 }, message: "must be string, not number: put it in quotes" }],
   });
   PluginTester.run(careless, {
     allows: [creates(pod("plain"))],

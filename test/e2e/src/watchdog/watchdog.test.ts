@@ -242,7 +242,7 @@ describe("the watchdog", () => {
     const { send, exited, prints } = await startServer();
     await send("guilty", "damage").catch(() => {});
     expect(await exited).to.not.include(0);
-    await prints(/each review fails, because a plugin has changed a built-in object/);
+    await prints(/all reviews are failing because a plugin has modified a built-in object/);
   });
 
   it("only logs code that blocks outside of a handler", async () => {

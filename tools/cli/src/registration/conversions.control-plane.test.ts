@@ -182,7 +182,7 @@ describe("a server with a conversion, on a real API server", () => {
       await patchCrd({ spec: { conversion } });
       await untilRegistered();
     }
-    await untilLogged("another client had changed the conversion webhook");
+    await untilLogged("reverted another client's change to the conversion webhook");
   });
 
   it("reports a served version that the conversion does not know", async () => {

@@ -95,7 +95,7 @@ describe("registration of the webhooks", () => {
       "1: the webhooks were not registered: Service gatewright-system/hook does not exist",
     );
     expect(await refusal(register(connection, await plan(`port: 9443${FILE}`), now))).to.include(
-      "sends calls to port 8443, but the server listens on port 9443",
+      "forwards to port 8443, but the server listens on port 9443",
     );
     expect(await found(connection)).to.equal(undefined);
   });
