@@ -1,8 +1,8 @@
 import jsonPatch from "fast-json-patch";
 
 /**
- * All error codes of Gatewright, each with its meaning. The meaning of a released code never changes. `docs/errors.md`
- * explains how to fix each error.
+ * Maps each error code to its meaning. The meaning of a released code never changes. `docs/errors.md` explains how to
+ * fix each error.
  */
 export const errorCodes = {
   GW_NODE_TOO_OLD: "The Node.js version is too old.",
@@ -33,10 +33,7 @@ export const errorCodes = {
 /** Code of a Gatewright error, such as `GW_CONFIG_INVALID`. `docs/errors.md` explains how to fix each error. */
 export type ErrorCode = keyof typeof errorCodes;
 
-/**
- * Error that Gatewright throws. `code` identifies the kind of error and is stable. `message` explains the error to
- * people.
- */
+/** An error thrown by Gatewright. `code` is a stable identifier to match on, and `message` is meant for humans. */
 export class GatewrightError extends Error {
   readonly code: ErrorCode;
 
@@ -63,26 +60,24 @@ export class BadRequestError extends GatewrightError {
 
 /** Details of a failed call to the Kubernetes API server. */
 export interface ClusterErrorDetails extends ErrorOptions {
-  /** HTTP status; 0 without an answer. */
+  /** The HTTP status, or 0 if there was no response. */
   status: number;
   /**
-   * `Status.reason`: `NotFound`, `AlreadyExists`, `Conflict`, `Forbidden`, `Invalid`, `Expired` and others. Without an
-   * answer: `Unreachable` or `Timeout`.
+   * The `Status.reason`, such as `NotFound`, `AlreadyExists`, `Conflict`, `Forbidden`, `Invalid` or `Expired`. If there
+   * was no response, it's `Unreachable` or `Timeout`.
    */
   reason: string;
   /** Time to wait before a retry, in whole seconds. Undefined if the API server did not send it. */
   retryAfterSeconds?: number | undefined;
 }
 
-/**
- * Thrown if the Kubernetes API server refuses a call or does not answer. `message` contains the call and the reason.
- */
+/** Thrown when the API server rejects a request or doesn't respond. `message` includes the request and the reason. */
 export class ClusterError extends GatewrightError {
-  /** HTTP status; 0 without an answer. */
+  /** The HTTP status, or 0 if there was no response. */
   readonly status: number;
   /**
-   * `Status.reason`: `NotFound`, `AlreadyExists`, `Conflict`, `Forbidden`, `Invalid`, `Expired` and others. Without an
-   * answer: `Unreachable` or `Timeout`.
+   * The `Status.reason`, such as `NotFound`, `AlreadyExists`, `Conflict`, `Forbidden`, `Invalid` or `Expired`. If there
+   * was no response, it's `Unreachable` or `Timeout`.
    */
   readonly reason: string;
   /** Time to wait before a retry, in whole seconds. Undefined if the API server did not send it. */
@@ -109,11 +104,11 @@ export interface LocatedIssue {
   column?: number;
 }
 
-/** One mistake that a plugin has found in its own configuration. */
+/** An issue that a plugin found in its own configuration. */
 export interface ConfigurationIssue {
-  /** The keys that lead to the wrong value, such as `["rules", 0, "quota"]`. Empty for the whole configuration. */
+  /** The path to the invalid value, such as `["rules", 0, "quota"]`. Empty for the configuration as a whole. */
   readonly path: readonly (string | number)[];
-  /** Describes the mistake and how to fix it, such as `must be greater than fromHour`. */
+  /** Describes the issue and how to fix it, such as `must be greater than fromHour`. */
   readonly message: string;
 }
 
@@ -122,7 +117,7 @@ export function createIssue(pointer: string, message: string): LocatedIssue {
   return { code: "GW_CONFIG_INVALID", pointer, message };
 }
 
-/** Thrown if the server's configuration has mistakes, before the server starts. Each has a line in `message`. */
+/** Thrown before startup if the server's configuration is invalid. `message` lists one issue per line. */
 export class ConfigurationError extends GatewrightError {
   /** @internal */
   readonly issues: readonly LocatedIssue[];

@@ -4,7 +4,7 @@ export interface LogMethod {
   (message: string): void;
 }
 
-/** Logger to which Gatewright writes its log lines. You can use any pino logger. */
+/** The logger interface that Gatewright uses. Any pino logger satisfies it. */
 export interface Logger {
   readonly debug: LogMethod;
   readonly info: LogMethod;
@@ -12,14 +12,11 @@ export interface Logger {
   readonly error: LogMethod;
   /** Returns a logger that adds `fields` to each of its lines. */
   child(fields: object): Logger;
-  /** Returns whether lines of this level are written. Callers need not create the other lines. */
+  /** Returns whether a level is enabled, so that callers can skip building lines that would be discarded. */
   isLevelEnabled?(level: "debug" | "info" | "warn" | "error"): boolean;
 }
 
-/**
- * Lowest level of the log lines that the server writes. `debug` also logs each allowed review, and `silent` logs
- * nothing.
- */
+/** The minimum level to log. `debug` also logs every allowed request, and `silent` disables logging. */
 export type LogLevel = "debug" | "info" | "warn" | "error" | "silent";
 
 /** Maximum number of lines in a minute from a function of `limitErrors`. */

@@ -134,7 +134,7 @@ export function rolloutRolePolicyRules(name: string): {
 }
 
 /**
- * Returns RBAC rules for a Role. With these rules, a server can store its certificate in a Secret.
+ * Returns the Role rules that a server needs to store its certificate in a Secret.
  *
  * @param options - the options of `selfManagedCertificate`
  */
@@ -149,8 +149,8 @@ export function certificatePolicyRules(options: CertificateAccess = {}): PolicyR
 }
 
 /**
- * Returns RBAC rules for a ClusterRole. With these rules, a server can see which CA the API servers trust after another
- * client has replaced the CA in the Secret. `registrationPolicyRules` includes these rules.
+ * Returns the ClusterRole rules that a server needs to find out which CA the API servers trust after another client
+ * replaces the CA in the Secret. `registrationPolicyRules` already includes them.
  */
 export function certificateClusterPolicyRules(): PolicyRule[] {
   return ["mutatingwebhookconfigurations", "validatingwebhookconfigurations"].map((resource) => ({

@@ -5,7 +5,7 @@ import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import type { DenialDetails, ReviewContext } from "../plugin/define-plugin.ts";
 import type { LoadedHook, LoadedPlugin } from "../webhook/loaded-plugin.ts";
 
-/** One call of `deny`: the message with its details. */
+/** The message and details passed to one `deny` call. */
 export interface Denial extends DenialDetails {
   message: string;
 }

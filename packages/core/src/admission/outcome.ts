@@ -12,38 +12,38 @@ import { reportUnenforced, type UnenforcedResult } from "./unenforced.ts";
 export interface Outcome {
   /** `error`: a plugin failed, and no plugin denied the request. */
   readonly kind: "allow" | "deny" | "error";
-  /** Denials of enforced plugins, in the order of the plugins. */
+  /** Denials from enforced plugins, in plugin order. */
   readonly denials: readonly PluginDenial[];
-  /** Errors of enforced plugins. A denied request can have errors, too. */
+  /** Errors from enforced plugins. A denied request can also have errors. */
   readonly errors: readonly PluginError[];
   /** JSON Patch for the received object. It is empty unless `kind` is `allow` in the mutating phase. */
   readonly patch: readonly PatchOperation[];
   /** Names of the plugins that changed the object. */
   readonly changedBy?: readonly string[];
-  /** For the inspector: the changes of each plugin, even if another plugin denied the request, or if the plugin is not enforced. */
+  /** Each plugin's changes, even if the request was denied or the plugin isn't enforced. Used by the inspector. */
   readonly changes?: readonly PluginChange[];
-  /** Warnings in the order of the plugins. */
+  /** Warnings, in plugin order. */
   readonly warnings: readonly string[];
-  /** For reports: the items of `warnings` that plugins wrote with `warn()`, with the names of these plugins. */
+  /** The `warnings` that came from `warn()`, each with its plugin's name. Used by reports. */
   readonly warnedBy?: readonly PluginWarning[];
   readonly auditAnnotations: ReadonlyMap<string, string>;
   readonly unenforced: readonly UnenforcedResult[];
 }
 
-/** The changes of one mutator. */
+/** The changes made by one mutator. */
 export interface PluginChange {
   readonly plugin: string;
   /** JSON Patch for the object that the plugin received. */
   readonly patch: readonly PatchOperation[];
 }
 
-/** One call of `warn`, with the name of the plugin. */
+/** A warning and the name of the plugin that issued it. */
 export interface PluginWarning {
   readonly plugin: string;
   readonly message: string;
 }
 
-/** Denial of a request, with the name of the plugin that denied it. */
+/** A denial and the name of the plugin that issued it. */
 export interface PluginDenial extends Denial {
   plugin: string;
 }

@@ -3,13 +3,13 @@ import type { Phase } from "../webhook/endpoint.ts";
 import type { LoadedPlugin } from "../webhook/loaded-plugin.ts";
 
 /**
- * Error of a plugin during the review of a request. If no plugin denies the request, the webhook's `failurePolicy`
- * decides whether the API server allows the request.
+ * A plugin failure during a review. If no plugin denies the request, the webhook's `failurePolicy` decides whether the
+ * API server allows it.
  */
 export interface PluginError {
   plugin: string;
   code: ErrorCode;
-  /** Cause for the log. The user gets only the plugin's name and `code`. */
+  /** The underlying error, which is logged. The user only sees the plugin's name and `code`. */
   cause: unknown;
 }
 

@@ -10,14 +10,14 @@ import { createContext, type Denial } from "./handler-context.ts";
 import { type PluginError, toPluginError } from "./plugin-error.ts";
 
 /**
- * Function that wraps each call of a plugin's handler, for example for tracing. The function must call `next` once with
- * the context of the handler, and return the result of `next`.
+ * Wraps every call to a plugin's handler, for example to trace it. It must call `next` exactly once with the handler's
+ * context and return the result.
  */
 export type AroundHandler = (
   call: {
     readonly plugin: string;
     readonly phase: Phase;
-    /** The request as the handler gets it. A mutator's object can be used only until the mutator has ended. */
+    /** The request that the handler receives. A mutator's object is only usable until the mutator finishes. */
     readonly request: AdmissionRequest;
     readonly context: ReviewContext;
   },

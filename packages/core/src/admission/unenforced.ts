@@ -3,10 +3,7 @@ import { formatDenial } from "./handler-context.ts";
 import type { PluginError } from "./plugin-error.ts";
 import type { PluginResult } from "./run-handler.ts";
 
-/**
- * Denial, change, warning or error of a plugin whose `enforcement` is `warn` or `audit`. Such a result has no effect on
- * the request.
- */
+/** A denial, mutation, warning or error from a plugin in `warn` or `audit` mode. It doesn't affect the request. */
 export interface UnenforcedResult {
   plugin: string;
   enforcement: "warn" | "audit";
@@ -19,7 +16,7 @@ export interface UnenforcedResult {
   code?: number;
   /** The plugin's error, if `kind` is `error`. */
   error?: PluginError;
-  /** Exception in the configuration that applied to the request. */
+  /** The configured exception that applied to the request. */
   exception?: { readonly until: string; readonly reason: string };
 }
 

@@ -9,9 +9,9 @@ import type { CallOptions, ClusterConnection } from "./connection.ts";
 /** The resource that `context.can` creates to ask the API server. @internal */
 export const ACCESS_REVIEWS = "authorization.k8s.io/v1/subjectaccessreviews";
 
-/** Argument of `context.can`: an action, as in `kubectl auth can-i`. */
+/** An action to check with `context.can`, as in `kubectl auth can-i`. */
 export interface ResourceAttributes {
-  /** A verb of RBAC, such as `get` or `delete`, or one of your own, such as `approve`. */
+  /** An RBAC verb such as `get` or `delete`, or a custom verb such as `approve`. */
   readonly verb: string;
   /** A resource or subresource, such as `v1/secrets` or `apps/v1/deployments/scale`. */
   readonly resource: ResourceKey;
@@ -22,11 +22,11 @@ export interface ResourceAttributes {
   readonly path?: undefined;
 }
 
-/** Argument of `context.can`: a request for a path that is no resource, as in `kubectl auth can-i get /metrics`. */
+/** A non-resource URL to check with `context.can`, as in `kubectl auth can-i get /metrics`. */
 export interface NonResourceAttributes {
-  /** An HTTP method in lower case, such as `get`. */
+  /** A lowercase HTTP method, such as `get`. */
   readonly verb: string;
-  /** Such as `/metrics`, as in `nonResourceURLs` of a ClusterRole. */
+  /** A URL path such as `/metrics`, as in a ClusterRole's `nonResourceURLs`. */
   readonly path: string;
   readonly resource?: undefined;
   readonly namespace?: undefined;
@@ -34,8 +34,8 @@ export interface NonResourceAttributes {
 }
 
 /**
- * The key `as` of `context.can`: a service account, or a user with a `username`, `groups` or both. The subject also gets
- * the groups that the API server adds, such as `system:authenticated` and `system:serviceaccounts`.
+ * The `as` option of `context.can`: a service account, or a user with a `username`, `groups` or both. The subject also
+ * gets the groups that the API server adds, such as `system:authenticated` and `system:serviceaccounts`.
  */
 export type AccessSubject = { readonly serviceAccount: string; readonly namespace: string } | UserInfo;
 

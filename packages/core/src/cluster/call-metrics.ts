@@ -3,14 +3,14 @@ import type { ClusterError } from "../errors.ts";
 import type { ClusterConnection } from "./connection.ts";
 
 /**
- * Function that wraps each call to the API server by a plugin or its caches, for example for tracing. The function must
- * call `next` once and return the result of `next`. For a watch, `next` resolves when the watch has begun.
+ * Wraps every API request made by a plugin or its caches, for example to trace it. It must call `next` exactly once and
+ * return the result. For a watch, `next` resolves once the watch is established.
  */
 export type AroundClusterCall = <Result>(
   call: {
     /** `get`, `list`, `watch`, `create`, `update`, `apply` or `delete`. */
     readonly verb: string;
-    /** Such as `apps/v1/deployments`. For a call that discovers resources, only the API version. */
+    /** The resource, such as `apps/v1/deployments`, or just the API version for a discovery request. */
     readonly resource: string;
   },
   next: () => Promise<Result>,

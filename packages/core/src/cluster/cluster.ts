@@ -5,9 +5,8 @@ import type { SideEffects } from "../k8s/rule.ts";
 import type { DeepReadonly, KubernetesObject } from "../k8s/object.ts";
 
 /**
- * The name of a Kubernetes resource with its API group and version, such as `"v1/namespaces"` or
- * `"apps/v1/deployments"`. A subresource is added at the end: `"v1/namespaces/status"`. Names of custom resources have
- * the same form.
+ * Identifies a built-in or custom resource by API group, version and plural name, such as `"v1/namespaces"` or
+ * `"apps/v1/deployments"`. A subresource goes at the end: `"v1/namespaces/status"`.
  */
 export type ResourceKey = keyof Kinds | (string & Record<never, never>);
 
@@ -38,12 +37,12 @@ type DeepPartial<T> = T extends Primitive
 
 type Primitive = string | number | boolean | null | undefined;
 
-/** An RBAC verb that allows a change of a resource's objects, such as `create`. */
+/** An RBAC verb that modifies objects, such as `create`. */
 export type WriteVerb = "create" | "update" | "patch" | "delete";
 
-/** The option `namespace` of calls that read or delete objects. */
+/** The `namespace` option for reading or deleting objects. */
 export interface NamespaceOption {
-  /** Left out, undefined or empty for a cluster-scoped resource, and for a list of all namespaces. */
+  /** Omit it, or pass an empty string, for a cluster-scoped resource or to list across all namespaces. */
   namespace?: string | undefined;
 }
 
@@ -56,11 +55,11 @@ export interface TypeHint<Text> {
   readonly value: never;
 }
 
-/** Type of a value that follows from a mistake. Code that uses the value gets no further errors. */
+/** The type of a value that results from a type error. It prevents follow-on errors. */
 // oxlint-disable-next-line typescript/no-explicit-any
 export type Unchecked = any;
 
-/** Options of a call that deletes an object: conditions for the deletion, and its effect on dependent objects. */
+/** Preconditions and propagation policy for deleting an object. */
 export interface ClusterDeleteOptions extends NamespaceOption {
   /** Deletes only the object with this uid. If a newer object has the same name, the call rejects with 409 Conflict. */
   uid?: string | undefined;
@@ -71,21 +70,21 @@ export interface ClusterDeleteOptions extends NamespaceOption {
 }
 
 /**
- * The object `context.cluster`, with which a plugin reads and writes Kubernetes objects. The plugin must declare each
- * resource in `reads` or `writes`.
+ * The client that plugins use to read and write Kubernetes objects, available as `context.cluster`. Every resource must
+ * be declared in `reads` or `writes`.
  *
- * `get` and `list` return the frozen results of the functions in `reads`. `Kept` has their types by resource.
- * The methods that write return whole objects. No object has `metadata.managedFields`, and an `update` does not need
- * this field.
+ * `get` and `list` return the frozen results of the functions in `reads`, and `Kept` maps each resource to its result
+ * type. Write methods return whole objects. `metadata.managedFields` is always stripped, and `update` doesn't need it.
  *
- * Each call ends at the review's deadline, and after 5 s at the latest. Calls reject with `ClusterError` if the API
- * server refuses them or does not answer.
+ * Calls time out at the review's deadline or after 5 seconds, whichever comes first. They throw a `ClusterError` if the
+ * API server rejects the request or doesn't respond.
  */
 export interface Cluster<Kept = Record<never, never>> {
   /**
-   * Returns what the plugin keeps of one object, or undefined if there is none. The result comes from a cache. If the cache does not have the
-   * object, or has no working watch, the API server is asked. With `names` in `reads`, it is asked only once for a missing
-   * object. With `cache: false`, it is always asked.
+   * Returns the value that `reads` keeps for an object, or undefined if there is none.
+   *
+   * Reads from the cache, and falls back to the API server on a cache miss or while the watch is down. With `names` in
+   * `reads`, a missing object is only looked up once. With `cache: false`, every call goes to the API server.
    *
    * @param name - can be undefined, such as the namespace of a request for a cluster-scoped object
    * @param options - required if `Scopes` lists the resource as namespaced. With `ownNamespace`, pass `cluster.namespace`
@@ -96,7 +95,9 @@ export interface Cluster<Kept = Record<never, never>> {
     name: string | undefined,
     options: [Extract<Key, NamespacedKey>] extends [never] ? NamespaceOption : { namespace: string | undefined },
   ): Promise<DeepReadonly<Kept[Key]> | undefined>;
-  /** Returns what the plugin keeps of an object without a namespace, such as a Node, or undefined if there is none. */
+  /**
+   * Returns the value that `reads` keeps for a cluster-scoped object, such as a Node, or undefined if there is none.
+   */
   get<Key extends keyof Kept | (string & Record<never, never>)>(
     resource: Key extends keyof Kept
       ? Key extends NamespacedKey
@@ -106,8 +107,8 @@ export interface Cluster<Kept = Record<never, never>> {
     name: string | undefined,
   ): Promise<Key extends keyof Kept ? DeepReadonly<Kept[Key]> | undefined : Unchecked>;
   /**
-   * Returns what the plugin keeps of all objects of a resource, in no particular order. The results come from a cache,
-   * which is some milliseconds behind. If the cache has no working watch, the API server is asked.
+   * Returns the values that `reads` keeps for all objects of a resource, in no particular order. Reads from the cache,
+   * which lags by a few milliseconds, and falls back to the API server while the watch is down.
    *
    * @throws GatewrightError `GW_UNDECLARED_ACCESS` if `reads` does not include the objects, or has `cache: false`
    */
@@ -128,7 +129,7 @@ export interface Cluster<Kept = Record<never, never>> {
    * Replaces the object of the same name. If `metadata.resourceVersion` is set and the stored object has changed since,
    * the call rejects with 409 Conflict.
    *
-   * Fields that `object` lacks are deleted. To change only some fields, use `apply`.
+   * Fields missing from `object` are removed. To change only some fields, use `apply`.
    *
    * @returns the stored object
    * @throws GatewrightError `GW_UNDECLARED_ACCESS` if `writes` does not list `update` for the resource, or the hook's
@@ -136,9 +137,9 @@ export interface Cluster<Kept = Record<never, never>> {
    */
   update<Key extends ResourceKey>(resource: Key, object: ObjectToWrite<Key>): Promise<DeepReadonly<ObjectOf<Key>>>;
   /**
-   * Creates or updates an object by server-side apply, as the field manager `gatewright-<plugin>`. The plugin takes
-   * over fields that other field managers have set. Fields that the plugin applied before and leaves out now are
-   * removed.
+   * Creates or updates an object with server-side apply, as the field manager `gatewright-<plugin>`. Conflicts are
+   * forced, so the plugin takes ownership of fields set by other managers. Fields that it previously applied and now
+   * omits are removed.
    *
    * @returns the stored object
    * @throws GatewrightError `GW_UNDECLARED_ACCESS` if `writes` lacks `create` or `patch` for the resource, or the
@@ -160,9 +161,8 @@ export interface Cluster<Kept = Record<never, never>> {
    */
   readonly namespace: string;
   /**
-   * Returns the name of this server's user at the API server. Reviews of the server's own writes have the same
-   * `userInfo.username`, so a plugin can allow them. The server requests the name only once. Dry runs can call
-   * this method, too.
+   * Returns the username that this server authenticates as. Compare it with `userInfo.username` to recognize the
+   * server's own writes. The result is cached, and the method also works in a dry run.
    *
    * @example "system:serviceaccount:gatewright-system:gatewright"
    * @throws GatewrightError `GW_UNDECLARED_ACCESS` in a plugin that declares neither `reads` nor `writes`
@@ -173,12 +173,12 @@ export interface Cluster<Kept = Record<never, never>> {
 /** `Cluster` of any plugin, without the types of its `reads`. @internal */
 export type AnyCluster = Cluster<Record<string, unknown>>;
 
-/** Selects the objects of a list or watch call. By default, these are all objects of a resource. */
+/** Selects the objects to list or watch. By default, all objects of the resource are selected. */
 export interface ObjectSelection {
   /** @default all namespaces */
   namespace?: string | undefined;
   /**
-   * The name of the objects to select. RBAC can allow such a call by `resourceNames`, without access to other objects.
+   * Selects objects by name. RBAC can authorize this with `resourceNames`, without granting access to other objects.
    * @default all names
    */
   name?: string | undefined;

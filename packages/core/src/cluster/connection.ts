@@ -1,13 +1,13 @@
 import type { ClusterDeleteOptions, NamespaceOption, ObjectSelection } from "./cluster.ts";
 import type { KubernetesObject } from "../k8s/object.ts";
 
-/** Options that all calls of a `ClusterConnection` accept, except `watch`. */
+/** Options accepted by every `ClusterConnection` call except `watch`. */
 export interface CallOptions {
-  /** Ends the call when this signal aborts. The call then rejects with the signal's reason. */
+  /** Aborts the call, which then rejects with the signal's reason. */
   signal?: AbortSignal | undefined;
   /**
-   * The time limit of the whole call, to the last byte of the answer, in milliseconds. After this time, the call
-   * rejects with a `ClusterError` whose reason is `Timeout`.
+   * Timeout for the whole call, including reading the response, in milliseconds. When it expires, the call rejects with
+   * a `ClusterError` whose reason is `Timeout`.
    * @default 5000
    */
   timeoutMs?: number | undefined;
@@ -19,25 +19,25 @@ export interface CallOptions {
   plugin?: string | undefined;
 }
 
-/** Options of a call to the API server that creates, updates or applies an object. */
+/** Options for creating, updating or applying an object. */
 export interface WriteOptions extends CallOptions {
   /** The name of the field manager, which the API server stores in `metadata.managedFields`. */
   fieldManager: string;
-  /** Called with each warning of the API server and of admission webhooks, after a successful call. */
+  /** Called for each warning from the API server or an admission webhook, after the call succeeds. */
   onWarning?: ((text: string) => void) | undefined;
 }
 
-/** Converts an object from the API server, for example to a smaller one without unused fields. */
+/** Transforms an object from the API server, for example to drop unused fields. */
 export type Transform = (object: KubernetesObject) => KubernetesObject;
 
-/** Options of a call that lists objects. `timeoutMs` is the time limit for each page of the list. */
+/** Options for listing objects. `timeoutMs` applies to each page. */
 export interface ObjectListOptions extends ObjectSelection, CallOptions {
   /**
    * The maximum number of objects to return.
    * @default all objects
    */
   limit?: number | undefined;
-  /** The `continue` of a list with `limit`. Returns the next objects, or rejects with 410 if the list has expired. */
+  /** The continue token from the previous page. The call rejects with 410 if the token has expired. */
   continue?: string | undefined;
   /**
    * Called for each object as soon as it arrives. The list contains the returned objects, so a long list of large
@@ -67,9 +67,9 @@ export interface ObjectList {
   readonly items: readonly KubernetesObject[];
   /** The kind of the objects, even if the list is empty. Undefined if the connection does not know the kind. */
   readonly kind?: string | undefined;
-  /** The version of the list, from which a watch can continue. */
+  /** The resource version to start a watch from. */
   readonly resourceVersion: string;
-  /** Set if a list with `limit` has more objects. */
+  /** The token for the next page, if `limit` truncated the list. */
   readonly continue?: string | undefined;
 }
 
@@ -85,26 +85,22 @@ export interface WatchEvent {
 }
 
 /**
- * A connection to the API server of a cluster, for the option `cluster` of `createServer`. `connectCluster` of
- * `@gatewright/kubernetes` connects to a real cluster. `createFakeCluster` of `@gatewright/testing` creates a cluster
- * in memory.
+ * A connection to an API server, for the `cluster` option of `createServer`. Use `connectCluster` from
+ * `@gatewright/kubernetes` for a real cluster, or `createFakeCluster` from `@gatewright/testing` for an in-memory one.
  *
  * Don't implement this type: some of its methods are internal. For custom credentials, pass a `kubeconfig` to
  * `connectCluster`. To observe calls, use the server option `aroundClusterCall`.
  *
- * Resources have names such as `apps/v1/deployments`, which `parseResourceKey` parses. Calls that the API server
- * refuses reject with a `ClusterError`, which has the status and the reason of the answer. Calls without an answer
- * reject with status 0 and the reason `Unreachable` or `Timeout`. For a resource that the API server does not serve,
- * all calls reject with 404 NotFound, even `get`.
+ * Resources are identified by keys such as `apps/v1/deployments`. A failed call rejects with a `ClusterError` that
+ * carries the response's status and reason. If there was no response, the status is 0 and the reason is `Unreachable`
+ * or `Timeout`. If the API server doesn't serve the resource, every call rejects with 404 NotFound, including `get`.
  */
 export interface ClusterConnection {
   /** The API server's URL, for logs and errors. */
   readonly url: string;
-  /**
-   * The namespace of the server's pod. Outside of a cluster: the namespace of the kubeconfig's context, or `default`.
-   */
+  /** The namespace of the server's Pod. Outside a cluster, it's the kubeconfig context's namespace, or `default`. */
   readonly namespace: string;
-  /** Asks the API server for the user name of this connection, by a `SelfSubjectReview`. The name is not cached. */
+  /** Looks up this connection's username with a `SelfSubjectReview`. The result isn't cached. */
   username(options?: CallOptions): Promise<string>;
   /**
    * Returns the names of all resources in an API version such as `apps/v1`: `deployments`, `deployments/scale` and
@@ -114,7 +110,7 @@ export interface ClusterConnection {
   listResources(apiVersion: string, options?: CallOptions): Promise<readonly string[]>;
   /** Returns one object, or undefined if the object or its namespace does not exist. */
   get(resource: string, name: string, options?: NamespaceOption & CallOptions): Promise<KubernetesObject | undefined>;
-  /** Returns all selected objects by a consistent read. Long lists are read in several pages. */
+  /** Lists the selected objects with a consistent read. Long lists are paginated automatically. */
   list(resource: string, options?: ObjectListOptions): Promise<ObjectList>;
   /**
    * Watches a resource's objects from a `resourceVersion` on, with bookmarks. The promise resolves when the API server
@@ -136,13 +132,12 @@ export interface ClusterConnection {
   ): Promise<KubernetesObject>;
   /** Replaces an object. If `metadata.resourceVersion` is set and outdated, the call rejects with 409 Conflict. */
   update(resource: string, object: KubernetesObject, options: WriteOptions): Promise<KubernetesObject>;
-  /** Applies an object by server-side apply with `force`. */
+  /** Applies an object with server-side apply, forcing conflicts. */
   apply(resource: string, object: KubernetesObject, options: WriteOptions): Promise<KubernetesObject>;
   /**
-   * Deletes an object. Resolves when the API server has accepted the deletion. An object with finalizers can still
-   * exist at this time.
+   * Deletes an object. Resolves once the API server accepts the deletion, so an object with finalizers may still exist.
    */
   delete(resource: string, name: string, options?: ClusterDeleteOptions & CallOptions): Promise<void>;
-  /** Ends all calls and watches. Later calls reject. A second `close` has no effect. */
+  /** Aborts all calls and watches, and makes later calls reject. This method is idempotent. */
   close(): Promise<void>;
 }

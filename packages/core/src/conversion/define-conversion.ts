@@ -21,10 +21,10 @@ export type ObjectInVersion<
 > = Resource extends `${infer Group}/${infer Plural}` ? ObjectOf<`${Group}/${Version}/${Plural}`> : KubernetesObject;
 
 /**
- * The result of `toHub` or `fromHub`: all fields of the other version, also `status`. The server sets `apiVersion` and
- * `kind`. API servers let a conversion change only the labels and annotations of `metadata`. Each of the two is
- * preserved if it is omitted, undefined or null, and replaced otherwise, so `{}` removes all entries. Any other field
- * with the value undefined is dropped.
+ * The result of `toHub` or `fromHub`: every field of the target version, including `status`. The server sets
+ * `apiVersion` and `kind`. API servers let a conversion change only the labels and annotations of `metadata`. Each of
+ * the two is preserved if it is omitted, undefined or null, and replaced otherwise, so `{}` removes all entries. Any
+ * other field with the value undefined is dropped.
  */
 export type ConvertedObject<T> = ConvertedFields<Omit<T, "apiVersion" | "kind" | "metadata">> & {
   readonly metadata?: ConvertedFields<ObjectMeta> | undefined;
@@ -45,9 +45,9 @@ type ConvertedFields<T> = T extends readonly (infer Item)[]
 type ConvertedField<T> = ConvertedFields<T> | undefined | (T extends object ? null : never);
 
 /**
- * Converts between one version and the hub. Both functions are synchronous, get a frozen object, and return a new one.
- * Each field can be missing, even `spec`, and each nested object or list can be null.
- * A thrown error fails the request, and the user sees its message.
+ * Converts between one version and the hub. Both functions must be synchronous. They receive a frozen object and return
+ * a new one. Any field can be missing, even `spec`, and any nested object or list can be null. Throwing an error fails
+ * the request and shows the message to the user.
  */
 export interface VersionConverter<Version = KubernetesObject, Hub = KubernetesObject> {
   toHub(object: ObjectToConvert<Version>): ConvertedObject<Hub>;
@@ -58,9 +58,9 @@ export interface VersionConverter<Version = KubernetesObject, Hub = KubernetesOb
 export interface ConversionDefinition<Resource extends string, Hub extends string> {
   /** API group and plural of a custom resource, without a version: `example.com/widgets`. */
   readonly resource: Resource;
-  /** The version through which all others are converted. It need not be the storage version. */
+  /** The version that all others are converted through. It doesn't have to be the storage version. */
   readonly hub: Hub;
-  /** Each other version of the CustomResourceDefinition, even if it is not served. */
+  /** Converters for every other version of the CustomResourceDefinition, including those that aren't served. */
   readonly versions: NoInfer<{
     readonly [Version in string extends VersionOf<Resource>
       ? string
@@ -71,7 +71,7 @@ export interface ConversionDefinition<Resource extends string, Hub extends strin
   }>;
 }
 
-/** The result of `defineConversion`, for the option `conversions` of a server. */
+/** The result of `defineConversion`. Pass it in the server's `conversions` option. */
 export interface Conversion<Resource extends string = string> {
   readonly resource: Resource;
   readonly hub: string;
@@ -79,8 +79,8 @@ export interface Conversion<Resource extends string = string> {
 }
 
 /**
- * Declares how the objects of a custom resource are converted between its versions. The types of the objects come from
- * `Kinds`. The server checks the declaration when it starts.
+ * Defines how a custom resource is converted between its versions. Object types come from `Kinds`. The server validates
+ * the definition at startup.
  *
  * @example
  * export default defineConversion({

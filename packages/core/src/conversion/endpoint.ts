@@ -1,12 +1,12 @@
 import type { Conversion } from "./define-conversion.ts";
 
-/** URL path of a conversion webhook, with the facts for its registration in a CustomResourceDefinition. */
+/** A conversion webhook's URL path, and the details needed to register it in a CustomResourceDefinition. */
 export interface ConversionEndpoint {
   /** Name of the CustomResourceDefinition, such as `widgets.example.com`. */
   readonly crd: string;
   /** The URL path: `/convert/<crd>`. */
   readonly path: string;
-  /** All versions that the conversion knows. The hub is first. */
+  /** All versions that the conversion supports, starting with the hub. */
   readonly versions: readonly string[];
 }
 

@@ -17,19 +17,19 @@ export interface HttpHandlerOptions extends ReviewRouteOptions {
   deadlocked(): string[];
 }
 
-/** Function that handles an HTTP request in an application with `node:http`, `node:https`, Express or Connect. */
+/** A request handler for `node:http`, `node:https`, Express or Connect. */
 type NodeHandler = (request: IncomingMessage, response: ServerResponse, next?: () => void) => void;
 
-/** Functions that answer admission requests in an application: one for Node's HTTP server, and one for Koa. */
+/** Admission request handlers to mount in an application: one for Node.js HTTP servers and one for Koa. */
 export interface HttpHandler {
   /**
-   * Answers reviews and calls `next` for other paths. Without `next`, the handler also answers probes, and answers 404
-   * for other paths.
+   * Handles admission requests and calls `next` for other paths. Without `next`, it also serves the health probes and
+   * returns 404 for anything else.
    */
   readonly nodeHandler: NodeHandler;
   /**
-   * Answers reviews and calls `next` for other paths. Earlier middleware can read and change `ctx.status`, the headers
-   * and `ctx.body` after `await next()`.
+   * Handles admission requests and calls `next` for other paths. Earlier middleware can read and change `ctx.status`,
+   * the headers and `ctx.body` after `await next()`.
    */
   readonly koaMiddleware: Middleware;
 }

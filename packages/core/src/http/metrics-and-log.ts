@@ -20,14 +20,14 @@ import type { WebhookEndpoint } from "../webhook/endpoint.ts";
 const SLOW_MS = 500;
 
 /**
- * Function that wraps the review of each admission request, for example for tracing. The function must call `next` once
- * and return the result of `next`.
+ * Wraps the review of every admission request, for example to trace it. It must call `next` exactly once and return the
+ * result.
  */
 export type AroundReview = (
   review: {
     readonly endpoint: WebhookEndpoint;
     readonly request: AdmissionRequest;
-    /** The HTTP headers, such as `traceparent`, with names in lower case. Empty for a review without HTTP. */
+    /** The HTTP headers, such as `traceparent`, with lowercase names. Empty if the review didn't arrive over HTTP. */
     readonly headers: Readonly<Record<string, string | string[] | undefined>>;
   },
   next: () => Promise<Outcome>,

@@ -5,7 +5,7 @@
  * `admission.k8s.io/v1beta1` has the same fields.
  */
 
-/** The operation of the request that a webhook reviews. `CONNECT` stands for exec, attach, portforward and proxy. */
+/** The operation being admitted. `CONNECT` covers exec, attach, portforward and proxy. */
 export type Operation = "CREATE" | "UPDATE" | "DELETE" | "CONNECT";
 
 /** The kind of a Kubernetes object, with its API group and version. The core group is `""`. */
@@ -30,10 +30,7 @@ export interface UserInfo {
   extra?: Record<string, string[]>;
 }
 
-/**
- * A Kubernetes object of any kind in an admission request. Fields that not every kind has, such as `spec`, have the
- * type `unknown`.
- */
+/** An object of any kind in an admission request. Kind-specific fields, such as `spec`, are typed as `unknown`. */
 export interface AdmissionObject {
   apiVersion?: string;
   kind?: string;
@@ -48,14 +45,14 @@ export interface AdmissionObject {
   [key: string]: unknown;
 }
 
-/** A request that the API server sends to a webhook for review, as the field `request` of an `AdmissionReview`. */
+/** The `request` field of the `AdmissionReview` that the API server sends to a webhook. */
 export interface AdmissionRequest {
-  /** Identifies this call. The answer has the same uid. */
+  /** Identifies this call. The response must echo it. */
   uid: string;
   /** Kind of `object`, after a conversion by `matchPolicy: Equivalent`. */
   kind: GroupVersionKind;
   resource: GroupVersionResource;
-  /** `"eviction"`, `"status"` and others. Absent for the resource itself. */
+  /** The subresource, such as `"eviction"` or `"status"`. Absent for the main resource. */
   subResource?: string;
   requestKind?: GroupVersionKind;
   requestResource?: GroupVersionResource;
@@ -69,7 +66,7 @@ export interface AdmissionRequest {
   namespace?: string;
   operation: Operation;
   userInfo: UserInfo;
-  /** The object to review; null on DELETE. On CONNECT, the object has the options of the request. */
+  /** The object being admitted. It's null on DELETE, and holds the connection options on CONNECT. */
   object: AdmissionObject | null;
   /** The stored object, which is set on UPDATE and DELETE. */
   oldObject: AdmissionObject | null;
@@ -93,25 +90,25 @@ export interface AdmissionStatus {
   status: "Failure";
   message: string;
   reason: string;
-  /** HTTP status that the user gets. */
+  /** The HTTP status returned to the user. */
   code: number;
   /** `group`, `kind` and `name` describe the object if the reason is `Invalid`. */
   details?: { group?: string; kind?: string; name?: string; causes?: StatusCause[]; retryAfterSeconds?: number };
 }
 
-/** The answer of a webhook to an admission request, as the field `response` of an `AdmissionReview`. */
+/** The `response` field of the `AdmissionReview` that a webhook returns. */
 export interface AdmissionResponse {
   uid: string;
   allowed: boolean;
   status?: AdmissionStatus;
-  /** JSON Patch (RFC 6902) in base64. `patchType` must be set with it. */
+  /** A base64-encoded JSON Patch (RFC 6902). Requires `patchType`. */
   patch?: string;
   patchType?: "JSONPatch";
   auditAnnotations?: Record<string, string>;
   warnings?: string[];
 }
 
-/** The JSON body of the API server's call to a webhook, and of the webhook's answer. */
+/** The JSON body of a webhook request or response. */
 export interface AdmissionReview {
   apiVersion: AdmissionReviewVersion;
   kind: "AdmissionReview";

@@ -1,12 +1,12 @@
 import { GatewrightError } from "../errors.ts";
 
 /**
- * Returns whether a request changes a part of its object. It is true for CREATE, DELETE and CONNECT, which have only
- * one object. In a mutator, the changes of all mutators so far count, too.
+ * Returns whether a request changes the selected part of its object. Always true for CREATE, DELETE and CONNECT, which
+ * have only one object. In a mutator, the mutations made so far also count.
  *
- * The comparison is deep. The order of a list counts, and the order of keys does not. `null` equals an absent value.
- * Empty values such as `{}` and `[]` differ from absent ones, because an empty selector selects everything.
- * Integers above 2^53 are rounded, as in all objects that handlers get.
+ * The comparison is deep. List order matters, but key order doesn't. `null` equals an absent value, but `{}` and `[]`
+ * don't, because an empty selector selects everything. Integers above 2^53 are rounded, as they are in every object
+ * that a handler receives.
  *
  * @param select - gets the old and the new object in turn, and returns a field, or a list or an object of several fields
  * @throws GatewrightError `GW_INVALID_ARGUMENT` if `select` returns an instance of a class, such as a `Set`

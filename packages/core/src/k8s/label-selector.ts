@@ -3,7 +3,7 @@ import type { ConfigurationIssue } from "../errors.ts";
 /** The labels of a Kubernetes object; null or undefined if the object has no labels. */
 export type Labels = Readonly<Record<string, string>> | null | undefined;
 
-/** One condition for an object's labels, as in the field `matchExpressions` of a label selector. */
+/** One entry in a label selector's `matchExpressions`. */
 export interface LabelRequirement {
   readonly key: string;
   /** `In`, `NotIn`, `Exists` or `DoesNotExist`. Any other operator matches no labels. */
@@ -76,8 +76,8 @@ export function findSelectorMistake(requirements: readonly LabelRequirement[]): 
 }
 
 /**
- * Checks a label selector as in `kubectl --selector`. Returns a mistake if the selector is not valid, or can never match,
- * such as `plan=small,plan=large`. Return the result from `checkConfig`.
+ * Validates a label selector in `kubectl --selector` syntax. Reports an issue if it's invalid or can never match, such
+ * as `plan=small,plan=large`. Return the result from `checkConfig`.
  *
  * @param path - the path of the selector in the configuration
  */

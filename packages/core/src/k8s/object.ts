@@ -75,8 +75,8 @@ type Members = Record<PropertyKey, unknown>;
 const LAST_INDEX = 2 ** 32 - 2;
 
 /**
- * The fields that Kubernetes objects of all kinds have. Use this type for functions that accept any object, and for
- * custom resources without a type of their own.
+ * The fields common to all Kubernetes objects. Use it for functions that accept any object, and for untyped custom
+ * resources.
  */
 export interface KubernetesObject {
   apiVersion: string;
@@ -87,8 +87,7 @@ export interface KubernetesObject {
 }
 
 /**
- * Makes all fields of `T` read-only, also in nested objects. Use this type for the parameters of your functions, so
- * that they accept the read-only objects from Gatewright.
+ * Makes `T` recursively read-only. Use it for function parameters that need to accept Gatewright's read-only objects.
  *
  * @example
  * function isPrivileged(spec: DeepReadonly<PodSpec>): boolean
@@ -100,8 +99,8 @@ export type DeepReadonly<T> = {
 };
 
 /**
- * A custom resource that the API server has not checked against its schema, as mutators get it. Each
- * field can be undefined, except `apiVersion`, `kind` and `metadata`.
+ * A custom resource as a mutator receives it, before schema validation. Any field other than `apiVersion`, `kind` and
+ * `metadata` can be undefined.
  *
  * @example
  * function getHours(spec: Unvalidated<BackupPlan>["spec"]): number | undefined

@@ -126,8 +126,8 @@ function getPodName({ kind, spec }: AdmissionObject, workload: string): { name: 
 }
 
 /**
- * Returns whether a request is for a Pod that Gatewright has made from the template of a workload. The real Pod is
- * reviewed later, with the changes by other webhooks such as Istio's. Always false for a request that stores a Pod.
+ * Returns whether the request's Pod was synthesized from a workload's Pod template. The real Pod is reviewed later,
+ * including mutations from other webhooks such as Istio's. Always false for a request that persists a Pod.
  */
 export function isFromPodTemplate(request: {
   readonly dryRun?: boolean | undefined;

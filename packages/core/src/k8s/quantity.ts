@@ -34,8 +34,8 @@ export function parseQuantity(quantity: unknown): number | undefined {
 }
 
 /**
- * Finds wrong units in a plugin's configuration, such as `128m` of memory, which is less than a byte. Return the result
- * from `checkConfig`.
+ * Detects unit errors in a plugin's configuration, such as `128m` of memory, which is less than a byte. Return the
+ * result from `checkConfig`.
  *
  * @param quantities - quantities by resource or quota, such as `memory` or `requests.memory`. Objects can contain them
  *   at any depth.

@@ -108,13 +108,13 @@ export function toRules(on: Readonly<Record<string, Rule["operations"]>>, scope?
   }));
 }
 
-/** Selects requests by lists, like a rule in a Kubernetes webhook configuration. `"*"` matches everything. */
+/** Selects requests, like a rule in a Kubernetes webhook configuration. `"*"` matches everything. */
 export interface Rule {
   /** API groups; `""` is the core group. */
   readonly apiGroups: readonly string[];
   readonly apiVersions: readonly string[];
   /**
-   * Plural names in lower case. `pods` selects pods without subresources, `pods/eviction` one subresource, and `pods/*`
+   * Lowercase plural names. `pods` selects pods without subresources, `pods/eviction` one subresource, and `pods/*`
    * all subresources of pods. `*` selects all resources without subresources, and `*\/*` with subresources.
    */
   readonly resources: readonly string[];

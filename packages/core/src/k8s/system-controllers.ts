@@ -15,8 +15,8 @@ const OF_KUBE_SYSTEM =
   validatingadmissionpolicy-status-controller volumeattributesclass-protection-controller`.split(/\s+/);
 
 /**
- * User names of Kubernetes' own components and controllers, for example for `exemptUsernames`. The group of all service
- * accounts in kube-system has other accounts, too.
+ * Usernames of the built-in Kubernetes components and controllers, for use in `exemptUsernames`. This list is narrower
+ * than the group of all service accounts in kube-system.
  *
  * **Warning: controllers act on behalf of users, so exempting a controller also exempts those users.** With the role
  * `edit`, a user can make:

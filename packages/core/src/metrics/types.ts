@@ -1,11 +1,11 @@
 /** Name, description and labels of a Prometheus metric that a plugin declares. */
 export interface MetricDeclaration<Label extends string = never> {
   /**
-   * Last part of the metric's name, in lower-case snake case. Names of counters end in `_total` by convention.
-   * `calls_total` of the plugin `no-latest` becomes `gatewright_plugin_no_latest_calls_total`.
+   * The metric name's suffix, in snake_case. By convention, counters end in `_total`. For the `no-latest` plugin,
+   * `calls_total` becomes `gatewright_plugin_no_latest_calls_total`.
    */
   name: string;
-  /** Description in one line, for readers of the metrics. */
+  /** One line of help text. */
   help: string;
   /**
    * Names of the labels. The server adds `webhook`.
@@ -14,18 +14,18 @@ export interface MetricDeclaration<Label extends string = never> {
   labelNames?: readonly Label[];
 }
 
-/** Labels and value of a change, such as `({ code: 404 }, 2)`. Metrics without labels have only the value. */
+/** Arguments for updating a metric, such as `({ code: 404 }, 2)`. Metrics without labels take only the value. */
 type Change<Label extends string, Value extends [value?: number]> = [Label] extends [never]
   ? Value
   : [labels: Readonly<Record<Label, string | number>>, ...value: Value];
 
-/** Prometheus counter of a plugin: a number that only increases. */
+/** A Prometheus counter: a value that only increases. */
 export interface PluginCounter<Label extends string = never> {
   /** Increases the counter by 1, or by `value`. */
   inc(...change: Change<Label, [value?: number]>): void;
 }
 
-/** Prometheus gauge of a plugin: a number that can increase and decrease. */
+/** A Prometheus gauge: a value that can go up and down. */
 export interface PluginGauge<Label extends string = never> {
   set(...change: Change<Label, [value: number]>): void;
   /** Increases the gauge by 1, or by `value`. */
@@ -36,16 +36,17 @@ export interface PluginGauge<Label extends string = never> {
   remove(...labels: Change<Label, []>): void;
 }
 
-/** Prometheus histogram of a plugin, such as the durations of calls in seconds. */
+/** A Prometheus histogram, for example of request latency in seconds. */
 export interface PluginHistogram<Label extends string = never> {
   observe(...change: Change<Label, [value: number]>): void;
 }
 
 /**
- * Creates the Prometheus metrics of a plugin, with the methods of `prom-client`. Declare all metrics in `setup`. A metric
- * has at most 1,000 time series in each webhook: the server drops any others and logs this once.
+ * Creates a plugin's Prometheus metrics, with an API modeled on `prom-client`. Declare all metrics in `setup`.
+ * Cardinality is limited to 1,000 series per metric and webhook. The server drops further series and logs this once.
  *
- * All methods throw GatewrightError `GW_BAD_METRIC` for a wrong declaration, and an Error for a wrong value or label.
+ * An invalid declaration throws a GatewrightError with the code `GW_BAD_METRIC`. An invalid value or label throws an
+ * Error.
  */
 export interface PluginMetrics {
   /** Declares a counter. Without labels, it starts at 0. With labels, each series starts at its first `inc`. */

@@ -1,13 +1,13 @@
 import { copyWithoutPrototype } from "../k8s/object.ts";
 import { isPlain } from "./added-values.ts";
 
-/** Makes all fields of `T` writable, also in nested objects. The reverse of `DeepReadonly`. */
+/** Makes `T` recursively writable. The inverse of `DeepReadonly`. */
 export type DeepWritable<T> = T extends object ? { -readonly [K in keyof T]: DeepWritable<T[K]> } : T;
 
 /**
- * Returns a deep copy of JSON data, which you can change. Use it for each template that a mutator adds to its object: a
- * constant, or a part of `config`, of `state` or of a result of `cluster.get()`. Unlike `structuredClone`, it also copies
- * parts of the mutator's object. Instances of classes are not copied.
+ * Returns a mutable deep copy of JSON data. Use it whenever a mutator adds a shared value to its object, such as a
+ * constant or part of `config`, `state` or a `cluster.get()` result. Unlike `structuredClone`, it also works on parts
+ * of the mutator's object. Class instances aren't copied.
  *
  * @example
  * (spec.initContainers ??= []).unshift(clone(SIDECAR));

@@ -18,8 +18,8 @@ export interface PropertySchema {
 }
 
 /**
- * Schema of a plugin's configuration from a library such as zod, Valibot or ArkType. It must implement both Standard
- * Schema and Standard JSON Schema (https://standardschema.dev). For Valibot, use `toStandardJsonSchema()`.
+ * A configuration schema from a library such as zod, Valibot or ArkType. It must implement both Standard Schema and
+ * Standard JSON Schema (https://standardschema.dev). For Valibot, use `toStandardJsonSchema()`.
  */
 export interface StandardConfigSchema<Input = unknown, Output = unknown> {
   readonly "~standard": {
@@ -36,7 +36,7 @@ export interface StandardConfigSchema<Input = unknown, Output = unknown> {
   };
 }
 
-/** Result of the validation by a Standard Schema: the output, or the mistakes. */
+/** The result of Standard Schema validation: either the output or the issues. */
 type StandardResult<Output> =
   | { readonly value: Output; readonly issues?: undefined }
   | {

@@ -18,14 +18,13 @@ import type {
   ValidateRequest,
 } from "./request-types.ts";
 
-/** Details of a denial, such as the denied field and the HTTP status: the second argument of `context.deny`. */
+/** The second argument to `context.deny`, with details such as the offending field and the HTTP status. */
 export interface DenialDetails {
   /** The path of the denied field, which the user sees before the message: `spec.containers[0].image`. */
   field?: string;
   /**
-   * A machine-readable reason. The response has it in `status.reason`, and in the `reason` of the denial's cause.
-   * If all denials of a request are `Invalid`, kubectl prints `The CronJob "x" is invalid: field: message`.
-   * Without `field`, the field is then `object`.
+   * A machine-readable reason, returned in `status.reason` and in the denial's cause. If all of a request's denials are
+   * `Invalid`, kubectl prints `The CronJob "x" is invalid: field: message`, where `field` defaults to `object`.
    * @default "Forbidden"
    */
   reason?: string;
@@ -39,22 +38,23 @@ export interface DenialDetails {
 }
 
 /**
- * Second argument of a plugin's `validate.handle` and `mutate.handle`, with the configuration and methods such as
- * `deny`. These methods do not end the handler, and can be called several times. After the end of the plugin's review,
- * the methods throw `GW_CONTEXT_ENDED`.
+ * The second argument to `validate.handle` and `mutate.handle`. Methods such as `deny` don't stop the handler and can
+ * be called more than once. They throw `GW_CONTEXT_ENDED` once the plugin's review has finished.
  */
 export interface ReviewContext<Config = unknown, State = unknown, Kept = Record<never, never>> {
-  /** The validated configuration, deeply frozen except for instances of classes, such as a `RegExp` of a transform. */
+  /**
+   * The validated configuration. It's deeply frozen, except for class instances such as a `RegExp` from a transform.
+   */
   readonly config: Config;
   /** The value that `setup` returned. */
   readonly state: State;
   /** The cluster, limited to the plugin's `reads` and `writes`. */
   readonly cluster: Cluster<Kept>;
   /**
-   * Returns whether the user of the request, or the subject in `as`, may do something, by a SubjectAccessReview. It needs
-   * no `reads` or `writes`, and also works in a dry run. The server needs a cluster.
+   * Checks whether the requesting user, or the subject in `as`, is authorized to perform an action, using a
+   * SubjectAccessReview. It requires a cluster connection but no `reads` or `writes`, and also works in a dry run.
    *
-   * @throws GatewrightError `GW_INVALID_ARGUMENT` for a wrong name or an empty `as`; `GW_CLUSTER_CONFIG` if the server has no cluster
+   * @throws GatewrightError `GW_INVALID_ARGUMENT` for an invalid name or an empty `as`; `GW_CLUSTER_CONFIG` if the server has no cluster
    * @throws ClusterError if the API server does not answer
    * @example
    * if (!(await can({ verb: "get", resource: "v1/secrets", namespace, name: "tls" }))) deny("you may not read it");
@@ -63,7 +63,7 @@ export interface ReviewContext<Config = unknown, State = unknown, Kept = Record<
   readonly can: (
     action: (ResourceAttributes | NonResourceAttributes) & { readonly as?: AccessSubject },
   ) => Promise<boolean>;
-  /** The plugin's logger. Each line has the review's uid and the plugin's name. */
+  /** The plugin's logger. Every line includes the request's uid and the plugin's name. */
   readonly log: Logger;
   /** Aborts at this plugin's deadline, which is never later than the API server's timeout. */
   readonly signal: AbortSignal;
@@ -72,7 +72,7 @@ export interface ReviewContext<Config = unknown, State = unknown, Kept = Record<
    * of a signal.
    */
   readonly deadline: number;
-  /** Denies the request. The user gets the first 100 denials of a plugin, in order. */
+  /** Denies the request. The user sees each plugin's first 100 denials, in order. */
   readonly deny: (message: string, details?: DenialDetails) => void;
   /** Shows a warning to the user, whether the request is allowed or denied. Each line becomes one warning. */
   readonly warn: (message: string) => void;
@@ -85,23 +85,25 @@ export interface ReviewContext<Config = unknown, State = unknown, Kept = Record<
   readonly audit: (key: string, value: string) => void;
 }
 
-/** Argument of a plugin's `setup` function: the plugin's configuration, logger and metrics. */
+/** The argument to `setup`, with the plugin's configuration, logger and metrics. */
 export interface SetupContext<Config = unknown> {
   readonly config: Config;
   readonly log: Logger;
-  /** The plugin's own counters and gauges, on the server's `/metrics`. */
+  /** Creates custom metrics, which the server exposes at `/metrics`. */
   readonly metrics: PluginMetrics;
   /** The name of the webhook that lists the plugin, such as `pods.example.com`. */
   readonly webhook: string;
-  /** The plugin's `enforcement` in the configuration. An exception can lower it for single requests. */
+  /** The plugin's configured `enforcement`. An exception can relax it for individual requests. */
   readonly enforcement: "enforce" | "warn" | "audit";
-  /** The `namespaceSelector` of each webhook of the server that has one, by the webhook's name. Includes `otherNamespaceSelectors`. */
+  /**
+   * The `namespaceSelector` of every webhook that has one, keyed by webhook name. Includes `otherNamespaceSelectors`.
+   */
   readonly namespaceSelectors: Readonly<Record<string, LabelSelector>>;
 }
 
 /**
- * Requests that a plugin must receive to protect anything. Otherwise, the operator or a default exclusion could keep
- * them from the webhook.
+ * Requests that a plugin must receive to be effective. Declare them so that neither the operator's configuration nor a
+ * default exclusion filters them out.
  */
 export interface MustReceive {
   /**
@@ -116,18 +118,18 @@ export interface MustReceive {
   readonly namespaces?: readonly string[];
 }
 
-/** The keys that the `mutate` and the `validate` part of a plugin have in common. */
+/** Options shared by `mutate` and `validate` hooks. */
 export interface Hook<On extends ReviewedResources, Config = unknown> {
-  /** The requests for this hook. They determine the types of `object` and `oldObject`. */
+  /** The requests that this hook handles. They determine the types of `object` and `oldObject`. */
   on: (On & KnownKeys<On>) | ((config: Config) => On);
-  /** Limits wildcards in `on` to resources with or without a namespace, as in a webhook's rule. @default both */
+  /** Limits wildcards in `on` to namespaced or cluster-scoped resources, as in a webhook rule. @default both */
   scope?: "Cluster" | "Namespaced";
   /** `NoneOnDryRun` if `handle` writes to the cluster or elsewhere, except in a dry run. @default "None" */
   sideEffects?: SideEffects;
   /**
-   * Users for whose requests `handle` is not called, such as `SYSTEM_CONTROLLERS`. If no other hook of the webhook needs
-   * such a request, the API server does not send it. An outage of the server then does not stop these users.
-   * Controllers act on behalf of users, so read the warning on `SYSTEM_CONTROLLERS` before you exempt one.
+   * Users whose requests skip `handle`, such as `SYSTEM_CONTROLLERS`. Unless another hook in the webhook needs those
+   * requests, the API server doesn't send them at all, so an outage doesn't block these users. Controllers act on
+   * behalf of users, so read the warning on `SYSTEM_CONTROLLERS` before you exempt one.
    * @default none
    */
   exemptUsernames?: readonly string[] | ((config: Config) => readonly string[]);
@@ -140,8 +142,8 @@ export interface Hook<On extends ReviewedResources, Config = unknown> {
 }
 
 /**
- * The `mutate` part of a plugin, which changes objects before they are validated and stored. Plugins run one after
- * another, and each plugin gets the object with the changes of the previous plugins.
+ * A hook that mutates objects before they are validated and stored. Mutators run in sequence, and each one sees the
+ * changes made by the previous ones.
  */
 export interface MutateHook<
   On extends ReviewedResources,
@@ -155,16 +157,13 @@ export interface MutateHook<
    * @default false
    */
   alwaysApply?: boolean;
-  /**
-   * Changes `request.object` in place, and returns nothing. An exception is an error of the plugin, and discards its
-   * changes.
-   */
+  /** Modifies `request.object` in place and returns nothing. Throwing is a plugin error and discards the changes. */
   handle(request: MutateRequest<On>, context: ReviewContext<Config, State, Kept>): void | Promise<void>;
 }
 
 /**
- * The `validate` part of a plugin, which allows or denies requests. The plugin gets each object as it will be stored.
- * The `validate` parts of all plugins run in parallel.
+ * A hook that allows or denies requests. It sees each object as it will be stored. Different plugins' validators run
+ * concurrently.
  */
 export interface ValidateHook<
   On extends ReviewedResources,
@@ -178,7 +177,7 @@ export interface ValidateHook<
    * @default false: a plugin that is not enforced gets each request as a dry run
    */
   alwaysApply?: boolean;
-  /** Validates a request, which is read-only. An exception is an error of the plugin, and not a denial. */
+  /** Validates a read-only request. Throwing is a plugin error, not a denial. */
   handle(request: ValidateRequest<On>, context: ReviewContext<Config, State, Kept>): void | Promise<void>;
 }
 
@@ -191,8 +190,8 @@ export type Writes = {
 };
 
 /**
- * Argument of `definePlugin`: the name of a plugin, its hooks, and the resources that it uses. Settings for operators,
- * such as `enforcement`, are in the server's configuration instead.
+ * The argument to `definePlugin`: the plugin's name, its hooks and the resources it uses. Operational settings such as
+ * `enforcement` belong in the server's configuration.
  */
 export interface PluginDefinition<
   Schema extends ConfigSchema | StandardConfigSchema | undefined,
@@ -207,20 +206,21 @@ export interface PluginDefinition<
 > {
   /** A DNS label such as `no-host-network`. Responses, logs and metrics contain this name. */
   name: string;
-  /** One sentence about the plugin without a full stop, for lists such as `gatewright policies`. @default none */
+  /** A one-sentence summary with no trailing period, shown in lists such as `gatewright policies`. @default none */
   description?: string;
   /**
-   * The schema of the configuration: a JSON Schema of type `object`, in which `additionalProperties: false` rejects
-   * unknown keys. Or a schema of zod, Valibot or ArkType, for which all keys that it does not declare are rejected.
+   * The configuration schema: either a JSON Schema of type `object`, or a zod, Valibot or ArkType schema. With JSON
+   * Schema, set `additionalProperties: false` to reject unknown keys. With the others, undeclared keys are always
+   * rejected.
    */
   config?: Schema;
   /**
-   * Resources that `context.cluster` and `reconcile` can read. Each has a function that returns what the plugin keeps of
-   * an object. The server caches only these results, and the plugin is not ready before the caches are filled. A plugin
-   * with `reads` or `writes` needs a server with a cluster.
+   * Resources that `context.cluster` and `reconcile` can read. Each maps to a function that picks the data to keep from
+   * an object. Only those results are cached, and the plugin isn't ready until its caches have synced. Using `reads` or
+   * `writes` requires a cluster connection.
    *
-   * Users can fill fields such as `metadata.labels` with a megabyte in each object, so keep single values if possible.
-   * If a function throws for an object, `get` and `list` throw when they would return this object.
+   * Users can put a megabyte into fields such as `metadata.labels`, so keep individual values where possible. If the
+   * function throws for an object, so does any `get` or `list` that would return it.
    *
    * @default none
    * @example
@@ -262,8 +262,8 @@ export interface PluginDefinition<
    */
   connects?: readonly string[] | ((config: ConfigOf<Schema>) => readonly string[]);
   /**
-   * Finds mistakes in the configuration that the schema cannot express, before any plugin is set up.
-   * `gatewright manifests` and `gatewright doctor` run this check, too.
+   * Validates constraints that the schema can't express, before any plugin is set up. `gatewright manifests` and
+   * `gatewright doctor` also run this check.
    *
    * @returns all mistakes, or an empty list. With any other result, such as a promise, the server does not start.
    * @example
@@ -271,8 +271,8 @@ export interface PluginDefinition<
    */
   checkConfig?(config: ConfigOf<Schema>): readonly ConfigurationIssue[];
   /**
-   * Finds conflicts with the other plugins of all webhooks, such as a mutator that hides an object from this plugin.
-   * It runs after `checkConfig` of all plugins, and gets their validated configurations.
+   * Detects conflicts with other plugins in any webhook, such as a mutator that hides an object from this plugin. Runs
+   * after every plugin's `checkConfig` and receives their validated configurations.
    *
    * @returns the mistakes in this plugin's configuration, as `checkConfig` does
    */
@@ -285,9 +285,9 @@ export interface PluginDefinition<
    * start.
    */
   setup?(context: SetupContext<ConfigOf<Schema>>): State | Promise<State>;
-  /** Returns whether the plugin is ready, for `/readyz`. The plugin is also not ready if this method throws. */
+  /** Reports the plugin's readiness to `/readyz`. Throwing counts as not ready. */
   ready?(state: StateOf<State>): boolean | Promise<boolean>;
-  /** Releases the resources of `setup`. Plugins are closed in reverse order of their start. */
+  /** Releases the resources acquired in `setup`. Plugins are closed in reverse startup order. */
   close?(state: StateOf<State>): void | Promise<void>;
   /** One hook, or a list of hooks for different resources. All hooks that match a request run in this order. */
   mutate?:
@@ -358,7 +358,7 @@ const brand = Symbol.for("gatewright.dev/plugin");
 export const INTERFACE_VERSION = 1;
 
 /**
- * Plugin together with its configuration. Add this object to the `plugins` list of a webhook.
+ * A configured plugin, ready to add to a webhook's `plugins` list.
  *
  * Don't implement this type: it has an internal marker. Call the function that `definePlugin` returns instead.
  */
@@ -373,10 +373,7 @@ export interface Plugin {
   readonly [brand]: unknown;
 }
 
-/**
- * Function that takes the configuration of a plugin and returns the `Plugin` for a webhook. The configuration is
- * optional if its schema requires no property.
- */
+/** Creates a `Plugin` from its configuration. The argument is optional if the schema has no required properties. */
 export type PluginFactory<Schema extends ConfigSchema | StandardConfigSchema | undefined = undefined> = {
   (
     ...config: Schema extends ConfigSchema | StandardConfigSchema
@@ -391,8 +388,8 @@ export type PluginFactory<Schema extends ConfigSchema | StandardConfigSchema | u
 };
 
 /**
- * Defines a plugin. Returns a function that takes the configuration and creates the plugin for a webhook. Mistakes in
- * the definition are reported when the server starts.
+ * Defines a plugin and returns a factory that takes its configuration. Errors in the definition are reported at server
+ * startup.
  *
  * @example
  * export default definePlugin({

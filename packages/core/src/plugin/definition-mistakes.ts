@@ -7,7 +7,7 @@ import type { ReadSelection } from "./read-types.ts";
 import type { ReviewedResources } from "./request-types.ts";
 
 /**
- * Type of the argument of `definePlugin`: `Definition`, or the sentences if `Written` has a mistake that we know.
+ * The argument type of `definePlugin`: `Definition`, or error messages if `Written` has a known issue.
  *
  * The compiler checks an argument twice, first without its callbacks, and `Written` is then `never`. This first check
  * must pass. Otherwise, the types of `state` and `cluster` stay unknown, and correct handlers get errors.

@@ -1,10 +1,10 @@
 import type { ObjectOf, Unchecked } from "../cluster/cluster.ts";
 import type { DeepReadonly } from "../k8s/object.ts";
 
-/** Function that returns what a plugin keeps of an object, as JSON data. With undefined, the plugin ignores the object. */
+/** Picks the JSON data to keep from an object. Return undefined to ignore the object. */
 type Keep<Key, Kept> = (object: DeepReadonly<ObjectOf<Key & string>>) => Kept;
 
-/** Objects of one resource that a plugin reads. No other objects are in the cache. */
+/** Selects which objects of a resource a plugin reads. Only those objects are cached. */
 export interface ReadSelection<Key, Kept> {
   /** Required for a cache. @default with `cache: false`, the whole object */
   readonly keep?: Keep<Key, Kept>;
@@ -15,25 +15,25 @@ export interface ReadSelection<Key, Kept> {
    */
   readonly namespaces?: readonly string[];
   /**
-   * Selects the server's namespace, `cluster.namespace`, instead of `namespaces`. The plugin can then write the resource
-   * only there, and the server needs no rights on it in other namespaces.
+   * Uses the server's namespace, `cluster.namespace`, instead of `namespaces`. Writes are limited to that namespace
+   * too, so the server needs no RBAC permissions for the resource elsewhere.
    * @default false
    */
   readonly ownNamespace?: boolean;
-  /** The names of the objects. The plugin can then change and delete only these objects, too. @default all names */
+  /** Limits reads, updates and deletes to objects with these names. @default all names */
   readonly names?: readonly string[];
   /** As in `kubectl --selector`: `app=etcd`. Doesn't limit writes or RBAC permissions. @default all labels */
   readonly labelSelector?: string;
   /**
-   * Whether the cluster can lack the resource, such as a custom resource without its CRD. The plugin is then ready, and
-   * sees no objects. The server checks every 5 s whether the resource was installed. If the API server cannot serve the
-   * resource, reads throw, and the server stays ready.
+   * Allows the resource to be missing, for example when its CRD isn't installed. The plugin then becomes ready and sees
+   * no objects, and the server checks for the resource every 5 seconds. If the API server fails to serve the resource,
+   * reads throw but the server stays ready.
    * @default false
    */
   readonly optional?: boolean;
   /**
-   * With false, each `get` asks the API server, and the server needs only the RBAC verb `get`. The plugin cannot `list`
-   * or reconcile the resource. Without `keep`, `get` returns the whole object.
+   * If false, every `get` goes to the API server, and only the `get` RBAC verb is needed. The plugin can't `list` or
+   * reconcile the resource. Without `keep`, `get` returns the whole object.
    * @default true
    */
   readonly cache?: boolean;
@@ -45,7 +45,7 @@ export type Reads<Kept> = {
 };
 
 /**
- * Type of what a plugin keeps of each resource, for functions of your own that take `cluster` or `context`.
+ * Maps each resource in `reads` to the type that is kept. Use it to type helpers that take `cluster` or `context`.
  *
  * @example
  * const reads = { "v1/pods": ({ spec }: DeepReadonly<Kinds["v1/pods"]>) => spec.nodeName };

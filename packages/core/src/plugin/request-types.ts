@@ -4,7 +4,7 @@ import type { Kinds, ServedOperations } from "@gatewright/kubernetes-types";
 import type { CreateOptions, DeleteOptions, UpdateOptions } from "@gatewright/kubernetes-types/meta/v1";
 import type { AdmissionRequest, Operation } from "../k8s/admission-review.ts";
 
-/** Fields that an admission request has for every operation: CREATE, UPDATE, DELETE and CONNECT. */
+/** Fields common to all admission requests, whatever the operation. */
 interface RequestFacts extends DeepReadonly<Omit<AdmissionRequest, "operation" | "object" | "oldObject" | "options">> {}
 
 /**
@@ -13,7 +13,7 @@ interface RequestFacts extends DeepReadonly<Omit<AdmissionRequest, "operation" |
  */
 export interface CreateRequest<T, Received = DeepReadonly<T>> extends RequestFacts {
   readonly operation: "CREATE";
-  /** The object. In a `mutate` handler, this is a changeable copy: change this copy in place. */
+  /** The new object. In a `mutate` handler, it's a draft that you modify in place. */
   readonly object: Received;
   readonly oldObject: null;
   readonly options: DeepReadonly<CreateOptions>;
@@ -23,8 +23,8 @@ export interface CreateRequest<T, Received = DeepReadonly<T>> extends RequestFac
 export interface UpdateRequest<T, Received = DeepReadonly<T>> extends RequestFacts {
   readonly operation: "UPDATE";
   /**
-   * The object as it would be stored. In a `mutate` handler, this is a changeable copy: change this copy in place.
-   * Add templates as `clone(template)`, because added values are frozen after the review.
+   * The object as it would be stored. In a `mutate` handler, it's a draft that you modify in place. Add shared values
+   * with `clone(value)`, because added values are frozen after the review.
    */
   readonly object: Received;
   /** The object as it is stored now. */
@@ -46,8 +46,8 @@ export interface DeleteRequest<T> extends RequestFacts {
 }
 
 /**
- * Admission request to open a connection by exec, attach, portforward or proxy, for example with `kubectl exec`. The
- * field `object` has the options, such as the command to run.
+ * An admission request for exec, attach, portforward or proxy, such as from `kubectl exec`. `object` holds the options,
+ * such as the command to run.
  */
 export interface ConnectRequest<T, Received = DeepReadonly<T>> extends RequestFacts {
   readonly operation: "CONNECT";
@@ -90,7 +90,7 @@ export type InferredResources = ReviewedResources & { readonly [mistaken]?: neve
 /** With an unknown key, the request is `any`, so that a mistake in `on` causes no further errors in the handler. */
 type HasUnknownKey<On> = string extends keyof On ? false : keyof On extends keyof ReviewedResources ? false : true;
 
-/** Makes a mistyped key, such as `v1/pod`, an error of the compiler. */
+/** Turns a mistyped key, such as `v1/pod`, into a compile error. */
 export type KnownKeys<On> = {
   readonly [Key in keyof On]: Key extends keyof ReviewedResources
     ? On[Key]
@@ -100,7 +100,7 @@ export type KnownKeys<On> = {
 type Advice<Plural> = Plural extends keyof Kinds ? `: write ${Plural}` : "";
 
 /**
- * Type of the request that a `validate` handler gets, inferred from the hook's `on`. Use `operation` to distinguish
+ * Type of the request that a `validate` handler receives, inferred from the hook's `on`. Use `operation` to distinguish
  * CREATE, UPDATE, DELETE and CONNECT. With `*` as the version, `object` has the union of the versions' types. For other
  * patterns, and for resources that are not in `Kinds`, `object` is a `KubernetesObject`.
  */
@@ -110,7 +110,7 @@ export type ValidateRequest<On extends ReviewedResources> =
     : OrNone<{ [Key in keyof On]: Requests<ObjectOf<Key>>[OperationsOf<On, Key>] & ScopeOf<Key> }[keyof On]>;
 
 /**
- * Type of the request that a `mutate` handler gets, inferred from the hook's `on`. The operation is never DELETE,
+ * Type of the request that a `mutate` handler receives, inferred from the hook's `on`. The operation is never DELETE,
  * because a deleted object cannot be changed. The `object` of a custom resource is `Unvalidated`.
  */
 export type MutateRequest<On extends ReviewedResources> =

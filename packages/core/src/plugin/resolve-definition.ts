@@ -348,7 +348,7 @@ export function resolvePolicyRules(
 
 const DEFAULT_PORTS: Readonly<Record<string, number>> = { "http:": 80, "https:": 443 };
 
-/** A service outside of the server that a plugin calls. */
+/** An external service that a plugin calls. */
 export interface OutboundConnection {
   /** DNS name or IP address. */
   readonly host: string;

@@ -154,18 +154,18 @@ export function runWithLease({ lead, log, task, ...options }: HoldLeaseOptions):
 }
 
 /**
- * Options of the leader election for plugins that reconcile objects. Each plugin has its own leader: the server that
- * holds the Lease `gatewright-<plugin>`.
+ * Leader election options for plugins that reconcile objects. Each plugin has its own leader: the server that holds the
+ * Lease `gatewright-<plugin>`.
  */
 export interface LeaderElectionOptions {
   /**
-   * The namespace of the Leases. Servers that must not reconcile at the same time need the same namespace.
+   * The namespace for the Leases. All servers that take part in the same election must use the same namespace.
    * @default the pod's namespace; outside of a cluster, the namespace of the kubeconfig's context
    */
   namespace?: string;
   /**
-   * The unique name of this server in the Leases.
-   * @default the host's name and a random UUID
+   * This server's unique identity in the Leases.
+   * @default the hostname plus a random UUID
    */
   identity?: string;
 }

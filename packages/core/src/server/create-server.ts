@@ -19,27 +19,27 @@ import { createReadinessCheck } from "./readiness.ts";
 import { createSelfTest } from "./self-test.ts";
 import { openMetrics, startWebhooks } from "./start-webhooks.ts";
 
-/** Running webhook server that `createServer` has started. */
+/** A running webhook server, returned by `createServer`. */
 export interface Server {
-  /** URL such as `https://127.0.0.1:8443`. It has the loopback address if the server listens on all addresses. */
+  /** The server's URL, such as `https://127.0.0.1:8443`. Uses the loopback address when listening on all addresses. */
   readonly url: string;
   readonly port: number;
-  /** Port of `/metrics`; undefined without the option `metrics`. */
+  /** The port that serves `/metrics`, or undefined if the `metrics` option isn't set. */
   readonly metricsPort: number | undefined;
   /** CA file of the development certificate; undefined for other certificates. */
   readonly caFile: string | undefined;
-  /** The mutating and validating phases of all webhooks, with the fields for their registration. */
+  /** The mutating and validating endpoints of all webhooks, with their registration settings. */
   readonly endpoints: readonly WebhookEndpoint[];
-  /** The conversion webhooks, with the fields for their registration. */
+  /** The conversion webhooks, with their registration settings. */
   readonly conversions: readonly ConversionEndpoint[];
   /** RBAC rules that the plugins need. */
   readonly policyRules: readonly PolicyRule[];
-  /** More RBAC rules, for a Role in each of these namespaces. The key of the server's own namespace is empty. */
+  /** Additional RBAC rules for Roles, keyed by namespace. The empty key stands for the server's own namespace. */
   readonly namespacedPolicyRules: ReadonlyMap<string, readonly PolicyRule[]>;
   readonly log: Logger;
   /**
-   * Shuts the server down. The server answers reviews until the grace period ends. It then waits for open reviews and
-   * closes the plugins in reverse order. A second call ends the grace period.
+   * Shuts down gracefully. The server keeps serving for the grace period, drains in-flight reviews, and then closes the
+   * plugins in reverse order. A second call skips the rest of the grace period.
    */
   close(): Promise<void>;
 }
@@ -53,10 +53,10 @@ const KEEP_ALIVE_MS = 100_000;
 const MAX_CONNECTIONS = 2_000;
 
 /**
- * Starts the plugins and an HTTPS server that answers admission requests. When the returned promise resolves, the
- * server answers requests, but `/readyz` can still fail.
+ * Starts the plugins and an HTTPS server that handles admission requests. Resolves once the server is listening, which
+ * can be before `/readyz` succeeds.
  *
- * @throws ConfigurationError with all mistakes, before anything is started.
+ * @throws ConfigurationError listing all issues, before anything is started.
  * @throws GatewrightError `GW_NODE_TOO_OLD`, `GW_CLUSTER_CONFIG`, `GW_PLUGIN_SETUP`, `GW_CERTIFICATE` or `GW_LISTEN`,
  *   after closing everything that was started.
  */

@@ -10,29 +10,23 @@ import { openMetrics, startWebhooks } from "./start-webhooks.ts";
 
 const SERVER_OPTIONS = ["port", "host", "tls", "clientCertificates", "registration", "shutdown", "middleware"] as const;
 
-/**
- * Options of `createWebhooks`: the options of `createServer`, except those for the HTTPS server and for the
- * registration in the cluster.
- */
+/** The same options as for `createServer`, minus those for the HTTPS server and webhook registration. */
 export type CreateWebhooksOptions = Omit<ServerOptions, (typeof SERVER_OPTIONS)[number]>;
 
-/**
- * HTTP handlers that answer admission requests in an application with its own HTTP server. `createWebhooks` returns
- * this object.
- */
+/** Admission handlers to embed in an application that has its own HTTP server. Returned by `createWebhooks`. */
 export interface Webhooks extends HttpHandler {
-  /** The mutating and validating phases of all webhooks, with the fields for their registration. */
+  /** The mutating and validating endpoints of all webhooks, with their registration settings. */
   readonly endpoints: readonly WebhookEndpoint[];
-  /** The conversion webhooks, with the fields for their registration. */
+  /** The conversion webhooks, with their registration settings. */
   readonly conversions: readonly ConversionEndpoint[];
   /** RBAC rules that the plugins need. */
   readonly policyRules: readonly PolicyRule[];
-  /** More RBAC rules, for a Role in each of these namespaces. The key of the server's own namespace is empty. */
+  /** Additional RBAC rules for Roles, keyed by namespace. The empty key stands for the server's own namespace. */
   readonly namespacedPolicyRules: ReadonlyMap<string, readonly PolicyRule[]>;
-  /** Port of `/metrics`; undefined without the option `metrics`. */
+  /** The port that serves `/metrics`, or undefined if the `metrics` option isn't set. */
   readonly metricsPort: number | undefined;
   /**
-   * Reviews a request without HTTP, as a call of the API server to this URL path would.
+   * Reviews a request in process, as if the API server had sent it to this URL path.
    * @throws RangeError if there is no webhook at the path
    */
   review(path: string, request: AdmissionRequest): Promise<Outcome>;
@@ -46,7 +40,7 @@ export interface Webhooks extends HttpHandler {
  * Starts the plugins and returns HTTP handlers for admission requests. Use these handlers in an application with Koa,
  * Express, Fastify or `node:http`.
  *
- * @throws ConfigurationError with all mistakes, before anything is started.
+ * @throws ConfigurationError listing all issues, before anything is started.
  * @throws GatewrightError `GW_NODE_TOO_OLD`, `GW_CLUSTER_CONFIG` or `GW_PLUGIN_SETUP`; `GW_LISTEN` for the port of
  *   `metrics`.
  * @example

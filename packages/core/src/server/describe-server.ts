@@ -17,17 +17,16 @@ import { listUntested, type UntestedPlugin } from "./self-test-requests.ts";
  */
 export interface ServerDescription {
   /**
-   * The mutating and validating phases of all webhooks, with the fields for their registration, in the configured
-   * order.
+   * The mutating and validating endpoints of all webhooks, with their registration settings, in the configured order.
    */
   readonly endpoints: readonly WebhookEndpoint[];
-  /** The conversion webhooks, with the fields for their registration. */
+  /** The conversion webhooks, with their registration settings. */
   readonly conversions: readonly ConversionEndpoint[];
   /** RBAC rules that the plugins need. */
   readonly policyRules: readonly PolicyRule[];
   /**
-   * More RBAC rules, for a Role in each of these namespaces. They cover resources whose `reads` have `namespaces`
-   * or `ownNamespace`. The key of the server's own namespace is empty.
+   * Additional RBAC rules for Roles, keyed by namespace. They cover `reads` that set `namespaces` or `ownNamespace`.
+   * The empty key stands for the server's own namespace.
    */
   readonly namespacedPolicyRules: ReadonlyMap<string, readonly PolicyRule[]>;
   /** A sentence for each declared limit that RBAC can't express, such as a label selector. */
@@ -36,7 +35,7 @@ export interface ServerDescription {
   readonly reads: readonly string[];
   /** Services that the plugins call, apart from the API server. */
   readonly connections: readonly OutboundConnection[];
-  /** Enforced plugins whose errors do not stop a rollout, because the self-test of a new replica cannot find them. */
+  /** Enforced plugins that a new replica's self-test doesn't fully cover, so their errors may not stop a rollout. */
   readonly untested: readonly UntestedPlugin[];
 }
 
@@ -44,7 +43,7 @@ export interface ServerDescription {
  * Returns the webhook endpoints and RBAC rules of a server without starting the server. Use this function to generate
  * manifests or documentation.
  *
- * @throws ConfigurationError with all mistakes in webhooks and plugins, or in conversions.
+ * @throws ConfigurationError listing all issues in webhooks and plugins, or in conversions.
  */
 export async function describeServer({
   webhooks,

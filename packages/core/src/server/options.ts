@@ -61,15 +61,15 @@ export interface ServerOptions {
    */
   host?: string;
   /**
-   * Certificate files, a development certificate, or a function that opens another certificate. For example,
-   * `selfManagedCertificate()` of `@gatewright/kubernetes` stores a certificate in a Secret.
+   * The serving certificate: files, a development certificate, or a provider such as `selfManagedCertificate()` from
+   * `@gatewright/kubernetes`, which stores the certificate in a Secret.
    * @default a development certificate in `.gatewright`
    */
   tls?: TlsOptions | CertificateProvider;
-  /** Client certificates that callers of webhooks need. @default callers need no certificate */
+  /** Requires webhook callers to present a client certificate (mutual TLS). @default callers need no certificate */
   clientCertificates?: ClientCertificateOptions;
   /**
-   * Registers the webhooks, reverts manual changes, and removes the webhooks on uninstall. Use `registerWebhooks()` of
+   * Registers the webhooks, reverts drift, and removes them on uninstall. Use `registerWebhooks()` from
    * `@gatewright/kubernetes`.
    * @default none: register the webhooks in another way
    */
@@ -81,9 +81,9 @@ export interface ServerOptions {
    */
   metrics?: { port: number; host?: string };
   /**
-   * Function that connects to the cluster, or a connection. Plugins with `reads`, `writes` or `reconcile` need it. The
-   * server calls the function only if needed, and closes the created connection at the end. A connection that you
-   * created stays open.
+   * A cluster connection, or a function that creates one. Required by plugins with `reads`, `writes` or `reconcile`.
+   * The server only calls the function if needed, and closes that connection on shutdown. A connection that you pass
+   * directly stays open.
    *
    * @default none: a server with such a plugin does not start
    * @example
@@ -92,7 +92,7 @@ export interface ServerOptions {
   cluster?: ClusterSource;
   /** Namespace and identity for the Leases of plugins with `reconcile`. */
   leaderElection?: LeaderElectionOptions;
-  /** Logger, or the lowest level that pino writes to standard output. @default "info" */
+  /** A logger, or the minimum level for the built-in pino logger, which writes to standard output. @default "info" */
   log?: Logger | LogLevel;
   /**
    * Maximum size of a request body in bytes. A larger body is refused with 413.
@@ -107,31 +107,32 @@ export interface ServerOptions {
   watchdog?: boolean;
   shutdown?: {
     /**
-     * Minimum time for which the server still answers reviews during its shutdown, in seconds. In this time, kube-proxy
-     * and API servers stop sending new calls.
+     * The minimum time that the server keeps serving after shutdown begins, in seconds. This gives kube-proxy and the
+     * API servers time to stop sending requests.
      * @default 10
      */
     gracePeriodSeconds?: number;
     /**
-     * Time that open reviews can take after the grace period, in seconds. The server then closes their connections.
+     * How long in-flight reviews have to finish after the grace period, in seconds. The server then closes their
+     * connections.
      * @default 30
      */
     drainSeconds?: number;
   };
   /**
-   * Writes a Kubernetes Event about each denied request, so that users and later servers can see the denials. The server
-   * needs `cluster`, and the rights to create and patch Events.
+   * Records a Kubernetes Event for each denied request, so that denials are visible to users and outlive the server.
+   * Requires `cluster` and RBAC permission to create and patch Events.
    * @default false
    */
   events?: boolean;
   /**
-   * Wraps the review of each request by all plugins of a webhook, for example for tracing. An error of this function is
-   * answered with HTTP 500.
+   * Wraps each review, across all of a webhook's plugins, for example to trace it. If it throws, the server responds
+   * with HTTP 500.
    */
   aroundReview?: AroundReview;
-  /** Wraps each call of a plugin's `handle`, for example for a span of each plugin. */
+  /** Wraps each call to a plugin's `handle`, for example to create a span per plugin. */
   aroundHandler?: AroundHandler;
-  /** Wraps each call to the API server by a plugin or its caches. A read from a cache is no such call. */
+  /** Wraps each API request made by a plugin or its caches. Cache hits don't go through it. */
   aroundClusterCall?: AroundClusterCall;
   /**
    * Called when the plugins have started, for example to open another listener. The server calls the returned function

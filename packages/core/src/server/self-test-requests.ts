@@ -8,7 +8,7 @@ import type { LoadedWebhook } from "../webhook/loaded-plugin.ts";
 import type { MatchCondition, RegistrationOptions } from "../webhook/options.ts";
 import { sampleRequests } from "./sample-requests.ts";
 
-/** An enforced plugin with a hook whose errors the self-test of a new replica cannot find. */
+/** An enforced plugin with a hook that a new replica's self-test doesn't cover. */
 export interface UntestedPlugin {
   readonly plugin: string;
   /** Such as `it has no sample for example.com/v1/widgets`. */

@@ -13,8 +13,9 @@ const EXIT_DELAY_MS = 1_000;
 const SIGNALS = ["SIGTERM", "SIGINT"] as const;
 
 /**
- * Starts a server, and ends the process after the server has shut down. SIGTERM or SIGINT starts the shutdown. A second
- * signal ends the grace period. Uncaught errors are logged, and the server continues. The option `watchdog` is on.
+ * Runs a server and exits the process once it has shut down. SIGTERM or SIGINT starts a graceful shutdown, and a second
+ * signal skips the rest of the grace period. Uncaught errors are logged without stopping the server. `watchdog` is
+ * enabled by default.
  *
  * @returns undefined if the server cannot start. The reason is then printed, and the exit code is 1.
  */

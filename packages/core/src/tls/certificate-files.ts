@@ -4,7 +4,7 @@ import type { CertificateSource } from "./certificate-source.ts";
 import { type Certificate, type CertificatePem, reason, verifyCertificate } from "./certificate.ts";
 import { findTrustError } from "./verify-chain.ts";
 
-/** Paths of the PEM files of a TLS certificate, such as the files of a mounted `kubernetes.io/tls` Secret. */
+/** Paths to a TLS certificate's PEM files, such as those in a mounted `kubernetes.io/tls` Secret. */
 export interface CertificateFiles {
   /** Certificate chain, leaf first: `tls.crt`. */
   cert: string;

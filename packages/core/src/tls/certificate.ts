@@ -2,7 +2,7 @@ import { createPrivateKey, type KeyObject, X509Certificate } from "node:crypto";
 import { createSecureContext } from "node:tls";
 import { GatewrightError } from "../errors.ts";
 
-/** TLS certificate of a server in PEM format, with its private key and CAs. */
+/** A PEM-encoded serving certificate, with its private key and CAs. */
 export interface CertificatePem {
   /** Certificate chain, leaf first. */
   readonly cert: string;

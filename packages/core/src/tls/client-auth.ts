@@ -8,15 +8,18 @@ import tls, {
 import { type Certificate, parseSubjectAltNames } from "./certificate.ts";
 
 /**
- * The client certificates that allow calls of webhooks. kube-apiserver sends a client certificate only if its
- * administrator has configured one.
+ * Mutual TLS settings for webhook callers. kube-apiserver only sends a client certificate if its administrator has
+ * configured one.
  */
 export interface ClientCertificateOptions {
-  /** PEM text of one or more CAs. Callers of webhooks need a client certificate of such a CA, but probes and conversions do not. */
+  /**
+   * One or more PEM-encoded CAs. Admission requests need a client certificate signed by one of them, but probes and
+   * conversions don't.
+   */
   ca: string;
   /**
    * Common names or subject alternative names. A client certificate must have one of them.
-   * @default any certificate of the CA is allowed
+   * @default any certificate signed by the CA is allowed
    */
   names?: readonly string[];
 }

@@ -30,10 +30,10 @@ export async function openCertificates(
 
 /** The source of the server's TLS certificate: either `files` or `development`. */
 export interface TlsOptions {
-  /** Paths of PEM files. The server watches the files, and uses a new certificate without closing connections. */
+  /** Paths to PEM files. The server hot reloads them without dropping connections. */
   files?: CertificateFiles;
   /**
-   * A certificate for a server on a developer's machine. The server creates the certificate and its CA itself.
+   * A certificate for local development. The server generates both the certificate and its CA.
    * @default the folder ".gatewright", and the hosts "localhost", "127.0.0.1" and "::1"
    */
   development?: DevelopmentTlsOptions;
@@ -42,7 +42,7 @@ export interface TlsOptions {
 /** Where a development certificate is stored, and for which hosts it is valid. */
 export interface DevelopmentTlsOptions {
   /**
-   * Folder for the CA, the certificate and the keys. The next start uses them again. Do not commit this folder.
+   * The directory for the CA, certificate and keys, which are reused across restarts. Don't commit it.
    * @default ".gatewright"
    */
   folder?: string;

@@ -7,20 +7,16 @@ import type { LoadedHook, LoadedWebhook } from "./loaded-plugin.ts";
 import { separateHooks } from "./separate-versions.ts";
 
 /**
- * Phase in which the API server calls a webhook for a request: first `mutate`, to change the object, and then
- * `validate`, to allow or deny the request.
+ * An admission phase. `mutate` runs first and can change the object, and then `validate` allows or denies the request.
  */
 export type Phase = "mutate" | "validate";
 
-/**
- * URL path of a webhook for one phase, `mutate` or `validate`, with the settings for the webhook's registration in the
- * cluster.
- */
+/** A webhook's URL path and registration settings for one phase, `mutate` or `validate`. */
 export interface WebhookEndpoint extends Readonly<RegistrationOptions> {
   /** The webhook's name, which both phases share. */
   readonly name: string;
   /**
-   * The key in `webhooks`, if plugins or hooks got a webhook of their own because they select other versions.
+   * The key in `webhooks`, if this webhook was split off because its plugins or hooks select different versions.
    * @default the same as `name`
    */
   readonly configuredName?: string;
@@ -31,12 +27,12 @@ export interface WebhookEndpoint extends Readonly<RegistrationOptions> {
   readonly rules: readonly Rule[];
   /** Requests that the registration must not exclude. @default none */
   readonly mustReceive?: MustReceive;
-  /** Users for whose requests the API server need not call the webhook, unless they match `except`. @default none */
+  /** Users whose requests can skip the webhook, unless they match `except`. @default none */
   readonly exempt?: { readonly usernames: readonly string[]; readonly except: readonly Rule[] };
   /** `None` only if all plugins declare `None`. */
   readonly sideEffects: "None" | "NoneOnDryRun";
   readonly failurePolicy: "Fail" | "Ignore";
-  /** The names of the plugins with the enforcement `warn` or `audit`. @default none */
+  /** The names of the plugins in `warn` or `audit` mode. @default none */
   readonly notEnforced?: readonly string[];
   readonly timeoutSeconds: number;
   /** The names of the plugins, in the configured order. */

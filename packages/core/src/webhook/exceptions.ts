@@ -122,7 +122,7 @@ function getNames(request: AdmissionRequest): string[] {
   return workload?.kind === "StatefulSet" ? [...names, metadata?.name ?? ""] : names;
 }
 
-/** Returns whether a text matches a pattern such as `batch-*`. A `*` matches any text, including an empty one. */
+/** Returns whether a string matches a glob such as `batch-*`. A `*` matches zero or more characters. */
 export function matchesGlob(pattern: string, text: string): boolean {
   // A regular expression could take too long, because names from users have any length.
   const [start = "", ...parts] = pattern.split("*");

@@ -20,12 +20,12 @@ export type Enforcement = "enforce" | "warn" | "audit";
  */
 export type PodTemplates = "deny" | "warn" | "off";
 
-/** Exception for some objects: until a given date, plugins cannot deny or change them. */
+/** A temporary exception. Until it expires, plugins can't deny or mutate the matching objects. */
 export interface PluginException {
-  /** The name of the namespaces, which can be a pattern: `legacy-*`. */
+  /** A namespace name, or a glob such as `legacy-*`. */
   namespace: string;
   /**
-   * The name of the objects or of their workload, which can be a pattern: `batch-*`.
+   * The name of an object or its workload, or a glob such as `batch-*`.
    * @default all objects
    */
   name?: string;
@@ -35,10 +35,7 @@ export interface PluginException {
   until: string;
 }
 
-/**
- * Plugin in the `plugins` list of a webhook, together with the operator's settings for this plugin, such as
- * `enforcement`.
- */
+/** An entry in a webhook's `plugins` list that pairs a plugin with settings such as `enforcement`. */
 export interface PluginEntry {
   plugin: Plugin;
   /**
@@ -53,7 +50,7 @@ export interface PluginEntry {
    */
   podTemplates?: PodTemplates;
   /**
-   * The time limit of the plugin for one review, in seconds. Fractions are allowed.
+   * The plugin's timeout per review, in seconds. Fractions are allowed.
    * @default the review's own deadline
    */
   timeoutSeconds?: number;
@@ -64,28 +61,28 @@ export interface PluginEntry {
   exceptions?: readonly PluginException[];
 }
 
-/** Configuration of one webhook: its plugins, and options for its registration in the cluster, such as the timeout. */
+/** A webhook's plugins and its registration settings, such as the timeout. */
 export interface WebhookOptions extends RegistrationOptions {
-  /** The plugins, in the order in which they mutate and in which their denials are listed. */
+  /** The plugins. Mutators run in this order, and denials are listed in this order. */
   plugins: readonly (Plugin | PluginEntry)[];
-  /** The `enforcement` of all plugins without their own. @default "enforce" */
+  /** The enforcement mode for plugins that don't set their own. @default "enforce" */
   enforcement?: Enforcement;
   /**
-   * The effect of plugins that validate Pods on workloads with a Pod template, such as Deployments: `deny` or `warn` if
-   * the plugin would deny the Pods. The workload is never changed. At least one plugin must validate new Pods.
+   * Whether to `deny` or `warn` about a workload, such as a Deployment, when a plugin would deny its Pods. The workload
+   * is never mutated. At least one plugin must validate Pod creation.
    * @default "off"
    */
   podTemplates?: PodTemplates;
   /** Objects that are exempt from all plugins until a date. @default none */
   exceptions?: readonly PluginException[];
   /**
-   * Whether the API server denies (`Fail`) or allows (`Ignore`) a request if the webhook gives no valid answer. With
-   * `Ignore`, users can bypass all plugins, because they can make the server too slow.
+   * Whether the API server fails closed (`Fail`) or open (`Ignore`) when it gets no valid response. With `Ignore`,
+   * users can bypass all plugins by overloading the server.
    * @default "Fail", or "Ignore" for a phase in which no plugin is enforced
    */
   failurePolicy?: "Fail" | "Ignore";
   /**
-   * The API server's timeout in the webhook's registration, in whole seconds from 1 to 30.
+   * How long the API server waits for the webhook, in whole seconds from 1 to 30.
    * @default 10
    */
   timeoutSeconds?: number;
@@ -108,10 +105,7 @@ export function withPlugins(
   return { ...settings, plugins, ...(plugins.length < count && { [CONFIGURED_PLUGINS]: count }) };
 }
 
-/**
- * Condition for calls of a webhook, written in the expression language CEL. The API server calls the webhook only if
- * the expression is true (Kubernetes proposal KEP-3716).
- */
+/** A CEL expression that must be true for the API server to call the webhook (KEP-3716). */
 export interface MatchCondition {
   /** The condition's name, unique in its webhook. */
   name: string;
@@ -137,18 +131,18 @@ export type DefaultExclusion =
   | "leases"
   | "reviews";
 
-/**
- * Options for the registration of a webhook in the cluster. Most options limit the requests that the API server sends
- * to the webhook.
- */
+/** A webhook's registration settings. Most of them limit which requests the API server sends. */
 export interface RegistrationOptions {
   /**
-   * Selects namespaces by their labels. Users who may change a Namespace can change all labels except
-   * `kubernetes.io/metadata.name`, and bypass the webhook.
+   * Selects namespaces by label. Anyone who can update a Namespace can bypass the webhook by changing any label other
+   * than `kubernetes.io/metadata.name`.
    * @default all namespaces, except those that are excluded by default
    */
   namespaceSelector?: LabelSelector;
-  /** Selects objects by their own labels. The author of an object chooses its labels. @default all objects */
+  /**
+   * Selects objects by label. Users control their objects' labels, so they can bypass the webhook.
+   * @default all objects
+   */
   objectSelector?: LabelSelector;
   /** @default "Equivalent" */
   matchPolicy?: "Exact" | "Equivalent";
@@ -156,7 +150,7 @@ export interface RegistrationOptions {
   matchConditions?: readonly MatchCondition[];
   /** Whether mutating webhooks are called again after other webhooks have changed the object. @default "IfNeeded" */
   reinvocationPolicy?: "Never" | "IfNeeded";
-  /** Requests that the webhook receives although registrations exclude them by default. @default none */
+  /** The default exclusions to turn off, so that the webhook receives those requests. @default none */
   disableDefaultExclusions?: readonly DefaultExclusion[];
   /**
    * Accepts exclusions that a plugin forbids by `mustReceive`, and an `objectSelector` for requests without labels, such

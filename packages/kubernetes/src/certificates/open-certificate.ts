@@ -23,7 +23,7 @@ import {
   SECRETS,
 } from "./certificate-secret.ts";
 
-/** Options of `selfManagedCertificate`: the Secret that stores the certificate, and the certificate's hosts. */
+/** Options for `selfManagedCertificate`: the Secret that stores the certificate, and the certificate's hosts. */
 export interface SelfManagedCertificateOptions {
   /**
    * The Secret for the CA and the certificate.
@@ -36,7 +36,7 @@ export interface SelfManagedCertificateOptions {
    * @default the Service `gatewright`, in the namespace of `secret`, else in the server's own namespace
    */
   service?: { name?: string | undefined; namespace?: string | undefined };
-  /** Further DNS names and IP addresses of the certificate. @default none */
+  /** Additional DNS names and IP addresses for the certificate. @default none */
   hosts?: readonly string[] | undefined;
 }
 

@@ -2,12 +2,12 @@ import type { ClusterConnection } from "@gatewright/core";
 import type { ConnectClusterOptions } from "./open-connection.ts";
 
 /**
- * Connects to a Kubernetes cluster with a kubeconfig or the pod's service account, and sends a request to check the
- * credentials. If token or certificate files change later, the connection uses the new contents.
+ * Connects to a cluster using a kubeconfig or the Pod's service account, and verifies the credentials with a request.
+ * Rotated token and certificate files are picked up automatically.
  *
- * @throws GatewrightError `GW_CLUSTER_CONFIG` if there is no usable login. The message names the missing file or
+ * @throws GatewrightError `GW_CLUSTER_CONFIG` if there are no usable credentials. The message names the missing file or
  *   context, and existing ones.
- * @throws ClusterError if the API server cannot be reached (`Unreachable`, `Timeout`) or refuses the login
+ * @throws ClusterError if the API server cannot be reached (`Unreachable`, `Timeout`) or rejects the credentials
  *   (`Unauthorized`).
  * @example
  * const cluster = await connectCluster({ kubeconfig: "dev.yaml", context: "dev" });

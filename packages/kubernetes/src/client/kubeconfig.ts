@@ -38,8 +38,8 @@ export async function readToken(file: string): Promise<string> {
 }
 
 /**
- * A `KubeConfig` of `@kubernetes/client-node`. That class has private members, so its type would only accept one
- * version.
+ * A `KubeConfig` from `@kubernetes/client-node`. It's typed structurally, because the class's private members would tie
+ * it to one version of that package.
  */
 export interface LoadedKubeconfig {
   /** Returns the kubeconfig as JSON. */

@@ -9,7 +9,7 @@ import { withTimeout } from "./timeouts.ts";
 /** Without options, `connectCluster` tries `KUBECONFIG`, then the Pod's service account, then `~/.kube/config`. */
 export interface ConnectClusterOptions {
   /**
-   * Path of a kubeconfig, or a `KubeConfig` of `@kubernetes/client-node`.
+   * The path to a kubeconfig, or a `KubeConfig` from `@kubernetes/client-node`.
    * @default the files in `KUBECONFIG`, else the pod's service account, else `~/.kube/config`
    */
   kubeconfig?: string | LoadedKubeconfig;
@@ -20,9 +20,9 @@ export interface ConnectClusterOptions {
    * @default the service account is used in a pod without `kubeconfig`, `context` and `KUBECONFIG`
    */
   inCluster?: boolean;
-  /** Logger for the connection's messages, such as errors of a later login. @default no log */
+  /** The logger for connection messages, such as a failure to refresh credentials. @default no log */
   log?: Logger;
-  /** Time limit for calls without their own `timeoutMs`, in milliseconds. @default 5000 */
+  /** The timeout for calls that don't set `timeoutMs`, in milliseconds. @default 5000 */
   timeoutMs?: number;
 }
 

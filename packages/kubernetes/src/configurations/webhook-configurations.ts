@@ -17,7 +17,7 @@ export type WebhookClient =
   | { readonly url: string; readonly service?: never };
 
 /**
- * Options of `webhookConfigurations`, such as the name of the configurations, the `caBundle`, and the address that the
+ * Options for `webhookConfigurations`, such as the name of the configurations, the `caBundle`, and the address that the
  * API server calls.
  */
 export interface WebhookConfigurationsOptions {
@@ -25,7 +25,7 @@ export interface WebhookConfigurationsOptions {
   readonly name: string;
   readonly clientConfig: WebhookClient;
   /**
-   * PEM of all CAs that can have signed the server's certificate.
+   * A PEM bundle of all CAs that may have signed the serving certificate.
    * @default no `caBundle` is written, and an existing one stays. API servers use the system's CAs, or the CA that an
    *   injector writes
    */
@@ -43,8 +43,8 @@ export interface WebhookConfigurationsOptions {
   readonly deployment?: string | undefined;
   readonly ownerReferences?: readonly OwnerReference[] | undefined;
   /**
-   * `namespace/name` of a cert-manager Certificate, whose CA the cainjector writes. Do not combine this option with
-   * `caBundle`: the server and the cainjector would overwrite each other's CA.
+   * The `namespace/name` of a cert-manager Certificate whose CA the cainjector should inject. Don't combine it with
+   * `caBundle`, or the server and the cainjector will overwrite each other.
    */
   readonly certManager?: string | undefined;
 }

@@ -2,8 +2,8 @@ import type { RegistrationProvider } from "@gatewright/core";
 import type { RegisterWebhooksOptions } from "./registration-settings.ts";
 
 /**
- * Registers the server's webhooks when all replicas are ready, reverts changes by other clients, and unregisters the
- * webhooks on uninstall. Only the leader, which holds the Lease `<name>-registration`, registers the webhooks.
+ * Registers the server's webhooks once all replicas are ready, reverts drift, and unregisters them on uninstall. Only
+ * the leader, which holds the Lease `<name>-registration`, does the registration.
  *
  * The server needs the RBAC rules of `registrationPolicyRules`.
  *

@@ -2,7 +2,7 @@ import type { ClusterConnection } from "@gatewright/core";
 import { getRegistrationNames } from "../names.ts";
 import type { WebhookClient } from "../configurations/webhook-configurations.ts";
 
-/** The defaults fit a Deployment and a Service that are both named `gatewright`, in the server's namespace. */
+/** The defaults assume a Deployment and a Service that are both named `gatewright`, in the server's namespace. */
 export interface RegisterWebhooksOptions {
   /**
    * Name of both webhook configurations. API servers call mutating webhooks in the order of these names.
@@ -17,10 +17,10 @@ export interface RegisterWebhooksOptions {
   /** The URL that the API server calls instead of a Service: `https://host:port`, without a path. */
   url?: string;
   /**
-   * The Deployment of the server. The webhooks are registered after its rollout, and unregistered when it is deleted or
-   * scaled to 0. A ClusterRole with the same name owns the configurations: Kubernetes deletes them after the ClusterRole.
+   * The server's Deployment. The webhooks are registered after it rolls out, and unregistered when it's deleted or
+   * scaled to 0. A ClusterRole of the same name owns the configurations, so they are garbage collected with it.
    * @default the Deployment `gatewright`, if it exists. Without a Deployment, the server waits only until it is ready
-   *   itself, and unregisters the webhooks when it ends.
+   *   itself, and unregisters the webhooks on shutdown.
    */
   deployment?: { name: string; namespace?: string };
   /**
@@ -30,10 +30,10 @@ export interface RegisterWebhooksOptions {
    */
   certManagerCertificate?: string;
   /**
-   * Time between the end of a rollout and a change of the webhooks, in seconds. During this time, proxies may still
-   * send calls to older replicas. The server waits equally long after its Service is recreated.
+   * How long to wait after a rollout before updating the webhooks, in seconds, because proxies may still route to old
+   * replicas. The same delay applies after the Service is recreated.
    *
-   * The server's `shutdown.gracePeriodSeconds` has the same purpose, and should be equally long.
+   * Set `shutdown.gracePeriodSeconds`, which serves the same purpose, to the same value.
    * @default 10
    */
   settleSeconds?: number;

@@ -23,16 +23,16 @@ import { withFeaturesAtStart } from "./with-features.ts";
 /** A plugin with the operator's settings, such as `enforcement`. */
 export interface ConfigEntry extends PluginEntry {
   /**
-   * With `api-server`, `gatewright manifests` writes a policy of `@gatewright/policies` as an admission policy, and the
-   * server does not run it.
+   * With `api-server`, `gatewright manifests` generates an admission policy for a built-in policy from
+   * `@gatewright/policies`, and the server doesn't run it.
    * @default "server"
    */
   runs?: "server" | "api-server";
 }
 
-/** A webhook of `defineConfig`. */
+/** A webhook in `defineConfig`. */
 export interface ConfigWebhook extends Omit<WebhookOptions, "plugins"> {
-  /** The plugins, in the order in which they mutate and in which their denials are listed. */
+  /** The plugins. Mutators run in this order, and denials are listed in this order. */
   plugins: readonly (Plugin | ConfigEntry)[];
 }
 
@@ -42,7 +42,7 @@ export type CodeOptions = Pick<
   "middleware" | "aroundReview" | "aroundHandler" | "aroundClusterCall" | "onStart" | "log" | "conversions"
 >;
 
-/** The keys of `gatewright.yaml`, with imported plugins, and with the options that are functions. */
+/** The same keys as `gatewright.yaml`, but with imported plugins and additional function-valued options. */
 export interface Config extends Omit<ConfigFile, "webhooks" | "log" | "tracing" | "conversions">, CodeOptions {
   /** Webhooks by name: `{ "pods.example.com": { plugins: [noHostNetwork()] } }`. */
   webhooks: Readonly<Record<string, ConfigWebhook>>;
@@ -61,14 +61,14 @@ export interface Declaration {
 const DECLARATION = Symbol.for("gatewright.declaration");
 
 /**
- * Checks a configuration, and returns the options for `serve` or `createServer`. As the default export of
- * `gatewright.config.ts`, the result also works with each command of `gatewright`. The function connects to nothing.
+ * Validates a configuration and returns options for `serve` or `createServer`, without opening any connections. Make
+ * the result the default export of `gatewright.config.ts` to use it with the `gatewright` CLI.
  *
- * With `deployment` and without `tls`, the server stores its certificate in a Secret, logs in with its Pod's service
- * account, and registers its webhooks. `inspector` needs the package `@gatewright/inspector`, and `reports` needs
+ * If `deployment` is set and `tls` isn't, the server stores its certificate in a Secret, authenticates with its Pod's
+ * service account, and registers its webhooks. `inspector` requires `@gatewright/inspector`, and `reports` requires
  * `@gatewright/reports`.
  *
- * @throws ConfigurationError with all mistakes, each with a JSON pointer. The server checks the plugins when it starts.
+ * @throws ConfigurationError listing all issues, each with a JSON pointer. The server checks the plugins when it starts.
  * @example
  * export default defineConfig({
  *   webhooks: { "pods.example.com": { plugins: [noHostNetwork()] } },

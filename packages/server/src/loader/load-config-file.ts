@@ -6,22 +6,22 @@ import { importConfig, isModule } from "./import-config.ts";
 import { type InspectedConfigFile, inspectModule, type InspectOptions, parseConfig } from "./parse-config.ts";
 import { importFeatures, withFeatures } from "./with-features.ts";
 
-/** Options of `loadConfigFile`: a function that imports the plugins' packages. */
+/** Controls how `loadConfigFile` imports plugin packages. */
 export interface LoadConfigOptions {
   /**
-   * Imports a package that cannot be found from the file's folder, which may be `/etc`. `(name) => import(name)` finds
-   * the dependencies of the calling module. Other packages are searched from the working directory.
-   * @default packages are searched only from the file's folder and the working directory
+   * Imports a package that can't be resolved from the file's directory, such as `/etc`. Pass `(name) => import(name)`
+   * to use the calling module's dependencies. Remaining packages are resolved from the working directory.
+   * @default packages are resolved only from the file's directory and the working directory
    */
   importPlugin?: (specifier: string) => Promise<unknown>;
 }
 
 /**
  * Reads a configuration file (YAML, or a module with `defineConfig`), imports its plugins, and returns the options for `createServer`. Plugins and
- * relative paths are resolved from the file's folder. `gatewright.schema.json` describes each key. Plugins with
+ * relative paths are resolved from the file's directory. `gatewright.schema.json` describes each key. Plugins with
  * `runs: api-server` run only for `reports`.
  *
- * @throws ConfigurationError with all mistakes, each with file, line, column and pointer
+ * @throws ConfigurationError listing all issues, each with file, line, column and pointer
  * @example
  * const options = await loadConfigFile("gatewright.yaml", { importPlugin: (name) => import(name) });
  * await serve(options);
