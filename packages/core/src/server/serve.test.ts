@@ -147,7 +147,7 @@ describe("serve(options): Promise<Server | undefined>", () => {
     await isStarted(server);
     server.process.kill("SIGTERM");
     expect(await server.ended).to.equal(0);
-    expect(server.out()).to.match(/"open":\["Timeout"\],"msg":"the process cannot end/);
+    expect(server.out()).to.match(/"open":\["Timeout"\],"msg":"the process cannot exit/);
   });
 
   it("exits with 1 and an error in one line if the port is in use", async () => {
