@@ -45,7 +45,7 @@ export class GatewrightError extends Error {
 }
 
 /**
- * Error that the server throws to refuse an HTTP request. The client gets `status` and the one-line `message`, but no
+ * Error that the server throws to reject an HTTP request. The client gets `status` and the one-line `message`, but no
  * stack trace.
  */
 export class BadRequestError extends GatewrightError {
@@ -97,7 +97,7 @@ export interface LocatedIssue {
   code: ErrorCode;
   /** RFC 6901 pointer into the configuration: `/webhooks/pods.gatewright.dev/plugins/0`. */
   pointer: string;
-  /** Describes the mistake and how to fix it. */
+  /** Describes the error and how to fix it. */
   message: string;
   /** Line in the configuration file, from 1, if there is a file. `column` also starts at 1. */
   line?: number;

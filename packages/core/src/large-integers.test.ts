@@ -57,8 +57,8 @@ describe("the patch of a mutator: integers beyond 2^53", () => {
     const { call, log } = await start([plugin("copies", { mutate: handle })]);
     const body = createReview({ object: { spec: "SPEC" } }).replace('"SPEC"', '{"a":1e400}');
     const headers = { "Content-Type": "application/json" };
-    const answer = await call(`/mutate/${WEBHOOK}`, { method: "POST", headers, body });
-    expect(answer.status).to.equal(500);
+    const response = await call(`/mutate/${WEBHOOK}`, { method: "POST", headers, body });
+    expect(response.status).to.equal(500);
     expect(JSON.stringify(log.lines)).to.include("/spec/b was set to Infinity");
   });
 });

@@ -102,7 +102,7 @@ describe("names of Object.prototype, such as constructor,", () => {
   });
 });
 
-describe("mistakes of a handler with its request", () => {
+describe("a handler that misuses its request", () => {
   for (const phase of ["validate", "mutate"] as const) {
     it(`object.hasOwnProperty() fails, and the error names Object.hasOwn(): ${phase}`, async () => {
       const [pluginError] = (await review(phase, ({ object }) => object.metadata.labels.hasOwnProperty("app"))).errors;

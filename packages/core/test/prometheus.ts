@@ -11,7 +11,7 @@ const LABEL = '[a-zA-Z_][a-zA-Z0-9_]*="(?:[^"\\\\\\n]|\\\\[\\\\"n])*"';
 const SAMPLE = new RegExp(`^(${NAME})(?:\\{(${LABEL}(?:,${LABEL})*)?\\})? (\\S+)$`);
 const COMMENT = new RegExp(`^# (?:HELP (${NAME}) .+|TYPE (${NAME}) (counter|gauge|histogram))$`);
 
-/** Parses metrics in the text format of Prometheus. Throws if Prometheus would refuse the text. */
+/** Parses metrics in the text format of Prometheus. Throws if Prometheus would reject the text. */
 export function parseExposition(text: string): Exposition {
   const samples = new Map<string, number>();
   const types = new Map<string, string>();

@@ -1,4 +1,4 @@
-// A connection that records its calls, and returns the answers that a test sets.
+// A connection that records its calls, and returns the responses that a test sets.
 import type { ClusterConnection } from "../src/cluster/connection.ts";
 import { ClusterError } from "../src/errors.ts";
 import type { KubernetesObject } from "../src/k8s/object.ts";
@@ -15,11 +15,11 @@ export interface RecordedCluster extends ClusterConnection {
 }
 
 export function createRecordedCluster(): RecordedCluster {
-  const called = async <T>(call: string, options: object = {}, answer?: () => T): Promise<T> => {
+  const called = async <T>(call: string, options: object = {}, respond?: () => T): Promise<T> => {
     cluster.calls.push(call);
     cluster.last = options;
     if (cluster.failing !== undefined) throw cluster.failing;
-    return answer?.() as T;
+    return respond?.() as T;
   };
   const cluster: RecordedCluster = {
     url: "https://recorded.invalid",
@@ -54,4 +54,4 @@ async function* silence(signal: AbortSignal): AsyncIterable<never> {
   throw signal.reason;
 }
 
-export const refusal = () => new ClusterError("not you", { status: 403, reason: "Forbidden" });
+export const rejection = () => new ClusterError("not you", { status: 403, reason: "Forbidden" });

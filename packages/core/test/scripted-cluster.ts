@@ -1,4 +1,4 @@
-// An API server whose answers a test sets.
+// An API server whose responses a test sets.
 import type {
   ClusterConnection,
   ObjectList,
@@ -18,18 +18,18 @@ export interface ScriptedWatch {
   fail(reason: unknown): void;
 }
 
-/** Answer of a fake API server to a list or watch call. With `hang`, the server never answers. */
-type Answer<T> = T | Promise<T> | Error | "hang";
+/** Response of a fake API server to a list or watch call. With `hang`, the server never responds. */
+type ScriptedResponse<T> = T | Promise<T> | Error | "hang";
 
 export interface ScriptedCluster extends Pick<ClusterConnection, "list" | "watch" | "listResources"> {
   /** The resources in the discovery of each API version. */
   served: string[];
-  /** The answer to all lists from now on. */
-  listed: Answer<ObjectList>;
+  /** The response to all lists from now on. */
+  listed: ScriptedResponse<ObjectList>;
   /** The current `resourceVersion`, for lists with the option `limit`. */
-  revision: Answer<string>;
-  /** The answer to the start of all watches from now on. */
-  opened: Answer<"ok">;
+  revision: ScriptedResponse<string>;
+  /** The response to the start of all watches from now on. */
+  opened: ScriptedResponse<"ok">;
   readonly lists: number;
   readonly watches: readonly ScriptedWatch[];
   /** Returns the newest watch. */
@@ -47,7 +47,7 @@ export const expired = () => new ClusterError("too old", { status: 410, reason: 
 
 export function createScriptedCluster(): ScriptedCluster {
   const watches: ScriptedWatch[] = [];
-  const answer = async <T>(given: Answer<T>, signal: AbortSignal | undefined): Promise<T> => {
+  const respond = async <T>(given: ScriptedResponse<T>, signal: AbortSignal | undefined): Promise<T> => {
     if (given instanceof Error) throw given;
     if (given !== "hang") return given;
     return new Promise<T>((_resolve, reject) => {
@@ -55,9 +55,9 @@ export function createScriptedCluster(): ScriptedCluster {
     });
   };
   const cluster = {
-    listed: { items: [], resourceVersion: "10" } as Answer<ObjectList>,
-    revision: "1000" as Answer<string>,
-    opened: "ok" as Answer<"ok">,
+    listed: { items: [], resourceVersion: "10" } as ScriptedResponse<ObjectList>,
+    revision: "1000" as ScriptedResponse<string>,
+    opened: "ok" as ScriptedResponse<"ok">,
     served: [] as string[],
     listResources: async () => cluster.served,
     lists: 0,
@@ -69,15 +69,15 @@ export function createScriptedCluster(): ScriptedCluster {
     },
     async list(_resource: string, { signal, limit }: ObjectListOptions = {}) {
       if (limit !== undefined) {
-        return { items: [], resourceVersion: await answer(cluster.revision, signal) };
+        return { items: [], resourceVersion: await respond(cluster.revision, signal) };
       }
       cluster.lists++;
-      return answer(cluster.listed, signal);
+      return respond(cluster.listed, signal);
     },
     async watch(_resource: string, options: WatchOptions) {
       const { watch, events } = openWatch(options);
       watches.push(watch);
-      await answer(cluster.opened, options.signal);
+      await respond(cluster.opened, options.signal);
       return events;
     },
   };

@@ -20,7 +20,7 @@ import type { ServerOptions } from "../src/server/options.ts";
 import { createServer, type Server } from "../src/server/create-server.ts";
 import { type RecordingLogger, createRecordingLogger } from "./log-recorder.ts";
 
-export interface Answer {
+export interface HttpResponse {
   status: number;
   headers: IncomingHttpHeaders;
   body: string;
@@ -44,7 +44,7 @@ export interface TestServer {
   readonly log: RecordingLogger;
   readonly ca: Buffer;
   /** Sends one request. A body of several parts is sent in chunks, without Content-Length. */
-  call(path: string, call?: Call): Promise<Answer>;
+  call(path: string, call?: Call): Promise<HttpResponse>;
   /** Sends a review as kube-apiserver does. Throws if the response has none. */
   review(path: string, body: string): Promise<NonNullable<AdmissionReview["response"]>>;
   /** Opens a new TLS connection, for data that no HTTP client sends. */
@@ -111,10 +111,10 @@ export function servers(): (
       call,
       review: async (path, body) => {
         const headers = { "Content-Type": "application/json" };
-        const answer = await call(path, { method: "POST", headers, body });
-        if (answer.status !== 200) throw new Error(`${answer.status} ${answer.body}`);
-        const { response } = JSON.parse(answer.body) as AdmissionReview;
-        if (response === undefined) throw new Error(`no response: ${answer.body}`);
+        const httpResponse = await call(path, { method: "POST", headers, body });
+        if (httpResponse.status !== 200) throw new Error(`${httpResponse.status} ${httpResponse.body}`);
+        const { response } = JSON.parse(httpResponse.body) as AdmissionReview;
+        if (response === undefined) throw new Error(`no response: ${httpResponse.body}`);
         return response;
       },
       connectTcp: () => openTcp(server.port),
@@ -137,7 +137,7 @@ async function openTcp(port: number, localAddress = "127.0.0.1"): Promise<Socket
   return socket;
 }
 
-function send(port: number, ca: Buffer, path: string, call: Call): Promise<Answer> {
+function send(port: number, ca: Buffer, path: string, call: Call): Promise<HttpResponse> {
   const { method = "GET", headers = {}, body = "", agent = false, localAddress } = call;
   const parts = Array.isArray(body) ? body : [body as string | Buffer];
   return new Promise((resolve, reject) => {
@@ -164,7 +164,7 @@ function send(port: number, ca: Buffer, path: string, call: Call): Promise<Answe
 }
 
 /** Sends an HTTP request without TLS. The connection is closed after the response. */
-export async function getPlain(url: string, method = "GET"): Promise<Answer> {
+export async function getPlain(url: string, method = "GET"): Promise<HttpResponse> {
   const sent = requestPlain(url, { method, agent: false }).end();
   const [incoming] = (await once(sent, "response")) as [IncomingMessage];
   const chunks: Buffer[] = [];

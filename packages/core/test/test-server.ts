@@ -44,7 +44,7 @@ export interface HttpResponse {
   status: number | undefined;
   /** Fingerprint of the server's certificate. */
   fingerprint: string;
-  /** Port of the client. Two answers with the same port came over the same connection. */
+  /** Port of the client. Two responses with the same port came over the same connection. */
   localPort: number | undefined;
   protocol: string | null;
   alpn: string | false | null;
@@ -61,7 +61,7 @@ export async function get(
     sent.on("error", reject);
     sent.on("response", (incoming: IncomingMessage) => {
       const socket = incoming.socket as TLSSocket;
-      const answer = {
+      const response = {
         status: incoming.statusCode,
         fingerprint: socket.getPeerCertificate().fingerprint256,
         localPort: socket.localPort,
@@ -69,7 +69,7 @@ export async function get(
         alpn: socket.alpnProtocol,
         resumed: socket.isSessionReused(),
       };
-      incoming.resume().on("end", () => resolve(answer));
+      incoming.resume().on("end", () => resolve(response));
     });
     sent.end();
   });

@@ -43,7 +43,7 @@ describe("the cache of a plugin, with a real API server", () => {
     const { status } = await plane.request(`${path}/${name}`, { method: "PUT", body });
     if (status === 404) await plane.request(path, { body });
   };
-  /** Waits until the cache has these objects. `unready` shows that the answer is not from the API server. */
+  /** Waits until the cache has these objects. `unready` shows that the response is not from the API server. */
   const shows = (pipeline: Pipeline, expected: readonly string[]) =>
     waitUntil(
       async () => {
@@ -65,7 +65,7 @@ describe("the cache of a plugin, with a real API server", () => {
 
   it("is current again after an outage of the API server", async () => {
     const connection = await connectCluster({ kubeconfig: plane.kubeconfig });
-    // Even the first list gets no answer.
+    // Even the first list gets no response.
     await plane.apiServer.stop();
     const pipeline = await createPipeline({
       cluster: connection,

@@ -81,7 +81,7 @@ export function registrationPolicyRules(options: RegistrationAccess = {}): {
 }
 
 /**
- * Returns the name of the role with which old replicas keep their rights until the end of a rollout.
+ * Returns the name of the role with which old replicas keep their permissions until the end of a rollout.
  *
  * @param name - name of the installation's ClusterRole and Roles
  * @internal

@@ -83,7 +83,7 @@ describe("the options of reads, with a real API server", () => {
     };
   }
 
-  /** Returns how many requests for single ConfigMaps the API server has answered with 404. */
+  /** Returns how many requests for single ConfigMaps got a 404 from the API server. */
   async function countMisses(): Promise<number> {
     const { text } = await plane.request("/metrics");
     return Number(
@@ -120,7 +120,7 @@ describe("the options of reads, with a real API server", () => {
     await waitUntil(isFree, { what: "the removal" });
   });
 
-  it("does not take a missing right for a missing resource", async () => {
+  it("does not take a missing permission for a missing resource", async () => {
     const { get, list, pipeline } = await start(WIDGETS, { optional: true }, { user: "nobody" });
     expect([await get("a"), await list()]).to.containSubset([{ status: 403 }, { status: 403 }]);
     expect(await pipeline.unready()).to.deep.equal([`reader (cannot watch ${WIDGETS})`]);

@@ -15,7 +15,7 @@ const RBAC = "rbac.authorization.k8s.io";
 
 describe("reconcile of a plugin, on a real API server", () => {
   let plane: ControlPlane;
-  before("grant only the rights of policyRules to alice", async () => {
+  before("grant only the permissions of policyRules to alice", async () => {
     plane = await useControlPlane(import.meta.filename, { controllerManager: false });
     const pipeline = await startServer("admin", plane.kubeconfig);
     await pipeline.close();

@@ -7,7 +7,7 @@ import { createConnection } from "../src/client/connection.ts";
 import type { CredentialProvider } from "../src/client/credentials.ts";
 import { createHttpClient, createConnectionPools } from "../src/client/http-client.ts";
 
-/** A test server that answers like a broken API server, and a connection to it. */
+/** A test server that responds like a broken API server, and a connection to it. */
 export interface OddServer {
   url: string;
   cluster: ClusterConnection;

@@ -14,7 +14,7 @@ const RBAC = "rbac.authorization.k8s.io";
 /** A URL on which no server listens, so every call of a webhook fails immediately. */
 const DEAD = "https://127.0.0.1:9";
 
-/** Test webhooks for an outage: they match all requests, and no server answers them. */
+/** Test webhooks for an outage: they match all requests, and no server handles them. */
 export const worst: readonly WebhookEndpoint[] = [
   endpoint("all.example.com", "mutate", { rules: [everything] }),
   endpoint("all.example.com", "validate", { rules: [everything] }),
@@ -23,7 +23,7 @@ export const worst: readonly WebhookEndpoint[] = [
 /** A real control plane in which tests install Gatewright and simulate an outage. */
 export interface RealInstallation {
   readonly plane: ControlPlane;
-  /** Returns a connection with the ServiceAccount's rights, which are only those of `registrationPolicyRules`. */
+  /** Returns a connection with the ServiceAccount's permissions, which are only those of `registrationPolicyRules`. */
   connection(): ClusterConnection;
   /** All calls of this connection so far, such as `get apps/v1/deployments`. */
   readonly calls: string[];

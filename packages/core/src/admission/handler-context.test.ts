@@ -59,7 +59,7 @@ describe("createContext(plugin, hook, request, until, callAfterEnd)", () => {
 });
 
 describe("context.deny(message, details?): void", () => {
-  const refused: Record<string, [args: unknown[], message: RegExp]> = {
+  const rejected: Record<string, [args: unknown[], message: RegExp]> = {
     "an empty message": [[""], /needs a message/],
     "an Error as message": [[new Error("no")], /needs a message/],
     "null as details": [["no", null], /must be \{ field, reason/],
@@ -70,7 +70,7 @@ describe("context.deny(message, details?): void", () => {
     "a negative retryAfterSeconds": [["no", { retryAfterSeconds: -1 }], /whole number .* not -1/],
     "a retryAfterSeconds above int32": [["no", { retryAfterSeconds: 2 ** 31 }], /whole number/],
   };
-  for (const [what, [args, message]] of Object.entries(refused)) {
+  for (const [what, [args, message]] of Object.entries(rejected)) {
     it(`rejects ${what}`, () => {
       const { context, findings } = open();
       expectInvalid(() => (context.deny as (...given: unknown[]) => void)(...args), message);

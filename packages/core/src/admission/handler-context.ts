@@ -108,7 +108,7 @@ export function createContext(
     deadline,
     can(action) {
       assertActive("can");
-      // As with `cluster`, a mistake throws and does not reject, so that a missing `await` does not hide it.
+      // As with `cluster`, invalid input throws instead of rejecting, so that a missing `await` does not hide it.
       const spec = toAccessReviewSpec(action, userInfo);
       const { connect } = plugin;
       if (connect === undefined) {
@@ -121,8 +121,8 @@ export function createContext(
     deny(message, details) {
       assertActive("deny");
       expect(typeof message === "string" && message !== "", "a denial needs a message");
-      const mistake = details === undefined ? undefined : findMistake(details);
-      expect(mistake === undefined, `${mistake}`);
+      const issue = details === undefined ? undefined : findIssue(details);
+      expect(issue === undefined, `${issue}`);
       const { field, ...others } = details ?? {};
       const shortField = field && { field: shorten(field) };
       const denial = { ...others, message: shorten(message), ...shortField };
@@ -168,10 +168,10 @@ function shorten(message: string): string {
 }
 
 /**
- * Returns what is wrong with the details of a denial. kube-apiserver applies `failurePolicy` to an answer that it cannot
- * decode, so invalid values must not be sent.
+ * Returns what is wrong with the details of a denial. kube-apiserver applies `failurePolicy` to a response that it
+ * cannot decode, so invalid values must not be sent.
  */
-function findMistake(details: DenialDetails | null): string | undefined {
+function findIssue(details: DenialDetails | null): string | undefined {
   if (typeof details !== "object" || details === null) {
     return "the details of a denial must be { field, reason, code, retryAfterSeconds }";
   }

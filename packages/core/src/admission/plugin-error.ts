@@ -13,7 +13,7 @@ export interface PluginError {
   cause: unknown;
 }
 
-/** Codes of errors that can occur in a review. They are metric labels and part of the answer. */
+/** Codes of errors that can occur in a review. They are metric labels and part of the response. */
 const REVIEW_CODES: ReadonlySet<string> = new Set<ErrorCode>([
   "GW_PLUGIN_TIMEOUT",
   "GW_PATCH_NOT_JSON",

@@ -30,11 +30,11 @@ export function createPodTemplateReviewer(
     const { namespace = "" } = request;
     const validators = applyExceptions(reviewing, request, Date.now());
     const labels = readsLabels ? await readLabels(reviewing, namespace) : undefined;
-    const getAnswer = (other: LoadedWebhook) => getsPods(other, webhook, namespace, labels);
-    const called = mutating.filter((other) => getAnswer(other) !== "no");
+    const receivesPods = (other: LoadedWebhook) => getsPods(other, webhook, namespace, labels);
+    const called = mutating.filter((other) => receivesPods(other) !== "no");
     const { results, affectedBy } = await reviewPod(called, validators, request, scope);
     // The real Pods can differ from this one, and they are reviewed in any case.
-    const isUncertain = [...affectedBy].some((other) => getAnswer(other) === "maybe");
+    const isUncertain = [...affectedBy].some((other) => receivesPods(other) === "maybe");
     return results.map((result) => toTemplateResult(isUncertain ? toUnenforced(result) : result, path));
   };
 }

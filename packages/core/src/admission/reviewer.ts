@@ -107,7 +107,7 @@ function createReviewer(
     let matched: readonly LoadedPlugin[] = [...new Set(matchedRules.map(({ plugin }) => plugin))];
     if (matched.length === 0 && reviewTemplate === undefined) return ALLOWED;
     if (isMirrorPod(request)) {
-      // The Pod runs already. The API server refuses many changes of it, and a denial would only hide the Pod.
+      // The Pod runs already. The API server rejects many changes of it, and a denial would only hide the Pod.
       if (phase === "mutate") return ALLOWED;
       matched = matched.map((plugin) =>
         plugin.enforcement === "enforce" ? { ...plugin, enforcement: "audit" } : plugin,
@@ -121,7 +121,7 @@ function createReviewer(
       const cronJob = await findCronJob(matched, request, connection);
       matched = applyExceptions(matched, request, Date.now(), cronJob);
     }
-    if (tooComplex !== undefined) return answerTooComplex(matched, tooComplex);
+    if (tooComplex !== undefined) return handleTooComplex(matched, tooComplex);
     if (phase === "validate") {
       const results = await validate(matched, request, scope);
       const others = (await reviewTemplate?.(request, scope)) ?? [];
@@ -166,7 +166,7 @@ function toTerminatedOutcome(cause: unknown): Outcome {
  * It has the name and the enforcement of the first plugin. An error instead of a denial would allow the request if the
  * webhook's `failurePolicy` is `Ignore`.
  */
-function answerTooComplex(plugins: readonly LoadedPlugin[], { reason, onlyRemovesFinalizers }: TooComplex): Outcome {
+function handleTooComplex(plugins: readonly LoadedPlugin[], { reason, onlyRemovesFinalizers }: TooComplex): Outcome {
   const plugin = plugins.find(({ enforcement }) => enforcement === "enforce") ?? plugins[0];
   if (plugin === undefined) return ALLOWED;
   const message = `the object is too complex to review: ${reason}`;

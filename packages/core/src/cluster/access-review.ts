@@ -2,7 +2,7 @@ import { GatewrightError } from "../errors.ts";
 import type { UserInfo } from "../k8s/admission-review.ts";
 import { isRecord } from "../k8s/object.ts";
 import { parseResourceKey } from "../k8s/resource.ts";
-import { correctResourceKey } from "../k8s/resource-mistakes.ts";
+import { correctResourceKey } from "../k8s/resource-issues.ts";
 import type { ResourceKey } from "./cluster.ts";
 import type { CallOptions, ClusterConnection } from "./connection.ts";
 
@@ -45,7 +45,7 @@ const SERVICE_ACCOUNT = "system:serviceaccount:";
  * Converts the argument of `context.can` to the `spec` of a SubjectAccessReview.
  *
  * @param requester - the subject if the argument has no key `as`
- * @throws GatewrightError `GW_INVALID_ARGUMENT`. The API server would answer a wrong name with "not allowed"
+ * @throws GatewrightError `GW_INVALID_ARGUMENT`. The API server would respond to a wrong name with "not allowed"
  */
 export function toAccessReviewSpec(argument: unknown, requester: UserInfo): object {
   const question = isRecord(argument) ? argument : {};
@@ -61,15 +61,15 @@ export function toAccessReviewSpec(argument: unknown, requester: UserInfo): obje
 
 function toResourceAttributes({ verb, resource, namespace, name, ...others }: Record<string, unknown>): object {
   const [unknown] = Object.keys(others);
-  // Without a key such as `subresource`, the answer would be for another action.
+  // Without a key such as `subresource`, the response would be for another action.
   if (unknown !== undefined) {
-    refuse(`has no key ${unknown}: use verb, resource, namespace, name, path and as. A resource can be "v1/pods/log"`);
+    reject(`has no key ${unknown}: use verb, resource, namespace, name, path and as. A resource can be "v1/pods/log"`);
   }
   const correct = typeof resource === "string" ? correctResourceKey(resource) : undefined;
   const parts = correct === resource ? parseResourceKey(correct ?? "") : undefined;
   if (parts === undefined || !isVerb(verb)) {
     const example = `can({ verb: "get", resource: "${correct ?? "v1/secrets"}" })`;
-    refuse(`needs a lowercase verb and a resource with its apiVersion: ${example}`);
+    reject(`needs a lowercase verb and a resource with its apiVersion: ${example}`);
   }
   return { verb, ...parts, namespace, name };
 }
@@ -78,9 +78,9 @@ function toNonResourceAttributes(path: unknown, { verb, ...others }: Record<stri
   const [unknown] = Object.keys(others).filter(
     (key) => others[key] !== undefined || !["resource", "namespace", "name"].includes(key),
   );
-  if (unknown !== undefined) refuse(`with a path has no key ${unknown}: use verb, path and as`);
+  if (unknown !== undefined) reject(`with a path has no key ${unknown}: use verb, path and as`);
   if (!isText(path) || !path.startsWith("/") || !isVerb(verb)) {
-    refuse('needs a lowercase verb and a path that begins with a slash: can({ verb: "get", path: "/metrics" })');
+    reject('needs a lowercase verb and a path that begins with a slash: can({ verb: "get", path: "/metrics" })');
   }
   return { verb, path };
 }
@@ -92,19 +92,19 @@ function toUserInfo(subject: unknown): UserInfo {
   const isAccount = "serviceAccount" in fields;
   const keys = isAccount ? ["serviceAccount", "namespace"] : ["username", "groups", "uid", "extra"];
   const unknown = Object.keys(fields).find((key) => !keys.includes(key));
-  if (unknown !== undefined) refuse(`has no key as.${unknown} for this subject: ${usage}`);
+  if (unknown !== undefined) reject(`has no key as.${unknown} for this subject: ${usage}`);
   const { serviceAccount, namespace, groups = [] } = fields;
   if (isAccount && !(isText(serviceAccount) && isText(namespace))) {
-    refuse("needs a name in as.serviceAccount and in as.namespace");
+    reject("needs a name in as.serviceAccount and in as.namespace");
   }
-  if (!Array.isArray(groups) || !groups.every(isText)) refuse("needs a list of names in as.groups");
+  if (!Array.isArray(groups) || !groups.every(isText)) reject("needs a list of names in as.groups");
   const username = isAccount ? `${SERVICE_ACCOUNT}${String(namespace)}:${String(serviceAccount)}` : fields["username"];
   const hasOnlyGroups = !("username" in fields) && groups.length > 0;
-  if (!isText(username) && !hasOnlyGroups) refuse(`has an empty subject: ${usage}`);
+  if (!isText(username) && !hasOnlyGroups) reject(`has an empty subject: ${usage}`);
   const all = new Set(groups);
   if (isText(username) && username.startsWith(SERVICE_ACCOUNT)) {
     const [accountNamespace, name] = username.slice(SERVICE_ACCOUNT.length).split(":");
-    if (!isAccount && !(accountNamespace && name)) refuse(`has an incomplete service account in as.username: ${usage}`);
+    if (!isAccount && !(accountNamespace && name)) reject(`has an incomplete service account in as.username: ${usage}`);
     // As `MakeGroupNames` in apiserver/pkg/authentication/serviceaccount.
     all.add("system:serviceaccounts").add(`system:serviceaccounts:${accountNamespace}`);
   }
@@ -121,7 +121,7 @@ function isVerb(verb: unknown): boolean {
   return typeof verb === "string" && /^[^A-Z\s]+$/.test(verb);
 }
 
-function refuse(text: string): never {
+function reject(text: string): never {
   throw new GatewrightError("GW_INVALID_ARGUMENT", `can() ${text}`);
 }
 

@@ -32,10 +32,10 @@ export function countCalls(
   });
   const count = async <T>(verb: string, resource: string, call: () => Promise<T>): Promise<T> => {
     try {
-      const answer = await around({ verb, resource }, call);
-      const code = verb === "get" && answer === undefined ? "404" : "2xx";
+      const result = await around({ verb, resource }, call);
+      const code = verb === "get" && result === undefined ? "404" : "2xx";
       calls.inc({ resource, verb, code });
-      return answer;
+      return result;
     } catch (error) {
       calls.inc({ resource, verb, code: getCode(error) });
       throw error;

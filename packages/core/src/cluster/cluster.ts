@@ -238,7 +238,7 @@ export interface ObjectName {
 }
 
 /**
- * The state of a running plugin handler, such as `dryRun`. `context.cluster` uses this state to refuse forbidden calls.
+ * The state of a running plugin handler, such as `dryRun`. `context.cluster` uses this state to reject forbidden calls.
  * @internal
  */
 export interface HandlerScope {

@@ -114,7 +114,7 @@ export interface ClusterConnection {
   list(resource: string, options?: ObjectListOptions): Promise<ObjectList>;
   /**
    * Watches a resource's objects from a `resourceVersion` on, with bookmarks. The promise resolves when the API server
-   * has begun to answer, even without an event. The events end when the API server ends the watch.
+   * has begun to respond, even without an event. The events end when the API server ends the watch.
    *
    * @throws ClusterError from the promise or the events if the watch cannot continue. For a `resourceVersion` that is
    *   too old, the error is 410 Gone or Expired, even if the API server sends it as an ERROR event.

@@ -40,14 +40,14 @@ describe("the cache of a resource that the API server cannot serve", () => {
     expect(await cluster.list(resource)).to.deep.equal([]);
   });
 
-  it("is ready after 8 s if the first list gets no answer", async () => {
+  it("is ready after 8 s if the first list gets no response", async () => {
     const { clock } = await start("hang");
     expect(cache.isReady()).to.equal(false);
     await clock.advance(8_001);
     expect(cache.isReady()).to.equal(true);
   });
 
-  it("is not ready between a 404 and the answer whether the cluster has the resource", async () => {
+  it("is not ready between a 404 and learning whether the cluster has the resource", async () => {
     const served = Promise.withResolvers<string[]>();
     const source = { ...createScriptedCluster(), listResources: () => served.promise };
     source.list = () => Promise.reject(failure(404));

@@ -14,7 +14,7 @@ export function toOutageError(
 ): OutageError | undefined {
   // Checks the fields and not the class, because an adapter can have another copy of `@gatewright/core`.
   const { code, status = 0, reason = "", retryAfterSeconds, message } = (error ?? {}) as Partial<ClusterError>;
-  // The API server answers 429 while it cannot fill its own cache of the resource.
+  // The API server returns 429 while it cannot fill its own cache of the resource.
   const isOutage = status >= 500 || status === 429 || reason === "Timeout";
   if (!optional || code !== "GW_CLUSTER" || !isOutage) return undefined;
   return new OutageError(

@@ -9,7 +9,7 @@ describe("a read with ownNamespace", () => {
   const resource = "v1/configmaps";
   const keep = () => true;
 
-  it("refuses reads and writes in other namespaces", () => {
+  it("rejects reads and writes in other namespaces", () => {
     const connection = createRecordedCluster();
     const access = {
       reads: new Map([[resource, { resource, keep, selections: [{}], ownNamespace: true }]]),
@@ -37,7 +37,7 @@ describe("a read with ownNamespace", () => {
     }
   });
 
-  it("is a mistake together with namespaces, and for a resource without namespaces", async () => {
+  it("is an error together with namespaces, and for a resource without namespaces", async () => {
     const plugin = definePlugin({
       name: "records",
       reads: {

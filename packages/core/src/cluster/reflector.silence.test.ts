@@ -31,7 +31,7 @@ describe("startReflector(options): Reflector, without events", () => {
       expect(log.written()).to.deep.equal([]);
     }));
 
-  it("is stale if the API server does not answer the new watch", () =>
+  it("is stale if the API server does not respond to the new watch", () =>
     watchedSource(async ({ cluster, clock, reflector }) => {
       cluster.opened = "hang";
       await clock.advance(84 * SECOND);

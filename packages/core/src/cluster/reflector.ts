@@ -24,7 +24,7 @@ export interface Reflector {
   /** Returns whether no watch has started yet, or the last one ended more than 10 s ago. */
   isStale(): boolean;
   /**
-   * Returns false if the store is stale. An optional resource counts only at the start, and for a missing right. A
+   * Returns false if the store is stale. An optional resource counts only at the start, and for a missing permission. A
    * permission that is revoked in a single namespace doesn't count.
    */
   isReady(): boolean;
@@ -55,7 +55,10 @@ export interface ReflectorOptions {
 
 /** Time limit for each page of a list, in milliseconds. */
 const LIST_MS = 60_000;
-/** Milliseconds between two checks whether an optional resource was installed. A watch of CRDs would need more rights. */
+/**
+ * Milliseconds between two checks whether an optional resource was installed. A watch of CRDs would need more
+ * permissions.
+ */
 const INSTALL_CHECK_MS = 5_000;
 const BACKOFF_MS = 250;
 const MAX_BACKOFF_MS = 5_000;
@@ -151,7 +154,7 @@ export function startReflector(options: ReflectorOptions): Reflector {
         onOpen() {
           openedAt = clock.now();
           hasWatched = true;
-          // The API server answers 200, and then sends the error of a watch as its first event.
+          // The API server returns 200, and then sends the error of a watch as its first event.
           freshness.startWatch(openedAt + (failures.hasBrokenWatch ? SHORT_WATCH_MS : 0), openedAt + SILENCE_MS);
         },
         onEvent(event) {
@@ -232,7 +235,7 @@ export function startReflector(options: ReflectorOptions): Reflector {
     if (failures.isForbidden && hasWatched && selection?.namespace !== undefined) return true;
     if (!options.optional || failures.isForbidden) return false;
     const { status } = (listError ?? {}) as Partial<ClusterError>;
-    // The first list can wait half a minute for a conversion webhook. After a 404, the discovery has yet to answer.
+    // The first list can wait half a minute for a conversion webhook. After a 404, the discovery has yet to respond.
     if (listError === undefined || status === 404) return clock.now() > startedAt + STALE_AFTER_MS;
     return true;
   };

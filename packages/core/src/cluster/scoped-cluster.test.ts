@@ -83,7 +83,7 @@ function open(
 const NAMESPACES = "v1/namespaces";
 const QUOTAS = "v1/resourcequotas";
 
-const expectRefusal = (call: () => unknown, message: string, code = "GW_UNDECLARED_ACCESS") =>
+const expectRejection = (call: () => unknown, message: string, code = "GW_UNDECLARED_ACCESS") =>
   expect(call).to.throw(GatewrightError, message).with.property("code", code);
 
 describe("createScopedCluster(plugin, access, backend): (scope) => Cluster", () => {
@@ -138,18 +138,18 @@ describe("createScopedCluster(plugin, access, backend): (scope) => Cluster", () 
     expect(await countCalls({ selection, isCached: false })).to.equal(3);
   });
 
-  it("gets with the review's signal, and refuses a list and other names, with cache: false", async () => {
+  it("gets with the review's signal, and rejects a list and other names, with cache: false", async () => {
     const { cluster, connection, signal } = open({}, { isCached: false, selection: { name: "a" } });
     connection.objects["a"] = namespace("a", "9");
     expect(await cluster.get(NAMESPACES, "a")).to.include({ resourceVersion: "9" });
     expect(connection.last).to.include({ signal });
-    expectRefusal(() => cluster.list(NAMESPACES), "use get, or remove cache: false from reads");
-    expectRefusal(() => cluster.get(NAMESPACES, "b"), "add it to names in reads");
+    expectRejection(() => cluster.list(NAMESPACES), "use get, or remove cache: false from reads");
+    expectRejection(() => cluster.get(NAMESPACES, "b"), "add it to names in reads");
   });
 
   it("rejects a list with a labelSelector, which would return too many objects", () => {
     const { cluster } = open();
-    expectRefusal(
+    expectRejection(
       () => cluster.list(NAMESPACES, { labelSelector: "team" } as never),
       "with the option labelSelector: select objects in reads, or filter the list",
     );
@@ -168,11 +168,17 @@ describe("createScopedCluster(plugin, access, backend): (scope) => Cluster", () 
     const selection = { namespace: "a", name: "x", labelSelector: "app=web" };
     const { cluster, connection } = open({}, { selection, current: false });
     const within = { namespace: "a" };
-    const refused = (what: string, list: string) => `plugin "tenancy" may not ${what}: add it to ${list} in reads`;
+    const rejected = (what: string, list: string) => `plugin "tenancy" may not ${what}: add it to ${list} in reads`;
     const namespaceB = 'v1/namespaces with the namespace "b"';
-    expectRefusal(() => cluster.get(NAMESPACES, "x", { namespace: "b" }), refused(`get ${namespaceB}`, "namespaces"));
-    expectRefusal(() => cluster.get(NAMESPACES, "y", within), refused('get v1/namespaces with the name "y"', "names"));
-    expectRefusal(() => cluster.list(NAMESPACES, { namespace: "b" }), refused(`list ${namespaceB}`, "namespaces"));
+    expectRejection(
+      () => cluster.get(NAMESPACES, "x", { namespace: "b" }),
+      rejected(`get ${namespaceB}`, "namespaces"),
+    );
+    expectRejection(
+      () => cluster.get(NAMESPACES, "y", within),
+      rejected('get v1/namespaces with the name "y"', "names"),
+    );
+    expectRejection(() => cluster.list(NAMESPACES, { namespace: "b" }), rejected(`list ${namespaceB}`, "namespaces"));
     // The object exists, but does not match the selector.
     connection.objects["x"] = namespace("x", "1");
     expect(await cluster.get(NAMESPACES, "x", within)).to.equal(undefined);
@@ -185,9 +191,9 @@ describe("createScopedCluster(plugin, access, backend): (scope) => Cluster", () 
     const { cluster, connection } = open({}, writes);
     const message = 'with the name "y": add it to names in reads';
     const named = (name: string) => ({ ...namespace(name, "1"), metadata: { name } }) as never;
-    expectRefusal(() => cluster.update(NAMESPACES, named("y")), message);
-    expectRefusal(() => cluster.apply(NAMESPACES, named("y")), message);
-    expectRefusal(() => cluster.delete(NAMESPACES, "y"), message);
+    expectRejection(() => cluster.update(NAMESPACES, named("y")), message);
+    expectRejection(() => cluster.apply(NAMESPACES, named("y")), message);
+    expectRejection(() => cluster.delete(NAMESPACES, "y"), message);
     await cluster.apply(NAMESPACES, named("x"));
     expect(connection.calls).to.deep.equal(["apply v1/namespaces"]);
   });
@@ -239,47 +245,47 @@ describe("createScopedCluster(plugin, access, backend): (scope) => Cluster", () 
       () => cluster.delete(QUOTAS, "q", { namespace: "b" }),
       () => status.update(`${QUOTAS}/status`, elsewhere),
     ]) {
-      expectRefusal(call, 'with the namespace "b": add it to namespaces in reads');
+      expectRejection(call, 'with the namespace "b": add it to namespaces in reads');
     }
     const renamed = { ...quota, metadata: { name: "other", namespace: "a" } };
-    expectRefusal(() => status.create(`${QUOTAS}/status`, renamed), 'with the name "other"');
+    expectRejection(() => status.create(`${QUOTAS}/status`, renamed), 'with the name "other"');
     await status.create(`${QUOTAS}/status`, quota);
     await cluster.create(QUOTAS, renamed);
     await cluster.apply(QUOTAS, quota);
   });
 
   it("suggests a cache of one namespace for an undeclared list of Secrets", () => {
-    expectRefusal(() => open({}).cluster.list("v1/secrets"), 'namespaces: ["NAMESPACE"] } } to the plugin');
+    expectRejection(() => open({}).cluster.list("v1/secrets"), 'namespaces: ["NAMESPACE"] } } to the plugin');
   });
 
   it("rejects undeclared calls, and names the missing declaration", () => {
     const { cluster, connection, misused } = open({}, { verbs: ["create"] });
-    expectRefusal(
+    expectRejection(
       () => cluster.get("v1/secrets", "s", { namespace: "a" }),
       'plugin "tenancy" may not get v1/secrets: add reads: { "v1/secrets": { cache: false } } to the plugin',
     );
     const missing = (resource: string, ...verbs: string[]) =>
       `writes: { "${resource}": [${verbs.map((verb) => `"${verb}"`).join(", ")}] }`;
-    expectRefusal(() => cluster.delete(NAMESPACES, "a"), missing(NAMESPACES, "delete"));
-    expectRefusal(() => cluster.update(QUOTAS, quota), missing(QUOTAS, "create", "update"));
-    expectRefusal(() => cluster.apply(QUOTAS, quota), missing(QUOTAS, "create", "patch"));
-    expectRefusal(() => cluster.list("configmaps"), 'may not list "configmaps": use "v1/configmaps"');
+    expectRejection(() => cluster.delete(NAMESPACES, "a"), missing(NAMESPACES, "delete"));
+    expectRejection(() => cluster.update(QUOTAS, quota), missing(QUOTAS, "create", "update"));
+    expectRejection(() => cluster.apply(QUOTAS, quota), missing(QUOTAS, "create", "patch"));
+    expectRejection(() => cluster.list("configmaps"), 'may not list "configmaps": use "v1/configmaps"');
     expect(misused).to.have.length(5);
     expect(connection.calls).to.deep.equal([]);
   });
 
   it("rejects writes in a dry run, writes without side effects, and late calls", () => {
     const dry = open({ dryRun: true });
-    expectRefusal(() => dry.cluster.create(QUOTAS, quota), "in a dry run", "GW_DRY_RUN_WRITE");
+    expectRejection(() => dry.cluster.create(QUOTAS, quota), "in a dry run", "GW_DRY_RUN_WRITE");
     expect(dry.misused).to.have.length(1);
     const none = open({ sideEffects: "None" });
-    expectRefusal(() => none.cluster.delete(QUOTAS, "q"), 'add sideEffects: "NoneOnDryRun"');
+    expectRejection(() => none.cluster.delete(QUOTAS, "q"), 'add sideEffects: "NoneOnDryRun"');
     const ended = open({
       assertActive: (verb) => {
         throw new GatewrightError("GW_CONTEXT_ENDED", `late ${verb}`);
       },
     });
-    expectRefusal(() => ended.cluster.get(NAMESPACES, "a"), "late cluster.get", "GW_CONTEXT_ENDED");
+    expectRejection(() => ended.cluster.get(NAMESPACES, "a"), "late cluster.get", "GW_CONTEXT_ENDED");
     for (const { connection } of [dry, none, ended]) expect(connection.calls).to.deep.equal([]);
   });
 
@@ -287,8 +293,8 @@ describe("createScopedCluster(plugin, access, backend): (scope) => Cluster", () 
     const nothing = { reads: new Map(), writes: new Map() };
     const scope = { assertActive() {}, recordMisuse: (error: Error) => error };
     const cluster = createScopedCluster("idle", nothing, undefined)(scope as never);
-    expectRefusal(() => cluster.username(), "the plugin must declare reads or writes");
-    expectRefusal(() => cluster.namespace, "the plugin must declare reads or writes");
-    expectRefusal(() => cluster.get("v1/pods", "a", { namespace: "a" }), 'add reads: { "v1/pods": ');
+    expectRejection(() => cluster.username(), "the plugin must declare reads or writes");
+    expectRejection(() => cluster.namespace, "the plugin must declare reads or writes");
+    expectRejection(() => cluster.get("v1/pods", "a", { namespace: "a" }), 'add reads: { "v1/pods": ');
   });
 });

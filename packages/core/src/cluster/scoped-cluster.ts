@@ -17,7 +17,7 @@ import type { KubernetesObject } from "../k8s/object.ts";
 import type { Cache } from "./cache.ts";
 import { parseLabelSelector } from "../k8s/label-selector.ts";
 import { getWholeResource } from "../k8s/resource.ts";
-import { correctResourceKey } from "../k8s/resource-mistakes.ts";
+import { correctResourceKey } from "../k8s/resource-issues.ts";
 import { clone } from "../patch/clone.ts";
 import { createTransform, getKept } from "./keep.ts";
 import { ignoreNotInstalled } from "./not-installed.ts";
@@ -93,9 +93,9 @@ class ScopedCluster {
     this.#expectNamespace("get", resource, namespace);
     const selections = getSelections(read, connection.namespace);
     const inside = selections.filter((selection) => isWithin(selection, namespace));
-    if (inside.length === 0) this.#refuseOutside("get", resource, "namespace", namespace);
+    if (inside.length === 0) this.#rejectOutside("get", resource, "namespace", namespace);
     const selection = inside.find((selection) => (selection.name ?? name) === name);
-    if (selection === undefined) this.#refuseOutside("get", resource, "name", name);
+    if (selection === undefined) this.#rejectOutside("get", resource, "name", name);
     const cache = caches[selections.indexOf(selection)];
     const key = `${resource}/${namespace ?? ""}/${name}`;
     if (cache?.isCurrent()) {
@@ -126,16 +126,16 @@ class ScopedCluster {
   readonly list = (resource: string, { namespace, ...others }: NamespaceOption = {}) => {
     const { connection, read, caches } = this.#openForReading("list", resource);
     if (read.cache === false) {
-      this.#refuse("GW_UNDECLARED_ACCESS", `may not list ${resource}: use get, or remove cache: false from reads`);
+      this.#reject("GW_UNDECLARED_ACCESS", `may not list ${resource}: use get, or remove cache: false from reads`);
     }
     if (namespace && !isNamespace(namespace)) return Promise.resolve(Object.freeze([]));
     if (namespace) this.#expectNamespace("list", resource, namespace);
     const selected = caches.filter(({ selection }) => !namespace || isWithin(selection, namespace));
-    if (namespace && selected.length === 0) this.#refuseOutside("list", resource, "namespace", namespace);
+    if (namespace && selected.length === 0) this.#rejectOutside("list", resource, "namespace", namespace);
     const [unknown] = Object.keys(others);
     // The plugin would get more objects than it expects.
     if (unknown !== undefined) {
-      this.#refuse(
+      this.#reject(
         "GW_UNDECLARED_ACCESS",
         `may not list ${resource} with the option ${unknown}: select objects in reads, or filter the list`,
       );
@@ -217,8 +217,8 @@ class ScopedCluster {
 
   #put(verb: "create" | "update" | "apply", needed: readonly WriteVerb[], resource: string, object: KubernetesObject) {
     const { connection } = this.#openForWriting(verb, resource, needed);
-    const nameMistake = unusableName(object, verb === "create");
-    if (nameMistake !== undefined) return rejected(422, "Invalid", `${verb} ${resource}: ${nameMistake}`);
+    const nameIssue = unusableName(object, verb === "create");
+    if (nameIssue !== undefined) return rejected(422, "Invalid", `${verb} ${resource}: ${nameIssue}`);
     this.#expectSelected(verb, resource, object.metadata ?? {});
     const { logWrite } = this.#scope;
     if (logWrite) {
@@ -243,7 +243,7 @@ class ScopedCluster {
   #openDeclared(member: "namespace" | "username"): ClusterBackend {
     const backend = this.#open(member);
     if (this.#access.reads.size === 0 && this.#access.writes.size === 0) {
-      this.#refuse("GW_UNDECLARED_ACCESS", `may not use cluster.${member}: the plugin must declare reads or writes`);
+      this.#reject("GW_UNDECLARED_ACCESS", `may not use cluster.${member}: the plugin must declare reads or writes`);
     }
     return backend;
   }
@@ -253,7 +253,7 @@ class ScopedCluster {
     const read = this.#access.reads.get(resource);
     if (read === undefined) {
       this.#expectResource(verb, resource, correctResourceKey(getWholeResource(resource)));
-      this.#refuse(
+      this.#reject(
         "GW_UNDECLARED_ACCESS",
         `may not ${verb} ${resource}: add ${formatReadExample(resource, verb)} to the plugin`,
       );
@@ -261,10 +261,10 @@ class ScopedCluster {
     return { connection: backend.connection, read, caches: backend.getCaches(read) };
   }
 
-  /** Refuses access to other namespaces than the server's, if `reads` has `ownNamespace` for the resource. */
+  /** Rejects access to other namespaces than the server's, if `reads` has `ownNamespace` for the resource. */
   #expectNamespace(verb: string, resource: string, namespace = ""): void {
     if (!this.#access.reads.get(getWholeResource(resource))?.ownNamespace || namespace === this.namespace) return;
-    this.#refuse(
+    this.#reject(
       "GW_UNDECLARED_ACCESS",
       `may not ${verb} ${resource} with the namespace "${namespace}": use cluster.namespace, or remove ownNamespace from reads`,
     );
@@ -275,14 +275,14 @@ class ScopedCluster {
     this.#expectNamespace(verb, resource, namespace);
     const { selections = [{}] } = this.#access.reads.get(getWholeResource(resource)) ?? {};
     const inside = selections.filter((selection) => isWithin(selection, namespace));
-    if (inside.length === 0) this.#refuseOutside(verb, resource, "namespace", namespace);
+    if (inside.length === 0) this.#rejectOutside(verb, resource, "namespace", namespace);
     if (!isLimitedByName(verb, resource) || inside.some((selection) => (selection.name ?? name) === name)) return;
-    this.#refuseOutside(verb, resource, "name", name);
+    this.#rejectOutside(verb, resource, "name", name);
   }
 
-  /** Refuses access to objects that the plugin's `reads` do not select. */
-  #refuseOutside(verb: string, resource: string, key: "namespace" | "name", value = ""): never {
-    this.#refuse(
+  /** Rejects access to objects that the plugin's `reads` do not select. */
+  #rejectOutside(verb: string, resource: string, key: "namespace" | "name", value = ""): never {
+    this.#reject(
       "GW_UNDECLARED_ACCESS",
       `may not ${verb} ${resource} with the ${key} "${value}": add it to ${key}s in reads`,
     );
@@ -294,19 +294,19 @@ class ScopedCluster {
     if (needed.some((access) => declared?.has(access) !== true)) {
       this.#expectResource(verb, resource, correctResourceKey(resource));
       const all = [...new Set([...(declared ?? []), ...needed])].map((access) => `"${access}"`);
-      this.#refuse(
+      this.#reject(
         "GW_UNDECLARED_ACCESS",
         `may not ${verb} ${resource}: add writes: { "${resource}": [${all.join(", ")}] } to the plugin`,
       );
     }
     if (this.#scope.sideEffects === "None") {
-      this.#refuse(
+      this.#reject(
         "GW_UNDECLARED_ACCESS",
         `may not ${verb} ${resource}: add sideEffects: "NoneOnDryRun" to the hook, and do not write if request.dryRun is true`,
       );
     }
     if (this.#scope.dryRun) {
-      this.#refuse(
+      this.#reject(
         "GW_DRY_RUN_WRITE",
         `may not ${verb} ${resource} in a dry run: do not write if request.dryRun is true`,
       );
@@ -314,15 +314,15 @@ class ScopedCluster {
     return backend;
   }
 
-  /** Refuses a resource with a wrong name, which the plugin could not declare either. */
+  /** Rejects a resource with a wrong name, which the plugin could not declare either. */
   #expectResource(verb: string, resource: string, correct: string | undefined): void {
     if (correct === resource) return;
     const advice = correct === undefined ? 'write its apiVersion and plural, as in "v1/pods"' : `use "${correct}"`;
-    this.#refuse("GW_UNDECLARED_ACCESS", `may not ${verb} "${resource}": ${advice}`);
+    this.#reject("GW_UNDECLARED_ACCESS", `may not ${verb} "${resource}": ${advice}`);
   }
 
   /** Throws an error at once instead of rejecting, so that a missing `await` does not hide the error. */
-  #refuse(code: "GW_UNDECLARED_ACCESS" | "GW_DRY_RUN_WRITE", text: string): never {
+  #reject(code: "GW_UNDECLARED_ACCESS" | "GW_DRY_RUN_WRITE", text: string): never {
     const error = new GatewrightError(code, `plugin "${this.#plugin}" ${text}`);
     throw this.#scope.recordMisuse(error);
   }
@@ -337,7 +337,7 @@ export function detach<T>({ watchdog }: Pick<HandlerScope, "watchdog">, call: ()
 export function formatReadExample(resource: string, verb: "get" | "list" = "list"): string {
   const keep = "({ metadata }) => ({ name: metadata.name })";
   if (resource !== "v1/secrets") return `reads: { "${resource}": ${keep} }`;
-  // A cache of all Secrets is large, and needs the right to list them in all namespaces.
+  // A cache of all Secrets is large, and needs permission to list them in all namespaces.
   const read = verb === "get" ? "cache: false" : `keep: ${keep}, namespaces: ["NAMESPACE"]`;
   return `reads: { "${resource}": { ${read} } }`;
 }

@@ -4,10 +4,10 @@ import { createUsername } from "./username.ts";
 
 describe("createUsername(connection): () => Promise<string>", () => {
   it("sends one request for all calls, and another after an error", async () => {
-    const answers = [Promise.reject(new Error("not now")), Promise.resolve("alice")];
-    const get = createUsername({ username: () => answers.shift() ?? Promise.resolve("bob") });
-    const refused = await Promise.allSettled([get(), get()]);
-    expect(refused.map(({ status }) => status)).to.deep.equal(["rejected", "rejected"]);
+    const results = [Promise.reject(new Error("not now")), Promise.resolve("alice")];
+    const get = createUsername({ username: () => results.shift() ?? Promise.resolve("bob") });
+    const rejected = await Promise.allSettled([get(), get()]);
+    expect(rejected.map(({ status }) => status)).to.deep.equal(["rejected", "rejected"]);
     expect(await Promise.all([get(), get()])).to.deep.equal(["alice", "alice"]);
     expect(await get()).to.equal("alice");
   });

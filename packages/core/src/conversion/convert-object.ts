@@ -66,7 +66,7 @@ function complete(result: unknown, input: KubernetesObject, apiVersion: string):
   return { apiVersion, kind: input.kind, metadata, ...JSON.parse(JSON.stringify(content, expectJson)) };
 }
 
-/** Refuses the values that `JSON.stringify` would silently lose. */
+/** Rejects the values that `JSON.stringify` would silently lose. */
 function expectJson(key: string, value: unknown): unknown {
   const isLost =
     typeof value === "number"

@@ -38,7 +38,7 @@ const conversionsSchema = {
   },
 } as const;
 
-/** Returns all mistakes in the option `conversions` of a server. Their pointers start with `/conversions`. @internal */
+/** Returns all errors in the option `conversions` of a server. Their pointers start with `/conversions`. @internal */
 export function validateConversions(conversions: readonly Conversion[] | undefined): LocatedIssue[] {
   if (conversions === undefined) return [];
   const issues = validateSchema(conversionsSchema, conversions, "/conversions");

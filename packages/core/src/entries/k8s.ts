@@ -19,7 +19,7 @@ export {
   workloadRules,
 } from "../k8s/pod-template.ts";
 export { parseQuantity, toQuantity } from "../k8s/quantity.ts";
-export { findResourceMistake, listOperations, type ResourceMistake } from "../k8s/resource-mistakes.ts";
+export { findResourceIssue, listOperations, type ResourceIssue } from "../k8s/resource-issues.ts";
 export { parseResourceKey, type ResourceParts } from "../k8s/resource.ts";
 export {
   type AnyRule,

@@ -12,7 +12,7 @@ export const DEFAULT_MAX_REQUEST_BYTES = 20 * 1024 * 1024;
 const CHUNK_BYTES = 1_024;
 
 /**
- * Memory for the bodies and answers of all requests. If there is not enough, the connection that uses the most memory
+ * Memory for the bodies and responses of all requests. If there is not enough, the connection that uses the most memory
  * is closed. Otherwise, a few clients that send or read slowly could fill the server's memory.
  */
 export class Buffers {

@@ -16,18 +16,18 @@ describe("createConnectionAging()", () => {
   });
   afterEach(() => mock.restoreAll());
 
-  it("ends a server's connection with the first answer after 10 s, and no request fails", async () => {
+  it("ends a server's connection with the first response after 10 s, and no request fails", async () => {
     const { call } = await start([plugin("allow", { validate() {} })]);
     const agent = new Agent({ keepAlive: true });
     const review = { method: "POST", headers: { "Content-Type": "application/json" }, body: createReview(), agent };
-    const answers = [];
+    const responses = [];
     for (let count = 0; count < 5; count++) {
       const { status, headers } = await call(`/validate/${WEBHOOK}`, review);
-      answers.push(`${status} ${headers.connection}`);
+      responses.push(`${status} ${headers.connection}`);
       now += 6_000;
     }
     agent.destroy();
-    expect(answers).to.deep.equal([
+    expect(responses).to.deep.equal([
       "200 keep-alive",
       "200 keep-alive",
       "200 close",

@@ -1,25 +1,25 @@
 import type { Socket } from "node:net";
 
-/** Time after its first answer at which a connection is old, in milliseconds. */
+/** Time after its first response at which a connection is old, in milliseconds. */
 const MAX_AGE_MS = 10_000;
 
 /** Shortest time between the ends of two old connections, in milliseconds. Each new one costs a TLS handshake. */
 const INTERVAL_MS = 100;
 
 /**
- * Creates a function that returns whether an answer must be the last one of its connection. A Service chooses a replica
- * only for a new connection, and a busy API server keeps its connections, so new replicas would get no reviews.
+ * Creates a function that returns whether a response must be the last one of its connection. A Service chooses a
+ * replica only for a new connection, and a busy API server keeps its connections, so new replicas would get no reviews.
  *
- * Only an answer can end a connection safely. If the server closed an idle one, a request on its way would fail.
+ * Only a response can end a connection safely. If the server closed an idle one, a request on its way would fail.
  */
 export function createConnectionAging(): (socket: Socket) => boolean {
-  const firstAnswers = new WeakMap<Socket, number>();
+  const firstResponses = new WeakMap<Socket, number>();
   let lastEnd = -Infinity;
   return (socket) => {
     const now = performance.now();
-    const firstAnswer = firstAnswers.get(socket);
-    if (firstAnswer === undefined) firstAnswers.set(socket, now);
-    if (firstAnswer === undefined || now < firstAnswer + MAX_AGE_MS || now < lastEnd + INTERVAL_MS) return false;
+    const firstResponse = firstResponses.get(socket);
+    if (firstResponse === undefined) firstResponses.set(socket, now);
+    if (firstResponse === undefined || now < firstResponse + MAX_AGE_MS || now < lastEnd + INTERVAL_MS) return false;
     lastEnd = now;
     return true;
   };

@@ -46,7 +46,7 @@ describe("a server with conversions", () => {
     });
   });
 
-  it("answers v1beta1 in v1beta1", async () => {
+  it("responds to v1beta1 in v1beta1", async () => {
     const { post } = await start();
     const { body } = await post(toReview("v2", [v1], "apiextensions.k8s.io/v1beta1"));
     expect(JSON.parse(body)).to.include({ apiVersion: "apiextensions.k8s.io/v1beta1", kind: "ConversionReview" });
@@ -113,7 +113,7 @@ describe("a server with conversions", () => {
     ["returns a number as a label", () => ({ metadata: { labels: { a: 1 } } }), 'metadata.labels["a"] is not a string'],
   ];
   for (const [title, toHub, reason] of failures) {
-    it(`answers Failure with the object and the function if the function ${title}`, async () => {
+    it(`returns Failure with the object and the function if the function ${title}`, async () => {
       const { convert } = await start(withToHub(toHub));
       const response = await convert("v2", [v1]);
       expect(response).to.have.keys("uid", "result");
@@ -122,7 +122,7 @@ describe("a server with conversions", () => {
     });
   }
 
-  it("answers Failure for unknown versions", async () => {
+  it("returns Failure for unknown versions", async () => {
     const { convert } = await start();
     for (const [to, from] of [
       ["v3", "v1"],
@@ -133,7 +133,7 @@ describe("a server with conversions", () => {
     }
   });
 
-  it("answers Failure for an object with too many levels or values", async () => {
+  it("returns Failure for an object with too many levels or values", async () => {
     const { post, convert } = await start();
     const deep = toReview("v2", [v1]).replace(":3}", `:${"[".repeat(50_000)}${"]".repeat(50_000)}}`);
     expect((await post(deep)).body).to.contain("default/a to v2: it has more than 1000 levels");
@@ -141,7 +141,7 @@ describe("a server with conversions", () => {
     expect((await convert("v2", [wide])).result.message).to.contain("it has more than 1572864 values");
   });
 
-  it("stops at the timeout of the request, and answers other requests meanwhile", async () => {
+  it("stops at the timeout of the request, and handles other requests meanwhile", async () => {
     const begun = Promise.withResolvers<void>();
     const { convert, call } = await start(
       withToHub((object) => {
@@ -161,7 +161,7 @@ describe("a server with conversions", () => {
     expect((await converting).result.message).to.match(/^timed out after \d+ of 500 objects$/);
   });
 
-  it("refuses bodies that are no ConversionReview, or too large", async () => {
+  it("rejects bodies that are no ConversionReview, or too large", async () => {
     const { post } = await start(widgets, { maxRequestBytes: 1_000 });
     const lists = [null, [null], [{}], [{ ...v1, metadata: 1 }]];
     for (const body of ["{", "null", '{"kind":"AdmissionReview"}', ...lists.map((list) => toReview("v2", list))]) {
@@ -189,14 +189,14 @@ describe("a server with conversions", () => {
     expect(text).not.to.contain("chosen");
   });
 
-  const mistakes: [string, unknown[], string][] = [
+  const issues: [string, unknown[], string][] = [
     ["a version in the resource", [{ ...widgets, resource: `${GROUP}/v1/widgets` }], "/conversions/0/resource"],
     ["a built-in resource", [{ ...widgets, resource: "networking.k8s.io/ingresses" }], "/conversions/0/resource"],
     ["functions for the hub", [{ ...widgets, hub: "v1" }], "/conversions/0/versions/v1"],
     ["a missing function", [{ ...widgets, versions: { v1: { toHub() {} } } }], "/conversions/0/versions/v1"],
     ["two conversions of one resource", [widgets, widgets], "/conversions/1/resource"],
   ];
-  for (const [title, conversions, pointer] of mistakes) {
+  for (const [title, conversions, pointer] of issues) {
     it(`does not start with ${title}`, async () => {
       const error = await start(widgets, { conversions: conversions as Conversion[] }).catch((thrown) => thrown);
       expect(error).to.be.instanceOf(ConfigurationError);

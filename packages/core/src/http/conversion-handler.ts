@@ -14,7 +14,7 @@ import type { Watchdog } from "../watchdog-types.ts";
 import { type DecodedConversionReview, decodeConversionReview } from "./decode-review.ts";
 import { createDurationHistogram, type Metrics } from "./metrics.ts";
 
-/** Answers the ConversionReviews of one resource, and counts and logs the results. */
+/** Handles the ConversionReviews of one resource, and counts and logs the results. */
 export interface ConversionHandler {
   /**
    * @param deadline - a time of `performance.now()`

@@ -164,7 +164,7 @@ describe("decodeReview(body) of a complex object", () => {
     expect(decode(withObjects(object, object, "UPDATE")).tooComplex).to.equal(undefined);
   });
 
-  it("refuses more values than an API server sends", () => {
+  it("rejects more values than an API server sends", () => {
     expect(() => decode(withObjects(values(2 ** 22), "null", "CREATE")))
       .to.throw(BadRequestError)
       .with.property("status", 413);

@@ -11,7 +11,7 @@ import { formatDenial } from "../admission/handler-context.ts";
 import type { Outcome } from "../admission/outcome.ts";
 
 /**
- * Returns the answer to an admission request as the JSON text of an AdmissionReview.
+ * Returns the response to an admission request as the JSON text of an AdmissionReview.
  *
  * @param apiVersion - the same as in the request
  * @internal
@@ -49,7 +49,7 @@ export function toAdmissionResponse(request: AdmissionRequest, outcome: Outcome)
 }
 
 /**
- * Returns the text of the HTTP 500 answer after an error of a plugin. kube-apiserver shows this text to the user. The
+ * Returns the text of the HTTP 500 response after an error of a plugin. kube-apiserver shows this text to the user. The
  * cause of the error is only in the server's log.
  * @internal
  */
@@ -83,7 +83,7 @@ const STATUS_CODES = new Map([
 ]);
 
 /**
- * Combines all denials of a request into the `status` of the answer. The HTTP code and the reason come from the first
+ * Combines all denials of a request into the `status` of the response. The HTTP code and the reason come from the first
  * denial. `Invalid` counts as `Forbidden` if another denial has another reason.
  */
 function getStatus(request: AdmissionRequest, { denials }: Outcome, workload: string | undefined): AdmissionStatus {

@@ -44,7 +44,7 @@ describe("createHttpHandler(options): a client that closes its connection", () =
       const connection = await server.connect();
       const whole = post(PATH, createReview());
       connection.write(whole.slice(0, -100));
-      // This answer shows that the server has read the head of the first request.
+      // This response shows that the server has read the head of the first request.
       await server.call("/healthz");
       leave(connection);
       await once(connection.resume(), "close");

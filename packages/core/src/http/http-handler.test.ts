@@ -4,7 +4,7 @@ import { expect } from "chai";
 import type { Middleware } from "koa";
 import { describe, it } from "mocha";
 import { plugin, podRequest, createReview } from "../../test/reviews.ts";
-import { type Answer, type Call, post, readAll, servers, WEBHOOK } from "../../test/servers.ts";
+import { type HttpResponse, type Call, post, readAll, servers, WEBHOOK } from "../../test/servers.ts";
 import type { AdmissionResponse } from "../k8s/admission-review.ts";
 import { parseTimeout } from "./review-route.ts";
 
@@ -15,25 +15,25 @@ const allow = plugin("allow", { validate() {} });
 describe("createHttpHandler(options): HttpHandler", () => {
   const start = servers();
 
-  /** Starts a server that allows everything, and returns the answer to one call. */
-  async function answerTo(path: string, call: Call = {}): Promise<Answer> {
+  /** Starts a server that allows everything, and returns the response to one call. */
+  async function getResponse(path: string, call: Call = {}): Promise<HttpResponse> {
     return (await start([allow])).call(path, call);
   }
 
   for (const apiVersion of ["admission.k8s.io/v1", "admission.k8s.io/v1beta1"] as const) {
-    it(`answers a review of ${apiVersion} in the same version`, async () => {
+    it(`responds to a review of ${apiVersion} in the same version`, async () => {
       const body = createReview({ uid: "the-uid" }, apiVersion);
-      const answer = await answerTo(`${PATH}?timeout=10s`, {
+      const response = await getResponse(`${PATH}?timeout=10s`, {
         method: "POST",
         headers: JSON_TYPE,
         body,
       });
-      expect(answer.status).to.equal(200);
-      expect(answer.headers).to.deep.include({
+      expect(response.status).to.equal(200);
+      expect(response.headers).to.deep.include({
         "content-type": "application/json",
-        "content-length": String(answer.body.length),
+        "content-length": String(response.body.length),
       });
-      expect(JSON.parse(answer.body)).to.deep.equal({
+      expect(JSON.parse(response.body)).to.deep.equal({
         apiVersion,
         kind: "AdmissionReview",
         response: { uid: "the-uid", allowed: true },
@@ -41,25 +41,25 @@ describe("createHttpHandler(options): HttpHandler", () => {
     });
   }
 
-  it("answers 500 with the names of plugin and review, without the cause, if a plugin throws", async () => {
+  it("returns 500 with the names of plugin and review, without the cause, if a plugin throws", async () => {
     const broken = plugin("broken", {
       validate: () => {
         throw new Error("password=hunter2");
       },
     });
     const server = await start([broken, allow]);
-    const answer = await server.call(PATH, {
+    const response = await server.call(PATH, {
       method: "POST",
       headers: JSON_TYPE,
       body: createReview(),
     });
-    expect(answer.status).to.equal(500);
-    expect(answer.headers["content-type"]).to.equal("text/plain; charset=utf-8");
-    expect(answer.body).to.equal(`plugin "broken" failed (GW_PLUGIN_ERROR): CREATE pods, review ${podRequest().uid}`);
+    expect(response.status).to.equal(500);
+    expect(response.headers["content-type"]).to.equal("text/plain; charset=utf-8");
+    expect(response.body).to.equal(`plugin "broken" failed (GW_PLUGIN_ERROR): CREATE pods, review ${podRequest().uid}`);
   });
 
   const big = Buffer.alloc(2_000, 0x20);
-  const refusals: Record<string, [path: string, call: Call, status: number, body: string]> = {
+  const rejections: Record<string, [path: string, call: Call, status: number, body: string]> = {
     "another method": [PATH, { method: "GET" }, 405, "GET is not allowed: send an AdmissionReview with POST"],
     "a POST of /healthz": ["/healthz", { method: "POST" }, 405, "Method Not Allowed"],
     "another path": [
@@ -91,16 +91,16 @@ describe("createHttpHandler(options): HttpHandler", () => {
     ],
     "no body": [PATH, { method: "POST", headers: JSON_TYPE }, 400, "the body is not JSON"],
   };
-  for (const [what, [path, call, status, body]] of Object.entries(refusals)) {
-    it(`answers ${status} to ${what}, and 200 to the next request`, async () => {
+  for (const [what, [path, call, status, body]] of Object.entries(rejections)) {
+    it(`returns ${status} to ${what}, and 200 to the next request`, async () => {
       const server = await start([allow], { maxRequestBytes: 1_999 });
       const agent = new Agent({ keepAlive: true, maxSockets: 1 });
       try {
-        const answer = await server.call(path, { ...call, agent });
-        expect(answer).to.include({ status, body });
-        expect(answer.headers["content-type"]).to.equal("text/plain; charset=utf-8");
+        const response = await server.call(path, { ...call, agent });
+        expect(response).to.include({ status, body });
+        expect(response.headers["content-type"]).to.equal("text/plain; charset=utf-8");
         if (status === 405) {
-          expect(answer.headers["allow"]).to.equal(path === "/healthz" ? "HEAD, GET" : "POST");
+          expect(response.headers["allow"]).to.equal(path === "/healthz" ? "HEAD, GET" : "POST");
         }
         const next = { method: "POST", headers: JSON_TYPE, body: createReview(), agent };
         expect((await server.call(PATH, next)).status).to.equal(200);
@@ -134,7 +134,7 @@ describe("createHttpHandler(options): HttpHandler", () => {
   describe("with the user's middleware", () => {
     const review: Call = { method: "POST", headers: JSON_TYPE, body: createReview() };
 
-    it("runs the middleware before each request, which can answer its own routes", async () => {
+    it("runs the middleware before each request, which can handle its own routes", async () => {
       const seen: string[] = [];
       const log: Middleware = async (ctx, next) => {
         ctx.set("X-Request-Id", "7");
@@ -147,9 +147,9 @@ describe("createHttpHandler(options): HttpHandler", () => {
         return undefined;
       };
       const { call } = await start([allow], { middleware: [log, version] });
-      const answer = await call(PATH, review);
-      expect(answer.status).to.equal(200);
-      expect(answer.headers["x-request-id"]).to.equal("7");
+      const response = await call(PATH, review);
+      expect(response.status).to.equal(200);
+      expect(response.headers["x-request-id"]).to.equal("7");
       expect((await call("/version")).body).to.equal('{"version":"1.2.3"}');
       for (const path of ["/healthz", "/nowhere", PATH]) await call(path);
       expect(seen).to.deep.equal([
@@ -161,7 +161,7 @@ describe("createHttpHandler(options): HttpHandler", () => {
       ]);
     });
 
-    it("lets the middleware read and change the answer to a review after next()", async () => {
+    it("lets the middleware read and change the response to a review after next()", async () => {
       const change: Middleware = async (ctx, next) => {
         await next();
         const { response } = ctx.body as { response: AdmissionResponse };
@@ -169,12 +169,12 @@ describe("createHttpHandler(options): HttpHandler", () => {
         response.warnings = ["geändert"];
       };
       const { call } = await start([allow], { middleware: [change] });
-      const answer = await call(PATH, review);
-      expect(answer.headers["x-seen"]).to.equal(`200 ${PATH} true`);
-      expect(JSON.parse(answer.body).response.warnings).to.deep.equal(["geändert"]);
+      const response = await call(PATH, review);
+      expect(response.headers["x-seen"]).to.equal(`200 ${PATH} true`);
+      expect(JSON.parse(response.body).response.warnings).to.deep.equal(["geändert"]);
     });
 
-    it("serializes an answer once", async () => {
+    it("serializes a response once", async () => {
       const { stringify } = JSON;
       const server = await start([allow]);
       let count = 0;
@@ -201,8 +201,8 @@ describe("createHttpHandler(options): HttpHandler", () => {
       const failed = await call(PATH, review);
       expect(failed.status).to.equal(503);
       expect(failed.body).to.match(/^\{"status":500,"text":"plugin .*GW_PLUGIN_ERROR/);
-      const refused = await call(PATH, { ...review, body: "{" });
-      expect(refused).to.include({
+      const rejected = await call(PATH, { ...review, body: "{" });
+      expect(rejected).to.include({
         status: 503,
         body: '{"status":400,"text":"the body is not JSON"}',
       });
@@ -227,7 +227,7 @@ describe("createHttpHandler(options): HttpHandler", () => {
       });
     }
 
-    it("logs an error of the middleware, and answers 500 or the error's status", async () => {
+    it("logs an error of the middleware, and returns 500 or the error's status", async () => {
       const throws: Middleware = async (ctx, next) => {
         if (ctx.query["at"] === "before") throw new Error("before");
         if (ctx.query["at"] === "access") ctx.throw(401, "who are you?");
@@ -249,7 +249,7 @@ describe("createHttpHandler(options): HttpHandler", () => {
     });
   });
 
-  it("counts the texts of an answer for the memory of all connections", async () => {
+  it("counts the texts of a response for the memory of all connections", async () => {
     const verbose = plugin("verbose", {
       validate(_, { deny }) {
         for (const letter of "abc") deny(letter.repeat(4_000));
@@ -262,7 +262,7 @@ describe("createHttpHandler(options): HttpHandler", () => {
     expect(JSON.stringify(server.log.written())).to.include("use too much memory");
   });
 
-  it("answers 413 to bodies of more than 20 MiB by default", async () => {
+  it("returns 413 for bodies of more than 20 MiB by default", async () => {
     const server = await start([allow]);
     const padded = (bytes: number) => createReview().padEnd(bytes, " ");
     const limit = 20 * 1024 * 1024;
@@ -271,7 +271,7 @@ describe("createHttpHandler(options): HttpHandler", () => {
     expect((await call(padded(limit + 1))).status).to.equal(413);
   });
 
-  it("answers probes with GET and HEAD, also with a query", async () => {
+  it("handles probes with GET and HEAD, also with a query", async () => {
     const server = await start([allow]);
     for (const path of ["/healthz", "/readyz", "/readyz?verbose"]) {
       expect(await server.call(path)).to.include({ status: 200, body: "ok" });
@@ -279,7 +279,7 @@ describe("createHttpHandler(options): HttpHandler", () => {
     }
   });
 
-  it("answers 503 to /readyz, with the plugins that are not ready, and 200 to /healthz", async () => {
+  it("returns 503 to /readyz, with the plugins that are not ready, and 200 to /healthz", async () => {
     let isReady = false;
     const testPlugin = plugin("one", { validate() {}, ready: () => isReady });
     const hangs = plugin("hangs", { validate() {}, ready: () => isReady || new Promise(() => {}) });
@@ -288,11 +288,11 @@ describe("createHttpHandler(options): HttpHandler", () => {
     expect(await server.call("/readyz")).to.include({ status: 503, body });
     expect((await server.call("/healthz")).status).to.equal(200);
     isReady = true;
-    // The plugin that hangs is not asked again, because it never answers.
+    // The plugin that hangs is not asked again, because it never responds.
     expect((await server.call("/readyz")).body).to.equal("not ready: plugin hangs");
   });
 
-  it("answers reviews after connections without HTTP or without TLS", async () => {
+  it("handles reviews after connections without HTTP or without TLS", async () => {
     const server = await start([allow]);
     const http = await server.connect();
     http.write("\u0000\u0001 garbage\r\n\r\n");

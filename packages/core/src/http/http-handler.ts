@@ -2,7 +2,7 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import { Router } from "@koa/router";
 import Koa, { type Context, type Middleware } from "koa";
 import { limitErrors } from "../logger.ts";
-import { countRefusal, createReviewRoute, type PathHandler, type ReviewRouteOptions } from "./review-route.ts";
+import { countRejection, createReviewRoute, type PathHandler, type ReviewRouteOptions } from "./review-route.ts";
 
 export interface HttpHandlerOptions extends ReviewRouteOptions {
   /** The handlers of the webhooks by their URL paths. Each path is a route. */
@@ -34,12 +34,12 @@ export interface HttpHandler {
   readonly koaMiddleware: Middleware;
 }
 
-/** Creates the functions that answer HTTP requests: admission requests, and the probes `/healthz` and `/readyz`. */
+/** Creates the functions that handle HTTP requests: admission requests, and the probes `/healthz` and `/readyz`. */
 export function createHttpHandler(options: HttpHandlerOptions): HttpHandler {
   const { handlers, findFallback, notReady, deadlocked, isDraining, log, middleware = [] } = options;
-  const answerReview = createReviewRoute(options);
+  const handleReview = createReviewRoute(options);
   const reviews = new Router({ sensitive: true, strict: true });
-  for (const [path, handler] of handlers) reviews.all(path, (ctx) => answerReview(ctx, handler));
+  for (const [path, handler] of handlers) reviews.all(path, (ctx) => handleReview(ctx, handler));
   const koaMiddleware = reviews.routes() as Middleware;
   const logError = limitErrors(log);
   const probes = new Router()
@@ -60,7 +60,7 @@ export function createHttpHandler(options: HttpHandlerOptions): HttpHandler {
     });
   const app = new Koa();
   app.on("error", (error: Error & { expose?: boolean }, { req }: Context) => {
-    // Koa also reports refused requests, and clients that closed their connection.
+    // Koa also reports rejected requests, and clients that closed their connection.
     if (error.expose !== true && error !== req.socket.errored) log.error({ err: error }, "internal error");
   });
   app.use(async ({ res }, next) => {
@@ -75,22 +75,22 @@ export function createHttpHandler(options: HttpHandlerOptions): HttpHandler {
   app.use(koaMiddleware);
   app.use((ctx, next) => {
     const handler = findFallback?.(ctx.path);
-    return handler === undefined ? next() : answerReview(ctx, handler);
+    return handler === undefined ? next() : handleReview(ctx, handler);
   });
   app.use(async (ctx, next) => {
     await next();
     if (ctx.status !== 404) return;
-    // Otherwise, Koa would answer 200, because there is a body.
+    // Otherwise, Koa would return 200, because there is a body.
     ctx.status = 404;
     ctx.body = `there is no webhook at ${ctx.path}`;
-    countRefusal(options, 404, ctx.body as string);
+    countRejection(options, 404, ctx.body as string);
   });
   app.use(probes.routes()).use(probes.allowedMethods());
-  const answer = app.callback();
+  const callback = app.callback();
   return {
     koaMiddleware,
     nodeHandler(request, response, next) {
-      if (next === undefined || handlers.has(getPath(request))) void answer(request, response);
+      if (next === undefined || handlers.has(getPath(request))) void callback(request, response);
       else next();
     },
   };

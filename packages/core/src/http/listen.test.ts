@@ -4,7 +4,7 @@ import { describe, it } from "mocha";
 import { GatewrightError } from "../errors.ts";
 import { listen } from "./listen.ts";
 
-async function getRefusal(address: { port: number; host?: string }): Promise<GatewrightError> {
+async function getRejection(address: { port: number; host?: string }): Promise<GatewrightError> {
   const server = createServer();
   try {
     await listen(server, address);
@@ -19,11 +19,11 @@ async function getRefusal(address: { port: number; host?: string }): Promise<Gat
 
 describe("listen(server, { port, host }): Promise<number>", () => {
   it("throws GW_LISTEN for an address that this machine does not have", async () => {
-    const { message } = await getRefusal({ port: 0, host: "192.0.2.1" });
+    const { message } = await getRejection({ port: 0, host: "192.0.2.1" });
     expect(message).to.equal("cannot listen: listen EADDRNOTAVAIL: address not available 192.0.2.1");
   });
 
   it("throws GW_LISTEN for an invalid port", async () => {
-    expect((await getRefusal({ port: 65_536 })).message).to.match(/^cannot listen: .*port/);
+    expect((await getRejection({ port: 65_536 })).message).to.match(/^cannot listen: .*port/);
   });
 });

@@ -10,7 +10,7 @@ import { listenForScrapes } from "./metrics-listener.ts";
 describe("listenForScrapes(registry, address, onError): Promise<Server>", () => {
   const start = servers();
 
-  it("answers only GET and HEAD of /metrics, in plain HTTP", async () => {
+  it("handles only GET and HEAD of /metrics, in plain HTTP", async () => {
     const server = await start([plugin("one", { validate() {} })]);
     const url = `http://127.0.0.1:${server.server.metricsPort}`;
     const statusOf = async (path: string, method?: string) => (await getPlain(url + path, method)).status;
@@ -21,7 +21,7 @@ describe("listenForScrapes(registry, address, onError): Promise<Server>", () => 
     expect(await statusOf("/")).to.equal(404);
   });
 
-  it("answers 500 and logs the error if the metrics cannot be written", async () => {
+  it("returns 500 and logs the error if the metrics cannot be written", async () => {
     const told: unknown[] = [];
     const error = new Error("broken");
     const broken = Object.assign(new Registry(), { metrics: () => Promise.reject(error) });
@@ -29,8 +29,8 @@ describe("listenForScrapes(registry, address, onError): Promise<Server>", () => 
     const server = await listenForScrapes(broken, address, (thrown) => told.push(thrown));
     try {
       const { port } = server.address() as AddressInfo;
-      const answer = await getPlain(`http://127.0.0.1:${port}/metrics`);
-      expect(answer).to.include({ status: 500, body: "internal error" });
+      const response = await getPlain(`http://127.0.0.1:${port}/metrics`);
+      expect(response).to.include({ status: 500, body: "internal error" });
       expect(told).to.deep.equal([error]);
     } finally {
       await closeNow(server);

@@ -2,7 +2,7 @@ import { createServer, type Server } from "node:http";
 import { limitConnections, listen } from "./listen.ts";
 import type { Registry } from "prom-client";
 
-/** Starts an HTTP server that answers `GET /metrics` for Prometheus. This server has its own port, and uses no TLS. */
+/** Starts an HTTP server that handles `GET /metrics` for Prometheus. This server has its own port, and uses no TLS. */
 export async function listenForScrapes(
   registry: Registry,
   address: { port: number; host?: string },

@@ -11,12 +11,12 @@ describe("the webhook for the reachability check", () => {
     const server = await start([plugin("deny", { validate: (_, { deny }) => deny("no") })]);
     const headers = { "Content-Type": "application/json" };
     const call = { method: "POST", headers, body: createReview({ uid: "1" }) };
-    const answer = await server.call(REACHABILITY_PATH, call);
-    expect(JSON.parse(answer.body).response).to.deep.equal({
+    const response = await server.call(REACHABILITY_PATH, call);
+    expect(JSON.parse(response.body).response).to.deep.equal({
       uid: "1",
       allowed: true,
       warnings: [REACHED],
     });
-    expect(answer.headers.connection).to.equal("close");
+    expect(response.headers.connection).to.equal("close");
   });
 });

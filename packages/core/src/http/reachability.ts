@@ -4,13 +4,13 @@ import { ALLOWED, type Outcome } from "../admission/outcome.ts";
 export const REACHABILITY_PATH = "/validate/reachable.gatewright.dev";
 
 /**
- * The warning that the server sends in its answer to the check. If the check is allowed without this warning, the API
+ * The warning that the server sends in its response to the check. If the check is allowed without this warning, the API
  * server has not reached the server.
  * @internal
  */
 export const REACHED = "the API server can call the webhooks";
 
 /** Allows the request of the check. */
-export async function answerReachabilityCheck(): Promise<Outcome> {
+export async function handleReachabilityCheck(): Promise<Outcome> {
   return { ...ALLOWED, warnings: [REACHED] };
 }

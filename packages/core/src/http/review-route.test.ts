@@ -32,7 +32,7 @@ describe("a server under load", () => {
     "a timer": () => delay(2),
   };
   for (const [name, wait] of Object.entries(waits)) {
-    it(`answers probes before most of 40 waiting reviews, if the plugin computes after ${name}`, async () => {
+    it(`handles probes before most of 40 waiting reviews, if the plugin computes after ${name}`, async () => {
       let reviewed = 0;
       let duration = 25;
       const computes = plugin("computes", {
@@ -58,7 +58,7 @@ describe("a server under load", () => {
       const reviewedBeforeProbe = reviewed;
       duration = 0;
       for (const socket of await Promise.all(others)) socket.destroy();
-      for (const answer of await Promise.all(connections.map(readAll))) expect(answer).to.match(/^HTTP\/1.1 200 /);
+      for (const response of await Promise.all(connections.map(readAll))) expect(response).to.match(/^HTTP\/1.1 200 /);
       expect(reviewedBeforeProbe).to.be.below(30);
     });
   }
@@ -94,14 +94,14 @@ describe("a server under load", () => {
     return { ...server, reviewed, seen, release };
   }
 
-  it("answers 429 without a review, and keeps the connection, if a review cannot start in time", async () => {
+  it("returns 429 without a review, and keeps the connection, if a review cannot start in time", async () => {
     const { call, release, reviewed, log } = await startBlocked();
     const agent = new Agent({ keepAlive: true });
-    const answer = await call(`${PATH}?timeout=1s`, { ...toCall(createReview().padEnd(2 * MIB)), agent });
+    const response = await call(`${PATH}?timeout=1s`, { ...toCall(createReview().padEnd(2 * MIB)), agent });
     agent.destroy();
     await release();
-    expect(answer).to.include({ status: 429, body: "the server is overloaded: the request could not start in time" });
-    expect(answer.headers).to.include({ connection: "keep-alive" });
+    expect(response).to.include({ status: 429, body: "the server is overloaded: the request could not start in time" });
+    expect(response.headers).to.include({ connection: "keep-alive" });
     expect(reviewed).to.deep.equal(["first"]);
     expect(log.written()[0]?.message).to.include("overloaded");
   });
@@ -118,10 +118,10 @@ describe("a server under load", () => {
     expect(reviewed).to.deep.equal(["first", "last"]);
   });
 
-  it("answers a large conversion while a large review waits", async () => {
+  it("handles a large conversion while a large review waits", async () => {
     const { call, release } = await startBlocked();
-    const answer = await call(CONVERT, toCall(conversionReview.padEnd(2 * MIB)));
-    expect(JSON.parse(answer.body).response.result).to.deep.equal({ status: "Success" });
+    const response = await call(CONVERT, toCall(conversionReview.padEnd(2 * MIB)));
+    expect(JSON.parse(response.body).response.result).to.deep.equal({ status: "Success" });
     expect((await release()).status).to.equal(200);
   });
 
@@ -138,8 +138,8 @@ describe("a server under load", () => {
     for (const connection of converting) connection.write(post(CONVERT, " ".repeat(5_000)).slice(0, -1));
     await Promise.race([closed, once(reviewing, "close")]);
     reviewing.write(" ");
-    const answer = await readAll(reviewing).catch(String);
+    const response = await readAll(reviewing).catch(String);
     for (const connection of converting) connection.destroy();
-    expect(answer).to.match(/^HTTP\/1.1 200 /);
+    expect(response).to.match(/^HTTP\/1.1 200 /);
   });
 });

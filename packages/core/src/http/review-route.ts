@@ -24,13 +24,13 @@ export type ReviewHandler = (
   headers?: IncomingHttpHeaders,
 ) => Promise<Outcome>;
 
-/** Answers the requests for one URL path. */
+/** Handles the requests for one URL path. */
 export type PathHandler = ReviewHandler | ConversionHandler;
 
 export interface ReviewRouteOptions {
   /** @default 20 MiB */
   maxRequestBytes?: number | undefined;
-  /** Returns whether answers must close their connection, so that clients connect to another server. */
+  /** Returns whether responses must close their connection, so that clients connect to another server. */
   isDraining(): boolean;
   /** @throws BadRequestError if the client may not send reviews to this path */
   authorize(request: IncomingMessage, path: string): void;
@@ -38,7 +38,7 @@ export interface ReviewRouteOptions {
   metrics: Pick<Metrics, "badRequests">;
 }
 
-interface Answer {
+interface HttpResponse {
   readonly status: number;
   /** An AdmissionReview, the JSON of a ConversionReview, or the text of an error. */
   readonly body: AdmissionReview | Buffer | string;
@@ -71,7 +71,11 @@ export function createReviewRoute(options: ReviewRouteOptions) {
   const conversionLimiter = new Limiter(heapBytes / 16, reviewLimiter);
 
   /** Returns undefined if the client has closed its connection. */
-  async function readAndReview(ctx: Context, handler: PathHandler, buffers: Buffers): Promise<Answer | undefined> {
+  async function readAndReview(
+    ctx: Context,
+    handler: PathHandler,
+    buffers: Buffers,
+  ): Promise<HttpResponse | undefined> {
     const { req, res, path } = ctx;
     const received = performance.now();
     const timeLimit = parseTimeout(req.url);
@@ -115,7 +119,7 @@ export function createReviewRoute(options: ReviewRouteOptions) {
     const { req, res, path } = ctx;
     const { socket } = req;
     const buffers = "convert" in handler ? conversionBuffers : reviewBuffers;
-    // An API server sends the next request after the last answer. Others could send any number of requests, and
+    // An API server sends the next request after the last response. Others could send any number of requests, and
     // `buffers` counts one request for each connection.
     if (latest.get(socket)?.writableEnded === false) socket.destroy();
     if (socket.destroyed) {
@@ -124,27 +128,27 @@ export function createReviewRoute(options: ReviewRouteOptions) {
     }
     latest.set(socket, res);
     res.once("close", () => buffers.release(socket));
-    let answer: Answer | undefined;
+    let response: HttpResponse | undefined;
     try {
-      answer = await readAndReview(ctx, handler, buffers);
+      response = await readAndReview(ctx, handler, buffers);
     } catch (error) {
       if (!(error instanceof BadRequestError)) log.error({ err: error }, "internal error");
       const { status, message } = error instanceof BadRequestError ? error : { status: 500, message: "internal error" };
       if (status === 429) logError({}, "rejected a request because the server is overloaded; add replicas or CPU");
-      countRefusal(options, status, message);
-      answer = { status, body: message };
+      countRejection(options, status, message);
+      response = { status, body: message };
     }
-    // Koa answers first if a middleware does not await `next()`.
+    // Koa responds first if a middleware does not await `next()`.
     if (res.headersSent) return;
-    if (answer === undefined) {
+    if (response === undefined) {
       ctx.status = CLIENT_CLOSED;
       return;
     }
-    const { status, body } = answer;
+    const { status, body } = response;
     // The memory of a closed connection would never be released.
     if (!socket.destroyed) buffers.take(socket, estimateSize(body));
     // An open connection would also work without the Service, so each check of the registration needs a new one. The
-    // rest of a refused body can have any length.
+    // rest of a rejected body can have any length.
     const isLast = isDraining() || path === REACHABILITY_PATH || !req.complete;
     if (isLast || retireConnection(socket)) res.shouldKeepAlive = false;
     ctx.status = status;
@@ -153,7 +157,7 @@ export function createReviewRoute(options: ReviewRouteOptions) {
   };
 }
 
-/** Returns the length of all texts in an answer. Koa serializes the answer later, after the user's middleware. */
+/** Returns the length of all texts in a response. Koa serializes the response later, after the user's middleware. */
 function estimateSize(value: unknown): number {
   if (typeof value === "string" || Buffer.isBuffer(value)) return value.length;
   if (typeof value !== "object" || value === null) return 0;
@@ -163,7 +167,7 @@ function estimateSize(value: unknown): number {
 }
 
 /** Counts and logs a request that gets no review. */
-export function countRefusal({ log, metrics }: ReviewRouteOptions, status: number, reason: string): void {
+export function countRejection({ log, metrics }: ReviewRouteOptions, status: number, reason: string): void {
   metrics.badRequests.inc({ status });
   log.debug({ status, reason }, "request rejected");
 }
@@ -173,7 +177,7 @@ const DEFAULT_TIMEOUT_MS = 10_000;
 
 /**
  * Returns the time limit for a review in milliseconds, from the URL of the request. For `?timeout=10s`, the limit is
- * 9,500 ms, so that the answer is not late.
+ * 9,500 ms, so that the response is not late.
  */
 export function parseTimeout(url = ""): number {
   // The API server rounds its remaining time up to whole seconds.

@@ -56,7 +56,7 @@ describe("hasChanged(request, select)", () => {
     expect(() => differs([Promise.resolve(1)], [Promise.resolve(2)])).to.throw("an instance of Promise");
   });
 
-  it("has a type that refuses unknown fields", () => {
+  it("has a type that rejects unknown fields", () => {
     const request = { object: { spec: 1 }, oldObject: { spec: 2 } };
     // @ts-expect-error -- the field does not exist
     expect(hasChanged(request, (object) => object.sepc)).to.equal(false);

@@ -60,7 +60,7 @@ export function chooseLabels(
 }
 
 /** Returns why a selector, or a part of it, can never match. */
-export function findSelectorMistake(requirements: readonly LabelRequirement[]): string | undefined {
+export function findSelectorIssue(requirements: readonly LabelRequirement[]): string | undefined {
   for (const { key, values = [] } of requirements) {
     if (!LABEL_KEY.test(key)) return `"${key}" is not a valid label key`;
     const invalid = values.find((value) =>
@@ -83,8 +83,8 @@ export function findSelectorMistake(requirements: readonly LabelRequirement[]): 
  */
 export function findLabelSelectorIssues(selector: string, path: ConfigurationIssue["path"]): ConfigurationIssue[] {
   try {
-    const mistake = findSelectorMistake(parseRequirements(selector));
-    return mistake === undefined ? [] : [{ path, message: `label selector "${selector}": ${mistake}` }];
+    const issue = findSelectorIssue(parseRequirements(selector));
+    return issue === undefined ? [] : [{ path, message: `label selector "${selector}": ${issue}` }];
   } catch (error) {
     return [{ path, message: (error as Error).message }];
   }

@@ -13,7 +13,7 @@ const DECIMAL_SUFFIXES: Readonly<Record<string, string>> = {
   E: "e18",
 };
 
-/** Smallest plausible amount, in bytes. No container starts with less memory, so 2048 is a mistake for `2048Mi`. */
+/** Smallest plausible amount, in bytes. No container starts with less memory, so 2048 is a typo for `2048Mi`. */
 const MIN_BYTES = 2 ** 20;
 
 /**
@@ -44,12 +44,12 @@ export function parseQuantity(quantity: unknown): number | undefined {
 export function findQuantityIssues(quantities: object, path: ConfigurationIssue["path"]): ConfigurationIssue[] {
   return Object.entries(quantities).flatMap(([name, value]: [string, unknown]) => {
     if (isRecord(value)) return findQuantityIssues(value, [...path, name]);
-    const message = findMistake(name, String(value));
+    const message = findIssue(name, String(value));
     return message === undefined ? [] : [{ path: [...path, name], message }];
   });
 }
 
-function findMistake(resource: string, text: string): string | undefined {
+function findIssue(resource: string, text: string): string | undefined {
   const amount = parseQuantity(text);
   if ((amount ?? 0) < 0) return `"${text}" is negative`;
   if (/(^|\.)cpu$/.test(resource)) {
@@ -60,9 +60,9 @@ function findMistake(resource: string, text: string): string | undefined {
     if (amount === 0 || (amount ?? 0) >= MIN_BYTES) return undefined;
     const [, number = "128", unit = "M"] = /^([\d.]+) *([KMGTP])?/i.exec(text) ?? [];
     const sameUnit = `${number}${unit.toUpperCase()}i`;
-    const right = (parseQuantity(sameUnit) ?? 0) >= MIN_BYTES ? sameUnit : `${number}Mi`;
+    const suggestion = (parseQuantity(sameUnit) ?? 0) >= MIN_BYTES ? sameUnit : `${number}Mi`;
     const problem = amount === undefined ? "not a quantity" : `only ${amount} bytes`;
-    return `"${text}" is ${problem}: use ${right}`;
+    return `"${text}" is ${problem}: use ${suggestion}`;
   }
   return Number.isInteger(amount) ? undefined : `"${text}" is not a whole number`;
 }

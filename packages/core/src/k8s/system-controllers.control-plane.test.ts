@@ -26,7 +26,7 @@ describe("SYSTEM_CONTROLLERS", () => {
     "system:serviceaccount:kube-system:kube-scheduler",
   ];
 
-  it("contains each user that has rights in the API server's default RoleBindings", async () => {
+  it("contains each user that has permissions in the API server's default RoleBindings", async () => {
     const group = "/apis/rbac.authorization.k8s.io/v1";
     const bindings: { subjects?: Subject[] }[] = [];
     for (const resource of ["clusterrolebindings", "rolebindings"]) {

@@ -59,12 +59,12 @@ describe("createPluginMetrics(registry, plugin)", () => {
 
   it("throws GW_BAD_METRIC for invalid declarations", () => {
     const metrics = open().metricsOf("one");
-    const refuses = (declare: () => unknown, message: RegExp) =>
+    const rejects = (declare: () => unknown, message: RegExp) =>
       expect(declare).to.throw(message).with.property("code", "GW_BAD_METRIC");
-    refuses(() => metrics.counter({ name: "a-b", help }), /metric "a-b" of plugin "one": Invalid/);
-    refuses(() => metrics.counter({ name: "a", help, labelNames: ["b-c"] }), /Invalid label name/);
+    rejects(() => metrics.counter({ name: "a-b", help }), /metric "a-b" of plugin "one": Invalid/);
+    rejects(() => metrics.counter({ name: "a", help, labelNames: ["b-c"] }), /Invalid label name/);
     metrics.counter({ name: "twice", help });
-    refuses(() => metrics.gauge({ name: "twice", help }), /already been registered/);
+    rejects(() => metrics.gauge({ name: "twice", help }), /already been registered/);
     const calls = metrics.counter({ name: "calls", help, labelNames: ["code"] });
     expect(() => calls.inc({ code: 1 }, -1)).to.throw("It is not possible to decrease a counter");
     // @ts-expect-error: the label is not declared

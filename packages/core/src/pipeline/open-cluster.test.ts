@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { settled } from "../../test/fake-clock.ts";
-import { type RecordedCluster, createRecordedCluster, refusal } from "../../test/recorded-cluster.ts";
+import { type RecordedCluster, createRecordedCluster, rejection } from "../../test/recorded-cluster.ts";
 import { type Handler, plugin, podRequest } from "../../test/reviews.ts";
 import { namespace } from "../../test/scripted-cluster.ts";
 import { ConfigurationError, GatewrightError } from "../errors.ts";
@@ -110,7 +110,7 @@ describe("createPipeline({ webhooks, cluster })", () => {
 
   it("is not ready, and has metrics of the caches, until the first list succeeds", async () => {
     const cluster: RecordedCluster = createRecordedCluster();
-    cluster.failing = refusal();
+    cluster.failing = rejection();
     const plugins = ["one", "two"].map((name) => plugin(name, { validate, reads }));
     const pipeline = await pipelineOf([...plugins, plugin("idle", { validate })], cluster);
     const { registry } = pipeline;
@@ -163,11 +163,11 @@ describe("context.cluster", () => {
     expect(outcome?.errors[0]?.code).to.equal("GW_UNDECLARED_ACCESS");
   });
 
-  it("fails the review with GW_CLUSTER if the API server refuses a call", async () => {
+  it("fails the review with GW_CLUSTER if the API server rejects a call", async () => {
     const cluster = createRecordedCluster();
     const handle: Handler = (_request, context) => context.cluster.get("v1/namespaces", "a");
     const pipeline = await pipelineOf([plugin("one", { validate: handle, reads })], cluster);
-    cluster.failing = refusal();
+    cluster.failing = rejection();
     const outcome = await pipeline.reviewers.get("/validate/pods.example.com")?.review(podRequest());
     expect(outcome?.errors[0]?.code).to.equal("GW_CLUSTER");
     await pipeline.close();
@@ -208,8 +208,8 @@ describe("context.can", () => {
     expect(await ask(action)).to.match(/^GW_CLUSTER_CONFIG .*add cluster: \{\}/);
   });
 
-  it("fails the review for a mistake in the action, and shows the correct form", async () => {
-    for (const [mistake, advice] of [
+  it("fails the review for an error in the action, and shows the correct form", async () => {
+    for (const [invalid, advice] of [
       [{ resource: "v1/pod" }, 'resource: "v1/pods"'],
       [{ resource: "deployments" }, 'resource: "apps/v1/deployments"'],
       [{ verb: "GET" }, "a lowercase verb"],
@@ -228,7 +228,7 @@ describe("context.can", () => {
       [{ as: { serviceAccount: "web", namespace: "shop", username: "bob" } }, "has no key as.username"],
       [{ as: { username: "system:serviceaccount:web" } }, "an incomplete service account"],
     ] as const) {
-      const error = await ask({ ...action, ...mistake }, createRecordedCluster());
+      const error = await ask({ ...action, ...invalid }, createRecordedCluster());
       expect(error).to.include("GW_INVALID_ARGUMENT").and.include(advice);
     }
   });

@@ -60,7 +60,7 @@ describe("createPipeline(options): Promise<Pipeline>", () => {
   });
 
   it("sets failurePolicy: Ignore for phases without enforced plugins by default", async () => {
-    const trial = {
+    const unenforced = {
       plugin: plugin("a", { mutate() {}, validate() {} }),
       enforcement: "warn",
     } as const;
@@ -73,11 +73,11 @@ describe("createPipeline(options): Promise<Pipeline>", () => {
       ]);
     };
     const enforced = plugin("b", { validate() {} });
-    expect(await policies({ plugins: [trial, enforced] })).to.deep.equal([
+    expect(await policies({ plugins: [unenforced, enforced] })).to.deep.equal([
       ["mutate", "Ignore", ["a"]],
       ["validate", "Fail", ["a"]],
     ]);
-    expect(await policies({ plugins: [trial], failurePolicy: "Fail" })).to.deep.equal([
+    expect(await policies({ plugins: [unenforced], failurePolicy: "Fail" })).to.deep.equal([
       ["mutate", "Fail", ["a"]],
       ["validate", "Fail", ["a"]],
     ]);

@@ -40,7 +40,7 @@ export interface Pipeline {
   /** Resources that a plugin reads with `optional: true`. @internal */
   readonly optionalResources: readonly string[];
   /**
-   * Returns the names of the plugins that are not ready. A plugin that does not answer within 0.9 s is not ready. If
+   * Returns the names of the plugins that are not ready. A plugin that does not respond within 0.9 s is not ready. If
    * the caches of a plugin's `reads` are stale, the resources follow the plugin's name:
    * `quota (cannot watch v1/namespaces)`.
    * @internal

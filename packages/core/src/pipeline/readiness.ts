@@ -19,7 +19,7 @@ export function createReadiness(
   plugins: readonly LoadedPlugin[],
   staleReads: (access: ClusterAccess) => string[],
 ): () => Promise<string[]> {
-  // Until a plugin has answered, its `ready` function is not called again.
+  // Until a plugin has responded, its `ready` function is not called again.
   const pendingChecks = new Map<LoadedPlugin, Promise<boolean>>();
   const loggers = new Map<Logger, ReturnType<typeof limitErrors>>();
   const callReady = async ({ definition, state, log, run }: LoadedPlugin): Promise<boolean> => {
@@ -34,19 +34,19 @@ export function createReadiness(
   };
   const isReady = async (plugin: LoadedPlugin): Promise<boolean> => {
     if (plugin.definition.ready === undefined) return true;
-    let answer = pendingChecks.get(plugin);
-    if (answer === undefined) {
-      answer = callReady(plugin).finally(() => pendingChecks.delete(plugin));
-      pendingChecks.set(plugin, answer);
+    let result = pendingChecks.get(plugin);
+    if (result === undefined) {
+      result = callReady(plugin).finally(() => pendingChecks.delete(plugin));
+      pendingChecks.set(plugin, result);
     }
-    return Promise.race([answer, delay(READY_WAIT_MS, false, { ref: false })]);
+    return Promise.race([result, delay(READY_WAIT_MS, false, { ref: false })]);
   };
   return async () => {
-    const answers = await Promise.all(plugins.map(isReady));
+    const results = await Promise.all(plugins.map(isReady));
     return plugins.flatMap(({ name, access }, index) => {
       const stale = staleReads(access);
       if (stale.length > 0) return [`${name} (cannot watch ${stale.join(", ")})`];
-      return answers[index] ? [] : [name];
+      return results[index] ? [] : [name];
     });
   };
 }

@@ -9,7 +9,7 @@ import type { PluginMetrics } from "../metrics/types.ts";
 import type { PolicyRule } from "../k8s/resource.ts";
 import type { Infer, Readable, Reads } from "./read-types.ts";
 import type { AnyReconcileHook, ReconcileHook } from "./reconcile-types.ts";
-import type { Checked } from "./definition-mistakes.ts";
+import type { Checked } from "./definition-issues.ts";
 import type {
   InferredResources,
   KnownKeys,
@@ -54,8 +54,9 @@ export interface ReviewContext<Config = unknown, State = unknown, Kept = Record<
    * Checks whether the requesting user, or the subject in `as`, is authorized to perform an action, using a
    * SubjectAccessReview. It requires a cluster connection but no `reads` or `writes`, and also works in a dry run.
    *
-   * @throws GatewrightError `GW_INVALID_ARGUMENT` for an invalid name or an empty `as`; `GW_CLUSTER_CONFIG` if the server has no cluster
-   * @throws ClusterError if the API server does not answer
+   * @throws GatewrightError `GW_INVALID_ARGUMENT` for an invalid name or an empty `as`; `GW_CLUSTER_CONFIG` if the
+   * server has no cluster
+   * @throws ClusterError if the API server does not respond
    * @example
    * if (!(await can({ verb: "get", resource: "v1/secrets", namespace, name: "tls" }))) deny("you may not read it");
    * await can({ verb: "get", path: "/metrics", as: { serviceAccount: "collector", namespace } });
@@ -265,7 +266,7 @@ export interface PluginDefinition<
    * Validates constraints that the schema can't express, before any plugin is set up. `gatewright manifests` and
    * `gatewright doctor` also run this check.
    *
-   * @returns all mistakes, or an empty list. With any other result, such as a promise, the server does not start.
+   * @returns all issues, or an empty list. With any other result, such as a promise, the server does not start.
    * @example
    * checkConfig: ({ min, max }) => (min <= max ? [] : [{ path: ["max"], message: "must be at least min" }])
    */
@@ -274,7 +275,7 @@ export interface PluginDefinition<
    * Detects conflicts with other plugins in any webhook, such as a mutator that hides an object from this plugin. Runs
    * after every plugin's `checkConfig` and receives their validated configurations.
    *
-   * @returns the mistakes in this plugin's configuration, as `checkConfig` does
+   * @returns the issues in this plugin's configuration, as `checkConfig` does
    */
   checkConflicts?(
     config: ConfigOf<Schema>,
@@ -316,7 +317,7 @@ export interface PluginDefinition<
 
 /**
  * Type of `context.state`: undefined without `setup`. If `undefined` were the default of the type parameter itself, the
- * compiler would report a mistake in `on` as a mistake in `setup`.
+ * compiler would report an error in `on` as an error in `setup`.
  */
 type StateOf<State> = 0 extends 1 & State ? State : unknown extends State ? undefined : State;
 
@@ -354,7 +355,9 @@ export interface AnyHook extends Hook<ReviewedResources> {
 // With `Symbol.for`, plugins that use another copy of `@gatewright/core` are recognized, too.
 const brand = Symbol.for("gatewright.dev/plugin");
 
-/** Version of the plugin interface. Increase it with each change that breaks plugins. A server refuses other versions. */
+/**
+ * Version of the plugin interface. Increase it with each change that breaks plugins. A server rejects other versions.
+ */
 export const INTERFACE_VERSION = 1;
 
 /**
@@ -423,7 +426,7 @@ export function definePlugin<
 ): PluginFactory<Schema> {
   const declared = definition as unknown as AnyPluginDefinition;
   const factory = (config?: unknown): Plugin => {
-    // The definition can be invalid here. The server reports the mistakes when it starts.
+    // The definition can be invalid here. The server reports the errors when it starts.
     const name = (declared as AnyPluginDefinition | null | undefined)?.name as string;
     const plugin = {
       interfaceVersion: INTERFACE_VERSION,

@@ -82,12 +82,12 @@ export type ReviewedResources = {
   readonly [Key in keyof Kinds | OtherKey]?: readonly (Operation | "*")[];
 };
 
-declare const mistaken: unique symbol;
+declare const invalidKey: unique symbol;
 
 /** Constraint of `on` in `definePlugin`. For wrong operations, the compiler takes this type, which has an unknown key. */
-export type InferredResources = ReviewedResources & { readonly [mistaken]?: never };
+export type InferredResources = ReviewedResources & { readonly [invalidKey]?: never };
 
-/** With an unknown key, the request is `any`, so that a mistake in `on` causes no further errors in the handler. */
+/** With an unknown key, the request is `any`, so that an error in `on` causes no further errors in the handler. */
 type HasUnknownKey<On> = string extends keyof On ? false : keyof On extends keyof ReviewedResources ? false : true;
 
 /** Turns a mistyped key, such as `v1/pod`, into a compile error. */

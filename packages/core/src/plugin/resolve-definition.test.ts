@@ -4,13 +4,13 @@ import { describe, it } from "mocha";
 import { resolveAccess, resolveConnections, resolveHook, resolvePolicyRules } from "./resolve-definition.ts";
 
 const access = (parts: object, config?: unknown) => {
-  const mistakes: string[] = [];
-  const resolved = resolveAccess({ name: "x", ...parts }, config, mistakes);
-  return mistakes.length > 0 ? mistakes : resolved;
+  const issues: string[] = [];
+  const resolved = resolveAccess({ name: "x", ...parts }, config, issues);
+  return issues.length > 0 ? issues : resolved;
 };
 
 const resolveOn = (on: unknown, phase = "validate") => {
-  const findings = { mistakes: [], warnings: [] };
+  const findings = { issues: [], warnings: [] };
   const { rules } = resolveHook(phase, { on, handle() {} } as never, undefined, findings);
   return { rules, ...findings };
 };
@@ -23,13 +23,13 @@ describe("resolveHook(path, hook, config, findings)", () => {
       { "v1/pods/*": ["CREATE"], "apps/*/*/scale": ["UPDATE"] },
       { "example.com/v1beta1/widget": ["CREATE", "CONNECT"] },
     ]) {
-      expect(resolveOn(on)).to.deep.include({ mistakes: [], warnings: [] });
+      expect(resolveOn(on)).to.deep.include({ issues: [], warnings: [] });
     }
   });
 
   it("returns a warning for a resource that a newer Kubernetes can have", () => {
-    const { mistakes, warnings } = resolveOn({ "v1/podclones": ["CREATE"] });
-    expect(mistakes).to.deep.equal([]);
+    const { issues, warnings } = resolveOn({ "v1/podclones": ["CREATE"] });
+    expect(issues).to.deep.equal([]);
     expect(warnings).to.deep.equal(['validate.on["v1/podclones"]: the API group "" has no resource "podclones"']);
   });
 
@@ -63,12 +63,12 @@ describe("resolveHook(path, hook, config, findings)", () => {
     ],
   };
   for (const [title, [on, ...messages]] of Object.entries(wrong)) {
-    it(`rejects ${title}`, () => expect(resolveOn(on).mistakes).to.deep.equal(messages));
+    it(`rejects ${title}`, () => expect(resolveOn(on).issues).to.deep.equal(messages));
   }
 
   it("rejects a mutator for DELETE", () => {
     for (const operations of [["CREATE", "DELETE"], ["*"]]) {
-      expect(resolveOn({ "v1/pods": operations }, "mutate").mistakes).to.deep.equal([
+      expect(resolveOn({ "v1/pods": operations }, "mutate").issues).to.deep.equal([
         'mutate.on["v1/pods"]: a DELETE cannot be mutated, because its object is null: ' +
           'write ["CREATE", "UPDATE"], or use validate',
       ]);
@@ -76,14 +76,14 @@ describe("resolveHook(path, hook, config, findings)", () => {
   });
 
   it("rejects names that are not a list", () => {
-    const findings = { mistakes: [], warnings: [] };
+    const findings = { issues: [], warnings: [] };
     const hook = { on: { "v1/pods": ["*"] }, handle() {}, exemptUsernames: () => "alice" };
     resolveHook("validate", hook as never, undefined, findings);
-    expect(findings.mistakes).to.deep.equal(["validate.exemptUsernames: must be array, not string"]);
+    expect(findings.issues).to.deep.equal(["validate.exemptUsernames: must be array, not string"]);
   });
 });
 
-describe("resolveAccess(definition, config, mistakes)", () => {
+describe("resolveAccess(definition, config, issues)", () => {
   const keep = () => true;
 
   it("returns no access for a plugin without reads and writes", () => {
@@ -223,7 +223,7 @@ describe("resolveAccess(definition, config, mistakes)", () => {
   });
 });
 
-describe("resolvePolicyRules(definition, config, mistakes)", () => {
+describe("resolvePolicyRules(definition, config, issues)", () => {
   const bind = {
     apiGroups: ["rbac.authorization.k8s.io"],
     resources: ["clusterroles"],
@@ -231,9 +231,9 @@ describe("resolvePolicyRules(definition, config, mistakes)", () => {
     resourceNames: ["edit"],
   };
   const resolve = (policyRules: unknown, config?: unknown) => {
-    const mistakes: string[] = [];
-    const rules = resolvePolicyRules({ name: "x", policyRules } as never, config, mistakes);
-    return mistakes.length > 0 ? mistakes : rules;
+    const issues: string[] = [];
+    const rules = resolvePolicyRules({ name: "x", policyRules } as never, config, issues);
+    return issues.length > 0 ? issues : rules;
   };
 
   it("returns a copy of the rules, even if they depend on the configuration", () => {
@@ -259,11 +259,11 @@ describe("resolvePolicyRules(definition, config, mistakes)", () => {
   });
 });
 
-describe("resolveConnections(definition, config, mistakes)", () => {
+describe("resolveConnections(definition, config, issues)", () => {
   const resolve = (connects: unknown, config?: unknown) => {
-    const mistakes: string[] = [];
-    const found = resolveConnections({ name: "x", connects } as never, config, mistakes);
-    return mistakes.length > 0 ? mistakes : found;
+    const issues: string[] = [];
+    const found = resolveConnections({ name: "x", connects } as never, config, issues);
+    return issues.length > 0 ? issues : found;
   };
 
   it("returns the host and the port of each URL, even if the URLs depend on the configuration", () => {

@@ -4,12 +4,7 @@ import { formatReadExample } from "../cluster/scoped-cluster.ts";
 import { builtinGroups, builtinResources } from "../k8s/builtin-resources.ts";
 import { findLabelSelectorIssues, NAMESPACE_NAME } from "../k8s/label-selector.ts";
 import { deepFreeze } from "../k8s/object.ts";
-import {
-  correctResourceKey,
-  findResourceMistake,
-  listOperations,
-  type ResourceMistake,
-} from "../k8s/resource-mistakes.ts";
+import { correctResourceKey, findResourceIssue, listOperations, type ResourceIssue } from "../k8s/resource-issues.ts";
 import {
   formatResourceKey,
   getWholeResource,
@@ -127,21 +122,21 @@ const policyRulesSchema = {
 
 /** Messages for the author of a plugin. */
 export interface Findings {
-  readonly mistakes: string[];
+  readonly issues: string[];
   /** Unknown resources that a newer Kubernetes version may have. */
   readonly warnings: string[];
 }
 
 /**
  * Returns a part of a plugin's definition, such as `reads`. If the part is a function, calls the function with the
- * plugin's configuration. Adds mistakes to `mistakes`, and then returns undefined.
+ * plugin's configuration. Adds problems to `issues`, and then returns undefined.
  */
 function evaluate<T>(
   path: string,
   declared: T | ((config: unknown) => T) | undefined,
   config: unknown,
   schema: object,
-  mistakes: string[],
+  issues: string[],
 ): T | undefined {
   // Each schema that ajv compiles delays the start.
   if (declared === undefined) return undefined;
@@ -149,16 +144,16 @@ function evaluate<T>(
   try {
     if (typeof declared === "function") value = (declared as (config: unknown) => T)(config);
   } catch (error) {
-    mistakes.push(`${path} threw: ${String(error)}`);
+    issues.push(`${path} threw: ${String(error)}`);
     return undefined;
   }
-  const found = describeMistakes(schema, value, path);
-  mistakes.push(...found);
+  const found = describeIssues(schema, value, path);
+  issues.push(...found);
   return found.length === 0 ? (value as T) : undefined;
 }
 
 /** Checks a part of a plugin's definition, and returns messages such as `validate.handle: must be a function`. */
-export function describeMistakes(schema: object, value: unknown, path: string): string[] {
+export function describeIssues(schema: object, value: unknown, path: string): string[] {
   return validateSchema(schema, value, "").map(({ pointer, message }) => {
     const keys = pointer
       .split("/")
@@ -174,47 +169,47 @@ export function describeMistakes(schema: object, value: unknown, path: string): 
 }
 
 /** Returns the rules of a hook, and its other parts that can depend on the plugin's configuration. */
-export function resolveHook(path: string, hook: AnyHook, config: unknown, { mistakes, warnings }: Findings) {
-  const on = evaluate(`${path}.on`, hook.on, config, onSchema, mistakes) ?? {};
+export function resolveHook(path: string, hook: AnyHook, config: unknown, { issues, warnings }: Findings) {
+  const on = evaluate(`${path}.on`, hook.on, config, onSchema, issues) ?? {};
   const deletes = path.startsWith("mutate") ? ["DELETE", "*"] : [];
   for (const [key, operations = []] of Object.entries(on)) {
     const at = `${path}.on["${key}"]`;
-    const { problem, severity } = findKeyMistake(key) ?? {};
+    const { problem, severity } = findKeyIssue(key) ?? {};
     const parts = parseResourcePattern(key);
     const served = parts === undefined ? [] : listOperations(parts);
     const isServed = (operation: string) => served.includes(operation) || (operation === "*" && served.length > 0);
     if (severity === "warning") warnings.push(`${at}: ${problem}`);
-    if (severity === "error") mistakes.push(`${at}: ${problem}`);
+    if (severity === "error") issues.push(`${at}: ${problem}`);
     else if (operations.length > 1 && operations.includes("*")) {
-      mistakes.push(`${at}: "*" must be the only item`);
+      issues.push(`${at}: "*" must be the only item`);
     } else if (operations.some((operation) => deletes.includes(operation))) {
       const advice = 'write ["CREATE", "UPDATE"], or use validate';
-      mistakes.push(`${at}: a DELETE cannot be mutated, because its object is null: ${advice}`);
+      issues.push(`${at}: a DELETE cannot be mutated, because its object is null: ${advice}`);
     } else if (!operations.some(isServed)) {
       const advice = served.length > 0 ? `; write ${JSON.stringify(served)}` : "";
-      mistakes.push(`${at}: the API server calls no webhook for this${advice}`);
+      issues.push(`${at}: the API server calls no webhook for this${advice}`);
     } else if (
       operations.includes("CONNECT") &&
       !isServed("CONNECT") &&
       builtinGroups.has(parts?.group ?? "*") &&
       parts?.resource !== "*"
     ) {
-      mistakes.push(`${at}: only subresources such as "v1/pods/exec" have the operation CONNECT`);
+      issues.push(`${at}: only subresources such as "v1/pods/exec" have the operation CONNECT`);
     } else if (parts !== undefined && isOutOfScope(parts, hook.scope)) {
-      mistakes.push(`${at}: no such resource has the scope "${hook.scope}": remove scope`);
+      issues.push(`${at}: no such resource has the scope "${hook.scope}": remove scope`);
     }
   }
   const { exemptUsernames, mustReceive } = hook;
-  const exempt = evaluate(`${path}.exemptUsernames`, exemptUsernames, config, usernamesSchema, mistakes);
+  const exempt = evaluate(`${path}.exemptUsernames`, exemptUsernames, config, usernamesSchema, issues);
   const { resources = [], namespaces = [] } =
-    evaluate<MustReceive>(`${path}.mustReceive`, mustReceive, config, mustReceiveSchema, mistakes) ?? {};
+    evaluate<MustReceive>(`${path}.mustReceive`, mustReceive, config, mustReceiveSchema, issues) ?? {};
   // Copied, so that the plugin cannot change the rules after the registration.
   const copy = structuredClone(on) as Record<string, Rule["operations"]>;
   const rules = deepFreeze(toRules(copy, hook.scope));
   for (const resource of resources) {
-    // Without rules, `on` has a mistake of its own.
+    // Without rules, `on` has an error of its own.
     if (rules.length === 0 || rules.some((rule) => selectsResource(rule, resource))) continue;
-    mistakes.push(
+    issues.push(
       `${path}.mustReceive.resources: "${resource}" has no effect, because on does not select it: add it to on`,
     );
   }
@@ -245,8 +240,8 @@ function isOutOfScope({ group, resource }: ResourceParts, scope: Rule["scope"] =
   return found.every(({ namespaced }) => namespaced !== (scope === "Namespaced"));
 }
 
-/** Finds a mistake in the name of a resource, such as `v1/pod`. */
-function findKeyMistake(key: string): Pick<ResourceMistake, "problem" | "severity"> | undefined {
+/** Finds an error in the name of a resource, such as `v1/pod`. */
+function findKeyIssue(key: string): Pick<ResourceIssue, "problem" | "severity"> | undefined {
   const parts = parseResourcePattern(key);
   if (parts === undefined) {
     const suggestion = correctResourceKey(key);
@@ -254,53 +249,53 @@ function findKeyMistake(key: string): Pick<ResourceMistake, "problem" | "severit
     const problem = `write a resource as "v1/pods" or "apps/v1/deployments"${hint}`;
     return { problem, severity: "error" };
   }
-  const mistake = findResourceMistake(parts);
-  if (mistake === undefined || Object.keys(mistake.instead).length === 0) return mistake;
-  const suggestion = formatResourceKey({ ...parts, ...mistake.instead });
-  return { ...mistake, problem: `${mistake.problem}; write "${suggestion}"` };
+  const issue = findResourceIssue(parts);
+  if (issue === undefined || Object.keys(issue.instead).length === 0) return issue;
+  const suggestion = formatResourceKey({ ...parts, ...issue.instead });
+  return { ...issue, problem: `${issue.problem}; write "${suggestion}"` };
 }
 
-/** Finds mistakes in the name of a resource that a plugin reads or writes. */
-function findAccessMistake(key: string): string | undefined {
+/** Finds errors in the name of a resource that a plugin reads or writes. */
+function findAccessIssue(key: string): string | undefined {
   if (key.includes("*")) {
     return "list each resource, because a wildcard would give the plugin access to the whole cluster";
   }
-  const { problem, severity } = findKeyMistake(key) ?? {};
+  const { problem, severity } = findKeyIssue(key) ?? {};
   return severity === "error" ? problem : undefined;
 }
 
 export function resolveAccess(
   { reads, writes, reconcile }: AnyPluginDefinition,
   config: unknown,
-  mistakes: string[],
+  issues: string[],
 ): ClusterAccess {
-  const read = evaluate<AnyReads>("reads", reads ?? undefined, config, readsSchema, mistakes) ?? {};
-  const written = evaluate<Writes>("writes", writes ?? undefined, config, writesSchema, mistakes) ?? {};
+  const read = evaluate<AnyReads>("reads", reads ?? undefined, config, readsSchema, issues) ?? {};
+  const written = evaluate<Writes>("writes", writes ?? undefined, config, writesSchema, issues) ?? {};
   const selections = Object.entries(read).map(([resource, keep]) => {
     const selection: ReadSelection<string, unknown> = typeof keep === "function" ? { keep } : keep;
     const at = `reads["${resource}"]`;
-    for (const mistake of findReadMistakes(resource, selection)) mistakes.push(`${at}: ${mistake}`);
+    for (const issue of findReadIssues(resource, selection)) issues.push(`${at}: ${issue}`);
     return [resource, selection] as const;
   });
   for (const key of Object.keys(written)) {
-    const mistake = findAccessMistake(key);
-    if (mistake !== undefined) mistakes.push(`writes["${key}"]: ${mistake}`);
+    const issue = findAccessIssue(key);
+    if (issue !== undefined) issues.push(`writes["${key}"]: ${issue}`);
   }
   for (const key of reconcile ? [reconcile.resource, ...Object.keys(reconcile.watches ?? {})] : []) {
     const [, selection] = selections.find(([resource]) => resource === key) ?? [];
-    if (selection === undefined) mistakes.push(`reconcile needs ${key} in reads: add ${formatReadExample(key)}`);
-    if (selection?.cache === false) mistakes.push(`reconcile needs a watch of ${key}: remove cache: false from reads`);
+    if (selection === undefined) issues.push(`reconcile needs ${key} in reads: add ${formatReadExample(key)}`);
+    if (selection?.cache === false) issues.push(`reconcile needs a watch of ${key}: remove cache: false from reads`);
   }
-  if (mistakes.length > 0) return { reads: new Map(), writes: new Map() };
+  if (issues.length > 0) return { reads: new Map(), writes: new Map() };
   return {
     reads: new Map(selections.map(([key, selection]) => [key, toDeclaredRead(key, selection)])),
     writes: new Map(Object.entries(written).map(([key, verbs]) => [key, new Set(verbs)])),
   };
 }
 
-function* findReadMistakes(resource: string, read: ReadSelection<string, unknown>): Generator<string> {
-  const mistake = findAccessMistake(resource);
-  if (mistake !== undefined) yield mistake;
+function* findReadIssues(resource: string, read: ReadSelection<string, unknown>): Generator<string> {
+  const issue = findAccessIssue(resource);
+  if (issue !== undefined) yield issue;
   if (read.keep === undefined && read.cache !== false) {
     yield "a cache needs keep: add keep: ({ metadata }) => metadata.name, or cache: false to get whole objects";
   }
@@ -341,9 +336,9 @@ function toDeclaredRead(
 export function resolvePolicyRules(
   { policyRules }: AnyPluginDefinition,
   config: unknown,
-  mistakes: string[],
+  issues: string[],
 ): readonly PolicyRule[] {
-  return structuredClone(evaluate("policyRules", policyRules, config, policyRulesSchema, mistakes) ?? []);
+  return structuredClone(evaluate("policyRules", policyRules, config, policyRulesSchema, issues) ?? []);
 }
 
 const DEFAULT_PORTS: Readonly<Record<string, number>> = { "http:": 80, "https:": 443 };
@@ -358,9 +353,9 @@ export interface OutboundConnection {
 export function resolveConnections(
   { connects }: AnyPluginDefinition,
   config: unknown,
-  mistakes: string[],
+  issues: string[],
 ): readonly OutboundConnection[] {
-  const urls = evaluate("connects", connects, config, textsSchema, mistakes) ?? [];
+  const urls = evaluate("connects", connects, config, textsSchema, issues) ?? [];
   return urls.map((url, index) => {
     const { protocol = "", hostname = "", port = "" } = URL.canParse(url) ? new URL(url) : {};
     const connection = {
@@ -369,7 +364,7 @@ export function resolveConnections(
     };
     if (connection.host === "" || connection.port === 0) {
       const example = "https://scanner.security.svc or postgres://db.shop.svc:5432";
-      mistakes.push(`connects[${index}]: ${JSON.stringify(url)} must be a URL, such as ${example}`);
+      issues.push(`connects[${index}]: ${JSON.stringify(url)} must be a URL, such as ${example}`);
     }
     return connection;
   });

@@ -28,12 +28,12 @@ for (const method of ["checkConfig", "checkConflicts"] as const) {
       expect(await getIssues(() => [])).to.deep.equal([]);
     });
 
-    it("reports each mistake at its path", async () => {
-      const mistakes = [
+    it("reports each error at its path", async () => {
+      const issues = [
         { path: ["rules", 0, "count/jobs: ~"], message: "has\n/two: lines" },
         { path: [], message: "is empty" },
       ];
-      expect(await getIssues(() => mistakes)).to.deep.equal([
+      expect(await getIssues(() => issues)).to.deep.equal([
         { code: "GW_CONFIG_INVALID", pointer: `${PLUGIN}/config/rules/0/count~1jobs: ~0`, message: "has\n/two: lines" },
         { code: "GW_CONFIG_INVALID", pointer: `${PLUGIN}/config`, message: "is empty" },
       ]);
@@ -53,14 +53,14 @@ for (const method of ["checkConfig", "checkConflicts"] as const) {
       ["nothing", () => {}, "must return a list"],
       ["a string", () => "is empty", "must return a list"],
       ["false", () => false, "must return a list"],
-      ["one mistake without a list", () => ({ path: [], message: "is empty" }), "must return a list"],
+      ["one issue without a list", () => ({ path: [], message: "is empty" }), "must return a list"],
       ["a list of strings", () => ["is empty"], "must return a list"],
       ["a string as a path", () => [{ path: "/rules", message: "is empty" }], "must return a list"],
-      ["a mistake without a message", () => [{ path: [] }], "must return a list"],
+      ["an issue without a message", () => [{ path: [] }], "must return a list"],
       ["a promise", async () => [], "must not be async"],
       ["a rejected promise", () => Promise.reject(new Error("late")), "must not be async"],
     ] as const) {
-      it(`refuses the plugin if it returns ${name}`, async () => {
+      it(`rejects the plugin if it returns ${name}`, async () => {
         const [issue, ...others] = await getIssues(check);
         expect(issue).to.include({ code: "GW_PLUGIN_INVALID", pointer: PLUGIN });
         expect(issue?.message).to.include(`plugin "limits": ${method}() ${advice}`);

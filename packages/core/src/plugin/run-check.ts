@@ -4,7 +4,7 @@ import type { AnyPluginDefinition } from "./define-plugin.ts";
 
 /**
  * Calls `checkConfig` or `checkConflicts` of a plugin, if the plugin has this method. A thrown error and a result that
- * is not a list of mistakes are issues, too.
+ * is not a list of issues are reported, too.
  *
  * @param pointer - the JSON Pointer of the plugin's entry in the server's configuration
  */
@@ -24,7 +24,7 @@ export function runCheck<Method extends "checkConfig" | "checkConflicts">(
     const reason = error instanceof Error ? error.message : String(error);
     return [createIssue(`${pointer}/config`, `${subject} threw an error: ${reason}`)];
   }
-  if (Array.isArray(result) && result.every(isMistake)) {
+  if (Array.isArray(result) && result.every(isIssue)) {
     return result.map(({ path, message }) => createIssue(`${pointer}/config${toJsonPointer(...path)}`, message));
   }
   // An unhandled rejection would end the process before it prints the issue.
@@ -36,7 +36,7 @@ export function runCheck<Method extends "checkConfig" | "checkConflicts">(
   return [{ code: "GW_PLUGIN_INVALID", pointer, message: `${subject} ${advice}` }];
 }
 
-function isMistake(value: unknown): value is ConfigurationIssue {
+function isIssue(value: unknown): value is ConfigurationIssue {
   if (!isRecord(value)) return false;
   const { path, message } = value;
   const isPath = Array.isArray(path) && path.every((key) => typeof key === "string" || typeof key === "number");

@@ -19,7 +19,7 @@ async function load(schema: StandardConfigSchema, config: unknown): Promise<unkn
   return webhook?.plugins[0]?.config;
 }
 
-async function listMistakes(schema: StandardConfigSchema, config: unknown): Promise<string[]> {
+async function listIssues(schema: StandardConfigSchema, config: unknown): Promise<string[]> {
   try {
     await load(schema, config);
     return [];
@@ -68,21 +68,21 @@ for (const [library, schema] of Object.entries(schemas)) {
     });
 
     it("reports the library's messages with pointers", async () => {
-      const mistakes = await listMistakes(schema, { max: 3, rules: [], labels: { "a/b": 1 } });
-      const [label, max, ...others] = mistakes.toSorted();
+      const issues = await listIssues(schema, { max: 3, rules: [], labels: { "a/b": 1 } });
+      const [label, max, ...others] = issues.toSorted();
       expect(label).to.match(/^\/config\/labels\/a~1b: .*string/);
       expect(max).to.match(/^\/config\/max: .*must be even/);
       expect(others).to.deep.equal([]);
     });
 
     it("rejects misspelled keys", async () => {
-      expect(await listMistakes(schema, { rules: [{ image: "a", tga: "b" }] })).to.deep.equal([
+      expect(await listIssues(schema, { rules: [{ image: "a", tga: "b" }] })).to.deep.equal([
         '/config/rules/0/tga: unknown key "tga" (did you mean "tag"?); known keys: image, tag',
       ]);
     });
 
     it("reports the error of a transform", async () => {
-      expect((await listMistakes(schema, { rules: [{ image: "(" }] })).join()).to.match(
+      expect((await listIssues(schema, { rules: [{ image: "(" }] })).join()).to.match(
         /^\/config: the plugin's schema threw an error: Invalid regular expression/,
       );
     });
@@ -128,15 +128,15 @@ describe("config as a Standard Schema", () => {
     definePlugin({ name: "a", config: z.object({ max: z.number().default(1) }), validate })();
   });
 
-  it("refuses a schema without a JSON Schema", async () => {
-    // @ts-expect-error -- the compiler refuses it, too
-    const [mistake] = await listMistakes(v.object({}), {});
-    expect(mistake).to.match(/^: plugin "a": config .*: wrap it in toStandardJsonSchema\(\)/);
+  it("rejects a schema without a JSON Schema", async () => {
+    // @ts-expect-error -- the compiler rejects it, too
+    const [issue] = await listIssues(v.object({}), {});
+    expect(issue).to.match(/^: plugin "a": config .*: wrap it in toStandardJsonSchema\(\)/);
   });
 
   it("waits for an asynchronous check", async () => {
     const schema = z.object({ max: z.number().refine(async (count) => isEven(count), "must be even") });
-    expect(await listMistakes(schema, { max: 1 })).to.deep.equal(["/config/max: must be even"]);
+    expect(await listIssues(schema, { max: 1 })).to.deep.equal(["/config/max: must be even"]);
     expect(await load(schema, { max: 2 })).to.deep.equal({ max: 2 });
   });
 
@@ -178,8 +178,8 @@ describe("config as a Standard Schema", () => {
   ];
   for (const [name, schema, config, pointers] of cases) {
     it(`finds ${pointers.length === 0 ? "no unknown key" : "the unknown key"} in ${name}`, async () => {
-      const mistakes = await listMistakes(schema, config);
-      expect(mistakes.map((mistake) => mistake.replace(/^\/config(.*): unknown key.*/, "$1"))).to.deep.equal(pointers);
+      const issues = await listIssues(schema, config);
+      expect(issues.map((issue) => issue.replace(/^\/config(.*): unknown key.*/, "$1"))).to.deep.equal(pointers);
     });
   }
 });

@@ -40,9 +40,9 @@ export function toJsonSchema(schema: ConfigSchema | StandardConfigSchema): Reado
 }
 
 /**
- * Checks a configuration against a Standard Schema. Returns the output of the schema, or all mistakes.
+ * Checks a configuration against a Standard Schema. Returns the output of the schema, or all errors.
  *
- * @param pointer - the JSON pointer of `input`, for the mistakes
+ * @param pointer - the JSON pointer of `input`, for the errors
  * @throws Error if the schema has no JSON Schema
  */
 export async function validateStandardConfig(

@@ -76,7 +76,7 @@ describe("validateConfig(schema, input, pointer)", () => {
     });
   }
 
-  it("reports all mistakes of a configuration", () => {
+  it("reports all errors in a configuration", () => {
     const issues = getIssues({ uid: "1", extra: 1, names: [2] });
     expect(issues.map(({ pointer }) => pointer)).to.have.members(["/at", "/at/uid", "/at/extra", "/at/names/0"]);
   });

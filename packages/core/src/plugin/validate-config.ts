@@ -5,16 +5,16 @@ import { createValidator } from "./validate-schema.ts";
 const validateWithDefaults = createValidator({ useDefaults: true, strict: true });
 
 /**
- * Result of `validateConfig`: either the valid configuration with its default values, or all mistakes in the
+ * Result of `validateConfig`: either the valid configuration with its default values, or all errors in the
  * configuration.
  */
 export type Validated = { value: unknown } | { issues: LocatedIssue[] };
 
 /**
  * Checks a configuration against a JSON Schema. Returns a copy of the configuration with default values, or all
- * mistakes.
+ * errors.
  *
- * @param pointer - the JSON pointer of `input`, for the mistakes
+ * @param pointer - the JSON pointer of `input`, for the errors
  * @throws Error if `schema` is not a valid JSON Schema
  */
 export function validateConfig(schema: object, input: unknown, pointer: string): Validated {

@@ -1,13 +1,13 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { definePlugin } from "./define-plugin.ts";
-import { findPluginMistakes } from "./validate-definition.ts";
+import { findPluginIssues } from "./validate-definition.ts";
 
 const hook = { on: { "v1/pods": ["CREATE"] }, handle() {} };
 const reconcile = { resource: "v1/namespaces", handle() {} };
 
-/** Returns the mistakes in a definition that may not fit the types. */
-const findMistakes = (definition: unknown): string[] => findPluginMistakes(definePlugin(definition as never)());
+/** Returns the errors in a definition that may not fit the types. */
+const findIssues = (definition: unknown): string[] => findPluginIssues(definePlugin(definition as never)());
 
 /** Returns the object that `definePlugin` in another copy of `@gatewright/core` creates. */
 function createPublishedPlugin(interfaceVersion: number): unknown {
@@ -15,14 +15,14 @@ function createPublishedPlugin(interfaceVersion: number): unknown {
   return Object.assign(plugin, { [Symbol.for("gatewright.dev/plugin")]: plugin });
 }
 
-describe("findPluginMistakes(plugin)", () => {
+describe("findPluginIssues(plugin)", () => {
   it("accepts a plugin from another copy of core with the same version of the interface", () => {
-    expect(findPluginMistakes(createPublishedPlugin(1))).to.deep.equal([]);
+    expect(findPluginIssues(createPublishedPlugin(1))).to.deep.equal([]);
   });
 
   it("says what to update for another version of the interface", () => {
-    expect(findPluginMistakes(createPublishedPlugin(0)).join()).to.include("install a newer release of the plugin");
-    expect(findPluginMistakes(createPublishedPlugin(99))).to.deep.equal([
+    expect(findPluginIssues(createPublishedPlugin(0)).join()).to.include("install a newer release of the plugin");
+    expect(findPluginIssues(createPublishedPlugin(99))).to.deep.equal([
       'plugin "other" is for version 99 of the plugin interface, but the server runs version 1: ' +
         "update Gatewright, or install an older release of the plugin",
     ]);
@@ -44,8 +44,8 @@ describe("findPluginMistakes(plugin)", () => {
       validate: [hook, { ...hook, mustReceive: { resources: ["leases"] }, exemptUsernames: () => [] }],
       reconcile: { ...reconcile, watches: { "v1/pods": () => undefined } },
     };
-    expect(findMistakes(Object.freeze(definition))).to.deep.equal([]);
-    expect(findMistakes({ name: "n", reconcile })).to.deep.equal([]);
+    expect(findIssues(Object.freeze(definition))).to.deep.equal([]);
+    expect(findIssues({ name: "n", reconcile })).to.deep.equal([]);
   });
 
   const factory = definePlugin({
@@ -67,7 +67,7 @@ describe("findPluginMistakes(plugin)", () => {
   };
   for (const [title, [value, advice]] of Object.entries(values)) {
     it(`rejects ${title}, and says what to write instead`, () => {
-      expect(findPluginMistakes(value)).to.deep.equal([`is not a plugin: ${advice}`]);
+      expect(findPluginIssues(value)).to.deep.equal([`is not a plugin: ${advice}`]);
     });
   }
 
@@ -105,7 +105,7 @@ describe("findPluginMistakes(plugin)", () => {
       { validate: { ...hook, rules: [] } },
       'validate.rules: unknown key "rules"; known keys: on, scope, sideEffects, handle, alwaysApply, mustReceive, exemptUsernames',
     ],
-    "a mistake in a list of hooks": [
+    "an issue in a list of hooks": [
       { validate: [hook, { ...hook, handle: 1 }] },
       "validate[1].handle: must be a function",
     ],
@@ -113,7 +113,7 @@ describe("findPluginMistakes(plugin)", () => {
       { validate: { ...hook, sideEffects: "Some" } },
       'validate.sideEffects: must be one of "None", "NoneOnDryRun"',
     ],
-    "mistakes in reconcile": [
+    "issues in reconcile": [
       { reconcile: { watchs: {}, watches: { "v1/pods": true }, maxConcurrentReconciles: 0 } },
       'reconcile: "resource" is missing',
       'reconcile: "handle" is missing',
@@ -128,7 +128,7 @@ describe("findPluginMistakes(plugin)", () => {
   }
   for (const [title, [definition, ...messages]] of Object.entries(definitions)) {
     it(`rejects ${title}`, () => {
-      expect(findMistakes(definition)).to.deep.equal(messages);
+      expect(findIssues(definition)).to.deep.equal(messages);
     });
   }
 });

@@ -1,5 +1,5 @@
 import { INTERFACE_VERSION, isPlugin } from "./define-plugin.ts";
-import { describeMistakes } from "./resolve-definition.ts";
+import { describeIssues } from "./resolve-definition.ts";
 import { isStandardSchema } from "./standard-schema.ts";
 import { callback, closed, name, text } from "./validate-schema.ts";
 
@@ -71,23 +71,23 @@ const definitionSchema = {
 };
 
 /**
- * Returns the mistakes in the definition of a plugin. Each mistake is a message with advice for the plugin's author.
+ * Returns the errors in the definition of a plugin. Each error is a message with advice for the plugin's author.
  *
  * @param plugin - any value that a user listed, even if it is not a plugin
  */
-export function findPluginMistakes(plugin: unknown): string[] {
-  if (!isPlugin(plugin)) return [`is not a plugin: ${describeMistake(plugin)}`];
+export function findPluginIssues(plugin: unknown): string[] {
+  if (!isPlugin(plugin)) return [`is not a plugin: ${describeIssue(plugin)}`];
   const label = typeof plugin.name === "string" ? `plugin "${plugin.name}"` : "a plugin";
   const { interfaceVersion, definition } = plugin;
   if (interfaceVersion !== INTERFACE_VERSION) return [`${label} ${describeOtherVersion(interfaceVersion)}`];
   // `loadWebhooks` checks a Standard Schema when it uses the schema.
   const checked = isStandardSchema(definition?.config) ? { ...definition, config: undefined } : definition;
-  const mistakes = describeMistakes(definitionSchema, checked, "");
+  const issues = describeIssues(definitionSchema, checked, "");
   const { mutate, validate, reconcile } = (definition as typeof definition | null) ?? {};
-  if (mistakes.length === 0 && (mutate ?? validate ?? reconcile) === undefined) {
-    mistakes.push("needs mutate, validate or reconcile: add validate: { on, handle }");
+  if (issues.length === 0 && (mutate ?? validate ?? reconcile) === undefined) {
+    issues.push("needs mutate, validate or reconcile: add validate: { on, handle }");
   }
-  return mistakes.map((mistake) => `${label}: ${mistake}`);
+  return issues.map((issue) => `${label}: ${issue}`);
 }
 
 function describeOtherVersion(version: number): string {
@@ -98,7 +98,7 @@ function describeOtherVersion(version: number): string {
   return `is for version ${version} of the plugin interface, but the server runs version ${INTERFACE_VERSION}: ${advice}`;
 }
 
-function describeMistake(value: unknown): string {
+function describeIssue(value: unknown): string {
   if (typeof value === "function") {
     return "call the function with its configuration: plugin({ … })";
   }

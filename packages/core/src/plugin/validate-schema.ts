@@ -18,7 +18,7 @@ export const name = {
 } as const;
 
 /**
- * Creates a function that checks a value against a JSON Schema, and returns all mistakes, each with a JSON pointer.
+ * Creates a function that checks a value against a JSON Schema, and returns all errors, each with a JSON pointer.
  * The function throws if the schema is invalid.
  */
 export function createValidator(options: Options): (schema: object, value: unknown, pointer: string) => LocatedIssue[] {

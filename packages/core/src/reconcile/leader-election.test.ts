@@ -9,16 +9,16 @@ import type { LeaseLock } from "./lease-lock.ts";
 const SECOND = 1_000;
 const away = () => new ClusterError("connection refused", { status: 0, reason: "Unreachable" });
 
-/** Starts an election with a Lease that answers as the test says. */
+/** Starts an election with a Lease that responds as the test says. */
 function elected(first: boolean | Error) {
   const clock = createFakeClock();
   const log = createRecordingLogger();
-  const lease = { answer: first as boolean | Error | Promise<boolean>, asked: 0, releases: 0 };
+  const lease = { result: first as boolean | Error | Promise<boolean>, asked: 0, releases: 0 };
   const lock: LeaseLock = {
     async hold() {
       lease.asked++;
-      if (lease.answer instanceof Error) throw lease.answer;
-      return lease.answer;
+      if (lease.result instanceof Error) throw lease.result;
+      return lease.result;
     },
     async release() {
       lease.releases++;
@@ -54,7 +54,7 @@ describe("startLeaderElection(options): HeldLease", () => {
     await settled();
     expect(work.terms).to.equal(0);
     expect(election.isHeld()).to.equal(false);
-    lease.answer = true;
+    lease.result = true;
     await clock.advance(5 * SECOND);
     expect(work.terms).to.equal(1);
     expect(election.isHeld()).to.equal(true);
@@ -72,7 +72,7 @@ describe("startLeaderElection(options): HeldLease", () => {
   it("stops the leader's work 10 s after the last renewal, and leads again with a new Lease", async () => {
     const { clock, lease, work, election, isHeld, levels } = elected(true);
     await clock.advance(3 * SECOND);
-    lease.answer = away();
+    lease.result = away();
     await clock.advance(8 * SECOND + 999);
     expect(work).to.include({ terms: 1, running: 1 });
     expect(isHeld()).to.equal(true);
@@ -81,7 +81,7 @@ describe("startLeaderElection(options): HeldLease", () => {
     expect(isHeld()).to.equal(false);
     await clock.advance(60 * SECOND);
     expect(work.terms).to.equal(1);
-    lease.answer = true;
+    lease.result = true;
     await clock.advance(5 * SECOND);
     expect(work).to.include({ terms: 2, running: 1 });
     expect(levels().filter((line) => !line.startsWith("debug"))).to.deep.equal([
@@ -96,7 +96,7 @@ describe("startLeaderElection(options): HeldLease", () => {
   it("stops the leader's work immediately if another server has the Lease", async () => {
     const { clock, lease, work, election } = elected(true);
     await settled();
-    lease.answer = false;
+    lease.result = false;
     await clock.advance(2 * SECOND);
     expect(work).to.include({ terms: 1, running: 0 });
     await election.close();
@@ -106,7 +106,7 @@ describe("startLeaderElection(options): HeldLease", () => {
     const { clock, lease, election, isHeld } = elected(true);
     await settled();
     const hanging = Promise.withResolvers<boolean>();
-    lease.answer = hanging.promise;
+    lease.result = hanging.promise;
     await clock.advance(10 * SECOND);
     expect(isHeld()).to.equal(false);
     expect(election.isHeld()).to.equal(false);
@@ -118,9 +118,9 @@ describe("startLeaderElection(options): HeldLease", () => {
     const { clock, lease, work, election } = elected(true);
     await settled();
     work.ended = Promise.withResolvers();
-    lease.answer = away();
+    lease.result = away();
     await clock.advance(15 * SECOND);
-    lease.answer = true;
+    lease.result = true;
     await clock.advance(60 * SECOND);
     expect(work).to.include({ terms: 1, running: 1 });
     work.ended.resolve();
@@ -146,12 +146,12 @@ describe("startLeaderElection(options): HeldLease", () => {
     expect(clock.waiting()).to.equal(0);
   });
 
-  it("logs one error if the API server refuses the Lease, and none for conflicts", async () => {
+  it("logs one error if the API server rejects the Lease, and none for conflicts", async () => {
     const { clock, lease, election, levels } = elected(
       new ClusterError("it exists", { status: 409, reason: "AlreadyExists" }),
     );
     await clock.advance(60 * SECOND);
-    lease.answer = new ClusterError("not you", { status: 403, reason: "Forbidden" });
+    lease.result = new ClusterError("not you", { status: 403, reason: "Forbidden" });
     await clock.advance(60 * SECOND);
     expect(levels().filter((line) => line.startsWith("error"))).to.have.length(1);
     await election.close();

@@ -17,7 +17,7 @@ export interface LeaseLock {
    * Takes a free Lease, or renews the one that this server holds.
    *
    * @returns whether this server holds the Lease now
-   * @throws ClusterError if the API server refuses the call or does not answer
+   * @throws ClusterError if the API server rejects the call or does not respond
    */
   hold(limits: CallOptions): Promise<boolean>;
   /** Releases the Lease if this server possibly holds it, so that other servers need not wait. */
@@ -65,7 +65,7 @@ export function createLeaseLock(options: LeaseLockOptions): LeaseLock {
     const { leaseTransitions = 0 } = lease.spec ?? {};
     const isNew = lease.spec === undefined;
     const isOurs = getHolder(lease) === identity;
-    // The write can succeed even if the answer is lost.
+    // The write can succeed even if the response is lost.
     mayBeHeld = true;
     await write(
       lease,
@@ -108,7 +108,7 @@ export function createLeaseLock(options: LeaseLockOptions): LeaseLock {
       if (!mayBeHeld) return;
       const lease = await find(limits);
       if (getHolder(lease) !== identity) return;
-      // Removes the field `holderIdentity`, because newer API servers refuse an empty text in it.
+      // Removes the field `holderIdentity`, because newer API servers reject an empty text in it.
       await write(lease, { holderIdentity: undefined, leaseDurationSeconds: 1 }, limits);
     },
   };

@@ -69,8 +69,8 @@ describe("createServer({ registration, tls }): Promise<Server>", () => {
       async registration(context) {
         const ca = context.certificate.caBundle?.() ?? "";
         const asking = request({ host: "127.0.0.1", port, path: "/readyz", ca, agent: false });
-        const [answer] = (await once(asking.end(), "response")) as [IncomingMessage];
-        for await (const chunk of answer) body += chunk;
+        const [response] = (await once(asking.end(), "response")) as [IncomingMessage];
+        for await (const chunk of response) body += chunk;
         return scripted().open(context);
       },
     });

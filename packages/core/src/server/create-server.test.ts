@@ -12,7 +12,7 @@ import type { ServerOptions } from "./options.ts";
 const PATH = `/validate/${WEBHOOK}`;
 const allow = plugin("allow", { validate() {} });
 
-async function getRefusal(options: Partial<ServerOptions>): Promise<Error & { code?: string }> {
+async function getRejection(options: Partial<ServerOptions>): Promise<Error & { code?: string }> {
   const given = {
     webhooks: { [WEBHOOK]: { plugins: [allow] } },
     port: 0,
@@ -61,19 +61,19 @@ describe("createServer(options): Promise<Server>", () => {
     expect(seen).to.deep.equal(["validate u1"]);
   });
 
-  it("answers 500 and logs the error if aroundReview throws", async () => {
+  it("returns 500 and logs the error if aroundReview throws", async () => {
     const around = () => Promise.reject(new Error("no tracer"));
     const server = await start([allow], { aroundReview: around });
     const headers = { "Content-Type": "application/json" };
-    const answer = await server.call(PATH, { method: "POST", headers, body: createReview() });
-    expect(answer).to.include({ status: 500, body: "internal error" });
+    const response = await server.call(PATH, { method: "POST", headers, body: createReview() });
+    expect(response).to.include({ status: 500, body: "internal error" });
     expect(server.log.written().map(({ message }) => message)).to.deep.equal(["internal error"]);
   });
 
   it("keeps idle connections for longer than kube-apiserver does", async () => {
     const server = await start([allow]);
-    const answer = await server.call("/healthz", { headers: { Connection: "keep-alive" } });
-    expect(answer.headers["keep-alive"]).to.equal("timeout=100");
+    const response = await server.call("/healthz", { headers: { Connection: "keep-alive" } });
+    expect(response.headers["keep-alive"]).to.equal("timeout=100");
   });
 
   it("rejects an invalid configuration before it calls any setup()", async () => {
@@ -89,7 +89,7 @@ describe("createServer(options): Promise<Server>", () => {
       "an unknown key, and a bad number": [{ webhooks, prot: 1, port: 1.5 }, ["/prot", "/port"]],
     };
     for (const [what, [options, pointers]] of Object.entries(wrong)) {
-      const error = await getRefusal(options);
+      const error = await getRejection(options);
       expect(error, what).to.be.instanceOf(ConfigurationError);
       expect((error as ConfigurationError).issues.map(({ pointer }) => pointer)).to.deep.equal(pointers);
     }
@@ -108,7 +108,7 @@ describe("createServer(options): Promise<Server>", () => {
         setup: () => life.push("set up"),
         close: () => life.push("closed"),
       });
-      const error = await getRefusal({
+      const error = await getRejection({
         tls,
         webhooks: { [WEBHOOK]: { plugins: [testPlugin] } },
         ...taken,
@@ -123,7 +123,7 @@ describe("createServer(options): Promise<Server>", () => {
   it("closes the plugins if there is no certificate", async () => {
     const life: string[] = [];
     const testPlugin = plugin("one", { validate() {}, close: () => life.push("closed") });
-    const error = await getRefusal({
+    const error = await getRejection({
       webhooks: { [WEBHOOK]: { plugins: [testPlugin] } },
       tls: { files: { cert: "/no/such/tls.crt", key: "/no/such/tls.key" } },
     });

@@ -85,7 +85,7 @@ export async function createServer(options: ServerOptions): Promise<Server> {
     let registration: Registration | undefined;
     /** Fingerprint of the certificate for new connections. */
     let served = "";
-    // Reconciling ends while the server still answers, because one of the server's own webhooks can review changes to
+    // Reconciling ends while the server still responds, because one of the server's own webhooks can review changes to
     // the server's Leases.
     const drain = createShutdown(options.shutdown, async () => {
       await Promise.all([pipeline.stopReconciling(), registration?.close()]);
@@ -134,7 +134,7 @@ export async function createServer(options: ServerOptions): Promise<Server> {
       },
       (request, response) => handler.nodeHandler(request, response),
     );
-    // Closes connections of clients that do not read their answer.
+    // Closes connections of clients that do not read their response.
     https.timeout = 120_000;
     limitConnections(https, MAX_CONNECTIONS);
     drain.watch(https);
@@ -146,7 +146,7 @@ export async function createServer(options: ServerOptions): Promise<Server> {
     let caBundle = source.caBundle?.();
     const useCertificate = async (changed: Certificate): Promise<void> => {
       const isNewCa = findTrustError(changed.cert, { caBundle }) !== undefined;
-      // Until API servers trust the new CA, they would refuse the certificate.
+      // Until API servers trust the new CA, they would reject the certificate.
       if (isNewCa && (await registration?.trusted?.()) === false) return;
       if (changed !== source.current()) return;
       caBundle = source.caBundle?.();

@@ -30,8 +30,8 @@ const hosts: Record<string, Host> = {
     app.use((ctx) => {
       if (ctx.path === "/hello") ctx.body = "hello";
     });
-    const answer = app.callback();
-    return (request, response) => void answer(request, response);
+    const callback = app.callback();
+    return (request, response) => void callback(request, response);
   },
   express({ nodeHandler }) {
     const app = express();
@@ -90,8 +90,8 @@ describe("createWebhooks(options): Promise<Webhooks>", () => {
   }
 
   async function send(url: string, body = createReview(), type = "application/json") {
-    const answer = await fetch(url, { method: "POST", headers: { "Content-Type": type }, body });
-    return { status: answer.status, body: await answer.text() };
+    const response = await fetch(url, { method: "POST", headers: { "Content-Type": type }, body });
+    return { status: response.status, body: await response.text() };
   }
 
   it("starts the watchdog in the application's process only with the option watchdog", async () => {
@@ -104,11 +104,11 @@ describe("createWebhooks(options): Promise<Webhooks>", () => {
   });
 
   for (const [name, host] of Object.entries(hosts)) {
-    it(`answers reviews in ${name}, and leaves other paths to the application`, async () => {
+    it(`handles reviews in ${name}, and leaves other paths to the application`, async () => {
       const { url } = await listen(await host(await open()));
-      const answer = await send(`${url}${PATH}?timeout=10s`);
-      expect(answer.status).to.equal(200);
-      expect(JSON.parse(answer.body)).to.have.nested.property("response.status.message", "no");
+      const response = await send(`${url}${PATH}?timeout=10s`);
+      expect(response.status).to.equal(200);
+      expect(JSON.parse(response.body)).to.have.nested.property("response.status.message", "no");
       expect(await (await fetch(`${url}/hello`)).text()).to.equal("hello");
       expect((await fetch(`${url}/healthz`)).status).to.equal(404);
       expect((await send(`${url}/validate/other.example.com`)).status).to.equal(404);
@@ -137,7 +137,7 @@ describe("createWebhooks(options): Promise<Webhooks>", () => {
     expect([Object.prototype, Array.prototype.push, JSON].some(Object.isFrozen)).to.equal(false);
   });
 
-  it("answers 503 after close()", async () => {
+  it("returns 503 after close()", async () => {
     const webhooks = await open();
     const { url } = await listen(webhooks.nodeHandler);
     expect(await webhooks.notReady()).to.deep.equal([]);
@@ -160,14 +160,14 @@ describe("createWebhooks(options): Promise<Webhooks>", () => {
     expect(life).to.deep.equal([PATH, "stopped", "plugin closed"]);
   });
 
-  it("answers below the path where Express mounts the webhooks", async () => {
+  it("responds below the path where Express mounts the webhooks", async () => {
     const { nodeHandler } = await open();
     const { url } = await listen(express().use("/admission", nodeHandler));
     expect((await send(`${url}/admission${PATH}`)).status).to.equal(200);
     expect((await send(url + PATH)).status).to.equal(404);
   });
 
-  it("answers probes without an application", async () => {
+  it("handles probes without an application", async () => {
     const { nodeHandler } = await open();
     const { url } = await listen(nodeHandler);
     expect((await send(url + PATH)).status).to.equal(200);
@@ -175,15 +175,15 @@ describe("createWebhooks(options): Promise<Webhooks>", () => {
     expect((await fetch(`${url}/nowhere`)).status).to.equal(404);
   });
 
-  it("lets the middleware of a Koa application change the answer, and leaves other contexts alone", async () => {
+  it("lets the middleware of a Koa application change the response, and leaves other contexts alone", async () => {
     const app = new Koa();
     app.use(async (ctx, next) => {
       await next();
       ctx.body = { status: ctx.status, seen: ctx.body, params: ctx["params"] };
       ctx.status = 202;
     });
-    const answer = app.use((await open()).koaMiddleware).callback();
-    const { url } = await listen((request, response) => void answer(request, response));
+    const callback = app.use((await open()).koaMiddleware).callback();
+    const { url } = await listen((request, response) => void callback(request, response));
     const { status, body } = await send(url + PATH);
     expect(status).to.equal(202);
     expect(JSON.parse(body)).to.nested.include({ status: 200, "seen.response.allowed": false });
@@ -203,8 +203,8 @@ describe("createWebhooks(options): Promise<Webhooks>", () => {
         Object.assign(ctx.request, { rawBody: await text(ctx.req) });
         await next();
       });
-      const answer = app.use(koaMiddleware).callback();
-      return (request, response) => void answer(request, response);
+      const callback = app.use(koaMiddleware).callback();
+      return (request, response) => void callback(request, response);
     },
   };
   for (const [name, host] of Object.entries(readers)) {
@@ -216,7 +216,7 @@ describe("createWebhooks(options): Promise<Webhooks>", () => {
     });
   }
 
-  it("answers 500 with an explanation if a body parser runs first", async () => {
+  it("returns 500 with an explanation if a body parser runs first", async () => {
     const { nodeHandler } = await open();
     const { url } = await listen(express().use(express.json(), nodeHandler));
     expect(await send(url + PATH)).to.deep.equal({

@@ -95,7 +95,7 @@ export interface ServerOptions {
   /** A logger, or the minimum level for the built-in pino logger, which writes to standard output. @default "info" */
   log?: Logger | LogLevel;
   /**
-   * Maximum size of a request body in bytes. A larger body is refused with 413.
+   * Maximum size of a request body in bytes. A larger body is rejected with 413.
    * @default 20971520 (20 MiB), more than kube-apiserver sends
    */
   maxRequestBytes?: number;

@@ -55,8 +55,8 @@ export interface Registration {
    */
   trusted?(): Promise<boolean>;
   /**
-   * Ends the registration. The server calls this method when its shutdown begins, and answers reviews until the returned
-   * promise resolves.
+   * Ends the registration. The server calls this method when its shutdown begins, and handles reviews until the
+   * returned promise resolves.
    */
   close(): Promise<void>;
 }

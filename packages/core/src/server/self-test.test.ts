@@ -82,7 +82,7 @@ describe("the self-test of a new server", () => {
     });
   });
 
-  it("fails in a rollout if a plugin does not answer", async () => {
+  it("fails in a rollout if a plugin does not respond", async () => {
     const hangs = plugin("hangs", { validate: () => new Promise(() => {}) });
     const webhooks = { "pods.example.com": { plugins: [hangs], timeoutSeconds: 1 } };
     const { call } = await start(webhooks, { registration: registration(true) });

@@ -32,7 +32,7 @@ const WAIT_MS = 2_000;
  * review then does not replace the old one.
  */
 export interface SelfTest {
-  /** Returns the function that answers the reviews of the self-test; undefined for all other paths. */
+  /** Returns the function that handles the reviews of the self-test; undefined for all other paths. */
   findHandler(path: string): ReviewHandler | undefined;
   /** Runs the self-test for at most two seconds. Returns why the server is not ready; empty if it is. */
   run(url: string): Promise<string[]>;
@@ -156,7 +156,7 @@ export function createSelfTest(reviewers: ReadonlyMap<string, Reviewer>, log: Lo
 /** Returns whether the process already needs most of its container's memory, so that reviews would soon end it. */
 function hasTooLittleMemory(): boolean {
   if (process.platform !== "linux") return false;
-  // The kernel can release the memory of files, such as the Node program itself.
+  // The kernel can release the memory of files, such as the Node.js binary itself.
   const [, kibibytes] = /^RssAnon:\s+(\d+)/m.exec(readFileSync("/proc/self/status", "utf8")) ?? [];
   // Node returns 0 if it does not know the limit.
   const limit = process.constrainedMemory() || Infinity;
@@ -166,6 +166,6 @@ function hasTooLittleMemory(): boolean {
 async function post(agent: Agent, url: string, body: string): Promise<void> {
   const headers = { "Content-Type": "application/json", "Content-Length": Buffer.byteLength(body) };
   const sent = sendRequest(url, { method: "POST", agent, headers }).end(body);
-  const [answer] = (await once(sent, "response")) as [IncomingMessage];
-  await once(answer.resume(), "end");
+  const [response] = (await once(sent, "response")) as [IncomingMessage];
+  await once(response.resume(), "end");
 }

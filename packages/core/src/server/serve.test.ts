@@ -83,7 +83,7 @@ describe("serve(options): Promise<Server | undefined>", () => {
   });
 
   it("logs uncaught errors with the plugin that caused them, and continues", async () => {
-    const mistakes = `
+    const faultyCode = `
       async setup() {
         setTimeout(() => { throw new Error("in setup"); }, 0);
         void new Promise((resolve) => setTimeout(resolve, 100)).then(() => connect(1, "127.0.0.1"));
@@ -97,7 +97,7 @@ describe("serve(options): Promise<Server | undefined>", () => {
     const own = `
       import { connect } from "node:net";
       process.on("SIGUSR2", () => { throw new Error("own"); });`;
-    const server = await child("shutdown: { gracePeriodSeconds: 0 }, metrics: { port: 0 }", mistakes, own);
+    const server = await child("shutdown: { gracePeriodSeconds: 0 }, metrics: { port: 0 }", faultyCode, own);
     await isStarted(server);
     await callReadyz(server);
     server.process.kill("SIGUSR2");

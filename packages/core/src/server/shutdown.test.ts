@@ -17,7 +17,7 @@ const HOUR = 3_600;
 describe("server.close()", () => {
   const start = servers();
 
-  it("answers in the grace period, stays ready, and closes connections", async () => {
+  it("responds in the grace period, stays ready, and closes connections", async () => {
     const life: string[] = [];
     const testPlugin = plugin("one", { validate() {}, close: () => life.push("plugin closed") });
     const shutdown = { gracePeriodSeconds: HOUR };
@@ -126,16 +126,16 @@ describe("server.close()", () => {
     await Promise.all(ends);
   });
 
-  it("releases the Leases while the server still answers requests", async () => {
+  it("releases the Leases while the server still handles requests", async () => {
     const cluster = createFakeCluster({ namespace: "default" });
-    const answers: (number | undefined)[] = [];
+    const responses: (number | undefined)[] = [];
     let call: (path: string) => Promise<{ status: number | undefined }>;
     const guarded: ClusterConnection = {
       ...cluster,
       async update(resource, object, options) {
         const { spec } = object as { spec?: { holderIdentity?: string } };
         if (spec !== undefined && spec.holderIdentity === undefined) {
-          answers.push((await call("/healthz")).status);
+          responses.push((await call("/healthz")).status);
         }
         return cluster.update(resource, object, options);
       },
@@ -156,7 +156,7 @@ describe("server.close()", () => {
       });
     await until("the server leads", async () => (await lease()) !== undefined);
     await server.server.close();
-    expect(answers).to.deep.equal([200]);
+    expect(responses).to.deep.equal([200]);
     expect((await lease())?.["spec"]).to.not.have.property("holderIdentity");
   });
 

@@ -3,7 +3,7 @@ import type { Socket } from "node:net";
 import type { ServerOptions } from "./options.ts";
 
 /**
- * Default time for which a server still answers new requests during its shutdown, in seconds. kube-proxy and API
+ * Default time for which a server still handles new requests during its shutdown, in seconds. kube-proxy and API
  * servers need this time to stop sending requests.
  */
 export const DEFAULT_GRACE_SECONDS = 10;
@@ -12,10 +12,10 @@ export const DEFAULT_GRACE_SECONDS = 10;
 export interface Shutdown {
   /** Tracks the connections of a server. Call it before the server accepts connections. */
   watch(server: Server): void;
-  /** Returns whether `close()` was called. Answers then close their connection. */
+  /** Returns whether `close()` was called. Responses then close their connection. */
   isDraining(): boolean;
   /**
-   * Answers calls until the end of the grace period, then stops accepting connections and waits for open requests. A
+   * Handles calls until the end of the grace period, then stops accepting connections and waits for open requests. A
    * second call ends the grace period. Both promises resolve when the last connection is closed.
    */
   close(server: Server): Promise<void>;
@@ -24,7 +24,7 @@ export interface Shutdown {
 /**
  * Creates an object that shuts a server down without interrupting requests in progress.
  *
- * @param whileServing - the server answers requests until this function has ended, and at least for the grace period
+ * @param whileServing - the server handles requests until this function has ended, and at least for the grace period
  */
 export function createShutdown(
   { gracePeriodSeconds = DEFAULT_GRACE_SECONDS, drainSeconds = 30 }: NonNullable<ServerOptions["shutdown"]> = {},
@@ -51,9 +51,9 @@ export function createShutdown(
 
   function stopAccepting(server: Server): Promise<void> {
     return new Promise((resolve) => {
-      // Neither a plugin that never answers nor an unfinished handshake may keep the process running.
+      // Neither a plugin that never responds nor an unfinished handshake may keep the process running.
       const timer = setTimeout(() => destroy(connections), drainSeconds * 1000);
-      // This also closes idle connections. The others close after their answer, which has `Connection: close`.
+      // This also closes idle connections. The others close after their response, which has `Connection: close`.
       server.close(() => {
         clearTimeout(timer);
         resolve();

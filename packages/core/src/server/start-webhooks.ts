@@ -5,7 +5,7 @@ import { recordDenials } from "../http/denial-events.ts";
 import { createHandlerObserver, withMetricsAndLog } from "../http/metrics-and-log.ts";
 import { listenForScrapes } from "../http/metrics-listener.ts";
 import { createMetrics, type Metrics } from "../http/metrics.ts";
-import { answerReachabilityCheck, REACHABILITY_PATH } from "../http/reachability.ts";
+import { handleReachabilityCheck, REACHABILITY_PATH } from "../http/reachability.ts";
 import type { PathHandler, ReviewHandler } from "../http/review-route.ts";
 import { type LazyConnection, shareConnection } from "../pipeline/open-cluster.ts";
 import { createPipeline, type Pipeline } from "../pipeline/pipeline.ts";
@@ -33,7 +33,7 @@ export interface StartedWebhooks extends StartedPlugins {
 /**
  * Starts the plugins of all webhooks, and creates the table from URL paths to the functions that review.
  *
- * @param started - resolves when the server answers requests; only then may plugins get Leases
+ * @param started - resolves when the server handles requests; only then may plugins get Leases
  */
 export async function startWebhooks(
   options: ServerOptions,
@@ -61,7 +61,7 @@ export async function startWebhooks(
   });
   const check = options.watchdog ? setInterval(exitIfReviewsFail, 1_000).unref() : undefined;
   const around = options.events ? recordDenials(cluster.connection, log, aroundReview) : aroundReview;
-  const handlers = new Map<string, ReviewHandler>([[REACHABILITY_PATH, answerReachabilityCheck]]);
+  const handlers = new Map<string, ReviewHandler>([[REACHABILITY_PATH, handleReachabilityCheck]]);
   for (const [path, reviewer] of pipeline.reviewers) {
     handlers.set(path, withMetricsAndLog(reviewer, metrics, log, around));
   }

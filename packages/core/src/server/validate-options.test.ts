@@ -5,7 +5,7 @@ import { ConfigurationError } from "../errors.ts";
 import { silentLogger } from "../logger.ts";
 import { createAuthority } from "../../test/test-authority.ts";
 
-function mistakes(options: object): string[] {
+function getIssues(options: object): string[] {
   try {
     validateOptions({ webhooks: {}, ...options });
   } catch (error) {
@@ -29,13 +29,13 @@ describe("validateOptions(options)", () => {
       leaderElection: { namespace: "gatewright-system", identity: "gatewright-0" },
       aroundReview: (_review: unknown, next: () => unknown) => next(),
     };
-    expect(mistakes(options)).to.deep.equal([]);
-    expect(mistakes({ tls: { development: { folder: "x", hosts: ["a"] } } })).to.deep.equal([]);
-    expect(mistakes({ tls: () => {}, log: silentLogger, middleware: [() => {}] })).to.be.empty;
+    expect(getIssues(options)).to.deep.equal([]);
+    expect(getIssues({ tls: { development: { folder: "x", hosts: ["a"] } } })).to.deep.equal([]);
+    expect(getIssues({ tls: () => {}, log: silentLogger, middleware: [() => {}] })).to.be.empty;
   });
 
   it("suggests the correct key for a mistyped one", () => {
-    const [port, grace, hosts, ...rest] = mistakes({
+    const [port, grace, hosts, ...rest] = getIssues({
       prot: 1,
       shutdown: { gracePeriodSecond: 0 },
       tls: { development: { hostz: [] } },
@@ -48,14 +48,14 @@ describe("validateOptions(options)", () => {
   });
 
   it("rejects an invalid namespace and identity for the Lease", () => {
-    expect(mistakes({ leaderElection: { namespace: "A", identity: "" } })).to.deep.equal([
+    expect(getIssues({ leaderElection: { namespace: "A", identity: "" } })).to.deep.equal([
       "/leaderElection/namespace: must consist of lowercase letters, digits and hyphens [GW_CONFIG_INVALID]",
       "/leaderElection/identity: must not be empty [GW_CONFIG_INVALID]",
     ]);
   });
 
   it("rejects numbers out of range", () => {
-    const found = mistakes({
+    const found = getIssues({
       port: 70_000,
       metrics: { port: 1.5 },
       maxRequestBytes: 0,
@@ -72,14 +72,14 @@ describe("validateOptions(options)", () => {
 
   it("rejects a `log` that is neither a logger nor a level", () => {
     const levels = 'must be one of "debug", "info", "warn", "error", "silent"';
-    expect(mistakes({ log: "inf" })).to.deep.equal([`/log: ${levels} (did you mean "info"?) [GW_CONFIG_INVALID]`]);
+    expect(getIssues({ log: "inf" })).to.deep.equal([`/log: ${levels} (did you mean "info"?) [GW_CONFIG_INVALID]`]);
     for (const log of [null, console]) {
-      expect(mistakes({ log })).to.deep.equal([`/log: ${levels} [GW_CONFIG_INVALID]`]);
+      expect(getIssues({ log })).to.deep.equal([`/log: ${levels} [GW_CONFIG_INVALID]`]);
     }
   });
 
   it("rejects aroundReview, registration and middleware that are not functions", () => {
-    expect(mistakes({ aroundReview: true, registration: {}, middleware: [1] })).to.deep.equal([
+    expect(getIssues({ aroundReview: true, registration: {}, middleware: [1] })).to.deep.equal([
       "/aroundReview: must be a function [GW_CONFIG_INVALID]",
       "/registration: must be the result of registerWebhooks() [GW_CONFIG_INVALID]",
       "/middleware/0: must be a function [GW_CONFIG_INVALID]",
@@ -88,43 +88,43 @@ describe("validateOptions(options)", () => {
 
   it("rejects events without a cluster", () => {
     const message = "needs a cluster: add cluster: {} to the configuration file";
-    expect(mistakes({ events: true })).to.deep.equal([`/events: ${message} [GW_CONFIG_INVALID]`]);
+    expect(getIssues({ events: true })).to.deep.equal([`/events: ${message} [GW_CONFIG_INVALID]`]);
   });
 
   it("rejects a cluster that is neither a connection nor a function", () => {
     const message = "must be a connection, or a function that creates one: () => connectCluster()";
     for (const cluster of [null, { inCluster: true }]) {
-      expect(mistakes({ cluster })).to.deep.equal([`/cluster: ${message} [GW_CONFIG_INVALID]`]);
+      expect(getIssues({ cluster })).to.deep.equal([`/cluster: ${message} [GW_CONFIG_INVALID]`]);
     }
-    expect(mistakes({ cluster: { list() {}, watch() {} } })).to.deep.equal([]);
+    expect(getIssues({ cluster: { list() {}, watch() {} } })).to.deep.equal([]);
   });
 
   it("requires the certificate and its key, and only one kind of certificate", () => {
-    expect(mistakes({ tls: { files: { cert: "tls.crt" } } })).to.deep.equal([
+    expect(getIssues({ tls: { files: { cert: "tls.crt" } } })).to.deep.equal([
       '/tls/files: "key" is missing [GW_CONFIG_INVALID]',
     ]);
     const files = { cert: "tls.crt", key: "tls.key" };
-    expect(mistakes({ tls: { files, development: {} } })).to.deep.equal([
+    expect(getIssues({ tls: { files, development: {} } })).to.deep.equal([
       "/tls: must have only one kind of certificate [GW_CONFIG_INVALID]",
     ]);
   });
 
   it("requires a CA for client certificates", async () => {
     const at = "/clientCertificates";
-    expect(mistakes({ clientCertificates: {} })[0]).to.include(`${at}: "ca" is missing`);
+    expect(getIssues({ clientCertificates: {} })[0]).to.include(`${at}: "ca" is missing`);
     const { cert: ca } = await createAuthority("Clients");
     const key = "-----BEGIN PRIVATE KEY-----";
     for (const wrong of [1, "PEM", ca + key, key + ca]) {
-      const [first] = mistakes({ clientCertificates: { ca: wrong } });
+      const [first] = getIssues({ clientCertificates: { ca: wrong } });
       expect(first).to.include(`${at}/ca: must be a PEM-encoded CA certificate`);
     }
     const damaged = { clientCertificates: { ca: ca.replace("MII", "AAA") } };
     expect(() => validateOptions({ webhooks: {}, ...damaged })).to.throw(
       "clientCertificates.ca contains a malformed or incomplete certificate",
     );
-    expect(mistakes({ clientCertificates: { ca, names: ["kube-apiserver"] } })).to.deep.equal([]);
+    expect(getIssues({ clientCertificates: { ca, names: ["kube-apiserver"] } })).to.deep.equal([]);
     for (const names of ["alice", []]) {
-      expect(mistakes({ clientCertificates: { ca, names } })).to.deep.equal([
+      expect(getIssues({ clientCertificates: { ca, names } })).to.deep.equal([
         `${at}/names: must list at least one name [GW_CONFIG_INVALID]`,
       ]);
     }

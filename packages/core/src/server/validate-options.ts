@@ -113,7 +113,7 @@ function getSchemaFor(options: Record<string, unknown>): object {
 /**
  * Checks the options of `createServer`, except the webhooks and their plugins.
  *
- * @throws ConfigurationError with all mistakes
+ * @throws ConfigurationError listing all issues
  * @throws GatewrightError `GW_CERTIFICATE` if the CA of client certificates is damaged
  */
 export function validateOptions(options: ServerOptions): void {

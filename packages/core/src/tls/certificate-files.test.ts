@@ -84,7 +84,7 @@ describe("watchCertificateFiles(files, options)", () => {
     await untilServed(b);
   });
 
-  it("does not replace a valid certificate by one that API servers refuse", async () => {
+  it("does not replace a valid certificate by one that API servers reject", async () => {
     const files = await filesIn(await folder(), a);
     const { source, errors } = await follow(files);
     await write(files, await authority.issue({ notAfter: daysFromNow(-0.5) }));

@@ -28,7 +28,7 @@ export interface CertificateFilesOptions {
   onReload?: (certificate: Certificate) => void;
   /**
    * Called if the files cannot be used, and the server continues with the old certificate. Each error is reported once,
-   * after two checks have found it. Also called at the start for a certificate that API servers refuse.
+   * after two checks have found it. Also called at the start for a certificate that API servers reject.
    * @default a process warning
    */
   onError?: (error: Error) => void;
@@ -36,7 +36,7 @@ export interface CertificateFilesOptions {
 
 /**
  * Reads a TLS certificate from files, and reads it again when the files change. If the new files are not valid, the old
- * certificate stays in use. A certificate that API servers refuse does not replace one that they trust.
+ * certificate stays in use. A certificate that API servers reject does not replace one that they trust.
  *
  * @throws GatewrightError `GW_CERTIFICATE` if the files cannot be used at the start. The message names the file.
  */
@@ -56,7 +56,7 @@ export async function watchCertificateFiles(
       const pem = await readPem(files);
       if (!isSamePem(pem, current)) {
         const next = verifyCertificate(pem, files);
-        refuseUntrusted(next, files.cert, current);
+        rejectUntrusted(next, files.cert, current);
         current = next;
         for (const listener of listeners) listener(next);
         onReload?.(next);
@@ -74,7 +74,7 @@ export async function watchCertificateFiles(
   }
 
   try {
-    refuseUntrusted(current, files.cert);
+    rejectUntrusted(current, files.cert);
   } catch (error) {
     // The certificate is served anyway, so that its renewal needs no restart.
     onError(error as Error);
@@ -115,8 +115,8 @@ async function read(path: string): Promise<string> {
   }
 }
 
-/** Throws if API servers refuse the certificate `next`, unless they also refuse the certificate `current`. */
-function refuseUntrusted(next: Certificate, name: string, current?: Certificate): void {
+/** Throws if API servers reject the certificate `next`, unless they also reject the certificate `current`. */
+function rejectUntrusted(next: Certificate, name: string, current?: Certificate): void {
   const getTrustError = ({ cert, ca }: Certificate) => findTrustError(cert, { caBundle: ca });
   const found = getTrustError(next);
   if (found === undefined || (current !== undefined && getTrustError(current) !== undefined)) return;

@@ -16,7 +16,7 @@ describe("verifyCertificate(pem, names)", () => {
     [pair, other] = await Promise.all([authority.issue(), authority.issue()]);
   });
 
-  async function refusal(pem: CertificatePem): Promise<string> {
+  async function rejection(pem: CertificatePem): Promise<string> {
     const error = await catchError(() => verifyCertificate(pem, names));
     expect(error.code).to.equal("GW_CERTIFICATE");
     return error.message;
@@ -45,10 +45,10 @@ describe("verifyCertificate(pem, names)", () => {
     const pkcs1 = createPrivateKey(rsa.key).export({ type: "pkcs1", format: "pem" }) as string;
     expect(() => verifyCertificate(rsa)).not.to.throw();
     expect(() => verifyCertificate({ ...rsa, key: pkcs1 })).not.to.throw();
-    expect(await refusal(await selfSignedRsa(512))).to.match(/OpenSSL rejected a\/tls\.crt: .*too small/);
+    expect(await rejection(await selfSignedRsa(512))).to.match(/OpenSSL rejected a\/tls\.crt: .*too small/);
   });
 
-  it("throws an error with the file and its mistake", async () => {
+  it("throws an error with the file and the problem", async () => {
     const encrypted = createPrivateKey(pair.key).export({
       type: "pkcs8",
       format: "pem",
@@ -73,7 +73,7 @@ describe("verifyCertificate(pem, names)", () => {
       [{ ...pair, ca: "" }, /^a\/ca\.crt has no PEM certificate$/],
       [{ ...pair, ca: authority.cert.slice(0, 99) }, /^a\/ca\.crt contains a malformed or incomplete certificate$/],
     ];
-    for (const [pem, message] of cases) expect(await refusal(pem)).to.match(message);
+    for (const [pem, message] of cases) expect(await rejection(pem)).to.match(message);
   });
 });
 

@@ -32,7 +32,7 @@ export type FileNames = { [part in keyof CertificatePem]?: string | undefined };
  * Checks that a server can use a TLS certificate with its private key. To check whether clients trust the certificate,
  * call `findTrustError`.
  *
- * @throws GatewrightError `GW_CERTIFICATE`. The message names the part and its mistake.
+ * @throws GatewrightError `GW_CERTIFICATE`. The message names the part and the problem.
  * @internal
  */
 export function verifyCertificate(pem: CertificatePem, names: FileNames = {}): Certificate {

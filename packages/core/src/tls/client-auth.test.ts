@@ -61,9 +61,9 @@ describe("clientIsAuthorized(socket, clients)", () => {
 
   it("allows only certificates with one of `names` as Common Name or subject alternative name", async () => {
     const expected = { "kube-apiserver": 200, "api.example": 200, "KUBE-APISERVER": 403, "": 403 };
-    for (const [name, answer] of Object.entries(expected)) {
+    for (const [name, response] of Object.entries(expected)) {
       await withServer(["other", name], async (server) => {
-        expect(await status(server, good), name).to.equal(answer);
+        expect(await status(server, good), name).to.equal(response);
         expect(await status(server, {}), name).to.equal(403);
       });
     }

@@ -33,7 +33,7 @@ describe("watchCertificateFiles(files, options), with a mounted Secret", () => {
       [() => mounted.unmount(), "cannot be read: ENOENT"],
     ] as const) {
       await change();
-      await until("the mistake is reported", () => errors.at(-1)?.includes(message) === true);
+      await until("the issue is reported", () => errors.at(-1)?.includes(message) === true);
       expect(source.current()).to.include(a);
     }
     await mounted.swap(b);

@@ -16,7 +16,7 @@ export const CLOCK_SKEW_MS = 3_600_000;
 const DAY_MS = 86_400_000;
 const RENEW_MS = 30 * DAY_MS;
 
-/** Returns the server's certificate, or undefined if a client that trusts `ca.crt` would refuse it. @internal */
+/** Returns the server's certificate, or undefined if a client that trusts `ca.crt` would reject it. @internal */
 export function readCertificate(data: CertificateData): Certificate | undefined {
   const { "tls.crt": cert = "", "tls.key": key = "", "ca.crt": caBundle = "" } = data;
   try {

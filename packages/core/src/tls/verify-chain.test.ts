@@ -21,12 +21,12 @@ describe("findTrustError(chain, caller)", () => {
     if (process.env["UPDATE_SNAPSHOTS"] === "1") {
       await writeFile(RECORDED, `${JSON.stringify(await askGo(), null, 2)}\n`);
     }
-    const answers = JSON.parse(await readFile(RECORDED, "utf8")) as Record<string, string>;
+    const responses = JSON.parse(await readFile(RECORDED, "utf8")) as Record<string, string>;
     const isAccepted = webhooks.map(({ name, pem, caBundle, host }) => [
       name,
       findTrustError(pem, { caBundle, host }) === undefined,
     ]);
-    const expected = Object.entries(answers).map(([name, refusal]) => [name, refusal === ""]);
+    const expected = Object.entries(responses).map(([name, rejection]) => [name, rejection === ""]);
     expect(Object.fromEntries(isAccepted), ADVICE).to.deep.equal(Object.fromEntries(expected));
   });
 

@@ -71,7 +71,7 @@ export function toEndpoint(webhook: LoadedWebhook, phase: Phase): WebhookEndpoin
     ...(mustReceive.resources.length + mustReceive.namespaces.length > 0 && { mustReceive }),
     ...(exempt.usernames.length > 0 && { exempt }),
     sideEffects: hooks.every((hook) => hook.sideEffects === "None") ? "None" : "NoneOnDryRun",
-    // A webhook that enforces nothing must not refuse requests while the server is down.
+    // A webhook that enforces nothing must not reject requests while the server is down.
     failurePolicy: failurePolicy ?? (isEnforced ? "Fail" : "Ignore"),
     ...(notEnforced.length > 0 && { notEnforced }),
     timeoutSeconds,

@@ -20,7 +20,7 @@ export function joinHooks(hooks: readonly LoadedHook[]): LoadedHook | undefined 
         const value: unknown = await hook.handle(request, context);
         returned ??= value;
       }
-      // A returned value is a mistake, such as `return false` instead of `deny()`, and must become an error.
+      // A returned value is a bug, such as `return false` instead of `deny()`, and must become an error.
       return returned;
     },
   };

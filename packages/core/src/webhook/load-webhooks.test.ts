@@ -26,7 +26,7 @@ const configurable = definePlugin({
 
 const withRules = (made: () => ReviewedResources) => definePlugin({ name: "x", validate: { ...hook, on: made } })();
 
-/** Returns the mistakes as `pointer: message`. The webhooks may not fit the types. */
+/** Returns the errors as `pointer: message`. The webhooks may not fit the types. */
 async function wrong(webhooks: unknown): Promise<string[]> {
   try {
     await loadWebhooks(webhooks as never, silentLogger);
@@ -163,7 +163,7 @@ describe("loadWebhooks(webhooks, log)", () => {
     it(`rejects ${what}`, async () => expect(await wrong(webhooks)).to.deep.equal(messages));
   }
 
-  it("rejects mistakes in selectors and conditions", async () => {
+  it("rejects invalid selectors and conditions", async () => {
     const conditions = {
       matchConditions: [
         { name: "a", expression: "true" },
@@ -213,7 +213,7 @@ describe("loadWebhooks(webhooks, log)", () => {
     ]);
   });
 
-  it("reports the mistakes of all webhooks, and calls no setup()", async () => {
+  it("reports the errors in all webhooks, and calls no setup()", async () => {
     const untouched = plugin("untouched", {
       validate() {},
       setup: () => expect.fail("was set up"),

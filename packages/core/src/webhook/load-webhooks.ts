@@ -15,7 +15,7 @@ import { runCheck } from "../plugin/run-check.ts";
 import { isStandardSchema, validateStandardConfig } from "../plugin/standard-schema.ts";
 import { watchPluginCode } from "../plugin/watch-code.ts";
 import { freezeConfig, type Validated, validateConfig } from "../plugin/validate-config.ts";
-import { findPluginMistakes } from "../plugin/validate-definition.ts";
+import { findPluginIssues } from "../plugin/validate-definition.ts";
 import { closed, validateSchema } from "../plugin/validate-schema.ts";
 import { listEndpoints } from "./endpoint.ts";
 import { loadExceptions } from "./exceptions.ts";
@@ -37,7 +37,7 @@ import {
  * Checks the options of all webhooks and the configurations of their plugins, and adds the default values.
  *
  * @param mayBeEmpty - true for a server with conversions, which needs no admission webhook
- * @throws ConfigurationError with all mistakes, before the `setup` of any plugin
+ * @throws ConfigurationError listing all issues, before the `setup` of any plugin
  * @internal
  */
 export async function loadWebhooks(
@@ -57,8 +57,8 @@ export async function loadWebhooks(
     if (!isRecord(options) || !Array.isArray(options.plugins)) continue;
     const isValid = !issues.some(({ pointer }) => pointer.startsWith(`${at}/`));
     if (isValid) {
-      const mistakes = [...validateConditions(options, at)];
-      issues.push(...(mistakes.length > 0 ? mistakes : findWebhookIssues(options, at)));
+      const errors = [...validateConditions(options, at)];
+      issues.push(...(errors.length > 0 ? errors : findWebhookIssues(options, at)));
     }
     const { plugins: listed, enforcement, podTemplates, exceptions = [], ...others } = options;
     const plugins: LoadedPlugin[] = [];
@@ -146,13 +146,13 @@ async function loadPlugin(
   const { enforcement = webhook.enforcement ?? "enforce" } = entry;
   const { podTemplates = webhook.podTemplates ?? "off" } = entry;
   const invalidPlugin = (message: string) => ({ code: "GW_PLUGIN_INVALID", pointer: at, message }) as const;
-  const mistakes = findPluginMistakes(plugin);
-  if (mistakes.length > 0) return mistakes.map(invalidPlugin);
+  const errors = findPluginIssues(plugin);
+  if (errors.length > 0) return errors.map(invalidPlugin);
   const { name, definition } = plugin;
   const issues = validateSchema(entrySchema, entry, at);
   const config = await loadConfig(plugin, at);
   if ("issues" in config) return [...issues, ...config.issues];
-  const findings: Findings = { mistakes: [], warnings: [] };
+  const findings: Findings = { issues: [], warnings: [] };
   const load = (phase: "mutate" | "validate") => {
     const declared = definition[phase];
     const hooks = [declared ?? []].flat().map((hook, index) => {
@@ -168,10 +168,10 @@ async function loadPlugin(
   };
   const mutate = load("mutate");
   const validate = load("validate");
-  const access = resolveAccess(definition, config.value, findings.mistakes);
-  const policyRules = resolvePolicyRules(definition, config.value, findings.mistakes);
-  const connections = resolveConnections(definition, config.value, findings.mistakes);
-  issues.push(...findings.mistakes.map((text) => invalidPlugin(`plugin "${name}": ${text}`)));
+  const access = resolveAccess(definition, config.value, findings.issues);
+  const policyRules = resolvePolicyRules(definition, config.value, findings.issues);
+  const connections = resolveConnections(definition, config.value, findings.issues);
+  issues.push(...findings.issues.map((text) => invalidPlugin(`plugin "${name}": ${text}`)));
   if (issues.length > 0) return issues;
   const pluginLog = log.child({ plugin: name });
   for (const text of findings.warnings) {

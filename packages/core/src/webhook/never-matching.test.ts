@@ -35,7 +35,7 @@ const absent = {
 };
 
 describe("settings that can never match", () => {
-  const refused: [Settings, string][] = [
+  const rejected: [Settings, string][] = [
     [labels({ team: "a-*" }), 'never "a-*"'],
     [labels({ [NAME]: "Shop" }), 'never "Shop"'],
     [labels({ "a b": "c" }), "not a valid label key"],
@@ -71,8 +71,8 @@ describe("settings that can never match", () => {
     [{ read: { names: ["tls-*"] } }, "without wildcards"],
     [{ read: { labelSelector: "a=b,a=c" } }, "contradict"],
   ];
-  for (const [settings, message] of refused) {
-    it(`refuses ${JSON.stringify(settings)}`, async () => {
+  for (const [settings, message] of rejected) {
+    it(`rejects ${JSON.stringify(settings)}`, async () => {
       expect(await findIssues(settings)).to.include(message);
     });
   }
@@ -118,7 +118,7 @@ describe("a setting of a webhook that only one of its plugins uses", () => {
     ]);
   });
 
-  it("is refused without that plugin, if a command selects all plugins", async () => {
+  it("is rejected without that plugin, if a command selects all plugins", async () => {
     const pointers = await listPointers(withPlugins({ ...webhook, plugins: [other] }, [other]));
     expect(pointers).to.deep.equal(["/webhooks/a.example.com/podTemplates"]);
   });

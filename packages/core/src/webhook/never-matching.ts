@@ -2,7 +2,7 @@
 import { type LocatedIssue, createIssue } from "../errors.ts";
 import { builtinResources } from "../k8s/builtin-resources.ts";
 import {
-  findSelectorMistake,
+  findSelectorIssue,
   listRequirements,
   matchesLabels,
   NAME_LABEL,
@@ -17,12 +17,12 @@ import type { PluginEntry, PluginException, WebhookOptions } from "./options.ts"
 /** Finds selectors, conditions and exceptions of a webhook that can never match. */
 export function* findWebhookIssues(options: WebhookOptions, at: string): Generator<LocatedIssue> {
   for (const key of ["namespaceSelector", "objectSelector"] as const) {
-    const mistake = findSelectorMistake(listRequirements(options[key]));
-    if (mistake !== undefined) yield createIssue(`${at}/${key}`, mistake);
+    const issue = findSelectorIssue(listRequirements(options[key]));
+    if (issue !== undefined) yield createIssue(`${at}/${key}`, issue);
   }
   for (const [index, { expression }] of (options.matchConditions ?? []).entries()) {
-    for (const mistake of findConditionMistakes(expression)) {
-      yield createIssue(`${at}/matchConditions/${index}/expression`, mistake);
+    for (const issue of findConditionIssues(expression)) {
+      yield createIssue(`${at}/matchConditions/${index}/expression`, issue);
     }
   }
   yield* findExceptionIssues(options.exceptions, options, at);
@@ -153,8 +153,8 @@ const FIELD_VALUES: Readonly<Record<string, readonly [values: RegExp, example: s
 const COMPARISON =
   /(?<![\w."'])request\.([\w.]+)\s*(?:[=!]=\s*("[^"]*"|'[^']*')(?!\s*[+.])|in\s*\[\s*((?:(?:"[^"]*"|'[^']*')\s*(?:,\s*)?)*)\])/g;
 
-/** Finds comparisons with values that no request has. The server does not evaluate CEL, so it finds no other mistakes. */
-function* findConditionMistakes(expression: string): Generator<string> {
+/** Finds comparisons with values that no request has. The server does not evaluate CEL, so it finds no other errors. */
+function* findConditionIssues(expression: string): Generator<string> {
   if (expression.trim() === "false") yield "is never true, so the webhook gets no requests";
   for (const [, field = "", single, list] of expression.matchAll(COMPARISON)) {
     if (!Object.hasOwn(FIELD_VALUES, field)) continue;

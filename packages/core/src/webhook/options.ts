@@ -93,7 +93,7 @@ export const CONFIGURED_PLUGINS = Symbol.for("gatewright.configuredPlugins");
 
 /**
  * Returns a webhook with some of its plugins. The result can have settings that only the other plugins use, such as
- * `podTemplates`. `loadWebhooks` refuses such settings only in a complete webhook.
+ * `podTemplates`. `loadWebhooks` rejects such settings only in a complete webhook.
  * @internal
  */
 export function withPlugins(
@@ -297,7 +297,7 @@ const REQUEST_FIELDS = [
   "options",
 ];
 
-/** Finds mistakes in a webhook's selectors and conditions that JSON Schema cannot express. */
+/** Finds errors in a webhook's selectors and conditions that JSON Schema cannot express. */
 export function* validateConditions(options: RegistrationOptions, at: string): Generator<LocatedIssue> {
   for (const key of ["namespaceSelector", "objectSelector"] as const) {
     for (const [index, expression] of (options[key]?.matchExpressions ?? []).entries()) {

@@ -19,7 +19,7 @@ import { same } from "./type-equality.ts";
 
 // Mistyped keys and operations do not compile.
 definePlugin({
-  name: "mistakes",
+  name: "issues",
   // @ts-expect-error: the resource is called "pods"
   validate: { on: { "v1/pod": ["CREATE"] }, handle() {} },
   // @ts-expect-error: the operation is called "CREATE"

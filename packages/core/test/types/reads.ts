@@ -64,7 +64,7 @@ definePlugin({
 });
 
 definePlugin({
-  name: "mistakes",
+  name: "issues",
   reads: {
     // @ts-expect-error: a path is no function
     "v1/pods": ["spec"],

@@ -1,5 +1,5 @@
 // Type tests are compiled and never run: `tsc -p tsconfig.tests.json` is the test. An unused `@ts-expect-error` is an
-// error, so each `@ts-expect-error` asserts that the compiler refuses the next line.
+// error, so each `@ts-expect-error` asserts that the compiler rejects the next line.
 
 type Same<A, B> = (<T>() => T extends A ? 1 : 2) extends <T>() => T extends B ? 1 : 2 ? true : false;
 

@@ -128,7 +128,7 @@ export function createProvider(options: SelfManagedCertificateOptions): Certific
       try {
         await check();
       } catch (err) {
-        // The server can get its RBAC rights a moment after its start.
+        // The server can get its RBAC permissions a moment after its start.
         const isLate = performance.now() - startedAt > START_MS;
         if (isLate || !(err instanceof ClusterError)) throw err;
         log.warn({ err }, "cannot read or write the certificate's Secret yet; retrying");

@@ -24,7 +24,7 @@ describe("selfManagedCertificate(options), on a real API server", () => {
     await admin?.close();
   });
 
-  /** Grants the rights of the policy rules, and no others. */
+  /** Grants the permissions of the policy rules, and no others. */
   async function grant(): Promise<void> {
     const subjects = [{ kind: "User", name: "alice", apiGroup: RBAC }];
     const apply = async (kind: string, rest: object) => {
@@ -48,11 +48,11 @@ describe("selfManagedCertificate(options), on a real API server", () => {
     }
   }
 
-  it("waits for the rights of certificatePolicyRules, and needs no other rights to create and restore the Secret", async () => {
+  it("waits for the permissions of certificatePolicyRules, and needs no other permissions to create and restore the Secret", async () => {
     const servers = certificateServers(server);
     const opening = Promise.all([servers.open(), servers.open(), servers.open()]);
     await waitUntil(() => servers.lines.some((line) => line.includes("cannot read or write the")), {
-      what: "a refused call",
+      what: "a rejected call",
     });
     await grant();
     const opened = await opening;

@@ -1,4 +1,4 @@
-/** Characters that JSON leaves unescaped, and that YAML refuses or reads as line breaks. */
+/** Characters that JSON leaves unescaped, and that YAML rejects or reads as line breaks. */
 const SPECIAL = /[\u007f-\u009f\u2028\u2029\ufeff\ufffe\uffff]/g;
 
 /** A key of an object, or another string, in the output of `JSON.stringify`. */

@@ -38,7 +38,7 @@ describe("connectCluster({ kubeconfig }), with a real API server", () => {
     await cluster.close();
   });
 
-  it("names the kubeconfig's context if the API server refuses the token", async () => {
+  it("names the kubeconfig's context if the API server rejects the token", async () => {
     const error = await failure(connect({}, { token: "a token of nobody's" }));
     expect(error).to.include({ status: 401, reason: "Unauthorized" });
     expect(error.message).to.match(

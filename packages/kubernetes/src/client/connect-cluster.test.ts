@@ -15,7 +15,7 @@ describe("connectCluster({ kubeconfig })", () => {
   let folder: string;
   let server: Server;
   let seen: string | undefined;
-  /** The server refuses other tokens. Undefined: it accepts everyone. */
+  /** The server rejects other tokens. Undefined: it accepts everyone. */
   let validToken: string | undefined;
   before(async () => {
     folder = await mkdtemp(join(tmpdir(), "gatewright-connect-"));
@@ -87,7 +87,7 @@ describe("connectCluster({ kubeconfig })", () => {
     validToken = undefined;
   });
 
-  it("runs the login program once for 20 calls after a 401", async () => {
+  it("runs the exec plugin once for 20 calls after a 401", async () => {
     const file = (name: string) => join(folder, name);
     const apiVersion = "client.authentication.k8s.io/v1";
     const writeToken = async (token: string) => {
@@ -113,7 +113,7 @@ describe("connectCluster({ kubeconfig })", () => {
     expect(spec.cluster).to.deep.include({ server: entry.server, config: { audience: "a" } });
   });
 
-  it("reports the error output of a login program", async () => {
+  it("reports the error output of an exec plugin", async () => {
     const command = join(folder, "failing-login");
     const script = "#!/bin/sh\necho you are not logged in >&2; exit 3\n";
     await writeFile(command, script, { mode: 0o755 });
@@ -123,7 +123,7 @@ describe("connectCluster({ kubeconfig })", () => {
     expect(error.message).to.match(/: you are not logged in\n?$/);
   });
 
-  it("shows the kubeconfig's installHint if the login program is missing", async () => {
+  it("shows the kubeconfig's installHint if the exec plugin is missing", async () => {
     const exec = { command: "absent-login", installHint: "Run: install login" };
     const { message } = await failureOf({ exec });
     expect(message).to.match(/spawn absent-login ENOENT\. Run: install login$/);
@@ -147,7 +147,7 @@ describe("connectCluster({ kubeconfig })", () => {
     expect(error.message).to.contain("HTTP protocol is not allowed when skipTLSVerify is not set");
   });
 
-  it("closes the connection if the API server does not answer within timeoutMs", async () => {
+  it("closes the connection if the API server does not respond within timeoutMs", async () => {
     const silent = createServer((socket) => socket.resume()).listen(0, "127.0.0.1");
     await once(silent, "listening");
     const { port } = silent.address() as AddressInfo;

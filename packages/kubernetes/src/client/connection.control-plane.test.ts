@@ -78,7 +78,7 @@ describe("a connection to a real API server", () => {
     }
   });
 
-  it("answers calls while 20 watches are open, and ends the watches in close()", async () => {
+  it("handles calls while 20 watches are open, and ends the watches in close()", async () => {
     const cluster = await connectCluster({ kubeconfig: shared.plane.kubeconfig });
     const { resourceVersion } = await cluster.list(configMaps);
     const options = { resourceVersion, timeoutSeconds: 60, signal: new AbortController().signal };

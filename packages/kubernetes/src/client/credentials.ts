@@ -21,8 +21,8 @@ export interface Credentials {
 
 export interface CredentialProvider {
   current(): Promise<Credentials>;
-  /** Tries to renew credentials that the API server refused with 401. */
-  renew(refused: Credentials): Promise<Credentials>;
+  /** Tries to renew credentials that the API server rejected with 401. */
+  renew(rejected: Credentials): Promise<Credentials>;
 }
 
 /**
@@ -52,7 +52,7 @@ export async function openServiceAccount(folder = "/var/run/secrets/kubernetes.i
 }
 
 async function getCredentials({ authenticate, proxyUrl }: Login): Promise<Credentials> {
-  // `KubeConfig` waits for a login program or an identity provider without a limit.
+  // `KubeConfig` waits for an exec plugin or an identity provider without a limit.
   const options = await withTimeout("the login", { timeoutMs: 30_000 }, authenticate);
   // Without a default, the environment variable NODE_TLS_REJECT_UNAUTHORIZED could turn the check off.
   const { auth, ca, cert, key, servername, rejectUnauthorized = true } = options;
@@ -100,7 +100,7 @@ export async function createCredentialProvider(
         const warning = `cannot refresh the credentials of ${login.description}; continuing with the previous ones: ${getErrorMessage(err)}`;
         if (warning !== lastWarning) log.warn({ err }, warning);
         lastWarning = warning;
-        // A copy, so that other refused calls do not run the login program again.
+        // A copy, so that other rejected calls do not run the exec plugin again.
         credentials = { ...credentials };
       }
       readAt = performance.now();
@@ -111,6 +111,6 @@ export async function createCredentialProvider(
   const isOld = () => performance.now() - readAt >= READ_EVERY_MS;
   return {
     current: () => renew(isOld, async () => login),
-    renew: (refused) => renew(() => refused === credentials, reopen),
+    renew: (rejected) => renew(() => rejected === credentials, reopen),
   };
 }

@@ -74,7 +74,7 @@ export function explainNotFound(error: unknown, resource: string, namespace?: st
   if (!(error instanceof ClusterError) || (error.status !== 404 && error.status !== 405)) {
     return error;
   }
-  // The answer for a missing object or namespace contains its name.
+  // The response for a missing object or namespace contains its name.
   if (!isStatus(error.cause) || error.cause.details?.name) return error;
   // The API server sends the same message for an unknown resource and for a wrong scope: a missing namespace, or a
   // namespace for a cluster-scoped resource.
@@ -129,14 +129,14 @@ export function getErrorMessage(error: unknown): string {
   return error.message || code || error.name;
 }
 
-// The API server's message for a missing right (forbiddenMessage in
+// The API server's message for a missing permission (forbiddenMessage in
 // apiserver/pkg/endpoints/handlers/responsewriters/errors.go).
 const FORBIDDEN_MESSAGE =
   /User "system:serviceaccount:([^:"]+):([^"]+)" cannot (\S+) resource "([^"]+)" in API group "[^"]*" (?:at the cluster scope|in the namespace "([^"]+)")/;
 
 /**
- * Creates an error that says which RBAC right a ServiceAccount lacks, and which role needs this right. Returns
- * undefined for all other messages of the API server.
+ * Creates an error that says which RBAC permission a ServiceAccount lacks, and which role needs this permission.
+ * Returns undefined for all other messages of the API server.
  *
  * @param apiCall - the call, such as `GET https://…/api/v1/pods`
  * @param message - the message in the API server's Status
@@ -151,7 +151,7 @@ export function missingRight(apiCall: string, message: string): ClusterError | u
     `${apiCall}: 403 Forbidden: ServiceAccount ${accountNamespace}/${name} may not ${verb} ${resource}${where}. Add this permission to ${role}, or apply the output of gatewright manifests again.`,
     { status: 403, reason: "Forbidden" },
   );
-  // The place in the code does not matter for a missing right, so the error has no stack.
+  // The place in the code does not matter for a missing permission, so the error has no stack.
   error.stack = `${error.name}: ${error.message}`;
   return error;
 }

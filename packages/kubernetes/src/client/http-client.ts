@@ -28,7 +28,7 @@ export interface HttpClient {
   /**
    * Resolves as soon as the headers of the response have arrived.
    *
-   * @throws ClusterError if there is no answer, or the signal's reason
+   * @throws ClusterError if there is no response, or the signal's reason
    */
   send(request: ApiRequest, signal: AbortSignal): Promise<Dispatcher.ResponseData>;
 }
@@ -77,10 +77,10 @@ export function createHttpClient(url: string, credentials: CredentialProvider, p
     async send(request, signal) {
       try {
         const access = await abortable(credentials.current(), signal);
-        const answer = await send(access, request, signal);
-        if (answer.statusCode !== 401) return answer;
+        const response = await send(access, request, signal);
+        if (response.statusCode !== 401) return response;
         const renewed = await abortable(credentials.renew(access), signal);
-        await answer.body.dump();
+        await response.body.dump();
         return await send(renewed, request, signal);
       } catch (error) {
         signal.throwIfAborted();
@@ -232,7 +232,7 @@ export async function call(
     const { statusCode, headers, body } = await client.send(request, signal);
     if (statusCode >= 200 && statusCode < 300) {
       for (const warning of [headers["warning"] ?? []].flat()) request.onWarning?.(warning);
-      return toAnswer(apiCall, statusCode, await tryToRead(read(body)));
+      return toResponseBody(apiCall, statusCode, await tryToRead(read(body)));
     }
     const text = await tryToRead(readText(body));
     const error = toClusterError(apiCall, statusCode, text, headers["retry-after"]?.toString());
@@ -250,8 +250,8 @@ async function readText(body: AsyncIterable<Buffer>): Promise<string> {
   return Buffer.concat(chunks).toString("utf8");
 }
 
-function toAnswer(apiCall: string, statusCode: number, answer: unknown): unknown {
-  if (typeof answer === "object" && answer !== null) return answer;
+function toResponseBody(apiCall: string, statusCode: number, response: unknown): unknown {
+  if (typeof response === "object" && response !== null) return response;
   throw new ClusterError(
     `${apiCall}: ${statusCode}, but the response is not JSON: check that the URL is that of an API server`,
     { status: statusCode, reason: "InternalError" },

@@ -21,7 +21,7 @@ export interface Login {
   readonly namespace: string;
   readonly server: string;
   readonly proxyUrl?: string | undefined;
-  /** Returns the current headers and TLS options. Reads files, and runs a login program if necessary. */
+  /** Returns the current headers and TLS options. Reads files, and runs an exec plugin if necessary. */
   authenticate(): Promise<RequestOptions>;
 }
 
@@ -94,7 +94,7 @@ export async function openKubeconfig(kubeconfig?: string | LoadedKubeconfig, con
 
   const { exec } = user;
   if (exec) {
-    // `KubeConfig` does not set this variable, and some login programs fail without it.
+    // `KubeConfig` does not set this variable, and some exec plugins fail without it.
     const entry = content.clusters?.find((candidate) => candidate.name === cluster.name)?.cluster;
     const execExtension = entry?.extensions?.find(
       (extension) => extension.name === "client.authentication.k8s.io/exec",
@@ -147,7 +147,7 @@ function findFiles(kubeconfig?: string): string[] {
 const PATHS = /^(certificate-authority|client-certificate|client-key|tokenFile)$/;
 
 async function readKubeconfig(file: string): Promise<Kubeconfig> {
-  // `KubeConfig` does this only for certificates. A program without a separator is searched in the PATH.
+  // `KubeConfig` does this only for certificates. A command without a separator is searched in the PATH.
   const isPath = (key: unknown, value: string) => (key === "command" ? value.includes(sep) : PATHS.test(String(key)));
   const toAbsolute = (key: unknown, value: unknown) =>
     typeof value === "string" && isPath(key, value) ? resolve(dirname(file), value) : value;
@@ -162,7 +162,7 @@ async function readKubeconfig(file: string): Promise<Kubeconfig> {
 
 /**
  * Merges the files of `KUBECONFIG`. Of several entries with one name, the first one counts, as in kubectl.
- * `KubeConfig.mergeConfig` refuses such entries, and uses the last `current-context`.
+ * `KubeConfig.mergeConfig` rejects such entries, and uses the last `current-context`.
  */
 function merge(files: readonly Kubeconfig[]): Kubeconfig {
   return {

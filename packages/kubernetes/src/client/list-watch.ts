@@ -44,7 +44,7 @@ export async function listAll(
     const request: ApiRequest = { method: "GET", path, traffic: "lists" };
     // A single object can have 8 MiB, because `<` has six bytes in JSON.
     const page = createPageReader(size === 1 ? Infinity : MAX_PAGE_BYTES);
-    const answer = await withTimeout(httpClient.describe(request), getLimits(options), (running) =>
+    const response = await withTimeout(httpClient.describe(request), getLimits(options), (running) =>
       call(httpClient, request, running, page.read),
     );
     if (page.isTooLarge()) {
@@ -52,7 +52,7 @@ export async function listAll(
       return getPage(token);
     }
     if (page.bytes() < MAX_PAGE_BYTES / 2) size = Math.min(PAGE_SIZE, size * 2);
-    return answer as Page;
+    return response as Page;
   };
   const getAllPages = async (): Promise<ObjectList> => {
     let items: KubernetesObject[] = [];
@@ -121,7 +121,7 @@ function toQuery({ name, labelSelector }: ObjectSelection): Record<string, strin
 /**
  * Starts a watch on a resource, and returns the events as they arrive. Implements `ClusterConnection.watch`.
  *
- * @param limits - `timeoutMs` is the time limit until the answer begins
+ * @param limits - `timeoutMs` is the time limit until the response begins
  */
 export async function watch(
   httpClient: HttpClient,

@@ -62,7 +62,7 @@ export async function connect(
     );
     log.info({ url, version }, `connected to the cluster with ${description}`);
   } catch (error) {
-    // A 403 means that the login works. The user may have rights on other resources.
+    // A 403 means that the login works. The user may have permissions on other resources.
     if (!(error instanceof ClusterError && error.status === 403)) {
       await pools.destroy();
       throw addLoginToError(description, error);

@@ -52,7 +52,7 @@ export function creationPath(resource: string, object: KubernetesObject): string
  * @throws ClusterError if the text is empty, `.` or `..`, or contains a slash
  */
 function segment(resource: string, text: unknown, field: string): string {
-  // The API server decodes slashes before it splits the path, so they are refused.
+  // The API server decodes slashes before it splits the path, so they are rejected.
   if (typeof text === "string" && text !== "" && !/^\.\.?$|\//.test(text)) {
     return encodeURIComponent(text);
   }

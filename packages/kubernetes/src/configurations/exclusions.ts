@@ -46,7 +46,7 @@ const LEASES: ReachedResource = {
   scope: "Namespaced",
 };
 
-// While no replica answers, the API server, its nodes and administrators need these resources to repair the cluster.
+// While no replica responds, the API server, its nodes and administrators need these resources to repair the cluster.
 const EXCLUSIONS: readonly Exclusion[] = [
   {
     name: "nodes",
@@ -100,7 +100,8 @@ const mayUnregister = (name: string) =>
   'authorizer.group("admissionregistration.k8s.io").resource("validatingwebhookconfigurations")' +
   `.name(${quoted(name)}).check("delete").allowed()`;
 
-// Matches service accounts of the object's own namespace. Controllers must renew their Leases while no replica answers.
+// Matches service accounts of the object's own namespace. Controllers must renew their Leases while no replica
+// responds.
 const IS_OWN_ACCOUNT = 'request.userInfo.username.startsWith("system:serviceaccount:" + request.namespace + ":")';
 
 const NAME_LABEL = "kubernetes.io/metadata.name";

@@ -78,9 +78,9 @@ describe("startRegistration(options, context): conversions", () => {
     const connection = await withCrd(installation());
     await servers.start(connection, { conversions });
     await untilCas(connection, servers.certificate().ca);
-    const refusing = { ...connection, apply: () => Promise.reject(new Error("forbidden")) };
+    const rejecting = { ...connection, apply: () => Promise.reject(new Error("forbidden")) };
     const certificate = await issueFor(HOST);
-    const next = await servers.start(refusing, { conversions, certificate });
+    const next = await servers.start(rejecting, { conversions, certificate });
     await next.says("cannot register the conversion webhook");
     await untilRegistered(connection, "the CA in the admission webhooks", ({ validate }) =>
       atob(validate?.webhooks?.[0]?.clientConfig?.caBundle ?? "").includes(certificate.ca.trim()),

@@ -130,7 +130,7 @@ export async function writeConversion(
   const writeOptions = { fieldManager: "gatewright" };
   const { service, url } = live.spec?.conversion?.webhook?.clientConfig ?? {};
   let current: KubernetesObject = live;
-  // Server-side apply cannot remove the field of another client, and API servers refuse a Service together with a URL.
+  // Server-side apply cannot remove the field of another client, and API servers reject a Service together with a URL.
   if ((options.clientConfig.url === undefined ? url : service) !== undefined) {
     current = await connection.update(CRDS, { ...live, spec: { ...live.spec, ...patch.spec } }, writeOptions);
   }

@@ -106,8 +106,8 @@ export function isRollingOut(deployment: KubernetesObject, pod: string): boolean
 export const REPLACEMENT_SECONDS = 60;
 
 /**
- * Waits until another replica is ready, if this server's pod is being deleted. Otherwise, no replica would answer after
- * the deletion of all pods.
+ * Waits until another replica is ready, if this server's pod is being deleted. Otherwise, no replica would respond
+ * after the deletion of all pods.
  */
 export async function waitForOtherReplica(
   connection: Pick<ClusterConnection, "get">,

@@ -13,7 +13,7 @@ const plugin = definePlugin({
   ],
 });
 
-describe("exemptUsernames, while no replica answers", () => {
+describe("exemptUsernames, while no replica responds", () => {
   it("lets an exempt user write, except resources that another hook needs", async () => {
     const plane = await useControlPlane(import.meta.filename, { controllerManager: false });
     const { endpoints } = await describeServer({

@@ -47,7 +47,7 @@ export async function findRegistrationOwner(
   const namespace = await getNamespace(connection, names);
   const role = await connection.get(CLUSTER_ROLES, name);
   const binding = await connection.get(BINDINGS, name);
-  // The roles for old replicas can still give the server its rights.
+  // The roles for old replicas can still give the server its permissions.
   const hasRolloutRoles = getTemplate(deployment)?.metadata?.annotations?.[RULES_ANNOTATION];
   if (hasRolloutRoles !== undefined && (role === undefined || binding === undefined)) {
     const kind = role === undefined ? "ClusterRole" : "ClusterRoleBinding";

@@ -8,7 +8,7 @@ import { webhookConfigurations } from "../configurations/webhook-configurations.
 /** The discard port, on which nobody listens. */
 const DEAD = "https://127.0.0.1:9";
 
-describe("webhookConfigurations(...) with failurePolicy Fail and rules for all resources, while no replica answers", () => {
+describe("webhookConfigurations(...) with failurePolicy Fail and rules for all resources, while no replica responds", () => {
   let plane: ControlPlane;
   before(async () => {
     plane = await useControlPlane(import.meta.filename);

@@ -70,7 +70,7 @@ describe("findReachabilityError(connection, name, webhooks)", () => {
     expect(await check()).to.equal("the API server does not call the registered webhooks");
   });
 
-  it("returns undefined for a server that answers", async () => {
+  it("returns undefined for a server that responds", async () => {
     await register(await startServer());
     await untilResult(/^undefined$/);
   });

@@ -40,7 +40,7 @@ export function reachabilityEndpoint(name: string): WebhookEndpoint {
  *
  * @param registration - name of the webhook configurations, and a namespace in which the user may create Leases
  * @param webhooks - names of the server's webhooks
- * @throws ClusterError if the API server does not answer, or if a webhook of another server refuses the request
+ * @throws ClusterError if the API server does not respond, or if a webhook of another server rejects the request
  * @internal
  */
 export async function getReachabilityError(

@@ -146,7 +146,7 @@ export class Registrar {
 
   /**
    * Unregisters the webhooks when an object that they need is deleted. Each replica does this at once, because an
-   * uninstall can take away the Lease and the server's rights at any moment.
+   * uninstall can take away the Lease and the server's permissions at any moment.
    *
    * @param label - kind and name of the object
    */

@@ -77,7 +77,7 @@ describe("startRegistration(options, context): the roles for old replicas", () =
     await servers.start(connection, { checkMs: 20, roleNamespaces: ["leases"] });
     await untilReadable(connection, "secrets");
 
-    // The API server can refuse the Deployment of the next version.
+    // The API server can reject the Deployment of the next version.
     await applyRoles(connection, "2", "pods");
     await untilChecked();
     expect(await getReadable(connection)).to.deep.equal(places.map(() => "secrets"));

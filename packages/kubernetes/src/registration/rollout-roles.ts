@@ -14,7 +14,7 @@ type Deployment = { spec?: { template?: Pick<KubernetesObject, "metadata"> } };
 
 /**
  * Creates a function that copies the rules of the installation's roles to the roles for old replicas. Call the function
- * after each complete rollout. Until then, old replicas keep the rights that the new version does not need.
+ * after each complete rollout. Until then, old replicas keep the permissions that the new version does not need.
  *
  * @param namespaces - the namespaces in which the installation has a Role
  */

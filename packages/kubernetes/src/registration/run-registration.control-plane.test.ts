@@ -8,7 +8,7 @@ import { type Registering, registered, untilRegistered } from "../../test/regist
 
 const PATH = "/apis/admissionregistration.k8s.io/v1";
 
-describe("startRegistration(options, context), on a real API server, while no webhook answers", () => {
+describe("startRegistration(options, context), on a real API server, while no webhook responds", () => {
   let cluster: RealInstallation;
   let server: Registering;
   before(async () => {
@@ -43,7 +43,7 @@ describe("startRegistration(options, context), on a real API server, while no we
     await waitUntil(async () => !(await cluster.isFree()), { what: "the webhooks to block" });
   };
 
-  it("registers the webhooks with only the rights of `registrationPolicyRules`, and logs no warnings", async () => {
+  it("registers the webhooks with only the permissions of `registrationPolicyRules`, and logs no warnings", async () => {
     await begin();
     await untilCurrent(server);
     const loud = server.lines.filter((line) => /^(?:warn|error)/.test(line));

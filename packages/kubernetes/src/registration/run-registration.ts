@@ -143,7 +143,7 @@ class ReplicaRegistration implements Registration {
       this.#changed = new AbortController();
       this.#updating = this.#tryToUpdate(reason);
       reason = await this.#updating;
-      // The end of a rollout must be seen soon, because the next version can need fewer rights than this one.
+      // The end of a rollout must be seen soon, because the next version can need fewer permissions than this one.
       const ms = reason === undefined && this.#registrar.isRolledOut ? times.checkMs : times.retryMs;
       await sleep(ms, this.#changed.signal);
     }

@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { describe, it } from "mocha";
 import { parseYaml } from "./parse-yaml.ts";
 
-/** Returns the position and message of each mistake. */
+/** Returns the position and message of each error. */
 async function said(text: string): Promise<string[]> {
   const { issues } = await parseYaml(text);
   return issues.map(({ line, column, message }) => `${line}:${column} ${message}`);
@@ -41,8 +41,8 @@ describe("parseYaml(text)", () => {
     expect((await said(deep))[0]).to.match(/1:\d+ is nested too deeply/);
   });
 
-  it("reports the first mistake of each line with its position", async () => {
-    for (const [text, mistakes] of Object.entries({
+  it("reports the first error of each line with its position", async () => {
+    for (const [text, issues] of Object.entries({
       'a: 1\nb:\n  "1": x\n  "1": y\na: 2\n': ["4:3 this key is set twice", "5:1 this key is set twice"],
       "a: !secret b\n": ["1:4 not YAML: Unresolved tag: !secret"],
       "a: 1\n---\nb: 2\n": ["2:1 a second YAML document starts here (---), but the file must have only one"],
@@ -51,7 +51,7 @@ describe("parseYaml(text)", () => {
         "3:1 not YAML: Flow sequence in block collection must be sufficiently indented and end with a ]",
       ],
     })) {
-      expect(await said(text), text).to.deep.equal(mistakes);
+      expect(await said(text), text).to.deep.equal(issues);
     }
   });
 

@@ -54,8 +54,8 @@ export async function parseYaml(text: string, env: Environment = {}): Promise<Pa
       }),
     );
   }
-  const mistakes = replaceVariables(yaml, document, env);
-  if (mistakes.length > 0) return failed(mistakes.map((offset) => unreadable(VARIABLES, offset)));
+  const invalidOffsets = replaceVariables(yaml, document, env);
+  if (invalidOffsets.length > 0) return failed(invalidOffsets.map((offset) => unreadable(VARIABLES, offset)));
   try {
     // Converts to JSON and back, so that each alias becomes a copy: ajv writes defaults into the value.
     const value: unknown = JSON.parse(JSON.stringify(document.toJS()));
@@ -76,9 +76,9 @@ export type Environment = Readonly<Record<string, string | undefined>>;
 const VARIABLES = "write a variable with its value for the cluster, as in ${NAME:-value}; for the text ${, write $${";
 const QUOTES = 'between brackets, a variable needs quotes: "${NAME:-value}"';
 
-/** Replaces the variables in the document's values. Returns the positions of the values with mistakes. */
+/** Replaces the variables in the document's values. Returns the positions of the values with errors. */
 export function replaceVariables({ visit }: typeof import("yaml"), document: Document, env: Environment): number[] {
-  const mistakes: number[] = [];
+  const invalidOffsets: number[] = [];
   visit(document, {
     Scalar(key, node) {
       if (key === "key" || typeof node.value !== "string" || !node.value.includes("${")) return;
@@ -86,7 +86,7 @@ export function replaceVariables({ visit }: typeof import("yaml"), document: Doc
         /\$\$\{|\$\{(?:([A-Za-z_]\w*):-([^{}]*)\})?/g,
         (found, name = "", value = "") => {
           if (found === "$${") return "${";
-          if (name === "") mistakes.push(node.range?.[0] ?? 0);
+          if (name === "") invalidOffsets.push(node.range?.[0] ?? 0);
           return (Object.hasOwn(env, name) && env[name]) || value;
         },
       );
@@ -94,7 +94,7 @@ export function replaceVariables({ visit }: typeof import("yaml"), document: Doc
       node.value = node.type === "PLAIN" && isTyped ? JSON.parse(text) : text;
     },
   });
-  return mistakes;
+  return invalidOffsets;
 }
 
 /**
@@ -127,7 +127,7 @@ function findOffset(
   return offset;
 }
 
-/** Returns only the first issue of each line, because the YAML parser often reports one mistake several times. */
+/** Returns only the first issue of each line, because the YAML parser often reports one error several times. */
 function firstOfEachLine(issues: readonly LocatedIssue[]): LocatedIssue[] {
   const first = new Map<number | undefined, LocatedIssue>();
   for (const issue of issues) if (!first.has(issue.line)) first.set(issue.line, issue);

@@ -93,9 +93,9 @@ describe("gatewright.schema.json", () => {
       webhooks: { "pods.example.com": { plugins: [{ plugin, ...(config && { config }) }] } },
     });
     expect(isValid(file({ registries: ["a.example.com"] })), ajv.errorsText()).to.equal(true);
-    const mistake = { registry: "a.example.com" };
-    expect(isValid(file(mistake))).to.equal(false);
-    expect(isValid(file(mistake, "./own.ts"))).to.equal(true);
+    const invalid = { registry: "a.example.com" };
+    expect(isValid(file(invalid))).to.equal(false);
+    expect(isValid(file(invalid, "./own.ts"))).to.equal(true);
   });
 
   it("has the keys and defaults that docs/configuration.md lists", async () => {

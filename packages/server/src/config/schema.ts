@@ -187,7 +187,7 @@ export const configFileSchema = {
     },
     webhooks: {
       ...webhooksSchema,
-      // A server can have only conversions. `findContradictions` refuses a file with neither.
+      // A server can have only conversions. `findContradictions` rejects a file with neither.
       minProperties: 0,
       additionalProperties: {
         ...webhookSchema,

@@ -68,7 +68,8 @@ const DECLARATION = Symbol.for("gatewright.declaration");
  * service account, and registers its webhooks. `inspector` requires `@gatewright/inspector`, and `reports` requires
  * `@gatewright/reports`.
  *
- * @throws ConfigurationError listing all issues, each with a JSON pointer. The server checks the plugins when it starts.
+ * @throws ConfigurationError listing all issues, each with a JSON pointer. The server checks the plugins when it
+ * starts.
  * @example
  * export default defineConfig({
  *   webhooks: { "pods.example.com": { plugins: [noHostNetwork()] } },

@@ -17,8 +17,9 @@ export function isModule(path: string): boolean {
  * @throws ConfigurationError with the file's name
  */
 export async function importConfig(path: string): Promise<Declaration> {
-  const refuse = (code: ErrorCode, message: string) => new ConfigurationError([{ code, pointer: "", message }], path);
-  if (!existsSync(path)) throw refuse("GW_CONFIG_UNREADABLE", "the file does not exist");
+  const createError = (code: ErrorCode, message: string) =>
+    new ConfigurationError([{ code, pointer: "", message }], path);
+  if (!existsSync(path)) throw createError("GW_CONFIG_UNREADABLE", "the file does not exist");
   let namespace: { default?: unknown };
   try {
     namespace = (await importUrl(pathToFileURL(resolve(path)).href)) as typeof namespace;
@@ -27,11 +28,11 @@ export async function importConfig(path: string): Promise<Declaration> {
     const { name, issues } = (error ?? {}) as ConfigurationError;
     if (name === "ConfigurationError") throw new ConfigurationError(issues, path);
     const reason = describeError(error).replaceAll("\n", " ");
-    throw refuse("GW_CONFIG_UNREADABLE", `cannot be imported: ${reason}`);
+    throw createError("GW_CONFIG_UNREADABLE", `cannot be imported: ${reason}`);
   }
   const declaration = getDeclaration(namespace.default);
   if (declaration !== undefined) return declaration;
-  throw refuse(
+  throw createError(
     "GW_CONFIG_INVALID",
     "the default export is not the result of defineConfig(): write export default defineConfig({ … })",
   );

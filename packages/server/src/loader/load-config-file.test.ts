@@ -30,12 +30,12 @@ describe("loadConfigFile(path, options)", () => {
       "limits.js": limits,
       "plain.js": pluginModule("plain"),
       "throws.js": pluginModule("throws").replace("on: {", 'on: () => { throw Error("no") }, scope: undefined && {'),
-      "mistakes.yaml": "prt: 8443\nwebhooks: *none\n",
+      "invalid.yaml": "prt: 8443\nwebhooks: *none\n",
     });
   });
 
   const load = async (text: string) => (await parseConfig(text, join(folder, "gatewright.yaml"), undefined)).options;
-  const refusal = (text: string) => getConfigError(load(text), folder);
+  const rejection = (text: string) => getConfigError(load(text), folder);
 
   it("returns the options that code would pass to createServer", async () => {
     const { default: limits } = (await import(pathToFileURL(join(folder, "limits.js")).href)) as {
@@ -100,10 +100,10 @@ webhooks:
     expect(await load(file)).to.deep.equal(options);
   });
 
-  it("accepts the URL of a file, and reports mistakes with the given path", async () => {
-    const url = pathToFileURL(join(folder, "mistakes.yaml"));
-    expect((await getConfigError(loadConfigFile(url), folder))[0]).to.match(/^mistakes\.yaml:1:1: /);
-    const path = relative(process.cwd(), join(folder, "mistakes.yaml"));
+  it("accepts the URL of a file, and reports errors with the given path", async () => {
+    const url = pathToFileURL(join(folder, "invalid.yaml"));
+    expect((await getConfigError(loadConfigFile(url), folder))[0]).to.match(/^invalid\.yaml:1:1: /);
+    const path = relative(process.cwd(), join(folder, "invalid.yaml"));
     expect((await getConfigError(loadConfigFile(path), "/nowhere"))[0]).to.match(
       new RegExp(`^${path.replaceAll(".", "\\.")}:1:1: `),
     );
@@ -117,19 +117,19 @@ webhooks:
       "latin1.yaml": Buffer.from(text, "latin1"),
     });
     expect((await loadConfigFile(join(files, "mark.yaml"))).port).to.equal(1);
-    const refused = async (name: string) => (await getConfigError(loadConfigFile(join(files, name)), files))[0];
-    expect(await refused("none.yaml")).to.equal("none.yaml: the file does not exist [GW_CONFIG_UNREADABLE]");
-    expect(await refused("latin1.yaml")).to.equal(
+    const rejected = async (name: string) => (await getConfigError(loadConfigFile(join(files, name)), files))[0];
+    expect(await rejected("none.yaml")).to.equal("none.yaml: the file does not exist [GW_CONFIG_UNREADABLE]");
+    expect(await rejected("latin1.yaml")).to.equal(
       "latin1.yaml: is not UTF-8: save the file as UTF-8 [GW_CONFIG_UNREADABLE]",
     );
-    expect(await refused(".")).to.match(/cannot be read: EISDIR.* \[GW_CONFIG_UNREADABLE\]$/);
+    expect(await rejected(".")).to.match(/cannot be read: EISDIR.* \[GW_CONFIG_UNREADABLE\]$/);
   });
 
   it("reports the minimum content for a file that is empty or not a map", async () => {
-    expect(await refusal("# a comment\n")).to.deep.equal([
+    expect(await rejection("# a comment\n")).to.deep.equal([
       "gatewright.yaml: is empty; the minimum is: webhooks: { pods.example.com: { plugins: [{ plugin: … }] } } [GW_CONFIG_INVALID]",
     ]);
-    expect(await refusal("- webhooks")).to.deep.equal([
+    expect(await rejection("- webhooks")).to.deep.equal([
       "gatewright.yaml:1:1: must be a map with the key webhooks [GW_CONFIG_INVALID]",
     ]);
   });
@@ -143,7 +143,7 @@ webhooks:
     ];
     for (const [ca, message] of wrong) {
       const text = `clientCertificates: { ca: ${JSON.stringify(ca)} }\n${webhooks}`;
-      const [first] = await refusal(text);
+      const [first] = await rejection(text);
       expect(first).to.include(`/clientCertificates/ca: ${message}`).and.not.include("BEGIN");
     }
   });
@@ -155,14 +155,14 @@ webhooks:
       - plugin: ./limits.js
       - plugin: ./throws.js
 `;
-    expect(await refusal(text)).to.deep.equal([
+    expect(await rejection(text)).to.deep.equal([
       'gatewright.yaml:4:9: /webhooks/a.b.c/plugins/0/config: "mode" is missing [GW_CONFIG_INVALID]',
       'gatewright.yaml:5:9: /webhooks/a.b.c/plugins/1: plugin "throws": validate.on threw: Error: no [GW_PLUGIN_INVALID]',
     ]);
   });
 
   it("throws only ConfigurationError for damaged files", async () => {
-    const text = await readFile(new URL("../../test/mistakes.yaml", import.meta.url), "utf8");
+    const text = await readFile(new URL("../../test/invalid.yaml", import.meta.url), "utf8");
     const pieces = ["\n", "  ", "- ", ": ", "{", "]", "*soft ", "&soft ", "'", "|\n", "\0", "<<: "];
     const edit = fc.tuple(
       fc.nat(text.length),

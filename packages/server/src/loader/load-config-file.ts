@@ -73,7 +73,7 @@ export async function inspectConfigFile(
 
 /**
  * Returns the data in a configuration file, with the cluster's values for variables. A YAML file is not checked, and its
- * plugins are not imported. So a tool can find an installation even if the file has mistakes. An empty file gives null.
+ * plugins are not imported. So a tool can find an installation even if the file has errors. An empty file gives null.
  *
  * @throws ConfigurationError if the file cannot be read, parsed or imported
  * @internal

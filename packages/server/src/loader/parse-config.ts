@@ -55,7 +55,7 @@ export interface InspectOptions {
  * Parses the text of a configuration file, imports its plugins, and checks everything.
  *
  * @param named - the file's path in error messages. Plugins are resolved from its folder. The file need not exist.
- * @throws ConfigurationError with all mistakes
+ * @throws ConfigurationError listing all issues
  * @internal
  */
 export async function parseConfig(
@@ -80,7 +80,7 @@ export async function parseConfig(
 /**
  * Imports a configuration module, and checks everything.
  *
- * @throws ConfigurationError with all mistakes
+ * @throws ConfigurationError listing all issues
  */
 export async function inspectModule(named: string, { skip = [] }: InspectOptions = {}): Promise<InspectedConfigFile> {
   const { file, plugins, code } = await importConfig(named);

@@ -90,13 +90,13 @@ describe("importPlugin(specifier, config, source)", () => {
   });
 
   it("rejects a module whose default export is not a plugin", async () => {
-    for (const [file, mistake] of Object.entries({
+    for (const [file, issue] of Object.entries({
       "./named.js": "it has no default export",
       "./function.js": "its default export is not the result of definePlugin()",
       "./bare.js": "its default export is not the result of definePlugin()",
     })) {
       expect(await outcome(file)).to.equal(
-        `GW_PLUGIN_INVALID "${file}" is not a plugin: ${mistake}; write: export default definePlugin({ … })`,
+        `GW_PLUGIN_INVALID "${file}" is not a plugin: ${issue}; write: export default definePlugin({ … })`,
       );
     }
   });

@@ -42,9 +42,9 @@ export async function importPlugin(
   } catch {
     // A factory of definePlugin() never throws, so this is another function.
   }
-  const mistake =
+  const issue =
     found === undefined ? "it has no default export" : "its default export is not the result of definePlugin()";
-  const message = `${JSON.stringify(specifier)} is not a plugin: ${mistake}; write: export default definePlugin({ … })`;
+  const message = `${JSON.stringify(specifier)} is not a plugin: ${issue}; write: export default definePlugin({ … })`;
   return { code: "GW_PLUGIN_INVALID", message };
 }
 

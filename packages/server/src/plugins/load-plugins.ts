@@ -55,7 +55,7 @@ export async function loadFileWebhooks(
 ): Promise<FileWebhooks> {
   const { webhooks: listed, cluster } = isRecord(file) ? file : {};
   const issues: LocatedIssue[] = [];
-  // The file's schema reports this mistake.
+  // The file's schema reports this error.
   if (!isRecord(listed)) return { entries: [], issues };
   // The schemas of the plugins' configurations, by the pointer of the plugin.
   const schemas = new Map<string, Plugin["definition"]["config"]>();
@@ -162,7 +162,7 @@ export interface SchemaExample {
 export function schemaExampleAt(schema: unknown, pointer: string): SchemaExample | undefined {
   const segments = pointer.split("/").slice(1);
   let at = schema;
-  // The example of the whole configuration does not help with a mistake in one key.
+  // The example of the whole configuration does not help with an error in one key.
   let nearest = segments.length === 0 ? (getExample(at, undefined) ?? combineExamples(at)) : undefined;
   let key: string | undefined;
   for (const segment of segments) {

@@ -6,7 +6,7 @@ export const exitCodes = {
   refused: 1,
   /** The command line or the configuration is invalid. Nothing was done. */
   wrongUsage: 2,
-  /** The API server cannot be reached, or refused a call that the command needs. */
+  /** The API server cannot be reached, or rejected a call that the command needs. */
   cluster: 3,
   /** A bug in Gatewright. The command prints a stack trace. */
   internal: 4,

@@ -1,6 +1,6 @@
 import {
   type AnyRule,
-  findResourceMistake,
+  findResourceIssue,
   listOperations,
   type ResourceParts,
   type ServedResource,
@@ -54,7 +54,7 @@ function checkResource(
   const all = rule.apiGroups.flatMap((group) =>
     rule.apiVersions.map((version) => ({ group, version, resource, subresource })),
   );
-  const checked = all.map((parts) => ({ parts, mistake: findResourceMistake(parts, served) }));
+  const checked = all.map((parts) => ({ parts, mistake: findResourceIssue(parts, served) }));
   const correct = checked.filter(({ mistake }) => mistake === undefined);
   const found = checked.find(({ mistake }) => mistake?.severity === "error") ?? checked[0];
   if (correct.length > 0 || found?.mistake === undefined) return correct.map(({ parts }) => parts);

@@ -8,18 +8,18 @@ const PACKAGE = join(import.meta.dirname, "../..");
 const COMPILER = join(PACKAGE, "../../node_modules/typescript/bin/tsc");
 
 describe("the compiler", () => {
-  it("reports each mistake of a plugin once, at its place, and says what to write", () => {
+  it("reports each error in a plugin once, at its location, and says what to write", () => {
     // Inside of the package, the file can import `@gatewright/core`, with the declarations that users get.
     mkdirSync(join(PACKAGE, ".cache"), { recursive: true });
-    const cwd = mkdtempSync(join(PACKAGE, ".cache/mistakes-"));
+    const cwd = mkdtempSync(join(PACKAGE, ".cache/type-errors-"));
     try {
-      copyFileSync(join(PACKAGE, "test/mistakes/mistakes.ts.txt"), join(cwd, "mistakes.ts"));
+      copyFileSync(join(PACKAGE, "test/type-errors/type-errors.ts.txt"), join(cwd, "type-errors.ts"));
       const options = "--ignoreConfig --noEmit --strict --skipLibCheck --module nodenext --types node --pretty false";
-      const { stdout } = spawnSync(process.execPath, [COMPILER, ...options.split(" "), "mistakes.ts"], {
+      const { stdout } = spawnSync(process.execPath, [COMPILER, ...options.split(" "), "type-errors.ts"], {
         cwd,
         encoding: "utf8",
       });
-      expect(stdout).to.equal(readFileSync(join(PACKAGE, "test/mistakes/errors.txt"), "utf8"));
+      expect(stdout).to.equal(readFileSync(join(PACKAGE, "test/type-errors/errors.txt"), "utf8"));
     } finally {
       rmSync(cwd, { recursive: true });
     }

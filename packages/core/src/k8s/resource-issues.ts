@@ -12,7 +12,7 @@ import {
 import { formatResourceKey, parseResourcePattern, type ResourceParts } from "./resource.ts";
 
 /** A reason why no request can match a resource name, and the resource that was probably meant. @internal */
-export interface ResourceMistake {
+export interface ResourceIssue {
   readonly problem: string;
   /** The parts to correct. Empty if no known resource is similar. */
   readonly instead: Partial<ResourceParts>;
@@ -48,16 +48,16 @@ const SHORT_NAMES: Readonly<Record<string, string>> = {
 };
 
 /**
- * Finds a mistake in the name of a resource, such as the API group `core` or the resource `pod`. Each part can be `*`.
+ * Finds an error in the name of a resource, such as the API group `core` or the resource `pod`. Each part can be `*`.
  *
  * @param served - resources of Kubernetes itself, and custom resources if they are known. Other custom resources can
  *   have any name.
  * @internal
  */
-export function findResourceMistake(
+export function findResourceIssue(
   { group, version, resource, subresource = "" }: ResourceParts,
   served: readonly ServedResource[] = builtinResources,
-): ResourceMistake | undefined {
+): ResourceIssue | undefined {
   const inGroup = served.filter((entry) => group === "*" || entry.group === group);
   const named = inGroup.filter((entry) => resource === "*" || entry.resource === resource);
   if (named.length === 0) {
@@ -128,8 +128,8 @@ function findSimilar(group: string, resource: string, served: readonly ServedRes
 export function correctResourceKey(key: string): string | undefined {
   const parts = parseResourcePattern(key);
   if (parts !== undefined) {
-    const mistake = findResourceMistake(parts);
-    return mistake?.severity === "error" ? formatResourceKey({ ...parts, ...mistake.instead }) : key;
+    const issue = findResourceIssue(parts);
+    return issue?.severity === "error" ? formatResourceKey({ ...parts, ...issue.instead }) : key;
   }
   const [name = "", group] = key.split("/").toReversed();
   const { resource } = findSimilar("*", name, builtinResources);

@@ -14,8 +14,8 @@ const status = {
   message: "too old resource version",
 };
 
-/** Answers of an API server, and the error that the caller of a watch gets. */
-const answers: Record<string, [respond: (to: ServerResponse) => void, error: object]> = {
+/** Responses of an API server, and the error that the caller of a watch gets. */
+const responses: Record<string, [respond: (to: ServerResponse) => void, error: object]> = {
   "an incomplete event": [(to) => to.end(line(added) + line(added).slice(0, 20)), { status: 0, reason: "Unreachable" }],
   "an event of the type ERROR": [
     (to) => to.end(line(added) + line({ type: "ERROR", object: status })),
@@ -41,7 +41,7 @@ describe("watch(resource, options)", () => {
     }
   }
 
-  for (const [what, [respond, expected]] of Object.entries(answers)) {
+  for (const [what, [respond, expected]] of Object.entries(responses)) {
     it(`returns the earlier events, and throws an error for ${what}`, async () => {
       const { events, error } = await watch(respond);
       expect(events).to.deep.equal([added]);
@@ -49,9 +49,9 @@ describe("watch(resource, options)", () => {
     });
   }
 
-  it("fails if the API server refuses the watch, or does not answer within timeoutMs", async () => {
-    const refused = await watch((to) => to.writeHead(410).end(JSON.stringify(status)));
-    expect(refused.error).to.include({ status: 410, reason: "Expired" });
+  it("fails if the API server rejects the watch, or does not respond within timeoutMs", async () => {
+    const rejected = await watch((to) => to.writeHead(410).end(JSON.stringify(status)));
+    expect(rejected.error).to.include({ status: 410, reason: "Expired" });
     const silent = await watch(() => {}, { timeoutMs: 50 });
     expect(silent.error).to.include({ status: 0, reason: "Timeout" });
   });

@@ -2,8 +2,8 @@ import { expect } from "chai";
 import { describe, it } from "mocha";
 import { toClusterError } from "./errors.ts";
 
-describe("toClusterError(apiCall, code, text) for a missing right", () => {
-  const refused = (cannot: string) => {
+describe("toClusterError(apiCall, code, text) for a missing permission", () => {
+  const rejected = (cannot: string) => {
     const message = `x is forbidden: User "system:serviceaccount:gates:hook" cannot ${cannot}`;
     return toClusterError("GET https://a", 403, JSON.stringify({ kind: "Status", code: 403, message }));
   };
@@ -26,8 +26,8 @@ describe("toClusterError(apiCall, code, text) for a missing right", () => {
     ],
   ];
   for (const [cannot, said] of rows) {
-    it(`returns an error that says which right to add: ${said}`, () => {
-      const { message, status, reason } = refused(cannot);
+    it(`returns an error that says which permission to add: ${said}`, () => {
+      const { message, status, reason } = rejected(cannot);
       expect({ message, status, reason }).to.deep.equal({
         message: `GET https://a: 403 Forbidden: ServiceAccount gates/hook ${said}, or apply the output of gatewright manifests again.`,
         status: 403,

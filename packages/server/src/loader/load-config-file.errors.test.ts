@@ -52,7 +52,7 @@ const messages = [
   '43:9: /webhooks/twice.example.com/plugins/2: this webhook already has a plugin named "limits": list the second one in another webhook [GW_CONFIG_INVALID]',
 ];
 
-describe("mistakes in a configuration file", () => {
+describe("errors in a configuration file", () => {
   const makeFolder = configFolders();
 
   it("are reported all at once, each with line, column and pointer", async () => {
@@ -60,10 +60,10 @@ describe("mistakes in a configuration file", () => {
       "package.json": '{ "type": "module" }',
       "limits.js": limits,
     });
-    const file = join(folder, "mistakes.yaml");
-    await copyFile(new URL("../../test/mistakes.yaml", import.meta.url), file);
-    const refused = await getConfigError(loadConfigFile(file), folder);
-    expect(refused).to.deep.equal(messages.map((message) => `mistakes.yaml:${message}`));
+    const file = join(folder, "invalid.yaml");
+    await copyFile(new URL("../../test/invalid.yaml", import.meta.url), file);
+    const rejected = await getConfigError(loadConfigFile(file), folder);
+    expect(rejected).to.deep.equal(messages.map((message) => `invalid.yaml:${message}`));
   });
 
   it("are reported with their lines for a Standard Schema", async () => {
@@ -133,9 +133,9 @@ describe("mistakes in a configuration file", () => {
         "        config: { names: [1], amount: [], plain: 1, nmes: [] }",
       ].join("\n"),
     });
-    const refused = await getConfigError(loadConfigFile(join(folder, "gatewright.yaml")), folder);
+    const rejected = await getConfigError(loadConfigFile(join(folder, "gatewright.yaml")), folder);
     const at = "/webhooks/b.example.com/plugins/0/config";
-    expect(refused.map((line) => line.replace(/^\S+ /, "").replace(/ \[GW\S+$/, ""))).to.deep.equal([
+    expect(rejected.map((line) => line.replace(/^\S+ /, "").replace(/ \[GW\S+$/, ""))).to.deep.equal([
       '/webhooks/a.example.com/plugins/0/config: "names" is missing; for example config: { names: [ a ] }',
       `${at}/names/0: must be string, not number: put it in quotes; for example names: [ a, "b: c" ]`,
       `${at}/amount: must be string, not array`,

@@ -1,5 +1,5 @@
 /**
- * Finds mistakes in the argument of `definePlugin` at compile time. Each type here takes a part of the definition as it
+ * Finds errors in the argument of `definePlugin` at compile time. Each type here takes a part of the definition as it
  * was written. It returns `unknown` for a correct value, and otherwise a sentence, which the compiler shows at the value.
  */
 import type { Kinds } from "@gatewright/kubernetes-types";
@@ -15,11 +15,11 @@ import type { ReviewedResources } from "./request-types.ts";
  * `Known` has the keys of a definition, and `AnyHook` is the type of any hook.
  */
 export type Checked<Definition, Written, Known, AnyHook> =
-  | (Definition & ([Mistakes<Written, Known, AnyHook>] extends [never] ? unknown : never))
+  | (Definition & ([Issues<Written, Known, AnyHook>] extends [never] ? unknown : never))
   // The compiler infers `Written` from the first branch.
-  | ([Written] extends [never] ? Written | object : Mistakes<Written, Known, AnyHook>);
+  | ([Written] extends [never] ? Written | object : Issues<Written, Known, AnyHook>);
 
-type Mistakes<Written, Known, AnyHook> =
+type Issues<Written, Known, AnyHook> =
   Expected<Written, Known, AnyHook> extends infer Sentences
     ? [Written] extends [Sentences]
       ? never

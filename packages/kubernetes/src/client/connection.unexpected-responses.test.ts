@@ -60,7 +60,7 @@ describe("calls to a faulty API server", () => {
     }
   });
 
-  /** Answers once with an error, and then with a Pod. Returns the methods of all requests. */
+  /** Responds once with an error, and then with a Pod. Returns the methods of all requests. */
   async function callTwice(
     fail: (response: ServerResponse) => void,
     method: "get" | "create",
