@@ -45,7 +45,7 @@ describe("the example server", () => {
       CONDA_EXE: "",
       MAMBA_EXE: "",
     });
-    expect(greeting).to.match(/^Only run-as-nonroot runs\. .+\n.*into PATH.*\n\nGatewright listens/m);
+    expect(greeting).to.match(/^Only run-as-nonroot runs\. .+\n.*to PATH.*\n\nGatewright listens/m);
     expect(greeting).to.include('"runAsUser":1234').and.not.include("tenancy");
   });
 

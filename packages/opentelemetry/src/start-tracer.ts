@@ -52,14 +52,14 @@ export async function startTracer(log: Logger): Promise<StartedTracer> {
   }
   limitWarnings();
   const isOn = hasSdk();
-  log.info(isOn ? "tracing with OpenTelemetry" : "tracing is off, because of the variables OTEL_*");
+  log.info(isOn ? "tracing with OpenTelemetry" : "tracing is disabled by the OTEL_* environment variables");
   return {
     tracer: isOn ? trace.getTracer(SCOPE) : undefined,
     async close() {
       try {
         await callWithTimeout(sdk.shutdown(), SHUTDOWN_MS);
       } catch (error) {
-        log.warn({ cause: String(error) }, "cannot export the last spans before the shutdown");
+        log.warn({ cause: String(error) }, "failed to export the remaining spans before shutdown");
       }
       // The SDK stays registered after its shutdown, so a later server in this process could not start its own.
       for (const api of [diag, trace, logs, context, propagation]) api.disable();
@@ -85,7 +85,10 @@ function logWarnings(log: Logger): () => void {
     nextAt = performance.now() + intervalMs;
     // The SDK quotes an invalid URL, which can have a password.
     const cause = message.replaceAll(/[^\s/'"]+@/g, "…@");
-    log.warn({ cause }, "tracing has a problem; check the variables OTEL_*, the collector and the NetworkPolicy");
+    log.warn(
+      { cause },
+      "OpenTelemetry reported a problem; check the OTEL_* environment variables, the collector and the NetworkPolicy",
+    );
   };
   const ignore = () => {};
   const logger = { error: warn, warn, info: ignore, debug: ignore, verbose: ignore };

@@ -272,7 +272,7 @@ describe("withTracing", () => {
     await close();
     await until("the last spans have arrived", () => receiver.spans.length >= 30);
     expect(receiver.spans).to.have.length(30);
-    expect(log.lines.at(-1)?.message).to.equal("cannot export the last spans before the shutdown");
+    expect(log.lines.at(-1)?.message).to.equal("failed to export the remaining spans before shutdown");
   });
 
   it("answers reviews, and warns once, if the collector is down", async () => {
@@ -280,7 +280,7 @@ describe("withTracing", () => {
     set({ OTEL_BSP_MAX_EXPORT_BATCH_SIZE: "1", OTEL_EXPORTER_OTLP_TIMEOUT: "100" });
     const { send, log, close } = await start(validator("a"));
     for (let count = 0; count < 5; count++) expect(await send()).to.contain('"allowed":true');
-    const getWarnings = () => log.lines.filter(({ message }) => message.startsWith("tracing has a problem"));
+    const getWarnings = () => log.lines.filter(({ message }) => message.startsWith("OpenTelemetry reported a problem"));
     await until("an export has failed", () => getWarnings().length > 0);
     await close();
     expect(getWarnings()).to.have.length(1);

@@ -11,13 +11,13 @@ const cluster = {
     name: { ...text, description: "The name of the etcd cluster in messages." },
     namespace: { ...text, description: "The namespace of the members' Pods." },
     members: {
-      description: "The client URL of each member, with a port, by the name of its Pod.",
+      description: "The client URL of each member, including the port, keyed by Pod name.",
       type: "object",
       minProperties: 1,
       additionalProperties: { type: "string", pattern: "^https?://[^/]+:[0-9]+$" },
     },
     tls: {
-      description: "PEM files. The plugin reads them for each review, so they can change.",
+      description: "Paths to PEM files. They are read on every review, so you can rotate them.",
       type: "object",
       additionalProperties: false,
       required: ["caFile"],
@@ -55,12 +55,12 @@ export const CONFIG = {
   properties: {
     clusters: { type: "array", minItems: 1, items: cluster },
     breakGlass: {
-      description: "Groups whose users can delete every Pod.",
+      description: "Groups whose members can delete any Pod.",
       type: "array",
       items: {
         type: "string",
         pattern: "^(?!group:)[^*]+$",
-        errorMessage: "must be the name of a group, without group: and wildcards",
+        errorMessage: "must be a group name, without wildcards or the group: prefix",
       },
       default: [],
     },

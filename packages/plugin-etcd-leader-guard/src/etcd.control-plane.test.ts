@@ -29,17 +29,17 @@ describe("etcd-leader-guard with client certificates of etcd", () => {
   it("logs in as the user in the certificate's common name", async () => {
     expect(await ask(etcd, tls(etcd.tls.client))).to.deep.equal(healthy);
     for (const problem of await ask(etcd, tls(etcd.tls.guest))) {
-      expect(problem).to.equal("does not answer (permission denied)");
+      expect(problem).to.equal("is not responding (permission denied)");
     }
   });
 
   it("reports why etcd does not answer if a certificate is not trusted", async () => {
     const caFile = etcd.tls.strangerCaFile;
     for (const problem of await ask(etcd, tls(etcd.tls.client, { caFile }))) {
-      expect(problem).to.match(/^does not answer \(.*unable to verify the first certificate/);
+      expect(problem).to.match(/^is not responding \(.*unable to verify the first certificate/);
     }
     for (const problem of await ask(etcd, tls(etcd.tls.stranger))) {
-      expect(problem).to.match(/^does not answer \(/);
+      expect(problem).to.match(/^is not responding \(/);
     }
   });
 
@@ -66,7 +66,7 @@ describe("etcd-leader-guard with a password of etcd", () => {
     const login = { username: "root", passwordFile };
     await writeFile(passwordFile, "wrong");
     for (const problem of await ask(etcd, { login })) {
-      expect(problem).to.match(/^does not answer \(authentication failed/);
+      expect(problem).to.match(/^is not responding \(authentication failed/);
     }
     await writeFile(passwordFile, `${etcd.users["root"]}\n`);
     expect(await ask(etcd, { login })).to.deep.equal(healthy);

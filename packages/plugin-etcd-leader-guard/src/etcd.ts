@@ -31,7 +31,7 @@ export interface UnhealthyMember {
   /** Whether no process listens at the member's URL. A busy member may also not answer in time. */
   readonly isStopped?: boolean;
   readonly alarms?: readonly string[];
-  /** The end of a sentence for the user: "does not answer (connect ECONNREFUSED 10.0.0.7:2379)". */
+  /** The end of a sentence for the user: "is not responding (connect ECONNREFUSED 10.0.0.7:2379)". */
   readonly problem: string;
 }
 
@@ -146,7 +146,7 @@ async function ask(pod: string, connecting: Promise<Etcd3>, { members: configure
     const { members } = await client.cluster.memberList({});
     const name = members.find(({ ID }) => ID === id)?.name ?? "";
     if (name !== pod && configured[name] !== undefined) {
-      return { pod, problem: `has the URL of ${name} in the option "members"` };
+      return { pod, problem: `has the URL of ${name} in the "members" option` };
     }
     return {
       pod,
@@ -164,7 +164,7 @@ async function ask(pod: string, connecting: Promise<Etcd3>, { members: configure
     if (id !== undefined) return { pod, id, alarms, problem: `has no quorum (${reason})` };
     const { GRPCUnavailableError } = await importEtcd3();
     const isStopped = error instanceof GRPCUnavailableError && !/etcdserver/.test(error.message);
-    return { pod, isStopped, problem: `does not answer (${reason})` };
+    return { pod, isStopped, problem: `is not responding (${reason})` };
   }
 }
 

@@ -102,7 +102,7 @@ describe("etcd-leader-guard with three members", () => {
     };
     const guard = openGuard(etcd, pods, { members });
     const { status } = await guard.evicts(leader.name);
-    expect(status?.message).to.include(`Pod ${leader.name} has the URL of ${follower.name} in the option "members".`);
+    expect(status?.message).to.include(`Pod ${leader.name} has the URL of ${follower.name} in the "members" option.`);
   });
 
   it("does not change etcd in a dry run", async () => {
@@ -154,7 +154,7 @@ describe("etcd-leader-guard with three members", () => {
     const guard = openGuard(etcd, pods);
     await frozen.freeze();
     const { status } = await guard.evicts(other.name);
-    expect(status?.message).to.match(/Without it, 1 would be left.* does not answer \(.*Deadline/);
+    expect(status?.message).to.match(/Without it, 1 would be left.* is not responding \(.*Deadline/);
     expect(await guard.evicts(frozen.name), "the frozen member").to.include({ allowed: true });
   });
 
@@ -172,7 +172,7 @@ describe("etcd-leader-guard with three members", () => {
     await otherFollower.stop();
     const guard = openGuard(etcd, pods);
     const { status } = await guard.deletes(follower.name);
-    expect(status?.message).to.include(`pod ${follower.name} may be needed, because no member answers reads. `);
+    expect(status?.message).to.include(`pod ${follower.name} may be needed, because no member is serving reads. `);
     const ended = createPods([leader.name, follower.name], { phase: "Failed" });
     const guardOfEnded = openGuard(etcd, ended);
     expect(await guardOfEnded.deletes(follower.name)).to.include({ allowed: true });

@@ -45,7 +45,9 @@ describe("reviewDeletion({ pod, pods, members, config, isDryRun })", () => {
   it("denies a deletion if fewer healthy members than the quorum would be left", async () => {
     const getMembers = (count: number, silent: readonly string[]) =>
       getNames(count).map((pod) =>
-        silent.includes(pod) ? { pod, id: pod, problem: "does not answer" } : healthy(pod, { voters: getNames(count) }),
+        silent.includes(pod)
+          ? { pod, id: pod, problem: "is not responding" }
+          : healthy(pod, { voters: getNames(count) }),
       );
     expect(await getDenial("etcd-1", getMembers(2, []))).to.include("1 would be left, and the quorum is 2.");
     expect(await getDenial("etcd-1", getMembers(5, ["etcd-4"]))).to.equal(undefined);
@@ -72,7 +74,7 @@ describe("reviewDeletion({ pod, pods, members, config, isDryRun })", () => {
   it("denies a deletion if this server does not know the Pod that replaced the last deleted Pod", async () => {
     const newer = { uid: "new", creationTimestamp: "2026-01-02T03:04:06Z" };
     expect(await getDenial("etcd-1", withRecord("etcd-2", 1, newer))).to.include(
-      "This server does not know the newest Pods yet.",
+      "This server's Pod cache is out of date.",
     );
     const older = { uid: "old", creationTimestamp: "2026-01-02T03:04:04Z" };
     expect(await getDenial("etcd-1", withRecord("etcd-2", 1, older))).to.equal(undefined);
@@ -111,7 +113,7 @@ describe("reviewDeletion({ pod, pods, members, config, isDryRun })", () => {
     expect(await getDenial("etcd-0", [weak, ...others])).to.include(
       "is the leader; 2 of 3 voters are healthy. Pod etcd-0 has no quorum. ",
     );
-    const silent = { pod: "etcd-0", problem: "does not answer" };
+    const silent = { pod: "etcd-0", problem: "is not responding" };
     expect(await getDenial("etcd-0", [silent, ...others])).to.match(/^is possibly the leader/);
   });
 

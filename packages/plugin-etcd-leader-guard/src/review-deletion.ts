@@ -74,7 +74,7 @@ export async function reviewDeletion(deletion: Deletion): Promise<Result> {
       ? [`Each member ${first}.`]
       : [...problems].flatMap(([podName, problem]) => (problem ? [`Pod ${podName} ${problem}.`] : []))),
     ...(latest && latest.voters.length > members.length
-      ? [`List all ${latest.voters.length} voters in the option "members", or remove old members from etcd.`]
+      ? [`List all ${latest.voters.length} voters in the "members" option, or remove old members from etcd.`]
       : []),
     alarms.length > 0
       ? `etcd has the alarm ${alarms.join(" and ")}, so it rejects writes until you fix the cause and run etcdctl alarm disarm.`
@@ -84,7 +84,7 @@ export async function reviewDeletion(deletion: Deletion): Promise<Result> {
   if (latest === undefined) {
     // The StatefulSet creates the next Pod only after this one is deleted.
     if (hasEnded(pod, target)) return {};
-    return { denial: `may be needed, because no member answers reads. ${advice}` };
+    return { denial: `may be needed, because no member is serving reads. ${advice}` };
   }
   if (answers.some(({ clusterId }) => clusterId !== latest.clusterId)) {
     const ids = answers.map((member) => `${member.pod} ${member.clusterId}`).join(", ");
@@ -151,7 +151,7 @@ async function checkLastDeletion(
   if (last === undefined || last.deletionTimestamp) return {};
   if (last.uid !== recorded.uid) {
     const isReplaced = Date.parse(last.creationTimestamp ?? "") > Date.parse(recorded.creationTimestamp);
-    return isReplaced ? {} : { wait: "This server does not know the newest Pods yet. Try again." };
+    return isReplaced ? {} : { wait: "This server's Pod cache is out of date. Try again." };
   }
   const age = await getRecordAge(member);
   if (recorded.uid !== uid) {
@@ -165,7 +165,7 @@ async function checkLastDeletion(
   // Until the record expires, only other Pods can be deleted, so that one refused eviction does not block them.
   return {
     wait:
-      `Its deletion was allowed ${age} s ago, but was then cancelled or refused, for example by a ` +
+      `Its deletion was allowed ${age} s ago, but was then cancelled or rejected, for example by a ` +
       `PodDisruptionBudget. Try again in ${RECORD_SECONDS - age} s.`,
   };
 }

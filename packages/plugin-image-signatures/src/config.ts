@@ -29,14 +29,14 @@ export const schema = {
             items: { type: "string", pattern: `^${PREFIX}$`, errorMessage: PREFIX_MESSAGE },
           },
           signedBy: {
-            description: "An image needs a signature of one of these signers.",
+            description: "An image must be signed by one of these signers.",
             type: "array",
             minItems: 1,
             items: {
               type: "object",
               additionalProperties: false,
               properties: {
-                publicKey: { description: "The text of cosign.pub.", type: "string" },
+                publicKey: { description: "The contents of cosign.pub.", type: "string" },
                 issuer: { description: "The OIDC issuer of a keyless signature.", type: "string" },
                 identity: {
                   description: "The URL or email address of a keyless signer. * matches any text.",
@@ -60,7 +60,8 @@ export const schema = {
       default: [],
     },
     pullSecrets: {
-      description: "Logs in with the pull secrets of Pods. The server may then get any Secret by its name.",
+      description:
+        "Authenticates with each Pod's pull secrets. This gives the server permission to get any Secret by name.",
       type: "boolean",
       default: false,
     },
@@ -111,7 +112,10 @@ export function checkConfig(config: Config): ConfigurationIssue[] {
   const registries = listRegistries(config);
   for (const [index, host] of plainHttp.entries()) {
     if (registries.includes(host)) continue;
-    mistakes.push({ path: ["plainHttp", index], message: `must be a registry of the rules: ${registries.join(", ")}` });
+    mistakes.push({
+      path: ["plainHttp", index],
+      message: `must be one of the registries in rules: ${registries.join(", ")}`,
+    });
   }
   if (trustedRoot !== undefined && !hasKeylessSigner(config)) {
     mistakes.push({ path: ["trustedRoot"], message: "never applies, because no signer has an issuer" });

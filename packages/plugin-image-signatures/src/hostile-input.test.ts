@@ -73,7 +73,7 @@ describe("verifySignature", () => {
       tlogEntries: [],
     };
     const signature = { bundle: { ...bundle, verificationMaterial } };
-    expect(() => verifySignature(signature, digest, { issuer: "a" }, root)).to.throw("no entry");
+    expect(() => verifySignature(signature, digest, { issuer: "a" }, root)).to.throw("no transparency log entry");
   });
 
   it("does not allocate bytes for an object with a length", () => {
@@ -81,10 +81,10 @@ describe("verifySignature", () => {
     expect(() => verifySignature({ bundle: forged }, digest, signer, root)).to.throw("too large");
   });
 
-  it("rejects an unknown version, a second signature, and the digest of another message", () => {
+  it("rejects an unknown version, a second signature, and a message digest mismatch", () => {
     const verifyBundle = (changed: object) => () =>
       verifySignature({ bundle: changed, payload: btoa("{}") }, digest, signer, root);
-    expect(verifyBundle({ ...bundle, mediaType: mediaType.replace("0.3", "9.9") })).to.throw("unknown version");
+    expect(verifyBundle({ ...bundle, mediaType: mediaType.replace("0.3", "9.9") })).to.throw("unknown bundle version");
     expect(
       verifyBundle({
         mediaType,
@@ -93,7 +93,7 @@ describe("verifySignature", () => {
     ).to.throw("too long");
     const messageDigest = { algorithm: "SHA2_256", digest: "AAAA" };
     expect(verifyBundle({ mediaType, messageSignature: { messageDigest, signature: sig } })).to.throw(
-      "another message",
+      "digest mismatch",
     );
   });
 

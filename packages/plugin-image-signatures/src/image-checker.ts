@@ -25,7 +25,7 @@ const KNOWN_TAG_MS = 2_000;
 /** Each login can cost two requests to the registry. */
 const MAX_LOGINS = 10;
 
-/** The registry answered, and has no signature of a trusted signer. */
+/** The registry answered, and has no signature from a trusted signer. */
 export class UnsignedError extends Error {}
 
 /** An image of a Pod in a review. */
@@ -110,7 +110,7 @@ export class ImageChecker {
       }
       if (reasons.size === 0) throw new UnsignedError("has no signature");
       const details = [...reasons].slice(0, 3).join("; ");
-      throw new UnsignedError(`has no signature of a trusted signer (${details})`);
+      throw new UnsignedError(`has no signature from a trusted signer (${details})`);
     });
     return { digest, signature };
   }
@@ -145,7 +145,7 @@ export class ImageChecker {
   ): Promise<string | undefined> {
     for (const signer of signers) {
       await waitForTurn(namespace);
-      if (Date.now() > deadline) throw new RegistryError("the verification did not end in time");
+      if (Date.now() > deadline) throw new RegistryError("verification did not finish in time");
       try {
         return encodeSignature(verifySignature(read(), digest, signer, this.#getRoot()));
       } catch (error) {
@@ -184,7 +184,7 @@ export class ImageChecker {
         .run(namespace, deadline, () => ask(repository))
         .catch((cause: unknown) => {
           if (cause instanceof RegistryError || cause instanceof UnsignedError) throw cause;
-          throw new RegistryError(`${image.host} sent a malformed answer`, { cause });
+          throw new RegistryError(`${image.host} sent a malformed response`, { cause });
         })
         .finally(() => {
           clearTimeout(limit);
@@ -193,7 +193,7 @@ export class ImageChecker {
       this.#lookups.set(key, result);
     }
     return new Promise((resolve, reject) => {
-      const giveUp = () => reject(new RegistryError(`${image.host} did not answer in time`));
+      const giveUp = () => reject(new RegistryError(`${image.host} did not respond in time`));
       const timer = setTimeout(giveUp, Math.max(0, deadline - Date.now()));
       result.finally(() => clearTimeout(timer)).then(resolve, reject);
     });

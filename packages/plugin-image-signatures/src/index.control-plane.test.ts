@@ -152,10 +152,10 @@ describe("image-signatures with cosign and a registry", () => {
         const onlyCaller = { sourceRepository: caller };
         expect(await reviewWith(onlyCaller, own, reused)).to.include(`${reused}@sha256:`);
         expect(await reviewWith(onlyCaller)).to.include("for the repository");
-        expect(await reviewWith({}, other)).to.include("no signature of a trusted signer");
-        expect(await review("keyless")).to.include("no signature of a trusted signer");
+        expect(await reviewWith({}, other)).to.include("no signature from a trusted signer");
+        expect(await review("keyless")).to.include("no signature from a trusted signer");
         const plugin = createPlugin({ issuer, identity: sub }, { trustedRoot: own.trustedRoot });
-        expect(await review("bundle", plugin)).to.include("no signature of a trusted signer");
+        expect(await review("bundle", plugin)).to.include("no signature from a trusted signer");
 
         // The annotation of a reviewed Pod is enough for a new server.
         const { object } = await admit([plugin], creates(toPod(`${web}:keyless`)));
@@ -242,7 +242,7 @@ describe("image-signatures with cosign and a registry", () => {
         (material) => Object.assign(material, { timestampVerificationData }),
       ];
       for (const change of changes) {
-        expect(await reviewWith(change), String(change)).to.include("no signature of a trusted");
+        expect(await reviewWith(change), String(change)).to.include("no signature from a trusted");
       }
       const root = JSON.parse(await readFile(sigstore.trustedRoot, "utf8"));
       root.tlogs[0].publicKey.validFor = {};
@@ -309,7 +309,7 @@ describe("image-signatures with cosign and a registry", () => {
 
     it("is named in the denial if it is gone", async () => {
       stopRegistry();
-      expect(await review("bundle")).to.include(`${registry.host} did not answer (`);
+      expect(await review("bundle")).to.include(`${registry.host} did not respond (`);
     });
 
     it("is named in the denial before the webhook's timeout if it is slow", async () => {
@@ -317,7 +317,7 @@ describe("image-signatures with cosign and a registry", () => {
       const webhooks = { "images.example.com": { timeoutSeconds: 2, plugins: [createPlugin()] } };
       const { status } = await admit(webhooks, creates(toPod(`${web}:bundle`)));
       expect(status?.code).to.equal(503);
-      expect(status?.message).to.include(`${registry.host} did not answer in time`);
+      expect(status?.message).to.include(`${registry.host} did not respond in time`);
     });
 
     it("cannot cause an error of the plugin with a malformed answer", async () => {
@@ -331,7 +331,7 @@ describe("image-signatures with cosign and a registry", () => {
         const write = () => response.write(Buffer.alloc(100_000));
         return method === "GET" && [response.on("drain", write), write()];
       };
-      expect(await review("bundle")).to.include("sent an answer above 4096 KiB");
+      expect(await review("bundle")).to.include("sent a response larger than 4096 KiB");
     });
   });
 
@@ -418,7 +418,7 @@ describe("image-signatures with cosign and a registry", () => {
       await restart(createPlugin());
       await kubectl("delete pods -n shop --all");
       expect(await create("shop", toPod(`${web}:old`))).to.equal(image);
-      expect(await create("other", toPod(image))).to.include("did not answer");
+      expect(await create("other", toPod(image))).to.include("did not respond");
       registry.intercept = () => true;
       expect(await create("shop", toPod(`${web}:old`))).to.equal(image);
     });
@@ -433,10 +433,10 @@ describe("image-signatures with cosign and a registry", () => {
       await create("other", { ...object, metadata: { ...object?.metadata, namespace: "other" } });
       stopRegistry();
       await restart(createPlugin({ publicKey: registry.strangerKey }));
-      expect(await create("other", toPod(`${web}@${digests.bundle}`))).to.include("did not answer");
+      expect(await create("other", toPod(`${web}@${digests.bundle}`))).to.include("did not respond");
       await restart(createPlugin());
       expect(await create("other", toPod(`${web}@${digests.bundle}`))).to.equal(`${web}@${digests.bundle}`);
-      expect(await create("other", forged)).to.include("did not answer");
+      expect(await create("other", forged)).to.include("did not respond");
     });
 
     it("denies a tag that a later mutator sets", async () => {
@@ -483,7 +483,7 @@ describe("image-signatures with cosign and a registry", () => {
         };
         const image = await tagAs("private");
         expect(await create("shop", toPod(image, { imagePullSecrets }))).to.equal(`${image}@${digests.old}`);
-        expect(await create("other", toPod(image, { imagePullSecrets }))).to.include("refused access");
+        expect(await create("other", toPod(image, { imagePullSecrets }))).to.include("denied access");
       });
 
       it("keeps the login after a 403 for a missing tag", async () => {
@@ -500,7 +500,7 @@ describe("image-signatures with cosign and a registry", () => {
       it("uses the pull secrets of the service account for a Deployment", async () => {
         registry.intercept = ({ headers }, response) => headers.authorization !== basic && refuse(response, "Basic");
         const command = `create deployment -n shop private --image ${await tagAs("account")}`;
-        expect((await kubectl(command)).stderr).to.include("refused access");
+        expect((await kubectl(command)).stderr).to.include("denied access");
         await kubectl(`patch -n shop serviceaccount default -p ${JSON.stringify({ imagePullSecrets })}`);
         await waitUntil(async () => (await kubectl(command)).exitCode === 0, {
           what: "the Deployment",
@@ -519,7 +519,7 @@ describe("image-signatures with cosign and a registry", () => {
             headers.authorization
               ? response.writeHead(307, { location: `http://${thief.host}` }).end()
               : refuse(response, "Basic");
-          expect(await create("shop", pod)).to.include(`${thief.host} answered with status 401`);
+          expect(await create("shop", pod)).to.include(`${thief.host} responded with status 401`);
           registry.intercept = (_, response) => refuse(response, `Bearer realm="http://${thief.host}"`);
           expect(await create("shop", pod)).to.include("a token service without TLS");
           expect(seen).to.deep.equal([undefined]);

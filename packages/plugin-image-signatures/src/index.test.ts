@@ -74,7 +74,7 @@ describe("image-signatures without a registry", () => {
       [{ allowUnsigned: ["index.docker.io"] }, "write docker.io"],
       [{ allowUnsigned: ["quay.io:443/a"] }, "write quay.io"],
       [{ allowUnsigned: ["a.test/tools"] }, "a rule covers a.test/tools"],
-      [{ plainHttp: ["a.test:5000"] }, "must be a registry of the rules"],
+      [{ plainHttp: ["a.test:5000"] }, "must be one of the registries in rules"],
       [{ trustedRoot: "root.json" }, "no signer has an issuer"],
     ] as const) {
       const plugin = imageSignatures({ rules: toRules("a.test"), ...settings });
@@ -134,7 +134,7 @@ describe("image-signatures without a registry", () => {
     expect(await review("other/nginx", ["docker.io/library"])).to.include("is neither in rules");
     const id = "a".repeat(64);
     for (const image of [id, "ba2a85c9cd9a", "b", `sha256:${id}`, "x.test/a/../b", `x.test/a@sha512:${id}${id}`]) {
-      expect(await review(image, ["*"]), image).to.include("must be the name of an image");
+      expect(await review(image, ["*"]), image).to.include("must be an image name");
     }
   });
 
@@ -159,18 +159,18 @@ describe("image-signatures without a registry", () => {
     expect(patterns.map(matches)).to.deep.equal([false, false, true]);
   });
 
-  it("rejects signers that are incomplete, or match strangers", () => {
+  it("rejects signers that are incomplete, or match untrusted identities", () => {
     for (const [signer, message] of [
       [{ issuer: "a" }, "needs either"],
       [{ ...signedBy[0], identity: "a" }, "needs either"],
       [{ ...signedBy[0], sourceRepository: "a" }, "needs either"],
       [{ publicKey: "cosign.pub" }, "PEM"],
-      [{ issuer: "a", identity: "b", sourceRepository: "https://github.com/example*" }, "strangers"],
+      [{ issuer: "a", identity: "b", sourceRepository: "https://github.com/example*" }, "untrusted identities"],
       [{ publicKey: String(keys.privateKey.export({ type: "pkcs8", format: "pem" })) }, "private"],
       [{ publicKey: String(signedBy[0]?.publicKey).repeat(2) }, "several keys"],
       [{ issuer: "https://*.example.com", identity: "a@example.com" }, "exact URL"],
       [{ issuer, identity: "https://github.com/example/.*" }, "regular expression"],
-      [{ issuer, identity: `${workflow}@refs/heads/main\n` }, "no spaces"],
+      [{ issuer, identity: `${workflow}@refs/heads/main\n` }, "Spaces and regular expressions"],
       [{ issuer, identity: "https://github.com/example/shop" }, "must be a workflow"],
       [{ issuer, identity: `${workflow}@main` }, "must be a workflow"],
       [{ issuer, identity: `${workflow}@*`, sourceRepository: "example/shop" }, "must be a URL"],
@@ -184,7 +184,7 @@ describe("image-signatures without a registry", () => {
         "*/ci.yml@main",
         "https:*@example.com",
         "*@gmail.com",
-      ].map((identity) => [{ issuer: "a", identity }, "strangers"] as const),
+      ].map((identity) => [{ issuer: "a", identity }, "untrusted identities"] as const),
     ] as const) {
       const [mistake] = checkConfig(toConfig({ images: ["example.com"], signedBy: [signer] }));
       expect(mistake?.path).to.deep.equal(["rules", 0, "signedBy", 0]);

@@ -103,7 +103,7 @@ export default definePlugin({
       const images = await checkImages(request, context, { skipsPlaceholder });
       for (const { field, reference, image, result } of images) {
         if (image === undefined) {
-          deny("must be the name of an image, with an optional tag and sha256 digest", { field });
+          deny("must be an image name, with an optional tag and sha256 digest", { field });
         } else if (result === undefined) {
           if (allowsUnsigned(config, image)) continue;
           deny(`${image.host}/${image.path} is neither in rules nor in allowUnsigned`, { field });

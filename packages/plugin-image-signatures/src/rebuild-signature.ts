@@ -38,7 +38,7 @@ type Material = SerializedBundle["verificationMaterial"];
 /** Copies the fields that a verification checks. Throws if one of them is malformed or too large. */
 export function rebuildSignature(signature: Signature, isKeyless: boolean): Signature {
   const { mediaType, dsseEnvelope, messageSignature, verificationMaterial } = signature.bundle as SerializedBundle;
-  if (!MEDIA_TYPES.includes(mediaType)) throw new Error("an unknown version of a bundle");
+  if (!MEDIA_TYPES.includes(mediaType)) throw new Error("unknown bundle version");
   // A key needs no log. Certificates are removed, because the verifier would not check their time.
   const material = isKeyless
     ? { mediaType, verificationMaterial: rebuildKeylessMaterial(verificationMaterial) }
@@ -57,7 +57,7 @@ export function rebuildSignature(signature: Signature, isKeyless: boolean): Sign
   const hash = (name: string) => createHash(name).update(payload, "base64").digest("base64");
   const claimed = messageSignature?.messageDigest;
   if (claimed && claimed.digest !== hash(HASHES.get(claimed.algorithm) ?? "sha256")) {
-    throw new Error("the digest of another message");
+    throw new Error("message digest mismatch");
   }
   const message = {
     messageDigest: { algorithm: "SHA2_256", digest: hash("sha256") },
@@ -84,7 +84,7 @@ export function shrinkSignature(signature: Signature): Signature {
 function rebuildKeylessMaterial(material: Material): object {
   const certificates = rebuildCertificates(material);
   const tlogEntries = copyList(material.tlogEntries, MAX_PROOFS, rebuildLogEntry);
-  if (tlogEntries.length === 0) throw new Error("no entry of a transparency log");
+  if (tlogEntries.length === 0) throw new Error("no transparency log entry");
   const rfc3161Timestamps = copyList(
     material.timestampVerificationData?.rfc3161Timestamps,
     MAX_PROOFS,

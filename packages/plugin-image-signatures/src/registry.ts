@@ -122,7 +122,7 @@ export class Repository {
       const { host, origin } = new URL(response.url);
       // The target of a redirect must not choose who gets the password.
       if (![401, 403].includes(status) || origin !== url.origin) {
-        throw Object.assign(new RegistryError(`${host} answered with status ${status}`), {
+        throw Object.assign(new RegistryError(`${host} responded with status ${status}`), {
           status,
         });
       }
@@ -130,7 +130,7 @@ export class Repository {
       if (attempt + 1 < this.#authorizations.length) continue;
       if (this.#logins.length === 0) {
         throw new RefusedError(
-          `${host} refused access. Check the Pod's pull secrets, and the plugin's option pullSecrets`,
+          `${host} denied access. Check the Pod's pull secrets and the plugin's pullSecrets option`,
         );
       }
       this.#authorizations.push(await this.#logIn(this.#logins[0]));
@@ -154,7 +154,7 @@ export class Repository {
     if (!response.ok) {
       await discard(response);
       if ([401, 403].includes(response.status)) return undefined;
-      throw new RegistryError(`${realm.host} answered with status ${response.status}`);
+      throw new RegistryError(`${realm.host} responded with status ${response.status}`);
     }
     const answer = parseJson<{ token?: string; access_token?: string }>(await readBody(response));
     return `Bearer ${answer?.token ?? answer?.access_token}`;
@@ -193,11 +193,11 @@ async function readBody(response: Response, maxBytes = MAX_ANSWER_BYTES): Promis
   } catch (error) {
     throw toNoAnswer(host, error as Error);
   }
-  if (size > maxBytes) throw new TooLargeError(`${host} sent an answer above ${maxBytes / 1024} KiB`);
+  if (size > maxBytes) throw new TooLargeError(`${host} sent a response larger than ${maxBytes / 1024} KiB`);
   return Buffer.concat(chunks);
 }
 
 function toNoAnswer(host: string, error: Error): RegistryError {
   const { code = error.name } = (error.cause ?? {}) as { code?: string };
-  return new RegistryError(`${host} did not answer (${code})`, { cause: error });
+  return new RegistryError(`${host} did not respond (${code})`, { cause: error });
 }

@@ -21,7 +21,7 @@ export class LookupQueue {
       const timer = setTimeout(
         () => {
           this.#waiting.delete(lookup);
-          reject(new RegistryError("too many other images wait for a registry"));
+          reject(new RegistryError("too many other images are waiting for a registry"));
         },
         Math.max(0, deadline - Date.now()),
       );

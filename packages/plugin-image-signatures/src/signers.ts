@@ -19,7 +19,7 @@ const OWNED_EMAIL = /^[^@/:]+@([a-z\d-]+\.)+[a-z]{2,}$/;
 const PUBLIC_EMAIL =
   /@((gmail|googlemail|outlook|hotmail|live|yahoo|icloud|users\.noreply\.github|(developer|appspot|cloudbuild)\.gserviceaccount)\.com|proton\.me)$/;
 
-/** Returns why a signer can never match, or matches strangers. Returns undefined for a valid signer. */
+/** Returns why a signer can never match, or matches untrusted identities. Returns undefined for a valid signer. */
 export function findSignerMistake(signer: Signer): string | undefined {
   const { publicKey, issuer, identity, sourceRepository } = signer;
   if (publicKey !== undefined && (issuer ?? identity ?? sourceRepository) === undefined) {
@@ -30,11 +30,11 @@ export function findSignerMistake(signer: Signer): string | undefined {
   }
   for (const pattern of [identity, sourceRepository ?? ""]) {
     if (/[\s\\^|]|\$$|\.\+|(^|[/@])\.\*/.test(pattern)) {
-      return `${JSON.stringify(pattern)} never matches. Write no spaces and no regular expression: * matches any text`;
+      return `${JSON.stringify(pattern)} never matches. Spaces and regular expressions are not supported: * matches any text`;
     }
     const isOwned = OWNED_URL.test(pattern) || (OWNED_EMAIL.test(pattern) && !PUBLIC_EMAIL.test(pattern));
     if (pattern.includes("*") && !isOwned) {
-      return `${pattern} matches strangers. Use * as in https://github.com/example/*@refs/heads/main or *@example.com`;
+      return `${pattern} matches untrusted identities. Use * as in https://github.com/example/*@refs/heads/main or *@example.com`;
     }
   }
   if (!/^https?:\/\/[^\s*\\]+$/.test(issuer) || issuer === `${GITHUB_ISSUER}/`) {

@@ -27,7 +27,7 @@ export async function openTrustedRoot(config: Config, log: Logger, signal: Abort
   if (!needsPublicRoot(config)) {
     const root = parseRoot(config.trustedRoot ? await readFile(config.trustedRoot) : "{}");
     if (config.trustedRoot && root.certificateAuthorities.length === 0) {
-      throw new Error(`${config.trustedRoot} is no trusted root: it has no certificateAuthorities`);
+      throw new Error(`${config.trustedRoot} is not a trusted root: it has no certificateAuthorities`);
     }
     return () => root;
   }
@@ -36,7 +36,7 @@ export async function openTrustedRoot(config: Config, log: Logger, signal: Abort
     try {
       root = await downloadRoot();
     } catch (err) {
-      log.warn({ err, url: TUF_MIRROR }, "Cannot refresh the trusted root; keeping the last one.");
+      log.warn({ err, url: TUF_MIRROR }, "failed to refresh the trusted root; keeping the previous one");
     }
   };
   const timer = setInterval(() => void refresh(), REFRESH_MS);

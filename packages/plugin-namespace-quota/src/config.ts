@@ -17,7 +17,7 @@ const names = {
   items: {
     type: "string",
     pattern: "^[a-z0-9*-]+$",
-    errorMessage: "must be the name of a namespace, in which a * matches any characters: team-*",
+    errorMessage: "must be a namespace name or a wildcard pattern such as team-*",
   },
 } as const;
 const quantities = {
@@ -30,14 +30,14 @@ const rule = {
   additionalProperties: false,
   properties: {
     match: {
-      description: "Selects namespaces by name and labels. Without keys, it selects all.",
+      description: "Selects namespaces by name and labels. An empty selector matches all namespaces.",
       type: "object",
       additionalProperties: false,
       default: {},
       examples: [{ labelSelector: "plan=small" }],
       properties: {
-        names: { ...names, minItems: 1, description: "Names. A * matches any text." },
-        labelSelector: { ...text, description: "As for kubectl --selector: plan=small." },
+        names: { ...names, minItems: 1, description: "Namespace names. A * matches any text." },
+        labelSelector: { ...text, description: "A label selector in kubectl syntax, such as plan=small." },
       },
     },
     quota: {
@@ -146,7 +146,7 @@ export function checkConfig(config: Config): ConfigurationIssue[] {
 
 function checkNames(patterns: readonly string[], path: ConfigurationIssue["path"]): ConfigurationIssue[] {
   return patterns.flatMap((name, index) =>
-    /^-|-$|^.{64}/.test(name) ? { path: [...path, index], message: "no namespace can have such a name" } : [],
+    /^-|-$|^.{64}/.test(name) ? { path: [...path, index], message: "is not a valid namespace name" } : [],
   );
 }
 

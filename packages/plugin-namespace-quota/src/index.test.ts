@@ -71,10 +71,10 @@ PluginTester.run("namespace-quota", plugin, {
   ],
   denies: [
     {
-      name: "a write in a new namespace whose quota does not count yet",
+      name: "a write in a new namespace whose quota is not active yet",
       cluster: () => createFakeCluster({ objects: [namespace("new")] }),
       request: creates(configMap("new")),
-      message: 'the quota of namespace "new" does not count yet. Try again',
+      message: 'the quota of namespace "new" is not active yet. Try again',
       code: 429,
     },
     {
@@ -86,7 +86,7 @@ PluginTester.run("namespace-quota", plugin, {
         return cluster;
       },
       request: creates(configMap("old")),
-      message: 'the quota of namespace "old" does not count yet. Try again',
+      message: 'the quota of namespace "old" is not active yet. Try again',
       code: 429,
     },
     {

@@ -30,7 +30,7 @@ export default definePlugin({
   setup({ config, log }) {
     const limits = getRequiredLimits(config);
     if (limits.length > 0) {
-      log.warn({ limits }, "Pods without these limits are refused: set defaults in limitRange");
+      log.warn({ limits }, "Pods without these limits will be rejected: set defaults in limitRange");
     }
     return {
       /** In milliseconds. The creation times of objects are whole seconds, too. */
@@ -58,7 +58,7 @@ export default definePlugin({
       // A quota must not stop the server's own Pods.
       if (server.startsWith(`system:serviceaccount:${request.namespace}:`)) return;
       if (change === undefined) {
-        deny(`the quota of namespace "${request.namespace}" does not count yet. Try again`, {
+        deny(`the quota of namespace "${request.namespace}" is not active yet. Try again`, {
           reason: "TooManyRequests",
           retryAfterSeconds: 2,
         });

@@ -15,7 +15,8 @@ PluginTester.run("namespace-tenancy: configuration", namespaceTenancy, {
   rejectsConfig: [
     {
       config: { administrators: ["system:serviceaccounts:ops"] },
-      message: '/administrators/0: "system:serviceaccounts:ops" is no user: this is a group: write group:<name>',
+      message:
+        '/administrators/0: "system:serviceaccounts:ops" is not a valid user: this is a group: write group:<name>',
     },
     {
       config: { controllers: ["system:serviceaccount:flux-system:*"] },
@@ -24,8 +25,8 @@ PluginTester.run("namespace-tenancy: configuration", namespaceTenancy, {
     {
       config: { controllers: ["flux-system/flux", "system:serviceaccount:flux"] },
       message:
-        '/controllers/0: "flux-system/flux" is no user: write a service account as system:serviceaccount:<namespace>:<name>\n' +
-        '/controllers/1: "system:serviceaccount:flux" is no user: write a service account as system:serviceaccount:<namespace>:<name>',
+        '/controllers/0: "flux-system/flux" is not a valid user: write a service account as system:serviceaccount:<namespace>:<name>\n' +
+        '/controllers/1: "system:serviceaccount:flux" is not a valid user: write a service account as system:serviceaccount:<namespace>:<name>',
     },
     { config: { controllers: ["group:devs"] }, message: /list the users of the group/ },
     ...[
@@ -41,11 +42,11 @@ PluginTester.run("namespace-tenancy: configuration", namespaceTenancy, {
       "serviceaccount:ci:deployer",
     ].map((name) => ({
       config: { provisioners: [name] },
-      message: /^\/provisioners\/0: .* is no user/,
+      message: /^\/provisioners\/0: .* is not a valid user/,
     })),
     ...["pod-security.kubernetes.io", "plan=gold", "a/b/", "/", "example.com/plan-", "plan "].map((key) => ({
       config: { protectedKeys: [key] },
-      message: /^\/protectedKeys\/0: .* is no label/,
+      message: /^\/protectedKeys\/0: .* is not a valid label/,
     })),
     { config: { reservedNames: ["istio-"] }, message: /end a prefix with \*/ },
     { config: { clusterRoles: { owners: "clusterrole/admin" } }, message: /is no ClusterRole/ },

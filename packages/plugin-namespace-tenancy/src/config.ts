@@ -4,7 +4,7 @@ const text = { type: "string", minLength: 1 } as const;
 const texts = { type: "array", items: text } as const;
 const fullNames = {
   type: "array",
-  items: { type: "string", pattern: "^[^*]+$", errorMessage: "must have no wildcard" },
+  items: { type: "string", pattern: "^[^*]+$", errorMessage: "must not contain wildcards" },
 } as const;
 
 /** JSON Schema for the configuration of the plugin. Users have their names, and groups are written as `group:<name>`. */
@@ -29,7 +29,7 @@ export const CONFIG = {
     controllers: {
       ...texts,
       description:
-        "Exact names of users that can write in all namespaces, in addition to the controllers of Kubernetes.",
+        "Exact names of users that can write in all namespaces, in addition to the built-in Kubernetes controllers.",
       default: [],
       examples: [["system:serviceaccount:flux-system:kustomize-controller"]],
     },
@@ -55,8 +55,8 @@ export const CONFIG = {
       default: {},
       examples: [{ owners: "admin", members: "edit", grantable: ["view"] }],
       properties: {
-        owners: { ...text, description: "The ClusterRole of owners.", default: "admin" },
-        members: { ...text, description: "The ClusterRole of members.", default: "edit" },
+        owners: { ...text, description: "The ClusterRole granted to owners.", default: "admin" },
+        members: { ...text, description: "The ClusterRole granted to members.", default: "edit" },
         grantable: {
           ...fullNames,
           description:
@@ -117,7 +117,7 @@ const LISTS = ["administrators", "provisioners", "controllers"] as const;
 export function checkConfig(config: Config): ConfigurationIssue[] {
   const mistakes: ConfigurationIssue[] = [];
   const check = (path: ConfigurationIssue["path"], name: string, noun: string, problem: string | undefined) => {
-    if (problem !== undefined) mistakes.push({ path, message: `"${name}" is no ${noun}: ${problem}` });
+    if (problem !== undefined) mistakes.push({ path, message: `"${name}" is not a valid ${noun}: ${problem}` });
   };
   for (const list of LISTS) {
     for (const [index, name] of config[list].entries()) {
@@ -169,7 +169,7 @@ const GROUP =
 
 function findProblem(name: string, isExact: boolean): string | undefined {
   if (name.includes("*")) return "patterns are not supported";
-  if (/^(group:)?\s|\s$/.test(name)) return "remove the white space";
+  if (/^(group:)?\s|\s$/.test(name)) return "remove the whitespace";
   if (GROUP.test(name)) return "this is a group: write group:<name>";
   if (name.startsWith("group:")) {
     if (isExact) return "list the users of the group";

@@ -34,7 +34,7 @@ export const formatUser = ({ username }: User) => `user ${quoteName(username)}`;
 
 export function notMember(user: User, { name, owners }: OwnedNamespace): Problem {
   const hint = user.username?.startsWith("system:serviceaccount:")
-    ? ". If it is a controller of the cluster, an administrator can add it to controllers in the configuration of namespace-tenancy"
+    ? ". If it is a cluster controller, an administrator can add it to controllers in the namespace-tenancy configuration"
     : "";
   const message = `${formatUser(user)} is not a member of namespace ${quoteName(name)} (owners: ${formatNames(owners)})${hint}`;
   return { message };

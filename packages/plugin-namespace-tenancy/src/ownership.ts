@@ -37,7 +37,7 @@ export function getOwnership({ metadata }: NamespaceObject): Ownership {
     if (owned.owners.length === 0) return { state: "closed", why: "it belongs to nobody" };
     // Members can create Pods with any service account of the namespace, and would become owners.
     if (owned.owners.some((owner) => isAccountsOf(owner, name))) {
-      throw new Error(`annotation ${OWNERS} is wrong: service accounts of the namespace cannot own it`);
+      throw new Error(`annotation ${OWNERS} is invalid: service accounts of the namespace cannot own it`);
     }
     return { state: "owned", ...owned };
   } catch (error) {
@@ -49,7 +49,7 @@ export function getOwnership({ metadata }: NamespaceObject): Ownership {
 const MAX_LENGTH = 8_192;
 
 function parse(annotation: string, text: string | undefined): readonly string[] {
-  const wrong = (problem: string) => new Error(`annotation ${annotation} is wrong: ${problem}`);
+  const wrong = (problem: string) => new Error(`annotation ${annotation} is invalid: ${problem}`);
   if (text === undefined) throw wrong("it is missing");
   let names: unknown;
   try {
@@ -62,7 +62,7 @@ function parse(annotation: string, text: string | undefined): readonly string[] 
   }
   // RBAC does not accept such names in a RoleBinding.
   const odd = names.find((name) => name === "group:" || /[\u007f-\u009f\p{Cn}\p{Cs}]/u.test(name));
-  if (odd !== undefined) throw wrong(`${quoteName(odd)} is no user or group`);
+  if (odd !== undefined) throw wrong(`${quoteName(odd)} is not a valid user or group`);
   if (names.length > 100) {
     throw wrong(`it has ${names.length} names, but at most 100 are allowed`);
   }

@@ -131,7 +131,7 @@ async function restore(namespace: Namespace, approved: Tenants, approvals: reado
   } catch (err) {
     if ((err as { status?: number }).status === 409) return undefined;
     throw new Error(
-      "cannot restore the annotations of the namespace. Its approved owners and members keep their access. If this error stays, remove its cause, such as large annotations",
+      "failed to restore the namespace's annotations. Its approved owners and members keep their access. If this error persists, fix its cause, such as large annotations",
       { cause: err },
     );
   }
@@ -142,7 +142,7 @@ async function restore(namespace: Namespace, approved: Tenants, approvals: reado
     );
   } else if (before[OWNERS]) {
     const command = getCommand(namespace);
-    const hint = command === undefined ? "" : ". If they are right, run the command";
+    const hint = command === undefined ? "" : ". If they are correct, run the command";
     log.warn(
       { namespace: name, command },
       `removed the owners of a namespace, because they were written without a review${hint}`,

@@ -194,7 +194,7 @@ PluginTester.run("namespace-tenancy: RoleBindings and tokens", namespaceTenancy,
     {
       name: "a RoleBinding for the ClusterRole cluster-admin",
       request: creates(roleBinding("team-a", ["carol"], { role: "cluster-admin" })),
-      message: 'RoleBindings in namespace "team-a" may not give ClusterRole cluster-admin',
+      message: 'RoleBindings in namespace "team-a" may not grant ClusterRole cluster-admin',
       field: "roleRef.name",
     },
     {
@@ -203,7 +203,7 @@ PluginTester.run("namespace-tenancy: RoleBindings and tokens", namespaceTenancy,
         roleBinding("team-a", [], { role: "cluster-admin" }),
         roleBinding("team-a", ["alice"], { role: "cluster-admin" }),
       ),
-      message: /may not give ClusterRole cluster-admin/,
+      message: /may not grant ClusterRole cluster-admin/,
     },
     {
       name: "a change of the server's RoleBinding by the owner",

@@ -84,7 +84,7 @@ function findBindingProblems(
   const { kind, name = "" } = roleRef ?? {};
   const grantable = [clusterRoles.owners, clusterRoles.members, ...clusterRoles.grantable];
   if (kind !== "Role" && !grantable.includes(name) && (!before || added.length > 0)) {
-    addProblem(`may not give ClusterRole ${formatNames([name])}`, "roleRef.name");
+    addProblem(`may not grant ClusterRole ${formatNames([name])}`, "roleRef.name");
   }
   return problems;
 }

@@ -179,7 +179,7 @@ PluginTester.run("namespace-tenancy: new namespaces", namespaceTenancy, {
     {
       name: "a namespace with more than 8,192 characters of members",
       request: creates(made("alice", ["alice"], ["x".repeat(8_192)])),
-      message: /members is wrong: it has 8196 characters, but at most 8192 are allowed/,
+      message: /members is invalid: it has 8196 characters, but at most 8192 are allowed/,
     },
     {
       name: "a namespace for another owner by a controller that is no provisioner",
@@ -191,12 +191,12 @@ PluginTester.run("namespace-tenancy: new namespaces", namespaceTenancy, {
       request: creates(namespace("team-a", { [MEMBERS]: '["bob"]' }), {
         user: "system:kube-controller-manager",
       }),
-      message: /owners is wrong: it is missing/,
+      message: /owners is invalid: it is missing/,
     },
     {
       name: "a namespace with a member whose name has a control character",
       request: creates(made("alice", ["alice"], ["a\u007f"])),
-      message: /members is wrong: ".*" is no user or group/,
+      message: /members is invalid: ".*" is not a valid user or group/,
     },
     {
       name: "a namespace of a user whose name begins with group:",
@@ -344,7 +344,7 @@ PluginTester.run("namespace-tenancy: existing namespaces", namespaceTenancy, {
     {
       name: "members that are not JSON",
       request: change({ ...belongsTo(["alice"]), [MEMBERS]: "bob" }),
-      message: /cannot set the owners of namespace .*: .*members is wrong: it is not valid JSON/,
+      message: /cannot set the owners of namespace .*: .*members is invalid: it is not valid JSON/,
     },
     {
       name: "a service account of the namespace as an owner",

@@ -209,7 +209,7 @@ async function findUpdateProblems(
   if (object === null) {
     if (role === "member" && now.state === "owned") return [onlyOwners(user, now, "delete it")];
     if (isTheirs) return [];
-    const message = `${formatUser(user)} may not delete namespace ${quoteName(name)}: its name is reserved for the administrators in the configuration of namespace-tenancy`;
+    const message = `${formatUser(user)} may not delete namespace ${quoteName(name)}: its name is reserved for the administrators in the namespace-tenancy configuration`;
     return [{ message }];
   }
   // Even a strict value does harm in another namespace: `restricted` would block the Pods of kube-system.

@@ -31,5 +31,5 @@ export const RESOURCE = {
 export const QUANTITIES = {
   type: "object",
   propertyNames: RESOURCE,
-  additionalProperties: { type: "string", errorMessage: 'must be text: 128Mi or "1"' },
+  additionalProperties: { type: "string", errorMessage: 'must be a string, such as 128Mi or "1"' },
 } as const;

@@ -17,9 +17,9 @@ const limits = { memory: "1Gi" };
 
 describe("an option of a policy that can never match", () => {
   for (const [plugin, reason] of [
-    [namespaceLabels({ labels: ["team-"] }), "name of a label"],
-    [namespaceLabels({ labels: ["a".repeat(64)] }), "name of a label"],
-    [requiredLabels({ labels: { "example..com/team": ["*"] } }), "name of a label"],
+    [namespaceLabels({ labels: ["team-"] }), "label key"],
+    [namespaceLabels({ labels: ["a".repeat(64)] }), "label key"],
+    [requiredLabels({ labels: { "example..com/team": ["*"] } }), "label key"],
     [requiredLabels({ labels, resources: [] }), "/resources"],
     [requiredLabels({ labels, resources: ["apps/v1/deployments/scale"] }), "no subresource"],
     [requiredLabels({ labels, resources: ["v1/pods/status"] }), "no subresource"],
@@ -30,7 +30,7 @@ describe("an option of a policy that can never match", () => {
     [requiredResources({ requests: [], limits: [] }), "must have a resource"],
     [requiredProbes({ ignoredContainers: ["*"] }), "all containers"],
     [ingressHosts({ sharedHosts: ["*"] }), "all hosts"],
-    [loadBalancerClasses({ classes: ["internal, external"] }), "name of a class"],
+    [loadBalancerClasses({ classes: ["internal, external"] }), "class name"],
     [imagePullSecrets({ secrets: { "example.com": "shop/key" } }), "name of a Secret"],
   ] as const) {
     it(`is refused by ${plugin.name}: ${JSON.stringify(plugin.config)}`, async () => {

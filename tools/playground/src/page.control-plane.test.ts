@@ -208,7 +208,7 @@ describe("page of the playground", () => {
 
   it("shows the lines of mistakes in the manifest and in the plugin", async () => {
     await page.goto(playground.toLink({ manifest: "a: 1\n---\nb: [\n  c: }" }));
-    await waitForResult(page, /not YAML.*Line 4 of the manifest/);
+    await waitForResult(page, /invalid YAML.*Line 4 of the manifest/);
     await page.goto(playground.toLink({ manifest: DEPLOYMENT, policies: {} }));
     await tab("Write a plugin").click();
     for (const [wrong, right, expected] of [

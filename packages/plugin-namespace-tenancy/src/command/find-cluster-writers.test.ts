@@ -117,7 +117,7 @@ describe("findClusterWriters(objects)", () => {
     const could = "can use it, and could then write in all namespaces";
     expect(lines).to.include.members([
       `# - "group:system:authenticated" # ${all} oops, but it includes all users: delete the ClusterRoleBinding`,
-      `# - "group:system:serviceaccounts:ops" # ${all} ops, but it includes all service accounts of a namespace: add only the accounts that need these rights to controllers`,
+      `# - "group:system:serviceaccounts:ops" # ${all} ops, but it includes all service accounts of a namespace: add only the accounts that need these permissions to controllers`,
       `- "olga" # ${all} ops`,
       '- "system:serviceaccount:cert-manager:cert-manager" # can write certificates, secrets through CRB cert-manager-a, cert-manager-b',
       `# - "system:serviceaccount:team-a:operator" # ${some} tenant, but alice ${could}`,

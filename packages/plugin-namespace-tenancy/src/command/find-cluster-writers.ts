@@ -21,7 +21,7 @@ export interface ClusterObjects {
 
 /** User or group that can write in all namespaces of a cluster, and the reason for this. */
 export interface ClusterWriter {
-  /** As in the configuration of namespace-tenancy, such as `group:platform-team`. */
+  /** As in the namespace-tenancy configuration, such as `group:platform-team`. */
   readonly name: string;
   /** Resources that the user can write, and the ClusterRoleBindings that allow it. */
   readonly reason: string;
@@ -132,7 +132,7 @@ const isController = (name: string) => name.startsWith("system:") && name !== "s
 function findProblem(name: string, trusted: ReadonlySet<string>, namespaces: readonly Namespace[]): string | undefined {
   if (EVERYBODY.includes(name)) return "it includes all users: delete the ClusterRoleBinding";
   if (name.startsWith(`${ACCOUNTS}:`)) {
-    return "it includes all service accounts of a namespace: add only the accounts that need these rights to controllers";
+    return "it includes all service accounts of a namespace: add only the accounts that need these permissions to controllers";
   }
   const stranger = findStranger(name, trusted, namespaces, new Set());
   return stranger && `${stranger} can use it, and could then write in all namespaces`;

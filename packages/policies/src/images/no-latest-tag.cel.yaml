@@ -6,4 +6,4 @@ variables:
         (!image.matches(':[^/]*$') || image.matches('^([^/]*/)?[^:]*:latest(:|$)')))
 validations:
   - expression: variables.denied.size() == 0
-    messageExpression: "variables.denied[0] + ' has no version: use another tag than latest, or a digest'"
+    messageExpression: "variables.denied[0] + ' has no version: use a tag other than latest, or a digest'"

@@ -17,4 +17,4 @@ denied:
       kind: Pod
       metadata: { name: web }
       spec: { containers: [{ name: web, image: nginx }] }
-    message: "spec.containers[0].image: nginx has no version: use another tag than latest, or a digest"
+    message: "spec.containers[0].image: nginx has no version: use a tag other than latest, or a digest"

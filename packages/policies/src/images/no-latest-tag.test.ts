@@ -17,7 +17,7 @@ PluginTester.run(plugin, {
       name: "the tag latest",
       request: creates(pod({ image: "nginx:latest" })),
       field,
-      message: "nginx:latest has no version: use another tag than latest, or a digest",
+      message: "nginx:latest has no version: use a tag other than latest, or a digest",
     },
   ],
 });

@@ -3,14 +3,14 @@ import { listImagesToValidate, parseImage } from "./image.ts";
 
 export default definePlugin({
   name: "no-latest-tag",
-  description: "Images have a version, and not the tag latest",
+  description: "Images use a specific version instead of the latest tag",
   validate: {
     on: { "v1/pods": ["CREATE", "UPDATE"], "v1/pods/ephemeralcontainers": ["UPDATE"] },
     handle(request, { deny }) {
       for (const { image, field } of listImagesToValidate(request)) {
         const { tag = "latest", digest } = parseImage(image);
         if (tag !== "latest" || digest !== undefined) continue;
-        deny(`${image} has no version: use another tag than latest, or a digest`, { field });
+        deny(`${image} has no version: use a tag other than latest, or a digest`, { field });
       }
     },
   },

@@ -68,7 +68,7 @@ PluginTester.run(plugin, {
     {
       name: "a rule without a host",
       request: creates(ingress("search", undefined)),
-      message: "set a host, or the Ingress gets the requests for all hosts",
+      message: "set a host, otherwise the Ingress receives traffic for all hosts",
     },
   ],
   rejectsConfig: [".example.com", "example.com.", "Example.com", "example.com:80"].map((host) => ({

@@ -50,7 +50,7 @@ export default definePlugin({
       const hosts = listHosts(object).filter((host) => !old.has(host) && isOwned(host));
       if (hosts.length === 0) return;
       if (hosts.includes("")) {
-        return deny("set a host, or the Ingress gets the requests for all hosts", { field });
+        return deny("set a host, otherwise the Ingress receives traffic for all hosts", { field });
       }
       const findOverlap = createOverlapFinder(hosts);
       for (const { name, namespace: owner, hosts: others } of await cluster.list(INGRESSES)) {

@@ -2,7 +2,7 @@ import { definePlugin, hasChanged, matchesGlob } from "@gatewright/core";
 
 export default definePlugin({
   name: "load-balancer-classes",
-  description: "Services use only allowed classes of load balancers",
+  description: "Services use only allowed load balancer classes",
   config: {
     type: "object",
     additionalProperties: false,
@@ -15,7 +15,7 @@ export default definePlugin({
         items: {
           type: "string",
           pattern: "^([a-z0-9*.-]+/)?[\\w*.-]+$",
-          errorMessage: "must be the name of a class, in which a * matches any characters",
+          errorMessage: "must be a class name, optionally with * wildcards",
         },
         examples: [["example.com/internal"]],
       },

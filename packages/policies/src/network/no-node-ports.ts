@@ -10,13 +10,13 @@ function hasNodePorts({ spec }: Service, allowLoadBalancers: boolean): boolean {
 
 export default definePlugin({
   name: "no-node-ports",
-  description: "Services open no ports on the nodes",
+  description: "Services cannot open node ports",
   config: {
     type: "object",
     additionalProperties: false,
     properties: {
       allowLoadBalancers: {
-        description: "Allows node ports of load balancers. Most load balancers need them.",
+        description: "Allows node ports for load balancers. Most load balancers need them.",
         type: "boolean",
         default: true,
       },

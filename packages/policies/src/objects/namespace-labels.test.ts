@@ -22,5 +22,5 @@ PluginTester.run(plugin, {
       patch: [{ op: "add", path: "/metadata/labels/cost-center", value: "4711" }],
     },
   ],
-  rejectsConfig: [{ config: { labels: ["cost center"] }, message: "must be the name of a label" }],
+  rejectsConfig: [{ config: { labels: ["cost center"] }, message: "must be a label key" }],
 });

@@ -3,7 +3,7 @@ import { LABEL_NAME } from "./schemas.ts";
 
 export default definePlugin({
   name: "namespace-labels",
-  description: "New Pods get labels of their namespace",
+  description: "New Pods inherit labels from their namespace",
   config: {
     type: "object",
     additionalProperties: false,

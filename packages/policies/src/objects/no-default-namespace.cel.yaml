@@ -17,4 +17,4 @@ matchConditions:
       !object.metadata.?name.orValue('').matches('^sh[.]helm[.]release[.]v1[.].+[.]v([2-9]|[1-9][0-9]+)$')
 validations:
   - expression: "false"
-    message: "no objects are allowed in the namespace default: set another metadata.namespace, or use --namespace"
+    message: "objects are not allowed in the default namespace: set another metadata.namespace, or use --namespace"

@@ -21,4 +21,4 @@ denied:
       kind: Pod
       metadata: { name: web, namespace: default }
       spec: { containers: [{ name: web, image: "nginx:1.29" }] }
-    message: "no objects are allowed in the namespace default: set another metadata.namespace, or use --namespace"
+    message: "objects are not allowed in the default namespace: set another metadata.namespace, or use --namespace"

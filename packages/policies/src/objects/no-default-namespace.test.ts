@@ -33,13 +33,13 @@ PluginTester.run(plugin, {
     {
       name: "a new Helm release",
       request: creates(release(1)),
-      message: /^no objects are allowed/,
+      message: /^objects are not allowed/,
     },
-    { request: creates(pod(), { namespace: "default" }), message: /^no objects are allowed/ },
+    { request: creates(pod(), { namespace: "default" }), message: /^objects are not allowed/ },
     {
       name: "the user system:admin of K3s",
       request: creates(pod(), { namespace: "default", user: "system:admin" }),
-      message: /^no objects are allowed/,
+      message: /^objects are not allowed/,
     },
   ],
 });

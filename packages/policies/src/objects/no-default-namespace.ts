@@ -14,7 +14,7 @@ const HELM_UPGRADE = /^sh[.]helm[.]release[.]v1[.].+[.]v([2-9]|[1-9][0-9]+)$/;
 
 export default definePlugin({
   name: "no-default-namespace",
-  description: "Users create no objects in the namespace default",
+  description: "Users cannot create objects in the default namespace",
   validate: {
     on: { "*/*/*": ["CREATE"] },
     scope: "Namespaced",
@@ -24,7 +24,7 @@ export default definePlugin({
       // Objects that are older than the policy still need their Pods, certificates and the like.
       if (object.metadata.ownerReferences?.length) return;
       if (object.kind === "Secret" && HELM_UPGRADE.test(object.metadata.name ?? "")) return;
-      deny("no objects are allowed in the namespace default: set another metadata.namespace, or use --namespace");
+      deny("objects are not allowed in the default namespace: set another metadata.namespace, or use --namespace");
     },
   },
 });

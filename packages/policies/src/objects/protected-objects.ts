@@ -14,7 +14,7 @@ const keep = ({ kind, metadata }: DeepReadonly<KubernetesObject>) => ({
 
 export default definePlugin({
   name: "protected-objects",
-  description: `Nobody deletes objects with the label ${LABEL}, or their namespace`,
+  description: `Objects with the ${LABEL} label, and their namespaces, cannot be deleted`,
   config: {
     type: "object",
     additionalProperties: false,

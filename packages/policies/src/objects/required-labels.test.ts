@@ -55,9 +55,9 @@ PluginTester.run(plugin, {
     {
       config: { labels: { team: ["Team A"] } },
       pointer: "/labels/team/0",
-      message: "must be the value of a label, in which a * matches any characters",
+      message: "must be a label value, optionally with * wildcards",
     },
-    { config: { labels: { "cost center": ["*"] } }, message: "must be the name of a label" },
+    { config: { labels: { "cost center": ["*"] } }, message: "must be a label key" },
     {
       config: { labels: { team: ["*"] }, resources: ["*/*/*"] },
       message: "must be a resource such as apps/v1/deployments, with no wildcard and no subresource",

@@ -23,7 +23,7 @@ export default definePlugin({
           items: {
             type: "string",
             pattern: "^[\\w.*-]*$",
-            errorMessage: "must be the value of a label, in which a * matches any characters",
+            errorMessage: "must be a label value, optionally with * wildcards",
           },
         },
         examples: [{ team: ["*"], stage: ["dev", "test", "prod"] }],

@@ -3,7 +3,7 @@ export const LABEL_NAME = {
   type: "string",
   pattern:
     "^([a-z0-9]([a-z0-9-]*[a-z0-9])?(\\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*/)?[A-Za-z0-9]([\\w.-]{0,61}[A-Za-z0-9])?$",
-  errorMessage: "must be the name of a label",
+  errorMessage: "must be a label key",
 } as const;
 
 /** The JSON Schema of a resource whose objects have labels. An update of its `status` can also change them. */

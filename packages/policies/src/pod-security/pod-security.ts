@@ -9,7 +9,7 @@ function getImages(pod: Pod) {
 
 export default definePlugin({
   name: "pod-security",
-  description: "Pods meet the Pod Security Standards of Kubernetes",
+  description: "Pods meet the Kubernetes Pod Security Standards",
   config: {
     type: "object",
     additionalProperties: false,

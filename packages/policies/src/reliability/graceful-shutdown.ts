@@ -16,14 +16,14 @@ function getSleep({ lifecycle }: Container): number {
 
 export default definePlugin({
   name: "graceful-shutdown",
-  description: "Containers still answer requests until load balancers know that their Pod ends",
+  description: "Containers keep serving until load balancers notice that their Pod is terminating",
   config: {
     type: "object",
     additionalProperties: false,
     properties: {
       sleepSeconds: {
         description:
-          "Time from the deletion of a Pod until its containers are stopped. The grace period becomes longer by this time.",
+          "How long containers keep running after their Pod is deleted. The grace period is extended by the same amount.",
         type: "integer",
         minimum: 1,
         default: 5,

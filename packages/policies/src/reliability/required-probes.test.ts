@@ -35,6 +35,6 @@ PluginTester.run(plugin, {
   rejectsConfig: ["istio-.*", "/^istio/", "Istio-Proxy", ""].map((name) => ({
     config: { ignoredContainers: [name] },
     pointer: "/ignoredContainers/0",
-    message: "must be the name of a container, in which a * matches any characters: istio-*",
+    message: "must be a container name or a wildcard pattern such as istio-*",
   })),
 });

@@ -20,7 +20,7 @@ export default definePlugin({
         items: {
           type: "string",
           pattern: "^[a-z0-9*-]+$",
-          errorMessage: "must be the name of a container, in which a * matches any characters: istio-*",
+          errorMessage: "must be a container name or a wildcard pattern such as istio-*",
         },
         default: [],
       },

@@ -5,7 +5,7 @@ const TOPOLOGY_KEYS = ["topology.kubernetes.io/zone", "kubernetes.io/hostname"];
 
 export default definePlugin({
   name: "zone-spread",
-  description: "The Pods of a workload are spread over zones and nodes, if possible",
+  description: "The Pods of a workload are spread across zones and nodes where possible",
   mutate: {
     on: { "v1/pods": ["CREATE"] },
     handle({ object: { metadata, spec } }) {

@@ -3,7 +3,7 @@ import { QUANTITIES } from "../containers.ts";
 
 export default definePlugin({
   name: "default-resources",
-  description: "Containers without requests and limits get those of their namespace",
+  description: "Containers without requests and limits get their namespace's defaults",
   config: {
     type: "object",
     additionalProperties: false,

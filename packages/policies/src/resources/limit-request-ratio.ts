@@ -3,14 +3,14 @@ import { listContainers, RESOURCE } from "../containers.ts";
 
 export default definePlugin({
   name: "limit-request-ratio",
-  description: "The limits of containers are not much higher than their requests",
+  description: "Container limits stay within a maximum ratio of their requests",
   config: {
     type: "object",
     additionalProperties: false,
     required: ["maxLimitRequestRatio"],
     properties: {
       maxLimitRequestRatio: {
-        description: "The highest limit divided by the request, for each resource. Both are required.",
+        description: "The maximum limit-to-request ratio for each resource. Containers must set both.",
         type: "object",
         minProperties: 1,
         propertyNames: RESOURCE,

@@ -16,14 +16,14 @@ function getSurge(object: DeepReadonly<KubernetesObject> | null) {
 
 export default definePlugin({
   name: "replica-quota",
-  description: "Workloads and their autoscalers have a limit of replicas",
+  description: "Workloads and their autoscalers stay within a replica limit",
   config: {
     type: "object",
     additionalProperties: false,
     required: ["maxReplicas"],
     properties: {
       maxReplicas: {
-        description: "The highest number of replicas of a workload.",
+        description: "The maximum number of replicas per workload.",
         type: "integer",
         minimum: 1,
         examples: [20],

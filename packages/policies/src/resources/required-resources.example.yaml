@@ -63,4 +63,4 @@ denied:
           - name: web
             image: nginx:1.29
             resources: { requests: { cpu: 100m, memory: 64Mi } }
-    message: "spec.containers[0].resources.limits.memory: is required, and must be above 0"
+    message: "spec.containers[0].resources.limits.memory: is required and must be greater than 0"

@@ -5,7 +5,7 @@ import plugin from "./required-resources.ts";
 const resources = { requests: { cpu: "100m", memory: "64Mi" }, limits: { memory: "64Mi" } };
 const withLimit = (memory: string) => pod({ resources: { ...resources, limits: { memory } } });
 const field = "spec.containers[0].resources.limits.memory";
-const message = "is required, and must be above 0";
+const message = "is required and must be greater than 0";
 
 PluginTester.run(plugin, {
   allows: [

@@ -31,7 +31,7 @@ export default definePlugin({
     handle({ object, oldObject }, { config, deny }) {
       const old = new Set(oldObject && listMissing(oldObject, config));
       for (const field of listMissing(object, config)) {
-        if (!old.has(field)) deny("is required, and must be above 0", { field });
+        if (!old.has(field)) deny("is required and must be greater than 0", { field });
       }
     },
   },

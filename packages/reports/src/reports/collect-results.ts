@@ -71,7 +71,7 @@ export function createResultCollector() {
     },
     /** Adds an error to the cluster's report. Otherwise, the objects of the resource would seem to have no problems. */
     addUnlisted(resource: string): void {
-      const message = `The reports lack ${resource}, which cannot be listed. To see the cause, run gatewright review --cluster.`;
+      const message = `The reports are missing ${resource}, which cannot be listed. To see the cause, run gatewright review --cluster.`;
       addResult("", { policy: "gatewright", result: "error", message });
     },
     /** Sorts the results, so that other names of Pods do not change a report. */
@@ -97,7 +97,7 @@ function createMessageRedactor(object: KubernetesObject): (message: string) => s
       }
       return redactor.redact(message);
     } catch {
-      return "The message is left out, because the object is too complex to remove its secrets.";
+      return "The message is omitted because the object is too complex to redact.";
     }
   };
 }

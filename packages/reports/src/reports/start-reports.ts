@@ -74,8 +74,8 @@ export async function startReports(
   return async () => {
     await lease.close();
     await deleteUnusedRole(connection, deployment).then(
-      (isDeleted) => isDeleted && log.info("the option reports was removed; deleted the reports"),
-      (err: unknown) => log.debug({ err }, "cannot check whether the option reports was removed"),
+      (isDeleted) => isDeleted && log.info("the reports option was removed; deleted the reports"),
+      (err: unknown) => log.debug({ err }, "failed to check whether the reports option was removed"),
     );
     await stop?.();
   };
@@ -85,13 +85,13 @@ function createMetrics({ registry }: StartedPlugins) {
   return {
     unlisted: new Gauge({
       name: "gatewright_reports_unlisted",
-      help: "1 for each resource that the reports lack, because the leader cannot list it",
+      help: "1 for each resource that is missing from the reports because the leader cannot list it",
       labelNames: ["resource"],
       registers: [registry],
     }),
     failing: new Gauge({
       name: "gatewright_reports_failing",
-      help: "1 if the reports are old, because the leader's last round failed",
+      help: "1 if the reports are stale because the leader's last scan failed",
       registers: [registry],
     }),
   };
@@ -143,7 +143,7 @@ async function runRounds(
     });
     metrics.unlisted.reset();
     for (const { resource, message } of scan.unlisted) {
-      log.error({ resource, cause: message }, "cannot list a resource, so the reports lack its objects");
+      log.error({ resource, cause: message }, "failed to list resource; its objects will be missing from the reports");
       metrics.unlisted.set({ resource }, 1);
       collector.addUnlisted(resource);
     }
@@ -158,7 +158,7 @@ async function runRounds(
   };
   while (!signal.aborted) {
     const longestMs = await runRound().catch((err: unknown) => {
-      if (!signal.aborted) log.error({ err }, "cannot update the reports; retrying");
+      if (!signal.aborted) log.error({ err }, "failed to update the reports; retrying");
       metrics.failing.set(1);
       return RETRY_MS;
     });

@@ -76,7 +76,7 @@ export async function writeReports(
   }
   if (failures.length > 0) {
     const fields = { failed: failures.length, ...failures[0] };
-    log.warn(fields, "cannot write some reports; retrying in the next round");
+    log.warn(fields, "failed to write some reports; retrying after the next scan");
   }
   return changed;
 }

@@ -281,7 +281,7 @@ export function getOwner(object: KubernetesObject): { apiVersion: string; kind: 
 
 /** Returns a connection that rejects all writes, so that plugins cannot change the cluster. */
 function readOnly(connection: ClusterConnection, { server }: ScanOptions): ClusterConnection {
-  const refuse = () => Promise.reject(new Error("gatewright review --cluster writes nothing"));
+  const refuse = () => Promise.reject(new Error("gatewright review --cluster is read-only"));
   return {
     url: connection.url,
     namespace: server?.namespace ?? connection.namespace,

@@ -55,9 +55,9 @@ export function createGivenCluster(username: string, namespace: string, isNew = 
   const notGiven = (resource: string, plugin = ""): ClusterError => {
     missing.set(plugin, (missing.get(plugin) ?? new Set()).add(resource));
     // The object can exist in the real cluster, so the answer "not found" could be wrong.
-    return new ClusterError(`${resource} are not given`, { status: 0, reason: "Unreachable" });
+    return new ClusterError(`${resource} were not provided`, { status: 0, reason: "Unreachable" });
   };
-  const refuse = () => Promise.reject(new Error("gatewright review writes nothing"));
+  const refuse = () => Promise.reject(new Error("gatewright review is read-only"));
   return {
     find,
     put(resource, object) {

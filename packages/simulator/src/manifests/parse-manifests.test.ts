@@ -61,11 +61,11 @@ describe("parseManifests(file, text)", () => {
 
   it("rejects texts that kubectl rejects, with the line of the mistake", () => {
     for (const [text, error] of Object.entries({
-      "a: b\nc: [1": /^2:\d+ not YAML: /,
-      "a: 1\n--- b: 2": /^2:1 .* a line with --- must have nothing else$/,
+      "a: b\nc: [1": /^2:\d+ invalid YAML: /,
+      "a: 1\n--- b: 2": /^2:1 .* --- must be on a line by itself$/,
       "kind: A\n---\nkind: A\nmetadata: *a": /^4:11 .* there is no anchor &a$/,
       "a: &a [*a]": /^1:\d+ .* contains itself$/,
-      "a: .inf": /^1:4 .* JSON has no such number$/,
+      "a: .inf": /^1:4 .* this number cannot be represented in JSON$/,
       "a: b\nc: {{ .Values.x }}": /^2:5 .*helm template CHART$/,
       "{{ if .x }}\nkind: A\n{{ end }}": /helm template CHART$/,
     })) {

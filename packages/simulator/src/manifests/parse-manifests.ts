@@ -117,7 +117,7 @@ function splitYaml(file: string, text: string): DocumentText[] {
     start = index + separator.length;
     line += countLines(own);
     if (!/^\s*(?:#|$)/.test(rest)) {
-      const message = "not YAML for Kubernetes: a line with --- must have nothing else";
+      const message = "invalid Kubernetes YAML: --- must be on a line by itself";
       throw new ManifestError(message, { file, line, column: 1 });
     }
   }
@@ -150,7 +150,7 @@ function parseDocument({ file, text, line: firstLine }: DocumentText, isIndented
       return parseDocument({ file, text: indented, line: firstLine }, true);
     }
     const hint = text.includes("{{") ? `. ${TEMPLATE_HINT}` : "";
-    throw new ManifestError(`not YAML: ${error.message}${hint}`, toPlace(error.pos[0]));
+    throw new ManifestError(`invalid YAML: ${error.message}${hint}`, toPlace(error.pos[0]));
   }
   const root = document?.contents ?? null;
   const anchors = new Map<Alias, Node | undefined>();
@@ -207,7 +207,7 @@ function toValue({ root, anchors, toPlace }: ParsedDocument): unknown {
   let [nodes, copies] = [0, 0];
   const fail = (message: string, node: unknown): never => {
     const offset = (node as Node | null)?.range?.[0] ?? 0;
-    throw new ManifestError(`not YAML for Kubernetes: ${message}`, toPlace(offset));
+    throw new ManifestError(`invalid Kubernetes YAML: ${message}`, toPlace(offset));
   };
   const convert = (node: unknown): unknown => {
     nodes++;
@@ -216,7 +216,7 @@ function toValue({ root, anchors, toPlace }: ParsedDocument): unknown {
     if (isMap(node)) return Object.fromEntries(addEntries(new Map(), node));
     if (isSeq(node)) return node.items.map(convert);
     const value = isScalar(node) ? resolveScalar(node) : null;
-    return Number.isNaN(value) ? fail("JSON has no such number", node) : value;
+    return Number.isNaN(value) ? fail("this number cannot be represented in JSON", node) : value;
   };
   const convertAlias = (alias: Alias): unknown => {
     const target = anchors.get(alias);
@@ -246,7 +246,7 @@ function toValue({ root, anchors, toPlace }: ParsedDocument): unknown {
     if (typeof key === "string") return key;
     if (typeof key === "number" || typeof key === "boolean") return String(key);
     // `{{ .Values.name }}` is a map with a map as its key.
-    return fail(`a key must be text, and not a map, a list or null. ${TEMPLATE_HINT}`, node);
+    return fail(`a key must be a string, not a map, a list or null. ${TEMPLATE_HINT}`, node);
   };
   return convert(root);
 }

@@ -35,8 +35,8 @@ export function toMessages(
 ): ReviewMessage[] {
   const reads = [...missing].map(([plugin, resources]): Content => {
     const message = resources.has(ACCESS_REVIEWS)
-      ? `asks what the user may do, which only a cluster knows: --skip ${plugin}`
-      : `reads ${[...resources].join(", ")}, and none are given: --objects FILE or --new-cluster`;
+      ? `checks the user's permissions, which requires a cluster: use --skip ${plugin}`
+      : `reads ${[...resources].join(", ")}, but none were provided: use --objects FILE or --new-cluster`;
     return { kind: "unknown", plugin, enforcement: getEnforcement(plugin), message };
   });
   const contents = calls

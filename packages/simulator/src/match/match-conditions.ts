@@ -49,7 +49,7 @@ for (const method of ["group", "resource", "subresource", "namespace", "name", "
 }
 environment.registerFunction("Authorizer.allowed(): bool", ({ isAuthorized }: Authorizer) => {
   if (isAuthorized !== undefined) return isAuthorized;
-  throw new Error("the RBAC rights of the requesting user are unknown");
+  throw new Error("the RBAC permissions of the requesting user are unknown");
 });
 
 /** Matches the parts of a CEL expression that read only known data of an object, such as `object.metadata.name`. */
@@ -104,7 +104,7 @@ function evaluate(
   try {
     const result: unknown = compiled(expression)(variables);
     if (result === true) return { answer: "yes" };
-    if (result !== false) return maybe("returns no boolean");
+    if (result !== false) return maybe("does not return a boolean");
     return {
       answer: "no",
       reason: `the match condition ${name} excludes the request: ${expression}`,

@@ -55,7 +55,7 @@ export function matchRequest(
   const matched = isExempt(original.resource) ? undefined : matchRules(interceptor, original, objects);
   if (matched === undefined) {
     const resource = [original.resource.resource, original.subResource].filter(Boolean).join("/");
-    return { answer: "no", field: "rules", reason: `no rule is for ${original.operation} of ${resource}` };
+    return { answer: "no", field: "rules", reason: `no rule matches ${original.operation} of ${resource}` };
   }
   const { namespace = "" } = matched;
   const { labels, isKnown } = getNamespaceLabels(matched, objects);

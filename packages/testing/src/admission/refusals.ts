@@ -23,7 +23,7 @@ export function findRefusal(request: AdmissionRequest, mutated: AdmissionObject 
 function listRefusals({ object, operation, resource }: AdmissionRequest, mutated: AdmissionObject): AdmissionStatus[] {
   const refusals: AdmissionStatus[] = [];
   const refuse = (code: number, reason: string, why: string) =>
-    refusals.push({ status: "Failure", code, reason, message: `the API server refuses the changed object: ${why}` });
+    refusals.push({ status: "Failure", code, reason, message: `the API server rejects the mutated object: ${why}` });
   const { name, namespace, labels, annotations } = mutated.metadata ?? {};
   const original = object?.metadata ?? {};
   if (mutated.kind !== object?.kind || mutated.apiVersion !== object?.apiVersion) {

@@ -25,7 +25,7 @@ export const BOUNDARIES: Readonly<Record<string, Boundary>> = {
     listControls: (label) => [label.replace(/^./, toOther), `${label}x`],
     explain(_before, label, after) {
       const domain = label + after.replace(/[/:].*/, "");
-      return `This is another domain. Include the dot: check that the domain is "${domain}", or ends with ".${domain}".`;
+      return `This is a different domain. Include the dot: check that the domain is "${domain}", or ends with ".${domain}".`;
     },
   },
   "path as prefix": {
@@ -33,7 +33,7 @@ export const BOUNDARIES: Readonly<Record<string, Boundary>> = {
     extend: (segment) => (segment.includes(".") ? `${segment}.unrelated.test` : `${segment}-other`),
     listControls: (segment) => [segment.replace(/.$/, toOther), `x${segment}`],
     explain: (before, segment) =>
-      `This is another location. Include the slash: check that it is "${before}${segment}", or starts with "${before}${segment}/".`,
+      `This is a different location. Include the slash: check that it is "${before}${segment}", or starts with "${before}${segment}/".`,
   },
 };
 

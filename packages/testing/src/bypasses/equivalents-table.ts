@@ -108,7 +108,7 @@ const lookalikeRegistry = (replacement: string): Equivalent => ({
   isLookalike: true,
   rewrite: ({ image }) => REGISTRY.test(image) && { image: image.replace(REGISTRY, replacement) },
   ifDenied: ({ image }) => ({ image: image.replace(REGISTRY, "unrelated.test") }),
-  reason: "This is another registry. Compare the whole name before the first slash.",
+  reason: "This is a different registry. Compare the whole name before the first slash.",
 });
 
 const mapSizes = (resources: Fields, change: (size: string) => string) =>
@@ -379,7 +379,7 @@ export const EQUIVALENTS: Readonly<Record<string, Equivalent>> = {
     at: /^Service spec$/,
     rewrite: ({ externalName }) => /[^.]$/.test(externalName ?? "") && { externalName: `${externalName}.` },
     ifAllowed: () => ({ externalName: "unrelated.test" }),
-    reason: "A name with a final dot is the same name in DNS.",
+    reason: "A name with a trailing dot is the same name in DNS.",
   },
   "all sources": omitted(NETWORK_RULE, "from", "A rule without from allows all sources."),
   "all destinations": omitted(NETWORK_RULE, "to", "A rule without to allows all destinations."),

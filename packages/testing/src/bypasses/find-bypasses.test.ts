@@ -112,7 +112,7 @@ describe("PluginTester: an object that is being deleted", () => {
     );
     expect(await fail(plugin, suite))
       .to.include("add a finalizer, delete the object, and set spec.type to NodePort")
-      .and.include("This needs the right to patch and delete services.")
+      .and.include("This requires permission to patch and delete services.")
       .and.include("kubectl apply --server-side");
   });
 
@@ -414,7 +414,7 @@ describe("PluginTester: a way that needs more than the role admin", () => {
     const { failure, notes } = await testRule([labelled, service(), ({ metadata }) => !metadata.labels?.team]);
     expect(failure).to.equal("");
     expect(notes).to.include(
-      "This needs the right to patch services/status, which the roles edit and admin do not have.",
+      "This requires permission to patch services/status, which the edit and admin roles do not grant.",
     );
   });
 });

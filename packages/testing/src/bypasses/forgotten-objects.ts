@@ -222,7 +222,7 @@ export async function findForgottenObjects(
       advice: [
         `The plugin throws: ${place}`,
         isValid
-          ? "With the failurePolicy Fail, this valid request is refused. With Ignore, it passes without a check."
+          ? "With failurePolicy: Fail, this valid request is rejected. With Ignore, it is admitted unchecked."
           : "Mutators get an object before the API server completes and validates it, so they must allow for this.",
       ],
     });

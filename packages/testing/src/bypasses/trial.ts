@@ -128,7 +128,7 @@ export function toUpdateRights(
   if (subResource === undefined) return { rights: `patch ${resource.resource}` };
   const rights = `${subResource === "finalize" ? "update" : "patch"} ${resource.resource}/${subResource}`;
   if (!PRIVILEGED.includes(subResource)) return { rights };
-  return { rights: `${rights}, which the roles edit and admin do not have`, isNote: true };
+  return { rights: `${rights}, which the edit and admin roles do not grant`, isNote: true };
 }
 
 /** Returns the subject of a finding's story. The default user of tests stands for anybody. */

@@ -37,7 +37,7 @@ import { createValidator, isValidUpdate } from "../objects/validation.ts";
 const HINTS: Readonly<Record<Exclude<Writer, "ephemeralcontainers">, string>> = {
   update: "Deny only if hasChanged() is true for the field, so that older objects can still be updated.",
   scale: "The object of this request is a Scale, in which spec.replicas is missing for 0.",
-  resize: "This subresource exists since Kubernetes 1.33, and its object is the whole Pod.",
+  resize: "This subresource was added in Kubernetes 1.33, and its object is the whole Pod.",
   status:
     "Then an outage of the webhook also stops controllers and kubelets, unless they are in exemptUsernames. " +
     "Exempt them only in a separate hook for this subresource, because controllers also create and delete objects for users.",

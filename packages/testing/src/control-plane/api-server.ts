@@ -77,7 +77,7 @@ async function isReady(url: string, caFile: string, users: Users, signal: AbortS
   const client = createApiClient(url, await readFile(caFile, "utf8"), users.token);
   try {
     const { status, text } = await client.request("/readyz", { signal });
-    if (status !== 200) throw new Error(`/readyz answers ${status} ${text}`);
+    if (status !== 200) throw new Error(`/readyz returned ${status} ${text}`);
     return true;
   } finally {
     client.close();

@@ -50,7 +50,7 @@ export async function untilComponentReady(
     throw error;
   }
   child.onUnexpectedEnd((ending) => {
-    log(`${child.name} (${child.pid}) of the control plane in ${dir} ended by itself: ${ending}`);
+    log(`${child.name} (${child.pid}) of the control plane in ${dir} exited unexpectedly: ${ending}`);
   });
 }
 

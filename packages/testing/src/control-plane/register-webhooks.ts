@@ -80,12 +80,12 @@ interface Change {
 async function untilChanged(plane: Plane, name: string, changes: Change[], timeoutMs: number): Promise<void> {
   // Each change needs its own check, because the API server has one informer for each phase.
   for (const { phase, token, inEffect } of changes) {
-    const change = inEffect ? "take effect" : "lose their effect";
+    const change = inEffect ? "take effect" : "become inactive";
     await waitUntil(
       async () => {
         const found = await probe(plane, phase, token);
         if (found.inEffect === inEffect) return true;
-        throw new Error(`the probe was answered ${found.answer}`);
+        throw new Error(`the probe returned ${found.answer}`);
       },
       { what: `the ${phase} webhooks of "${name}" to ${change}`, timeoutMs },
     );

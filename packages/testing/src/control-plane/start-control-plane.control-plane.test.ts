@@ -98,7 +98,7 @@ describe("startControlPlane({ users, apiServerArgs, … })", () => {
       (reason: Error) => reason,
     );
     expect(error.message)
-      .to.match(/^kube-apiserver ended \(exit code 1\) before it was ready\. .*:\n/)
+      .to.match(/^kube-apiserver exited \(exit code 1\) before it was ready\. .*:\n/)
       .and.include("unknown flag: --no-such-flag");
     expect(findFolders()).to.deep.equal(found);
   });

@@ -148,7 +148,7 @@ async function admissionControlConfig(
 /** Waits until the namespace `default` exists. A new API server is ready before it creates this namespace. */
 async function untilDefaultNamespace({ client }: ApiServer, timeoutMs: number): Promise<void> {
   const hasDefaultNamespace = async () => (await client.request("/api/v1/namespaces/default")).status === 200;
-  await waitUntil(hasDefaultNamespace, { what: "the namespace default", timeoutMs });
+  await waitUntil(hasDefaultNamespace, { what: "the default namespace", timeoutMs });
 }
 
 function getPids(children: (Child | undefined)[], apiServer: ApiServer): Record<string, number> {

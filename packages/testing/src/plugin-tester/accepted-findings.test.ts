@@ -72,7 +72,7 @@ describe("PluginTester: acceptedBypasses", () => {
 
   it("still compares the result of a case with an accepted finding", async () => {
     const suite = { allows: [...allows, { request: deletes(pod("a")), warnings: ["deleted"] }] };
-    expect(await getFailures({}, suite, ["request not sent"])).to.include("different: warnings");
+    expect(await getFailures({}, suite, ["request not sent"])).to.include("mismatched: warnings");
   });
 
   it("rejects an unused entry, even if the suite has no bypass test", async () => {

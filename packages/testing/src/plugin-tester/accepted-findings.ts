@@ -13,6 +13,6 @@ export function checkAccepted(accepted: Readonly<Record<string, unknown>>, repor
       return `${entry} matches no finding. Remove it${known && `, or use one of these keys: ${known}`}`;
     }
     const hasReason = typeof reason === "string" && /\p{L}/u.test(reason) && reason !== PLACEHOLDER;
-    return hasReason ? [] : `${entry} has no reason. Write why this is intended`;
+    return hasReason ? [] : `${entry} has no reason. Explain why this is intended`;
   });
 }

@@ -15,7 +15,7 @@ export function findProblem(testCase: ListedCase, admission: AdmissionResult): P
     return { message: [`the plugin failed${hint}`, ...causes].join("\n") };
   }
   if (!allowed && admission.deniedBy === undefined && pluginErrors.length === 0) {
-    return { message: admission.status?.message ?? "the API server refuses the request" };
+    return { message: admission.status?.message ?? "the API server rejects the request" };
   }
   const actual = getOutcome(admission);
   const expected = settle(getExpected(testCase), actual) as typeof actual;
@@ -25,7 +25,7 @@ export function findProblem(testCase: ListedCase, admission: AdmissionResult): P
   if (differing.length > 0) {
     const only = (all: object) =>
       Object.fromEntries(Object.entries(all).filter(([key]) => differing.includes(key as never)));
-    const message = `the request was ${allowed ? "allowed" : "denied"}; different: ${differing.join(", ")}`;
+    const message = `the request was ${allowed ? "allowed" : "denied"}; mismatched: ${differing.join(", ")}`;
     return { message, actual: only(actual), expected: only(expected) };
   }
   if (testCase.list !== "patches") return undefined;
@@ -96,12 +96,12 @@ function findObjectProblem(
     try {
       expected(copyJson(object));
     } catch (thrown) {
-      return { message: `the check of the object failed: ${String(thrown)}`, thrown };
+      return { message: `the object assertion failed: ${String(thrown)}`, thrown };
     }
   } else if (expected !== undefined) {
     const whole = withNamespace(expected, object?.metadata?.namespace ?? "");
     if (!isEqualJson(object, whole)) {
-      return { message: "the changed object is different", actual: object, expected: whole };
+      return { message: "the mutated object does not match", actual: object, expected: whole };
     }
   }
   return undefined;

@@ -217,7 +217,7 @@ const ownKeys: Readonly<Record<ListedCase["list"], readonly string[]>> = {
 export function expectSuite(suite: PluginSuite): void {
   const unknown = Object.keys(suite).find((key) => !suiteKeys.includes(key));
   if (unknown === undefined) return;
-  throw new TypeError(`unknown key "${unknown}" of a suite; known keys: ${suiteKeys.join(", ")}`);
+  throw new TypeError(`unknown key "${unknown}" in the suite; known keys: ${suiteKeys.join(", ")}`);
 }
 
 /** Returns an error message if a field of a test case is missing or unknown, otherwise undefined. */

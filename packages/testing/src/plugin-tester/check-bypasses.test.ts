@@ -35,7 +35,7 @@ async function check(plugin: Any, suite: PluginSuite): Promise<string> {
   const results = Object.entries(result);
   expect(results.filter(([name, error]) => error && !/^variants: |acceptedBypasses/.test(name))).to.deep.equal([]);
   const failures = results.flatMap(([, error]) => error?.message ?? []);
-  return [...failures, ...notes.filter((note) => note.includes("the roles edit and admin"))].join("\n");
+  return [...failures, ...notes.filter((note) => note.includes("the edit and admin roles"))].join("\n");
 }
 
 const listKeys = async (plugin: Any, suite: PluginSuite) =>
@@ -473,7 +473,7 @@ describe("PluginTester: bypasses", () => {
     const lacksTeam = ({ metadata }: Any) => !metadata.labels?.team;
     const team = { labels: { team: "a" } };
     const message = await check(denying(PODS, lacksTeam), suiteOf(pod({}, {}, team), pod()));
-    expect(message).to.include("--subresource status").and.include("needs the right to patch pods/status");
+    expect(message).to.include("--subresource status").and.include("requires permission to patch pods/status");
     const deployments = suiteOf(workload("Deployment", {}, team), workload("Deployment", {}));
     expect(await check(denying({ "apps/v1/deployments": WRITES }, lacksTeam), deployments)).to.equal("");
   });

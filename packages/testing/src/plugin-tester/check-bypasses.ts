@@ -184,7 +184,7 @@ function format({ key, story, commands, rights, advice }: Finding): string {
   const lines = [
     `${story}:`,
     ...commands.map((command) => `  ${command}`),
-    `This needs the right to ${rights}.`,
+    `This requires permission to ${rights}.`,
     ...advice.flatMap((text) => text.split("\n")),
     describeAcceptance(key),
   ];

@@ -146,13 +146,13 @@ describe("PluginTester with an injector", () => {
     it(`fails if the second call denies or throws, for a Pod with ${JSON.stringify(spec)}`, async () => {
       const denying = injector(({ deny }) => deny("no"));
       expect((await run(denying, suiteFor(spec))).failures).to.include(
-        "a second call of mutate denied the changed object: no",
+        "a second call to mutate denied the changed object: no",
       );
       const throwing = injector(() => {
         throw new Error("twice");
       });
       expect((await run(throwing, suiteFor(spec))).failures).to.include(
-        "a second call of mutate threw for the changed object: twice",
+        "a second call to mutate threw for the changed object: twice",
       );
     });
   }
@@ -166,10 +166,10 @@ describe("PluginTester with an injector", () => {
     expect(bypass).to.equal(undefined);
   });
 
-  it("fails if the API server refuses the changed object", async () => {
+  it("fails if the API server rejects the mutated object", async () => {
     const plugin = mutator(({ object }) => void (object.metadata.labels = { size: 1 }));
     const { failures } = await run(plugin, { patches: [{ request: creates(pod("a")), object() {} }] });
-    expect(failures).to.include("the API server refuses the changed object: metadata.labels.size must be a string");
+    expect(failures).to.include("the API server rejects the mutated object: metadata.labels.size must be a string");
   });
 });
 

@@ -191,9 +191,9 @@ describe("PluginTester.run(plugin, { allows, denies, patches, errors, rejectsCon
       (...given: unknown[]) =>
       () =>
         (PluginTester.run as unknown as (...given: unknown[]) => void)(...given);
-    expect(run(wellBehaved(), {})).to.throw("needs the function from definePlugin()");
+    expect(run(wellBehaved(), {})).to.throw("expects the factory that definePlugin() returns");
     expect(run(wellBehaved, { allow: [] })).to.throw(
-      'unknown key "allow" of a suite; known keys: config, cluster, crdFile, webhook, allows',
+      'unknown key "allow" in the suite; known keys: config, cluster, crdFile, webhook, allows',
     );
   });
 
@@ -218,7 +218,7 @@ describe("PluginTester.run(plugin, { allows, denies, patches, errors, rejectsCon
     expect((await onlyFailure(wellBehaved, { rejectsConfig: [accepted] })).message).to.include("was accepted");
     const rejected = { config: { class: "x" }, message: "no" };
     const failure = await onlyFailure(wellBehaved, { rejectsConfig: [rejected] });
-    expect(failure.message).to.include("error of the configuration is different");
+    expect(failure.message).to.include("configuration error does not match");
     // `node --test` prints the whole error object.
     expect(inspect(failure).match(/fewer than 3/g)).to.have.length(1);
   });

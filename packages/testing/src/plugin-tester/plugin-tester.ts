@@ -66,7 +66,7 @@ export const PluginTester: PluginTester = {
     const [plugin, suite] = given.slice(-2) as [PluginFactory, PluginSuite];
     if (typeof plugin !== "function" || typeof plugin.definition !== "object") {
       throw new TypeError(
-        "PluginTester.run() needs the function from definePlugin(), not the result of this function: run(plugin, { allows, denies, … })",
+        "PluginTester.run() expects the factory that definePlugin() returns, not a plugin instance: run(plugin, { allows, denies, … })",
       );
     }
     const title = given.length === 3 ? given[0] : plugin.definition.name;

@@ -29,19 +29,19 @@ const mistakes: Record<string, [handle: Handle, ...texts: string[]]> = {
   ],
   "a denial after the end of the review": [
     (_, { deny }) => void setTimeout(() => deny("no"), 50),
-    "deny() was called after the end of the review",
+    "deny() was called after the review had finished",
     "also: the request was allowed",
   ],
   "a rejected promise without await": [
     () => void Promise.reject(new Error("too late")),
-    "the plugin did not catch an error: too late; use await",
+    "the plugin threw an uncaught error: too late; await every",
   ],
   "an exception in a timer": [
     () =>
       void setTimeout(() => {
         throw new Error("too late");
       }, 1),
-    "the plugin did not catch an error: too late; use await",
+    "the plugin threw an uncaught error: too late; await every",
   ],
 };
 
@@ -63,7 +63,7 @@ describe("PluginTester.run(plugin, suite)", () => {
     const other = setTimeout(() => {}, 50);
     const { message } = await onlyFailure(plugin, { denies: [{ request, message: "no" }] });
     clearTimeout(other);
-    expect(message).to.include("deny() was called after the end of the review");
+    expect(message).to.include("deny() was called after the review had finished");
   });
 
   it("reports a mutator that changes the object again in a second call", async () => {
@@ -78,7 +78,7 @@ describe("PluginTester.run(plugin, suite)", () => {
     });
     const patches = [{ request: creates(pod("a")), object: () => {} }];
     const { message, actual } = await onlyFailure(numbering, { patches });
-    expect(message).to.include("a second call of mutate changed the object again");
+    expect(message).to.include("a second call to mutate changed the object again");
     // The API server has called the mutator twice already, because it has mounted the token into the first sidecar.
     expect(actual).to.deep.equal([{ op: "add", path: "/spec/containers/3", value: { name: "sidecar-3" } }]);
   });
@@ -146,7 +146,7 @@ describe("PluginTester.run(plugin, suite)", () => {
   it("reports a request for which the plugin has no hook, such as a Deployment without podTemplates", async () => {
     const allows = [deletes(pod("a"), { user: "bob" })];
     expect((await onlyFailure(wellBehaved, { allows })).message)
-      .to.include("no hook of the plugin is for DELETE pods shop/a by bob")
+      .to.include("none of the plugin's hooks match DELETE pods shop/a by bob")
       .and.include('mutate {"v1/pods":["CREATE');
     const template = { spec: pod("a", { hostNetwork: true }).spec };
     const deployment = {
@@ -158,7 +158,7 @@ describe("PluginTester.run(plugin, suite)", () => {
     const field = "spec.template.spec.hostNetwork";
     const denied = { request: creates(deployment), message: "no host network", field };
     const { message } = await onlyFailure(wellBehaved, { denies: [denied] });
-    expect(message).to.include("no hook of the plugin is for CREATE deployments shop/a (apps/v1");
+    expect(message).to.include("none of the plugin's hooks match CREATE deployments shop/a (apps/v1");
     const results = await runSuite(wellBehaved, { denies: [{ ...denied, podTemplates: "deny" }] });
     expect(results["denies: CREATE deployments shop/a"]).to.equal(undefined);
   });
@@ -178,7 +178,7 @@ describe("PluginTester.run(plugin, suite)", () => {
     const { message } = await onlyFailure(quota, { allows: [creates(pod("a"))] });
     expect(message)
       .to.include("after a dry run of the same request, the request was denied")
-      .and.include("a dry run must have no effect")
+      .and.include("a dry run must have no side effects")
       .and.include("nothing is left");
   });
 

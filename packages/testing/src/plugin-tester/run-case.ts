@@ -93,7 +93,7 @@ function notCovered({ definition, config }: Plugin, { request }: ListedCase, rej
   );
   const what = `${describeRequest(request)} (${resourceKey(request.resource, request.resource.version)})`;
   return {
-    message: `no hook of the plugin is for ${what}, so the plugin was not called; its hooks: ${hooks.join("; ")}`,
+    message: `none of the plugin's hooks match ${what}, so the plugin was not called; its hooks: ${hooks.join("; ")}`,
   };
 }
 
@@ -114,7 +114,7 @@ async function findResultProblems(
   // If the request succeeds without an earlier dry run, the dry run has changed something.
   const alone = await runPlugin(factory, testCase, { dryRunFirst: false });
   if (findProblem(testCase, alone.real) !== undefined) return [problem];
-  const message = `after a dry run of the same request, ${problem.message}; a dry run must have no effect`;
+  const message = `after a dry run of the same request, ${problem.message}; a dry run must have no side effects`;
   return [{ ...problem, key: "dry run", message }];
 }
 
@@ -145,7 +145,7 @@ export async function runRejectedConfig(
   const expected = pointer === undefined ? { message } : { pointer, message };
   return [
     {
-      message: "the error of the configuration is different",
+      message: "the configuration error does not match",
       actual: { errors: refusals },
       expected: { errors: [expected] },
     },

@@ -63,7 +63,7 @@ export async function runPlugin(
       void uncaught.add(
         hasTimedOut
           ? `${method}() was called after the review had timed out`
-          : `${method}() was called after the end of the review: use await for all promises`,
+          : `${method}() was called after the review had finished: await every promise`,
       ),
     createErrorHandler: collectErrors((error) => onUncaught(error)),
   };
@@ -122,7 +122,7 @@ export async function runPlugin(
   }
   onUncaught = (error) => {
     const { name } = plugin;
-    console.error(`plugin "${name}" did not catch an error, after the end of its test:`, error);
+    console.error(`plugin "${name}" threw an uncaught error after its test had finished:`, error);
   };
   return {
     ...ran,
@@ -136,21 +136,21 @@ const hasTimeout = ({ result }: Trace) => result.errors.some(({ code }) => code 
 
 /** Checks that a mutator allows its own result, and does not change it again. */
 function checkSecondCall(answers: readonly Answer[]): Problem[] {
-  const rule = "kube-apiserver can call it twice, so the result must stay the same";
+  const rule = "mutate must be idempotent, because kube-apiserver can call it twice";
   for (const answer of answers) {
     const { errors, patch, response, before, after } = answer;
     const [error] = errors;
     if (error !== undefined) {
-      return [{ message: `a second call of mutate threw for the changed object: ${getMessage(error.cause)}; ${rule}` }];
+      return [{ message: `a second call to mutate threw for the changed object: ${getMessage(error.cause)}; ${rule}` }];
     }
     if (getRejection(answer) !== undefined) {
       const advice = "If the object already has the change, return without deny()";
       const denial = response?.status?.message;
-      return [{ message: `a second call of mutate denied the changed object: ${denial}; ${rule}. ${advice}` }];
+      return [{ message: `a second call to mutate denied the changed object: ${denial}; ${rule}. ${advice}` }];
     }
     // The API server drops an empty map, for example, so a mutator can add it again.
     if (patch.length > 0 && !isEqualJson(before, applyFieldDefaults(after as never))) {
-      return [{ message: `a second call of mutate changed the object again; ${rule}`, actual: patch, expected: [] }];
+      return [{ message: `a second call to mutate changed the object again; ${rule}`, actual: patch, expected: [] }];
     }
   }
   return [];
@@ -197,7 +197,7 @@ function describeUncaught(error: unknown): string {
   // The message of `fetch` is only "fetch failed".
   const reason = cause === undefined ? "" : `: ${getMessage(cause)}`;
   return (
-    `the plugin did not catch an error: ${getMessage(error)}${reason}; use await for all promises, or add .catch(), ` +
+    `the plugin threw an uncaught error: ${getMessage(error)}${reason}; await every promise or add .catch(), ` +
     "and listen for the error event of sockets and other event emitters"
   );
 }

@@ -28,11 +28,11 @@ function expectReadable(output: string): void {
   expect(output).to.include('well-behaved, allows "fails: it is denied": the request was denied');
   expect(output).to.match(/[+] +denials: \[\s+[+] +\{\s+[+] +field: 'spec.hostPID'/);
   expect(output).to.match(/- +denials: \[\]/);
-  expect(output).to.include("the request was allowed; different: patch");
+  expect(output).to.include("the request was allowed; mismatched: patch");
   expect(output).to.match(/\+ +value: 'standard'\s+- +value: 'premium'/);
   expect(output).to.match(/(?:at|❯) declareSuite .*suite\.ts/);
   expect(output).to.include(
-    'careless, denies "fails: a promise without await": the plugin did not catch an error: nobody waits',
+    'careless, denies "fails: a promise without await": the plugin threw an uncaught error: nobody waits',
   );
   expect(output).to.include('the case allows "fails: it is denied" has failed: fix it first');
   expect(output).not.to.match(/unhandled|asynchronous activity/i);

@@ -50,7 +50,7 @@ export async function untilReady(
   // Another process on the port can accept the request and never answer.
   const answered = () => child.ending() !== undefined || ready(AbortSignal.timeout(2_000));
   const why = await waitUntil(answered, { what: `${child.name} to be ready`, timeoutMs }).then(
-    () => child.ending() && `${child.name} ended (${child.ending()}) before it was ready`,
+    () => child.ending() && `${child.name} exited (${child.ending()}) before it was ready`,
     (error: Error) => error.message,
   );
   if (why) throw new Error(`${why}. The last lines of its log:\n${await child.lastLines()}`);

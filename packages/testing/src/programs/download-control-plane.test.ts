@@ -76,7 +76,7 @@ const sha256 = (content: string | Buffer) => createHash("sha256").update(content
     ] as const) {
       expect(execFileSync(file, { encoding: "utf8" })).to.equal(`${name}\n`);
     }
-    expect(lines[0]).to.match(/^Downloading Kubernetes .* once, about 300 MB/);
+    expect(lines[0]).to.match(/^Downloading Kubernetes .*about 300 MB, first run only/);
     files.clear();
     expect(await findControlPlane(options())).to.deep.equal(found);
   });

@@ -37,7 +37,7 @@ export async function downloadControlPlane(
   const base = `${releases.etcd}/v${etcd}`;
   // This small file comes first, so that a second host that is blocked does not waste the large downloads.
   const sums = (await readText(`${base}/SHA256SUMS`)).split("\n").map((line) => line.split(/\s+/));
-  log(`Downloading Kubernetes ${kubernetes} and etcd ${etcd} to the cache: once, about 300 MB`);
+  log(`Downloading Kubernetes ${kubernetes} and etcd ${etcd} to the cache (about 300 MB, first run only)`);
   const bin = join(workspace, "bin");
   await mkdir(bin);
   for (const name of ["kube-apiserver", "kube-controller-manager", "kubectl"]) {
@@ -97,7 +97,7 @@ async function open(url: string) {
     setTimeout(() => {
       controller.abort(new Error(`${host}: ${what} in ${milliseconds / 1000} s`));
     }, milliseconds);
-  const connecting = abortAfter(CONNECT_MS, "no answer");
+  const connecting = abortAfter(CONNECT_MS, "no response");
   const response = await fetch(url, { signal: controller.signal })
     .catch((error: unknown) => {
       controller.signal.throwIfAborted();

@@ -77,7 +77,7 @@ describe("findControlPlane({ env, log })", () => {
     create(join("home/.cache", cached));
     const error = await failure(find({ KUBEBUILDER_ASSETS: create("assets", ["etcd"]) }));
     expect(error.code).to.equal("ASSETS_INCOMPLETE");
-    expect(error.message).to.include("lacks kube-apiserver, kubectl.");
+    expect(error.message).to.include("is missing kube-apiserver, kubectl.");
   });
 
   it("explains what to do if the cache is incomplete and downloads are disabled", async () => {

@@ -85,7 +85,7 @@ export async function findControlPlane(options: FindControlPlaneOptions = {}): P
 
   const reasons = inPath.reason ? [inPath.reason] : [];
   const failures = openRecentFailures(env);
-  let advice = "Unset GATEWRIGHT_SKIP_DOWNLOAD, or put the programs into PATH.";
+  let advice = "Unset GATEWRIGHT_SKIP_DOWNLOAD, or add the binaries to PATH.";
   if (isSet(env.GATEWRIGHT_SKIP_DOWNLOAD)) {
     reasons.push("GATEWRIGHT_SKIP_DOWNLOAD is set");
   } else {
@@ -96,7 +96,7 @@ export async function findControlPlane(options: FindControlPlaneOptions = {}): P
       reasons.push(reason);
     }
     if (!hasInstaller) reasons.push(NO_INSTALLER);
-    const remedy = hasInstaller ? "Put the programs into PATH" : "Install micromamba";
+    const remedy = hasInstaller ? "Add the binaries to PATH" : "Install micromamba";
     advice = `${remedy}, or check the network and delete ${failures.folder} to try again.`;
   }
   if (inPath.found) {
@@ -105,7 +105,7 @@ export async function findControlPlane(options: FindControlPlaneOptions = {}): P
   }
   throw new ControlPlaneUnavailable(
     "NOTHING_FOUND",
-    `Found no kube-apiserver, kubectl and etcd: ${reasons.join(", and ")}.\n${advice}`,
+    `Could not find kube-apiserver, kubectl and etcd: ${reasons.join(", and ")}.\n${advice}`,
   );
 }
 
@@ -203,8 +203,8 @@ async function findAssets(
   if (missing.length > 0) {
     throw new ControlPlaneUnavailable(
       "ASSETS_INCOMPLETE",
-      `The folder of KUBEBUILDER_ASSETS, ${folder}, lacks ${missing.join(", ")}. ` +
-        "Set KUBEBUILDER_ASSETS to a folder with kube-apiserver, etcd and kubectl, or unset it.",
+      `KUBEBUILDER_ASSETS (${folder}) is missing ${missing.join(", ")}. ` +
+        "Set KUBEBUILDER_ASSETS to a directory with kube-apiserver, etcd and kubectl, or unset it.",
     );
   }
   const [noManager] = await findMissingPrograms(folder, ["kube-controller-manager"]);

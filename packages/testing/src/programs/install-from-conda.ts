@@ -50,7 +50,7 @@ export async function installFromConda(installation: CondaInstallation): Promise
   const { packages, programs, workspace, log, env } = installation;
   const installer = await findCondaInstaller(env);
   if (!installer) throw new Error(NO_INSTALLER);
-  log(`Installing ${packages.join(", ")} from conda-forge with ${basename(installer)}: once`);
+  log(`Installing ${packages.join(", ")} from conda-forge with ${basename(installer)} (first run only)`);
   const prefix = join(workspace, "env");
   const channel = ["--override-channels", "--channel=conda-forge"];
   const args = ["create", "--yes", "--quiet", ...channel, "--prefix", prefix, ...packages];
@@ -110,7 +110,7 @@ async function runInstaller(
     if (code === 0) return;
     const lines = output.split("\n").filter((line) => line.trim() !== "");
     for (const line of lines.slice(-5)) log(`  ${name}: ${line.trim()}`);
-    throw new Error(`${name} could not install the programs from conda-forge`, { cause: output });
+    throw new Error(`${name} could not install the binaries from conda-forge`, { cause: output });
   } finally {
     clearTimeout(stall);
     clearInterval(progress);

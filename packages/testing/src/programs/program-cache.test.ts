@@ -41,7 +41,7 @@ describe("cachePrograms({ name, version, programs, create, log, env })", () => {
   it("creates the programs once, also for simultaneous calls, and again if one was removed", async () => {
     expect(await Promise.all([cache(), cache()])).to.deep.equal([target, target]);
     if (process.platform === "linux") {
-      expect(lines).to.deep.equal([`Waiting for another process, which creates ${target}`]);
+      expect(lines).to.deep.equal([`Waiting for another process to create ${target}`]);
       expect(creations).to.equal(1);
     }
     rmSync(join(target, "b"));

@@ -41,7 +41,7 @@ export async function cachePrograms(options: CachedPrograms): Promise<string> {
   if (await isComplete()) return folder;
 
   await mkdir(parent, { recursive: true });
-  const lock = await takeLock(folder, () => log(`Waiting for another process, which creates ${folder}`));
+  const lock = await takeLock(folder, () => log(`Waiting for another process to create ${folder}`));
   const prefix = `.${basename(folder)}-${hostname()}-`;
   const workspace = join(parent, `${prefix}${randomUUID()}`);
   const guard = killOnParentExit(workspace);

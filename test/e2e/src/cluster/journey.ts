@@ -653,7 +653,7 @@ describe("Gatewright in a cluster", function () {
           timeoutMs: 300_000,
         });
         expect(await run(getPod(".spec.containers[0].image"))).to.equal(`${web}:1@${digest}`);
-        await expectFailure(`${kubectl} run new --image ${web}:2`, /5000 did not answer/);
+        await expectFailure(`${kubectl} run new --image ${web}:2`, /5000 did not respond/);
       } finally {
         server.kill();
       }

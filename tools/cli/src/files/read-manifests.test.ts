@@ -54,7 +54,7 @@ describe("readManifests(terminal, paths, options)", () => {
     const { objects, errors } = await read(["k8s"]);
     expect(objects).to.deep.equal(["k8s/b.yaml B"]);
     expect(errors).to.have.length(1);
-    expect(errors[0]).to.match(/^k8s\/a\.yaml:2 not YAML/);
+    expect(errors[0]).to.match(/^k8s\/a\.yaml:2 invalid YAML/);
   });
 
   it("reads devices and pipes only if they are named, because /dev/zero would fill the memory", async () => {

@@ -108,7 +108,7 @@ note  webhook a.example.com was skipped for Pod default/a and 2 more: ${reason}
     await folder.write("some/b.yaml", "apiVersion: v1\nmetadata:\n  name: {{ .Values.name }}\n");
     const { code, out, err } = await review(runAsNonRoot, ["some"]);
     expect({ code, err }).to.deep.equal({ code: 1, err: "" });
-    expect(out).to.match(/^\? some\/b\.yaml:3:\d+ {2}not YAML for Kubernetes: .*helm template CHART$/m);
+    expect(out).to.match(/^\? some\/b\.yaml:3:\d+ {2}invalid Kubernetes YAML: .*helm template CHART$/m);
     expect(out).to.match(/\n1 object: 1 denied, 1 error\n$/);
     const text = `${pod("a", NONROOT)}---\n{kind: AdmissionReview}`;
     const [good, bad] = await reviewJson(runAsNonRoot, ["-"], text);
@@ -273,7 +273,7 @@ spec: { selector: { matchLabels: { a: b } }, template: ${template} }
     const { code, out } = await review(tenancy, ["-", "--as", "alice"], maps);
     expect(code).to.equal(1);
     expect(out).to.equal(
-      "? -:2:1  Pod team-a/a  namespace-tenancy reads v1/namespaces, rbac.authorization.k8s.io/v1/rolebindings, rbac.authorization.k8s.io/v1/roles, and none are given: --objects FILE or --new-cluster (and 1 more)\n" +
+      "? -:2:1  Pod team-a/a  namespace-tenancy reads v1/namespaces, rbac.authorization.k8s.io/v1/rolebindings, rbac.authorization.k8s.io/v1/roles, but none were provided: use --objects FILE or --new-cluster (and 1 more)\n" +
         "2 objects: 2 unknown\n",
     );
     const warning = tenancy.replace("{", "{ enforcement: warn,");
@@ -289,7 +289,7 @@ spec: { selector: { matchLabels: { a: b } }, template: ${template} }
     );
     const { code, out } = await review("{ plugins: [{ plugin: ./asking.mjs }] }", ["-", "--new-cluster"], pod("a"));
     expect(code).to.equal(1);
-    expect(out).to.include("asking asks what the user may do, which only a cluster knows: --skip asking");
+    expect(out).to.include("asking checks the user's permissions, which requires a cluster: use --skip asking");
   });
 
   it("lets plugins read the objects under review and those of --objects", async () => {
@@ -311,7 +311,7 @@ spec: { selector: { matchLabels: { a: b } }, template: ${template} }
     const getMessage = async (...args: string[]) =>
       (await reviewJson(quota, ["-", ...args], text))[0]?.messages[0]?.message;
     expect(await getMessage("--objects", "ns.yaml")).to.equal(
-      "reads v1/resourcequotas, v1/limitranges, and none are given: --objects FILE or --new-cluster",
+      "reads v1/resourcequotas, v1/limitranges, but none were provided: use --objects FILE or --new-cluster",
     );
     const lists = ["ResourceQuota", "LimitRange"].map((kind) => `{ apiVersion: v1, kind: ${kind}List, items: [] }`);
     await folder.write("empty.yaml", lists.join("\n---\n"));

@@ -88,7 +88,7 @@ describe("gatewright review --snapshot, on a real API server", () => {
 
   it("writes a file for --objects with the objects that plugins read, without the data and annotations of Secrets", async () => {
     expect((await review("-")).out).to.match(
-      /reads v1\/secrets, v1\/resourcequotas, example\.com\/v1\/staff, and none are given/,
+      /reads v1\/secrets, v1\/resourcequotas, example\.com\/v1\/staff, but none were provided/,
     );
     const { code, err } = await review("--snapshot", "a/cluster.yaml", "--kubeconfig", plane.kubeconfig);
     expect(code, err).to.equal(0);
@@ -115,7 +115,7 @@ describe("gatewright review --snapshot, on a real API server", () => {
     await folder.write("optional.yaml", CONFIG.replace("plugin.mjs", "optional.mjs"));
     const config = ["-c", "optional.yaml"];
     // The real cluster can have the resource.
-    expect((await review(...config, "-")).out).to.include("and none are given");
+    expect((await review(...config, "-")).out).to.include("but none were provided");
     const { code, err } = await review(...config, "--snapshot", "o.yaml", "--kubeconfig", plane.kubeconfig);
     expect(code, err).to.equal(0);
     const reviewed = await review(...config, "-", "--objects", "o.yaml");
