@@ -6,11 +6,12 @@ import { startTracer } from "./start-tracer.ts";
 type TracingOptions = Pick<ServerOptions, "aroundReview" | "aroundHandler" | "aroundClusterCall" | "onStart">;
 
 /**
- * Returns the options of a server that traces its reviews. The span of a review continues the API server's trace, and
- * has children for each plugin and each of its calls to the API server.
+ * Adds OpenTelemetry tracing to a server's options. Each review's span continues the API server's trace, with child
+ * spans for every plugin and for the API calls it makes.
  *
- * If the application has registered an OpenTelemetry SDK before the server starts, this SDK gets the spans. Otherwise,
- * the server starts an SDK, which reads the variables `OTEL_*`. An unknown value is a warning in the server's log.
+ * If the application registers an OpenTelemetry SDK before the server starts, that SDK receives the spans. Otherwise,
+ * the server starts its own SDK, configured by the `OTEL_*` environment variables. Unknown values are logged as
+ * warnings.
  *
  * @param options - for `serve`, `createServer`, `createWebhooks` or `defineConfig`
  * @example

@@ -6,15 +6,16 @@ import { convertObject } from "@gatewright/core/review";
 import { formatPath, getAt, listFields, omit, setAt } from "./objects/changes.ts";
 
 /**
- * Checks that a conversion loses nothing: converts each sample to each other version and back, and compares the result
- * with the sample. Only fields that a sample has are checked, so give each version a sample with all its fields, also
- * `status`. The function does not know the schemas: API servers also drop fields that a version's schema does not have.
+ * Asserts that a conversion is lossless by converting each sample to every other version and back. Only fields present
+ * in a sample are checked, so provide a fully populated sample for each version, including `status`. Schemas aren't
+ * taken into account, although a real API server also prunes fields that a version's schema doesn't define.
  *
- * Also converts the samples without each of their fields, as server-side apply does. And checks that a user cannot set
- * a field through a label or an annotation that the conversion writes, in a version that has the field.
+ * Each sample is also converted with one field removed at a time, because server-side apply sends partial objects. If
+ * the conversion preserves a field in a label or annotation, users of a version that has the field must not be able to
+ * set it that way.
  *
  * @throws AssertionError that names each problem, such as a version without a sample
- * @throws ConfigurationError if a server would refuse the conversion
+ * @throws ConfigurationError if a server would reject the conversion
  * @example
  * test("loses nothing", () => assertRoundTrip(widgets, [widgetV1, widgetV2]));
  */

@@ -14,12 +14,12 @@ import { createDirectory, type FakeCustomResource, type FakeResource } from "./s
 import { copyJson, createObjectStore } from "./object-store.ts";
 import { createReads, findScopeMistake } from "./reads.ts";
 
-/** Options of `createFakeCluster`, which creates a Kubernetes cluster in memory for tests. */
+/** Options for `createFakeCluster`, which creates an in-memory Kubernetes cluster for tests. */
 export interface FakeClusterOptions {
   /**
-   * The initial objects, in any order, with their Namespaces.
-   * `default` and the server's namespace always exist. Objects can have a `creationTimestamp` in the past.
-   * Objects with a `deletionTimestamp` and finalizers are terminating.
+   * The initial objects, including their Namespaces, in any order. `default` and the server's namespace always exist.
+   * You can backdate an object with `creationTimestamp`, or make it terminating with `deletionTimestamp` and
+   * finalizers.
    */
   objects?: readonly KubernetesObject[];
   /** Custom resources by key, such as `{ "example.com/v1/widgets": { kind: "Widget" } }`. @default none */
@@ -30,12 +30,13 @@ export interface FakeClusterOptions {
    */
   namespace?: string;
   /**
-   * The user name that `username()` returns.
+   * The username that `username()` returns.
    * @default "system:serviceaccount:<namespace>:gatewright"
    */
   username?: string;
   /**
-   * Answers `context.can` in place of RBAC. `user` is the user of the request, or the subject in `as` with all its groups.
+   * Implements `context.can` in place of RBAC. `user` is the requesting user, or the `as` subject with all of its
+   * groups.
    * @default only the group `system:masters` may do anything
    */
   can?(user: UserInfo, action: ResourceAttributes | NonResourceAttributes): boolean;

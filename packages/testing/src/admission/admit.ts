@@ -17,13 +17,13 @@ import { findRefusal } from "./refusals.ts";
 import { type AdmissionRecord, getRejection, toRecord } from "./result.ts";
 import { type Answer, getPhase, sendRequest } from "./send-request.ts";
 
-/** A webhook to which the API server would not send a request. */
+/** A webhook that the API server would skip for a request. */
 export interface SkippedWebhook {
   readonly webhook: string;
   readonly phase: "mutate" | "validate";
   /** The field of the registered webhook that excludes the request. */
   readonly field: "rules" | "namespaceSelector" | "objectSelector" | "matchConditions";
-  /** Such as `the objectSelector "app in (web)" excludes the labels of the object`. */
+  /** A readable explanation, such as `the objectSelector "app in (web)" excludes the labels of the object`. */
   readonly reason: string;
   /** The name of the match condition, or the label's key in the `namespaceSelector`. */
   readonly excludedBy: string | undefined;
@@ -32,13 +32,15 @@ export interface SkippedWebhook {
 /** The result of an admission request in a test: whether the request was allowed, and the object after mutation. */
 export interface AdmissionResult extends AdmissionRecord {
   readonly allowed: boolean;
-  /** The object after the mutating webhooks, without what the API server adds, such as default values. Null on DELETE. */
+  /** The mutated object, without defaults or other fields that the API server adds. Null on DELETE. */
   readonly object: AdmissionObject | null;
-  /** The reason for the rejection, with the `message` that the user reads. Undefined if the request is allowed. */
+  /** Why the request was rejected, including the `message` that the user sees. Undefined if it was allowed. */
   readonly status: AdmissionStatus | undefined;
-  /** The name of the webhook whose denial is in `status`. Undefined if the request is allowed, or has failed. */
+  /**
+   * The name of the webhook whose denial is in `status`. Undefined if the request was allowed or failed with an error.
+   */
   readonly deniedBy: string | undefined;
-  /** The webhooks that did not get the request because of their rules, selectors, conditions or default exclusions. */
+  /** The webhooks that were skipped because of their rules, selectors, match conditions or default exclusions. */
   readonly skipped: readonly SkippedWebhook[];
 }
 
@@ -50,7 +52,7 @@ export interface AdmissionResult extends AdmissionRecord {
  */
 export type AdmitTarget = Readonly<Record<string, WebhookOptions>> | readonly (Plugin | PluginEntry)[] | Pipeline;
 
-/** Options of `admit`, which sends a request through webhooks in a test. */
+/** Options for `admit`, which sends a request through webhooks in a test. */
 export interface AdmitOptions {
   /**
    * The cluster for plugins with `reads` or `writes`: a connection, which stays open, or a function that creates one.
@@ -59,12 +61,12 @@ export interface AdmitOptions {
    */
   cluster?: ClusterSource;
   /**
-   * The labels of the request's namespace, for the `namespaceSelector` of webhooks.
+   * The labels of the request's namespace, which each webhook's `namespaceSelector` is matched against.
    * @default the labels of the Namespace in `cluster`; without such a Namespace, only the label with its name
    */
   namespaceLabels?: Readonly<Record<string, string>> | undefined;
   /**
-   * The conversions of the server, for plugins that name another version than the request.
+   * The server's conversions, for plugins that use a different API version than the request.
    * @default only `apiVersion` changes
    */
   conversions?: readonly Conversion[] | undefined;
@@ -74,13 +76,14 @@ export interface AdmitOptions {
 export const PLUGINS_WEBHOOK = "plugins.gatewright.dev";
 
 /**
- * Sends an admission request through webhooks as kube-apiserver does, but without an API server.
- * A webhook gets the request only if its registration selects it: by default, `kube-system` is excluded, for example.
- * The webhooks get the object with its default values, and a Pod also with the volume of its token.
- * The validating webhooks get the object that the mutating webhooks have changed, unless the API server would refuse it.
- * `admit` runs the code of the webhook server, except HTTP and TLS.
+ * Runs an admission request through webhooks the way kube-apiserver does, without needing an API server. It uses the
+ * same code as the webhook server, apart from HTTP and TLS.
  *
- * @throws ConfigurationError, GatewrightError as `createServer` does at its start
+ * A webhook is only called if its registration matches the request. For example, `kube-system` is excluded by default.
+ * Webhooks receive the object with defaults applied, including a Pod's service account token volume. Validating
+ * webhooks receive the mutated object, unless the API server would reject it first.
+ *
+ * @throws ConfigurationError, GatewrightError as `createServer` does at startup
  * @throws BadRequestError if a server would not accept `request`
  * @throws Error if only a cluster can evaluate a match condition, or if a conversion fails
  * @example

@@ -3,7 +3,7 @@ import { createPipeline } from "@gatewright/core/review";
 import { PLUGINS_WEBHOOK } from "./admit.ts";
 import { createFakeCluster } from "@gatewright/simulator/cluster";
 
-/** Options of `reconcile`, which tests how a plugin reconciles objects. */
+/** Options for `reconcile`, which tests how a plugin reconciles objects. */
 export interface ReconcileOptions {
   /**
    * The cluster to reconcile: a connection, which is not closed, or a function that creates one.
@@ -13,10 +13,10 @@ export interface ReconcileOptions {
 }
 
 /**
- * Lets a plugin reconcile all objects in a test cluster, and then the changed objects, until nothing changes.
- * Does not wait for `requeueAfterSeconds`.
+ * Runs a plugin's reconciler on every object in a test cluster, and repeats for changed objects until the state
+ * converges. Doesn't wait for `requeueAfterSeconds`.
  *
- * @throws ConfigurationError, GatewrightError as `createServer` does at its start
+ * @throws ConfigurationError, GatewrightError as `createServer` does at startup
  * @throws TypeError if the plugin has no `reconcile`
  * @throws the first error of `reconcile.handle`; Error if one object is reconciled more than 100 times
  * @example

@@ -27,8 +27,8 @@ export interface RequestOptions extends UserOptions {
    */
   name?: string;
   /**
-   * The resource, if it does not follow from the kind.
-   * `"widgets"` gets the group and version of the object. `"apps/v1/deployments"` contains a group and version.
+   * The resource, if it can't be inferred from the kind. A plural such as `"widgets"` uses the object's group and
+   * version, while `"apps/v1/deployments"` specifies its own.
    * @default the plural in the suite's `crdFile`, otherwise the usual plural of the kind
    */
   resource?: string;
@@ -46,8 +46,8 @@ export interface ConnectOptions extends Omit<RequestOptions, "dryRun"> {
 /** Options for a test request that evicts a pod. */
 export interface EvictionOptions extends Omit<RequestOptions, "subResource" | "resource"> {
   /**
-   * The `deleteOptions` of the Eviction, such as `{ gracePeriodSeconds: 0 }`.
-   * An eviction can have `dryRun` in these options although its request has `dryRun: false`.
+   * The Eviction's `deleteOptions`, such as `{ gracePeriodSeconds: 0 }`. They can set `dryRun` even when the request
+   * itself has `dryRun: false`.
    */
   deleteOptions?: object;
 }
@@ -65,8 +65,7 @@ export function creates<T extends AnyObject>(object: T, facts: RequestOptions = 
 }
 
 /**
- * Builds an UPDATE request for a test.
- * Webhooks get this request after a PUT, a PATCH or a server-side apply of an existing object.
+ * Builds an UPDATE request for a test, as sent for a PUT, a PATCH or a server-side apply of an existing object.
  *
  * @example
  * updates(pod, { ...pod, status }, { subResource: "status" })
@@ -83,17 +82,14 @@ export function updates<T extends AnyObject, U extends AnyObject>(
  * Builds a DELETE request for a test.
  *
  * @example
- * deletes(pod, { options: { gracePeriodSeconds: 0 } })   // by force
+ * deletes(pod, { options: { gracePeriodSeconds: 0 } })   // force deletion
  * deletes(pod, { name: "" })                             // as an item of a deletecollection
  */
 export function deletes<T extends AnyObject>(oldObject: T, facts: RequestOptions = {}): AdmissionRequest {
   return build("DELETE", oldObject, { oldObject }, facts);
 }
 
-/**
- * Builds a test request that evicts a pod: a CREATE of `pods/eviction`.
- * Webhooks get such a request during `kubectl drain`.
- */
+/** Builds a Pod eviction request for a test: a CREATE on `pods/eviction`, as sent by `kubectl drain`. */
 export function evicts<T extends AnyObject>(pod: T, facts: EvictionOptions = {}): AdmissionRequest {
   const { deleteOptions, ...rest } = facts;
   const { name, namespace } = pod.metadata ?? {};
@@ -119,9 +115,8 @@ const connectKinds: Readonly<Record<string, string>> = {
 };
 
 /**
- * Builds a CONNECT request for a test.
- * Webhooks get such a request after `kubectl exec`.
- * `request.object` contains the options, such as the command.
+ * Builds a CONNECT request for a test, as sent by `kubectl exec`. `request.object` holds the connection options, such
+ * as the command.
  *
  * @example
  * connects(pod, { subResource: "exec", options: { container: "web", command: ["sh"], stdin: true } })
@@ -196,14 +191,14 @@ export function withNamespace(object: AnyObject, namespace: string): AdmissionOb
   return copy;
 }
 
-/** Options for the user who sends a test request: a user name, groups or a service account. */
+/** Options for the user who sends a test request: a username, groups or a service account. */
 export interface UserOptions {
   /**
-   * A user name, or the whole `userInfo`. For a name, the groups are the same as in a real cluster.
+   * A username or a complete `userInfo`. A username gets the groups that it would have in a real cluster.
    * @default "alice"
    */
   user?: string | UserInfo;
-  /** More groups, in addition to those that follow from the user name, such as `system:authenticated`. */
+  /** Groups to add to those implied by the username, such as `system:authenticated`. */
   groups?: readonly string[];
   /** A service account instead of `user`: `namespace:name`, as in `kubectl create rolebinding --serviceaccount`. */
   serviceAccount?: string;

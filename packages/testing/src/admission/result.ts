@@ -12,7 +12,7 @@ export interface WebhookPatch {
   readonly reinvocation: boolean;
 }
 
-/** Error of a plugin during the review of a request. */
+/** An error that a plugin raised while reviewing a request. */
 export interface AdmissionError extends PluginError {
   /** The `cause` as text, with its stack and its own causes. A failed assertion prints this text. */
   readonly message: string;
@@ -20,7 +20,7 @@ export interface AdmissionError extends PluginError {
 
 /** The warnings, audit annotations, patches and errors that webhooks returned for one request. */
 export interface AdmissionRecord {
-  /** The warnings as the user sees them, without repetitions. */
+  /** The deduplicated warnings, as the user sees them. */
   readonly warnings: readonly string[];
   /** The annotations as in the audit event, with keys such as `pods.example.com/key`. */
   readonly auditAnnotations: Readonly<Record<string, string>>;

@@ -1,37 +1,37 @@
 import type { ApiRequest, ApiResponse, KubectlOptions, KubectlResult } from "./kubectl.ts";
 import type { ControlPlaneBinaries } from "../programs/binaries.ts";
 
-/** Options of `startControlPlane`, which starts a real Kubernetes control plane for tests. */
+/** Options for `startControlPlane`, which starts a real Kubernetes control plane for tests. */
 export interface ControlPlaneOptions {
   /**
-   * Users in addition to `admin` (group `system:masters`), with their groups. At first, RBAC allows these users
-   * nothing.
+   * Users to create in addition to `admin` (group `system:masters`), mapped to their groups. They start without any
+   * RBAC permissions.
    * @default { alice: [], bob: [] }
    */
   users?: Record<string, string[]>;
   /**
-   * Whether kube-controller-manager runs. Plain webhook calls do not need it.
-   * Needed for service accounts, ResourceQuotas, `kube-root-ca.crt`, the end of namespaces, and workload controllers.
-   * Without kube-controller-manager, pods need no service account.
+   * Whether to run kube-controller-manager. It's required for service accounts, ResourceQuotas, `kube-root-ca.crt`,
+   * namespace deletion and workload controllers, but not for calling webhooks. Without it, Pods don't need a service
+   * account.
    * @default true, but false if `KUBEBUILDER_ASSETS` or `PATH` has no kube-controller-manager
    */
   controllerManager?: boolean;
-  /** For `--admission-control-config-file`: an AdmissionConfiguration, or the path of a file with one. */
+  /** An AdmissionConfiguration, or the path to one, for `--admission-control-config-file`. */
   admissionControlConfig?: object | string;
-  /** More flags of kube-apiserver, such as `--audit-log-path=…`, after the default flags. */
+  /** Extra kube-apiserver flags, such as `--audit-log-path=…`, appended to the defaults. */
   apiServerArgs?: string[];
-  /** More flags of kube-controller-manager, after the default flags. */
+  /** Extra kube-controller-manager flags, appended to the defaults. */
   controllerManagerArgs?: string[];
   /** Receives one line of progress at a time. @default writes the line to stderr */
   log?: (line: string) => void;
-  /** The result of `findControlPlane()`. @default `findControlPlane()` is called, which can download the programs */
+  /** The result of `findControlPlane()`. @default `findControlPlane()` is called, which can download the binaries */
   binaries?: ControlPlaneBinaries;
   /**
-   * Folder for the data of etcd. `stop()` does not remove it, so that the next control plane has the same objects.
-   * @default a temporary folder
+   * The etcd data directory. `stop()` keeps it, so the next control plane can start with the same objects.
+   * @default a temporary directory
    */
   etcdFolder?: string;
-  /** Milliseconds until each component must be ready. @default 120_000 */
+  /** How long to wait for each component to become ready, in milliseconds. @default 120_000 */
   readyTimeoutMs?: number;
 }
 
@@ -39,15 +39,15 @@ export interface ControlPlaneOptions {
 export interface ControlPlane extends AsyncDisposable {
   /** The API server's URL, `https://127.0.0.1:<port>`. It stays the same after a restart. */
   url: string;
-  /** The CA of the API server, in PEM. */
+  /** The API server's PEM-encoded CA certificate. */
   ca: string;
-  /** The path of the file with `ca`. */
+  /** The path to a file that contains `ca`. */
   caFile: string;
   /** The version of the API server, such as `v1.36.3`. */
   version: string;
-  /** The temporary folder, with logs such as `logs/kube-apiserver.log`. `stop()` removes the folder. */
+  /** The temporary directory, which holds logs such as `logs/kube-apiserver.log`. `stop()` removes it. */
   dir: string;
-  /** The process ids of the running components, by the name of the binary. */
+  /** The process IDs of the running components, keyed by binary name. */
   readonly pids: Readonly<Record<string, number>>;
   /** The path of etcd's Unix socket. Only the current user can open it. */
   etcdSocket: string;
@@ -63,9 +63,9 @@ export interface ControlPlane extends AsyncDisposable {
    * @throws Error for an unknown user
    */
   token(user: string): string;
-  /** Runs kubectl, by default as `admin`. A failure is an `exitCode`, not an exception. */
+  /** Runs kubectl, as `admin` by default. Reports failures through `exitCode` instead of throwing. */
   kubectl(args: string[], options?: KubectlOptions): Promise<KubectlResult>;
-  /** Sends one request to the API server, by default as `admin`. An error status is not an exception. */
+  /** Sends a request to the API server, as `admin` by default. Doesn't throw on an HTTP error status. */
   request(path: string, options?: ApiRequest): Promise<ApiResponse>;
   /** Stops and starts the API server. The address and the data stay the same. */
   apiServer: {
@@ -74,8 +74,8 @@ export interface ControlPlane extends AsyncDisposable {
     start(): Promise<void>;
   };
   /**
-   * Ends all processes with SIGTERM, and with SIGKILL after at most 5 s. Then removes the folder.
-   * A second call returns the same promise.
+   * Stops all processes with SIGTERM, escalating to SIGKILL within 5 seconds, and removes the temporary directory.
+   * Repeated calls return the same promise.
    */
   stop(): Promise<void>;
 }

@@ -61,7 +61,7 @@ export function createKubectl(file: string, env: NodeJS.ProcessEnv, guard: Orpha
 export interface ApiRequest {
   /** @default "GET", or "POST" with a body */
   method?: string;
-  /** A string or bytes are sent unchanged, other values as JSON. */
+  /** The request body. Strings and bytes are sent as is, and other values as JSON. */
   body?: unknown;
   /** The user whose token is sent. @default "admin" */
   user?: string;
@@ -71,7 +71,7 @@ export interface ApiRequest {
   signal?: AbortSignal;
 }
 
-/** The HTTP response of the API server of a test control plane. */
+/** An HTTP response from a test control plane's API server. */
 export interface ApiResponse {
   status: number;
   headers: IncomingHttpHeaders;

@@ -29,15 +29,14 @@ export type Plane = Pick<ControlPlane, "request">;
 const phases: readonly Phase[] = ["mutate", "validate"];
 
 /**
- * Registers webhooks in the API server of a test control plane, and waits until they are in effect.
- * Excludes the same requests as a registration in production, such as those in `kube-system`.
- * Replaces an earlier registration with the same name.
+ * Registers webhooks with a test control plane and waits until they're active, replacing any registration with the same
+ * name. The production exclusions, such as `kube-system`, apply.
  *
- * To find out whether the webhook configurations are in effect, this function creates IngressClasses in dry runs.
- * Each webhook configuration contains one more webhook, which rejects only these dry runs.
+ * To detect when a webhook configuration is active, this function creates IngressClasses as dry runs. Each
+ * configuration contains an extra webhook that rejects only those probes.
  *
  * @throws Error with the API server's message if it rejects a configuration
- * @throws Error with the API server's last answer if a configuration is not in effect after `timeoutMs`
+ * @throws Error with the API server's last response if a configuration is not in effect after `timeoutMs`
  */
 export async function installWebhooks(plane: Plane, registration: WebhookRegistration): Promise<InstalledWebhooks> {
   const { name = "gatewright", clientConfig, timeoutMs = 30_000 } = registration;
@@ -142,26 +141,25 @@ function succeeded(response: ApiResponse, path: string): ApiResponse["body"] {
   throw new Error(`${path}: ${response.status} ${response.body?.message ?? response.text}`);
 }
 
-/** Options of `registerServer`, which registers the webhooks of a running server. */
+/** Options for `registerServer`, which registers the webhooks of a running server. */
 export interface ServerRegistration extends Omit<WebhookRegistration, "webhooks" | "clientConfig" | "caBundle"> {
   /**
-   * The Service by which the API server calls the webhooks, as in a cluster. The namespace must exist.
-   * The certificate must be for `<name>.<namespace>.svc`.
+   * The Service through which the API server calls the webhooks, as it would in a cluster. The namespace must exist,
+   * and the certificate must be valid for `<name>.<namespace>.svc`.
    * @default the API server uses the server's URL
    */
   service?: { namespace: string; name: string };
-  /** The CA of the server's certificate, in PEM. @default the CA of its development certificate */
+  /** The CA of the server's certificate, PEM-encoded. @default the CA of its development certificate */
   caBundle?: string;
 }
 
 /**
- * Registers all webhooks of a running Gatewright server in the API server of a test control plane.
- * The webhooks have the settings and exclusions of production. Resolves when the webhooks are in effect.
- * Replaces an earlier registration with the same name.
+ * Registers a running Gatewright server's webhooks with a test control plane and waits until they're active. Uses the
+ * same settings and exclusions as in production, and replaces any registration with the same name.
  *
- * Also writes the server's conversions to their CustomResourceDefinitions. They stay after `unregister`.
+ * Also configures the server's conversions in their CustomResourceDefinitions. `unregister` doesn't revert that.
  *
- * @throws Error if there is no CA, if a conversion has no fitting CustomResourceDefinition, or as `installWebhooks` does
+ * @throws Error if there is no CA, if a conversion has no matching CustomResourceDefinition, or as `installWebhooks` does
  * @example
  * const server = await createServer({ port: 0, webhooks: { "pods.example.com": { plugins: [noHostNetwork()] } } });
  * const { unregister } = await registerServer(plane, server);

@@ -19,9 +19,9 @@ import { createUsers, type Users } from "./users.ts";
 import { waitUntil } from "../programs/wait-until.ts";
 
 /**
- * Starts a real Kubernetes control plane on this machine: etcd, kube-apiserver and kube-controller-manager.
- * This takes a few seconds, or longer if `findControlPlane` must download the programs first.
- * The control plane ends with this process, for any reason.
+ * Starts a real Kubernetes control plane locally: etcd, kube-apiserver and kube-controller-manager. This takes a few
+ * seconds, or longer if `findControlPlane` has to download the binaries first. The control plane stops when this
+ * process exits, even if it crashes.
  *
  * @throws {ControlPlaneUnavailable} if the binaries are not available
  * @throws Error with the last lines of a component's log if the component does not start

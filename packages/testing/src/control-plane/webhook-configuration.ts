@@ -5,7 +5,7 @@ import { matchesRule } from "@gatewright/core/k8s";
 import { webhookConfigurations } from "@gatewright/kubernetes/registration";
 import type { ControlPlane } from "./control-plane.ts";
 
-/** One webhook to register in the API server. Missing settings have the defaults of a Gatewright server. */
+/** A webhook to register with the API server. Omitted settings use the Gatewright server's defaults. */
 export type WebhookEntry = Pick<WebhookEndpoint, "name" | "phase" | "rules"> & Partial<WebhookEndpoint>;
 
 /** The address at which the API server calls the webhooks: a URL or a Service. */
@@ -19,9 +19,12 @@ export type WebhookClientConfig =
    */
   | { service: { namespace: string; name: string; port: number }; url?: never };
 
-/** Options of `installWebhooks`: the webhooks, and the address at which the API server calls them. */
+/** Options for `installWebhooks`: the webhooks, and the address at which the API server calls them. */
 export interface WebhookRegistration {
-  /** The name of the Mutating- and the ValidatingWebhookConfiguration: a DNS label. @default "gatewright" */
+  /**
+   * The name of both the mutating and the validating webhook configuration. Must be a DNS label.
+   * @default "gatewright"
+   */
   name?: string;
   /** The server's namespace in production, which is excluded from the webhooks. @default "gatewright-system" */
   namespace?: string;
@@ -29,9 +32,9 @@ export interface WebhookRegistration {
   admissionReviewVersions?: readonly string[];
   webhooks: readonly WebhookEntry[];
   clientConfig: WebhookClientConfig;
-  /** The CA of the webhook server's certificate, in PEM. */
+  /** The CA of the webhook server's certificate, PEM-encoded. */
   caBundle: string;
-  /** Milliseconds until a change must take effect. @default 30_000 */
+  /** How long to wait for a change to take effect, in milliseconds. @default 30_000 */
   timeoutMs?: number;
 }
 

@@ -25,24 +25,24 @@ export interface PluginTester {
   /** @default the global `it` of mocha, Jest or vitest, otherwise `it` of `node:test` */
   it: It | undefined;
   /**
-   * Declares a test for each case. Each test runs a new instance of the plugin, from setup to close.
-   * The plugin gets the object with the default values of the API server.
+   * Declares a test for each case. Every test runs a fresh plugin instance from setup to close, and passes it the
+   * object with the API server's defaults applied.
    *
-   * Each test also checks the rules for all plugins: for example, a mutator must be idempotent, a dry run must have no
-   * side effects, and controllers must be able to remove finalizers.
+   * Each test also checks rules that apply to all plugins. For example, mutators must be idempotent, dry runs must have
+   * no side effects, and controllers must be able to remove finalizers.
    *
-   * Up to two more tests send variants of the cases as dry runs, to try known bypasses and missing fields.
-   * If the cases give such a test nothing to start from, it's skipped with advice.
+   * Up to two additional tests send variants of your cases as dry runs to probe for known bypasses and unhandled
+   * missing fields. If no case is a suitable starting point, the test is skipped with a hint.
    *
-   * Use `acceptedBypasses` to accept a finding of any of these checks.
+   * Use `acceptedBypasses` to accept a finding from any of these checks.
    *
-   * @param plugin - the function that `definePlugin` returns. Do not call this function.
+   * @param plugin - the factory that `definePlugin` returns, not a plugin instance
    */
   run<Schema extends ConfigSchema | StandardConfigSchema | undefined>(
     plugin: PluginFactory<Schema>,
     suite: PluginSuite<ConfigInput<Schema>>,
   ): void;
-  /** Declares the same tests with another title than the plugin's name. */
+  /** Declares the same tests under a custom title instead of the plugin's name. */
   run<Schema extends ConfigSchema | StandardConfigSchema | undefined>(
     title: string,
     plugin: PluginFactory<Schema>,

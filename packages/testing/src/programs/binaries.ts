@@ -4,9 +4,9 @@ export interface ControlPlaneVersions {
   etcd: string;
 }
 
-/** The absolute paths of the programs of a Kubernetes control plane, such as etcd and kube-apiserver. */
+/** Absolute paths to the Kubernetes control plane binaries, such as etcd and kube-apiserver. */
 export interface ControlPlaneBinaries {
-  /** The folder of kube-apiserver. Programs from `PATH` can be in other folders. */
+  /** The directory that contains kube-apiserver. Other binaries found in `PATH` may be elsewhere. */
   folder: string;
   etcd: string;
   kubeApiserver: string;
@@ -15,10 +15,10 @@ export interface ControlPlaneBinaries {
   kubeControllerManager?: string;
 }
 
-/** The programs that `findControlPlane` has found, with their versions and their source. */
+/** The binaries that `findControlPlane` found, with their versions and source. */
 export interface FoundControlPlane extends ControlPlaneBinaries {
-  /** The versions of kube-apiserver and etcd. `unknown` for a program in `KUBEBUILDER_ASSETS` that prints none. */
+  /** The versions of kube-apiserver and etcd. `unknown` for a binary in `KUBEBUILDER_ASSETS` that prints none. */
   versions: ControlPlaneVersions;
-  /** Where the programs come from. `cache` stands for the official releases in the user's cache. */
+  /** Where the binaries came from. `cache` means the official releases in the user's cache. */
   source: "KUBEBUILDER_ASSETS" | "cache" | "PATH" | "conda-forge";
 }

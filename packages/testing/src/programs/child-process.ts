@@ -6,7 +6,7 @@ import { readFile } from "node:fs/promises";
 import { createServer, type Server } from "node:net";
 import { waitUntil } from "./wait-until.ts";
 
-/** Options of `startChild`, which starts a program as a child process. */
+/** Options for `startChild`, which starts a program as a child process. */
 export interface ChildOptions {
   /** The name of the program in error messages. */
   name: string;
@@ -24,23 +24,22 @@ export interface ChildOptions {
 export interface Child {
   name: string;
   pid: number;
-  /** Returns how the process ended, such as `exit code 1` or `SIGKILL`. Undefined while the process runs. */
+  /** Returns how the process exited, such as `exit code 1` or `SIGKILL`, or undefined while it's running. */
   ending(): string | undefined;
-  /** Calls `report` if the process ends without a call of `stop`. */
+  /** Calls `report` if the process exits without `stop` having been called. */
   onUnexpectedEnd(report: (ending: string) => void): void;
-  /** Sends SIGTERM or another signal, and SIGKILL after `graceMs`. Resolves when the process has ended. */
+  /** Sends `signal` (SIGTERM by default), then SIGKILL after `graceMs`. Resolves once the process has exited. */
   stop(graceMs: number, signal?: NodeJS.Signals): Promise<void>;
-  /** Sends a signal that does not end the process, such as SIGSTOP. */
+  /** Sends a non-terminating signal, such as SIGSTOP. */
   signal(signal: NodeJS.Signals): void;
   /** Returns the last 15 lines of the log. */
   lastLines(): Promise<string>;
 }
 
 /**
- * Waits until a child process is ready: calls `ready` every 50 ms until the result is true.
- * An error counts as not ready.
+ * Waits for a child process to become ready by polling `ready` until it returns true. An error counts as not ready.
  *
- * @throws Error with the last lines of the child's log if the child ends first, or `timeoutMs` pass
+ * @throws Error with the last lines of the child's log if the child exits first or `timeoutMs` elapses
  */
 export async function untilReady(
   child: Child,
@@ -56,10 +55,7 @@ export async function untilReady(
   if (why) throw new Error(`${why}. The last lines of its log:\n${await child.lastLines()}`);
 }
 
-/**
- * Starts a program as a child process in its own session.
- * So Ctrl-C reaches only the parent process, which decides what to stop.
- */
+/** Starts a child process in its own session, so that Ctrl-C only reaches the parent, which decides what to stop. */
 export async function startChild(options: ChildOptions): Promise<Child> {
   const { name, file, args, env, cwd, logFile, guard } = options;
   const log = openSync(logFile, "a", 0o600);
@@ -108,13 +104,13 @@ export async function startChild(options: ChildOptions): Promise<Child> {
   };
 }
 
-/** Ends child processes and removes a temporary folder when the parent process ends, even after SIGKILL. */
+/** Kills child processes and removes a temporary directory when the parent process exits, even on SIGKILL. */
 export interface OrphanGuard {
-  /** Adds a child process that must end with this process. */
+  /** Registers a child process to kill when this process exits. */
   watch(pid: number): void;
-  /** Removes a child process that has ended, because another process can get its id. */
+  /** Unregisters a child process that has exited, since its PID may be reused. */
   forget(pid: number): void;
-  /** Ends the guard, but not the child processes that are still watched. */
+  /** Stops the guard without killing the processes it still watches. */
   release(): Promise<void>;
 }
 
@@ -128,8 +124,8 @@ rm -rf -- "$1" || { sleep 1; rm -rf -- "$1"; }
 `;
 
 /**
- * Ends child processes and removes a temporary folder when this process ends, for any reason. A separate shell does this,
- * because exit hooks do not run after SIGKILL.
+ * Kills child processes and removes a temporary directory when this process exits for any reason. The cleanup runs in a
+ * separate shell, because exit hooks don't run on SIGKILL.
  */
 export function killOnParentExit(dir: string): OrphanGuard {
   const pids = new Set<number>();

@@ -14,16 +14,16 @@ const condaVersions: ControlPlaneVersions = { kubernetes: "1.34.3", etcd: "3.4.1
 
 const programs = ["etcd", "kube-apiserver", "kube-controller-manager", "kubectl"];
 
-/** Options of `findControlPlane`, which finds or downloads the programs of a Kubernetes control plane. */
+/** Options for `findControlPlane`, which finds or downloads the Kubernetes control plane binaries. */
 export interface FindControlPlaneOptions {
   /**
-   * Accepts only these releases, from each source.
+   * Requires exactly these versions, whatever the source.
    * @default Kubernetes 1.30 to 1.37, and `controlPlaneVersions` for a download
    */
   versions?: ControlPlaneVersions;
   /** The base URLs of the Kubernetes and etcd releases, for example on a mirror. @default the official ones */
   releases?: { kubernetes: string; etcd: string };
-  /** Receives one line of progress at a time, without its line end. @default console.error */
+  /** Receives progress output one line at a time, without the trailing newline. @default console.error */
   log?: (line: string) => void;
   /**
    * Read for `KUBEBUILDER_ASSETS`, `GATEWRIGHT_SKIP_DOWNLOAD`, `PATH`, `XDG_CACHE_HOME` and `HOME`, and passed to conda.
@@ -32,10 +32,7 @@ export interface FindControlPlaneOptions {
   env?: NodeJS.ProcessEnv;
 }
 
-/**
- * Error code that says why the programs of a control plane are not available.
- * The codes do not change in later versions.
- */
+/** A stable error code that identifies why the control plane binaries are unavailable. */
 export type ControlPlaneUnavailableCode =
   /** `KUBEBUILDER_ASSETS` is set, but the folder lacks a binary. Tests are never skipped for this reason. */
   | "ASSETS_INCOMPLETE"
@@ -44,7 +41,7 @@ export type ControlPlaneUnavailableCode =
   /** This machine has no suitable programs, and they cannot or must not be downloaded. */
   | "NOTHING_FOUND";
 
-/** Thrown if the programs of a Kubernetes control plane are not available. The message says what to do. */
+/** Thrown when the Kubernetes control plane binaries are unavailable. The message explains how to get them. */
 export class ControlPlaneUnavailable extends Error {
   override readonly name = "ControlPlaneUnavailable";
   readonly code: ControlPlaneUnavailableCode;
@@ -56,17 +53,17 @@ export class ControlPlaneUnavailable extends Error {
 }
 
 /**
- * Finds the programs of a Kubernetes control plane, such as etcd.
+ * Finds the Kubernetes control plane binaries, such as etcd.
  * Uses the first of these sources that works, and never builds from source:
- * 1. the folder in the environment variable `KUBEBUILDER_ASSETS`, as controller-runtime's envtest does
+ * 1. the directory in the environment variable `KUBEBUILDER_ASSETS`, as controller-runtime's envtest does
  * 2. the official releases in the user's cache
- * 3. the programs in `PATH`
- * 4. the programs of conda-forge in the user's cache
+ * 3. the binaries in `PATH`
+ * 4. the conda-forge binaries in the user's cache
  * 5. a download of the official releases into the cache
  * 6. an installation from conda-forge into the cache, with micromamba, mamba or conda
- * 7. the programs in `PATH` without kube-controller-manager
+ * 7. the binaries in `PATH` without kube-controller-manager
  *
- * `GATEWRIGHT_SKIP_DOWNLOAD=1` disables 5 and 6. After a failure, each of them is left out for an hour.
+ * `GATEWRIGHT_SKIP_DOWNLOAD=1` disables 5 and 6. After a failure, each of them is skipped for an hour.
  *
  * @throws {ControlPlaneUnavailable} if none of these works, or if `KUBEBUILDER_ASSETS` is incomplete or has other
  * releases than `versions`
@@ -233,18 +230,17 @@ function getBinaries(folder: string, hasControllerManager: boolean): ControlPlan
   };
 }
 
-/** Says whether tests that need a Kubernetes control plane can run. If not, `reason` explains why. */
+/** Whether tests that need a Kubernetes control plane can run. If they can't, `reason` explains why. */
 export type ControlPlaneAvailability =
   | { available: true; binaries: FoundControlPlane; reason?: never }
   | { available: false; binaries?: never; reason: string };
 
 /**
- * Finds out whether tests that need a Kubernetes control plane can run.
- * If not, returns the reason.
- * In CI, throws an error instead, so that no tests are skipped.
+ * Checks whether tests that need a Kubernetes control plane can run, and returns the reason if they can't. In CI it
+ * throws instead, so that tests are never silently skipped.
  *
- * @throws {ControlPlaneUnavailable} if `KUBEBUILDER_ASSETS` lacks a program
- * @throws {ControlPlaneUnavailable} if programs are missing in CI: `CI` is set, and not to `false` or `0`
+ * @throws {ControlPlaneUnavailable} if `KUBEBUILDER_ASSETS` is missing a binary
+ * @throws {ControlPlaneUnavailable} if binaries are missing in CI: `CI` is set, and not to `false` or `0`
  * @example
  * const controlPlane = await controlPlaneAvailable();
  * (controlPlane.available ? describe : describe.skip)("with kubectl", () => {});

@@ -1,22 +1,22 @@
 import { setTimeout as delay } from "node:timers/promises";
 
-/** Options of `waitUntil`, which waits until a condition is true. */
+/** Options for `waitUntil`, which waits until a condition is true. */
 export interface WaitOptions {
-  /** The awaited event, for the error message "timeout: waited 30 s for …". */
+  /** What you're waiting for, as shown in the error "timeout: waited 30 s for …". */
   what: string;
-  /** Milliseconds until the wait fails. @default 30_000 */
+  /** The timeout in milliseconds. @default 30_000 */
   timeoutMs?: number;
-  /** Milliseconds between two calls of the condition. @default a tenth of the time so far, from 20 to 500 */
+  /** The polling interval in milliseconds. @default a tenth of the elapsed time, from 20 to 500 */
   intervalMs?: number;
 }
 
 /**
- * Calls a condition again and again until its result is truthy, and returns this result.
- * An error counts as "not yet", so the condition can be an assertion.
+ * Polls a condition until it returns a truthy value, and resolves with that value. Errors are retried, so the condition
+ * can contain assertions.
  *
  * @throws Error after `timeoutMs`, even if the condition never settles. The `cause` is the last error of the condition.
  * @example
- * await waitUntil(async () => (await plane.request(path)).status === 404, { what: "its end" });
+ * await waitUntil(async () => (await plane.request(path)).status === 404, { what: "deletion" });
  */
 export async function waitUntil<Answer>(
   condition: () => Answer | Promise<Answer>,
