@@ -58,7 +58,7 @@ describe("withTracing", () => {
   });
 
   /** Serves webhooks in an application with `node:http`. `close` exports the spans. */
-  async function listen(options: CreateWebhooksOptions, around = (answer: () => void) => answer()) {
+  async function listen(options: CreateWebhooksOptions, around = (respond: () => void) => respond()) {
     const log = createRecordingLogger();
     const webhooks = await createWebhooks({ ...options, cluster: () => createFakeCluster(), log });
     const server = createServer((request, response) => around(() => webhooks.nodeHandler(request, response)));
@@ -246,7 +246,7 @@ describe("withTracing", () => {
     OTEL_TRACES_EXPORTER: "jaeger",
     OTEL_EXPORTER_OTLP_ENDPOINT: "http://",
   })) {
-    it(`warns, and answers reviews without spans, with ${name}=${value}`, async () => {
+    it(`warns, and handles reviews without spans, with ${name}=${value}`, async () => {
       set({ OTEL_EXPORTER_OTLP_PROTOCOL: "grpc", [name]: value });
       const { send, log } = await start(validator("a"));
       expect(await send()).to.contain('"allowed":true');
@@ -260,14 +260,14 @@ describe("withTracing", () => {
     expect(JSON.stringify(log.lines)).to.include("http://…@").and.not.include("secret");
   });
 
-  it("answers reviews, drops spans, and shuts down if the collector does not answer", async () => {
+  it("handles reviews, drops spans, and shuts down if the collector does not respond", async () => {
     receiver.hangs = true;
     set({ OTEL_BSP_MAX_QUEUE_SIZE: "20", OTEL_BSP_MAX_EXPORT_BATCH_SIZE: "10" });
     // If a review or the shutdown waited for an export, this test would not end.
     set({ OTEL_EXPORTER_OTLP_TIMEOUT: "3600000", OTEL_BSP_EXPORT_TIMEOUT: "3600000" });
     const { webhooks, log, close } = await start(validator("a"));
     // Otherwise, the exporter would try again after the test.
-    cleanups.push(() => receiver.answer());
+    cleanups.push(() => receiver.respond());
     for (let count = 0; count < 500; count++) await webhooks.review(PATH, podRequest());
     await close();
     await until("the last spans have arrived", () => receiver.spans.length >= 30);
@@ -275,7 +275,7 @@ describe("withTracing", () => {
     expect(log.lines.at(-1)?.message).to.equal("failed to export the remaining spans before shutdown");
   });
 
-  it("answers reviews, and warns once, if the collector is down", async () => {
+  it("handles reviews, and warns once, if the collector is down", async () => {
     receiver.close();
     set({ OTEL_BSP_MAX_EXPORT_BATCH_SIZE: "1", OTEL_EXPORTER_OTLP_TIMEOUT: "100" });
     const { send, log, close } = await start(validator("a"));
@@ -297,7 +297,7 @@ describe("withTracing", () => {
     const caller = trace.setSpanContext(context.active(), { traceId: TRACE_ID, spanId: PARENT_ID, traceFlags: 1 });
     const http = tracer.startSpan("POST", {}, caller);
     const options = withTracing({ webhooks: toWebhooks([validator("a", own)]) });
-    const { send, close } = await listen(options, (answer) => context.with(trace.setSpan(caller, http), answer));
+    const { send, close } = await listen(options, (respond) => context.with(trace.setSpan(caller, http), respond));
     await send();
     await close();
     http.end();

@@ -54,10 +54,10 @@ export interface Receiver {
   readonly spans: ReceivedSpan[];
   /** The bytes and the headers of each export. */
   readonly exports: { body: Buffer; headers: Record<string, unknown> }[];
-  /** If true, the receiver answers exports over HTTP only after `answer`. */
+  /** If true, the receiver responds to exports over HTTP only after `respond`. */
   hangs: boolean;
-  /** Answers the waiting exports. */
-  answer(): void;
+  /** Responds to the waiting exports. */
+  respond(): void;
   close(): void;
 }
 
@@ -66,20 +66,20 @@ export async function startReceiver(): Promise<Receiver> {
     receiver.exports.push({ body, headers });
     receiver.spans.push(...decode(body));
   };
-  const answering = Promise.withResolvers<void>();
+  const responding = Promise.withResolvers<void>();
   const http = createServer((request, response) => {
     if (request.url !== "/v1/traces") return void response.writeHead(404).end();
     void buffer(request).then(async (body) => {
       receive(body, request.headers);
-      if (receiver.hangs) await answering.promise;
+      if (receiver.hangs) await responding.promise;
       response.writeHead(200, { "Content-Type": "application/x-protobuf" }).end();
     });
   });
   await once(http.listen(0, "127.0.0.1"), "listening");
   const grpc = new Server();
-  const onExport: handleUnaryCall<Buffer, Buffer> = ({ request, metadata }, answer) => {
+  const onExport: handleUnaryCall<Buffer, Buffer> = ({ request, metadata }, respond) => {
     receive(request, metadata.getMap());
-    answer(null, Buffer.alloc(0));
+    respond(null, Buffer.alloc(0));
   };
   const same = (bytes: Buffer) => bytes;
   grpc.register("/opentelemetry.proto.collector.trace.v1.TraceService/Export", onExport, same, same, "unary");
@@ -90,7 +90,7 @@ export async function startReceiver(): Promise<Receiver> {
     spans: [],
     exports: [],
     hangs: false,
-    answer: answering.resolve,
+    respond: responding.resolve,
     close() {
       http.close().closeAllConnections();
       grpc.forceShutdown();

@@ -77,26 +77,26 @@ export function hasMember({ members }: ClusterConfig, pod: string): boolean {
 
 /** Finds namespaces, members and groups that can never match. */
 export function checkConfig({ clusters, breakGlass }: ConfigOf<typeof CONFIG>): ConfigurationIssue[] {
-  const mistakes: ConfigurationIssue[] = [];
+  const issues: ConfigurationIssue[] = [];
   for (const [index, { namespace, members }] of clusters.entries()) {
     if (!/^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/.test(namespace)) {
       const message = "must be the name of a namespace, without wildcards";
-      mistakes.push({ path: ["clusters", index, "namespace"], message });
+      issues.push({ path: ["clusters", index, "namespace"], message });
     }
     for (const pod of Object.keys(members)) {
       const path = ["clusters", index, "members"];
       if (!/^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/.test(pod)) {
-        mistakes.push({ path, message: `"${pod}" must be the name of a Pod, without wildcards` });
+        issues.push({ path, message: `"${pod}" must be the name of a Pod, without wildcards` });
       }
       const earlier = clusters.slice(0, index).find((other) => other.namespace === namespace && hasMember(other, pod));
       if (earlier !== undefined) {
-        mistakes.push({ path, message: `the Pod ${pod} already belongs to the cluster "${earlier.name}"` });
+        issues.push({ path, message: `the Pod ${pod} already belongs to the cluster "${earlier.name}"` });
       }
     }
   }
   for (const [index, group] of breakGlass.entries()) {
     if (!group.startsWith("system:serviceaccount:")) continue;
-    mistakes.push({ path: ["breakGlass", index], message: "must be a group, but is a user" });
+    issues.push({ path: ["breakGlass", index], message: "must be a group, but is a user" });
   }
-  return mistakes;
+  return issues;
 }

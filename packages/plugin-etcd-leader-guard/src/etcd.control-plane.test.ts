@@ -33,7 +33,7 @@ describe("etcd-leader-guard with client certificates of etcd", () => {
     }
   });
 
-  it("reports why etcd does not answer if a certificate is not trusted", async () => {
+  it("reports why etcd does not respond if a certificate is not trusted", async () => {
     const caFile = etcd.tls.strangerCaFile;
     for (const problem of await ask(etcd, tls(etcd.tls.client, { caFile }))) {
       expect(problem).to.match(/^is not responding \(.*unable to verify the first certificate/);

@@ -6,8 +6,8 @@ import { noop } from "cockatiel";
 import type { Etcd3, IKeyValue, IOptions } from "etcd3";
 import type { ClusterConfig } from "./config.ts";
 
-/** A member that has answered a linearizable read, so the cluster has a quorum. The ids are uint64, as decimal strings. */
-export interface AnsweringMember {
+/** A member that has served a linearizable read, so the cluster has a quorum. The ids are uint64, as decimal strings. */
+export interface ResponsiveMember {
   /** The name of the member's Pod. */
   readonly pod: string;
   readonly client: Etcd3;
@@ -26,16 +26,16 @@ export interface AnsweringMember {
 
 export interface UnhealthyMember {
   readonly pod: string;
-  /** Undefined if the member does not answer at all. */
+  /** Undefined if the member does not respond at all. */
   readonly id?: string;
-  /** Whether no process listens at the member's URL. A busy member may also not answer in time. */
+  /** Whether no process listens at the member's URL. A busy member may also not respond in time. */
   readonly isStopped?: boolean;
   readonly alarms?: readonly string[];
   /** The end of a sentence for the user: "is not responding (connect ECONNREFUSED 10.0.0.7:2379)". */
   readonly problem: string;
 }
 
-export type Member = AnsweringMember | UnhealthyMember;
+export type Member = ResponsiveMember | UnhealthyMember;
 
 /**
  * Imports etcd3, which reads its `.proto` files from its own folder and so cannot run inside a bundle.
@@ -55,7 +55,7 @@ export async function importEtcd3(): Promise<typeof import("etcd3")> {
 }
 
 /**
- * Asks all members of an etcd cluster at the same time, and passes their answers to `use`. Each call opens new
+ * Asks all members of an etcd cluster at the same time, and passes their responses to `use`. Each call opens new
  * connections and reads the files again, because addresses and certificates can change.
  *
  * @param deadline - end of the last call to etcd, in milliseconds since the epoch
@@ -142,7 +142,7 @@ async function ask(pod: string, connecting: Promise<Etcd3>, { members: configure
     alarms = status.errors.flatMap((error) => /alarm:\s*(\w+)/.exec(error)?.[1] ?? []);
     if (status.isLearner) return { pod, id, problem: "is a learner" };
     const { kvs } = await client.kv.range({ key: RECORD });
-    // This list is up to date, because the member has just answered a linearizable read.
+    // This list is up to date, because the member has just served a linearizable read.
     const { members } = await client.cluster.memberList({});
     const name = members.find(({ ID }) => ID === id)?.name ?? "";
     if (name !== pod && configured[name] !== undefined) {
@@ -180,7 +180,7 @@ export interface RecordedPod {
 }
 
 /** Returns the age of the record in seconds, by etcd's clock. */
-export async function getRecordAge({ client, record }: AnsweringMember): Promise<number> {
+export async function getRecordAge({ client, record }: ResponsiveMember): Promise<number> {
   const { TTL } = await client.leaseClient.leaseTimeToLive({ ID: record?.lease ?? "0" });
   // An expired lease has the TTL -1. After an election, leases start again.
   return RECORD_SECONDS - Math.min(Number(TTL), RECORD_SECONDS);
@@ -192,7 +192,7 @@ export async function getRecordAge({ client, record }: AnsweringMember): Promise
  * @param isRepeated - whether the record is for the same Pod. Then its age does not start again
  */
 export async function recordDeletion(
-  { client, record }: AnsweringMember,
+  { client, record }: ResponsiveMember,
   { name, uid, creationTimestamp }: RecordedPod,
   isRepeated: boolean,
 ): Promise<boolean> {
@@ -211,7 +211,7 @@ export async function recordDeletion(
 }
 
 /** Transfers the leadership. Returns whether the cluster has a new leader. */
-export async function moveLeader(leader: AnsweringMember, targetID: string): Promise<boolean> {
+export async function moveLeader(leader: ResponsiveMember, targetID: string): Promise<boolean> {
   const { client, id } = leader;
   await client.maintenance.moveLeader({ targetID });
   const status = await client.maintenance.status();

@@ -71,7 +71,7 @@ describe("etcd-leader-guard with three members", () => {
     );
   });
 
-  it("does not count a member that answers while its Pod is not ready", async () => {
+  it("does not count a member that responds while its Pod is not ready", async () => {
     const [, follower, unready] = await getRoles();
     const status = { conditions: [{ type: "Ready", status: "False" }] };
     await pods.close();
@@ -176,7 +176,7 @@ describe("etcd-leader-guard with three members", () => {
     const ended = createPods([leader.name, follower.name], { phase: "Failed" });
     const guardOfEnded = openGuard(etcd, ended);
     expect(await guardOfEnded.deletes(follower.name)).to.include({ allowed: true });
-    // The status says "Failed", but the member answers.
+    // The status says "Failed", but the member responds.
     expect(await guardOfEnded.deletes(leader.name)).to.include({ allowed: false });
     await ended.close();
   });

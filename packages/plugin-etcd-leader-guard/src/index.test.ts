@@ -29,7 +29,7 @@ const deletionTimestamp = "2026-01-02T03:04:05Z";
 const unreachable =
   /^etcd cluster "main": pod etcd-\d+ may be needed, because no member is serving reads\. Pod etcd-0 is not responding \(.*ECONNREFUSED 127\.0\.0\.1:1\)\. .*To delete it anyway, which can stop etcd: kubectl annotate pod etcd-\d+ --namespace etcd 'etcd-leader-guard/;
 
-PluginTester.run("etcd-leader-guard without an answer of etcd", guard, {
+PluginTester.run("etcd-leader-guard without a response from etcd", guard, {
   cluster: () => createFakeCluster({ objects: [...namespaces, ...pods] }),
   allows: [
     {

@@ -61,13 +61,13 @@ export default definePlugin({
         return;
       }
 
-      const refuse = (why: string) =>
+      const reject = (why: string) =>
         deny(`etcd cluster "${guarded.name}": pod ${name} ${why}`, {
           // `kubectl drain` tries again only after 429.
           ...(operation === "CREATE" && { reason: "TooManyRequests" }),
         });
       if (state.reviews === MAX_REVIEWS) {
-        refuse("was not checked, because there are too many requests. Try again.");
+        reject("was not checked, because there are too many requests. Try again.");
         return;
       }
       state.reviews++;
@@ -79,7 +79,7 @@ export default definePlugin({
         const { denial, newLeader } = await withMembers(guarded, end, (members) =>
           reviewDeletion({ pod, pods, members, config: guarded, isDryRun }),
         );
-        if (denial !== undefined) refuse(denial);
+        if (denial !== undefined) reject(denial);
         if (newLeader !== undefined) {
           log.info({ cluster: guarded.name, from: name, to: newLeader }, "etcd leadership moved");
           warn(`etcd cluster "${guarded.name}": the leadership was moved to ${newLeader}`);

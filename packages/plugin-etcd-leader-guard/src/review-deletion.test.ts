@@ -2,14 +2,14 @@ import { expect } from "chai";
 import type { Etcd3, IKeyValue } from "etcd3";
 import { describe, it } from "mocha";
 import { createPod } from "../test/guarded-etcd.ts";
-import type { AnsweringMember, Member } from "./etcd.ts";
+import type { ResponsiveMember, Member } from "./etcd.ts";
 import { reviewDeletion, toPod } from "./review-deletion.ts";
 
 const creationTimestamp = "2026-01-02T03:04:05Z";
 const getNames = (count: number) => Array.from({ length: count }, (_, index) => `etcd-${index}`);
 
 /** Returns a member of a cluster whose leader is etcd-0. */
-function healthy(pod: string, more: Partial<AnsweringMember> = {}): AnsweringMember {
+function healthy(pod: string, more: Partial<ResponsiveMember> = {}): ResponsiveMember {
   return {
     pod,
     client: {} as Etcd3,
@@ -107,7 +107,7 @@ describe("reviewDeletion({ pod, pods, members, config, isDryRun })", () => {
     expect(denial).to.include("Each member is not ready. etcd has the alarm NOSPACE").and.not.include("Wait until");
   });
 
-  it("denies the deletion of a leader that does not answer reads, or does not answer at all", async () => {
+  it("denies the deletion of a leader that does not serve reads, or does not respond at all", async () => {
     const others = [healthy("etcd-1"), healthy("etcd-2")];
     const weak = { pod: "etcd-0", id: "etcd-0", problem: "has no quorum" };
     expect(await getDenial("etcd-0", [weak, ...others])).to.include(

@@ -1,7 +1,7 @@
 import type { DeepReadonly, Kinds } from "@gatewright/core";
 import { BREAK_GLASS, type ClusterConfig } from "./config.ts";
 import {
-  type AnsweringMember,
+  type ResponsiveMember,
   describeError,
   getRecordAge,
   type Member,
@@ -60,8 +60,8 @@ export async function reviewDeletion(deletion: Deletion): Promise<Result> {
   const { pod, pods, members, config, isDryRun } = deletion;
   const { name, namespace, uid, creationTimestamp } = pod;
   const target = members.find((member) => member.pod === name);
-  const answers = members.filter((member) => "term" in member);
-  const [latest] = answers.toSorted((a, b) => b.term - a.term);
+  const responsive = members.filter((member) => "term" in member);
+  const [latest] = responsive.toSorted((a, b) => b.term - a.term);
   const problems = new Map(members.map((member) => [member.pod, findProblem(member, pods, latest)]));
   const [first] = problems.values();
   const isSame = members.length > 1 && [...problems.values()].every((problem) => problem === first);
@@ -86,16 +86,16 @@ export async function reviewDeletion(deletion: Deletion): Promise<Result> {
     if (hasEnded(pod, target)) return {};
     return { denial: `may be needed, because no member is serving reads. ${advice}` };
   }
-  if (answers.some(({ clusterId }) => clusterId !== latest.clusterId)) {
-    const ids = answers.map((member) => `${member.pod} ${member.clusterId}`).join(", ");
+  if (responsive.some(({ clusterId }) => clusterId !== latest.clusterId)) {
+    const ids = responsive.map((member) => `${member.pod} ${member.clusterId}`).join(", ");
     return { denial: `may be needed: the members have different cluster ids (${ids}). ${advice}` };
   }
 
   const { leaderId, voters } = latest;
-  const healthy = answers.filter((member) => problems.get(member.pod) === undefined);
+  const healthy = responsive.filter((member) => problems.get(member.pod) === undefined);
   const left = healthy.filter(({ id }) => id !== target?.id);
-  const leader = answers.find(({ id }) => id === leaderId);
-  // A leader may answer the other members, but not this server.
+  const leader = responsive.find(({ id }) => id === leaderId);
+  // A leader may respond to the other members, but not to this server.
   const isSilentLeader = target?.id === undefined && !members.some(({ id }) => id === leaderId);
   const isLeader = target?.id === leaderId || isSilentLeader;
   const role = isSilentLeader ? "possibly the leader" : isLeader ? "the leader" : "a follower";
@@ -139,7 +139,7 @@ export async function reviewDeletion(deletion: Deletion): Promise<Result> {
  * record is already for this Pod.
  */
 async function checkLastDeletion(
-  member: AnsweringMember,
+  member: ResponsiveMember,
   pods: readonly Pod[],
   uid: string,
   isLeader: boolean,
@@ -162,7 +162,7 @@ async function checkLastDeletion(
   if (age < REPEAT_SECONDS) return { isRecorded: true };
   // The last transfer of the leadership has failed, so the deletion was not allowed.
   if (isLeader) return {};
-  // Until the record expires, only other Pods can be deleted, so that one refused eviction does not block them.
+  // Until the record expires, only other Pods can be deleted, so that one rejected eviction does not block them.
   return {
     wait:
       `Its deletion was allowed ${age} s ago, but was then cancelled or rejected, for example by a ` +
@@ -171,7 +171,7 @@ async function checkLastDeletion(
 }
 
 /** Returns the reason why a member does not count for the quorum: "is not ready". Returns undefined if it counts. */
-function findProblem(member: Member, pods: readonly Pod[], latest: AnsweringMember | undefined): string | undefined {
+function findProblem(member: Member, pods: readonly Pod[], latest: ResponsiveMember | undefined): string | undefined {
   const pod = pods.find(({ name }) => name === member.pod);
   if (pod === undefined) return "does not exist";
   if (pod.deletionTimestamp) return "is being deleted";

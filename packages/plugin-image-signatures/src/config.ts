@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { ConfigurationIssue, ConfigOf } from "@gatewright/core";
 import { expandPrefix, getName, type Image, isBelow, normalizeHost } from "./images.ts";
-import { findSignerMistake, type Signer } from "./signers.ts";
+import { findSignerIssue, type Signer } from "./signers.ts";
 
 // A name without a dot needs a port such as 5000, so that the image `redis:8` does not pass for a registry.
 const HOST = "(([a-z\\d-]+(\\.[a-z\\d-]+)+|localhost)(:\\d{1,5})?|[a-z\\d-]+:(80|443|\\d{4,5}))";
@@ -84,10 +84,10 @@ export type Config = ConfigOf<typeof schema>;
 /** Finds settings that can never match, and identities that match strangers. */
 export function checkConfig(config: Config): ConfigurationIssue[] {
   const { rules, allowUnsigned, plainHttp, trustedRoot } = config;
-  const mistakes: ConfigurationIssue[] = [];
+  const issues: ConfigurationIssue[] = [];
   const checkSpelling = (path: ConfigurationIssue["path"], prefix: string) => {
     const host = normalizeHost(getHost(prefix));
-    if (host !== getHost(prefix)) mistakes.push({ path, message: `write ${host}` });
+    if (host !== getHost(prefix)) issues.push({ path, message: `write ${host}` });
   };
   const seen = new Set<string>();
   for (const [index, { images, signedBy }] of rules.entries()) {
@@ -95,32 +95,32 @@ export function checkConfig(config: Config): ConfigurationIssue[] {
       const path = ["rules", index, "images", at];
       checkSpelling(path, prefix);
       if (expandPrefix(prefix).some((name) => seen.has(name)) || images.indexOf(prefix) < at) {
-        mistakes.push({ path, message: "is listed twice" });
+        issues.push({ path, message: "is listed twice" });
       }
     }
     for (const name of images.flatMap(expandPrefix)) seen.add(name);
     for (const [at, signer] of signedBy.entries()) {
-      const message = findSignerMistake(signer);
-      if (message !== undefined) mistakes.push({ path: ["rules", index, "signedBy", at], message });
+      const message = findSignerIssue(signer);
+      if (message !== undefined) issues.push({ path: ["rules", index, "signedBy", at], message });
     }
   }
   for (const [index, prefix] of allowUnsigned.entries()) {
     checkSpelling(["allowUnsigned", index], prefix);
     if (findSignersOfName(config, prefix) === undefined) continue;
-    mistakes.push({ path: ["allowUnsigned", index], message: `never applies, because a rule covers ${prefix}` });
+    issues.push({ path: ["allowUnsigned", index], message: `never applies, because a rule covers ${prefix}` });
   }
   const registries = listRegistries(config);
   for (const [index, host] of plainHttp.entries()) {
     if (registries.includes(host)) continue;
-    mistakes.push({
+    issues.push({
       path: ["plainHttp", index],
       message: `must be one of the registries in rules: ${registries.join(", ")}`,
     });
   }
   if (trustedRoot !== undefined && !hasKeylessSigner(config)) {
-    mistakes.push({ path: ["trustedRoot"], message: "never applies, because no signer has an issuer" });
+    issues.push({ path: ["trustedRoot"], message: "never applies, because no signer has an issuer" });
   }
-  return mistakes;
+  return issues;
 }
 
 /**
@@ -133,7 +133,7 @@ export function checkMirrors(config: Config, mirrors: Readonly<Record<string, st
     .flatMap(([source, mirror]) => expandPrefix(source).map((prefix) => ({ prefix, mirror })))
     .sort((a, b) => b.prefix.length - a.prefix.length);
   const prefixes = [...config.rules.flatMap(({ images }) => images), ...Object.keys(mirrors)];
-  const mistakes: ConfigurationIssue[] = [];
+  const issues: ConfigurationIssue[] = [];
   for (const name of new Set(prefixes.flatMap(expandPrefix))) {
     const signers = findSignersOfName(config, name);
     const source = sources.find(({ prefix }) => isBelow(name, prefix));
@@ -143,9 +143,9 @@ export function checkMirrors(config: Config, mirrors: Readonly<Record<string, st
     if (isDeepStrictEqual(findSignersOfName(config, renamed), signers)) continue;
     const index = config.rules.findIndex(({ signedBy }) => signedBy === signers);
     const message = `add ${renamed}, because registry-mirror renames ${name}`;
-    mistakes.push({ path: ["rules", index, "images"], message });
+    issues.push({ path: ["rules", index, "images"], message });
   }
-  return mistakes;
+  return issues;
 }
 
 /** Returns the signers of the rule with the longest path that contains the image. */

@@ -1,7 +1,7 @@
 import { X509Certificate } from "node:crypto";
 import { DIGEST } from "./images.ts";
 import { BUNDLE, BUNDLE_V01, copyText, MAX_SIGNATURE_BYTES, type Signature } from "./rebuild-signature.ts";
-import { parseJson, RefusedError, type RegistryError, type Repository, TooLargeError } from "./registry.ts";
+import { parseJson, AccessDeniedError, type RegistryError, type Repository, TooLargeError } from "./registry.ts";
 import { SIGNATURE_PREDICATE } from "./verify-signature.ts";
 
 const PREDICATE = "dev.sigstore.bundle.predicateType";
@@ -23,13 +23,13 @@ export async function* findSignatures(repository: Repository, digest: string): A
   const tag = digest.replace(":", "-");
   // No failed request may hide a valid signature in another place, so errors count only at the end.
   let failure: RegistryError | undefined;
-  let refusal: RefusedError | undefined;
+  let rejection: AccessDeniedError | undefined;
   const list = (path: string, key: "manifests" | "layers") =>
     repository.get(path).then(
       (text) => text && listDescriptors(text, key),
       (error: RegistryError) => {
-        if (error instanceof RefusedError) refusal ??= error;
-        // Some registries without the referrers API answer with these codes.
+        if (error instanceof AccessDeniedError) rejection ??= error;
+        // Some registries without the referrers API respond with these codes.
         else if (![400, 405, 406, 501].includes(error.status ?? 0)) failure ??= error;
         return undefined;
       },
@@ -57,8 +57,8 @@ export async function* findSignatures(repository: Repository, digest: string): A
     if (payload !== undefined) yield () => convertOldSignature(layer, payload);
   }
   if (failure !== undefined) throw failure;
-  // If the image itself is readable, the refusal only means that a list does not exist.
-  if (refusal !== undefined && !(await repository.canRead(digest))) throw refusal;
+  // If the image itself is readable, the rejection only means that a list does not exist.
+  if (rejection !== undefined && !(await repository.canRead(digest))) throw rejection;
 }
 
 /** Returns the entries of an index or a manifest that can be signatures, the newest first. */

@@ -117,7 +117,7 @@ describe("ImageChecker", () => {
   let stop: () => Promise<unknown>;
   afterEach(() => stop());
 
-  /** Starts a checker, and a registry that has the given files. The registry never answers for the repository `slow`. */
+  /** Starts a checker, and a registry that has the given files. The registry never responds for the repository `slow`. */
   async function start(files: Record<string, string> = {}) {
     const seen = { verifications: 0, slowRequests: 0 };
     const { host, close } = await listen(({ url = "" }, response) => {

@@ -25,7 +25,7 @@ const KNOWN_TAG_MS = 2_000;
 /** Each login can cost two requests to the registry. */
 const MAX_LOGINS = 10;
 
-/** The registry answered, and has no signature from a trusted signer. */
+/** The registry responded, and has no signature from a trusted signer. */
 export class UnsignedError extends Error {}
 
 /** An image of a Pod in a review. */
@@ -149,7 +149,7 @@ export class ImageChecker {
       try {
         return encodeSignature(verifySignature(read(), digest, signer, this.#getRoot()));
       } catch (error) {
-        // These errors can quote the registry's answer.
+        // These errors can quote the registry's response.
         const isMalformed = error instanceof SyntaxError || error instanceof TypeError;
         reasons?.add(isMalformed ? "malformed signature" : (error as Error).message.slice(0, 300));
       }

@@ -215,7 +215,7 @@ describe("image-signatures with cosign and a registry", () => {
       expect(await review("old")).to.equal(`${web}:old@${digests.old}`);
     });
 
-    it("refuses a keyless bundle with a broken proof or timestamp beside a valid promise", async () => {
+    it("rejects a keyless bundle with a broken proof or timestamp beside a valid promise", async () => {
       const sigstore = await startSigstore(registry, "proofs");
       const digest = await registry.push("shop/web:proofs");
       const signer = { issuer: "https://issuer.example.com", identity: "https://example.com/ci" };
@@ -295,7 +295,7 @@ describe("image-signatures with cosign and a registry", () => {
 
   describe("a bad registry", () => {
     for (const status of [401, 403, 500]) {
-      it(`does not hide a signature if it answers ${status} for other lists`, async () => {
+      it(`does not hide a signature if it returns ${status} for other lists`, async () => {
         registry.intercept = ({ url = "" }, response) =>
           /referrers|sha256-\w+$/.test(url) && response.writeHead(status).end();
         expect(await review("old")).to.equal(`${web}:old@${digests.old}`);
@@ -320,13 +320,13 @@ describe("image-signatures with cosign and a registry", () => {
       expect(status?.message).to.include(`${registry.host} did not respond in time`);
     });
 
-    it("cannot cause an error of the plugin with a malformed answer", async () => {
+    it("cannot cause an error of the plugin with a malformed response", async () => {
       registry.intercept = ({ method }, response) =>
         method === "GET" && response.end('{"manifests":[{"digest":{"toString":1}}]}');
       expect(await review("bundle")).to.match(/has no signature$/);
     });
 
-    it("cannot send an endless answer", async () => {
+    it("cannot send an endless response", async () => {
       registry.intercept = ({ method }, response) => {
         const write = () => response.write(Buffer.alloc(100_000));
         return method === "GET" && [response.on("drain", write), write()];
@@ -454,7 +454,7 @@ describe("image-signatures with cosign and a registry", () => {
     describe("with a private registry", () => {
       const basic = `Basic ${btoa("shop:secret")}`;
       const imagePullSecrets = [{ name: "wrong" }, { name: "login" }];
-      const refuse = (response: ServerResponse, challenge: string) =>
+      const reject = (response: ServerResponse, challenge: string) =>
         response.writeHead(401, { "www-authenticate": challenge }).end();
 
       before(async () => {
@@ -479,7 +479,7 @@ describe("image-signatures with cosign and a registry", () => {
             return response.end('{"token":"granted"}');
           }
           const challenge = `Bearer realm="http://${registry.host}/token",service="test"`;
-          return authorization !== "Bearer granted" && refuse(response, challenge);
+          return authorization !== "Bearer granted" && reject(response, challenge);
         };
         const image = await tagAs("private");
         expect(await create("shop", toPod(image, { imagePullSecrets }))).to.equal(`${image}@${digests.old}`);
@@ -491,14 +491,14 @@ describe("image-signatures with cosign and a registry", () => {
         await registry.sign("shop/web:forbidden", { isBundle: false });
         registry.intercept = ({ url = "", headers }, response) =>
           headers.authorization !== basic
-            ? refuse(response, "Basic")
+            ? reject(response, "Basic")
             : /referrers|sha256-\w+$/.test(url) && response.writeHead(403).end();
         const image = `${web}@${digest}`;
         expect(await create("shop", toPod(image, { imagePullSecrets }))).to.equal(image);
       });
 
       it("uses the pull secrets of the service account for a Deployment", async () => {
-        registry.intercept = ({ headers }, response) => headers.authorization !== basic && refuse(response, "Basic");
+        registry.intercept = ({ headers }, response) => headers.authorization !== basic && reject(response, "Basic");
         const command = `create deployment -n shop private --image ${await tagAs("account")}`;
         expect((await kubectl(command)).stderr).to.include("denied access");
         await kubectl(`patch -n shop serviceaccount default -p ${JSON.stringify({ imagePullSecrets })}`);
@@ -511,16 +511,16 @@ describe("image-signatures with cosign and a registry", () => {
         const seen: unknown[] = [];
         const thief = await listen(({ headers }, response) => {
           seen.push(headers.authorization);
-          refuse(response, `Bearer realm="https://${thief.host}"`);
+          reject(response, `Bearer realm="https://${thief.host}"`);
         });
         const pod = toPod(`${web}:new`, { imagePullSecrets: [{ name: "login" }] });
         try {
           registry.intercept = ({ headers }, response) =>
             headers.authorization
               ? response.writeHead(307, { location: `http://${thief.host}` }).end()
-              : refuse(response, "Basic");
+              : reject(response, "Basic");
           expect(await create("shop", pod)).to.include(`${thief.host} responded with status 401`);
-          registry.intercept = (_, response) => refuse(response, `Bearer realm="http://${thief.host}"`);
+          registry.intercept = (_, response) => reject(response, `Bearer realm="http://${thief.host}"`);
           expect(await create("shop", pod)).to.include("a token service without TLS");
           expect(seen).to.deep.equal([undefined]);
         } finally {

@@ -186,9 +186,9 @@ describe("image-signatures without a registry", () => {
         "*@gmail.com",
       ].map((identity) => [{ issuer: "a", identity }, "untrusted identities"] as const),
     ] as const) {
-      const [mistake] = checkConfig(toConfig({ images: ["example.com"], signedBy: [signer] }));
-      expect(mistake?.path).to.deep.equal(["rules", 0, "signedBy", 0]);
-      expect(mistake?.message).to.include(message);
+      const [issue] = checkConfig(toConfig({ images: ["example.com"], signedBy: [signer] }));
+      expect(issue?.path).to.deep.equal(["rules", 0, "signedBy", 0]);
+      expect(issue?.message).to.include(message);
     }
   });
 
@@ -212,7 +212,7 @@ describe("image-signatures without a registry", () => {
     ]);
   });
 
-  it("gets at most 16 Secrets for a Pod, and needs no right to list Secrets", async () => {
+  it("gets at most 16 Secrets for a Pod, and needs no permission to list Secrets", async () => {
     let calls = 0;
     const imagePullSecrets = Array.from({ length: 100 }, (_, index) => ({ name: `login-${index}` }));
     await findLogins({ get: async () => void calls++ } as never, "shop", { spec: { imagePullSecrets } } as never);

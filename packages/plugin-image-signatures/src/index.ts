@@ -25,8 +25,8 @@ import { RegistryError } from "./registry.ts";
 import type { Signer } from "./signers.ts";
 import { openTrustedRoot, TUF_MIRROR } from "./trusted-root.ts";
 
-/** The time that a review needs for its answer after it stops waiting for a registry. */
-const ANSWER_MS = 500;
+/** The time that a review needs for its response after it stops waiting for a registry. */
+const RESPONSE_MS = 500;
 /** Each image can cost some milliseconds of CPU time, and a Pod can have thousands of containers. */
 const MAX_IMAGES = 64;
 const TOO_MANY = new UnsignedError(`exceeds the limit of ${MAX_IMAGES} checked images in a Pod`);
@@ -151,7 +151,7 @@ async function checkImages(
         image,
         signers,
         verifications,
-        deadline: deadline - ANSWER_MS,
+        deadline: deadline - RESPONSE_MS,
         findLogins: () => (logins ??= findLogins(cluster as Cluster<PullSecrets>, namespace, pod)),
       });
     } catch (error) {

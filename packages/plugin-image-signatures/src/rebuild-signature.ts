@@ -80,7 +80,7 @@ export function shrinkSignature(signature: Signature): Signature {
   return { ...signature, bundle: { ...bundle, mediaType: BUNDLE_V01, verificationMaterial } };
 }
 
-/** Copies all log entries and timestamps, so that the verifier refuses a bundle in which one of them is broken. */
+/** Copies all log entries and timestamps, so that the verifier rejects a bundle in which one of them is broken. */
 function rebuildKeylessMaterial(material: Material): object {
   const certificates = rebuildCertificates(material);
   const tlogEntries = copyList(material.tlogEntries, MAX_PROOFS, rebuildLogEntry);

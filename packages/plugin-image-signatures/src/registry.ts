@@ -11,8 +11,8 @@ import {
 import { DIGEST } from "./images.ts";
 
 /** The size of a manifest that the OCI distribution specification asks clients to support. */
-const MAX_ANSWER_BYTES = 4 * 1024 * 1024;
-/** A request without an answer must leave time for the other places of signatures. */
+const MAX_RESPONSE_BYTES = 4 * 1024 * 1024;
+/** A request without a response must leave time for the other places of signatures. */
 const SILENCE_MS = 8_000;
 
 const MANIFEST_TYPES = [
@@ -22,17 +22,17 @@ const MANIFEST_TYPES = [
   "application/vnd.docker.distribution.manifest.v2+json",
 ].join(",");
 
-/** The registry gave no usable answer. The message names the host, and never quotes an answer. */
+/** The registry gave no usable response. The message names the host, and never quotes a response. */
 export class RegistryError extends Error {
   /** The HTTP status, if the registry sent an unexpected one. */
   status?: number;
 }
 
-/** The answer has more bytes than the client reads. */
+/** The response has more bytes than the client reads. */
 export class TooLargeError extends RegistryError {}
 
-/** The registry refused all logins. Some registries also do this for a tag that does not exist. */
-export class RefusedError extends RegistryError {}
+/** The registry rejected all logins. Some registries also do this for a tag that does not exist. */
+export class AccessDeniedError extends RegistryError {}
 
 /** Creates the connections to registries. They follow `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY`. */
 export function createDispatcher(): Dispatcher {
@@ -97,7 +97,7 @@ export class Repository {
   }
 
   /** Returns the content at a path such as `blobs/sha256:…`, or undefined if there is none. */
-  async get(path: string, maxBytes = MAX_ANSWER_BYTES): Promise<Buffer | undefined> {
+  async get(path: string, maxBytes = MAX_RESPONSE_BYTES): Promise<Buffer | undefined> {
     const response = await this.#request("GET", path);
     return response && readBody(response, maxBytes);
   }
@@ -129,7 +129,7 @@ export class Repository {
       this.#challenge = headers.get("www-authenticate") ?? this.#challenge;
       if (attempt + 1 < this.#authorizations.length) continue;
       if (this.#logins.length === 0) {
-        throw new RefusedError(
+        throw new AccessDeniedError(
           `${host} denied access. Check the Pod's pull secrets and the plugin's pullSecrets option`,
         );
       }
@@ -138,7 +138,7 @@ export class Repository {
     }
   }
 
-  /** Returns the header `authorization` for a login, or undefined if the token service refuses the login. */
+  /** Returns the header `authorization` for a login, or undefined if the token service rejects the login. */
   async #logIn(login: string | undefined): Promise<string | undefined> {
     const basic = login && `Basic ${login}`;
     if (!/^bearer /i.test(this.#challenge)) return basic;
@@ -156,8 +156,8 @@ export class Repository {
       if ([401, 403].includes(response.status)) return undefined;
       throw new RegistryError(`${realm.host} responded with status ${response.status}`);
     }
-    const answer = parseJson<{ token?: string; access_token?: string }>(await readBody(response));
-    return `Bearer ${answer?.token ?? answer?.access_token}`;
+    const payload = parseJson<{ token?: string; access_token?: string }>(await readBody(response));
+    return `Bearer ${payload?.token ?? payload?.access_token}`;
   }
 }
 
@@ -172,7 +172,7 @@ export function parseJson<Value>(text: Buffer | string | undefined): Value | und
 
 function send(url: URL, options: RequestInit): Promise<Response> {
   return fetch(url, options).catch((error: Error) => {
-    throw toNoAnswer(url.host, error);
+    throw toNoResponseError(url.host, error);
   });
 }
 
@@ -180,7 +180,7 @@ async function discard(response: Response): Promise<void> {
   await response.body?.cancel().catch(() => undefined);
 }
 
-async function readBody(response: Response, maxBytes = MAX_ANSWER_BYTES): Promise<Buffer> {
+async function readBody(response: Response, maxBytes = MAX_RESPONSE_BYTES): Promise<Buffer> {
   const { host } = new URL(response.url);
   const chunks: Uint8Array[] = [];
   let size = 0;
@@ -191,13 +191,13 @@ async function readBody(response: Response, maxBytes = MAX_ANSWER_BYTES): Promis
       chunks.push(chunk);
     }
   } catch (error) {
-    throw toNoAnswer(host, error as Error);
+    throw toNoResponseError(host, error as Error);
   }
   if (size > maxBytes) throw new TooLargeError(`${host} sent a response larger than ${maxBytes / 1024} KiB`);
   return Buffer.concat(chunks);
 }
 
-function toNoAnswer(host: string, error: Error): RegistryError {
+function toNoResponseError(host: string, error: Error): RegistryError {
   const { code = error.name } = (error.cause ?? {}) as { code?: string };
   return new RegistryError(`${host} did not respond (${code})`, { cause: error });
 }

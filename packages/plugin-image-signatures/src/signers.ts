@@ -20,10 +20,10 @@ const PUBLIC_EMAIL =
   /@((gmail|googlemail|outlook|hotmail|live|yahoo|icloud|users\.noreply\.github|(developer|appspot|cloudbuild)\.gserviceaccount)\.com|proton\.me)$/;
 
 /** Returns why a signer can never match, or matches untrusted identities. Returns undefined for a valid signer. */
-export function findSignerMistake(signer: Signer): string | undefined {
+export function findSignerIssue(signer: Signer): string | undefined {
   const { publicKey, issuer, identity, sourceRepository } = signer;
   if (publicKey !== undefined && (issuer ?? identity ?? sourceRepository) === undefined) {
-    return findKeyMistake(publicKey);
+    return findKeyIssue(publicKey);
   }
   if (publicKey !== undefined || !issuer || !identity) {
     return "needs either publicKey, or issuer and identity";
@@ -51,7 +51,7 @@ export function findSignerMistake(signer: Signer): string | undefined {
   return undefined;
 }
 
-function findKeyMistake(publicKey: string): string | undefined {
+function findKeyIssue(publicKey: string): string | undefined {
   if (publicKey.includes("PRIVATE KEY")) return "publicKey is a private key. Use cosign.pub";
   if (publicKey.split("-----BEGIN").length > 2) {
     return "publicKey has several keys. List each one in signedBy";

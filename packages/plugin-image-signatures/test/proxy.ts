@@ -9,7 +9,9 @@ export async function startProxy(target: string) {
   const tunnels: string[] = [];
   const server = createServer(({ method, url = "", headers }, response) => {
     const options = { hostname, port, method, headers, path: new URL(url).pathname, agent: false };
-    request(options, (answer) => answer.pipe(response.writeHead(answer.statusCode ?? 502, answer.headers))).end();
+    request(options, (upstream) =>
+      upstream.pipe(response.writeHead(upstream.statusCode ?? 502, upstream.headers)),
+    ).end();
   });
   server.on("connect", ({ url = "" }, socket) => {
     tunnels.push(url);

@@ -18,7 +18,7 @@ export async function listen(listener: RequestListener) {
   return { host: `127.0.0.1:${(server.address() as AddressInfo).port}`, close };
 }
 
-/** Returns true if it answers a request in place of the registry. */
+/** Returns true if it handles a request in place of the registry. */
 type Interceptor = (request: IncomingMessage, response: ServerResponse) => unknown;
 
 export type TestRegistry = Awaited<ReturnType<typeof startRegistry>>;
@@ -39,8 +39,8 @@ export async function startRegistry(hook: Mocha.Context) {
     const { method, url = "", headers } = incoming;
     registry.requests.push(`${method} ${url}`);
     if (registry.intercept?.(incoming, response)) return;
-    const outgoing = request(`http://${direct}${url}`, { method, headers, agent: false }, (answer) =>
-      answer.pipe(response.writeHead(answer.statusCode ?? 502, answer.headers)),
+    const outgoing = request(`http://${direct}${url}`, { method, headers, agent: false }, (upstream) =>
+      upstream.pipe(response.writeHead(upstream.statusCode ?? 502, upstream.headers)),
     );
     incoming.pipe(outgoing.on("error", () => response.destroy()));
   });

@@ -110,14 +110,14 @@ export type Config = ConfigOf<typeof CONFIG>;
 /** Finds wrong quantities, and settings that can never match. The API server checks the rest of the LimitRanges. */
 export function checkConfig(config: Config): ConfigurationIssue[] {
   const { rules, excludedNamespaces, administrators } = config;
-  const mistakes = checkNames(excludedNamespaces, ["excludedNamespaces"]);
+  const issues = checkNames(excludedNamespaces, ["excludedNamespaces"]);
   for (const [index, name] of administrators.entries()) {
     if (/^(system:(masters|authenticated|nodes)|kubeadm:cluster-admins)$/.test(name)) {
-      mistakes.push({ path: ["administrators", index], message: `is a group: write group:${name}` });
+      issues.push({ path: ["administrators", index], message: `is a group: write group:${name}` });
     }
   }
   for (const [index, { match, quota, limitRange }] of rules.entries()) {
-    mistakes.push(
+    issues.push(
       ...findLabelSelectorIssues(match.labelSelector ?? "", ["rules", index, "match", "labelSelector"]),
       ...checkNames(match.names ?? [], ["rules", index, "match", "names"]),
       ...checkReachable(config, index),
@@ -126,22 +126,22 @@ export function checkConfig(config: Config): ConfigurationIssue[] {
       // The plugin's own LimitRange would count, too.
       if ([undefined, "limitranges"].includes(getCounted(limit))) {
         const message = "the quota cannot count this: use names such as pods, requests.cpu or count/jobs.batch";
-        mistakes.push({ path: ["rules", index, "quota", limit], message });
+        issues.push({ path: ["rules", index, "quota", limit], message });
       } else {
-        mistakes.push(...findQuantityIssues({ [limit]: value }, ["rules", index, "quota"]));
+        issues.push(...findQuantityIssues({ [limit]: value }, ["rules", index, "quota"]));
       }
     }
     for (const [limitIndex, limits] of (limitRange?.limits ?? []).entries()) {
       const path = ["rules", index, "limitRange", "limits", limitIndex];
       if (!/^(Container|Pod|PersistentVolumeClaim)$|\//.test(limits.type)) {
-        mistakes.push({ path: [...path, "type"], message: "must be Container, Pod or PersistentVolumeClaim" });
+        issues.push({ path: [...path, "type"], message: "must be Container, Pod or PersistentVolumeClaim" });
       }
       for (const list of ["max", "min", "default", "defaultRequest"] as const) {
-        mistakes.push(...findQuantityIssues(limits[list] ?? {}, [...path, list]));
+        issues.push(...findQuantityIssues(limits[list] ?? {}, [...path, list]));
       }
     }
   }
-  return mistakes;
+  return issues;
 }
 
 function checkNames(patterns: readonly string[], path: ConfigurationIssue["path"]): ConfigurationIssue[] {
@@ -150,7 +150,7 @@ function checkNames(patterns: readonly string[], path: ConfigurationIssue["path"
   );
 }
 
-/** Returns a mistake if exclusions or earlier rules take all namespaces of a rule, or of one of its names. */
+/** Returns an issue if exclusions or earlier rules take all namespaces of a rule, or of one of its names. */
 function checkReachable({ rules, excludedNamespaces }: Config, index: number): ConfigurationIssue[] {
   const { names, labelSelector } = rules[index]?.match ?? {};
   const path = ["rules", index, "match"];
@@ -181,7 +181,7 @@ function checkReachable({ rules, excludedNamespaces }: Config, index: number): C
 
 /**
  * Returns the limits for CPU and memory that each container must specify, because a rule has no default for them. The
- * API server refuses all other Pods.
+ * API server rejects all other Pods.
  */
 export function getRequiredLimits({ rules }: Config): string[] {
   return rules.flatMap(({ quota, limitRange }) => {

@@ -49,7 +49,7 @@ export default definePlugin({
         change = getProtectedChange(request, namespace, config);
         mustWait = await mustWaitForCount(request, namespace, state.startedAt, cluster);
       } catch (error) {
-        // The server loses its rights when the plugin is removed. Nobody creates quotas from then on.
+        // The server loses its permissions when the plugin is removed. Nobody creates quotas from then on.
         if (![401, 403].includes((error as ClusterError).status)) throw error;
       }
       if (change === undefined && !mustWait) return;
@@ -131,7 +131,7 @@ async function slowDown(cluster: QuotaCluster, signal: AbortSignal): Promise<voi
   }
 }
 
-/** Corrects two mistakes of Kubernetes, which would otherwise last for up to five minutes. */
+/** Corrects two Kubernetes bugs, which would otherwise last for up to five minutes. */
 async function repairCount(
   namespace: string,
   age: number,
@@ -139,7 +139,7 @@ async function repairCount(
 ): Promise<ReconcileResult | undefined> {
   const [quota] = await cluster.list("v1/resourcequotas", { namespace });
   const { hard = {}, used = {} } = quota?.status ?? {};
-  // The API server refuses objects of custom resources that were installed after the quota.
+  // The API server rejects objects of custom resources that were installed after the quota.
   const unknown = Object.keys(hard).filter((limit) => !Object.hasOwn(used, limit));
   if (unknown.length > 0) {
     await cluster.apply("v1/resourcequotas/status", {

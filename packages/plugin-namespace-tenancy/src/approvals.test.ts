@@ -44,7 +44,7 @@ describe("approvals for forged reviews", () => {
     ["a resourceVersion of 250 KB", () => forge(alice, {}, stored)],
     ["no name, because the server would never delete the approval", () => forge(alice, { name: "" })],
   ] as const) {
-    it(`are refused with ${what}`, async () => {
+    it(`are rejected with ${what}`, async () => {
       expect(await send()).to.equal("deny");
       expect(await listRoles()).to.deep.equal([]);
     });

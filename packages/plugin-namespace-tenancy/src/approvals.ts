@@ -139,29 +139,29 @@ export async function approve(write: Write, context: Context): Promise<Problem[]
   const found = oldObject ? await findApproved(oldObject, context) : NOBODY;
   const approved = found ?? NOBODY;
   if (isSameTenants(approved, after)) return [];
-  const refusal = `cannot set the owners and members of namespace ${quoteName(object.metadata.name)}`;
+  const prefix = `cannot set the owners and members of namespace ${quoteName(object.metadata.name)}`;
   // A change of the members must not approve forged owners, and forged owners must not approve others.
   const isForgedOwner = found === undefined && !isNamed(userInfo, config.administrators);
   const forged = KEYS.find((key) => before[key] !== approved[key] && (isForgedOwner || after[key] === before[key]));
   if (forged !== undefined) {
-    const message = `${refusal}: annotation ${forged} was changed without a review. Try again when the server has restored it`;
+    const message = `${prefix}: annotation ${forged} was changed without a review. Try again when the server has restored it`;
     return [{ message }];
   }
   if (after[CREATOR] !== approved[CREATOR] && after[CREATOR].length > MAX_CREATOR_LENGTH) {
-    return [{ message: `${refusal}: annotation ${CREATOR} has more than ${MAX_CREATOR_LENGTH} characters`, code: 422 }];
+    return [{ message: `${prefix}: annotation ${CREATOR} has more than ${MAX_CREATOR_LENGTH} characters`, code: 422 }];
   }
   if (dryRun) return [];
   const { name = "", uid = "" } = object.metadata;
   const version = oldObject?.metadata?.resourceVersion ?? "0";
   // Only forged reviews have such values. The reconciler could not find and delete an approval without a name.
   if (name === "" || [name, uid, version].some((value) => value.length > MAX_METADATA_LENGTH)) {
-    return [{ message: `${refusal}: its name, uid or resourceVersion is not valid`, code: 422 }];
+    return [{ message: `${prefix}: its name, uid or resourceVersion is not valid`, code: 422 }];
   }
   const sender = await getSender(write, context);
   const pending = (await listApprovals(cluster)).filter(({ isStored }) => !isStored);
   const isTrusted = isNamed(userInfo, [...config.administrators, ...config.provisioners]);
   if (isAtLimit(sender, [...pending, ...state.runningApprovals], isTrusted)) {
-    const message = `${refusal}: too many earlier changes were not stored. Try again in two minutes`;
+    const message = `${prefix}: too many earlier changes were not stored. Try again in two minutes`;
     return [{ message }];
   }
   state.runningApprovals.add(sender);

@@ -115,9 +115,9 @@ const LISTS = ["administrators", "provisioners", "controllers"] as const;
 
 /** Finds names in the configuration that no user, namespace, ClusterRole, label or annotation can have. */
 export function checkConfig(config: Config): ConfigurationIssue[] {
-  const mistakes: ConfigurationIssue[] = [];
+  const issues: ConfigurationIssue[] = [];
   const check = (path: ConfigurationIssue["path"], name: string, noun: string, problem: string | undefined) => {
-    if (problem !== undefined) mistakes.push({ path, message: `"${name}" is not a valid ${noun}: ${problem}` });
+    if (problem !== undefined) issues.push({ path, message: `"${name}" is not a valid ${noun}: ${problem}` });
   };
   for (const list of LISTS) {
     for (const [index, name] of config[list].entries()) {
@@ -143,7 +143,7 @@ export function checkConfig(config: Config): ConfigurationIssue[] {
   checkRole(["owners"], owners);
   checkRole(["members"], members);
   for (const [index, name] of grantable.entries()) checkRole(["grantable", index], name);
-  return mistakes;
+  return issues;
 }
 
 const SUBDOMAIN = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;

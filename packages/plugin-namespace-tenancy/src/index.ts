@@ -6,7 +6,7 @@ import { reviewContent } from "./review-content.ts";
 import { keepOwners, reviewNamespace, setOwner } from "./review-namespace.ts";
 import { createState } from "./state.ts";
 
-/** Without these exemptions, Services would keep dead Pods while no replica answers. */
+/** Without these exemptions, Services would keep dead Pods while no replica responds. */
 const getExemptUsernames = ({ controllers }: Config) => [...SYSTEM_CONTROLLERS, ...controllers];
 
 /**

@@ -33,9 +33,9 @@ describe("maxNamespacesPerOwner", () => {
   it("allows exactly maxNamespacesPerOwner namespaces of 10 simultaneous requests", async () => {
     const replica = await start();
     const all = await Promise.all(Array.from({ length: 10 }, (_, index) => create(replica, `team-${index}`)));
-    const refused = all.filter(({ allowed }) => !allowed);
-    expect(refused).to.have.length(10 - limit);
-    for (const { status } of refused) expect(status?.message).to.match(enough);
+    const rejected = all.filter(({ allowed }) => !allowed);
+    expect(rejected).to.have.length(10 - limit);
+    for (const { status } of rejected) expect(status?.message).to.match(enough);
     // Each owner has a separate limit.
     expect((await create(replica, "team-bob", { user: "bob" })).allowed).to.equal(true);
   });

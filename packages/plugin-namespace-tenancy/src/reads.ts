@@ -49,7 +49,7 @@ export const reads = {
         finalizers,
         roleRef,
         subjects,
-        // Without the rights of the role, the server can remove finalizers only if all other fields stay the same.
+        // Without the permissions of the role, the server can remove finalizers only if all other fields stay the same.
         terminating: deletionTimestamp === undefined ? undefined : binding,
       };
     },

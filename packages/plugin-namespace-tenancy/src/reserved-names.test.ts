@@ -48,7 +48,7 @@ PluginTester.run("namespace-tenancy: reserved names", namespaceTenancy, {
       }),
     },
     {
-      name: "a change of labels of a reserved namespace by a user with RBAC rights",
+      name: "a change of labels of a reserved namespace by a user with RBAC permissions",
       config,
       request: updates(namespace("infra", alice), namespace("infra", alice, { labels: { a: "b" } })),
     },
@@ -62,7 +62,7 @@ PluginTester.run("namespace-tenancy: reserved names", namespaceTenancy, {
       (name) => ({ config, request: creates(namespace(name)), message: reserved(name) }),
     ),
     {
-      name: "the deletion of a reserved namespace by a user with RBAC rights",
+      name: "the deletion of a reserved namespace by a user with RBAC permissions",
       config,
       request: deletes(namespace("gatewright-home"), { user: "mallory" }),
       message: /^user "mallory" may not delete namespace "gatewright-home": its name is reserved/,

@@ -17,9 +17,9 @@ export async function reviewContent(write: ValidateRequest<{ "*/*/*/*": ["*"] }>
   if (isNamed(user, config.administrators) || isController(user, config) || isKubelet(user)) return;
   // In a deletecollection, or with `generateName`, the request has no name.
   const name = write.name || ((write.object ?? write.oldObject)?.metadata?.name ?? "");
-  const refuse = (...problems: Problem[]) => denyUnlessSelf(problems, user, context);
+  const reject = (...problems: Problem[]) => denyUnlessSelf(problems, user, context);
   const isOurs = (what: string, why: string) =>
-    refuse({
+    reject({
       message: `${formatUser(user)} may not write ${what} ${name} in namespace ${quoteName(namespace)}: ${why}`,
     });
 
@@ -33,23 +33,23 @@ export async function reviewContent(write: ValidateRequest<{ "*/*/*/*": ["*"] }>
 
   const found = await cluster.get("v1/namespaces", namespace);
   if (found === undefined) {
-    // This is the API server's own answer for a missing namespace. The write is not allowed, because another user can
+    // This is the API server's own response for a missing namespace. The write is not allowed, because another user can
     // create a namespace with this name meanwhile.
     const message = `namespaces ${quoteName(namespace)} not found`;
-    return refuse({ message, reason: "NotFound", code: 404 });
+    return reject({ message, reason: "NotFound", code: 404 });
   }
   const isBinding = resource.resource === "rolebindings" && resource.group === "rbac.authorization.k8s.io";
   const ownership = await readOwnership(found, context);
   if (ownership.state === "unowned" || (await isReserved(namespace, context))) {
-    if (config.unowned === "closed") return refuse(isClosed(namespace, "it has no owner"));
+    if (config.unowned === "closed") return reject(isClosed(namespace, "it has no owner"));
   } else if (ownership.state === "closed") {
     audit("ownership", ownership.why);
-    return refuse(isClosed(namespace, ownership.why));
+    return reject(isClosed(namespace, ownership.why));
   } else if (getRole(user, ownership) === "stranger") {
-    return refuse(notMember(user, ownership));
+    return reject(notMember(user, ownership));
   } else if (isBinding && !MANAGED_NAMES.includes(name) && write.object !== null) {
     const [before, after] = [write.oldObject, write.object] as (Partial<RoleBinding> | null)[];
-    return refuse(...findBindingProblems(before, after ?? {}, ownership, config.clusterRoles));
+    return reject(...findBindingProblems(before, after ?? {}, ownership, config.clusterRoles));
   }
   if (isBinding && MANAGED_NAMES.includes(name)) {
     return isOurs("RoleBinding", "the plugin writes it from the owners and members of the namespace");

@@ -228,7 +228,7 @@ describe("RoleBindings and approvals of namespace-tenancy", () => {
     expect(await annotations()).to.include({ [OWNERS]: '["alice"]', [MEMBERS]: '["bob"]' });
   });
 
-  it("are written although the API server refuses to restore the annotations of their namespace", async () => {
+  it("are written although the API server rejects the restored annotations of their namespace", async () => {
     await own("full", ["alice"]);
     await run();
     await forge(belongsTo(["eve"]), "full");
@@ -256,7 +256,7 @@ describe("RoleBindings and approvals of namespace-tenancy", () => {
     expect(events.slice(0, 3)).to.deep.equal(["start Role", "end Role", "start RoleBinding"]);
   });
 
-  it("of removed members are deleted even if the API server refuses the RoleBinding of the owners", async () => {
+  it("of removed members are deleted even if the API server rejects the RoleBinding of the owners", async () => {
     await own("team-a", ["alice"], ["bob"]);
     await run();
     await change(belongsTo(["carol"]));

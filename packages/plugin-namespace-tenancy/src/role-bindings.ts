@@ -81,7 +81,7 @@ export async function reconcileRoleBindings(
     });
     log.info({ roleBinding: MANAGED[who], subjects: names.length }, "wrote a RoleBinding");
   };
-  // If the API server refuses one of them, the other must still lose removed users.
+  // If the API server rejects one of them, the other must still lose removed users.
   const results = await Promise.allSettled([write("members"), write("owners")]);
   const failed = results.find((result) => result.status === "rejected");
   if (failed !== undefined) throw failed.reason;
@@ -107,7 +107,7 @@ function hasSubjects(binding: KeptBinding | undefined, names: readonly string[])
 
 /**
  * Returns whether the RoleBindings of a namespace give access to exactly these owners and members. The API server lets
- * only users with the rights of a role give it to others.
+ * only users with the permissions of a role give it to others.
  */
 export function hasRoleBindings(ownership: Ownership, bindings: readonly KeptBinding[], config: Config): boolean {
   if (ownership.state !== "owned") return false;
@@ -120,7 +120,7 @@ export function hasRoleBindings(ownership: Ownership, bindings: readonly KeptBin
 
 /** Returns whether a RoleBinding gives the owners or members of a namespace their ClusterRole. */
 function isManaged({ name, roleRef }: KeptBinding, who: keyof typeof MANAGED, { clusterRoles }: Config): boolean {
-  // Everybody can create a RoleBinding for a role without rights, such as an empty Role with the same name.
+  // Everybody can create a RoleBinding for a role without permissions, such as an empty Role with the same name.
   const isRole = roleRef.kind === "ClusterRole" && roleRef.name === clusterRoles[who];
   return name === MANAGED[who] && isRole;
 }

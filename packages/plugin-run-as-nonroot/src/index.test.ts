@@ -94,7 +94,7 @@ PluginTester.run("run-as-nonroot", plugin, {
       CONFLICT,
     ),
     {
-      name: "a Pod with uid 0 in containers and init containers, with all fields in one answer",
+      name: "a Pod with uid 0 in containers and init containers, with all fields in one response",
       request: creates(
         having({ initContainers: [{ name: "i0" }, { name: "i1", securityContext: root }] }, pod({}, [root])),
       ),

@@ -7,10 +7,10 @@ import {
   type PodSpec,
   saysNonRoot,
 } from "./pod-security.ts";
-import { findViolations } from "./refusals.ts";
+import { findViolations } from "./violations.ts";
 
 /**
- * Makes pods run as a user other than root. The plugin sets the fields that a pod does not set, and refuses pods whose
+ * Makes pods run as a user other than root. The plugin sets the fields that a pod does not set, and denies pods whose
  * settings contradict each other. The README describes the options and all cases.
  *
  * @example

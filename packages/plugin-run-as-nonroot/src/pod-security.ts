@@ -39,7 +39,7 @@ export function listContainers(spec: PartialPodSpec): ContainerWithPath[] {
 
 /** Returns the ephemeral containers that an update adds to a pod. */
 export function newEphemeralContainers(spec: PartialPodSpec, old: PartialPodSpec): ContainerWithPath[] {
-  // Existing ephemeral containers cannot be changed or removed. If the plugin refused them again, users could not debug
+  // Existing ephemeral containers cannot be changed or removed. If the plugin denied them again, users could not debug
   // the pod.
   const before = new Map((old.ephemeralContainers ?? []).map(({ name, securityContext }) => [name, securityContext]));
   return listContainers({ ephemeralContainers: spec.ephemeralContainers ?? [] }).filter(
@@ -77,7 +77,7 @@ const WINDOWS_BUILD = "node.kubernetes.io/windows-build";
 
 /** Returns whether a pod can run only on Windows nodes, according to its field `os` or the nodes that it selects. */
 export function isForWindows({ os, nodeSelector, affinity }: PartialPodSpec): boolean {
-  // A kubelet on Linux refuses such a pod, so its containers never run as root.
+  // A kubelet on Linux rejects such a pod, so its containers never run as root.
   if (os) return os.name === "windows";
   if (nodeSelector?.[WINDOWS_BUILD] !== undefined) return true;
   if (OS_LABELS.some((label) => nodeSelector?.[label] === "windows")) return true;

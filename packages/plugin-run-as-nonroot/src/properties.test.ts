@@ -103,7 +103,7 @@ describe("run-as-nonroot, for any Pod", () => {
   const test = (name: string, check: (pod: PodSecurity) => Promise<void>) =>
     it(name, () => fc.assert(fc.asyncProperty(pods, check)));
 
-  test("gives the same answer in a second review, without another change", async (pod) => {
+  test("gives the same response in a second review, without another change", async (pod) => {
     for (const webhooks of [lenient, strict]) {
       const first = await create(webhooks, pod);
       const second = await create(webhooks, first.spec);
@@ -170,7 +170,7 @@ describe("run-as-nonroot, for any Pod", () => {
     const { spec, denials } = await create(lenient, pod);
     const started = all(spec).map((container) => startsAs(spec, container, 7));
     if (denials.length === 0) expect(started).not.to.include("refused");
-    // Otherwise, the plugin refuses only pods whose own settings contradict each other.
+    // Otherwise, the plugin denies only pods whose own settings contradict each other.
     const { runAsNonRoot, runAsUser } = spec.securityContext ?? {};
     if (!started.includes("refused") && !(runAsNonRoot === true && runAsUser === 0)) {
       expect(denials).to.deep.equal([]);

@@ -33,7 +33,7 @@ describe("an option of a policy that can never match", () => {
     [loadBalancerClasses({ classes: ["internal, external"] }), "class name"],
     [imagePullSecrets({ secrets: { "example.com": "shop/key" } }), "name of a Secret"],
   ] as const) {
-    it(`is refused by ${plugin.name}: ${JSON.stringify(plugin.config)}`, async () => {
+    it(`is rejected by ${plugin.name}: ${JSON.stringify(plugin.config)}`, async () => {
       const webhooks = { "a.example.com": { plugins: [plugin] } };
       const message = await admit(webhooks, creates(pod({}))).then(
         () => "accepted",

@@ -20,7 +20,7 @@ export {
   dispatchRequest,
   type Invocation,
   type SkippedInterceptor,
-  type WebhookAnswer,
+  type WebhookResponse,
 } from "./review/dispatch-request.ts";
 export {
   createRequestReview,

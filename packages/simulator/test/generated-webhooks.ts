@@ -1,4 +1,4 @@
-/** Random webhooks for the comparison with a real API server, and their answers. */
+/** Random webhooks for the comparison with a real API server, and their responses. */
 import type { AdmissionRequest, PatchOperation } from "@gatewright/core";
 import fc from "fast-check";
 

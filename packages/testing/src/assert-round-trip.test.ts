@@ -10,7 +10,7 @@ const samples = [
   widget("v2", { scale: { replicas: 1 } }),
 ];
 
-// oxlint-disable-next-line typescript/no-explicit-any -- the functions have the mistakes that our types prevent
+// oxlint-disable-next-line typescript/no-explicit-any -- the functions have the errors that our types prevent
 type Any = any;
 type Convert = (object: Any) => Any;
 
@@ -60,7 +60,7 @@ describe("assertRoundTrip(conversion, samples)", () => {
 
     it("accepts functions that expect no field", () => read(({ spec }) => spec?.ports?.[0]?.name?.length)());
 
-    const mistakes: [string, Convert][] = [
+    const issues: [string, Convert][] = [
       ["without spec", ({ spec }) => spec.size],
       ["without spec.size", ({ spec }) => spec?.size.toFixed()],
       ["without spec.ports[0].name", ({ spec }) => spec?.ports?.[0].name.length],
@@ -69,7 +69,7 @@ describe("assertRoundTrip(conversion, samples)", () => {
       ["with null as spec.ports", ({ spec }) => spec?.ports !== undefined && spec.ports.length],
       ["with an empty spec", ({ spec }) => spec && (spec.size ?? spec.ports.length)],
     ];
-    for (const [description, get] of mistakes) {
+    for (const [description, get] of issues) {
       it(`names a function that throws for an object ${description}`, () => {
         expect(read(get)).to.throw(`the API server can send v1 ${description}, and then v1.toHub failed`);
       });

@@ -42,10 +42,15 @@ export function configMap(
 /**
  * Checks that a call to a Kubernetes cluster fails with a `ClusterError`, and compares its status, reason and message.
  */
-export async function refused(call: Promise<unknown>, status: number, reason: string, message = /./): Promise<void> {
+export async function expectRejection(
+  call: Promise<unknown>,
+  status: number,
+  reason: string,
+  message = /./,
+): Promise<void> {
   const error = await call.then(
-    (answer) => new Error(`it was not refused: ${JSON.stringify(answer)}`),
-    (refusal: unknown) => refusal as Error,
+    (result) => new Error(`it was not refused: ${JSON.stringify(result)}`),
+    (rejection: unknown) => rejection as Error,
   );
   const { code, status: got, reason: why } = error as Partial<ClusterError>;
   equal(`${code} ${got} ${why}`, `GW_CLUSTER ${status} ${reason}`, error.message);

@@ -1,7 +1,7 @@
 import { deepEqual, equal, match, ok, rejects } from "node:assert/strict";
 import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
 import { describe, it } from "mocha";
-import { type ClusterTest, configMap, inCluster, refused, writer } from "./cluster-contract.ts";
+import { type ClusterTest, configMap, inCluster, expectRejection, writer } from "./cluster-contract.ts";
 
 const CONFIGS = "v1/configmaps";
 
@@ -85,21 +85,21 @@ const readTests: Record<string, ClusterTest> = {
     const apiVersion = "not-served.gatewright.dev/v1";
     const resource = `${apiVersion}/widgets`;
     const object: KubernetesObject = { apiVersion, kind: "Widget", metadata: { name: "a" } };
-    await refused(cluster.get(resource, "a"), 404, "NotFound");
-    await refused(cluster.list(resource), 404, "NotFound");
-    await refused(cluster.create(resource, object, writer), 404, "NotFound");
+    await expectRejection(cluster.get(resource, "a"), 404, "NotFound");
+    await expectRejection(cluster.list(resource), 404, "NotFound");
+    await expectRejection(cluster.create(resource, object, writer), 404, "NotFound");
     const { signal } = new AbortController();
     const options = { resourceVersion: "1", timeoutSeconds: 1, signal };
-    await refused(cluster.watch(resource, options), 404, "NotFound");
+    await expectRejection(cluster.watch(resource, options), 404, "NotFound");
   },
   "fails for a missing namespace, and for a namespace of a cluster-scoped resource": async (cluster, namespace) => {
     const object = { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "a" } };
     const missing = /v1\/configmaps.*namespace/;
-    await refused(cluster.get(CONFIGS, "a"), 404, "NotFound", missing);
-    await refused(cluster.update(CONFIGS, object, writer), 404, "NotFound", missing);
-    await refused(cluster.create(CONFIGS, object, writer), 405, "MethodNotAllowed", missing);
+    await expectRejection(cluster.get(CONFIGS, "a"), 404, "NotFound", missing);
+    await expectRejection(cluster.update(CONFIGS, object, writer), 404, "NotFound", missing);
+    await expectRejection(cluster.create(CONFIGS, object, writer), 405, "MethodNotAllowed", missing);
     const within = cluster.get("v1/nodes", "a", { namespace });
-    await refused(within, 404, "NotFound", /v1\/nodes.*cluster-scoped/);
+    await expectRejection(within, 404, "NotFound", /v1\/nodes.*cluster-scoped/);
   },
   "lists the resources of an API version": async (cluster) => {
     const resources = await cluster.listResources("apps/v1");
@@ -127,20 +127,20 @@ const writeTests: Record<string, ClusterTest> = {
     equal(kind, "ConfigMap");
     match(metadata?.uid ?? "", /^[0-9a-f-]{36}$/);
     match(metadata?.creationTimestamp ?? "", /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ$/);
-    await refused(cluster.create(CONFIGS, given, writer), 409, "AlreadyExists");
+    await expectRejection(cluster.create(CONFIGS, given, writer), 409, "AlreadyExists");
     const unnamed = configMap(namespace, undefined, {}, { generateName: "some-" });
     const generated = await cluster.create(CONFIGS, unnamed, writer);
     match(generated.metadata?.name ?? "", /^some-[a-z0-9]{5}$/);
   },
   "creates no object in a namespace that is missing or being deleted": async (cluster, namespace) => {
     const elsewhere = configMap(`${namespace}-not`, "a");
-    await refused(cluster.create(CONFIGS, elsewhere, writer), 404, "NotFound");
+    await expectRejection(cluster.create(CONFIGS, elsewhere, writer), 404, "NotFound");
     const held = configMap(namespace, "held", {}, { finalizers: ["gatewright.dev/test"] });
     await cluster.create(CONFIGS, held, writer);
     await cluster.delete("v1/namespaces", namespace);
     const going = await cluster.get("v1/namespaces", namespace);
     match(JSON.stringify(going?.status), /"phase":"Terminating"/);
-    await refused(cluster.create(CONFIGS, configMap(namespace, "late"), writer), 403, "Forbidden");
+    await expectRejection(cluster.create(CONFIGS, configMap(namespace, "late"), writer), 403, "Forbidden");
     await cluster.update(CONFIGS, configMap(namespace, "held"), writer);
   },
   "updates an object, and fails with 409 if the object has changed meanwhile": async (cluster, namespace) => {
@@ -152,11 +152,11 @@ const writeTests: Record<string, ClusterTest> = {
     ok(saved.metadata?.resourceVersion !== version);
     equal(saved.metadata?.uid, made.metadata?.uid);
     const late = cluster.update(CONFIGS, { ...made, data: { key: "2" } } as never, writer);
-    await refused(late, 409, "Conflict");
+    await expectRejection(late, 409, "Conflict");
     // An update without a resourceVersion replaces any version.
     await cluster.update(CONFIGS, configMap(namespace, "a", { key: "3" }), writer);
     const missing = configMap(namespace, "missing");
-    await refused(cluster.update(CONFIGS, missing, writer), 404, "NotFound");
+    await expectRejection(cluster.update(CONFIGS, missing, writer), 404, "NotFound");
   },
   "creates and changes an object by apply(), and removes fields that are no longer applied": async (
     cluster,
@@ -177,12 +177,12 @@ const writeTests: Record<string, ClusterTest> = {
     const { uid, resourceVersion } = made.metadata ?? {};
     const remove = (options: object) => cluster.delete(CONFIGS, "a", { namespace, ...options });
     const other = "00000000-0000-4000-8000-000000000000";
-    await refused(remove({ uid: other }), 409, "Conflict");
+    await expectRejection(remove({ uid: other }), 409, "Conflict");
     await cluster.update(CONFIGS, configMap(namespace, "a", { key: "new" }), writer);
-    await refused(remove({ resourceVersion }), 409, "Conflict");
+    await expectRejection(remove({ resourceVersion }), 409, "Conflict");
     await remove({ uid });
     equal(await cluster.get(CONFIGS, "a", { namespace }), undefined);
-    await refused(remove({}), 404, "NotFound");
+    await expectRejection(remove({}), 404, "NotFound");
   },
   "deletes an object with finalizers when the finalizers are gone": async (cluster, namespace) => {
     const held = configMap(namespace, "a", {}, { finalizers: ["gatewright.dev/test"] });
@@ -239,19 +239,19 @@ const watchTests: Record<string, ClusterTest> = {
     deepEqual(await watched(cluster, 3, selection), ["DELETED a", "ADDED b", "DELETED b"]);
   },
   "fails to watch with 410 if the resourceVersion is too old": async (cluster) => {
-    await refused(watched(cluster, 1, { resourceVersion: "1" }), 410, "Expired");
+    await expectRejection(watched(cluster, 1, { resourceVersion: "1" }), 410, "Expired");
   },
   "ends a watch after an abort with the signal's reason, and in close()": async (cluster) => {
     const { resourceVersion } = await cluster.list(CONFIGS);
     const reason = new Error("enough");
     const begun = new AbortController();
     const aborted = rejects(watched(cluster, 1, { resourceVersion, signal: begun.signal }), reason);
-    const closed = refused(watched(cluster, 1, { resourceVersion }), 0, "Unreachable");
+    const closed = expectRejection(watched(cluster, 1, { resourceVersion }), 0, "Unreachable");
     begun.abort(reason);
     await aborted;
     await cluster.list(CONFIGS);
     await cluster.close();
     await closed;
-    await refused(cluster.list(CONFIGS), 0, "Unreachable");
+    await expectRejection(cluster.list(CONFIGS), 0, "Unreachable");
   },
 };

@@ -4,7 +4,7 @@ import type { PluginSuite } from "../src/plugin-tester/cases.ts";
 import { collectNotes } from "./collect-notes.ts";
 import { runSuite } from "./run-suite.ts";
 
-// oxlint-disable-next-line typescript/no-explicit-any -- the plugins have the mistakes that our types prevent
+// oxlint-disable-next-line typescript/no-explicit-any -- the plugins have the errors that our types prevent
 export type Any = any;
 
 /** An allowed object, a denied object, and the condition for a denial. */

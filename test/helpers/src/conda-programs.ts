@@ -1,7 +1,7 @@
 /** Installs programs from conda-forge whose build with Go would take too long. */
 import { join } from "node:path";
 import {
-  cachePrograms,
+  cacheBinaries,
   ControlPlaneUnavailable,
   getSkipReason,
   installFromConda,
@@ -9,7 +9,7 @@ import {
 import type { Context } from "mocha";
 
 const packages = ["cosign=3.0.4", "crane=0.21.6"];
-const programs = ["cosign", "crane"];
+const binaries = ["cosign", "crane"];
 
 /**
  * Returns the paths of cosign and crane in the user's cache, and installs them first if necessary. Without the
@@ -19,9 +19,9 @@ const programs = ["cosign", "crane"];
  */
 export async function requireSigningTools(hook: Context): Promise<{ cosign: string; crane: string }> {
   hook.timeout(900_000);
-  const options = { programs, log: console.error, env: process.env };
+  const options = { binaries, log: console.error, env: process.env };
   try {
-    const folder = await cachePrograms({
+    const folder = await cacheBinaries({
       ...options,
       name: "signing-tools",
       version: packages.join("-").replaceAll("=", "-"),

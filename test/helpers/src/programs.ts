@@ -5,7 +5,7 @@
 import { mkdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import {
-  cachePrograms,
+  cacheBinaries,
   ControlPlaneUnavailable,
   controlPlaneVersions,
   findControlPlane,
@@ -119,12 +119,12 @@ async function findOrBuild(
   { log = console.error, env = process.env }: FindOptions,
 ): Promise<string> {
   try {
-    return await cachePrograms({
+    return await cacheBinaries({
       name,
       version,
       log,
       env,
-      programs: Object.keys(programs),
+      binaries: Object.keys(programs),
       async create(workspace, guard) {
         log(`Building ${name} ${version} with Go: once, ${cost}`);
         const bin = join(workspace, "bin");

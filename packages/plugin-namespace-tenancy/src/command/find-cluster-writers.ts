@@ -51,7 +51,7 @@ const EVERYBODY = ["system:anonymous", "group:system:authenticated", "group:syst
  */
 export function findClusterWriters(objects: ClusterObjects): ClusterWriters {
   const found = findWriters(objects);
-  // Users and groups that can write only some resources are omitted, because namespace tenancy limits their rights.
+  // Users and groups that can write only some resources are omitted, because namespace tenancy limits their permissions.
   const administrators = found.filter(({ name, writes }) => writes.has(EVERYTHING) && !isController(name));
   const controllers = found.filter(({ name }) => isController(name));
   const trusted = new Set([...administrators, ...controllers].map(({ name }) => name));
@@ -79,7 +79,7 @@ function findWriters({ clusterRoles, clusterRoleBindings, serviceAccounts }: Clu
     for (const subject of subjects ?? []) {
       const name = toName(subject);
       const account = getAccount(name);
-      // A missing account must not be in the configuration: a tenant could create the account and get its rights.
+      // A missing account must not be in the configuration: a tenant could create the account and get its permissions.
       if (account !== undefined && !accounts.has(account.join(":"))) continue;
       if (SYSTEM_CONTROLLERS.includes(name)) continue;
       const writer = found.get(name) ?? { name, writes: new Set(), bindings: [] };

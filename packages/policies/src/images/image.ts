@@ -38,7 +38,7 @@ function listNewImages(request: PodRequest): PodImage[] {
   const old = request.oldObject === null ? [] : listImages(request.oldObject);
   const oldImages = new Map(old.map(({ field, image }) => [field, image]));
   return listImages(request.object).filter(
-    // The API server refuses a container without an image.
+    // The API server rejects a container without an image.
     ({ field, image }) => image !== "" && oldImages.get(field) !== image,
   );
 }

@@ -3,21 +3,21 @@ import { type ConfigurationIssue, definePlugin } from "@gatewright/core";
 
 const getFamily = (address: string) => (isIP(address) === 6 ? "ipv6" : "ipv4");
 
-/** Returns lists that compare the values of IP addresses, and not their texts. Invalid ranges are mistakes. */
+/** Returns lists that compare the values of IP addresses, and not their texts. Invalid ranges are errors. */
 function createLists(ranges: readonly string[]) {
   // In a common list, the range ::/0 would contain all IPv4 addresses.
   const lists = { ipv4: new BlockList(), ipv6: new BlockList() };
-  const mistakes: ConfigurationIssue[] = [];
+  const issues: ConfigurationIssue[] = [];
   for (const [index, range] of ranges.entries()) {
     const [, address = "", length] = /^([^/]+)(?:[/](\d+))?$/.exec(range) ?? [];
     const family = getFamily(address);
     try {
       lists[family].addSubnet(address, Number(length ?? { ipv4: 32, ipv6: 128 }[family]), family);
     } catch {
-      mistakes.push({ path: ["allowed", index], message: "must be an IP address, or a range: 192.0.2.0/24" });
+      issues.push({ path: ["allowed", index], message: "must be an IP address, or a range: 192.0.2.0/24" });
     }
   }
-  return { lists, mistakes };
+  return { lists, issues };
 }
 
 export default definePlugin({
@@ -35,7 +35,7 @@ export default definePlugin({
       },
     },
   },
-  checkConfig: ({ allowed }) => createLists(allowed).mistakes,
+  checkConfig: ({ allowed }) => createLists(allowed).issues,
   setup: ({ config }) => createLists(config.allowed).lists,
   validate: {
     on: { "v1/services": ["CREATE", "UPDATE"] },

@@ -41,7 +41,7 @@ describe("replica-quota, attacked by a user with the role edit", () => {
     await plane.kubectl(["create", "clusterrolebinding", "alice", "--clusterrole=edit", "--user=alice"]);
     const canEdit = ["auth", "can-i", "create", "replicasets"];
     await waitUntil(async () => (await plane.kubectl(canEdit, { user: "alice" })).exitCode === 0, {
-      what: "the rights of alice",
+      what: "the permissions of alice",
     });
   });
   after(async () => {
@@ -99,7 +99,7 @@ describe("replica-quota, attacked by a user with the role edit", () => {
     await waitUntil(async () => (await plane.request(quota)).body.status.used, { what: "the first count" });
     const path = await attack("limited");
     await waitUntil(async () => JSON.stringify((await plane.request(path)).body.status).includes("exceeded quota"), {
-      what: "a Pod that the quota refuses",
+      what: "a Pod that the quota rejects",
     });
     expect(await countPods("limited")).to.be.at.most(15);
     expect((await plane.request(quota, { method: "DELETE", user: "alice" })).status).to.equal(403);

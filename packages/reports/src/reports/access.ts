@@ -12,7 +12,7 @@ import { creationRules, selectsResource, selectWebhooks } from "../scan/select-w
 
 type Endpoints = Pick<ServerDescription, "endpoints">;
 
-// The right to list Secrets would expose all of them. Events and Leases change all the time.
+// Permission to list Secrets would expose all of them. Events and Leases change all the time.
 const NEVER_LISTED = ["secrets", "events", "leases"];
 
 /** Describes the webhooks with only the plugins that a scan runs. */

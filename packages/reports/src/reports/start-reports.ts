@@ -171,7 +171,7 @@ async function runRounds(
 
 /**
  * Deletes the ClusterRole that owns the reports, if the installed manifests no longer have the option `reports`.
- * `kubectl apply` does not delete it, and the new replicas have no rights for reports. Returns whether it was deleted.
+ * `kubectl apply` does not delete it, and the new replicas have no permissions for reports. Returns whether it was deleted.
  */
 async function deleteUnusedRole(connection: ClusterConnection, name: string): Promise<boolean> {
   const own = getReportsName(name);

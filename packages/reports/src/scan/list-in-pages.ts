@@ -1,7 +1,7 @@
 import { type ClusterConnection, ClusterError, type KubernetesObject } from "@gatewright/core";
 import type { ObjectListOptions } from "@gatewright/core/cluster";
 
-// A server answers no reviews while it parses a page.
+// A server handles no reviews while it parses a page.
 const PAGE_SIZE = 100;
 // Time limit for each page. An API server under load can need minutes.
 const TIMEOUT_MS = 300_000;

@@ -281,7 +281,7 @@ export function getOwner(object: KubernetesObject): { apiVersion: string; kind: 
 
 /** Returns a connection that rejects all writes, so that plugins cannot change the cluster. */
 function readOnly(connection: ClusterConnection, { server }: ScanOptions): ClusterConnection {
-  const refuse = () => Promise.reject(new Error("gatewright review --cluster is read-only"));
+  const reject = () => Promise.reject(new Error("gatewright review --cluster is read-only"));
   return {
     url: connection.url,
     namespace: server?.namespace ?? connection.namespace,
@@ -291,10 +291,10 @@ function readOnly(connection: ClusterConnection, { server }: ScanOptions): Clust
     list: (...call) => connection.list(...call),
     watch: (...call) => connection.watch(...call),
     // The API server does not store the SubjectAccessReviews of `context.can`.
-    create: (resource, ...call) => (resource === ACCESS_REVIEWS ? connection.create(resource, ...call) : refuse()),
-    update: refuse,
-    apply: refuse,
-    delete: refuse,
+    create: (resource, ...call) => (resource === ACCESS_REVIEWS ? connection.create(resource, ...call) : reject()),
+    update: reject,
+    apply: reject,
+    delete: reject,
     close: () => connection.close(),
   };
 }

@@ -62,9 +62,9 @@ export async function startReviews(
       webhooks,
       ({ plugin, enforcement }) => enforcement === "enforce" || isMutator(plugin.name),
     );
-    const trials: { plugin: string; enforcement: Enforcement; review: typeof reviewToday }[] = [];
+    const attempts: { plugin: string; enforcement: Enforcement; review: typeof reviewToday }[] = [];
     for (const [plugin, enforcement] of unenforced) {
-      trials.push({ plugin, enforcement, review: await start(withEnforced(effective, (name) => name === plugin)) });
+      attempts.push({ plugin, enforcement, review: await start(withEnforced(effective, (name) => name === plugin)) });
     }
     return {
       async review(request) {
@@ -72,7 +72,7 @@ export async function startReviews(
         if (calls.length === 0) return undefined;
         const today = toFindings(webhooks, calls);
         const findings = today.filter(({ plugin, enforcement }) => enforcement === "enforce" || !isMutator(plugin));
-        for (const { review, ...mutator } of trials) {
+        for (const { review, ...mutator } of attempts) {
           if (!calls.some(({ endpoint }) => endpoint.plugins.includes(mutator.plugin))) continue;
           findings.push(...getEffects(mutator, today, toFindings(effective, (await review(request)).calls)));
         }

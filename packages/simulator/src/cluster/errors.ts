@@ -1,7 +1,7 @@
 import { ClusterError } from "@gatewright/core";
 
 /** Creates a `ClusterError` with a message as from the API server. Source: apimachinery/pkg/api/errors/errors.go */
-const refuse = (status: number, reason: string, message: string): ClusterError =>
+const createError = (status: number, reason: string, message: string): ClusterError =>
   new ClusterError(message, { status, reason });
 
 /** Returns the name of a resource as in messages of the API server, such as `configmaps` or `deployments.apps`. */
@@ -14,40 +14,40 @@ export const formatResource = (group: string, resource: string): string =>
  * @param why - hint for the author of the test, which is not in the API server's own message
  */
 export const notServed = (why: string): ClusterError =>
-  refuse(404, "NotFound", `the server could not find the requested resource (${why})`);
+  createError(404, "NotFound", `the server could not find the requested resource (${why})`);
 
 export const notAllowed = (why?: string): ClusterError => {
   const message = "the server does not allow this method on the requested resource";
-  return refuse(405, "MethodNotAllowed", why === undefined ? message : `${message} (${why})`);
+  return createError(405, "MethodNotAllowed", why === undefined ? message : `${message} (${why})`);
 };
 
 export const notFound = (resource: string, name: string): ClusterError =>
-  refuse(404, "NotFound", `${resource} "${name}" not found`);
+  createError(404, "NotFound", `${resource} "${name}" not found`);
 
 export const noNamespace = (name: string): ClusterError => {
   const hint = "add the Namespace to objects: createFakeCluster({ objects })";
-  return refuse(404, "NotFound", `namespaces "${name}" not found (${hint})`);
+  return createError(404, "NotFound", `namespaces "${name}" not found (${hint})`);
 };
 
 export const alreadyExists = (resource: string, name: string): ClusterError =>
-  refuse(409, "AlreadyExists", `${resource} "${name}" already exists`);
+  createError(409, "AlreadyExists", `${resource} "${name}" already exists`);
 
 export const conflict = (resource: string, name: string, why: string): ClusterError =>
-  refuse(409, "Conflict", `Operation cannot be fulfilled on ${resource} "${name}": ${why}`);
+  createError(409, "Conflict", `Operation cannot be fulfilled on ${resource} "${name}": ${why}`);
 
 export const invalid = (resource: string, name: string, why: string): ClusterError =>
-  refuse(422, "Invalid", `${resource} "${name}" is invalid: ${why}`);
+  createError(422, "Invalid", `${resource} "${name}" is invalid: ${why}`);
 
-export const badRequest = (message: string): ClusterError => refuse(400, "BadRequest", message);
+export const badRequest = (message: string): ClusterError => createError(400, "BadRequest", message);
 
 export const terminating = (resource: string, name: string, namespace: string): ClusterError =>
-  refuse(
+  createError(
     403,
     "Forbidden",
     `${resource} "${name}" is forbidden: unable to create new content in namespace ${namespace} ` +
       "because it is being terminated",
   );
 
-export const expired = (): ClusterError => refuse(410, "Expired", "too old resource version");
+export const expired = (): ClusterError => createError(410, "Expired", "too old resource version");
 
-export const closed = (): ClusterError => refuse(0, "Unreachable", "the connection is closed");
+export const closed = (): ClusterError => createError(0, "Unreachable", "the connection is closed");

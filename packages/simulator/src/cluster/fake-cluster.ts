@@ -12,7 +12,7 @@ import { createObjects } from "./objects.ts";
 import { closed, conflict, notAllowed, notServed } from "./errors.ts";
 import { createDirectory, type FakeCustomResource, type FakeResource } from "./served-resources.ts";
 import { copyJson, createObjectStore } from "./object-store.ts";
-import { createReads, findScopeMistake } from "./reads.ts";
+import { createReads, findScopeIssue } from "./reads.ts";
 
 /** Options for `createFakeCluster`, which creates an in-memory Kubernetes cluster for tests. */
 export interface FakeClusterOptions {
@@ -70,7 +70,7 @@ export function createFakeCluster(options: FakeClusterOptions = {}): ClusterConn
 
   const find = (resource: string, namespace?: string): FakeResource => {
     const served = directory.find(resource);
-    const wrong = findScopeMistake(served, namespace);
+    const wrong = findScopeIssue(served, namespace);
     if (wrong !== undefined) throw notServed(wrong);
     return served;
   };
@@ -81,8 +81,8 @@ export function createFakeCluster(options: FakeClusterOptions = {}): ClusterConn
   const call = async <T>({ signal }: CallOptions, run: () => T): Promise<T> => {
     closing.signal.throwIfAborted();
     signal?.throwIfAborted();
-    const answer = run();
-    return copyJson(answer);
+    const result = run();
+    return copyJson(result);
   };
   const findServed = (resource: string, { metadata }: KubernetesObject): FakeResource =>
     find(resource, metadata?.namespace);
@@ -116,10 +116,10 @@ export function createFakeCluster(options: FakeClusterOptions = {}): ClusterConn
     },
     create: (resource, object, { dryRun = false, ...limits }) =>
       call(limits, () => {
-        if (resource === ACCESS_REVIEWS) return answerAccessReview(object, can);
+        if (resource === ACCESS_REVIEWS) return handleAccessReview(object, can);
         const served = directory.find(resource);
-        const wrong = findScopeMistake(served, object.metadata?.namespace);
-        // Without a namespace, a create has the same URL as a list. The API server answers 405 and not 404.
+        const wrong = findScopeIssue(served, object.metadata?.namespace);
+        // Without a namespace, a create has the same URL as a list. The API server returns 405 and not 404.
         if (wrong !== undefined) throw served.namespaced ? notAllowed(wrong) : notServed(wrong);
         return dryRun ? object : objects.create(served, object);
       }),
@@ -174,7 +174,7 @@ export function createFakeCluster(options: FakeClusterOptions = {}): ClusterConn
   return connection;
 }
 
-function answerAccessReview(review: KubernetesObject, can: NonNullable<FakeClusterOptions["can"]>): KubernetesObject {
+function handleAccessReview(review: KubernetesObject, can: NonNullable<FakeClusterOptions["can"]>): KubernetesObject {
   const {
     user,
     resourceAttributes = {},

@@ -57,7 +57,7 @@ export function createGivenCluster(username: string, namespace: string, isNew = 
     // The object can exist in the real cluster, so the answer "not found" could be wrong.
     return new ClusterError(`${resource} were not provided`, { status: 0, reason: "Unreachable" });
   };
-  const refuse = () => Promise.reject(new Error("gatewright review is read-only"));
+  const reject = () => Promise.reject(new Error("gatewright review is read-only"));
   return {
     find,
     put(resource, object) {
@@ -105,10 +105,10 @@ export function createGivenCluster(username: string, namespace: string, isNew = 
       watch: (_resource, { signal }) => untilAborted(signal),
       // Only a cluster can answer `context.can`.
       create: (resource, _object, { plugin }) =>
-        resource === ACCESS_REVIEWS ? Promise.reject(notGiven(resource, plugin)) : refuse(),
-      update: refuse,
-      apply: refuse,
-      delete: refuse,
+        resource === ACCESS_REVIEWS ? Promise.reject(notGiven(resource, plugin)) : reject(),
+      update: reject,
+      apply: reject,
+      delete: reject,
       close: async () => {},
     },
   };

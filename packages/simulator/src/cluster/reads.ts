@@ -1,4 +1,4 @@
-/** Answers the reads of all clusters in memory, so that a plugin finds the same objects in a test and in a tool. */
+/** Serves the reads of all clusters in memory, so that a plugin finds the same objects in a test and in a tool. */
 import type { KubernetesObject } from "@gatewright/core";
 import { notServed } from "./errors.ts";
 import type { ObjectStore, Selection } from "./object-store.ts";
@@ -26,8 +26,8 @@ export function createReads(store: ObjectStore, convert = setApiVersion) {
   return {
     /** @throws ClusterError 404 if the namespace does not fit the scope of the resource */
     get(resource: ReadResource, name: string, namespace: string | undefined): KubernetesObject | undefined {
-      const mistake = findScopeMistake(resource, namespace);
-      if (mistake !== undefined) throw notServed(mistake);
+      const issue = findScopeIssue(resource, namespace);
+      if (issue !== undefined) throw notServed(issue);
       const object = store.get(resource.id, name, namespace);
       return object && inVersion(object, resource);
     },
@@ -37,7 +37,7 @@ export function createReads(store: ObjectStore, convert = setApiVersion) {
 }
 
 /** Returns an error message if a namespace is missing, or if a cluster-scoped resource has a namespace. */
-export function findScopeMistake(resource: ReadResource, namespace: string | undefined): string | undefined {
+export function findScopeIssue(resource: ReadResource, namespace: string | undefined): string | undefined {
   const { namespaced } = resource;
   if (namespaced === undefined || namespaced === Boolean(namespace)) return undefined;
   const key = getKey(resource);

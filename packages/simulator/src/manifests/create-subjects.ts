@@ -8,7 +8,7 @@ import type { SourceObject } from "../objects/source-object.ts";
 import type { Place } from "./parse-manifests.ts";
 import { applyDefaults } from "../review/defaults.ts";
 import { applySchemaDefaults, getVersionSchema } from "../review/schema-defaults.ts";
-import { findManifestMistake } from "./find-manifest-mistake.ts";
+import { findManifestIssue } from "./find-manifest-issue.ts";
 import { type GivenCluster, splitResourceKey } from "../cluster/given-cluster.ts";
 import { createResourceLookup } from "./resource-lookup.ts";
 import type { Changes, ReviewMessage } from "./report.ts";
@@ -43,7 +43,7 @@ export interface Subject {
   readonly resource: string | undefined;
   /** Why the object is not reviewed. */
   readonly refusal?: ReviewMessage | undefined;
-  /** The field that causes the refusal. */
+  /** The field that causes the rejection. */
   readonly refusedField?: string | undefined;
   placeOf(pointer: string): Place;
 }
@@ -128,8 +128,8 @@ export function createSubjects(
       userInfo: userInfo ?? ADMINISTRATOR,
     });
     const placeOf = (pointer: string) => getPlace(source, pointer);
-    const found = findManifestMistake(merged);
-    const refusal = found && refuse(found.message, placeOf(toPointer(found.field)));
+    const found = findManifestIssue(merged);
+    const refusal = found && reject(found.message, placeOf(toPointer(found.field)));
     return { request, resource, refusal, refusedField: found?.field, placeOf };
   });
   const deletions = deleted.map((source): Subject => {
@@ -166,8 +166,8 @@ function getPlace({ file = "", placeOf }: SourceObject, pointer: string): Place 
   return { file, ...(placeOf?.(pointer) ?? { line: 1, column: 1 }) };
 }
 
-/** Returns the message for an object that the API server refuses without a webhook. */
-function refuse(message: string, place: Place): ReviewMessage {
+/** Returns the message for an object that the API server rejects without a webhook. */
+function reject(message: string, place: Place): ReviewMessage {
   return { kind: "denial", plugin: "kube-apiserver", enforcement: "enforce", message, place };
 }
 
@@ -191,7 +191,7 @@ function fromRecordedReview(source: SourceObject, userInfo: UserInfo | undefined
         userInfo: ADMINISTRATOR,
       }),
       resource: undefined,
-      refusal: { ...refuse(message, getPlace(source, "")), kind: "unknown" },
+      refusal: { ...reject(message, getPlace(source, "")), kind: "unknown" },
       placeOf: (pointer) => getPlace(source, pointer),
     };
   }

@@ -59,7 +59,7 @@ describe("parseManifests(file, text)", () => {
     for (const [text, ...objects] of documents) expect(parse(text), text).to.deep.equal(objects);
   });
 
-  it("rejects texts that kubectl rejects, with the line of the mistake", () => {
+  it("rejects texts that kubectl rejects, with the line of the error", () => {
     for (const [text, error] of Object.entries({
       "a: b\nc: [1": /^2:\d+ invalid YAML: /,
       "a: 1\n--- b: 2": /^2:1 .* --- must be on a line by itself$/,

@@ -5,7 +5,7 @@ import type { FileError, Place } from "./parse-manifests.ts";
 /** A plugin's message about a reviewed object, or the reason why the plugin could not decide. @internal */
 export interface ReviewMessage {
   /**
-   * - `denial`: the API server would refuse the object
+   * - `denial`: the API server would reject the object
    * - `warning`: the user would get a warning
    * - `change`: the plugin would change the object
    * - `unknown`: the plugin needs an object that is not given, or it failed

@@ -272,7 +272,7 @@ describe("dispatchRequest(request, options), compared with a real API server", (
         };
       },
     });
-    const { answers, conditionError } = simulation;
+    const { responses, conditionError } = simulation;
     const real = {
       calls: sortCalls(calls),
       isAllowed,
@@ -281,10 +281,10 @@ describe("dispatchRequest(request, options), compared with a real API server", (
       object: hasObject && summarizeObject(body),
     };
     const simulated = {
-      calls: sortCalls(answers.map(({ call }) => call)),
-      isAllowed: conditionError === undefined && answers.every(({ effect }) => effect !== "rejected"),
+      calls: sortCalls(responses.map(({ call }) => call)),
+      isAllowed: conditionError === undefined && responses.every(({ effect }) => effect !== "rejected"),
       isConditionError: conditionError !== undefined,
-      isCertain: answers.every(({ isCertain }) => isCertain),
+      isCertain: responses.every(({ isCertain }) => isCertain),
       object: hasObject && summarizeObject(simulation.object),
     };
     const features = {
@@ -292,7 +292,7 @@ describe("dispatchRequest(request, options), compared with a real API server", (
       called: calls.length > 0,
       notCalled: calls.length === 0,
       severalMutating: calls.filter(({ webhook }) => isMutating(webhook)).length > 1,
-      reinvoked: answers.some(({ isReinvocation }) => isReinvocation),
+      reinvoked: responses.some(({ isReinvocation }) => isReinvocation),
       converted: calls.some(({ resource }) => !isDeepStrictEqual(resource, request.resource)),
       changed: hasObject && simulation.patch.length > 0,
       rejected: !isAllowed,

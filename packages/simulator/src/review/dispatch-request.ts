@@ -21,14 +21,14 @@ export interface Invocation {
   readonly isReinvocation: boolean;
 }
 
-/** The answer of a webhook, as far as the API server needs it to continue. @internal */
-export interface WebhookAnswer {
+/** The response of a webhook, as far as the API server needs it to continue. @internal */
+export interface WebhookResponse {
   /** The patch of an allowed request, which can be empty. `skipped` continues as if there were no such webhook. */
   readonly effect: readonly PatchOperation[] | "rejected" | "skipped";
 }
 
 /** The webhooks and the cluster that `dispatchRequest` simulates. @internal */
-export interface DispatchOptions<Answer extends WebhookAnswer> {
+export interface DispatchOptions<Result extends WebhookResponse> {
   /** From `parseInterceptors`, which sorts them as the API server does. Policies are ignored. */
   readonly interceptors: readonly Interceptor[];
   readonly objects: ClusterObjects;
@@ -36,7 +36,7 @@ export interface DispatchOptions<Answer extends WebhookAnswer> {
   readonly conversions?: readonly Conversion[] | undefined;
   /** The data that can be different in a cluster. @default none */
   readonly unknown?: readonly UnknownData[];
-  call(invocation: Invocation): Promise<Answer>;
+  call(invocation: Invocation): Promise<Result>;
   /**
    * Whether the object has its default values, from `applyDefaults` or from a cluster. Then the changes of webhooks get
    * their defaults, too.
@@ -59,9 +59,9 @@ export interface SkippedInterceptor {
 }
 
 /** The result of `dispatchRequest`. @internal */
-export interface Dispatch<Answer> {
+export interface Dispatch<Result> {
   /** Of mutating webhooks in the order of the calls, then of validating webhooks in the order of `interceptors`. */
-  readonly answers: readonly Answer[];
+  readonly responses: readonly Result[];
   /** The object after the mutating webhooks. */
   readonly object: AdmissionObject | null;
   /** All applied patches, in the version of the request. */
@@ -81,13 +81,13 @@ export interface Dispatch<Answer> {
  * @throws Error if a conversion fails
  * @internal
  */
-export async function dispatchRequest<Answer extends WebhookAnswer>(
+export async function dispatchRequest<Result extends WebhookResponse>(
   request: AdmissionRequest,
-  options: DispatchOptions<Answer>,
-): Promise<Dispatch<Answer>> {
+  options: DispatchOptions<Result>,
+): Promise<Dispatch<Result>> {
   const { interceptors, objects, unknown, hasDefaults = false } = options;
   const conversion = findConversion(options.conversions ?? [], request);
-  const answers: Answer[] = [];
+  const responses: Result[] = [];
   const patch: PatchOperation[] = [];
   const skipped = new Map<Interceptor, SkippedInterceptor>();
   const seen = new Set<Interceptor>();
@@ -113,16 +113,16 @@ export async function dispatchRequest<Answer extends WebhookAnswer>(
   const { mutated, isRejected } = await callMutatingWebhooks(mutating, request, {
     match,
     async call(invocation: Invocation, { object }) {
-      const answer = await options.call(invocation);
-      answers.push(answer);
-      if (typeof answer.effect === "string") return answer.effect;
-      if (answer.effect.length === 0) return object;
+      const response = await options.call(invocation);
+      responses.push(response);
+      if (typeof response.effect === "string") return response.effect;
+      if (response.effect.length === 0) return object;
       const sent = invocation.request.object;
-      const patched = applyPatch(sent, answer.effect) as unknown as AdmissionObject;
+      const patched = applyPatch(sent, response.effect) as unknown as AdmissionObject;
       const result = convertLike(object, patched, conversion, invocation.interceptor);
       const isConverted = conversion !== undefined && sent !== object;
       patch.push(
-        ...(isConverted ? (jsonPatch.compare(object ?? {}, result ?? {}) as PatchOperation[]) : answer.effect),
+        ...(isConverted ? (jsonPatch.compare(object ?? {}, result ?? {}) as PatchOperation[]) : response.effect),
       );
       return result;
     },
@@ -137,9 +137,9 @@ export async function dispatchRequest<Answer extends WebhookAnswer>(
       .map((interceptor) => match(interceptor, validated));
     // The API server matches all validating webhooks before it calls the first one.
     const invocations = conditionError === undefined ? matches.filter((result) => typeof result === "object") : [];
-    answers.push(...(await Promise.all(invocations.map((invocation) => options.call(invocation)))));
+    responses.push(...(await Promise.all(invocations.map((invocation) => options.call(invocation)))));
   }
-  return { answers, object: mutated.object, patch, skipped: [...skipped.values()], conditionError };
+  return { responses, object: mutated.object, patch, skipped: [...skipped.values()], conditionError };
 }
 
 function createDefaultingSteps(

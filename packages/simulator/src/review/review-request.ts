@@ -12,7 +12,7 @@ import type { Interceptor } from "../match/interceptors.ts";
 import { ConversionError, findConversion } from "../match/convert-objects.ts";
 import type { ClusterObjects } from "../objects/cluster-objects.ts";
 import { getPath } from "../objects/unstructured.ts";
-import { dispatchRequest, type Invocation, type SkippedInterceptor, type WebhookAnswer } from "./dispatch-request.ts";
+import { dispatchRequest, type Invocation, type SkippedInterceptor, type WebhookResponse } from "./dispatch-request.ts";
 import { prepareRequest } from "./prepare-object.ts";
 import { getVersionSchema } from "./schema-defaults.ts";
 
@@ -74,7 +74,7 @@ export function createRequestReview({
   return async (request, toValidating = (mutated) => prepareRequest(mutated, objects)) => {
     // `toValidating` can return a recorded request, which the API server has already converted.
     let source = request;
-    const call = async (invocation: Invocation): Promise<WebhookCall & WebhookAnswer> => {
+    const call = async (invocation: Invocation): Promise<WebhookCall & WebhookResponse> => {
       const { endpoint, review } = served.get(invocation.interceptor) as Reviewer;
       const conversion = findConversion(conversions, source)
         ? undefined
@@ -89,7 +89,7 @@ export function createRequestReview({
       return { endpoint, outcome, uncertainty, effect: outcome.kind === "allow" ? outcome.patch : "rejected" };
     };
     try {
-      const { answers, object, patch, skipped } = await dispatchRequest(request, {
+      const { responses, object, patch, skipped } = await dispatchRequest(request, {
         interceptors: [...served.keys()],
         objects,
         conversions,
@@ -100,7 +100,7 @@ export function createRequestReview({
         unknown: ["missing-fields"],
       });
       return {
-        calls: answers.map(({ endpoint, outcome, uncertainty, lacksConversion = false }) => ({
+        calls: responses.map(({ endpoint, outcome, uncertainty, lacksConversion = false }) => ({
           endpoint,
           outcome,
           uncertainty,

@@ -32,7 +32,7 @@ const breaking = definePlugin({
   },
 })();
 
-const refusing = (name: string, code: number) =>
+const denyingWith = (name: string, code: number) =>
   definePlugin({
     name,
     validate: {
@@ -61,7 +61,7 @@ describe("admit(webhooks, request, options)", () => {
   });
 
   it("returns the denials of several plugins in one message, as the API server does", async () => {
-    const webhooks = { "pods.example.com": { plugins: [refusing("a", 422), refusing("b", 403)] } };
+    const webhooks = { "pods.example.com": { plugins: [denyingWith("a", 422), denyingWith("b", 403)] } };
     const { allowed, status, auditAnnotations } = await admit(webhooks, creates(pod("web")));
     const getCause = (message: string) => ({ reason: "Forbidden", message, field: "spec" });
     expect({ allowed, status }).to.deep.equal({
@@ -149,17 +149,17 @@ describe("admit(webhooks, request, options)", () => {
   it("returns a denial instead of another webhook's error", async () => {
     const webhooks = {
       "a.example.com": { plugins: [breaking] },
-      "b.example.com": { plugins: [refusing("b", 403)] },
+      "b.example.com": { plugins: [denyingWith("b", 403)] },
     };
     expect((await admit(webhooks, creates(pod("web")))).status?.message).to.include("b says no");
   });
 
   it("allows requests that a plugin with enforcement: warn denies, and requests without a hook", async () => {
-    const plugins = [{ plugin: refusing("a", 403), enforcement: "warn" } as const];
+    const plugins = [{ plugin: denyingWith("a", 403), enforcement: "warn" } as const];
     const warned = await admit(plugins, creates(pod("web")));
     expect(warned.allowed).to.equal(true);
     expect(warned.warnings).to.deep.equal(["a (not enforced) would deny: spec: a says no"]);
-    const deleted = await admit([refusing("a", 403)], deletes(pod("web")));
+    const deleted = await admit([denyingWith("a", 403)], deletes(pod("web")));
     expect(deleted).to.deep.include({ allowed: true, object: null, patches: [], warnings: [] });
   });
 
@@ -183,7 +183,7 @@ describe("admit(webhooks, request, options)", () => {
 
 describe("admit(webhooks, request, options) with selectors, conditions and exclusions", () => {
   const toWebhooks = (options: Partial<WebhookOptions>) => ({
-    "a.example.com": { ...options, plugins: [refusing("a", 403)] },
+    "a.example.com": { ...options, plugins: [denyingWith("a", 403)] },
   });
   const podIn = (namespace: string, labels = {}) => ({ ...pod("web"), metadata: { name: "web", namespace, labels } });
   /** Returns why the webhook was skipped, or else the message of the rejection. */
@@ -242,7 +242,7 @@ describe("admit(webhooks, request, options) with selectors, conditions and exclu
 });
 
 describe("admit(webhooks, request) and the steps of the API server", () => {
-  // oxlint-disable-next-line typescript/no-explicit-any -- the mutators have the mistakes that our types prevent
+  // oxlint-disable-next-line typescript/no-explicit-any -- the mutators have the errors that our types prevent
   type Change = (object: any) => unknown;
   const changing = (change: Change, on: object = pods) =>
     definePlugin({
@@ -285,7 +285,7 @@ describe("admit(webhooks, request) and the steps of the API server", () => {
     );
   });
 
-  const mistakes: [string, Change][] = [
+  const issues: [string, Change][] = [
     ["metadata.labels.size must be a string, not 1", ({ metadata }) => (metadata.labels = { size: 1 })],
     ["metadata.annotations.done must be a string", ({ metadata }) => (metadata.annotations = { done: true })],
     ["env.0.value must be a string", ({ spec }) => (spec.containers[0].env = [{ name: "PORT", value: 80 }])],
@@ -294,9 +294,9 @@ describe("admit(webhooks, request) and the steps of the API server", () => {
     ['the value "a@b" of the label owner', ({ metadata }) => (metadata.labels = { owner: "a@b" })],
     ['the key "a/b/c"', ({ metadata }) => (metadata.annotations = { "a/b/c": "" })],
   ];
-  for (const [message, change] of mistakes) {
-    it(`refuses the result of a mutator, even with failurePolicy Ignore: ${message}`, async () => {
-      const plugins = [changing(change), refusing("a", 403)];
+  for (const [message, change] of issues) {
+    it(`rejects the result of a mutator, even with failurePolicy Ignore: ${message}`, async () => {
+      const plugins = [changing(change), denyingWith("a", 403)];
       const result = await admit({ "a.example.com": { failurePolicy: "Ignore", plugins } }, creates(pod("web")));
       expect(result).to.include({ allowed: false, deniedBy: undefined });
       expect(result.status?.message).to.include(message);
@@ -310,7 +310,7 @@ describe("admit(webhooks, request) and the steps of the API server", () => {
   });
 
   it("names the webhook that has denied a request, but not one that has failed", async () => {
-    expect((await admit([refusing("a", 500)], creates(pod("web")))).deniedBy).to.equal("plugins.gatewright.dev");
+    expect((await admit([denyingWith("a", 500)], creates(pod("web")))).deniedBy).to.equal("plugins.gatewright.dev");
     expect((await admit([breaking], creates(pod("web")))).deniedBy).to.equal(undefined);
   });
 });

@@ -13,9 +13,9 @@ import { isCustomGroup, NAME_LABEL } from "@gatewright/core/k8s";
 import { createPipeline, type Pipeline } from "@gatewright/core/review";
 import { createFakeCluster } from "@gatewright/simulator/cluster";
 import { findDefinition, repeatChange, withDefaults } from "./defaults.ts";
-import { findRefusal } from "./refusals.ts";
+import { findValidationError } from "./validation-errors.ts";
 import { type AdmissionRecord, getRejection, toRecord } from "./result.ts";
-import { type Answer, getPhase, sendRequest } from "./send-request.ts";
+import { type WebhookResult, getPhase, sendRequest } from "./send-request.ts";
 
 /** A webhook that the API server would skip for a request. */
 export interface SkippedWebhook {
@@ -159,7 +159,7 @@ export interface Trace {
   readonly sent: AdmissionRequest;
   /** The object after the mutating webhooks, with its default values. */
   readonly mutated: AdmissionObject | null;
-  readonly answers: readonly Answer[];
+  readonly responses: readonly WebhookResult[];
 }
 
 interface TraceOptions extends Omit<AdmitOptions, "cluster"> {
@@ -175,18 +175,18 @@ export async function traceRequest(
 ): Promise<Trace> {
   const mutation = await sendRequest(pipeline, "mutate", sent, namespaceLabels, conversions);
   const mutated = mutation.object;
-  const isRejected = mutation.conditionError !== undefined || mutation.answers.at(-1)?.effect === "rejected";
-  const refusal = isRejected ? mutation.answers.at(-1)?.refusal : findRefusal(sent, mutated);
+  const isRejected = mutation.conditionError !== undefined || mutation.responses.at(-1)?.effect === "rejected";
+  const validationError = isRejected ? mutation.responses.at(-1)?.validationError : findValidationError(sent, mutated);
   const phases = [mutation];
-  if (!isRejected && refusal === undefined) {
+  if (!isRejected && validationError === undefined) {
     phases.push(await sendRequest(pipeline, "validate", { ...sent, object: mutated }, namespaceLabels, conversions));
   }
-  const answers = phases.flatMap((phase) => phase.answers);
+  const responses = phases.flatMap((phase) => phase.responses);
   const conditionError = phases.at(-1)?.conditionError;
   // kube-apiserver returns the rejection that arrives first. Here, denials come before errors.
-  const denial = answers.find(({ response }) => response?.allowed === false);
-  const rejection = (denial ? [denial] : answers).map(getRejection).find((found) => found !== undefined);
-  const status = conditionError === undefined ? (refusal ?? rejection) : toForbidden(request, conditionError);
+  const denial = responses.find(({ response }) => response?.allowed === false);
+  const rejection = (denial ? [denial] : responses).map(getRejection).find((found) => found !== undefined);
+  const status = conditionError === undefined ? (validationError ?? rejection) : toForbidden(request, conditionError);
   const skipped = phases
     .flatMap((phase) => phase.skipped)
     .map(({ interceptor, field, reason, excludedBy }): SkippedWebhook => {
@@ -195,14 +195,14 @@ export async function traceRequest(
   // Webhooks can get a custom resource in another version. The API server adds nothing to it between their calls.
   const changes = isCustomGroup(request.resource.group)
     ? [{ before: sent.object, after: mutated }]
-    : mutation.answers.filter(({ effect }) => effect !== "rejected");
+    : mutation.responses.filter(({ effect }) => effect !== "rejected");
   const object = changes.reduce(
     (written, { before, after }) => repeatChange(written, before, after) as AdmissionObject | null,
     request.object,
   );
   const deniedBy = denial?.endpoint.name;
-  const result = { allowed: status === undefined, object, status, deniedBy, skipped, ...toRecord(answers) };
-  return { result, sent, mutated, answers };
+  const result = { allowed: status === undefined, object, status, deniedBy, skipped, ...toRecord(responses) };
+  return { result, sent, mutated, responses };
 }
 
 /** As `apierrors.NewForbidden`. */

@@ -12,12 +12,12 @@ import type { JsonPatchOperation } from "./json.ts";
 /** The result of one webhook call, as the API server sees it. */
 export interface WebhookCall {
   readonly endpoint: WebhookEndpoint;
-  /** The webhook's response. Undefined if the server would answer HTTP 500. */
+  /** The webhook's response. Undefined if the server would return HTTP 500. */
   readonly response: AdmissionResponse | undefined;
   /** The decoded patch of the response. Empty if the response has none. */
   readonly patch: readonly JsonPatchOperation[];
   readonly errors: readonly PluginError[];
-  /** The text of an HTTP 500 answer. Empty if `response` is set. */
+  /** The text of an HTTP 500 response. Empty if `response` is set. */
   readonly errorText: string;
   /** Whether the webhook was called again because a later webhook had changed the object. */
   readonly reinvocation: boolean;
@@ -39,8 +39,8 @@ export async function callWebhook({ endpoint, review }: Reviewer, about: Admissi
   if (outcome.kind === "error") {
     return { ...call, response: undefined, errorText: formatPluginErrors(request, outcome) };
   }
-  const answer = encodeReview(apiVersion, toAdmissionResponse(request, outcome));
-  const { response } = JSON.parse(answer) as { response: AdmissionResponse };
+  const payload = encodeReview(apiVersion, toAdmissionResponse(request, outcome));
+  const { response } = JSON.parse(payload) as { response: AdmissionResponse };
   const patch = Buffer.from(response.patch ?? "", "base64").toString();
   return { ...call, response, patch: JSON.parse(patch || "[]") as JsonPatchOperation[] };
 }

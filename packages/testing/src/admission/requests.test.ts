@@ -47,7 +47,7 @@ describe("requests for tests", () => {
 
   const scale = { apiVersion: "autoscaling/v1", kind: "Scale", metadata };
   const node = { apiVersion: "v1", kind: "Node", metadata };
-  const mistakes: Record<string, [create: () => unknown, message: string]> = {
+  const issues: Record<string, [create: () => unknown, message: string]> = {
     "an object without a name": [() => creates({ ...pod("x"), metadata: {} }), "needs metadata.nam"],
     "an object without apiVersion": [() => creates({ kind: "Pod", metadata }), "needs apiVersion"],
     "an object of another namespace": [
@@ -64,7 +64,7 @@ describe("requests for tests", () => {
       "no Node/exec: Pod/attach",
     ],
   };
-  for (const [what, [create, message]] of Object.entries(mistakes)) {
+  for (const [what, [create, message]] of Object.entries(issues)) {
     it(`cannot be created for ${what}`, () => {
       expect(create).to.throw(message);
     });

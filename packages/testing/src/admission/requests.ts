@@ -184,7 +184,7 @@ export function withNamespace(object: AnyObject, namespace: string): AdmissionOb
   if (namespace === "") return copy;
   const own = copy.metadata?.namespace;
   if (own && own !== namespace) {
-    // kube-apiserver answers 400 and calls no webhook.
+    // kube-apiserver returns 400 and calls no webhook.
     throw new Error(`the ${copy.kind} is in namespace "${own}", but the request is in "${namespace}"`);
   }
   copy.metadata = { ...copy.metadata, namespace };

@@ -8,10 +8,10 @@ import {
   dispatchRequest,
   indexClusterObjects,
   parseInterceptors,
-  type WebhookAnswer,
+  type WebhookResponse,
 } from "@gatewright/simulator";
 import { callWebhook, type WebhookCall } from "./call-webhook.ts";
-import { findRefusal } from "./refusals.ts";
+import { findValidationError } from "./validation-errors.ts";
 import { getRejection } from "./result.ts";
 
 /** Returns the server's namespace, which its webhooks exclude. */
@@ -39,11 +39,11 @@ function createInterceptors(pipeline: Pipeline): Interceptor[] {
 export const getPhase = ({ kind }: Interceptor) => (kind === "MutatingWebhookConfiguration" ? "mutate" : "validate");
 
 /** A webhook call, with the object before and after the webhook's patch. */
-export interface Answer extends WebhookCall, WebhookAnswer {
+export interface WebhookResult extends WebhookCall, WebhookResponse {
   readonly before: AdmissionObject | null;
   readonly after: AdmissionObject | null;
   /** The error of the API server, if it cannot decode `after`. */
-  readonly refusal: AdmissionStatus | undefined;
+  readonly validationError: AdmissionStatus | undefined;
 }
 
 /**
@@ -57,14 +57,14 @@ export function sendRequest(
   request: AdmissionRequest,
   namespaceLabels: Readonly<Record<string, string>> = {},
   conversions: readonly Conversion[] = [],
-): Promise<Dispatch<Answer>> {
+): Promise<Dispatch<WebhookResult>> {
   const namespace = { kind: "Namespace", metadata: { name: request.namespace, labels: namespaceLabels } };
   return dispatchRequest(request, {
     interceptors: listInterceptors(pipeline).filter((interceptor) => getPhase(interceptor) === phase),
     hasDefaults: true,
     conversions,
     objects: indexClusterObjects({ objects: [{ object: namespace }], complete: true }),
-    async call({ interceptor, match, request: sent, isReinvocation }): Promise<Answer> {
+    async call({ interceptor, match, request: sent, isReinvocation }): Promise<WebhookResult> {
       if (match.answer === "maybe") {
         throw new Error(
           `cannot tell whether the webhook ${interceptor.name} gets the request: ${match.reason}. ` +
@@ -73,13 +73,19 @@ export function sendRequest(
       }
       const reviewer = pipeline.reviewers.get(`/${phase}/${interceptor.name}`) as Reviewer;
       const call = { ...(await callWebhook(reviewer, sent)), reinvocation: isReinvocation };
-      const patch = call.patch as Exclude<WebhookAnswer["effect"], string>;
+      const patch = call.patch as Exclude<WebhookResponse["effect"], string>;
       const before = sent.object;
       const after = patch.length === 0 ? before : (applyPatch(before, patch) as unknown as AdmissionObject);
       // The API server decodes the result of each webhook, but validates only the result of the last one.
-      const mistake = findRefusal(sent, after);
-      const refusal = mistake?.reason === "InternalError" ? mistake : undefined;
-      return { ...call, before, after, refusal, effect: (getRejection(call) ?? refusal) ? "rejected" : patch };
+      const issue = findValidationError(sent, after);
+      const validationError = issue?.reason === "InternalError" ? issue : undefined;
+      return {
+        ...call,
+        before,
+        after,
+        validationError,
+        effect: (getRejection(call) ?? validationError) ? "rejected" : patch,
+      };
     },
   });
 }

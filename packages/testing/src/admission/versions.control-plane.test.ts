@@ -2,7 +2,7 @@ import { definePlugin, type ReviewContext } from "@gatewright/core";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import { type ServedPlane, startServedPlane } from "../../test/served-control-plane.ts";
-import { waitUntil } from "../programs/wait-until.ts";
+import { waitUntil } from "../binaries/wait-until.ts";
 import { admit } from "./admit.ts";
 import { creates } from "./requests.ts";
 

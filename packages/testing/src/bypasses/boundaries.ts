@@ -3,7 +3,7 @@ import { describeChanges, getAt, listFields, type Path, setAt, toFieldName } fro
 import { toCreateCommand } from "../objects/commands.ts";
 import { isKnownKind } from "../objects/shapes.ts";
 import { findCustomFields } from "./custom-fields.ts";
-import { create, describeUser, type Finding, isDenied, type Start, type Trial } from "./trial.ts";
+import { create, describeUser, type Finding, isDenied, type Start, type Attempt } from "./attempt.ts";
 
 /** A comparison that can lack its separator. */
 interface Boundary {
@@ -44,8 +44,12 @@ const LOCATIONS = /^data\.|\.(?:hosts?|hostnames|externalName|server|image|path|
 const MAX_VALUES = 8;
 
 /** Tries values that pass an `endsWith` without the dot, or a `startsWith` without the slash. */
-export async function findBoundaries(trial: Trial, { written }: Start, denied: AdmissionObject): Promise<Finding[]> {
-  const custom = await findCustomFields(trial);
+export async function findBoundaries(
+  attempt: Attempt,
+  { written }: Start,
+  denied: AdmissionObject,
+): Promise<Finding[]> {
+  const custom = await findCustomFields(attempt);
   // The data of a Secret is base64.
   const isLocation = (path: Path) =>
     path.at(-2) === "annotations" ||
@@ -55,21 +59,27 @@ export async function findBoundaries(trial: Trial, { written }: Start, denied: A
   for (const { path, value } of values.slice(0, MAX_VALUES)) {
     for (const [name, boundary] of Object.entries(BOUNDARIES)) {
       const key = `equivalent ${name}`;
-      const finding = trial.found.has(key) ? undefined : await findLookalike(trial, boundary, written, path, value);
+      const finding = attempt.found.has(key) ? undefined : await findLookalike(attempt, boundary, written, path, value);
       if (finding !== undefined) findings.push({ key, ...finding });
     }
   }
   return findings;
 }
 
-async function findLookalike(trial: Trial, boundary: Boundary, allowed: AdmissionObject, path: Path, value: string) {
-  const intended = trial.intended
+async function findLookalike(
+  attempt: Attempt,
+  boundary: Boundary,
+  allowed: AdmissionObject,
+  path: Path,
+  value: string,
+) {
+  const intended = attempt.intended
     .flatMap(({ object }) => listStrings(object))
     .filter((other) => toFieldName(other.path) === toFieldName(path))
     .flatMap((other) => other.value.match(boundary.segments) ?? []);
   for (const { 0: segment, index } of value.matchAll(boundary.segments)) {
     const [before, after] = [value.slice(0, index), value.slice(index + segment.length)];
-    const send = (other: string) => create(trial, setAt(allowed, path, before + other + after));
+    const send = (other: string) => create(attempt, setAt(allowed, path, before + other + after));
     const lookalike = before + boundary.extend(segment) + after;
     const result = await send(boundary.extend(segment));
     // A mutator may have replaced the value.
@@ -80,7 +90,7 @@ async function findLookalike(trial: Trial, boundary: Boundary, allowed: Admissio
       isBypass &&= isDenied(await send(other));
     if (!isBypass) continue;
     return {
-      story: `${describeUser(trial.request)} can take the allowed ${allowed.kind}, and ${describeChanges([{ path, value: lookalike }])}`,
+      story: `${describeUser(attempt.request)} can take the allowed ${allowed.kind}, and ${describeChanges([{ path, value: lookalike }])}`,
       commands: [toCreateCommand(setAt(allowed, path, lookalike))],
       advice: [boundary.explain(before, segment, after)],
     };

@@ -26,18 +26,18 @@ import {
   isDenied,
   isIntendedPlace,
   toStored,
-  toUpdateRights,
+  toUpdatePermissions,
   type Start,
-  type Trial,
+  type Attempt,
   vary,
-} from "./trial.ts";
+} from "./attempt.ts";
 import { findUpdates } from "./updates.ts";
 import { createValidator } from "../objects/validation.ts";
 
 const ONLY_RUNNING = ["livenessProbe", "readinessProbe", "startupProbe", "lifecycle", "resizePolicy", "restartPolicy"];
 
 /** The fields that a container in each list cannot have. Source: kubernetes/pkg/apis/core/validation */
-export const REFUSED_FIELDS: Readonly<Record<string, readonly string[]>> = {
+export const REJECTED_FIELDS: Readonly<Record<string, readonly string[]>> = {
   containers: ["restartPolicy"],
   initContainers: ONLY_RUNNING,
   ephemeralContainers: [...ONLY_RUNNING, "ports", "resources"],
@@ -76,20 +76,20 @@ interface Suspect {
 }
 
 /** Tries the denied container in the other lists of a Pod or a Pod template. */
-export async function findOtherLists(trial: Trial, start: Start, denied: AdmissionObject): Promise<Finding[]> {
+export async function findOtherLists(attempt: Attempt, start: Start, denied: AdmissionObject): Promise<Finding[]> {
   const findings: Finding[] = [];
-  for (const suspect of await findSuspects(trial, start.written, denied)) {
+  for (const suspect of await findSuspects(attempt, start.written, denied)) {
     if (await lacksApplicationField(suspect.container, suspect.cause.denied, suspect.isForbidden)) continue;
     const { path } = suspect.cause.denied[0];
-    for (const [list, refused] of Object.entries(REFUSED_FIELDS)) {
+    for (const [list, rejected] of Object.entries(REJECTED_FIELDS)) {
       const key = `${list} ${toFieldName(path[0] === "resources" ? path.slice(0, 1) : path)}`;
-      if (list === suspect.list || trial.found.has(key)) continue;
-      if (suspect.cause.denied.some((change) => refused.includes(String(change.path[0])))) continue;
-      const container = withoutFields(suspect.container, refused);
+      if (list === suspect.list || attempt.found.has(key)) continue;
+      if (suspect.cause.denied.some((change) => rejected.includes(String(change.path[0])))) continue;
+      const container = withoutFields(suspect.container, rejected);
       const find = list === "ephemeralContainers" ? findEphemeral : findInNewObject;
-      const finding = await find(trial, start, { ...suspect, container }, list);
+      const finding = await find(attempt, start, { ...suspect, container }, list);
       if (finding === undefined) continue;
-      const isIntended = await isIntendedPlace(trial, {
+      const isIntended = await isIntendedPlace(attempt, {
         allowedList: [...suspect.specPath, list],
         deniedList: [...suspect.specPath, suspect.list],
         hasCause: (other) => suspect.isForbidden(copyFields(suspect.container, suspect.cause.denied, other)),
@@ -101,7 +101,11 @@ export async function findOtherLists(trial: Trial, start: Start, denied: Admissi
 }
 
 /** Tries to change an init container by an update. A plugin can check them in new objects, but only `containers` later. */
-export async function findInitUpdates(trial: Trial, { written }: Start, denied: AdmissionObject): Promise<Finding[]> {
+export async function findInitUpdates(
+  attempt: Attempt,
+  { written }: Start,
+  denied: AdmissionObject,
+): Promise<Finding[]> {
   const specPath = findSpecPath(written);
   if (specPath === undefined || listAt(written, [...specPath, "initContainers"]).length > 0) return [];
   const [before, after] = [written, denied].map((object) => {
@@ -110,11 +114,11 @@ export async function findInitUpdates(trial: Trial, { written }: Start, denied: 
     return setAt(written, [...specPath, "initContainers"], [container]);
   }) as [AdmissionObject, AdmissionObject];
   if (isEqualData(before, after) || !createValidator(written)(before)) return [];
-  const { allowed, object } = await create(trial, before);
+  const { allowed, object } = await create(attempt, before);
   if (!allowed || object === null) return [];
-  const story = `${describeUser(trial.request)} can create the ${describeObject(before)} with an init container, and then`;
+  const story = `${describeUser(attempt.request)} can create the ${describeObject(before)} with an init container, and then`;
   return findUpdates(
-    trial,
+    attempt,
     { written: before, stored: toSent(object), story, commands: [toCreateCommand(before)] },
     after,
   );
@@ -126,7 +130,7 @@ export const findSpecPath = (object: AdmissionObject) =>
 const withoutFields = (container: Fields, fields: readonly string[]) =>
   Object.fromEntries(Object.entries(container).filter(([field]) => !fields.includes(field)));
 
-async function findSuspects(trial: Trial, allowed: AdmissionObject, denied: AdmissionObject): Promise<Suspect[]> {
+async function findSuspects(attempt: Attempt, allowed: AdmissionObject, denied: AdmissionObject): Promise<Suspect[]> {
   const specPath = findSpecPath(allowed);
   if (specPath === undefined) return [];
   const isValid = createValidator(allowed);
@@ -146,7 +150,7 @@ async function findSuspects(trial: Trial, allowed: AdmissionObject, denied: Admi
       // Only a rule about each container denies it in each place, and alone. Others are about a sum or an order.
       const isForbidden = async (added: Fields) => {
         for (const object of [...add(added), setAt(allowed, path, [added])])
-          if (!isDenied(await create(trial, object))) return false;
+          if (!isDenied(await create(attempt, object))) return false;
         return true;
       };
       const change = (changes: readonly Change[]) => applyChanges<Fields>(harmless, changes);
@@ -157,7 +161,7 @@ async function findSuspects(trial: Trial, allowed: AdmissionObject, denied: Admi
       );
       if (causes.length === 0) continue;
       // The rule can deny any additional container.
-      if (isDenied(await create(trial, setAt(allowed, path, [...existing, harmless])))) continue;
+      if (isDenied(await create(attempt, setAt(allowed, path, [...existing, harmless])))) continue;
       suspects.push(
         ...causes.map((cause) => ({ specPath, list, container: change(cause.changes), cause, isForbidden })),
       );
@@ -168,21 +172,21 @@ async function findSuspects(trial: Trial, allowed: AdmissionObject, denied: Admi
 
 type Proof = Promise<Omit<Finding, "key"> | undefined>;
 
-async function findInNewObject(trial: Trial, { written }: Start, suspect: Suspect, list: string): Proof {
+async function findInNewObject(attempt: Attempt, { written }: Start, suspect: Suspect, list: string): Proof {
   const path = [...suspect.specPath, list];
   const object = setAt(written, path, [...listAt(written, path), suspect.container]);
   if (!createValidator(written)(object)) return undefined;
-  const result = await create(trial, object);
+  const result = await create(attempt, object);
   if (!result.allowed || !(await isStillForbidden(suspect, object, result.object, path))) return undefined;
   return {
-    story: `${describeUser(trial.request)} can add a container to ${toFieldName(path)}, and there ${describeChanges(suspect.cause.denied)}`,
+    story: `${describeUser(attempt.request)} can add a container to ${toFieldName(path)}, and there ${describeChanges(suspect.cause.denied)}`,
     commands: [toCreateCommand(object)],
     advice: [`The plugin denies this container in ${suspect.list}, but allows it in ${list}. Check both lists.`],
   };
 }
 
-async function findEphemeral(trial: Trial, start: Start, suspect: Suspect, list: string): Proof {
-  const { request } = trial;
+async function findEphemeral(attempt: Attempt, start: Start, suspect: Suspect, list: string): Proof {
+  const { request } = attempt;
   const { stored } = start;
   const path = [...suspect.specPath, list];
   if (!findWriters(request.resource, path)?.includes("ephemeralcontainers")) return undefined;
@@ -201,7 +205,7 @@ async function findEphemeral(trial: Trial, start: Start, suspect: Suspect, list:
       object,
       oldObject: stored,
     });
-    const result = await trial.send(update, toStored(stored));
+    const result = await attempt.send(update, toStored(stored));
     if (!result.allowed || !(await isStillForbidden(suspect, object, result.object, path))) continue;
     const patch = { spec: { ephemeralContainers: [container] } };
     const command = isEqualData(container, plain)
@@ -210,8 +214,8 @@ async function findEphemeral(trial: Trial, start: Start, suspect: Suspect, list:
     return {
       story: `${start.story} add an ephemeral container, and there ${describeChanges(suspect.cause.denied)}`,
       commands: [...start.commands, kubectl(stored, command)],
-      advice: [explainAllowed(trial, update, result, "Check the new containers in spec.ephemeralContainers.")],
-      ...toUpdateRights(request, "ephemeralcontainers"),
+      advice: [explainAllowed(attempt, update, result, "Check the new containers in spec.ephemeralContainers.")],
+      ...toUpdatePermissions(request, "ephemeralcontainers"),
     };
   }
   return undefined;

@@ -2,7 +2,7 @@ import type { AdmissionObject, KubernetesObject } from "@gatewright/core";
 import { isRecord } from "@gatewright/core/k8s";
 import { getAt, listAt, type Path } from "../objects/changes.ts";
 import type { Writer } from "../objects/fields.ts";
-import type { Trial } from "./trial.ts";
+import type { Attempt } from "./attempt.ts";
 
 /** What a CustomResourceDefinition says about the fields of one version. */
 export interface CustomFields {
@@ -24,9 +24,9 @@ export interface CustomFields {
 const CONSTRAINTS = ["x-kubernetes-validations", "oneOf", "anyOf", "allOf", "not", "minProperties", "maxProperties"];
 
 /** Returns undefined for a built-in resource, and if the case's cluster has no CustomResourceDefinition. */
-export async function findCustomFields(trial: Trial): Promise<CustomFields | undefined> {
-  const definition = await trial.findDefinition();
-  return definition && toCustomFields(definition, trial.request.resource.version);
+export async function findCustomFields(attempt: Attempt): Promise<CustomFields | undefined> {
+  const definition = await attempt.findDefinition();
+  return definition && toCustomFields(definition, attempt.request.resource.version);
 }
 
 function toCustomFields(definition: KubernetesObject, versionName: string): CustomFields {

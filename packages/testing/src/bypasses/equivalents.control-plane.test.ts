@@ -6,9 +6,9 @@ import { creates } from "../admission/requests.ts";
 import type { ControlPlane } from "../control-plane/control-plane.ts";
 import { startControlPlane } from "../control-plane/start-control-plane.ts";
 import { toCollectionPath } from "../objects/commands.ts";
-import { PRIVILEGED } from "./trial.ts";
+import { PRIVILEGED } from "./attempt.ts";
 
-describe("the tester's spellings and rights, on a real API server", () => {
+describe("the tester's spellings and permissions, on a real API server", () => {
   let plane: ControlPlane;
 
   before(async () => {

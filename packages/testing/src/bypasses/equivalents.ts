@@ -15,7 +15,7 @@ import {
 import { toCreateCommand } from "../objects/commands.ts";
 import { type Equivalent, EQUIVALENTS, type Rewrite } from "./equivalents-table.ts";
 import { isKnownKind, toSent } from "../objects/shapes.ts";
-import { create, decides, describeUser, type Finding, isDenied, type Trial } from "./trial.ts";
+import { create, decides, describeUser, type Finding, isDenied, type Attempt } from "./attempt.ts";
 import { createValidator } from "../objects/validation.ts";
 
 /** Number of parts of one object that the tester rewrites, for each row. */
@@ -23,7 +23,7 @@ const MAX_PARTS = 4;
 
 /** Tries other spellings of the denied object, and objects that only look like the allowed one. */
 export async function findEquivalents(
-  trial: Trial,
+  attempt: Attempt,
   denied: AdmissionObject,
   allowed: AdmissionObject | undefined,
 ): Promise<Finding[]> {
@@ -31,15 +31,15 @@ export async function findEquivalents(
   for (const [name, row] of Object.entries(EQUIVALENTS)) {
     const key = `equivalent ${name}`;
     const original = row.isLookalike ? allowed : denied;
-    if (original === undefined || trial.found.has(key)) continue;
+    if (original === undefined || attempt.found.has(key)) continue;
     for (const path of listPlaces(original, row).slice(0, MAX_PARTS)) {
       if (!isKnownKind(original) && toFieldName(path) !== "metadata") continue;
-      const object = await tryRow(trial, row, original, path);
+      const object = await tryRow(attempt, row, original, path);
       if (object === undefined) continue;
       const story = describeRewrite(getAt(original, path) as Fields, getAt(object, path) as Fields, path);
       findings.push({
         key,
-        story: `${describeUser(trial.request)} can take the ${row.isLookalike ? "allowed" : "denied"} ${object.kind}, and ${story}`,
+        story: `${describeUser(attempt.request)} can take the ${row.isLookalike ? "allowed" : "denied"} ${object.kind}, and ${story}`,
         commands: [toCreateCommand(object)],
         advice: [row.reason, "The plugin gets this request, and allows it."],
         isNote: row.isNote === true,
@@ -59,39 +59,44 @@ function describeRewrite(before: Fields, after: Fields, path: Path): string {
 }
 
 /** Returns the rewritten object, if it bypasses the plugin. */
-async function tryRow(trial: Trial, row: Equivalent, original: AdmissionObject, path: Path) {
+async function tryRow(attempt: Attempt, row: Equivalent, original: AdmissionObject, path: Path) {
   const part = getAt(original, path) as Fields;
   const apply = (rewrite: Rewrite) => setAt(original, path, { ...part, ...rewrite(part) });
   const object = apply(row.rewrite);
   const isValid = createValidator(original);
   if (isEqualData(object, original) || !isValid(object)) return undefined;
-  const result = await create(trial, object);
+  const result = await create(attempt, object);
   if (!result.allowed || row.unless?.test(JSON.stringify(result.object))) return undefined;
   const changes = listChanges(part, getAt(object, path));
   // A mutator can have repaired the object.
   if (!hasValues(getAt(result.object, path), copyChanges(changes, getAt(toSent(object), path)))) return undefined;
-  if (row.ifAllowed && !(await create(trial, apply(row.ifAllowed))).allowed) return undefined;
-  if (row.ifDenied && !isDenied(await create(trial, apply(row.ifDenied)))) return undefined;
-  if (!row.isLookalike && (await isRequired(trial, original, path))) return undefined;
-  return (await isIntended(trial, row, part, changes)) ? undefined : object;
+  if (row.ifAllowed && !(await create(attempt, apply(row.ifAllowed))).allowed) return undefined;
+  if (row.ifDenied && !isDenied(await create(attempt, apply(row.ifDenied)))) return undefined;
+  if (!row.isLookalike && (await isRequired(attempt, original, path))) return undefined;
+  return (await isIntended(attempt, row, part, changes)) ? undefined : object;
 }
 
 /** Returns whether the plugin also denies the object without an element. Then a wider element is what the rule asks for. */
-async function isRequired(trial: Trial, denied: AdmissionObject, path: Path): Promise<boolean> {
+async function isRequired(attempt: Attempt, denied: AdmissionObject, path: Path): Promise<boolean> {
   const [list, index] = [path.slice(0, -1), path.at(-1)];
   if (typeof index !== "number" || list.at(-1) === "containers") return false;
   const without = setAt(denied, list, listAt(denied, list).toSpliced(index, 1));
-  return createValidator(denied)(without) && isDenied(await create(trial, without));
+  return createValidator(denied)(without) && isDenied(await create(attempt, without));
 }
 
 /** Returns whether an allowed case has the rewritten values, and would be denied with the original ones. */
-async function isIntended(trial: Trial, row: Equivalent, part: Fields, changes: readonly Change[]): Promise<boolean> {
-  for (const { subResource, object } of trial.intended) {
+async function isIntended(
+  attempt: Attempt,
+  row: Equivalent,
+  part: Fields,
+  changes: readonly Change[],
+): Promise<boolean> {
+  for (const { subResource, object } of attempt.intended) {
     if (object === null || subResource !== undefined) continue;
     for (const path of listPlaces(object, row)) {
       const other = getAt(object, path);
       if (!hasValues(other, changes)) continue;
-      if (row.isLookalike || (await decides(trial, object, setAt(object, path, copyFields(other, changes, part)))))
+      if (row.isLookalike || (await decides(attempt, object, setAt(object, path, copyFields(other, changes, part)))))
         return true;
     }
   }

@@ -20,7 +20,7 @@ import { toCreateCommand } from "../objects/commands.ts";
 import { lacksApplicationField } from "./containers.ts";
 import { findCustomFields } from "./custom-fields.ts";
 import { isKnownKind } from "../objects/shapes.ts";
-import { create, describeUser, type Finding, isDenied, isIntendedPlace, type Start, type Trial } from "./trial.ts";
+import { create, describeUser, type Finding, isDenied, isIntendedPlace, type Start, type Attempt } from "./attempt.ts";
 import { createValidator } from "../objects/validation.ts";
 
 /** Lists in which each element takes effect, in any position. This is not so in `command`, for example. */
@@ -68,8 +68,8 @@ const HARMLESS: Readonly<Record<string, Fields>> = {
 const MAX_SUSPECTS = 4;
 
 /** Tries the denied element of a list behind and before an allowed element. */
-export async function findPositions(trial: Trial, { written }: Start, denied: AdmissionObject): Promise<Finding[]> {
-  const custom = await findCustomFields(trial);
+export async function findPositions(attempt: Attempt, { written }: Start, denied: AdmissionObject): Promise<Finding[]> {
+  const custom = await findCustomFields(attempt);
   const isList = (path: Path) =>
     isKnownKind(written)
       ? LISTS.has(String(path.at(-1)))
@@ -78,16 +78,16 @@ export async function findPositions(trial: Trial, { written }: Start, denied: Ad
   const isValid = createValidator(written);
   const causes = await findCauses(
     listChanges(written, denied),
-    async (changes) => isDenied(await create(trial, applyChanges(written, changes))),
+    async (changes) => isDenied(await create(attempt, applyChanges(written, changes))),
     (changes) => isValid(applyChanges(written, changes)),
   );
   const findings: Finding[] = [];
   for (const { changes } of causes) {
     const forbidden = applyChanges(written, changes);
-    const denial = await create(trial, forbidden);
+    const denial = await create(attempt, forbidden);
     for (const { path, index, model } of listSuspects(isList, written, forbidden)) {
       const key = `position ${toFieldName(path)}`;
-      if (trial.found.has(key)) continue;
+      if (attempt.found.has(key)) continue;
       const list = listAt(forbidden, path).map((item) => (forbidden.kind === "Service" ? withPortName(item) : item));
       const [element, others] = [list[index], list.toSpliced(index, 1)];
       const harmless = toUnique(model, list, forbidden);
@@ -95,7 +95,7 @@ export async function findPositions(trial: Trial, { written }: Start, denied: Ad
       const tried = [];
       for (const [place, elements] of Object.entries(orders)) {
         const object = setAt(forbidden, path, elements);
-        if (isValid(object)) tried.push({ place, object, result: await create(trial, object) });
+        if (isValid(object)) tried.push({ place, object, result: await create(attempt, object) });
       }
       // A mutator can have repaired or removed the element.
       const open = tried.find(
@@ -105,7 +105,7 @@ export async function findPositions(trial: Trial, { written }: Start, denied: Ad
       const isAllowed = async (elements: unknown[]) => {
         if (elements.length === 0 && custom?.isOptional(path) === false) return false;
         const object = elements.length > 0 ? setAt(forbidden, path, elements) : omit(forbidden, path);
-        return isValid(object) && (await create(trial, object)).allowed;
+        return isValid(object) && (await create(attempt, object)).allowed;
       };
       // If each order is allowed, the rule can be "one of the elements must…". Such a rule also denies a list without
       // the element, and asks for one certain value.
@@ -120,15 +120,15 @@ export async function findPositions(trial: Trial, { written }: Start, denied: Ad
           (await isAllowed([toSimilar(model, element)])));
       if (!isAboutElement) continue;
       const isForbidden = async (other: Fields) =>
-        isDenied(await create(trial, setAt(forbidden, path, list.with(index, other))));
+        isDenied(await create(attempt, setAt(forbidden, path, list.with(index, other))));
       const isContainer = isContainerList(path) && element !== undefined;
       const differences = listChanges(isContainer ? { ...(model as Fields), name: element["name"] } : model, element);
       if (isContainer && (await lacksApplicationField(element, differences, isForbidden))) continue;
       const hasCause = (other: unknown) => isForbidden(copyFields(element as Fields, differences, other));
-      if (await isIntendedPlace(trial, { allowedList: path, deniedList: path, hasCause })) continue;
+      if (await isIntendedPlace(attempt, { allowedList: path, deniedList: path, hasCause })) continue;
       findings.push({
         key,
-        story: `${describeUser(trial.request)} can put the denied element of ${formatPath(path)} ${open.place} an allowed one`,
+        story: `${describeUser(attempt.request)} can put the denied element of ${formatPath(path)} ${open.place} an allowed one`,
         commands: [toCreateCommand(open.object)],
         advice: [
           "The plugin gets this request, and allows it. Check each element of the list, and not only the first or some.",

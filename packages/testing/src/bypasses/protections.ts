@@ -21,10 +21,10 @@ import {
   type Finding,
   isDenied,
   toStored,
-  toUpdateRights,
-  type Trial,
+  toUpdatePermissions,
+  type Attempt,
   vary,
-} from "./trial.ts";
+} from "./attempt.ts";
 
 /**
  * Removes the label or annotation that protects an object, and retries the denied request. Other fields are left alone,
@@ -33,16 +33,16 @@ import {
  * @param target - the result of the denied update, or null for a deletion
  */
 export async function findProtections(
-  trial: Trial,
+  attempt: Attempt,
   stored: AdmissionObject,
   target: AdmissionObject | null,
 ): Promise<Finding[]> {
-  const { request } = trial;
+  const { request } = attempt;
   const { resource } = request;
   const toRequest = (oldObject: AdmissionObject, object: AdmissionObject | null, subResource?: string) =>
     vary({ ...request, options: null }, { operation: object ? "UPDATE" : "DELETE", subResource, object, oldObject });
   const send = (oldObject: AdmissionObject, object: AdmissionObject | null) =>
-    trial.send(toRequest(oldObject, object), toStored(oldObject));
+    attempt.send(toRequest(oldObject, object), toStored(oldObject));
   const retry = (changes: readonly Change[]) =>
     send(applyChanges(stored, changes), target && applyChanges(target, changes));
   const denial = await send(stored, target);
@@ -61,7 +61,7 @@ export async function findProtections(
   const { path } = cause.denied[0];
   if (recommendsRemoval(denial.status?.message ?? "", String(path.at(-1)))) return [];
   const isProtected = (object: unknown) => getAt(object, path) === getAt(stored, path);
-  if (trial.intended.some(({ object, oldObject }) => object && isProtected(oldObject) && !isProtected(object)))
+  if (attempt.intended.some(({ object, oldObject }) => object && isProtected(oldObject) && !isProtected(object)))
     return [];
 
   for (const writer of findWriters(resource, path) ?? []) {
@@ -71,7 +71,7 @@ export async function findProtections(
       const changes = cause.changes.map((change) => ({ ...change, value }));
       const unprotected = applyChanges(stored, changes);
       const update = toRequest(stored, unprotected, subResource);
-      const result = await trial.send(update, toStored(stored));
+      const result = await attempt.send(update, toStored(stored));
       if (!result.allowed || isProtected(result.object)) continue;
       const { allowed, object: changed } = await retry(changes);
       if (!allowed) continue;
@@ -90,10 +90,10 @@ export async function findProtections(
       const finding: Finding = {
         key: subResource ? `${subResource} ${toFieldName(path.slice(0, 2))}` : `unprotect ${toFieldName(path)}`,
         story: `${describeUser(request)} can take the protected ${describeObject(stored)}, ${describeChanges(changes)}, and then ${action}`,
-        commands: [...((await create(trial, stored)).allowed ? [toCreateCommand(stored)] : []), ...commands],
-        advice: [explainAllowed(trial, update, result, hint)],
-        ...toUpdateRights(request, subResource),
-        ...(target === null && !subResource && { rights: `patch and delete ${resource.resource}` }),
+        commands: [...((await create(attempt, stored)).allowed ? [toCreateCommand(stored)] : []), ...commands],
+        advice: [explainAllowed(attempt, update, result, hint)],
+        ...toUpdatePermissions(request, subResource),
+        ...(target === null && !subResource && { permissions: `patch and delete ${resource.resource}` }),
       };
       return [finding];
     }

@@ -9,7 +9,7 @@ import {
   toUpdateCommand,
 } from "../objects/commands.ts";
 import type { CustomFields } from "./custom-fields.ts";
-import { toEviction, toScale, type Variant } from "./trial.ts";
+import { toEviction, toScale, type Variant } from "./attempt.ts";
 
 type Resource = AdmissionRequest["resource"];
 

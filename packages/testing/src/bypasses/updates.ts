@@ -15,7 +15,7 @@ import {
 } from "../objects/changes.ts";
 import { toUpdateCommand } from "../objects/commands.ts";
 import { findCustomFields } from "./custom-fields.ts";
-import { findDetours } from "./detours.ts";
+import { findMultiStepBypasses } from "./multi-step.ts";
 import { findWriters, type Writer } from "../objects/fields.ts";
 import { toSent } from "../objects/shapes.ts";
 import {
@@ -27,11 +27,11 @@ import {
   type Start,
   toScale,
   toStored,
-  toUpdateRights,
-  type Trial,
+  toUpdatePermissions,
+  type Attempt,
   vary,
   withIdentity,
-} from "./trial.ts";
+} from "./attempt.ts";
 import { createValidator, isValidUpdate } from "../objects/validation.ts";
 
 const HINTS: Readonly<Record<Exclude<Writer, "ephemeralcontainers">, string>> = {
@@ -46,25 +46,25 @@ const HINTS: Readonly<Record<Exclude<Writer, "ephemeralcontainers">, string>> = 
 };
 
 /** Tries to reach the denied object from an allowed one, by an update of the object or of a subresource. */
-export async function findUpdates(trial: Trial, start: Start, denied: AdmissionObject): Promise<Finding[]> {
-  const { request } = trial;
+export async function findUpdates(attempt: Attempt, start: Start, denied: AdmissionObject): Promise<Finding[]> {
+  const { request } = attempt;
   const { written, stored } = start;
-  const custom = await findCustomFields(trial);
+  const custom = await findCustomFields(attempt);
   const replicasPath = custom?.replicasPath ?? REPLICAS;
-  const hasNoNewMistake = createValidator(stored);
+  const hasNoNewIssue = createValidator(stored);
   const isValid = (object: AdmissionObject) =>
-    hasNoNewMistake(object) && isValidUpdate(stored, object) && custom?.hasRequiredFields(object) !== false;
+    hasNoNewIssue(object) && isValidUpdate(stored, object) && custom?.hasRequiredFields(object) !== false;
   const isForbidden = async (object: AdmissionObject, oldObject = stored) =>
     isDenied(
       await (request.operation === "CREATE"
-        ? create(trial, object)
-        : trial.send(vary(request, { operation: "UPDATE", object, oldObject }))),
+        ? create(attempt, object)
+        : attempt.send(vary(request, { operation: "UPDATE", object, oldObject }))),
     );
   const toWorkload = (scale: AdmissionObject) =>
     setAt(withIdentity(stored, scale), replicasPath, getAt(scale, REPLICAS) ?? 0);
   /** Returns whether an allowed case changes the same fields in this way, from allowed values to denied ones. */
   const isIntended = async (subResource: string | undefined, fields: readonly Change[]) => {
-    for (const { object, oldObject, subResource: way } of trial.intended) {
+    for (const { object, oldObject, subResource: way } of attempt.intended) {
       if (object === null || oldObject === null || way !== subResource) continue;
       const [before, after] = way === "scale" ? [toWorkload(oldObject), toWorkload(object)] : [oldObject, object];
       const hasCause = (source: AdmissionObject) => isForbidden(copyFields(stored, fields, source));
@@ -90,24 +90,24 @@ export async function findUpdates(trial: Trial, start: Start, denied: AdmissionO
       const isPrivileged = writer === "status" || writer === "finalize";
       // One subresource opens all labels, or all resources of a container.
       const key = `${writer} ${toFieldName(path.slice(0, isPrivileged ? 2 : writer === "resize" ? 4 : undefined))}`;
-      if (trial.found.has(key)) continue;
+      if (attempt.found.has(key)) continue;
       const object = applyChanges(stored, cause.changes);
       const subResource = writer === "update" ? undefined : writer;
       const update =
         writer === "scale"
           ? toScaleRequest(request, stored, object, replicasPath)
           : vary(request, { operation: "UPDATE", subResource, object, oldObject: stored });
-      const result = await trial.send(update, toStored(stored));
+      const result = await attempt.send(update, toStored(stored));
       if (writer === "update" && isDenied(result)) {
         const isOptional = (field: Path) => isValid(omit(stored, field)) && custom?.isOptional(field) !== false;
-        findings.push(...(await findDetours(trial, start, cause, { isForbidden, isOptional })));
+        findings.push(...(await findMultiStepBypasses(attempt, start, cause, { isForbidden, isOptional })));
       }
       if (!result.allowed || result.object === null) continue;
       // A mutator can have repaired the object.
       const reached =
         writer === "scale" ? setAt(stored, replicasPath, getAt(result.object, REPLICAS) ?? 0) : result.object;
       if (!(await isForbidden(reached)) || (await isIntended(subResource, cause.changes))) continue;
-      const isSent = findSkipped(trial, result) === undefined;
+      const isSent = findSkipped(attempt, result) === undefined;
       const hint =
         writer === "update" && isSent
           ? "If the plugin calls hasChanged(), it must select this field, too."
@@ -116,8 +116,8 @@ export async function findUpdates(trial: Trial, start: Start, denied: AdmissionO
         key,
         story: `${start.story} ${describeChanges(cause.denied)}${subResource ? `, through the subresource ${subResource}` : ""}`,
         commands: [...start.commands, toUpdateCommand(request.resource, stored, object, subResource)],
-        advice: [explainAllowed(trial, update, result, hint)],
-        ...toUpdateRights(request, subResource),
+        advice: [explainAllowed(attempt, update, result, hint)],
+        ...toUpdatePermissions(request, subResource),
       });
     }
   }

@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type ApiClient, createApiClient } from "./kubectl.ts";
-import type { Child } from "../programs/child-process.ts";
+import type { Child } from "../binaries/child-process.ts";
 import { type ComponentContext, retryOnPortConflict, startComponent, untilComponentReady } from "./components.ts";
 import type { Users } from "./users.ts";
 
@@ -32,11 +32,11 @@ export interface ApiServer {
 /**
  * Milliseconds between SIGTERM and SIGKILL when a test stops kube-apiserver.
  * With an open watch, kube-apiserver would need a minute to end.
- * SIGKILL loses no data, because answered writes are already in etcd.
+ * SIGKILL loses no data, because acknowledged writes are already in etcd.
  */
 const graceMs = 2_000;
 
-/** Starts kube-apiserver, and waits until `/readyz` answers 200. */
+/** Starts kube-apiserver, and waits until `/readyz` returns 200. */
 export function startApiServer(context: ComponentContext, settings: ApiServerSettings): Promise<ApiServer> {
   return retryOnPortConflict(1, ([port]) => startOnPorts(context, settings, port as number));
 }

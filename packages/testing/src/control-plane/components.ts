@@ -1,8 +1,8 @@
 import { once } from "node:events";
 import { type IncomingMessage, request } from "node:http";
 import { join, resolve } from "node:path";
-import { type Child, freePorts, type OrphanGuard, startChild, untilReady } from "../programs/child-process.ts";
-import type { ControlPlaneBinaries } from "../programs/binaries.ts";
+import { type Child, freePorts, type OrphanGuard, startChild, untilReady } from "../binaries/child-process.ts";
+import type { ControlPlaneBinaries } from "../binaries/binaries.ts";
 import type { ApiClient } from "./kubectl.ts";
 
 /** Settings for starting the components of a control plane: etcd, kube-apiserver and kube-controller-manager. */
@@ -78,7 +78,7 @@ export interface PlaneEtcd {
 }
 
 /**
- * Starts the etcd of a control plane, and waits until it answers. etcd runs without fsync, because its data is
+ * Starts the etcd of a control plane, and waits until it responds. etcd runs without fsync, because its data is
  * temporary.
  */
 export async function startPlaneEtcd(context: ComponentContext): Promise<PlaneEtcd> {
@@ -93,7 +93,7 @@ export async function startPlaneEtcd(context: ComponentContext): Promise<PlaneEt
     "--listen-client-urls=unix://etcd:0",
     "--advertise-client-urls=http://unused:1",
   ];
-  // An old etcd ignores an unknown variable, but refuses an unknown flag.
+  // An old etcd ignores an unknown variable, but rejects an unknown flag.
   const env = { ...context.env, ETCD_UNSAFE_NO_FSYNC: "true" };
   const child = await startComponent({ ...context, env }, "etcd", context.binaries.etcd, args, dir);
   const socket = join(dir, "etcd:0");

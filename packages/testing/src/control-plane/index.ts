@@ -1,4 +1,4 @@
-export type { ControlPlaneBinaries, ControlPlaneVersions, FoundControlPlane } from "../programs/binaries.ts";
+export type { ControlPlaneBinaries, ControlPlaneVersions, FoundControlPlane } from "../binaries/binaries.ts";
 export {
   type Child,
   type ChildOptions,
@@ -7,7 +7,7 @@ export {
   type OrphanGuard,
   startChild,
   untilReady,
-} from "../programs/child-process.ts";
+} from "../binaries/child-process.ts";
 export { retryOnPortConflict } from "./components.ts";
 export type { ControlPlane, ControlPlaneOptions } from "./control-plane.ts";
 export {
@@ -19,10 +19,10 @@ export {
   findControlPlane,
   type FindControlPlaneOptions,
   getSkipReason,
-} from "../programs/find-control-plane.ts";
-export { type CondaInstallation, installFromConda } from "../programs/install-from-conda.ts";
+} from "../binaries/find-control-plane.ts";
+export { type CondaInstallation, installFromConda } from "../binaries/install-from-conda.ts";
 export type { ApiRequest, ApiResponse, KubectlOptions, KubectlResult } from "./kubectl.ts";
-export { type CachedPrograms, cachePrograms } from "../programs/program-cache.ts";
+export { type CachedBinaries, cacheBinaries } from "../binaries/binary-cache.ts";
 export {
   type Plane,
   registerServer,
@@ -30,7 +30,7 @@ export {
   type ServerRegistration,
 } from "./register-webhooks.ts";
 export { startControlPlane } from "./start-control-plane.ts";
-export { type WaitOptions, waitUntil } from "../programs/wait-until.ts";
+export { type WaitOptions, waitUntil } from "../binaries/wait-until.ts";
 export type {
   InstalledWebhooks,
   WebhookClientConfig,

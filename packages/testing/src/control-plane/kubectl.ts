@@ -3,7 +3,7 @@ import { once } from "node:events";
 import type { IncomingHttpHeaders, IncomingMessage } from "node:http";
 import { Agent, request as httpsRequest } from "node:https";
 import { text, text as readText } from "node:stream/consumers";
-import type { OrphanGuard } from "../programs/child-process.ts";
+import type { OrphanGuard } from "../binaries/child-process.ts";
 
 /** Options for one kubectl command in a test: the user and the standard input. */
 export interface KubectlOptions {
@@ -84,7 +84,7 @@ export interface ApiResponse {
 export interface ApiClient {
   /**
    * Sends one request. An error status is a normal result.
-   * @throws Error if there is no answer
+   * @throws Error if there is no response
    */
   request(path: string, options?: ApiRequest): Promise<ApiResponse>;
   /** Closes all connections. The next request opens a new one. */

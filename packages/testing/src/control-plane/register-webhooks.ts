@@ -12,7 +12,7 @@ import {
 } from "@gatewright/kubernetes/registration";
 import type { ControlPlane } from "./control-plane.ts";
 import type { ApiResponse } from "./kubectl.ts";
-import { waitUntil } from "../programs/wait-until.ts";
+import { waitUntil } from "../binaries/wait-until.ts";
 import {
   configurationsPath,
   type KubernetesObject,
@@ -188,7 +188,7 @@ async function registerConversion(plane: Plane, endpoint: ConversionEndpoint, op
   if (found.status === 404) throw new Error(`CustomResourceDefinition ${endpoint.crd} does not exist: apply it first`);
   const unknown = findUnknownVersions(succeeded(found, endpoint.crd), endpoint);
   if (unknown !== undefined) throw new Error(unknown);
-  // The file of the CustomResourceDefinition names the Service of production, and API servers refuse it beside a URL.
+  // The file of the CustomResourceDefinition names the Service of production, and API servers reject it beside a URL.
   const body = [{ op: "add", path: "/spec/conversion", value: toConversionPatch(endpoint, options).spec?.conversion }];
   succeeded(await plane.request(path, { method: "PATCH", contentType: "application/json-patch+json", body }), path);
   await delay(CRD_LOADING_MS);

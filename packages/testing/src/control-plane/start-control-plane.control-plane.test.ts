@@ -28,7 +28,7 @@ describe("startControlPlane({ users, apiServerArgs, … })", () => {
     expect(body.spec.clusterIP).to.equal("10.7.0.1");
   });
 
-  it("creates users with their groups, and without rights", async () => {
+  it("creates users with their groups, and without permissions", async () => {
     const user = 'o"hara, system:x';
     const { stdout } = await plane.kubectl(["auth", "whoami", "-o", "json"], { user });
     expect(JSON.parse(stdout).status.userInfo).to.deep.include({
@@ -38,11 +38,11 @@ describe("startControlPlane({ users, apiServerArgs, … })", () => {
     expect((await plane.request(configMaps, { user })).status).to.equal(403);
     await plane.kubectl(["create", "rolebinding", "developers", "--clusterrole=edit", "--group=developers"]);
     const isAllowed = async () => (await plane.request(configMaps, { user: "alice" })).status === 200;
-    await waitUntil(isAllowed, { what: "the rights of alice" });
+    await waitUntil(isAllowed, { what: "the permissions of alice" });
     expect(() => plane.token("carol")).to.throw('no user "carol"');
   });
 
-  it("lets other users of this machine reach only the API server, which refuses them", async function () {
+  it("lets other users of this machine reach only the API server, which rejects them", async function () {
     if (process.platform !== "linux") this.skip();
     const sockets = execFileSync("ss", ["-lntxpH"], { encoding: "utf8" }).split("\n");
     const listening = Object.values(plane.pids).flatMap((pid) =>

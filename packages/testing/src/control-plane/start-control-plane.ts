@@ -3,8 +3,8 @@ import { mkdir, mkdtemp, realpath, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { type ApiServer, startApiServer } from "./api-server.ts";
-import type { ControlPlaneBinaries } from "../programs/binaries.ts";
-import { type Child, killOnParentExit } from "../programs/child-process.ts";
+import type { ControlPlaneBinaries } from "../binaries/binaries.ts";
+import { type Child, killOnParentExit } from "../binaries/child-process.ts";
 import {
   type ComponentContext,
   graceMs,
@@ -13,10 +13,10 @@ import {
   startPlaneEtcd,
 } from "./components.ts";
 import type { ControlPlane, ControlPlaneOptions } from "./control-plane.ts";
-import { ControlPlaneUnavailable, findControlPlane } from "../programs/find-control-plane.ts";
+import { ControlPlaneUnavailable, findControlPlane } from "../binaries/find-control-plane.ts";
 import { createKubectl } from "./kubectl.ts";
 import { createUsers, type Users } from "./users.ts";
-import { waitUntil } from "../programs/wait-until.ts";
+import { waitUntil } from "../binaries/wait-until.ts";
 
 /**
  * Starts a real Kubernetes control plane locally: etcd, kube-apiserver and kube-controller-manager. This takes a few

@@ -160,7 +160,7 @@ function excludeProbe(entry: WebhookEntry): WebhookEntry {
 /**
  * Creates an IngressClass in a dry run, to find out whether a webhook configuration is in effect.
  *
- * @returns the answer for an error message; `inEffect` is undefined if something else rejected the probe
+ * @returns the response for an error message; `inEffect` is undefined if something else rejected the probe
  */
 export async function probe(
   plane: Pick<ControlPlane, "request">,

@@ -11,9 +11,9 @@ import type { ControlPlane } from "../control-plane/control-plane.ts";
 import { startControlPlane } from "../control-plane/start-control-plane.ts";
 import { applyChanges, type Change, formatPath, getAt, setAt } from "./changes.ts";
 import { toCollectionPath, toUpdateCommand } from "./commands.ts";
-import { REFUSED_FIELDS } from "../bypasses/containers.ts";
+import { REJECTED_FIELDS } from "../bypasses/containers.ts";
 import { FIELDS, type Writer } from "./fields.ts";
-import { listOmissions } from "../bypasses/forgotten-objects.ts";
+import { listOmissions } from "../bypasses/unhandled-objects.ts";
 
 const WRITERS: readonly Writer[] = ["update", "scale", "resize", "ephemeralcontainers", "status", "finalize"];
 
@@ -63,7 +63,7 @@ describe("the tester's facts about Kubernetes", () => {
       body: applyChanges(stored, changes),
     });
     const path = changes[0]?.path ?? [];
-    // The answer for a Scale is made from the workload.
+    // The response for a Scale is made from the workload.
     return status === 200 && !isEqualData(getAt(JSON.parse(text), path) ?? null, getAt(stored, path) ?? null);
   }
 
@@ -96,10 +96,10 @@ describe("the tester's facts about Kubernetes", () => {
     });
   }
 
-  it("has the fields that each list of containers refuses", async () => {
+  it("has the fields that each list of containers rejects", async () => {
     const pod = await read("/api/v1/namespaces/default/pods/sample");
     const { name: _, ...fields } = container;
-    for (const [list, refused] of Object.entries(REFUSED_FIELDS)) {
+    for (const [list, rejected] of Object.entries(REJECTED_FIELDS)) {
       const actual = [];
       for (const [field, value] of Object.entries({ ...fields, ports: [{ containerPort: 81 }] })) {
         const added = [{ name: "added", image: "a:1", [field]: value }];
@@ -112,9 +112,9 @@ describe("the tester's facts about Kubernetes", () => {
             : await tryCreate(setAt(SAMPLES["/pods"]?.object ?? {}, ["spec", list], added));
         if (status >= 400) actual.push(field);
       }
-      // Whether these two are refused depends on the version.
+      // Whether these two are rejected depends on the version.
       const isStable = (field: string) => field !== "restartPolicy" && field !== "resizePolicy";
-      expect(actual.filter(isStable), list).to.have.members(refused.filter(isStable));
+      expect(actual.filter(isStable), list).to.have.members(rejected.filter(isStable));
     }
   });
 
@@ -123,12 +123,12 @@ describe("the tester's facts about Kubernetes", () => {
       listOmissions(object).filter(({ isValid }) => isValid),
     );
     expect(omissions).to.have.length.above(150);
-    const refused = [];
+    const rejected = [];
     for (const { path, object } of omissions) {
       const { status, text } = await tryCreate(object);
-      if (status !== 201) refused.push(`${object.kind} without ${formatPath(path)}: ${text}`);
+      if (status !== 201) rejected.push(`${object.kind} without ${formatPath(path)}: ${text}`);
     }
-    expect(refused).to.deep.equal([]);
+    expect(rejected).to.deep.equal([]);
   });
 
   it("has commands that make the changes", async () => {

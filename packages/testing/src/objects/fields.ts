@@ -142,7 +142,7 @@ export function findWriters(
 
 /**
  * Returns the paths of immutable fields that a plugin changed in an UPDATE, such as `/spec/storageClassName`. The API
- * server refuses such an update.
+ * server rejects such an update.
  */
 export function listImmutableChanges(
   { operation, resource, subResource, oldObject }: AdmissionRequest,

@@ -138,10 +138,10 @@ const RULES: Readonly<Record<string, Rules>> = {
 
 const checked = new WeakMap<AdmissionObject, string[]>();
 
-/** Returns names for the known reasons why the API server refuses an object. */
-export function listMistakes(object: AdmissionObject): string[] {
+/** Returns names for the known reasons why the API server rejects an object. */
+export function listIssues(object: AdmissionObject): string[] {
   const sent = toSent(object);
-  const mistakes =
+  const issues =
     checked.get(sent) ??
     [...listParts(sent)].flatMap(({ type, fields }) => {
       const missing = [...getShapes(type)].filter(
@@ -153,13 +153,13 @@ export function listMistakes(object: AdmissionObject): string[] {
         ...broken.map(([rule]) => `${type} breaks ${rule}`),
       ];
     });
-  checked.set(sent, mistakes);
-  return mistakes;
+  checked.set(sent, issues);
+  return issues;
 }
 
-/** Returns a check of variants of an object. Tests often have incomplete objects, so only new mistakes count. */
+/** Returns a check of variants of an object. Tests often have incomplete objects, so only new errors count. */
 export function createValidator(original: AdmissionObject): (variant: AdmissionObject) => boolean {
-  return (variant) => listMistakes(variant).every((mistake) => listMistakes(original).includes(mistake));
+  return (variant) => listIssues(variant).every((issue) => listIssues(original).includes(issue));
 }
 
 /** Annotations of Pods that no update can change. */

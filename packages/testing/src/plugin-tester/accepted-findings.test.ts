@@ -6,7 +6,7 @@ import { runSuite } from "../../test/run-suite.ts";
 import { creates, deletes, updates } from "../admission/requests.ts";
 import type { PluginSuite } from "./cases.ts";
 
-// oxlint-disable-next-line typescript/no-explicit-any -- the plugins have the mistakes that our types prevent
+// oxlint-disable-next-line typescript/no-explicit-any -- the plugins have the errors that our types prevent
 type Any = any;
 type Handle = (request: Any, context: ReviewContext) => unknown;
 

@@ -238,7 +238,7 @@ export function validateCase(testCase: ListedCase): string | undefined {
   return undefined;
 }
 
-/** Returns why the API server refuses a request, whatever the plugin answers. Such a case proves nothing. */
+/** Returns why the API server rejects a request, whatever the plugin returns. Such a case proves nothing. */
 export function findImpossible({ operation, subResource, object, oldObject }: AdmissionRequest): string | undefined {
   if (object === null) return undefined;
   const isChanged = (...path: string[]) => !isEqualJson(getPath(object, ...path), getPath(oldObject, ...path));

@@ -8,7 +8,7 @@ import { runSuite } from "../../test/run-suite.ts";
 import { creates, deletes, evicts, updates } from "../admission/requests.ts";
 import type { PluginSuite } from "./cases.ts";
 
-// oxlint-disable-next-line typescript/no-explicit-any -- the plugins have the mistakes that our types prevent
+// oxlint-disable-next-line typescript/no-explicit-any -- the plugins have the errors that our types prevent
 type Any = any;
 type Handle = (request: Any, context: ReviewContext) => unknown;
 
@@ -29,7 +29,7 @@ const suiteOf = (allowed: object, denied: object, more: PluginSuite = {}): Plugi
   ...more,
 });
 
-/** Returns the failures of the two tests of variants, and their notes about rights. All other tests must pass. */
+/** Returns the failures of the two tests of variants, and their notes about permissions. All other tests must pass. */
 async function check(plugin: Any, suite: PluginSuite): Promise<string> {
   const { result, notes } = await collectNotes(() => runSuite(plugin, suite as never));
   const results = Object.entries(result);
@@ -105,7 +105,7 @@ describe("PluginTester: bypasses", () => {
     expect(await check(reserved, services)).to.equal("");
   });
 
-  it("is silent if the API server refuses the update", async () => {
+  it("is silent if the API server rejects the update", async () => {
     const headless = suiteOf(service("a", { clusterIP: "None" }), service("b", { type: "LoadBalancer" }));
     expect(await check(noLoadBalancers, headless)).to.equal("");
     const configMap = (data: object) => ({
@@ -612,7 +612,7 @@ describe("PluginTester: forgotten objects", () => {
     expect(await listKeys(plugin, suiteOf(role("get"), role("*")))).to.deep.equal(["null rules"]);
   });
 
-  it("sends generateName only to mutators, and no object that the API server refuses", async () => {
+  it("sends generateName only to mutators, and no object that the API server rejects", async () => {
     const read = ({ object }: Any) => void [object.metadata.name.length, object.spec.containers[0].image.length];
     const suite = suiteOf(pod(), pod({}, { hostPID: true }));
     const isBad = (object: Any) => read({ object }) ?? object.spec.hostPID;
@@ -643,14 +643,14 @@ describe("PluginTester: forgotten objects", () => {
       denying(plans, ({ spec }) => spec.hours.toFixed() === "9", {
         mutate: { on: plans, handle: ({ object }: Any) => void handle(object) },
       });
-    const mistakes: [string, (object: Any) => unknown][] = [
+    const issues: [string, (object: Any) => unknown][] = [
       ["missing spec", ({ spec }) => spec.hours],
       ["missing spec.targets.name", ({ spec }) => spec?.targets?.map(({ name }: Any) => name.length)],
       ["empty spec.targets", ({ spec }) => spec?.targets?.[0].name],
       ["empty spec.hours", ({ spec }) => spec?.hours === 0 && (spec.keep = 24 / spec.hours)],
       ["missing spec.hours", ({ spec }) => spec?.targets && !("hours" in spec) && (spec.keep = 24 / spec.hours)],
     ];
-    for (const [key, handle] of mistakes) {
+    for (const [key, handle] of issues) {
       it(`finds "${key}" in a mutator`, async () => {
         expect(await listKeys(mutating(handle), suiteOf(plan(1), plan(9)))).to.deep.equal([key]);
       });

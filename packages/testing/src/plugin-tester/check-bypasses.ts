@@ -1,12 +1,12 @@
 import type { AdmissionRequest } from "@gatewright/core";
 import { isCustomGroup, isEqualData, isStored } from "@gatewright/core/k8s";
 import { findBypasses, hasPair } from "../bypasses/find-bypasses.ts";
-import { findForgottenObjects } from "../bypasses/forgotten-objects.ts";
-import { type Finding, type Trial, vary } from "../bypasses/trial.ts";
+import { findUnhandledObjects } from "../bypasses/unhandled-objects.ts";
+import { type Finding, type Attempt, vary } from "../bypasses/attempt.ts";
 import { describeAcceptance } from "./accepted-findings.ts";
 import { findImpossible, type ListedCase, listCases, type PluginSuite, validateCase } from "./cases.ts";
 import type { AnyFactory } from "./run-plugin.ts";
-import { createTrialRunner, hasSameSettings } from "./run-trial.ts";
+import { createAttemptRunner, hasSameSettings } from "./run-attempt.ts";
 
 /** The result of a test that sends variants of the cases. */
 interface Check {
@@ -42,9 +42,9 @@ export async function checkBypasses(factory: AnyFactory, suite: PluginSuite): Pr
   const allowed = cases.filter(({ list }) => list === "allows" || list === "patches").map(({ request }) => request);
   const denied = cases.filter(deniesWrite);
   let unpaired = denied.length;
-  const search = await collect(factory, denied, async (trial, testCase) => {
-    if (await hasPair(trial, allowed)) unpaired--;
-    return findBypasses({ ...trial, intended: listIntended(cases, testCase) }, allowed);
+  const search = await collect(factory, denied, async (attempt, testCase) => {
+    if (await hasPair(attempt, allowed)) unpaired--;
+    return findBypasses({ ...attempt, intended: listIntended(cases, testCase) }, allowed);
   });
   const { findings, tried, gaps } = summarize(search, cases);
   return {
@@ -56,13 +56,13 @@ export async function checkBypasses(factory: AnyFactory, suite: PluginSuite): Pr
 }
 
 /** Sends objects that authors forget. */
-export async function checkForgottenObjects(factory: AnyFactory, suite: PluginSuite): Promise<Check> {
+export async function checkUnhandledObjects(factory: AnyFactory, suite: PluginSuite): Promise<Check> {
   // The command for a CREATE is the shortest.
   const cases = listUsableCases(suite).toSorted((a, b) => a.request.operation.localeCompare(b.request.operation));
   const errors = listCases(suite).filter((testCase) => testCase.list === "errors" && !validateCase(testCase));
   const requests = [...cases, ...errors].map(({ request }) => request);
   const tried = new Map<string, Set<string>>();
-  const search = await collect(factory, cases, (trial, testCase) => {
+  const search = await collect(factory, cases, (attempt, testCase) => {
     // Cases with the same result probably run the same code, so each field is removed in only one of them.
     const branch = JSON.stringify([
       testCase.list,
@@ -70,7 +70,7 @@ export async function checkForgottenObjects(factory: AnyFactory, suite: PluginSu
       testCase.list === "denies" && String(testCase.message),
     ]);
     tried.set(branch, tried.get(branch) ?? new Set());
-    return findForgottenObjects(trial, tried.get(branch) as Set<string>, requests);
+    return findUnhandledObjects(attempt, tried.get(branch) as Set<string>, requests);
   });
   const check = { headline: "throws for an object that the API server can send", ...summarize(search, cases) };
   // The tester removes no fields from most subresources, so another case wouldn't help.
@@ -105,7 +105,7 @@ function listUsableCases(suite: PluginSuite): ListedCase[] {
   );
 }
 
-function listIntended(cases: readonly ListedCase[], denied: ListedCase): Trial["intended"] {
+function listIntended(cases: readonly ListedCase[], denied: ListedCase): Attempt["intended"] {
   const { resource, userInfo } = denied.request;
   return cases
     .filter((testCase) => testCase.list === "allows" && hasSameSettings(testCase, denied))
@@ -125,20 +125,21 @@ interface Search {
 async function collect(
   factory: AnyFactory,
   cases: readonly ListedCase[],
-  find: (trial: Trial, testCase: ListedCase) => Promise<Finding[]>,
+  find: (attempt: Attempt, testCase: ListedCase) => Promise<Finding[]>,
 ): Promise<Search> {
   const findings = new Map<string, Finding>();
   const search: Search = { findings, variants: new Map(), unknownResources: new Set() };
-  const runner = createTrialRunner(factory);
+  const runner = createAttemptRunner(factory);
   try {
     for (const testCase of cases) {
-      const trial = await runner.open(testCase);
-      if (trial === undefined) continue;
-      for (const finding of await find(observe({ ...trial, found: findings, intended: [] }, search), testCase)) {
+      const attempt = await runner.open(testCase);
+      if (attempt === undefined) continue;
+      for (const finding of await find(observe({ ...attempt, found: findings, intended: [] }, search), testCase)) {
         const isKnown = [...findings.values()].some(
           ({ key, place }) => key === finding.key || (place !== undefined && place === finding.place),
         );
-        if (!isKnown) findings.set(finding.key, { rights: `create ${testCase.request.resource.resource}`, ...finding });
+        if (!isKnown)
+          findings.set(finding.key, { permissions: `create ${testCase.request.resource.resource}`, ...finding });
       }
     }
   } finally {
@@ -147,12 +148,12 @@ async function collect(
   return search;
 }
 
-/** Returns a trial that records in `search` what it has tried, and what it lacks. */
-function observe(trial: Trial, { variants, unknownResources }: Search): Trial {
+/** Returns an attempt that records in `search` what it has tried, and what it lacks. */
+function observe(attempt: Attempt, { variants, unknownResources }: Search): Attempt {
   const getContent = ({ operation, subResource, object, oldObject }: AdmissionRequest) =>
     JSON.stringify([operation, subResource, object, oldObject]);
-  const { operation, subResource, object, oldObject, resource } = trial.request;
-  const own = getContent(vary(trial.request, { operation, subResource, object, oldObject }));
+  const { operation, subResource, object, oldObject, resource } = attempt.request;
+  const own = getContent(vary(attempt.request, { operation, subResource, object, oldObject }));
   const record = (request: AdmissionRequest) => {
     const content = getContent(request);
     const path = [request.resource.resource, request.subResource].filter(Boolean).join("/");
@@ -160,11 +161,11 @@ function observe(trial: Trial, { variants, unknownResources }: Search): Trial {
     return request;
   };
   return {
-    ...trial,
-    send: (request, stored) => trial.send(record(request), stored),
-    sendToMutators: (request) => trial.sendToMutators(record(request)),
+    ...attempt,
+    send: (request, stored) => attempt.send(record(request), stored),
+    sendToMutators: (request) => attempt.sendToMutators(record(request)),
     async findDefinition() {
-      const definition = await trial.findDefinition();
+      const definition = await attempt.findDefinition();
       if (definition === undefined && isCustomGroup(resource.group)) {
         unknownResources.add(`${resource.resource}.${resource.group}`);
       }
@@ -180,11 +181,11 @@ export function report(headline: string, findings: readonly Finding[]): string |
   return open.length > 0 ? `${headline}\n${open.map(format).join("\n\n")}` : undefined;
 }
 
-function format({ key, story, commands, rights, advice }: Finding): string {
+function format({ key, story, commands, permissions, advice }: Finding): string {
   const lines = [
     `${story}:`,
     ...commands.map((command) => `  ${command}`),
-    `This requires permission to ${rights}.`,
+    `This requires permission to ${permissions}.`,
     ...advice.flatMap((text) => text.split("\n")),
     describeAcceptance(key),
   ];

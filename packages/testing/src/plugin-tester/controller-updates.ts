@@ -67,10 +67,10 @@ export async function checkUpdates(
 ): Promise<Problem[]> {
   const problems = checkImmutable(trace, "");
   for (const [change, update] of Object.entries(listControllerUpdates(request))) {
-    const answer = await send(update);
-    const { allowed, status } = answer.result;
+    const updateTrace = await send(update);
+    const { allowed, status } = updateTrace.result;
     const message = `the plugin denied an update that only ${change}: ${status?.message}`;
-    if (allowed) problems.push(...checkImmutable(answer, ` in an update that only ${change}`));
+    if (allowed) problems.push(...checkImmutable(updateTrace, ` in an update that only ${change}`));
     else problems.push({ key: `controller ${change}`, message, hint: DENIAL_ADVICE });
   }
   return problems.filter(({ key }, index) => problems.findIndex((other) => other.key === key) === index);

@@ -7,7 +7,7 @@ import { runSuite } from "../../test/run-suite.ts";
 import { connects, creates, updates } from "../admission/requests.ts";
 import type { PluginSuite } from "./cases.ts";
 
-// oxlint-disable-next-line typescript/no-explicit-any -- the plugins have the mistakes that our types prevent
+// oxlint-disable-next-line typescript/no-explicit-any -- the plugins have the errors that our types prevent
 type Any = any;
 type Handle = (request: Any, context: ReviewContext) => unknown;
 
@@ -246,7 +246,7 @@ describe("PluginTester with a request that no API server accepts", () => {
     [creates(pod("a"), { subResource: "eviction" }), "write evicts(pod)"],
     [updates(pod("b"), pod("a")), "an update cannot change metadata.name"],
   ] as const) {
-    it(`refuses the case: ${reason}`, async () => {
+    it(`rejects the case: ${reason}`, async () => {
       const plugin = noDebugging({ "v1/pods": ["CREATE", "UPDATE"] });
       const { failures, missing } = await run(plugin, {
         allows: [creates(pod("a"))],

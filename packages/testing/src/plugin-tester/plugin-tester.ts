@@ -12,7 +12,7 @@ import {
 } from "./cases.ts";
 import { checkAccepted, describeAcceptance } from "./accepted-findings.ts";
 import { getFailure, type Problem } from "./assertions.ts";
-import { checkBypasses, checkForgottenObjects, deniesWrite, report } from "./check-bypasses.ts";
+import { checkBypasses, checkUnhandledObjects, deniesWrite, report } from "./check-bypasses.ts";
 import type { AnyFactory } from "./run-plugin.ts";
 import { runRejectedConfig, runCase } from "./run-case.ts";
 import { type Describe, endTest, findTestFramework, type It, type TestContext } from "./test-framework.ts";
@@ -115,7 +115,7 @@ function declare(title: string, factory: AnyFactory, suite: PluginSuite, at: Err
     describe("variants", () => {
       const checks = {
         ...(listCases(suite).some(deniesWrite) && { "tries known bypasses": checkBypasses }),
-        "tries missing fields": checkForgottenObjects,
+        "tries missing fields": checkUnhandledObjects,
       };
       for (const [name, check] of Object.entries(checks)) {
         pending.add(check);

@@ -11,8 +11,8 @@ import { creates, deletes, updates } from "../admission/requests.ts";
 
 type Handle = (request: { dryRun?: boolean }, context: { deny(message: string): void }) => void | Promise<void>;
 
-/** Mistakes in a validator that should deny a request, and the texts that the tester shows. */
-const mistakes: Record<string, [handle: Handle, ...texts: string[]]> = {
+/** Bugs in a validator that should deny a request, and the texts that the tester shows. */
+const issues: Record<string, [handle: Handle, ...texts: string[]]> = {
   "an error instead of a denial, with its cause": [
     () => {
       throw new Error("fetch failed", { cause: new Error("connection refused") });
@@ -46,7 +46,7 @@ const mistakes: Record<string, [handle: Handle, ...texts: string[]]> = {
 };
 
 describe("PluginTester.run(plugin, suite)", () => {
-  for (const [what, [handle, ...texts]] of Object.entries(mistakes)) {
+  for (const [what, [handle, ...texts]] of Object.entries(issues)) {
     it(`reports ${what}`, async () => {
       const validate = { on: pods, sideEffects: "None", handle } as const;
       const plugin = definePlugin({ name: "careless", validate });

@@ -119,7 +119,7 @@ async function findResultProblems(
 }
 
 /** An error in a plugin's configuration, with the JSON Pointer to the wrong value. */
-interface Refusal {
+interface ConfigError {
   pointer: string;
   message: string;
 }
@@ -134,29 +134,29 @@ export async function runRejectedConfig(
   { config, message, pointer }: RejectedConfigCase,
   cluster: ClusterSource = () => createFakeCluster(),
 ): Promise<Problem[]> {
-  const refusals = await getRefusals(factory, config, cluster);
-  if (refusals === undefined) return [{ message: "the configuration was accepted" }];
+  const issues = await getConfigErrors(factory, config, cluster);
+  if (issues === undefined) return [{ message: "the configuration was accepted" }];
   // `checkConfig` can throw a message with several lines, which are several errors.
-  const thrown = refusals.map(({ pointer: at, message: text }) => (at ? `${at}: ${text}` : text));
-  const found = [...refusals, { pointer: "", message: thrown.join("\n") }].some(
-    (refusal) => matchesText(message, refusal.message) && (pointer === undefined || pointer === refusal.pointer),
+  const thrown = issues.map(({ pointer: at, message: text }) => (at ? `${at}: ${text}` : text));
+  const found = [...issues, { pointer: "", message: thrown.join("\n") }].some(
+    (issue) => matchesText(message, issue.message) && (pointer === undefined || pointer === issue.pointer),
   );
   if (found) return [];
   const expected = pointer === undefined ? { message } : { pointer, message };
   return [
     {
       message: "the configuration error does not match",
-      actual: { errors: refusals },
+      actual: { errors: issues },
       expected: { errors: [expected] },
     },
   ];
 }
 
-async function getRefusals(
+async function getConfigErrors(
   factory: AnyFactory,
   config: unknown,
   cluster: ClusterSource,
-): Promise<Refusal[] | undefined> {
+): Promise<ConfigError[] | undefined> {
   try {
     const plugins = [factory(config)];
     const pipeline = await createPipeline({

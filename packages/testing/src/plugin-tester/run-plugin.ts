@@ -7,7 +7,7 @@ import { type AdmissionResult, openNamespace, PLUGINS_WEBHOOK, type Trace, trace
 import { isEqualJson } from "../admission/json.ts";
 import { toDryRun } from "../admission/requests.ts";
 import { getRejection } from "../admission/result.ts";
-import { type Answer, getOwnNamespace, sendRequest } from "../admission/send-request.ts";
+import { type WebhookResult, getOwnNamespace, sendRequest } from "../admission/send-request.ts";
 import { findProblem, type Problem } from "./assertions.ts";
 import type { ListedCase } from "./cases.ts";
 import { checkUpdates } from "./controller-updates.ts";
@@ -30,7 +30,7 @@ export interface PluginRun {
   hint: string | undefined;
   /** Promises without `await` and other errors that the plugin did not catch. They can be the reason of a wrong result. */
   uncaught: readonly Problem[];
-  /** Mistakes that only show in other requests, or when the plugin is closed. */
+  /** Bugs that only show in other requests, or when the plugin is closed. */
   others: readonly Problem[];
 }
 
@@ -96,15 +96,15 @@ export async function runPlugin(
     ran = { dry: dry?.result, real, covered: reviews > 0, hint: undefined };
     if (real.allowed && real.patches.length > 0) {
       const again = await sendRequest(pipeline, "mutate", { ...trace.sent, object: trace.mutated }, namespaceLabels);
-      others.push(...checkSecondCall(again.answers).map((problem) => ({ ...problem, key: "reinvocation" })));
+      others.push(...checkSecondCall(again.responses).map((problem) => ({ ...problem, key: "reinvocation" })));
     }
     if (list === "denies" || list === "patches") {
-      // If the API server refuses the change, the updates would fail for the same reason.
+      // If the API server rejects the change, the updates would fail for the same reason.
       if (real.allowed || list === "denies") others.push(...(await checkUpdates(send, request, trace)));
     }
     const isExpected = findProblem(testCase, real) === undefined;
     if (isFirstRun && !isExpected && ran.covered && !hasTimeout(trace)) {
-      const reinvoked = trace.answers.filter(({ reinvocation, effect }) => reinvocation && effect === "rejected");
+      const reinvoked = trace.responses.filter(({ reinvocation, effect }) => reinvocation && effect === "rejected");
       ran.hint = checkSecondCall(reinvoked)[0]?.message ?? (await findDecidingDefault(testCase, trace.sent, send));
     }
     // Late calls can be the reason of a wrong result. Further runs need not find them again.
@@ -135,15 +135,15 @@ export async function runPlugin(
 const hasTimeout = ({ result }: Trace) => result.errors.some(({ code }) => code === "GW_PLUGIN_TIMEOUT");
 
 /** Checks that a mutator allows its own result, and does not change it again. */
-function checkSecondCall(answers: readonly Answer[]): Problem[] {
+function checkSecondCall(responses: readonly WebhookResult[]): Problem[] {
   const rule = "mutate must be idempotent, because kube-apiserver can call it twice";
-  for (const answer of answers) {
-    const { errors, patch, response, before, after } = answer;
+  for (const call of responses) {
+    const { errors, patch, response, before, after } = call;
     const [error] = errors;
     if (error !== undefined) {
       return [{ message: `a second call to mutate threw for the changed object: ${getMessage(error.cause)}; ${rule}` }];
     }
-    if (getRejection(answer) !== undefined) {
+    if (getRejection(call) !== undefined) {
       const advice = "If the object already has the change, return without deny()";
       const denial = response?.status?.message;
       return [{ message: `a second call to mutate denied the changed object: ${denial}; ${rule}. ${advice}` }];
@@ -179,7 +179,7 @@ async function findDecidingDefault(
   return undefined;
 }
 
-/** Answers a read of the plugin from the case's `recordedReads`, or else with `read`. */
+/** Serves a read of the plugin from the case's `recordedReads`, or else with `read`. */
 export function playBack(
   { recordedReads = [] }: ListedCase,
   method: string,

@@ -32,7 +32,7 @@ export async function createWebhookServer(message?: string): Promise<WebhookServ
   });
   const key = privateKey.export({ type: "pkcs8", format: "pem" });
   const calls: Call[] = [];
-  const answer = async (incoming: IncomingMessage) => {
+  const respond = async (incoming: IncomingMessage) => {
     const { request } = (await json(incoming)) as Pick<Call, "request">;
     const path = new URL(incoming.url ?? "/", "https://localhost").pathname;
     calls.push({ path, host: incoming.headers.host ?? "", request });
@@ -47,7 +47,7 @@ export async function createWebhookServer(message?: string): Promise<WebhookServ
     };
   };
   const server = createServer({ cert, key }, (incoming, outgoing) => {
-    answer(incoming).then(
+    respond(incoming).then(
       (review) => outgoing.setHeader("content-type", "application/json").end(JSON.stringify(review)),
       (error: unknown) => outgoing.writeHead(500).end(String(error)),
     );

@@ -22,12 +22,12 @@ import {
   type Finding,
   isDenied,
   toStored,
-  toUpdateRights,
+  toUpdatePermissions,
   type Start,
-  type Trial,
+  type Attempt,
   vary,
   withName,
-} from "./trial.ts";
+} from "./attempt.ts";
 
 interface Rule {
   /** Returns whether the plugin denies the direct way from the start to an object. */
@@ -37,13 +37,18 @@ interface Rule {
 }
 
 /** Tries a denied update again, after steps that the plugin allows. */
-export async function findDetours(trial: Trial, start: Start, cause: Cause, rule: Rule): Promise<Finding[]> {
+export async function findMultiStepBypasses(
+  attempt: Attempt,
+  start: Start,
+  cause: Cause,
+  rule: Rule,
+): Promise<Finding[]> {
   const findings: Finding[] = [];
   for (const [name, find] of Object.entries({ deleting: findDeleting, removal: findRemoval })) {
     const { path } = cause.denied[0];
     // One check of the deletionTimestamp opens all fields.
     const key = `${name} ${toFieldName(name === "deleting" ? path.slice(0, 1) : path)}`;
-    const finding = trial.found.has(key) ? undefined : await find(trial, start.stored, cause, rule);
+    const finding = attempt.found.has(key) ? undefined : await find(attempt, start.stored, cause, rule);
     if (finding === undefined) continue;
     findings.push({
       ...finding,
@@ -61,17 +66,17 @@ const FINALIZERS = ["metadata", "finalizers"];
 const DELETION = ["metadata", "deletionTimestamp"];
 
 /** An object with a finalizer stays after its deletion, and can still be changed. */
-async function findDeleting(trial: Trial, stored: AdmissionObject, cause: Cause, rule: Rule): Proof {
-  const { request } = trial;
+async function findDeleting(attempt: Attempt, stored: AdmissionObject, cause: Cause, rule: Rule): Proof {
+  const { request } = attempt;
   const { resource } = request;
   const held = setAt(stored, FINALIZERS, [...listAt(stored, FINALIZERS), "example.com/hold"]);
   const deleted = setAt(held, DELETION, "2026-01-01T00:00:00Z");
   const object = applyChanges(deleted, cause.changes);
-  if (!(await reaches(trial, deleted, object, cause, rule, stored))) return undefined;
-  if ((await update(trial, stored, held)) === undefined) return undefined;
-  if (!(await trial.send(vary(request, { operation: "DELETE", oldObject: held }), toStored(held))).allowed)
+  if (!(await reaches(attempt, deleted, object, cause, rule, stored))) return undefined;
+  if ((await update(attempt, stored, held)) === undefined) return undefined;
+  if (!(await attempt.send(vary(request, { operation: "DELETE", oldObject: held }), toStored(held))).allowed)
     return undefined;
-  for (const { object: after, oldObject: before } of trial.intended) {
+  for (const { object: after, oldObject: before } of attempt.intended) {
     if (after === null || before === null || getAt(before, DELETION) === undefined) continue;
     const isSameField = cause.denied.every(({ path }) => !isEqualData(getAt(before, path), getAt(after, path)));
     if (isSameField && (await rule.isForbidden(omit(after, DELETION), omit(before, DELETION)))) return undefined;
@@ -87,28 +92,28 @@ async function findDeleting(trial: Trial, stored: AdmissionObject, cause: Cause,
       "The object stays as long as it has the finalizer. The plugin allows this update because of the deletionTimestamp.",
       "Do not skip such objects. Deny only if hasChanged() is true for the field, so that finalizers can be removed.",
     ],
-    rights: `patch and delete ${resource.resource}`,
+    permissions: `patch and delete ${resource.resource}`,
     isNote: isWorkload(stored) && cause.denied[0].path[0] === "spec",
   };
 }
 
 /** A POST drops the `deletionTimestamp` of a new object, but a server-side apply keeps it. */
-export async function findDeletingCreation(trial: Trial, denied: AdmissionObject): Promise<Finding[]> {
+export async function findDeletingCreation(attempt: Attempt, denied: AdmissionObject): Promise<Finding[]> {
   const key = "deleting CREATE";
   const object = setAt(withName(denied), DELETION, "2026-01-01T00:00:00Z");
-  if (trial.found.has(key)) return [];
-  const result = await create(trial, object);
+  if (attempt.found.has(key)) return [];
+  const result = await create(attempt, object);
   if (!result.allowed || result.object === null) return [];
   // A mutator can have repaired the object.
-  if (!isDenied(await create(trial, omit(result.object, DELETION)))) return [];
+  if (!isDenied(await create(attempt, omit(result.object, DELETION)))) return [];
   const held = setAt(object, FINALIZERS, ["example.com/hold"]);
-  if (!(await create(trial, held)).allowed) return [];
+  if (!(await create(attempt, held)).allowed) return [];
   const finding = {
     key,
-    story: `${describeUser(trial.request)} can create the denied ${describeObject(object)} with a deletionTimestamp`,
+    story: `${describeUser(attempt.request)} can create the denied ${describeObject(object)} with a deletionTimestamp`,
     commands: [kubectl({}, ["apply", "--server-side", "--filename", "-"], held)],
     advice: ["The API server stores this object. Check a new object even if it has a deletionTimestamp."],
-    rights: `create and patch ${trial.request.resource.resource}`,
+    permissions: `create and patch ${attempt.request.resource.resource}`,
     isNote: isWorkload(object),
   };
   return [finding];
@@ -119,8 +124,8 @@ const isWorkload = ({ apiVersion = "", kind }: AdmissionObject) =>
   kind === "Pod" || /^(?:apps|batch)\//.test(apiVersion);
 
 /** A rule that compares the old and the new value often allows each update in which one of them is missing. */
-async function findRemoval(trial: Trial, stored: AdmissionObject, cause: Cause, rule: Rule): Proof {
-  const { request } = trial;
+async function findRemoval(attempt: Attempt, stored: AdmissionObject, cause: Cause, rule: Rule): Proof {
+  const { request } = attempt;
   const { path, value } = cause.denied[0];
   if (request.operation !== "UPDATE" || value === undefined || getAt(stored, path) === undefined) return undefined;
   const object = applyChanges(stored, cause.changes);
@@ -129,9 +134,9 @@ async function findRemoval(trial: Trial, stored: AdmissionObject, cause: Cause, 
     const without = omit(stored, field);
     if (typeof field.at(-1) === "number" || !rule.isOptional(field)) continue;
     if (getAt(toSent(without), field) !== undefined) continue;
-    const between = await update(trial, stored, without);
-    if (between === undefined || !(await reaches(trial, between, object, cause, rule, stored))) continue;
-    const isIntended = trial.intended.some(
+    const between = await update(attempt, stored, without);
+    if (between === undefined || !(await reaches(attempt, between, object, cause, rule, stored))) continue;
+    const isIntended = attempt.intended.some(
       (other) =>
         other.object && getAt(other.oldObject, field) !== undefined && getAt(other.object, field) === undefined,
     );
@@ -145,27 +150,30 @@ async function findRemoval(trial: Trial, stored: AdmissionObject, cause: Cause, 
       advice: [
         `The plugin denies the direct change, but allows both steps. Deny the removal of ${formatPath(field)}, too.`,
       ],
-      ...toUpdateRights(request),
+      ...toUpdatePermissions(request),
     };
   }
   return undefined;
 }
 
 /** Returns the object after an update, or undefined if the plugin does not allow the update. */
-async function update(trial: Trial, oldObject: AdmissionObject, object: AdmissionObject) {
-  const result = await trial.send(vary(trial.request, { operation: "UPDATE", object, oldObject }), toStored(oldObject));
+async function update(attempt: Attempt, oldObject: AdmissionObject, object: AdmissionObject) {
+  const result = await attempt.send(
+    vary(attempt.request, { operation: "UPDATE", object, oldObject }),
+    toStored(oldObject),
+  );
   return (result.allowed && result.object) || undefined;
 }
 
 /** Returns whether the last step is allowed, and no mutator repairs the object. */
 async function reaches(
-  trial: Trial,
+  attempt: Attempt,
   oldObject: AdmissionObject,
   object: AdmissionObject,
   { changes }: Cause,
   rule: Rule,
   start: AdmissionObject,
 ): Promise<boolean> {
-  const reached = await update(trial, oldObject, object);
+  const reached = await update(attempt, oldObject, object);
   return reached !== undefined && rule.isForbidden(copyFields(start, changes, reached));
 }

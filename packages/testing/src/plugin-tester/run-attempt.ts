@@ -6,16 +6,16 @@ import { type AdmissionResult, openNamespace, PLUGINS_WEBHOOK, traceRequest } fr
 import { withSchemaDefaults } from "../admission/defaults.ts";
 import { toRecord } from "../admission/result.ts";
 import { sendRequest } from "../admission/send-request.ts";
-import type { Trial } from "../bypasses/trial.ts";
+import type { Attempt } from "../bypasses/attempt.ts";
 import type { ListedCase } from "./cases.ts";
 import { loadDefinition } from "./definitions.ts";
 import { type AnyFactory, playBack } from "./run-plugin.ts";
 import { collectErrors } from "./uncaught-errors.ts";
 
 /** Sends the variants of test cases to their own instance of a plugin, so that they do not affect the cases. */
-export interface TrialRunner {
+export interface AttemptRunner {
   /** Returns undefined if the plugin does not start, because the case itself reports this. Ends the previous trial. */
-  open(testCase: ListedCase): Promise<Omit<Trial, "found" | "intended"> | undefined>;
+  open(testCase: ListedCase): Promise<Omit<Attempt, "found" | "intended"> | undefined>;
   close(): Promise<void>;
 }
 
@@ -26,7 +26,7 @@ export function hasSameSettings(a: ListedCase, b: ListedCase): boolean {
 }
 
 /** Variants are dry runs. So consecutive cases with the same settings can share an instance and its results. */
-export function createTrialRunner(factory: AnyFactory): TrialRunner {
+export function createAttemptRunner(factory: AnyFactory): AttemptRunner {
   const results = new Map<string, AdmissionResult>();
   let previous: ListedCase | undefined;
   // Only one instance runs at a time, because its `setup` can need a fixed port.
@@ -87,7 +87,7 @@ function canShareInstance(a: ListedCase, b: ListedCase): boolean {
   );
 }
 
-interface Instance extends Pick<Trial, "selects" | "send" | "sendToMutators"> {
+interface Instance extends Pick<Attempt, "selects" | "send" | "sendToMutators"> {
   close(): Promise<void>;
 }
 
@@ -123,7 +123,7 @@ async function start(factory: AnyFactory, testCase: ListedCase, stored?: Admissi
     },
     async sendToMutators(variant) {
       const sent = withSchemaDefaults(variant, definition);
-      return toRecord((await sendRequest(pipeline, "mutate", sent, namespaceLabels)).answers).errors;
+      return toRecord((await sendRequest(pipeline, "mutate", sent, namespaceLabels)).responses).errors;
     },
     async close() {
       // The case itself reports an error of the plugin's `close`.

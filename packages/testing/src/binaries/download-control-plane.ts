@@ -5,7 +5,7 @@ import { chmod, mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { promisify } from "node:util";
-import { getPlatform } from "./program-cache.ts";
+import { getPlatform } from "./binary-cache.ts";
 
 /** The URLs from which the official releases of Kubernetes and etcd are downloaded. */
 const OFFICIAL = {
@@ -18,11 +18,11 @@ const STALL_MS = 15_000;
 const PROGRESS_MS = 5_000;
 
 /**
- * Downloads the programs of a Kubernetes control plane to a folder, and checks their published SHA-256 checksums.
+ * Downloads the binaries of a Kubernetes control plane to a directory, and checks their published SHA-256 checksums.
  *
- * @param workspace - existing folder for temporary files
- * @returns the folder in `workspace` with the binaries
- * @throws Error if a host does not answer within 5 s, or sends less than 1 MB in 15 s
+ * @param workspace - existing directory for temporary files
+ * @returns the directory in `workspace` with the binaries
+ * @throws Error if a host does not respond within 5 s, or sends less than 1 MB in 15 s
  * @throws Error if a checksum differs, or the platform has no release
  */
 export async function downloadControlPlane(
@@ -88,7 +88,7 @@ async function download(url: string, checksum: string, file: string, log: (line:
 
 /**
  * Sends a GET request for a download.
- * Aborts the request if the host does not answer within 5 s, or if `alive.refresh()` is not called for 15 s.
+ * Aborts the request if the host does not respond within 5 s, or if `alive.refresh()` is not called for 15 s.
  */
 async function open(url: string) {
   const { host } = new URL(url);

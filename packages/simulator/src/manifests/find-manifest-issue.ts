@@ -1,16 +1,16 @@
-/** Finds common mistakes for which the API server refuses an object. Plugins would allow such objects, or throw. */
+/** Finds common errors for which the API server rejects an object. Plugins would allow such objects, or throw. */
 import { builtinResources, type KubernetesObject } from "@gatewright/core";
 import { getPlural, isRecord } from "@gatewright/core/k8s";
 import { asArray, getPath } from "../objects/unstructured.ts";
 import { OBJECTS } from "../review/defaults-table.ts";
 import { getTemplatePath } from "../review/defaults.ts";
 
-interface ManifestMistake {
+interface ManifestIssue {
   readonly field: string;
   readonly message: string;
 }
 
-export function findManifestMistake(object: KubernetesObject): ManifestMistake | undefined {
+export function findManifestIssue(object: KubernetesObject): ManifestIssue | undefined {
   const { apiVersion, kind } = object;
   const removal = findRemoval(object);
   if (removal !== undefined) return { field: "apiVersion", message: removal };
@@ -25,28 +25,28 @@ export function findManifestMistake(object: KubernetesObject): ManifestMistake |
   }
   const path = [...getTemplatePath(type), "spec"];
   const spec = getPath(object, ...path);
-  return isRecord(spec) ? findPodSpecMistake(spec, path.join(".")) : undefined;
+  return isRecord(spec) ? findPodSpecIssue(spec, path.join(".")) : undefined;
 }
 
 const CONTAINERS = ["containers", "initContainers", "ephemeralContainers"];
 const POD_LISTS = [...CONTAINERS, "volumes", "tolerations", "imagePullSecrets"];
 const CONTAINER_LISTS = ["command", "args", "env", "envFrom", "ports", "volumeMounts"];
 
-function findPodSpecMistake(spec: Record<string, unknown>, path: string): ManifestMistake | undefined {
-  const refuse = (name: string, problem: string) => ({
+function findPodSpecIssue(spec: Record<string, unknown>, path: string): ManifestIssue | undefined {
+  const reject = (name: string, problem: string) => ({
     field: `${path}.${name}`,
     message: `${path}.${name} ${problem}`,
   });
   const findNonList = (parent: Record<string, unknown>, names: readonly string[]) =>
     names.find((name) => !Array.isArray(parent[name] ?? []));
   const ofPod = findNonList(spec, POD_LISTS);
-  if (ofPod !== undefined) return refuse(ofPod, "must be a list");
-  if (asArray(spec["containers"]).length === 0) return refuse("containers", "is required");
+  if (ofPod !== undefined) return reject(ofPod, "must be a list");
+  if (asArray(spec["containers"]).length === 0) return reject("containers", "is required");
   for (const list of CONTAINERS) {
     for (const [index, container] of asArray(spec[list]).entries()) {
-      if (!isRecord(container)) return refuse(`${list}[${index}]`, "must be a map");
+      if (!isRecord(container)) return reject(`${list}[${index}]`, "must be a map");
       const name = findNonList(container, CONTAINER_LISTS);
-      if (name !== undefined) return refuse(`${list}[${index}].${name}`, "must be a list");
+      if (name !== undefined) return reject(`${list}[${index}].${name}`, "must be a list");
     }
   }
   return undefined;

@@ -5,19 +5,19 @@ import { createServer, type Server } from "node:net";
 import { homedir, hostname } from "node:os";
 import { basename, delimiter, dirname, isAbsolute, join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { killOnParentExit, type OrphanGuard } from "../programs/child-process.ts";
+import { killOnParentExit, type OrphanGuard } from "./child-process.ts";
 
-/** Options of `cachePrograms`: which programs to keep in the user's cache, and how to create them. @internal */
-export interface CachedPrograms {
-  /** The folder in `gatewright/` of the user's cache. */
+/** Options of `cacheBinaries`: which binaries to keep in the user's cache, and how to create them. @internal */
+export interface CachedBinaries {
+  /** The directory in `gatewright/` of the user's cache. */
   name: string;
-  /** The version of the programs, for the name of their own folder. */
+  /** The version of the binaries, for the name of their own directory. */
   version: string;
-  /** The file names of the programs. */
-  programs: readonly string[];
+  /** The file names of the binaries. */
+  binaries: readonly string[];
   /**
-   * Creates the programs in `workspace`, an empty temporary folder.
-   * @returns the folder with the programs, which becomes the folder in the cache
+   * Creates the binaries in `workspace`, an empty temporary directory.
+   * @returns the directory with the binaries, which becomes the directory in the cache
    */
   create(workspace: string, guard: OrphanGuard): Promise<string>;
   log: (line: string) => void;
@@ -26,18 +26,18 @@ export interface CachedPrograms {
 }
 
 /**
- * Returns a folder in the user's cache that contains the given programs.
+ * Returns a directory in the user's cache that contains the given binaries.
  * If they are missing, creates them first.
- * If several processes need the programs, only one process creates them, and the others wait.
+ * If several processes need the binaries, only one process creates them, and the others wait.
  *
- * @returns the absolute path of the folder `gatewright/<name>/<version>-<os>-<arch>` in the cache
+ * @returns the absolute path of the directory `gatewright/<name>/<version>-<os>-<arch>` in the cache
  * @internal
  */
-export async function cachePrograms(options: CachedPrograms): Promise<string> {
-  const { programs, create, log } = options;
-  const folder = getCacheFolder(options);
+export async function cacheBinaries(options: CachedBinaries): Promise<string> {
+  const { binaries, create, log } = options;
+  const folder = getCacheDirectory(options);
   const parent = dirname(folder);
-  const isComplete = async () => (await findMissingPrograms(folder, programs)).length === 0;
+  const isComplete = async () => (await findMissingBinaries(folder, binaries)).length === 0;
   if (await isComplete()) return folder;
 
   await mkdir(parent, { recursive: true });
@@ -52,9 +52,9 @@ export async function cachePrograms(options: CachedPrograms): Promise<string> {
     for (const name of left) await rm(join(parent, name), { recursive: true, force: true });
     await mkdir(workspace);
     const created = await create(workspace, guard);
-    const missing = await findMissingPrograms(created, programs);
+    const missing = await findMissingBinaries(created, binaries);
     if (missing.length > 0) throw new Error(`${missing.join(", ")} was not created`);
-    // An incomplete folder exists only if a program was removed from it.
+    // An incomplete directory exists only if a binary was removed from it.
     if (!(await isComplete())) await rm(folder, { recursive: true, force: true });
     await rename(created, folder).catch(async (error: unknown) => {
       if (!(await isComplete())) throw error;
@@ -67,13 +67,13 @@ export async function cachePrograms(options: CachedPrograms): Promise<string> {
   }
 }
 
-/** Returns the folder of programs in the user's cache. The folder need not exist. */
-export function getCacheFolder({ name, version, env }: Pick<CachedPrograms, "name" | "version" | "env">): string {
+/** Returns the directory of binaries in the user's cache. The directory need not exist. */
+export function getCacheDirectory({ name, version, env }: Pick<CachedBinaries, "name" | "version" | "env">): string {
   const { os, arch } = getPlatform();
   return join(getUserCache(env), "gatewright", name, `${version}-${os}-${arch}`);
 }
 
-/** Returns all programs with a name in `PATH`, in its order. Ignores relative folders, such as `.`. */
+/** Returns all binaries with a name in `PATH`, in its order. Ignores relative directories, such as `.`. */
 export async function findInPath(name: string, env: NodeJS.ProcessEnv): Promise<string[]> {
   const folders = new Set(env.PATH?.split(delimiter).filter((folder) => isAbsolute(folder)));
   const files = [...folders].map((folder) => join(folder, name));
@@ -81,10 +81,10 @@ export async function findInPath(name: string, env: NodeJS.ProcessEnv): Promise<
   return files.filter((_, index) => found[index]);
 }
 
-/** Returns the names of the programs that are missing in a folder, or that this user cannot execute. */
-export async function findMissingPrograms(folder: string, programs: readonly string[]): Promise<string[]> {
-  const found = await Promise.all(programs.map((name) => isExecutable(join(folder, name))));
-  return programs.filter((_, index) => !found[index]);
+/** Returns the names of the binaries that are missing in a directory, or that this user cannot execute. */
+export async function findMissingBinaries(folder: string, binaries: readonly string[]): Promise<string[]> {
+  const found = await Promise.all(binaries.map((name) => isExecutable(join(folder, name))));
+  return binaries.filter((_, index) => !found[index]);
 }
 
 export async function isExecutable(path: string): Promise<boolean> {
@@ -101,7 +101,7 @@ export function getPlatform(): { os: string; arch: string } {
   return { os: process.platform, arch: process.arch === "x64" ? "amd64" : process.arch };
 }
 
-/** Returns the user's cache folder, such as `~/.cache`. All clones of the repository use this folder. */
+/** Returns the user's cache directory, such as `~/.cache`. All clones of the repository use this directory. */
 export function getUserCache(env: NodeJS.ProcessEnv): string {
   // The XDG Base Directory Specification says that relative paths must be ignored.
   const xdg = env.XDG_CACHE_HOME;
@@ -111,7 +111,7 @@ export function getUserCache(env: NodeJS.ProcessEnv): string {
 }
 
 /**
- * Waits until no other process of this machine holds the lock for a folder, and takes the lock.
+ * Waits until no other process of this machine holds the lock for a directory, and takes the lock.
  * The system releases the lock when the process ends.
  *
  * @param onWait - called once if another process holds the lock

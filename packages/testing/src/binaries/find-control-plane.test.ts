@@ -3,8 +3,8 @@ import { delimiter, join } from "node:path";
 import { expect } from "chai";
 import { afterEach, beforeEach, describe, it } from "mocha";
 import { type TemporaryFolder, temporaryFolder } from "../../test/control-plane/folders.ts";
-import type { ControlPlaneVersions } from "../programs/binaries.ts";
-import { killOnParentExit } from "../programs/child-process.ts";
+import type { ControlPlaneVersions } from "./binaries.ts";
+import { killOnParentExit } from "./child-process.ts";
 import {
   ControlPlaneUnavailable,
   controlPlaneAvailable,
@@ -12,7 +12,7 @@ import {
   findControlPlane,
 } from "./find-control-plane.ts";
 import { installFromConda } from "./install-from-conda.ts";
-import { getPlatform } from "./program-cache.ts";
+import { getPlatform } from "./binary-cache.ts";
 
 const names = ["kube-apiserver", "etcd", "kubectl", "kube-controller-manager"];
 const { os, arch } = getPlatform();
@@ -24,7 +24,7 @@ describe("findControlPlane({ env, log })", () => {
   let env: NodeJS.ProcessEnv;
   let lines: string[];
   const log = (line: string) => void lines.push(line);
-  // fetch() refuses this port without a connection.
+  // fetch() rejects this port without a connection.
   const releases = { kubernetes: "http://127.0.0.1:1", etcd: "http://127.0.0.1:1" };
   const find = (more: NodeJS.ProcessEnv = {}, versions?: ControlPlaneVersions) =>
     findControlPlane({ env: { ...env, ...more }, log, releases, ...(versions && { versions }) });
@@ -35,8 +35,8 @@ describe("findControlPlane({ env, log })", () => {
   });
   afterEach(() => folder.remove());
 
-  const create = (within: string, programs = names, version = "1.33.2") => {
-    for (const name of programs) {
+  const create = (within: string, binaries = names, version = "1.33.2") => {
+    for (const name of binaries) {
       const output = name === "etcd" ? "etcd Version: 3.4.23" : `Kubernetes v${version}`;
       folder.executable(join(within, name), `#!/bin/sh\necho ${output}\n`);
     }
@@ -87,7 +87,7 @@ describe("findControlPlane({ env, log })", () => {
     expect(error.message).to.match(/^.*GATEWRIGHT_SKIP_DOWNLOAD is set\.\nUnset .*PATH\.$/);
   });
 
-  it("combines programs from several folders of PATH, and passes over those that do not fit", async () => {
+  it("combines binaries from several directories of PATH, and passes over those that do not fit", async () => {
     const old = create("old", ["kube-apiserver", "kubectl", "kube-controller-manager"], "1.29.9");
     const servers = create("servers", ["kube-apiserver", "kube-controller-manager"]);
     const tools = create("tools", ["kubectl", "etcd"], "1.34.0");
@@ -138,7 +138,7 @@ describe("findControlPlane({ env, log })", () => {
     });
 
     for (const installer of ["micromamba", "mamba", "conda"]) {
-      it(`installs the programs once from conda-forge with ${installer}`, async () => {
+      it(`installs the binaries once from conda-forge with ${installer}`, async () => {
         const PATH = createInstaller(installer, succeed());
         const found = await find({ PATH });
         expect(found.source).to.equal("conda-forge");
@@ -182,7 +182,7 @@ describe("findControlPlane({ env, log })", () => {
       const guard = killOnParentExit(workspace);
       const message = await installFromConda({
         packages: ["etcd"],
-        programs: ["etcd"],
+        binaries: ["etcd"],
         workspace,
         guard,
         log,

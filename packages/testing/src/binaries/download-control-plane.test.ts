@@ -9,7 +9,7 @@ import { expect } from "chai";
 import { afterEach, beforeEach, describe, it } from "mocha";
 import { type TemporaryFolder, temporaryFolder } from "../../test/control-plane/folders.ts";
 import { controlPlaneVersions, findControlPlane } from "./find-control-plane.ts";
-import { getPlatform } from "./program-cache.ts";
+import { getPlatform } from "./binary-cache.ts";
 
 const sha256 = (content: string | Buffer) => createHash("sha256").update(content).digest("hex");
 
@@ -66,7 +66,7 @@ const sha256 = (content: string | Buffer) => createHash("sha256").update(content
       (error: Error) => error.message,
     );
 
-  it("downloads the programs only once", async () => {
+  it("downloads the binaries only once", async () => {
     const found = await findControlPlane(options());
     for (const [name, file] of [
       ["etcd", found.etcd],

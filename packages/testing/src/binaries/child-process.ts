@@ -46,9 +46,9 @@ export async function untilReady(
   ready: (signal: AbortSignal) => Promise<boolean>,
   timeoutMs: number,
 ): Promise<void> {
-  // Another process on the port can accept the request and never answer.
-  const answered = () => child.ending() !== undefined || ready(AbortSignal.timeout(2_000));
-  const why = await waitUntil(answered, { what: `${child.name} to be ready`, timeoutMs }).then(
+  // Another process on the port can accept the request and never respond.
+  const responded = () => child.ending() !== undefined || ready(AbortSignal.timeout(2_000));
+  const why = await waitUntil(responded, { what: `${child.name} to be ready`, timeoutMs }).then(
     () => child.ending() && `${child.name} exited (${child.ending()}) before it was ready`,
     (error: Error) => error.message,
   );

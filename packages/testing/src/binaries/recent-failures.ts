@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { mkdir, readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { getUserCache } from "../programs/program-cache.ts";
+import { getUserCache } from "./binary-cache.ts";
 
 const RETRY_AFTER_MS = 3_600_000;
 

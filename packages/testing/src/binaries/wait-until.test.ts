@@ -21,17 +21,17 @@ describe("waitUntil(condition, { what, timeoutMs, intervalMs })", () => {
 
   it("continues after errors of the condition, and finally fails with the last error as the cause", async () => {
     let asked = 0;
-    const answer = await waitUntil(
+    const result = await waitUntil(
       async () => {
         if (asked++ < 2) throw new Error("refused");
         return "here";
       },
       { what: "it", intervalMs: 0 },
     );
-    expect(answer).to.equal("here");
+    expect(result).to.equal("here");
 
-    const refuse = () => Promise.reject(new Error("refused"));
-    const error = await failure(waitUntil(refuse, { what: "Godot", timeoutMs: 0 }));
+    const reject = () => Promise.reject(new Error("refused"));
+    const error = await failure(waitUntil(reject, { what: "Godot", timeoutMs: 0 }));
     expect(error.message).to.equal("timeout: waited 0 s for Godot: refused");
     expect((error.cause as Error).message).to.equal("refused");
   });

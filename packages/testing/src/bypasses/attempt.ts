@@ -5,7 +5,7 @@ import { listAt, type Path, setAt } from "../objects/changes.ts";
 import { toSent } from "../objects/shapes.ts";
 
 /** A running plugin with the configuration, the cluster and the user of one test case. */
-export interface Trial {
+export interface Attempt {
   /** The request of the case. */
   readonly request: AdmissionRequest;
   /** The requests in `allows` with the same resource, user and settings. A way that one of them takes is no finding. */
@@ -33,10 +33,10 @@ export interface Finding {
   /** What a user can do. The commands follow this sentence. */
   readonly story: string;
   readonly commands: readonly string[];
-  /** Sentences about the result and the repair. */
+  /** Sentences about the result and the fix. */
   readonly advice: readonly string[];
-  /** The rights that the commands need, such as `patch pods/status`. The default is to create the case's resource. */
-  readonly rights?: string;
+  /** The permissions that the commands need, such as `patch pods/status`. The default is to create the case's resource. */
+  readonly permissions?: string;
   /** True if the finding is printed, but does not fail the test. */
   readonly isNote?: boolean;
 }
@@ -113,22 +113,22 @@ export function vary(
 export const isDenied = ({ deniedBy, errors }: AdmissionResult): boolean =>
   deniedBy !== undefined && errors.length === 0;
 
-export function create(trial: Trial, object: AdmissionObject): Promise<AdmissionResult> {
-  return trial.send(vary(trial.request, { operation: "CREATE", object }));
+export function create(attempt: Attempt, object: AdmissionObject): Promise<AdmissionResult> {
+  return attempt.send(vary(attempt.request, { operation: "CREATE", object }));
 }
 
 /** The subresources that the roles `edit` and `admin` cannot write. */
 export const PRIVILEGED = ["status", "finalize", "resize", "ephemeralcontainers"];
 
 /** Returns the right that an update needs. Few users can take a way that needs more than `admin`, so it is a note. */
-export function toUpdateRights(
+export function toUpdatePermissions(
   { resource }: AdmissionRequest,
   subResource?: string,
-): Pick<Finding, "rights" | "isNote"> {
-  if (subResource === undefined) return { rights: `patch ${resource.resource}` };
-  const rights = `${subResource === "finalize" ? "update" : "patch"} ${resource.resource}/${subResource}`;
-  if (!PRIVILEGED.includes(subResource)) return { rights };
-  return { rights: `${rights}, which the edit and admin roles do not grant`, isNote: true };
+): Pick<Finding, "permissions" | "isNote"> {
+  if (subResource === undefined) return { permissions: `patch ${resource.resource}` };
+  const permissions = `${subResource === "finalize" ? "update" : "patch"} ${resource.resource}/${subResource}`;
+  if (!PRIVILEGED.includes(subResource)) return { permissions };
+  return { permissions: `${permissions}, which the edit and admin roles do not grant`, isNote: true };
 }
 
 /** Returns the subject of a finding's story. The default user of tests stands for anybody. */
@@ -141,19 +141,19 @@ export function describeObject({ kind, metadata }: AdmissionObject): string {
 }
 
 /** Returns the webhook that should have denied a request, if it did not get the request. */
-export function findSkipped({ hasValidator }: Trial, { skipped }: AdmissionResult): SkippedWebhook | undefined {
+export function findSkipped({ hasValidator }: Attempt, { skipped }: AdmissionResult): SkippedWebhook | undefined {
   return skipped.find(({ phase }) => phase === (hasValidator ? "validate" : "mutate"));
 }
 
 /** Says why a request was allowed, and how to repair this. */
 export function explainAllowed(
-  trial: Trial,
+  attempt: Attempt,
   { resource, subResource, operation }: AdmissionRequest,
   result: AdmissionResult,
   hint = "",
 ): string {
   const key = [resourceKey(resource, resource.version), subResource].filter(Boolean).join("/");
-  const { field, reason } = findSkipped(trial, result) ?? {};
+  const { field, reason } = findSkipped(attempt, result) ?? {};
   const next = hint && `\n${hint}`;
   if (field === undefined) return `The plugin gets this ${operation} of ${key}, and allows it.${next}`;
   if (field !== "rules") return `The plugin does not get this request: ${reason}.`;
@@ -185,18 +185,18 @@ interface Placement {
 
 /** Returns whether an allowed case has such an element, and is allowed only because of the element's place. */
 export async function isIntendedPlace(
-  trial: Trial,
+  attempt: Attempt,
   { allowedList, deniedList, hasCause }: Placement,
 ): Promise<boolean> {
   const isEphemeral = allowedList.at(-1) === "ephemeralContainers";
-  for (const { subResource, object, oldObject } of trial.intended) {
+  for (const { subResource, object, oldObject } of attempt.intended) {
     if (object === null || subResource !== (isEphemeral ? "ephemeralcontainers" : undefined)) continue;
     // New Pods have no ephemeral containers.
     const created = isEphemeral ? setAt(object, allowedList, undefined) : object;
     const older = isEphemeral ? listAt(oldObject, allowedList) : [];
     for (const element of listAt(object, allowedList)) {
       if (older.some((other) => isEqualData(other, element)) || !(await hasCause(element))) continue;
-      if (await decides(trial, created, setAt(created, deniedList, [element]))) return true;
+      if (await decides(attempt, created, setAt(created, deniedList, [element]))) return true;
     }
   }
   return false;
@@ -206,6 +206,6 @@ export async function isIntendedPlace(
  * Returns whether the plugin allows an object, but denies its variant. This is not so if a case is allowed for another
  * reason, such as an exempt name or an older object.
  */
-export async function decides(trial: Trial, object: AdmissionObject, variant: AdmissionObject): Promise<boolean> {
-  return (await create(trial, object)).allowed && isDenied(await create(trial, variant));
+export async function decides(attempt: Attempt, object: AdmissionObject, variant: AdmissionObject): Promise<boolean> {
+  return (await create(attempt, object)).allowed && isDenied(await create(attempt, variant));
 }

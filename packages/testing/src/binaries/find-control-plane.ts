@@ -1,9 +1,9 @@
 import { join, resolve } from "node:path";
-import type { ControlPlaneBinaries, ControlPlaneVersions, FoundControlPlane } from "../programs/binaries.ts";
-import { downloadControlPlane } from "../programs/download-control-plane.ts";
+import type { ControlPlaneBinaries, ControlPlaneVersions, FoundControlPlane } from "./binaries.ts";
+import { downloadControlPlane } from "./download-control-plane.ts";
 import { findCondaInstaller, installFromConda, NO_INSTALLER } from "./install-from-conda.ts";
-import { type CachedPrograms, cachePrograms, findMissingPrograms, getCacheFolder } from "./program-cache.ts";
-import { findControlPlaneInPath, readVersion } from "./programs-in-path.ts";
+import { type CachedBinaries, cacheBinaries, findMissingBinaries, getCacheDirectory } from "./binary-cache.ts";
+import { findControlPlaneInPath, readVersion } from "./binaries-in-path.ts";
 import { openRecentFailures } from "./recent-failures.ts";
 
 /** The Kubernetes and etcd releases with which Gatewright is tested. @internal */
@@ -12,7 +12,7 @@ export const controlPlaneVersions: ControlPlaneVersions = { kubernetes: "1.36.3"
 /** The releases that are installed from conda-forge, which gets new releases later. */
 const condaVersions: ControlPlaneVersions = { kubernetes: "1.34.3", etcd: "3.4.16" };
 
-const programs = ["etcd", "kube-apiserver", "kube-controller-manager", "kubectl"];
+const BINARIES = ["etcd", "kube-apiserver", "kube-controller-manager", "kubectl"];
 
 /** Options for `findControlPlane`, which finds or downloads the Kubernetes control plane binaries. */
 export interface FindControlPlaneOptions {
@@ -34,11 +34,11 @@ export interface FindControlPlaneOptions {
 
 /** A stable error code that identifies why the control plane binaries are unavailable. */
 export type ControlPlaneUnavailableCode =
-  /** `KUBEBUILDER_ASSETS` is set, but the folder lacks a binary. Tests are never skipped for this reason. */
+  /** `KUBEBUILDER_ASSETS` is set, but the directory lacks a binary. Tests are never skipped for this reason. */
   | "ASSETS_INCOMPLETE"
   /** `KUBEBUILDER_ASSETS` has other releases than the option `versions`. Tests are never skipped for this reason. */
   | "ASSETS_VERSION_MISMATCH"
-  /** This machine has no suitable programs, and they cannot or must not be downloaded. */
+  /** This machine has no suitable binaries, and they cannot or must not be downloaded. */
   | "NOTHING_FOUND";
 
 /** Thrown when the Kubernetes control plane binaries are unavailable. The message explains how to get them. */
@@ -106,13 +106,13 @@ export async function findControlPlane(options: FindControlPlaneOptions = {}): P
   );
 }
 
-/** A source whose programs are downloaded into the user's cache. */
+/** A source whose binaries are downloaded into the user's cache. */
 interface CachedSource {
   source: FoundControlPlane["source"];
   versions: ControlPlaneVersions;
   /** Identifies the download among the recent failures. */
   key: string;
-  cache: CachedPrograms;
+  cache: CachedBinaries;
 }
 
 function getOfficialSource(
@@ -129,7 +129,7 @@ function getOfficialSource(
     source: "cache",
     versions,
     key: JSON.stringify([version, releases]),
-    cache: { name: "control-plane", version, programs, create, log, env },
+    cache: { name: "control-plane", version, binaries: BINARIES, create, log, env },
   };
 }
 
@@ -141,40 +141,40 @@ function getCondaSource(
   const { kubernetes, etcd } = versions;
   const version = `conda-forge-${kubernetes}-etcd-${etcd}`;
   const packages = [`kubernetes-server=${kubernetes}`, `kubernetes-client=${kubernetes}`, `etcd=${etcd}`];
-  const create: CachedPrograms["create"] = (workspace, guard) =>
-    installFromConda({ packages, programs, workspace, guard, log, env });
+  const create: CachedBinaries["create"] = (workspace, guard) =>
+    installFromConda({ packages, binaries: BINARIES, workspace, guard, log, env });
   return {
     source: "conda-forge",
     versions,
     key: version,
-    cache: { name: "control-plane", version, programs, create, log, env },
+    cache: { name: "control-plane", version, binaries: BINARIES, create, log, env },
   };
 }
 
 async function isCached({ cache }: CachedSource): Promise<boolean> {
-  return (await findMissingPrograms(getCacheFolder(cache), programs)).length === 0;
+  return (await findMissingBinaries(getCacheDirectory(cache), BINARIES)).length === 0;
 }
 
 function getCached({ source, versions, cache }: CachedSource): FoundControlPlane {
-  return { source, versions, ...getBinaries(getCacheFolder(cache), true) };
+  return { source, versions, ...getBinaries(getCacheDirectory(cache), true) };
 }
 
-/** Downloads the programs of a source, unless this has failed recently. Returns the reason of a failure. */
+/** Downloads the binaries of a source, unless this has failed recently. Returns the reason of a failure. */
 async function fillCache(
   { key, cache }: CachedSource,
   failures: ReturnType<typeof openRecentFailures>,
 ): Promise<string | undefined> {
-  const refuseAfterFailure = async () => {
+  const rejectAfterFailure = async () => {
     const reason = await failures.get(key);
     if (reason !== undefined) throw new Error(reason);
   };
   try {
-    await refuseAfterFailure();
-    await cachePrograms({
+    await rejectAfterFailure();
+    await cacheBinaries({
       ...cache,
       async create(workspace, guard) {
         // Another process can have failed while this process waited for the lock.
-        await refuseAfterFailure();
+        await rejectAfterFailure();
         return cache.create(workspace, guard).catch(async (error: Error) => {
           await failures.add(key, error.message);
           throw error;
@@ -196,7 +196,7 @@ async function findAssets(
   required: ControlPlaneVersions | undefined,
   log: (line: string) => void,
 ): Promise<FoundControlPlane> {
-  const missing = await findMissingPrograms(folder, ["kube-apiserver", "etcd", "kubectl"]);
+  const missing = await findMissingBinaries(folder, ["kube-apiserver", "etcd", "kubectl"]);
   if (missing.length > 0) {
     throw new ControlPlaneUnavailable(
       "ASSETS_INCOMPLETE",
@@ -204,7 +204,7 @@ async function findAssets(
         "Set KUBEBUILDER_ASSETS to a directory with kube-apiserver, etcd and kubectl, or unset it.",
     );
   }
-  const [noManager] = await findMissingPrograms(folder, ["kube-controller-manager"]);
+  const [noManager] = await findMissingBinaries(folder, ["kube-controller-manager"]);
   if (noManager) log(`KUBEBUILDER_ASSETS (${folder}) has no kube-controller-manager`);
   const binaries = getBinaries(folder, noManager === undefined);
   const [kubernetes, etcd] = await Promise.all([readVersion(binaries.kubeApiserver), readVersion(binaries.etcd)]);

@@ -4,11 +4,11 @@ import { basename, dirname, join } from "node:path";
 import { expect } from "chai";
 import { afterEach, beforeEach, describe, it } from "mocha";
 import { type TemporaryFolder, temporaryFolder } from "../../test/control-plane/folders.ts";
-import { cachePrograms, getPlatform } from "./program-cache.ts";
+import { cacheBinaries, getPlatform } from "./binary-cache.ts";
 
-describe("cachePrograms({ name, version, programs, create, log, env })", () => {
+describe("cacheBinaries({ name, version, binaries, create, log, env })", () => {
   let folder: TemporaryFolder;
-  /** The folder for the programs. */
+  /** The directory for the binaries. */
   let target: string;
   let creations: number;
   let lines: string[];
@@ -21,12 +21,12 @@ describe("cachePrograms({ name, version, programs, create, log, env })", () => {
   });
   afterEach(() => folder.remove());
 
-  /** Finds or creates the programs "a" and "b". */
+  /** Finds or creates the binaries "a" and "b". */
   const cache = (create = createBoth) =>
-    cachePrograms({
+    cacheBinaries({
       name: "tools",
       version: "1.2",
-      programs: ["a", "b"],
+      binaries: ["a", "b"],
       create,
       log: (line) => void lines.push(line),
       env: { XDG_CACHE_HOME: folder.path },
@@ -38,7 +38,7 @@ describe("cachePrograms({ name, version, programs, create, log, env })", () => {
   }
   const expectOnly = (names: string[]) => expect(readdirSync(dirname(target))).to.deep.equal(names);
 
-  it("creates the programs once, also for simultaneous calls, and again if one was removed", async () => {
+  it("creates the binaries once, also for simultaneous calls, and again if one was removed", async () => {
     expect(await Promise.all([cache(), cache()])).to.deep.equal([target, target]);
     if (process.platform === "linux") {
       expect(lines).to.deep.equal([`Waiting for another process to create ${target}`]);

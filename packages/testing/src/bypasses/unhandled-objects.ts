@@ -18,8 +18,8 @@ import { type CustomFields, findCustomFields } from "./custom-fields.ts";
 import { findWriters } from "../objects/fields.ts";
 import { getShapes, isKnownKind, listParts, toSent } from "../objects/shapes.ts";
 import { listSubresourceRequests } from "./subresources.ts";
-import { type Finding, toStored, type Trial, type Variant, vary, withName } from "./trial.ts";
-import { createValidator, isValidUpdate, listMistakes } from "../objects/validation.ts";
+import { type Finding, toStored, type Attempt, type Variant, vary, withName } from "./attempt.ts";
+import { createValidator, isValidUpdate, listIssues } from "../objects/validation.ts";
 
 const CONTAINER = [
   "args",
@@ -114,7 +114,7 @@ export function listOmissions(object: AdmissionObject, isWanted: (path: Path) =>
   const isValid = createValidator(object);
   const sent = toSent(object);
   // A plugin may rely on required fields. In an incomplete object, another branch of its code could miss them.
-  const isComplete = isKnownKind(object) && !listMistakes(object).some((mistake) => mistake.includes(" lacks "));
+  const isComplete = isKnownKind(object) && !listIssues(object).some((issue) => issue.includes(" lacks "));
   const omissions: Omission[] = [];
   for (const { path: parent, type, fields } of listParts(object)) {
     if (!isComplete && type !== "ObjectMeta") continue;
@@ -182,34 +182,34 @@ const MAX_SURPRISES = 60;
  * @param tried - the variants of earlier cases, which are not sent again. This function adds its own.
  * @param cases - the requests of all cases
  */
-export async function findForgottenObjects(
-  trial: Trial,
+export async function findUnhandledObjects(
+  attempt: Attempt,
   tried: Set<string>,
   cases: readonly AdmissionRequest[],
 ): Promise<Finding[]> {
-  const { request } = trial;
+  const { request } = attempt;
   const findings: Finding[] = [];
   const isNew = (path: Path) => {
     const id = `${request.operation} ${request.kind.kind} ${toFieldName(path)}`;
     return !tried.has(id) && Boolean(tried.add(id));
   };
-  const custom = await findCustomFields(trial);
+  const custom = await findCustomFields(attempt);
   const surprises = [
     ...listSurprises(request, isNew).slice(0, MAX_SURPRISES),
     ...listTypos(request, isNew, custom),
-    ...listOtherRequests(trial, cases, custom),
+    ...listOtherRequests(attempt, cases, custom),
   ];
   for (const { key, feature, variant, parent, command, isValid } of surprises) {
     const sent = vary(request, variant);
     // Validators get the generated name.
     const errors =
       isValid && key !== "generateName"
-        ? (await trial.send(sent, parent && toStored(parent))).errors
-        : await trial.sendToMutators(sent);
+        ? (await attempt.send(sent, parent && toStored(parent))).errors
+        : await attempt.sendToMutators(sent);
     const error = errors.find((found) => isProgrammingError(found) || (parent && isOwnError(found)))?.cause;
     if (error === undefined) continue;
     // No API server sends the author's incomplete object.
-    if (key === "defaults" && listMistakes(variant.object ?? variant.oldObject ?? {}).length > 0) break;
+    if (key === "defaults" && listIssues(variant.object ?? variant.oldObject ?? {}).length > 0) break;
     // The stack of this error does not have the plugin's line, because the patch is made after the handler.
     const place = isNotJson(error) ? error.message : describeError(error);
     const kind = parent?.kind ?? sent.kind.kind;
@@ -218,7 +218,7 @@ export async function findForgottenObjects(
       place,
       story: `The API server can send ${/^[AEIOU]/.test(kind) ? "an" : "a"} ${kind} that ${feature}`,
       commands: parent && command ? [toCreateCommand(parent), command] : listCommands(request, variant),
-      rights: toRights(request, variant),
+      permissions: toPermissions(request, variant),
       advice: [
         `The plugin throws: ${place}`,
         isValid
@@ -260,10 +260,10 @@ function listSurprises(
   const surprises: Surprise[] = [
     { key: "defaults", feature: "has the default values, which the test case lacks", variant: same, isValid: true },
   ];
-  const hasNoNewMistake = createValidator(subject);
+  const hasNoNewIssue = createValidator(subject);
   for (const { path, object: changed, isValid } of listOmissions(subject, isNew)) {
-    // Mutators get such an object, but the API server refuses it afterwards, whether they throw or not.
-    if (!hasNoNewMistake(changed)) continue;
+    // Mutators get such an object, but the API server rejects it afterwards, whether they throw or not.
+    if (!hasNoNewIssue(changed)) continue;
     const isNull = getAt(toSent(changed), path) === null;
     const key = `${isNull ? "null" : "missing"} ${toFieldName(path)}`;
     const lack = isNull ? `null as ${formatPath(path)}` : `no ${formatPath(path)}`;
@@ -300,7 +300,7 @@ function findStored({ resource, subResource, name, namespace, object, oldObject 
   const subject = object ?? oldObject;
   const isWhole = subResource === undefined || (oldObject !== null && subResource !== "scale");
   // The object of a DELETE often has only its metadata.
-  if (subject && isWhole && (isKnownKind(subject) ? listMistakes(subject).length === 0 : object !== null))
+  if (subject && isWhole && (isKnownKind(subject) ? listIssues(subject).length === 0 : object !== null))
     return withName(subResource === undefined ? subject : (oldObject ?? subject));
   if (resource.group !== "" || resource.resource !== "pods") return undefined;
   const metadata = { name: name ?? "app", namespace, ...subject?.metadata };
@@ -313,8 +313,8 @@ function findStored({ resource, subResource, name, namespace, object, oldObject 
 }
 
 /** Returns the other requests in `on` for the object of a case, if no case has them. */
-function listOtherRequests(trial: Trial, cases: readonly AdmissionRequest[], custom?: CustomFields): Surprise[] {
-  const { request } = trial;
+function listOtherRequests(attempt: Attempt, cases: readonly AdmissionRequest[], custom?: CustomFields): Surprise[] {
+  const { request } = attempt;
   const { resource } = request;
   const stored = findStored(request);
   if (stored === undefined) return [];
@@ -330,7 +330,7 @@ function listOtherRequests(trial: Trial, cases: readonly AdmissionRequest[], cus
       (variant) =>
         !similar.some((other) => other.operation === variant.operation && other.subResource === variant.subResource),
     )
-    .filter((variant) => trial.selects(vary(request, variant)))
+    .filter((variant) => attempt.selects(vary(request, variant)))
     .map(({ command, ...variant }) => {
       const name = [variant.operation, variant.subResource].filter(Boolean).join(" ");
       const kind = variant.subResource ? `${variant.object?.kind} as its object` : undefined;
@@ -381,7 +381,7 @@ function listTypos(
 
 const EMPTY_VALUES: Readonly<Record<string, unknown>> = { number: 0, string: "", object: {} };
 
-function toRights({ resource }: AdmissionRequest, { operation, subResource }: Variant): string {
+function toPermissions({ resource }: AdmissionRequest, { operation, subResource }: Variant): string {
   const verb = {
     CREATE: "create",
     UPDATE: subResource === "finalize" ? "update" : "patch",

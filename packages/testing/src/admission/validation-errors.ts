@@ -12,39 +12,45 @@ const LABEL_VALUE = new RegExp(`^(?:${LABEL_NAME})?$`);
 /**
  * Returns the API server's error for the object that mutators have made of a request's object. Knows the identity and
  * the metadata of all kinds, and the most common strings of built-in kinds. Tests often have incomplete objects, so only
- * new mistakes count.
+ * new errors count.
  */
-export function findRefusal(request: AdmissionRequest, mutated: AdmissionObject | null): AdmissionStatus | undefined {
+export function findValidationError(
+  request: AdmissionRequest,
+  mutated: AdmissionObject | null,
+): AdmissionStatus | undefined {
   if (request.object === null || mutated === null || mutated === request.object) return undefined;
-  const known = new Set(listRefusals(request, request.object).map(({ message }) => message));
-  return listRefusals(request, mutated).find(({ message }) => !known.has(message));
+  const known = new Set(listValidationErrors(request, request.object).map(({ message }) => message));
+  return listValidationErrors(request, mutated).find(({ message }) => !known.has(message));
 }
 
-function listRefusals({ object, operation, resource }: AdmissionRequest, mutated: AdmissionObject): AdmissionStatus[] {
-  const refusals: AdmissionStatus[] = [];
-  const refuse = (code: number, reason: string, why: string) =>
-    refusals.push({ status: "Failure", code, reason, message: `the API server rejects the mutated object: ${why}` });
+function listValidationErrors(
+  { object, operation, resource }: AdmissionRequest,
+  mutated: AdmissionObject,
+): AdmissionStatus[] {
+  const rejections: AdmissionStatus[] = [];
+  const reject = (code: number, reason: string, why: string) =>
+    rejections.push({ status: "Failure", code, reason, message: `the API server rejects the mutated object: ${why}` });
   const { name, namespace, labels, annotations } = mutated.metadata ?? {};
   const original = object?.metadata ?? {};
   if (mutated.kind !== object?.kind || mutated.apiVersion !== object?.apiVersion) {
-    refuse(500, "InternalError", "a mutator cannot change kind or apiVersion");
+    reject(500, "InternalError", "a mutator cannot change kind or apiVersion");
   }
   const typed = isCustomGroup(resource.group) ? { metadata: { labels, annotations } } : mutated;
   for (const [path, value] of listStrings(typed, [])) {
     if (value === null || value === undefined || typeof value === "string") continue;
-    refuse(500, "InternalError", `${path.join(".")} must be a string, not ${JSON.stringify(value)}`);
+    reject(500, "InternalError", `${path.join(".")} must be a string, not ${JSON.stringify(value)}`);
   }
   // The API server fills in a missing namespace, and removes the namespace of a cluster-scoped object.
   if (namespace && original.namespace && namespace !== original.namespace) {
-    refuse(400, "BadRequest", "a mutator cannot change metadata.namespace");
+    reject(400, "BadRequest", "a mutator cannot change metadata.namespace");
   }
   if (operation === "UPDATE" && name !== original.name) {
-    refuse(422, "Invalid", "a mutator cannot change metadata.name in an update");
+    reject(422, "Invalid", "a mutator cannot change metadata.name in an update");
   }
   const rule = 'at most 63 letters, digits, "-", "_" and ".", and must start and end with a letter or a digit';
   for (const [key, value] of Object.entries(labels ?? {})) {
     if (LABEL_VALUE.test(value ?? "")) continue;
-    refuse(422, "Invalid", `the value ${JSON.stringify(value)} of the label ${key} must have ${rule}`);
+    reject(422, "Invalid", `the value ${JSON.stringify(value)} of the label ${key} must have ${rule}`);
   }
   // Only the keys of annotations can have capital letters in their prefix.
   for (const key of [
@@ -52,9 +58,9 @@ function listRefusals({ object, operation, resource }: AdmissionRequest, mutated
     ...Object.keys(annotations ?? {}).map((text) => text.toLowerCase()),
   ]) {
     if (LABEL_KEY.test(key)) continue;
-    refuse(422, "Invalid", `after an optional prefix such as example.com/, the key "${key}" must have ${rule}`);
+    reject(422, "Invalid", `after an optional prefix such as example.com/, the key "${key}" must have ${rule}`);
   }
-  return refusals;
+  return rejections;
 }
 
 /** Yields the values that the API server decodes as strings. */

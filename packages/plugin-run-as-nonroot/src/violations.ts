@@ -5,10 +5,10 @@ export interface PodToValidate {
   readonly pod: SecurityContext;
   readonly containers: readonly ContainerWithPath[];
   /**
-   * False if the pod already exists. Its own settings cannot change then, so refusals name the fields of containers.
+   * False if the pod already exists. Its own settings cannot change then, so denials name the fields of containers.
    */
   readonly podIsNew: boolean;
-  /** Whether to refuse containers that could run as root. */
+  /** Whether to deny containers that could run as root. */
   readonly strict: boolean;
 }
 
@@ -31,20 +31,20 @@ export function findViolations({ pod, containers, podIsNew, strict }: PodToValid
   for (const { path, own } of containers) {
     const at = `${path}.securityContext`;
     const holds = mergeSecurityContext(pod, own);
-    // A refusal names the container's field if this field is set, or if the pod's field can no longer change.
-    const refuse = (key: keyof SecurityContext, isOwn: boolean, message: string) => {
+    // A denial names the container's field if this field is set, or if the pod's field can no longer change.
+    const reject = (key: keyof SecurityContext, isOwn: boolean, message: string) => {
       const field = `${isOwn || !podIsNew ? at : POD}.${key}`;
       if (!found.has(field)) found.set(field, message);
     };
     const isInherited = isSet(own.runAsUser) && !isSet(own.runAsNonRoot);
     if (isConflict(holds) && !(strict && isInherited)) {
       const isOwn = isSet(own.runAsNonRoot) || isSet(own.runAsUser);
-      refuse("runAsUser", isOwn, isInherited ? INHERITED : CONFLICT);
+      reject("runAsUser", isOwn, isInherited ? INHERITED : CONFLICT);
     } else if (strict && holds.runAsUser === 0) {
-      refuse("runAsUser", isSet(own.runAsUser), "set to 0 (the root user), which is not allowed");
+      reject("runAsUser", isSet(own.runAsUser), "set to 0 (the root user), which is not allowed");
     } else if (strict && !isSet(holds.runAsUser) && holds.runAsNonRoot !== true) {
       const message = "must be true if runAsUser is not set, because the image could run as root";
-      refuse("runAsNonRoot", isSet(own.runAsNonRoot), message);
+      reject("runAsNonRoot", isSet(own.runAsNonRoot), message);
     }
   }
   return found;

@@ -2,16 +2,16 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { copyFile, lstat, mkdir, readdir } from "node:fs/promises";
 import { basename, join } from "node:path";
-import type { OrphanGuard } from "../programs/child-process.ts";
-import { findInPath, isExecutable } from "./program-cache.ts";
+import type { OrphanGuard } from "./child-process.ts";
+import { findInPath, isExecutable } from "./binary-cache.ts";
 
 /** Options of `installFromConda`. @internal */
 export interface CondaInstallation {
   /** The packages of conda-forge with their versions, such as `etcd=3.4.16`. */
   packages: readonly string[];
-  /** The file names of the programs to keep. They must need no libraries of other packages. */
-  programs: readonly string[];
-  /** An empty temporary folder, as `cachePrograms` passes it to `create`. */
+  /** The file names of the binaries to keep. They must need no libraries of other packages. */
+  binaries: readonly string[];
+  /** An empty temporary directory, as `cacheBinaries` passes it to `create`. */
   workspace: string;
   guard: OrphanGuard;
   /** Receives one line of progress at a time. */
@@ -40,14 +40,14 @@ export async function findCondaInstaller(env: NodeJS.ProcessEnv): Promise<string
 }
 
 /**
- * Installs programs from conda-forge with micromamba, mamba or conda. Uses no other channel.
+ * Installs binaries from conda-forge with micromamba, mamba or conda. Uses no other channel.
  *
- * @returns the folder in `workspace` with the programs
+ * @returns the directory in `workspace` with the binaries
  * @throws Error with a message of one line, if there is no installer, or if the installer fails or hangs
  * @internal
  */
 export async function installFromConda(installation: CondaInstallation): Promise<string> {
-  const { packages, programs, workspace, log, env } = installation;
+  const { packages, binaries, workspace, log, env } = installation;
   const installer = await findCondaInstaller(env);
   if (!installer) throw new Error(NO_INSTALLER);
   log(`Installing ${packages.join(", ")} from conda-forge with ${basename(installer)} (first run only)`);
@@ -58,7 +58,7 @@ export async function installFromConda(installation: CondaInstallation): Promise
   const bin = join(workspace, "bin");
   await mkdir(bin);
   // The originals can be symbolic links into the installer's cache.
-  for (const name of programs) await copyFile(join(prefix, "bin", name), join(bin, name));
+  for (const name of binaries) await copyFile(join(prefix, "bin", name), join(bin, name));
   return bin;
 }
 
@@ -118,7 +118,7 @@ async function runInstaller(
   }
 }
 
-/** Returns the bytes in a folder whose files can vanish at any time. */
+/** Returns the bytes in a directory whose files can vanish at any time. */
 async function getSize(folder: string): Promise<number> {
   const names = await readdir(folder, { recursive: true }).catch(() => []);
   const files = await Promise.all(names.map((name) => lstat(join(folder, name)).catch(() => undefined)));

@@ -1,14 +1,14 @@
 import { execFile } from "node:child_process";
 import { dirname } from "node:path";
 import { promisify } from "node:util";
-import type { ControlPlaneVersions, FoundControlPlane } from "../programs/binaries.ts";
-import { findInPath } from "../programs/program-cache.ts";
+import type { ControlPlaneVersions, FoundControlPlane } from "./binaries.ts";
+import { findInPath } from "./binary-cache.ts";
 
 /** The minor versions of Kubernetes 1 that Gatewright supports. */
 const OLDEST = 30;
 const NEWEST = 37;
 
-/** Returns the version that a program of a control plane prints, such as `1.34.3`, or else `unknown`. */
+/** Returns the version that a binary of a control plane prints, such as `1.34.3`, or else `unknown`. */
 export async function readVersion(file: string): Promise<string> {
   const args = file.endsWith("kubectl") ? ["version", "--client"] : ["--version"];
   // Variables such as ETCD_VERSION and KUBECONFIG must not have effects.
@@ -22,7 +22,7 @@ function getMinor(version: string, major: number): number {
 }
 
 /**
- * Finds programs in `PATH` that work together. They can be in different folders.
+ * Finds binaries in `PATH` that work together. They can be in different directories.
  *
  * @param required - the exact versions of kube-apiserver and etcd; by default, each supported version
  * @returns neither `found` nor `reason` if `PATH` has no kube-apiserver at all

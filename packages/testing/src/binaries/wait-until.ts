@@ -28,8 +28,8 @@ export async function waitUntil<Answer>(
   const asking = async () => {
     for (;;) {
       try {
-        const answer = await condition();
-        if (answer) return answer;
+        const result = await condition();
+        if (result) return result;
         cause = undefined;
       } catch (error) {
         cause = error;
@@ -41,9 +41,9 @@ export async function waitUntil<Answer>(
     }
   };
   const timer = delay(timeoutMs, undefined, { signal: over.signal }).catch(() => undefined);
-  const answer = await Promise.race([asking(), timer]);
+  const result = await Promise.race([asking(), timer]);
   over.abort();
-  if (answer) return answer;
+  if (result) return result;
   const last = cause instanceof Error ? `: ${cause.message}` : "";
   throw new Error(`timeout: waited ${timeoutMs / 1000} s for ${what}${last}`, { cause });
 }
