@@ -42,9 +42,9 @@ export interface Subject {
   /** Undefined for a recorded AdmissionReview, whose object is not added to the cluster. */
   readonly resource: string | undefined;
   /** Why the object is not reviewed. */
-  readonly refusal?: ReviewMessage | undefined;
+  readonly validationError?: ReviewMessage | undefined;
   /** The field that causes the rejection. */
-  readonly refusedField?: string | undefined;
+  readonly invalidField?: string | undefined;
   placeOf(pointer: string): Place;
 }
 
@@ -129,8 +129,8 @@ export function createSubjects(
     });
     const placeOf = (pointer: string) => getPlace(source, pointer);
     const found = findManifestIssue(merged);
-    const refusal = found && reject(found.message, placeOf(toPointer(found.field)));
-    return { request, resource, refusal, refusedField: found?.field, placeOf };
+    const validationError = found && reject(found.message, placeOf(toPointer(found.field)));
+    return { request, resource, validationError, invalidField: found?.field, placeOf };
   });
   const deletions = deleted.map((source): Subject => {
     const { object, resource } = complete(source.object);
@@ -191,7 +191,7 @@ function fromRecordedReview(source: SourceObject, userInfo: UserInfo | undefined
         userInfo: ADMINISTRATOR,
       }),
       resource: undefined,
-      refusal: { ...reject(message, getPlace(source, "")), kind: "unknown" },
+      validationError: { ...reject(message, getPlace(source, "")), kind: "unknown" },
       placeOf: (pointer) => getPlace(source, pointer),
     };
   }

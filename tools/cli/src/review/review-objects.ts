@@ -96,10 +96,10 @@ export async function reviewObjects(options: ReviewOptions): Promise<ObjectRevie
       if (index % 1000 === 999) showProgress(`reviewed ${index + 1} of ${ordered.length} objects`);
       // Timers do not run between promises, so the progress would not be shown.
       if (index % 100 === 99) await setImmediate();
-      const { request, placeOf, refusal } = subject;
-      if (refusal !== undefined) {
+      const { request, placeOf, validationError } = subject;
+      if (validationError !== undefined) {
         const unchanged = { object: request.object, patch: [] };
-        results.set(subject, toObjectReview(subject, unchanged, [refusal], options));
+        results.set(subject, toObjectReview(subject, unchanged, [validationError], options));
         continue;
       }
       const { pods, ...result } = await reviewSubject(subject, review, cluster);

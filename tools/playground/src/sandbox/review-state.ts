@@ -104,7 +104,7 @@ export async function reviewState(state: State): Promise<Answer> {
   const results: ObjectResult[] = [];
   for (const subject of sortSubjects(subjects)) {
     const index = subjects.indexOf(subject);
-    const reviewed = subject.refusal ? undefined : await reviewSubject(subject, review, cluster);
+    const reviewed = subject.validationError ? undefined : await reviewSubject(subject, review, cluster);
     const result = toResult(shown[index] as SourceObject, subject, reviewed);
     results[index] = result;
     if (reviewed?.calls.some(({ lacksConversion }) => lacksConversion)) {

@@ -19,15 +19,15 @@ const listCertain = (review: RequestReview | undefined) =>
 /** @param review - undefined if the API server refuses the object without a webhook */
 export function toResult(
   source: SourceObject,
-  { request, refusal, refusedField = "kind", placeOf }: Subject,
+  { request, validationError, invalidField = "kind", placeOf }: Subject,
   review: SubjectReview | undefined,
 ): ObjectResult {
   const calls = listCertain(review);
   const rejection = calls.find(
     ({ outcome: { kind }, endpoint }) => kind === "deny" || (kind === "error" && endpoint.failurePolicy === "Fail"),
   );
-  const own: Finding[] = refusal
-    ? [{ plugin: refusal.plugin, kind: "denial", message: refusal.message, field: refusedField }]
+  const own: Finding[] = validationError
+    ? [{ plugin: validationError.plugin, kind: "denial", message: validationError.message, field: invalidField }]
     : calls.flatMap(toFindings);
   const all = [...own, ...toPodFindings(review, own)];
   // A webhook that is called a second time repeats its findings.
@@ -49,9 +49,9 @@ export function toResult(
   const name = request.name ?? request.object?.metadata?.generateName ?? "";
   const responses = calls.map(({ outcome }) => toAdmissionResponse(request, { ...outcome, patch: [] }));
   const warnings = new Set(responses.flatMap(({ warnings = [] }) => warnings));
-  const last = refusal ? `error: ${refusal.message}` : formatAnswer(request, name, rejection);
+  const last = validationError ? `error: ${validationError.message}` : formatAnswer(request, name, rejection);
   let result: ObjectResult["result"] = review?.patch.length ? "changed" : "allowed";
-  if (refusal || rejection) result = rejection?.outcome.kind === "error" ? "error" : "denied";
+  if (validationError || rejection) result = rejection?.outcome.kind === "error" ? "error" : "denied";
   return {
     title: `${request.kind.kind} ${name}`,
     result,
