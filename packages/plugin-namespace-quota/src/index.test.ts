@@ -139,7 +139,7 @@ PluginTester.run("namespace-quota", plugin, {
       message: /matches first/,
     },
     { config: { rules: [{ match: { names: ["kube-system"] } }] }, message: /get no quota/ },
-    { config: { rules: [{ match: { names: ["team-"] } }] }, message: /no namespace/ },
+    { config: { rules: [{ match: { names: ["team-"] } }] }, message: /not a valid namespace name/ },
     { config: { rules: [{ match: { labelSelector: "a=b,a=c" } }] }, message: /contradict/ },
     { config: { rules: [{ quota: { "count/deployment.apps": 1 } }] }, message: /cannot count/ },
     {
