@@ -6,7 +6,7 @@ import { join, resolve } from "node:path";
 const HELP = `Usage: npm run vendor -- FOLDER [PACKAGE...]
 
 Copies the packages of this clone to FOLDER/vendor, and installs the named ones in the npm project in FOLDER.
-Updates the packages of Gatewright that the project already has, and records the commit in FOLDER/vendor/COMMIT.
+Updates the Gatewright packages that the project already has, and records the commit in FOLDER/vendor/COMMIT.
 
 Example: npm run vendor -- ../my-webhook @gatewright/core @gatewright/kubernetes`;
 
@@ -55,7 +55,7 @@ export function vendorPackages(folder: string, added: readonly string[] = []): v
   }
   const unknown = added.find((name) => !names.includes(name));
   if (unknown !== undefined) {
-    throw new Error(`${unknown} is not a package of Gatewright. Choose from:\n${names.join("\n")}`);
+    throw new Error(`${unknown} is not a Gatewright package. Choose from:\n${names.join("\n")}`);
   }
   const commit = describeCommit(ROOT);
   console.log(`Copying Gatewright's packages to ${join(folder, "vendor")} (commit ${commit})`);

@@ -204,7 +204,7 @@ describe("the site", () => {
     await page.goto(`${url}playground/#state=${Buffer.from(state).toString("base64url")}`);
     await page.getByRole("button", { name: "Run this plugin" }).click();
     await page.getByRole("link", { name: "GW_PLUGIN_ERROR" }).waitFor();
-    await page.getByRole("tab", { name: "Take it with you" }).click();
+    await page.getByRole("tab", { name: "Export" }).click();
     await page.getByRole("link", { name: "Install the project" }).waitFor();
     const links = await page.evaluate<string[]>('[...document.querySelectorAll("main a")].map(({ href }) => href)');
     expect(links).to.have.length.above(policies.length + 3);

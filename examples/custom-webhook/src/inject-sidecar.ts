@@ -15,7 +15,7 @@ export default definePlugin({
     required: ["container"],
     properties: {
       container: {
-        description: "As in a pod's spec.initContainers.",
+        description: "Same format as a pod's spec.initContainers.",
         type: "object",
         required: ["name", "image"],
         properties: {
@@ -24,7 +24,7 @@ export default definePlugin({
         },
       },
       volume: {
-        description: "As in a pod's spec.volumes.",
+        description: "Same format as a pod's spec.volumes.",
         type: "object",
         required: ["name"],
         properties: { name: { type: "string", minLength: 1 } },
@@ -43,7 +43,7 @@ export default definePlugin({
       const all = [...(spec.initContainers ?? []), ...(spec.containers ?? [])];
       if (all.some(({ name }) => name === container.name)) {
         if (annotations[INJECTED] !== container.name) {
-          warn(`no sidecar was injected: the pod has a container "${container.name}" of its own`);
+          warn(`no sidecar was injected: the pod already has a container "${container.name}"`);
         }
         return;
       }

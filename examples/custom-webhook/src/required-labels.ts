@@ -31,7 +31,7 @@ export default definePlugin({
     additionalProperties: false,
     properties: {
       missing: {
-        description: "Whether a missing label is added, or the object refused.",
+        description: "Whether to add a missing label or deny the object.",
         enum: ["add", "refuse"],
         default: "add",
       },

@@ -29,9 +29,9 @@ export default definePlugin({
         try {
           const url = new URL(`/flaws?image=${encodeURIComponent(image)}`, config.url);
           const response = await fetch(url, { signal: timeout });
-          if (!response.ok) throw new Error(`the scanner answered ${response.status}`);
+          if (!response.ok) throw new Error(`the scanner responded with status ${response.status}`);
           const { critical } = (await response.json()) as { critical?: unknown };
-          if (typeof critical !== "number") throw new Error("the answer has no number of flaws");
+          if (typeof critical !== "number") throw new Error("the response has no number of flaws");
           if (critical > 0) deny(`${image} has ${critical} critical flaws`);
         } catch (error) {
           warn(`${image} was not scanned`);

@@ -28,11 +28,11 @@ function send(path: string, init: RequestInit = {}): Promise<Response> {
  */
 export async function post<Result>(path: string, body: object): Promise<Result> {
   const response = await send(path, { method: "POST", body: JSON.stringify(body) }).catch(() => {
-    throw new Error("The server does not answer. Try again when it runs.");
+    throw new Error("The server is not responding. Check that it's running and try again.");
   });
   if (response.ok) return (await response.json()) as Result;
   const message = await response.text();
-  throw new Error(message.trim() || `The server answered ${response.status}.`);
+  throw new Error(message.trim() || `The server responded with status ${response.status}.`);
 }
 
 async function readEvents(onEvent: (event: ConnectionEvent) => void): Promise<void> {

@@ -10,8 +10,8 @@ import { ReviewList } from "./review-list.tsx";
 const statusTexts: Readonly<Record<ConnectionStatus, string>> = {
   connecting: "Connecting",
   connected: "Connected",
-  lost: "Connection lost. Trying again.",
-  unauthorized: "The token is not valid. Open the URL that the server printed at its start.",
+  lost: "Connection lost. Reconnecting.",
+  unauthorized: "The token is not valid. Open the URL that the server printed at startup.",
 };
 
 function Empty({ plugins }: { plugins: readonly string[] }) {
@@ -84,8 +84,8 @@ function App() {
         <div class="load-error" role="alert">
           <b>
             {server.plugins.length === 0
-              ? "The plugins cannot be loaded."
-              : "The new version cannot be loaded. The previous plugins continue."}
+              ? "The plugins failed to load."
+              : "The new version failed to load. The previous plugins are still active."}
           </b>
           <pre>{server.loadError}</pre>
         </div>

@@ -288,7 +288,7 @@ describe("page of the inspector", () => {
     await page.goto(url);
     await reviews().click();
     await page.getByRole("button", { name: "Copy as test" }).click();
-    await page.getByText("The test case is copied").waitFor();
+    await page.getByText("The test case was copied").waitFor();
     const readCopy = () => page.evaluate<string>("navigator.clipboard.readText()");
     expect(await readCopy()).to.contain('message: "host network is not allowed"');
 

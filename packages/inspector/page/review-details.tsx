@@ -13,7 +13,7 @@ function Times({ review }: { review: RecordedReview }) {
   const { plugins, timeoutMs } = review;
   return (
     <section class="times">
-      <h3>Time of each plugin, within the timeout of {formatTime(timeoutMs)}</h3>
+      <h3>Duration per plugin, within the timeout of {formatTime(timeoutMs)}</h3>
       <dl>
         {plugins.map(({ name, milliseconds }) => (
           <>
@@ -173,7 +173,7 @@ export function ReviewDetails({ review, announce }: ReviewDetailsProps) {
     : review;
   const copyTest = () =>
     navigator.clipboard.writeText(toTestCases(copied)).then(
-      () => announce(`The test case${isEdited ? " of the edited request" : ""} is copied`),
+      () => announce(`The test case${isEdited ? " of the edited request" : ""} was copied`),
       () => announce("The browser does not allow this page to copy"),
     );
 
@@ -190,10 +190,7 @@ export function ReviewDetails({ review, announce }: ReviewDetailsProps) {
           <button type="button" onClick={() => void copyTest()}>
             Copy as test
           </button>
-          <button
-            type="button"
-            onClick={() => announce(`The review is in the downloaded file ${downloadReview(review)}`)}
-          >
+          <button type="button" onClick={() => announce(`The review was downloaded as ${downloadReview(review)}`)}>
             Copy as file
           </button>
         </div>
@@ -222,7 +219,8 @@ export function ReviewDetails({ review, announce }: ReviewDetailsProps) {
       />
       {review.isShortened && (
         <p class="problem">
-          The review was too large to record: the objects have only their names. A replay would have another result.
+          The review was too large to record, so only the object names were kept. A replay would give a different
+          result.
         </p>
       )}
       <Times review={review} />

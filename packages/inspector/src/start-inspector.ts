@@ -140,7 +140,7 @@ export async function startInspector(options: InspectorOptions): Promise<Inspect
     const isLocal = /^(?:127\.0\.0\.1|localhost|\[::1\])(?::\d+)?$/.test(ctx.get("Host"));
     const origin = ctx.get("Origin");
     if (!isLocal || (origin !== "" && origin !== `http://${ctx.get("Host")}`)) {
-      ctx.throw(403, "open the URL that the command has printed");
+      ctx.throw(403, "open the URL that the command printed");
     }
     await next();
   });
@@ -148,7 +148,7 @@ export async function startInspector(options: InspectorOptions): Promise<Inspect
   // Only the files of the page have no secrets.
   app.use(async (ctx, next) => {
     if (!isEqual(ctx.get("Authorization"), token)) {
-      ctx.throw(401, "the token in the URL is wrong: open the URL that the command has printed");
+      ctx.throw(401, "the token in the URL is wrong: open the URL that the command printed");
     }
     await next().catch((error: Error) => {
       // The page shows the reason.

@@ -33,7 +33,7 @@ describe("withInspector(options, port)", () => {
   it("serves the server's reviews, and replays them without another entry in the list", async () => {
     const [port = 0] = await freePorts(1);
     const { webhooks, messages } = await start(port);
-    expect(messages).to.include("the inspector listens on 127.0.0.1");
+    expect(messages).to.include("the inspector is listening on 127.0.0.1");
     await webhooks.review(path, request);
     const api = `http://127.0.0.1:${port}/api`;
     const object = { ...request.object, spec: { containers: [] } };
@@ -57,7 +57,7 @@ describe("withInspector(options, port)", () => {
     const other = createServer().listen(0, "127.0.0.1");
     await once(other, "listening");
     const { webhooks, messages } = await start((other.address() as AddressInfo).port);
-    expect(messages).to.include("cannot start the inspector; the server runs without it");
+    expect(messages).to.include("failed to start the inspector; continuing without it");
     expect((await webhooks.review(path, request)).kind).to.equal("deny");
     await webhooks.close();
     other.close();

@@ -5,10 +5,11 @@ import { ReviewStore } from "./review-store.ts";
 import { type Inspector, startInspector } from "./start-inspector.ts";
 
 /**
- * Returns the options of a server that records its reviews, and serves them on 127.0.0.1. In a Pod, `gatewright inspect`
- * reaches them through the Kubernetes API.
+ * Wraps server options so that the server records its reviews and serves them on 127.0.0.1. When the server runs in a
+ * Pod, `gatewright inspect` connects to it by port forwarding.
  *
- * @param port - port on 127.0.0.1. If it is in use, the server runs without the inspector.
+ * @param port - port to listen on (default: 8400). If it is in use, the server logs an error and runs without the
+ *   inspector.
  * @example
  * const server = await createServer(withInspector(options));
  */
@@ -35,12 +36,12 @@ export function withInspector<Options extends ServerOptions>(options: Options, p
           replays.set(id, (review) => (replayed = review));
           await started.review(path, request).finally(() => replays.delete(id));
           if (replayed !== undefined) return replayed;
-          throw new Error("the server is too busy to record reviews: try again in some seconds");
+          throw new Error("the server is too busy to record reviews: try again in a few seconds");
         },
       });
-      log.info({ port: inspector.port }, "the inspector listens on 127.0.0.1");
+      log.info({ port: inspector.port }, "the inspector is listening on 127.0.0.1");
     } catch (err) {
-      log.error({ err, port }, "cannot start the inspector; the server runs without it");
+      log.error({ err, port }, "failed to start the inspector; continuing without it");
     }
     return async () => {
       await inspector?.close();

@@ -76,7 +76,7 @@ export function MarkedYaml({ lines, lineOf, findings = [], target, onEdit }: Mar
 /** Shows the result of `diffYaml`. */
 export function Diff({ hunks }: { hunks: readonly Hunk[] | undefined }) {
   if (hunks === undefined) return <p>There are too many changes to show them as a diff.</p>;
-  if (hunks.length === 0) return <p>Both objects are equal.</p>;
+  if (hunks.length === 0) return <p>The objects are identical.</p>;
   return (
     <pre class="yaml diff" tabIndex={0}>
       {hunks.map(({ lines, oldStart }) => (

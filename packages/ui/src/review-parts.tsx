@@ -43,7 +43,7 @@ const effects = {
 const unenforced = {
   denial: "would deny the request",
   warning: "would warn",
-  error: "failed, without an effect",
+  error: "failed (ignored)",
   change: "would change the object",
 };
 

@@ -8,8 +8,8 @@ import type { Terminal } from "./terminal/terminal.ts";
 /** Creates the command that lists the plugins of the package `@gatewright/policies`. */
 export function policiesCommand(terminal: Terminal): Command {
   const command = new Command("policies")
-    .summary("list the policies that come with Gatewright")
-    .description("Lists the policies of @gatewright/policies, or shows the configuration and an example of one policy.")
+    .summary("list the built-in policies")
+    .description("Lists the built-in policies in @gatewright/policies, or shows one policy's options and an example.")
     .argument("[name]", "a policy, such as allowed-registries")
     .addOption(outputOption())
     .action((name: string | undefined, options: { readonly output: OutputFormat }) =>

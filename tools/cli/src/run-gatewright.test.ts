@@ -11,7 +11,7 @@ async function run(...args: string[]) {
   return { code, out: terminal.out(), err: terminal.err() };
 }
 
-const LISTED = "(for the commands, run gatewright --help; write options after the command: gatewright COMMAND -c FILE)";
+const LISTED = "(for the commands, run gatewright --help; put options after the command: gatewright COMMAND -c FILE)";
 
 describe("gatewright", () => {
   it("prints the help to standard output with --help, and to standard error without a command", async () => {

@@ -8,11 +8,12 @@ export function serveCommand(terminal: Terminal): Command {
   const command = new Command("serve")
     .summary("run the server")
     .description(
-      "Runs the server of a configuration file until SIGTERM or Ctrl-C. Plugins are searched in the file's folder, beside this command, and in the working directory.",
+      "Runs the server from a configuration file until it receives SIGTERM or you press Ctrl-C. Plugins are " +
+        "resolved from the file's directory, this command's installation and the working directory.",
     )
     .addOption(configOption())
-    .option("--kubeconfig <file>", "kubeconfig of the cluster, for plugins that need one; overrides the file")
-    .option("--context <name>", "context of the kubeconfig; by default the current one")
+    .option("--kubeconfig <file>", "kubeconfig for plugins that need cluster access; overrides the configuration file")
+    .option("--context <name>", "kubeconfig context (default: the current context)")
     .option("--port <number>", "port to listen on; overrides the file; 0 selects a free port", wholeNumber(0, 65_535))
     .action((options: RunServerOptions) =>
       runServer({ ...options, cwd: terminal.cwd, importPlugin: (name) => import(name) }),
@@ -21,7 +22,7 @@ export function serveCommand(terminal: Terminal): Command {
     ["gatewright serve -c gatewright.yaml", "run the server"],
     [
       "gatewright serve -c gatewright.yaml --kubeconfig ~/.kube/config --port 9443",
-      "run it on your machine, with the cluster of a kubeconfig",
+      "run it locally against the cluster in a kubeconfig",
     ],
   ]);
   return command;

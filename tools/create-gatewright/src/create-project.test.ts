@@ -38,7 +38,9 @@ describe("createProject(folder, options)", () => {
     const project = join(folder, "refused");
     for (const name of excluded) {
       const resource = resources.find((known) => known.resource === name) ?? expect.fail(name);
-      expect(() => createProject(project, { template: "validate", resource })).to.throw(`get no ${name} by default`);
+      expect(() => createProject(project, { template: "validate", resource })).to.throw(
+        `don't receive ${name} by default`,
+      );
     }
     expect(existsSync(project)).to.equal(false);
   });

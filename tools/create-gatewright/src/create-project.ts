@@ -112,7 +112,7 @@ function getCrdReplacements({ kind, resource, group }: Resource): Record<string,
 export function checkFolder(folder: string): void {
   const files = existsSync(folder) ? readdirSync(folder) : [];
   if (files.every((name) => name === ".git")) return;
-  throw new Error(`${folder} is not empty: name a new folder`);
+  throw new Error(`${folder} is not empty: choose a new folder`);
 }
 
 function toPackageName(folder: string): string {

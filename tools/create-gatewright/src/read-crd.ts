@@ -64,7 +64,7 @@ function readText(file: string): string {
     const { code, message } = error as NodeJS.ErrnoException;
     if (code !== "ENOENT" && code !== "EISDIR") throw new Error(`cannot read ${file}: ${message}`, { cause: error });
     const problem = code === "EISDIR" ? "is a folder" : `does not exist in ${process.cwd()}`;
-    throw new Error(`${file} ${problem}: name a file with a CustomResourceDefinition`, { cause: error });
+    throw new Error(`${file} ${problem}: specify a file with a CustomResourceDefinition`, { cause: error });
   }
 }
 
@@ -81,8 +81,8 @@ function selectDefinition(file: string, objects: readonly Definition[], kind?: s
   const definitions = objects.filter((object) => object.kind === "CustomResourceDefinition");
   if (definitions.length === 0) {
     throw new Error(
-      `${file} has no CustomResourceDefinition: name the file that defines the resource. ` +
-        "A cluster prints it with: kubectl get crd NAME --output yaml",
+      `${file} has no CustomResourceDefinition: specify the file that defines the resource. A cluster prints it ` +
+        "with: kubectl get crd NAME --output yaml",
     );
   }
   const getKind = ({ spec }: Definition) => spec?.names?.kind;
@@ -90,7 +90,7 @@ function selectDefinition(file: string, objects: readonly Definition[], kind?: s
   if (selected !== undefined && others.length === 0) return selected;
   const kinds = definitions.map(getKind).join(", ");
   if (kind !== undefined && selected !== undefined) {
-    throw new Error(`${file} defines ${kind} more than once: copy one definition into a file of its own`);
+    throw new Error(`${file} defines ${kind} more than once: copy one definition into a separate file`);
   }
   throw new Error(`${file} defines ${kinds}: choose one of these with --kind`);
 }

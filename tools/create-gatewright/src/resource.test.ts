@@ -27,8 +27,8 @@ describe("parseResource(text)", () => {
     for (const [text, correction] of Object.entries({
       Pod: "write v1/pods",
       "networking.k8s.io/v1/ingress": "write networking.k8s.io/v1/ingresses",
-      "v1/pods/status": "write one such as apps/v1/deployments or v1/pods",
-      "example.com/1/things": "write one such as apps/v1/deployments or v1/pods",
+      "v1/pods/status": "use a name such as apps/v1/deployments or v1/pods",
+      "example.com/1/things": "use a name such as apps/v1/deployments or v1/pods",
     })) {
       expect(() => parseResource(text)).to.throw(`"${text}" is not a resource: ${correction}`);
     }

@@ -60,14 +60,14 @@ const EXCLUSIONS = new Map([
  */
 export function checkResource({ group, resource }: Pick<Resource, "group" | "resource">): void {
   if (group === "admissionregistration.k8s.io") {
-    throw new Error(`the API server calls no webhooks for ${resource}: choose another resource`);
+    throw new Error(`the API server never calls webhooks for ${resource}: choose another resource`);
   }
   const exclusion = EXCLUSIONS.get(`${group}/${resource}`) ?? EXCLUSIONS.get(group);
   if (exclusion === undefined) return;
   throw new Error(
-    `webhooks get no ${resource} by default, because an outage of the webhook could stop the cluster: ` +
-      `choose another resource. To review ${resource} later, set disableDefaultExclusions: ["${exclusion}"] ` +
-      "in the webhook, and in the option webhook of the plugin's test",
+    `webhooks don't receive ${resource} by default, because an outage of the webhook could stop the cluster: ` +
+      `choose another resource. To review ${resource} later, set disableDefaultExclusions: ["${exclusion}"] in ` +
+      "the webhook, and in the webhook option of the plugin's test",
   );
 }
 
@@ -94,7 +94,7 @@ export function parseResource(text: string): Omit<Resource, "kind"> & { readonly
   const meant = [...builtinResources.keys()].find(
     (key) => key.endsWith(`/${resource.toLowerCase()}`) || key.endsWith(`/${plural}`),
   );
-  const example = meant === undefined ? "write one such as apps/v1/deployments or v1/pods" : `write ${meant}`;
+  const example = meant === undefined ? "use a name such as apps/v1/deployments or v1/pods" : `write ${meant}`;
   throw new Error(`"${text}" is not a resource: ${example}`);
 }
 

@@ -147,7 +147,7 @@ describe("runCreate(args, process)", () => {
     const answers = [folder, "mutat", "mutate", "example.com/v1/widgets", "", "Widget"];
     const { code, out } = await run([], answers);
     expect(code).to.equal(0);
-    expect(out).to.include('"mutat" is not a template: write validate, mutate, package, or policies\n');
+    expect(out).to.include('"mutat" is not a template: use validate, mutate, package, or policies\n');
     expect(out).to.include("the kind of widgets is missing");
     expect(read("samples/with-team.yaml")).to.match(/^apiVersion: example.com\/v1\nkind: Widget\n/);
   });
@@ -234,7 +234,7 @@ describe("runCreate(args, process)", () => {
 
     it("says what is wrong with the file, and writes nothing", async () => {
       for (const [text, args, message] of [
-        [secret, [], "input.yaml has no CustomResourceDefinition: name the file"],
+        [secret, [], "input.yaml has no CustomResourceDefinition: specify the file"],
         ["", [], "input.yaml has no CustomResourceDefinition"],
         ["a: b\nc: [", [], "input.yaml:2:"],
         [`${crd("A")}\n${crd("B")}`, [], "input.yaml defines A, B: choose one of these with --kind"],
@@ -246,7 +246,7 @@ describe("runCreate(args, process)", () => {
         [crd("A"), ["--resource", "v1/pods"], "remove --resource"],
         [crd("A"), ["--template", "policies"], "policies creates no plugin"],
         [crd("A"), ["--crd", join(root, "missing.yaml")], "missing.yaml does not exist"],
-        [crd("A"), ["--crd", root], "is a folder: name a file"],
+        [crd("A"), ["--crd", root], "is a folder: specify a file"],
       ] as const) {
         const { code, err } = await runWith(text, ...args);
         expect(err).to.include(message);
@@ -264,16 +264,16 @@ describe("runCreate(args, process)", () => {
 
   it("rejects wrong arguments, and writes no files", async () => {
     for (const [args, message] of [
-      [["--template", "both"], '"both" is not a template: write validate, mutate, package, or'],
+      [["--template", "both"], '"both" is not a template: use validate, mutate, package, or'],
       [["--template", "policies", "--resource", "v1/pods"], "policies creates no plugin: remove"],
       [["--resource", "pods"], '"pods" is not a resource: write v1/pods\n'],
       [["--resource", "v1/nodes"], 'later, set disableDefaultExclusions: ["nodes"]'],
-      [["--resource", "authentication.k8s.io/v1/tokenreviews"], "webhooks get no tokenreviews by default"],
-      [["--resource", "admissionregistration.k8s.io/v1/mutatingwebhookconfigurations"], "calls no webhooks for"],
+      [["--resource", "authentication.k8s.io/v1/tokenreviews"], "webhooks don't receive tokenreviews by default"],
+      [["--resource", "admissionregistration.k8s.io/v1/mutatingwebhookconfigurations"], "never calls webhooks for"],
       [["--resource", "example.com/v1/widgets"], "the kind of widgets is missing"],
       [["--resource", "a.com/v1/widgets", "--kind", "widget"], '"widget" is not a kind: '],
       [["--tmplate", "mutate"], "Unknown option '--tmplate'\n"],
-      [["mutate"], "too many arguments: write -- before the options"],
+      [["mutate"], "too many arguments: put -- before the options"],
     ] as const) {
       const { code, err } = await run([folder, ...args]);
       expect(code).to.equal(1);
@@ -285,7 +285,7 @@ describe("runCreate(args, process)", () => {
   it("writes no files to a folder with files, but accepts a new git repository", async () => {
     mkdirSync(join(folder, ".git"), { recursive: true });
     writeFileSync(join(folder, "notes"), "");
-    expect((await run([folder])).err).to.equal(`${folder} is not empty: name a new folder\n`);
+    expect((await run([folder])).err).to.equal(`${folder} is not empty: choose a new folder\n`);
     expect(readdirSync(folder)).to.have.members([".git", "notes"]);
     const file = join(folder, "notes");
     expect((await run([file])).err).to.include("not a directory");

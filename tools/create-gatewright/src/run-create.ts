@@ -7,8 +7,8 @@ const DEFAULT_RESOURCE = "apps/v1/deployments";
 
 const TEMPLATES = `validate: a plugin that denies objects
                      mutate: a plugin that changes objects
-                     package: an npm package with plugins for others
-                     policies: ready policies, without TypeScript`;
+                     package: an npm package of reusable plugins
+                     policies: built-in policies, without TypeScript`;
 
 // until-release
 const COMMAND = "npm run create --";
@@ -21,11 +21,11 @@ const DEFAULT_FOLDER = "my-policies";
 const HELP = `Usage: ${COMMAND} FOLDER [options]
 
 Creates a project with an admission webhook for Kubernetes: a plugin, its test and a configuration file.
-Without FOLDER, the command asks for the folder and for missing options.
+Without FOLDER, the command prompts for the folder and any missing options.
 
 Options:
   --template <name>  ${TEMPLATES}
-  --resource <name>  the objects, such as apps/v1/deployments (default), v1/pods or example.com/v1/widgets
+  --resource <name>  the resource to review, such as apps/v1/deployments (default), v1/pods or example.com/v1/widgets
   --crd <file>       a CustomResourceDefinition, instead of --resource: the project also gets its types
   --kind <name>      the kind of a custom resource, such as Widget; with --crd, selects one of several
   --version          print the version
@@ -143,7 +143,7 @@ const templateList = new Intl.ListFormat("en", { type: "disjunction" }).format(t
 function parseTemplate(text: string): Template {
   const template = templateNames.find((name) => name === text);
   if (template !== undefined) return template;
-  throw new Error(`"${text}" is not a template: write ${templateList}`);
+  throw new Error(`"${text}" is not a template: use ${templateList}`);
 }
 
 function parseKind(text: string, resource: string): string {
@@ -176,7 +176,7 @@ function parseArguments(args: string[]) {
       cause: error,
     });
   }
-  throw new Error(`too many arguments: write -- before the options, as in\n${COMMAND} ../my-webhook --template mutate`);
+  throw new Error(`too many arguments: put -- before the options, as in\n${COMMAND} ../my-webhook --template mutate`);
 }
 
 /**

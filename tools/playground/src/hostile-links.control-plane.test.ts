@@ -52,7 +52,7 @@ describe("playground with a hostile link", () => {
     for (const part of [".terminal", ".line.marked", ".note"]) {
       expect(await page.locator(part).textContent()).to.contain("<img src=/leak");
     }
-    await page.getByRole("tab", { name: "Take it" }).click();
+    await page.getByRole("tab", { name: "Export" }).click();
     await editor("Command").waitFor();
     await expectNoLeak();
     await page.goto(playground.toLink({ webhook: `${JSON.stringify(HTML)}: 1` }));
@@ -64,7 +64,7 @@ describe("playground with a hostile link", () => {
     for (const link of ["state=%%%", "policy=__proto__", "recipe=../main"]) {
       await page.goto("about:blank");
       await page.goto(`${playground.url}#${link}`);
-      await waitForResult(page, /Denied: Deployment web.*This is the first example/);
+      await waitForResult(page, /Denied: Deployment web.*Showing the first example/);
     }
   });
 
@@ -73,22 +73,22 @@ describe("playground with a hostile link", () => {
     await openPlugin(code);
     const link = page.url();
     await editor("Plugin").press("Space");
-    await waitForResult(page, /Not checked.*without the plugin/);
+    await waitForResult(page, /Not checked.*doesn't include the plugin/);
     await page.waitForURL((url) => url.href !== link);
     await page.reload();
-    await waitForResult(page, /Not checked.*without the plugin/);
+    await waitForResult(page, /Not checked.*doesn't include the plugin/);
     expect(playground.requests.map(({ path }) => path).join()).not.to.contain("libraries");
     await agree();
     await waitForResult(page, "ran 42");
 
     await openPlugin(`${code}// another link`);
-    await waitForResult(page, /Not checked.*without the plugin/);
+    await waitForResult(page, /Not checked.*doesn't include the plugin/);
     await page.getByLabel("Example").selectOption("name-pattern/0");
     await waitForResult(page, "Denied: Namespace");
     await editor("Plugin").press("ControlOrMeta+z");
     expect(await editor("Plugin").textContent()).not.to.contain("stranger");
     await page.goBack();
-    await waitForResult(page, /Not checked.*without the plugin/);
+    await waitForResult(page, /Not checked.*doesn't include the plugin/);
   });
 
   it("lets a plugin send nothing and read no storage, after the user agrees", async () => {
@@ -132,7 +132,7 @@ describe("playground with a hostile link", () => {
     const answer = (notes: string) => `{ mistakes: [], notes: ${notes}, objects: [
       { title: "forged", result: "allowed", output: [], findings: [], lines: [], diffs: [] }] }`;
     for (const [forged, expected] of [
-      [answer(`[${element}]`), "has damaged the result"],
+      [answer(`[${element}]`), "corrupted the result"],
       [`JSON.stringify(${answer(`[${element}, { ...${element}, constructor: null }]`)})`, "Allowed: forged"],
     ]) {
       await openPlugin(
@@ -168,9 +168,9 @@ describe("playground with a hostile link", () => {
         }),
       }),
     );
-    await page.getByRole("tab", { name: "Ready policies" }).click();
+    await page.getByRole("tab", { name: "Built-in policies" }).click();
     await waitForResult(page, "stopped after 5 seconds");
-    await editor("Settings of the webhook").fill("podTemplates: deny");
+    await editor("Webhook settings").fill("podTemplates: deny");
     await waitForResult(page, "Denied: Deployment web");
   });
 });

@@ -129,7 +129,7 @@ describe("page of the playground", () => {
     await page.close();
     page = await playground.openWindow();
     await page.goto(link);
-    await waitForResult(page, /Allowed: Deployment shop.*without the plugin from the link/);
+    await waitForResult(page, /Allowed: Deployment shop.*doesn't include the plugin from the link/);
     await tabTo(button("Run this plugin"));
     await page.keyboard.press("Enter");
     await waitForResult(page, "spec.replicas: höchstens 5");
@@ -138,12 +138,12 @@ describe("page of the playground", () => {
   it("has a command that creates a project with the same denials, and runs no text of the manifest", async () => {
     const manifest = `${DEPLOYMENT}---\nkind: ConfigMap\napiVersion: v1\nmetadata: { name: a }\ndata: { a: "\nEND\n$(echo $((6 * 7)) ran >&2)\u0003" }`;
     await page.goto(playground.toLink({ manifest, code: PLUGIN, runsCode: true }));
-    await tab("Take it with you").click();
+    await tab("Export").click();
     await page.getByText("The project does not contain the plugin").waitFor();
     await button("Show the plugin").click();
     await button("Run this plugin").click();
     await waitForResult(page, "höchstens 5");
-    await tab("Take it with you").click();
+    await tab("Export").click();
     expect(await editor("plugins/few-replicas.ts").inputValue()).to.equal(`${PLUGIN}\n`);
     const command = await editor("Command").inputValue();
     expect(command).not.to.contain("\u0003");
@@ -226,12 +226,12 @@ describe("page of the playground", () => {
   it("configures a policy in a form, and shows the changes of each document", async () => {
     const pod = "kind: Pod\napiVersion: v1\nmetadata: { name: a }\nspec: { containers: [{ name: a, image: a }] }";
     await page.goto(playground.toLink({ manifest: `${pod}\n---\n${DEPLOYMENT}`, policies: {} }));
-    await tab("Ready policies").click();
+    await tab("Built-in policies").click();
     await page.getByRole("checkbox", { name: "run-as-nonroot" }).check();
     await editor("runAsUser").fill("0");
     await waitForResult(page, "run-as-nonroot: runAsUser: must be >= 1");
     await editor("runAsUser").fill("77");
-    await waitForResult(page, /1 changed, 1 allowed.*runAsUser: 77.*Changes of its Pods.*runAsUser: 77/);
+    await waitForResult(page, /1 changed, 1 allowed.*runAsUser: 77.*Changes to its Pods.*runAsUser: 77/);
     await editor("skippedNamespaces").fill("other, default");
     await waitForResult(page, "2 allowed");
   });
@@ -257,7 +257,7 @@ describe("page of the playground", () => {
     const claim = "apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: { name: a }";
     for (const [state, icon, text] of [
       [{ manifest: DEPLOYMENT, webhook: "" }, "Warning", "Deployment shop, 1 warning"],
-      [{ manifest: claim }, "Not checked", "No selected policy is for CREATE of persistentvolumeclaims"],
+      [{ manifest: claim }, "Not checked", "No selected policy matches CREATE of persistentvolumeclaims"],
       [{ webhook: "enforcement: warn" }, "Warning", "Deployment web, 2 warnings"],
       [{ manifest: pod }, "Denied", "spec.containers must be a list"],
     ] as const) {
@@ -273,7 +273,7 @@ describe("page of the playground", () => {
     const service = "apiVersion: v1\nkind: Service\nmetadata: { name: shop }\nspec: { ports: [{ port: 80 }] }";
     const excluded = DEPLOYMENT.replace("{ name: shop }", "{ name: dns, namespace: kube-system }");
     for (const [other, text, icon] of [
-      [service, "No selected policy is for CREATE of services", "Allowed"],
+      [service, "No selected policy matches CREATE of services", "Allowed"],
       [excluded, "excludes the namespace kube-system", "Not checked"],
     ] as const) {
       await page.goto(playground.toLink({ manifest: `${allowed}---\n${other}` }));
@@ -307,7 +307,7 @@ describe("page of the playground", () => {
         'async handle(request, { deny, can }) { if (await can({ verb: "get", resource: "v1/pods" })) return;',
       ),
     );
-    await waitForResult(page, /the label is required.*owner-label asks what the user may do/);
+    await waitForResult(page, /the label is required.*owner-label checks the user's permissions/);
     await tab("Cluster").click();
     await page.getByRole("checkbox", { name: "can()" }).check();
     await waitForResult(page, "The page answers yes");

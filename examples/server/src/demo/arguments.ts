@@ -4,13 +4,13 @@ import { userFolder } from "./shell.ts";
 
 const HELP = `Usage: [PORT=8443] npm start -- [options]
 
-Runs the example server behind an API server on this machine, and shows its plugins at work.
+Runs the example server behind a local API server and demonstrates its plugins.
 
 Options:
-  --no-cluster       start no API server: run only run-as-nonroot, and send sample requests to it
+  --no-cluster       skip the API server: run only run-as-nonroot, and send sample requests to it
   --kubeconfig FILE  use your own test cluster instead; see examples/server/README.md
-  --context NAME     context of the kubeconfig; by default the current one
-  --host NAME        name of this machine for your cluster; by default host.docker.internal
+  --context NAME     kubeconfig context (default: the current context)
+  --host NAME        hostname at which your cluster reaches this machine (default: host.docker.internal)
   -h, --help         print this help`;
 
 export interface Arguments {
@@ -48,7 +48,7 @@ export function parseArguments(): Arguments {
   }
   const hasCluster = kubeconfig !== undefined || context !== undefined;
   if (hasCluster && noCluster) {
-    throw new Error("--no-cluster contradicts --kubeconfig and --context: remove one of them");
+    throw new Error("--no-cluster cannot be combined with --kubeconfig or --context: remove one of them");
   }
   if (!hasCluster && host !== undefined) throw new Error("--host needs --kubeconfig or --context");
   const cluster = {

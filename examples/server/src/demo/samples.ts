@@ -41,5 +41,5 @@ export async function sendSamples({ url, caFile = "" }: Server): Promise<void> {
 function formatResponse({ allowed, patch, status }: Response): string {
   if (!allowed) return `denied: ${status?.message}`;
   if (patch === undefined) return "allowed, without changes";
-  return `allowed, with this patch (base64 in the answer): ${Buffer.from(patch, "base64").toString()}`;
+  return `allowed, with this patch (base64 in the response): ${Buffer.from(patch, "base64").toString()}`;
 }

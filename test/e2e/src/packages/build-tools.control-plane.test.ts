@@ -209,7 +209,7 @@ describe(`${PAGE}, with the packed packages`, () => {
         expect(await review("mutate/nonroot.example.com", pod)).to.have.property("patch");
         expect(await review("validate/tags.example.com", pod)).to.include({ allowed: false });
 
-        const [, port] = /"port":(\d+),"msg":"the inspector listens/.exec(output) ?? [];
+        const [, port] = /"port":(\d+),"msg":"the inspector is listening/.exec(output) ?? [];
         const script = await fetch(`http://127.0.0.1:${port}/main.js`);
         expect(script.status).to.equal(200);
         expect(await script.text()).to.include("/events");

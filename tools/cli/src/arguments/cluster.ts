@@ -30,8 +30,8 @@ export interface ClusterOptions {
 
 export function addClusterOptions(command: Command): Command {
   return command
-    .option("--kubeconfig <file>", "kubeconfig of the cluster; by default the one that kubectl uses")
-    .option("--context <name>", "context of the kubeconfig; by default the current one");
+    .option("--kubeconfig <file>", "path to the kubeconfig file (default: same as kubectl)")
+    .option("--context <name>", "kubeconfig context (default: the current context)");
 }
 
 export interface ServerSelection extends ClusterOptions {
@@ -42,12 +42,12 @@ export interface ServerSelection extends ClusterOptions {
 
 export function addServerOptions(command: Command): Command {
   command
-    .option("-c, --config <file>", `the configuration file; by default ${DEFAULT_CONFIG}, if it exists`)
+    .option("-c, --config <file>", `the configuration file (default: ${DEFAULT_CONFIG}, if it exists)`)
     .option(
       "-n, --namespace <namespace>",
-      `namespace of the server; by default from the configuration file, or ${DEFAULT_NAMESPACE}`,
+      `namespace of the server (default: from the configuration file, or ${DEFAULT_NAMESPACE})`,
     )
-    .option("--name <name>", "name of the server's Deployment; by default from the configuration file, or gatewright");
+    .option("--name <name>", "name of the server's Deployment (default: from the configuration file, or gatewright)");
   return addClusterOptions(command);
 }
 

@@ -10,11 +10,11 @@ export function configOption(): Option {
 export const collect = (value: string, previous: readonly string[] = []): string[] => [...previous, value];
 
 export function skipOption(): Option {
-  return new Option("--skip <plugin>", "leave out this plugin; may be repeated").argParser(collect);
+  return new Option("--skip <plugin>", "skip this plugin; may be repeated").argParser(collect);
 }
 
 export function failOnOption(): Option {
-  return new Option("--fail-on <result>", "exit with 1 if an object has this result or a worse one")
+  return new Option("--fail-on <result>", "exit with code 1 if any object has this result or worse")
     .choices(["denied", "warning"])
     .default("denied");
 }

@@ -6,7 +6,7 @@ import type { Terminal } from "../terminal/terminal.ts";
 export type CommandGroups = Readonly<Record<string, readonly ((terminal: Terminal) => Command)[]>>;
 
 const FOOTER = `
-Most commands read gatewright.yaml, or the file of -c FILE. A new project: see Gatewright's README
+Most commands read gatewright.yaml, or the file given with -c. To create a project, see Gatewright's README
 Options and examples: gatewright COMMAND --help. Other options: --version, --no-color`;
 
 /** Advice for unknown commands. A key is the command line after `gatewright`. */
@@ -61,12 +61,12 @@ function prepare(command: Command, { stdout, stderr, columns, colours, isTTY }: 
       getOutHasColors: () => colours,
       getErrHasColors: () => colours && isTTY.stderr,
     });
-  if (command.commands.length > 0) command.helpCommand("help [command]", "print the help of a command");
+  if (command.commands.length > 0) command.helpCommand("help [command]", "print help for a command");
   const path = getPath(command);
   command.showHelpAfterError(
     command.commands.length === 0
       ? `(for the options, run ${path} --help)`
-      : `(for the commands, run ${path} --help; write options after the command: ${path} COMMAND -c FILE)`,
+      : `(for the commands, run ${path} --help; put options after the command: ${path} COMMAND -c FILE)`,
   );
 }
 

@@ -19,11 +19,11 @@ export function createClientCommand(terminal: Terminal): Command {
   const command = new Command("create-client")
     .summary("create a client certificate for kube-apiserver, with its configuration files")
     .description(
-      "Creates a CA and a client certificate for kube-apiserver, so that the server can refuse all other clients. Writes admission.yaml for kube-apiserver's flag --admission-control-config-file, and kubeconfig.yaml, which contains the private key. Prints clientCertificates for the configuration file.",
+      "Creates a CA and a client certificate for kube-apiserver, so that the server can reject all other clients. Writes admission.yaml for kube-apiserver's --admission-control-config-file flag, and kubeconfig.yaml, which contains the private key. Prints clientCertificates for the configuration file.",
     )
     .addOption(configOption())
-    .requiredOption("--output-dir <folder>", "folder for the two files")
-    .option("--path <folder>", "folder of these files on the control plane nodes", "/etc/kubernetes/gatewright")
+    .requiredOption("--output-dir <folder>", "output directory for the two files")
+    .option("--path <folder>", "directory for these files on the control plane nodes", "/etc/kubernetes/gatewright")
     .option("--days <number>", "validity of the certificate and its CA", wholeNumber(1, 99_999), 3650)
     .action((options: Options) => run(terminal, options));
   addExamples(command, [

@@ -17,14 +17,21 @@ interface Options extends CertificateOptions, ClusterOptions {
 export function rotateCommand(terminal: Terminal): Command {
   const command = addCertificateOptions(
     new Command("rotate")
-      .summary("replace the CA and the certificate of a server with tls.secret")
+      .summary("rotate the CA and certificate of a server that uses tls.secret")
       .description(
-        "Replaces the CA and the certificate in the server's Secret, for example because a private key was leaked. API servers trust both CAs meanwhile, so no call fails. The command takes about two minutes. If it is interrupted, run it again.",
+        "Replaces the CA and the certificate in the server's Secret, for example because a private key was leaked. " +
+          "API servers trust both CAs during the rotation, so there is no downtime. The command takes about two " +
+          "minutes. If it is interrupted, run it again.",
       )
-      .option("--timeout <seconds>", "maximum time until every caBundle has the new CA", wholeNumber(0, 999_999), 600),
+      .option(
+        "--timeout <seconds>",
+        "how long to wait for every caBundle to include the new CA",
+        wholeNumber(0, 999_999),
+        600,
+      ),
   ).action((options: Options) => run(terminal, options));
   addClusterOptions(command);
-  addExamples(command, [["gatewright certs rotate -c gatewright.yaml", "replace the CA and the certificate"]]);
+  addExamples(command, [["gatewright certs rotate -c gatewright.yaml", "rotate the CA and certificate"]]);
   return command;
 }
 

@@ -114,7 +114,7 @@ describe("gatewright certs rotate, with a real API server", () => {
     const missing = await run("rotate", "--secret", "none");
     expect([missing.code, missing.err]).to.deep.equal([
       1,
-      "Secret default/none does not exist. A server with tls.secret creates it at its start. Check --namespace and --secret, or deployment.namespace and tls.secret.name in the file\n",
+      "Secret default/none does not exist. A server with tls.secret creates it at startup. Check --namespace and --secret, or deployment.namespace and tls.secret.name in the file\n",
     ]);
     await plane.request("/api/v1/namespaces/default/secrets", {
       body: { metadata: { name: "foreign" } },

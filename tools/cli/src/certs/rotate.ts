@@ -100,7 +100,7 @@ async function changeSecret(
   for (;;) {
     const found: Secret | undefined = await connection.get(SECRETS, name, { namespace });
     if (found === undefined) {
-      const message = `${where} does not exist. A server with tls.secret creates it at its start. Check --namespace and --secret, or deployment.namespace and tls.secret.name in the file`;
+      const message = `${where} does not exist. A server with tls.secret creates it at startup. Check --namespace and --secret, or deployment.namespace and tls.secret.name in the file`;
       throw new CommandError(message, exitCodes.refused);
     }
     if (!isManagedByGatewright(found)) {

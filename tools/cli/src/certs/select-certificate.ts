@@ -20,16 +20,16 @@ export interface NamedCertificate {
 
 export function addCertificateOptions(command: Command): Command {
   return command
-    .option("-c, --config <file>", "the configuration file, for the names of Secret and Service")
+    .option("-c, --config <file>", "configuration file to read the Secret and Service names from")
     .option(
       "--namespace <name>",
-      `namespace of the Secret and the Service; by default from the configuration file, or gatewright-system`,
+      "namespace of the Secret and the Service (default: from the configuration file, or gatewright-system)",
     )
     .option(
       "--secret <name>",
-      "name of the Secret; by default from the configuration file, or the Service's name with -tls",
+      "name of the Secret (default: from the configuration file, or the Service's name with -tls)",
     )
-    .option("--service <name>", "name of the Service; by default from the configuration file, or gatewright");
+    .option("--service <name>", "name of the Service (default: from the configuration file, or gatewright)");
 }
 
 /** Reads the names of a server's objects from the configuration file, if the user named one. */

@@ -7,21 +7,21 @@ import type { DevOptions } from "./open-cluster.ts";
 
 export function devCommand(terminal: Terminal): Command {
   const command = new Command("dev")
-    .summary("try plugins on real requests, and see each review")
+    .summary("run plugins against real requests, with hot reload and an inspector")
     .description(
-      "Runs the plugins of a configuration file with a real API server, and runs them again when a file is saved. Without --kubeconfig or --context, the API server runs on this machine, and its state survives a restart. With one of them, an existing cluster calls this machine for a single namespace.",
+      "Runs the plugins in a configuration file against a real API server and reloads them when you save a file. By default, the API server runs locally and keeps its state across restarts. With --kubeconfig or --context, an existing cluster sends the requests for a single namespace to this machine.",
     )
     .addOption(configOption())
-    .option("--port <number>", "port of the inspector", wholeNumber(0, 65_535), 8400)
+    .option("--port <number>", "inspector port", wholeNumber(0, 65_535), 8400)
     .option(
       "--inspect [port]",
-      "let a debugger connect to the plugins; other users of this machine can connect, too",
+      "allow a debugger to attach to the plugins; other users of this machine can attach too",
       wholeNumber(1, 65_535),
     )
-    .option("--sample <file...>", "create the objects of these files at the start")
-    .option("--reset", "delete the state of the API server on this machine")
+    .option("--sample <file...>", "create the objects in these files at startup")
+    .option("--reset", "delete the local API server's state")
     .addOption(skipOption())
-    .option("-n, --namespace <name>", "namespace in an existing cluster; by default the namespace of the context")
+    .option("-n, --namespace <name>", "namespace in an existing cluster (default: the namespace of the context)")
     .option("--host <address>", "address at which an existing cluster reaches this machine")
     .option("--yes", "register the webhooks in an existing cluster without asking for confirmation")
     .action(async (options: DevOptions) => {

@@ -48,7 +48,7 @@ export async function forwardRequests(
         response.writeHead(answer.statusCode ?? 502, answer.headers);
         answer.pipe(response);
       });
-      forwarded.on("error", ({ message }) => refuse(`the plugins do not answer: ${message}`));
+      forwarded.on("error", ({ message }) => refuse(`the plugins are not responding: ${message}`));
       request.pipe(forwarded);
     },
   );

@@ -70,7 +70,7 @@ export async function startOwnCluster(
   const running = await openCluster(terminal, { kubeconfig }).catch(() => undefined);
   if (running !== undefined) {
     await running.close();
-    const message = "another gatewright dev runs in this folder: end it first";
+    const message = "gatewright dev is already running in this folder: stop it first";
     throw new CommandError(message, exitCodes.refused);
   }
   const state = join(folder, "etcd");
@@ -81,11 +81,11 @@ export async function startOwnCluster(
     throw new CommandError(`${message}\n${alternative}`, exitCodes.refused);
   });
   const { versions, source } = binaries;
-  log(`starting an API server on this machine: Kubernetes ${versions.kubernetes} (source: ${source})`);
+  log(`starting a local API server: Kubernetes ${versions.kubernetes} (source: ${source})`);
   const hasState = existsSync(state);
   const plane = await startControlPlane({ binaries, log, etcdFolder: state }).catch((error: Error) => {
     if (!hasState) throw error;
-    const advice = "If another version of etcd or Kubernetes has saved the state, use --reset.";
+    const advice = "If the state was saved by a different version of etcd or Kubernetes, use --reset.";
     throw new CommandError(`${error.message}\n${advice}`, exitCodes.refused);
   });
   await writeFile(kubeconfig, await readFile(plane.kubeconfig), { mode: 0o600 });
@@ -133,11 +133,11 @@ export async function startOwnCluster(
  */
 export async function openUserCluster(terminal: Terminal, folder: string, options: DevOptions): Promise<DevCluster> {
   if (options.sample !== undefined) {
-    const message = "--sample needs the API server on this machine: use kubectl apply instead";
+    const message = "--sample requires the local API server: use kubectl apply instead";
     throw new CommandError(message, exitCodes.wrongUsage);
   }
   if (options.reset === true) {
-    const message = "--reset deletes only the state of the API server on this machine: leave it out";
+    const message = "--reset only applies to the local API server: remove it";
     throw new CommandError(message, exitCodes.wrongUsage);
   }
   const connection = await openCluster(terminal, options);
@@ -193,7 +193,7 @@ async function confirm({ stderr, isTTY }: Terminal, folder: string, target: stri
   if (known.includes(target)) return;
   if (!isYes) {
     if (!isTTY.stdin) {
-      const message = `gatewright dev registers webhooks in ${target}: allow this with --yes`;
+      const message = `gatewright dev registers webhooks in ${target}: confirm with --yes`;
       throw new CommandError(message, exitCodes.wrongUsage);
     }
     const asking = createInterface({ input: process.stdin, output: process.stderr });

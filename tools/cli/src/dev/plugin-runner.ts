@@ -133,7 +133,7 @@ export class PluginRunner {
         if (message.type === "ready" || message.type === "failed") respond(message);
       });
       worker.child.once("exit", (code, signal) => {
-        respond({ type: "failed", message: `the plugins ended the process (${signal ?? code})` });
+        respond({ type: "failed", message: `the plugin process exited (${signal ?? code})` });
       });
     });
     worker.send({ type: "load", config, skip, reconciles, secretPath });

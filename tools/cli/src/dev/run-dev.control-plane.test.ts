@@ -125,7 +125,7 @@ describe("gatewright dev", () => {
 
     it("keeps the previous plugins if a saved file has a mistake, or the API server refuses its webhooks", async () => {
       await save("message.ts", "export const message = ;");
-      await running.prints("the plugins cannot be loaded; the previous ones continue");
+      await running.prints("the plugins failed to load; the previous version is still active");
       await running.prints("(message.ts:1)");
       const condition = '    matchConditions: [{ name: broken, expression: "1 +" }]';
       await save("message.ts", files["message.ts"]);
@@ -208,7 +208,7 @@ describe("gatewright dev", () => {
       const blocked = createPod(running.cluster, "timer-");
       await running.prints("so the process exits");
       expect(running.getOutput()).to.match(/"plugin":"no-host-network".*no-host-network\.ts:\d.*the process exits/);
-      await running.prints("and the plugins start again");
+      await running.prints("; restarting it");
       expect(await blocked).to.match(/failed calling webhook|no complete response/);
       await answers("version 0");
     });
@@ -279,7 +279,7 @@ describe("gatewright dev", () => {
       const { child, cluster, prints } = await start(folder, options, plane.kubeconfig);
       await useContext("production");
       await writeFile(join(folder, "message.ts"), 'export const message = "version 1";');
-      await prints("the plugins cannot be loaded; the previous ones continue");
+      await prints("the plugins failed to load; the previous version is still active");
       await prints("the kubeconfig's current context is now https://localhost:");
       expect(await createPod(cluster)).to.match(/denied the request: version 0$/);
       await cluster.close();

@@ -93,7 +93,7 @@ async function start(
       const replay = Promise.withResolvers<RecordedReview>();
       runner.review({ path, request });
       replays.set(id, replay);
-      const timer = setTimeout(replay.reject, REPLAY_MS, new Error("the plugins did not answer"));
+      const timer = setTimeout(replay.reject, REPLAY_MS, new Error("the plugins did not respond"));
       return replay.promise.finally(() => {
         clearTimeout(timer);
         replays.delete(id);
@@ -174,7 +174,7 @@ async function start(
       await checkCustomResources(endpoints, cluster.connection, createLogger("warn"), optional);
     },
     crashed(reason) {
-      loadError = `the process of the plugins ended (${reason}), and the plugins start again`;
+      loadError = `the plugin process exited (${reason}); restarting it`;
       inspector.stateChanged();
       print(`✕ ${loadError}`);
       for (const replay of replays.values()) replay.reject(new Error(loadError));
@@ -184,8 +184,8 @@ async function start(
       loading = undefined;
       inspector.stateChanged();
       // The mistake can be in another file than the saved one.
-      const rest = plugins.length > 0 ? "; the previous ones continue" : "";
-      print(`✕ the plugins cannot be loaded${rest}\n${message}`);
+      const rest = plugins.length > 0 ? "; the previous version is still active" : "";
+      print(`✕ the plugins failed to load${rest}\n${message}`);
     },
   });
   opened.push(() => runner.close());
@@ -236,7 +236,7 @@ async function expectCalls({ connection, name, host }: DevCluster, { port }: For
   if (reason === undefined) return;
   const advice = [
     `the API server cannot call https://${host}:${port}: ${reason}`,
-    "Choose an address of this machine that the API server reaches, with --host:",
+    "Use --host to set an address at which the API server can reach this machine:",
     "  kind, k3d     the gateway of the Docker network: docker network inspect kind",
     "  minikube      host.minikube.internal, as in: minikube ssh 'getent hosts host.minikube.internal'",
     "  a remote one  an address in its network, or run gatewright dev without --context",

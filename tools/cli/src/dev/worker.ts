@@ -191,7 +191,7 @@ async function connect(
   await connection.close();
   throw new Error(
     `the kubeconfig's current context is now ${connection.url}, but the webhooks are registered in ${url}: ` +
-      "switch back, or start gatewright dev again",
+      "switch back, or restart gatewright dev",
   );
 }
 

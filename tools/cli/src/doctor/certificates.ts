@@ -33,10 +33,10 @@ export function parseCaBundle(base64: string): CaBundle {
   if (hasPrivateKey(text)) {
     return {
       certificates,
-      problem: "contains a private key, which all readers of the configuration can see",
+      problem: "contains a private key, which anyone with read access to the configuration can see",
     };
   }
-  if (damaged > 0) return { certificates, problem: "has a damaged certificate" };
+  if (damaged > 0) return { certificates, problem: "has a malformed certificate" };
   if (certificates.length === 0) return { certificates, problem: "has no PEM certificate" };
   return { certificates, problem: undefined };
 }

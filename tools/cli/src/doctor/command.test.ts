@@ -37,7 +37,7 @@ describe("gatewright doctor", () => {
     const { code, out } = await doctor(["-"], ignored);
     expect(code).to.equal(1);
     expect(out).to.match(
-      /^warning GWD126-ignore\n {2}-:1:\d+: webhook configmaps\.example\.com .* denies nothing while it does not answer\.\n {4}failurePolicy: Fail\n {2}With failurePolicy Ignore.*\n {2}kubernetes\.io\/docs.*\n/,
+      /^warning GWD126-ignore\n {2}-:1:\d+: webhook configmaps\.example\.com .* denies nothing while it does not respond\.\n {4}failurePolicy: Fail\n {2}With failurePolicy Ignore.*\n {2}kubernetes\.io\/docs.*\n/,
     );
     expect(out).to.match(/\n1 webhook, 0 policies: 1 warning\n$/);
   });

@@ -19,30 +19,33 @@ interface DoctorOptions extends ClusterOptions {
 
 // Without this note, a wrong folder would look like a folder without problems.
 const NOTHING =
-  "found no webhook configuration and no policy to check. To check the webhooks of a Gatewright server, use --config or the cluster";
+  "found no webhook configurations or policies to check. To check the webhooks of a Gatewright server, use --config or the cluster";
 
 export function doctorCommand(terminal: Terminal): Command {
   const command = new Command("doctor")
     .summary("check webhook configurations in files or in a cluster")
     .description(
-      "Checks webhook configurations and ValidatingAdmissionPolicies of any software for bypasses, outages, certificates, timeouts and Services. Also shows what works if all webhook servers are down. Reads files, folders or standard input (-), the webhooks of a configuration file, or the cluster. docs/doctor/checks.md explains each finding.",
+      "Checks webhook configurations and ValidatingAdmissionPolicies from any vendor for bypasses, outage risks, " +
+        "and problems with certificates, timeouts and Services. Also shows what still works if all webhook servers " +
+        "are down. Reads files, folders or standard input (-), the webhooks of a configuration file, or the " +
+        "cluster. docs/doctor/checks.md explains each finding.",
     )
-    .argument("[files...]", "manifests in YAML or JSON, folders, or - for standard input")
+    .argument("[files...]", "YAML or JSON manifests, folders, or - for standard input")
     .option("-c, --config <file>", "check the webhooks of a Gatewright configuration file")
-    .option("--kubeconfig <file>", "kubeconfig of the cluster; by default the one that kubectl uses")
-    .option("--context <name>", "context of the kubeconfig; by default the current one")
+    .option("--kubeconfig <file>", "path to the kubeconfig file (default: same as kubectl)")
+    .option("--context <name>", "kubeconfig context (default: the current context)")
     .addOption(excludeOption())
     .addOption(
-      new Option("--severity <least>", "least severity to show, and to end with exit code 1")
+      new Option("--severity <least>", "minimum severity to report; any reported finding causes exit code 1")
         .choices(["error", "warning", "info"])
         .default("warning"),
     )
-    .option("--skip <ids>", "findings to ignore, separated by commas: GWD126,GWD605", getIds)
+    .option("--skip <ids>", "comma-separated findings to ignore, such as GWD126,GWD605", getIds)
     .addOption(outputOption())
     .action((files: string[], options: DoctorOptions) => examine(terminal, files, options));
   addExamples(command, [
     ["gatewright doctor", "the cluster of the current context"],
-    ["helm template my-chart | gatewright doctor -", "a chart, before its installation"],
+    ["helm template my-chart | gatewright doctor -", "a chart, before you install it"],
     [
       "gatewright doctor manifests/ --severity error --skip GWD605",
       "in CI: fail only for errors, and ignore one finding",

@@ -36,7 +36,9 @@ export async function readConfig(
   return {
     objects: [...registered, ...policies, ...installed].map((object) => ({ object, file: path })),
     notes:
-      movable.length === 0 ? [] : [`these policies need no webhook if you add runs: api-server: ${movable.join(", ")}`],
+      movable.length === 0
+        ? []
+        : [`these policies don't need a webhook if you add runs: api-server: ${movable.join(", ")}`],
   };
 }
 

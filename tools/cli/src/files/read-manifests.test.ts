@@ -88,7 +88,7 @@ describe("readManifests(terminal, paths, options)", () => {
     expect(notes).to.have.members([
       "k8s/.old is a hidden folder",
       "k8s/chart is a Helm chart: review the output of helm template",
-      "k8s/tsconfig.json is no Kubernetes object",
+      "k8s/tsconfig.json is not a Kubernetes object",
       "k8s/00-assert.yaml is the expected result of a test (and 1 more)",
     ]);
     expect((await read(["k8s/.old"])).objects).to.deep.equal(["k8s/.old/x/b.yaml B"]);
@@ -126,7 +126,7 @@ describe("readManifests(terminal, paths, options)", () => {
       await write({ ...base, "k8s/b.yaml": "kind: B", "k8s/base/patch.yaml": "kind: A" });
       expect(await read(["k8s"])).to.deep.equal({
         objects: ["k8s/b.yaml B"],
-        notes: ["k8s/base/patch.yaml is used by no kustomization"],
+        notes: ["k8s/base/patch.yaml is not used by any kustomization"],
         errors: ["k8s/base/kustomization.yaml:1 needs kustomize or kubectl, and neither is installed"],
       });
     });

@@ -62,7 +62,7 @@ export async function readManifests(
       if (!(error instanceof ManifestError)) throw error;
       // A folder can contain other files, such as a `tsconfig.json` with comments.
       if (isNamed || /apiVersion/.test(text)) errors.push({ message: error.message, place: error.place });
-      else notes.push(`${file} is no Kubernetes object`);
+      else notes.push(`${file} is not a Kubernetes object`);
     }
   };
   for (const path of paths) {
@@ -214,7 +214,7 @@ async function listManifests(cwd: string, path: string, isExcluded: (name: strin
       ),
       ...note(
         files.filter((file) => isIn(folders, file) && !used.has(file)),
-        "is used by no kustomization",
+        "is not used by any kustomization",
       ),
       ...note(files.filter(isExpectation), "is the expected result of a test"),
     ],

@@ -11,20 +11,20 @@ interface Options extends ServerSelection {
 
 export function inspectCommand(terminal: Terminal): Command {
   const command = new Command("inspect")
-    .summary("show the requests that a server in a cluster reviews, or write them to a file")
+    .summary("view or record the admission requests that a deployed server handles")
     .description(
-      "Shows the reviews of all replicas on a page for your browser, until Ctrl-C. There you can change a request, and review it again as a dry run. Known kinds of secrets are removed, such as the data of Secrets. The server needs inspector: {} in its configuration file. You need the rights to get and create pods/portforward.",
+      "Streams reviews from all replicas to a web UI until you press Ctrl-C. In the UI, you can edit a request and replay it as a dry run. Known kinds of sensitive values, such as Secret data, are redacted. Requires inspector: {} in the server's configuration file, and RBAC permission to get and create pods/portforward.",
     )
-    .option("--port <number>", "port of the page on this machine; by default a free one", wholeNumber(0, 65_535), 0)
+    .option("--port <number>", "local port for the web UI (default: a free port)", wholeNumber(0, 65_535), 0)
     .addOption(
       new Option(
         "-o, --output <file>",
-        "instead of the page, write each review as a line of JSON to a new file, or - for standard output",
+        "write reviews as JSON Lines to a new file (- for standard output) instead of serving the web UI",
       ).conflicts("port"),
     )
     .option(
       "--inspector-port <number>",
-      "port of the server's inspector; by default from the configuration file, or 8400",
+      "port of the server's inspector (default: from the configuration file, or 8400)",
       wholeNumber(1, 65_535),
     )
     .action(async (options: Options) => {
@@ -35,7 +35,7 @@ export function inspectCommand(terminal: Terminal): Command {
     });
   addServerOptions(command);
   return addExamples(command, [
-    ["gatewright inspect", "print the URL of the page"],
+    ["gatewright inspect", "print the URL of the web UI"],
     ["gatewright inspect -o reviews.jsonl", "record the reviews, for gatewright review"],
     ["gatewright inspect -o - | jq .result", "process the reviews as they arrive"],
   ]);

@@ -71,7 +71,7 @@ export function followReplicas(options: FollowOptions): FollowedReplicas {
       replicas.set(uid, replica);
       void follow(replica);
     }
-    if (pods.length === 0) logOnce("", `no Pod runs in ${namespace} with ${labelSelector}`);
+    if (pods.length === 0) logOnce("", `no Pod is running in ${namespace} with ${labelSelector}`);
   };
 
   const follow = async (replica: Replica): Promise<void> => {
@@ -95,7 +95,7 @@ export function followReplicas(options: FollowOptions): FollowedReplicas {
     };
     while (!signal.aborted) {
       const reason = await readEvents(replica, receive).then(
-        () => "the connection has ended",
+        () => "the connection was closed",
         (error: Error) => explain(error.message, port),
       );
       if (signal.aborted) return;
@@ -123,7 +123,7 @@ export function followReplicas(options: FollowOptions): FollowedReplicas {
 
   const readEvents = async (replica: Replica, receive: (event: InspectorEvent) => void): Promise<void> => {
     const response = await call(replica, "/api/events");
-    const silence = setTimeout(() => response.destroy(new Error("the replica does not answer")), SILENCE_MS);
+    const silence = setTimeout(() => response.destroy(new Error("the replica is not responding")), SILENCE_MS);
     try {
       let rest = "";
       for await (const part of response.setEncoding("utf8") as AsyncIterable<string>) {

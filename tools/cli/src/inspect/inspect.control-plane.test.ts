@@ -106,12 +106,12 @@ describe("gatewright inspect", () => {
     const { code, stderr } = await ended;
     const reviews = (await read()).map((line) => JSON.parse(line) as RecordedReview);
     expect(code).to.equal(0);
-    expect(stderr).to.include(`${reviews.length} reviews are in reviews.jsonl\n`);
+    expect(stderr).to.include(`wrote ${reviews.length} reviews to reviews.jsonl\n`);
     expect(new Set(reviews.map(({ id }) => id)).size).to.equal(reviews.length);
     expect((await stat(file)).mode & 0o777).to.equal(0o600);
     const again = await start("inspect", "-o", "reviews.jsonl").ended;
     expect(again.code).to.equal(1);
-    expect(again.stderr).to.include("reviews.jsonl exists: choose another file, or delete it\n");
+    expect(again.stderr).to.include("reviews.jsonl already exists: choose another file, or delete it\n");
     expect(await read()).to.have.length(reviews.length);
   });
 
@@ -142,7 +142,7 @@ describe("gatewright inspect", () => {
     const subjects = [{ kind: "User", name: "alice" }];
     const binding = { metadata: { name: "viewer" }, roleRef, subjects };
     await plane.request(`${rbac}/rolebindings`, { body: binding });
-    const expected = /: your user needs the rights to get and create pods\/portforward$/m;
+    const expected = /: your user needs RBAC permission to get and create pods\/portforward$/m;
     const alice = ["--kubeconfig", plane.kubeconfigFor("alice")];
     expect(await readProblem(expected, ...alice)).to.match(expected);
     rules.push({ apiGroups: [""], resources: ["pods/portforward"], verbs: ["get", "create"] });

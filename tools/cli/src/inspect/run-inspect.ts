@@ -106,7 +106,7 @@ export async function runRecord(terminal: Terminal, options: RecordOptions): Pro
     );
     if (file === undefined) return;
     closeSync(file);
-    stderr.write(`${count} reviews are in ${output}\n`);
+    stderr.write(`wrote ${count} reviews to ${output}\n`);
   });
 }
 
@@ -145,7 +145,7 @@ function createFile(path: string, name: string): number {
     return openSync(path, "wx", 0o600);
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
-    const reason = code === "EEXIST" ? `${name} exists: choose another file, or delete it` : message;
+    const reason = code === "EEXIST" ? `${name} already exists: choose another file, or delete it` : message;
     throw new CommandError(reason, exitCodes.refused);
   }
 }

@@ -21,7 +21,7 @@ export function checkDependencies({ path, file }: Pick<InspectedConfigFile, "pat
     .map(({ key, packageName }) =>
       createIssue(
         `/${key}`,
-        `a server with the image of this project does not start, because ${packageName} is not in the dependencies of package.json: ${getInstallAdvice(packageName)}`,
+        `this project's image will fail to start, because ${packageName} is not in the dependencies of package.json: ${getInstallAdvice(packageName)}`,
       ),
     );
 }

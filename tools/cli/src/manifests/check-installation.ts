@@ -54,15 +54,15 @@ function checkAddresses({ host, port, metrics, registration }: ConfigFile, error
     if (address === undefined || ALL.has(address)) continue;
     error(pointer, `in a pod, ${callers} the pod's IP address, not ${address}: remove host`);
   }
-  if (port === 0) error("/port", "must be a fixed port in a cluster: write port: 8443");
+  if (port === 0) error("/port", "must be a fixed port in a cluster: set port: 8443");
   if (metrics?.port === 0) {
-    error("/metrics/port", "must be a fixed port in a cluster: write metrics: { port: 9090 }");
+    error("/metrics/port", "must be a fixed port in a cluster: set metrics: { port: 9090 }");
   }
   if (metrics !== undefined && metrics.port !== 0 && metrics.port === (port ?? 8443)) {
-    error("/metrics/port", "is already the port of the webhooks: write 9090");
+    error("/metrics/port", "is already the webhook port: use 9090");
   }
   if (metrics !== undefined && metrics.port === (registration?.service?.port ?? 443)) {
-    error("/metrics/port", "is already the Service's port for the webhooks: write 9090");
+    error("/metrics/port", "is already the Service's port for the webhooks: use 9090");
   }
   for (const [pointer, number] of [
     ["/port", port],
@@ -71,7 +71,7 @@ function checkAddresses({ host, port, metrics, registration }: ConfigFile, error
     if (number === undefined || number === 0 || number >= 1024) continue;
     warn(
       pointer,
-      "must be above 1023, because some container runtimes allow lower ports only for root. The Service uses port 443 in any case",
+      "must be above 1023, because some container runtimes allow lower ports only for root. The Service always uses port 443",
     );
   }
   const { url } = registration ?? {};
@@ -101,11 +101,11 @@ function checkHostNetwork({ port, metrics, inspector, deployment }: ConfigFile, 
     if (number < 1024) {
       error(pointer, "must be above 1023 with hostNetwork, because the server does not run as root");
     } else if (NODE_PORTS.includes(number)) {
-      error(pointer, "is a port of the kubelet or kube-proxy: with hostNetwork, choose a free port");
+      error(pointer, "is used by the kubelet or kube-proxy: with hostNetwork, choose a free port");
     }
   }
   if (inspector !== undefined) {
-    warn("/inspector", "with hostNetwork, all processes of the node can read the recorded reviews");
+    warn("/inspector", "with hostNetwork, any process on the node can read the recorded reviews");
   }
 }
 
@@ -131,7 +131,7 @@ function checkCertificate({ tls, cluster, registration, deployment }: ConfigFile
     if (message !== undefined) error(pointer, message);
   }
   if (cluster?.kubeconfig === undefined && cluster?.context !== undefined) {
-    error("/cluster/context", "a pod uses its service account instead of a kubeconfig: write cluster: {}");
+    error("/cluster/context", "a pod uses its service account instead of a kubeconfig: set cluster: {}");
   }
   if (registration !== undefined && files !== undefined && files.ca === undefined) {
     error("/tls/files", "registration needs the CA of the certificate: also set ca");
@@ -170,12 +170,12 @@ function checkDeployment(
   if (image === undefined) {
     error(
       "/deployment",
-      "needs an image with your plugins: build it with `docker build -t IMAGE .`, and push it with `docker push IMAGE`. " +
-        "Use your project's Dockerfile, or the one in Gatewright's repository if you have no plugin packages of your own. " +
-        "Then set deployment.image or use --image IMAGE, such as registry.example.com/my-webhook:1",
+      "needs an image with your plugins: build it with `docker build -t IMAGE .`, and push it with `docker push " +
+        "IMAGE`. Use your project's Dockerfile, or the one in Gatewright's repository if you have no custom plugin " +
+        "packages. Then set deployment.image or use --image IMAGE, such as registry.example.com/my-webhook:1",
     );
   } else if (!isImageReference(image)) {
-    error("/deployment/image", `must be host/name:tag in lower case, not "${image}"`);
+    error("/deployment/image", `must be host/name:tag in lowercase, not "${image}"`);
   } else if (!/@sha256:|:(?!latest$)[^/:]+$/.test(image)) {
     warn(
       "/deployment/image",
@@ -183,18 +183,18 @@ function checkDeployment(
     );
   }
   if (!/^[a-z]/.test(name)) {
-    error("/deployment/name", "must start with a letter, because a Service has this name");
+    error("/deployment/name", "must start with a letter, because it is used as a Service name");
   }
   if (SYSTEM.includes(namespace)) {
     error(
       "/deployment/namespace",
-      "the server needs a namespace without other workloads, because the webhooks do not protect it. Remove this line to use gatewright-system",
+      "the server needs a dedicated namespace, because the webhooks do not protect it. Remove this line to use gatewright-system",
     );
   }
   if (replicas === 1) {
     warn(
       "/deployment/replicas",
-      "with one replica, every restart is an outage, in which failurePolicy: Fail denies all requests: write 2",
+      "with one replica, every restart is an outage during which failurePolicy: Fail denies all requests: use at least 2",
     );
   }
   if (replicas !== 1 && leaderElection?.identity !== undefined) {
@@ -202,7 +202,7 @@ function checkDeployment(
   }
   for (const key of monitoringKeys) {
     if (deployment[key]?.enabled !== true || metrics !== undefined) continue;
-    error(`/deployment/${key}`, "needs the metrics: add metrics: { port: 9090 }");
+    error(`/deployment/${key}`, "requires metrics: add metrics: { port: 9090 }");
   }
   for (const key of Object.keys(deployment.podLabels ?? {})) {
     if (OWN_LABELS.test(key)) {
@@ -222,7 +222,7 @@ function checkDeployment(
   for (const [index, name] of names.entries()) {
     const pointer = `/deployment/env/${index}/name`;
     if (name === "NODE_OPTIONS") {
-      error(pointer, "is reserved for the heap size, which follows resources.limits.memory: remove it");
+      error(pointer, "is reserved for the heap size, which is derived from resources.limits.memory: remove it");
     } else if (name !== undefined && names.indexOf(name) !== index) {
       error(pointer, `${name} is set twice: remove one`);
     }
@@ -261,7 +261,7 @@ function checkPlugins({ webhooks, conversions = [] }: ConfigFile, error: Add, wa
   const checkExceptions = (at: string, exceptions: readonly { until: string }[] = []) => {
     for (const [index, { until }] of exceptions.entries()) {
       if (until >= today) continue;
-      const message = "the exception has ended: remove it, or set a later date";
+      const message = "the exception has expired: remove it, or set a later date";
       warn(`${at}/exceptions/${index}/until`, message);
     }
   };
@@ -296,7 +296,7 @@ export function checkPluginConfigs({ file, options }: InspectedConfigFile): Loca
       const isBlocked = enabled && egress.length === 0 && definition.connects === undefined;
       const urls = [...text.matchAll(/"(https?:\/\/[^"\s]+)"/g)].map(([, url = ""]) => {
         if (URL.canParse(url) && isLoopback(new URL(url).hostname)) {
-          return `in a cluster, ${url} is the server's own pod: write the service's address in the cluster`;
+          return `in a cluster, ${url} is the server's own pod: use the service's in-cluster address`;
         }
         return isBlocked
           ? `the NetworkPolicy blocks calls to ${url}: add connects to the plugin, or set deployment.networkPolicy.egress`

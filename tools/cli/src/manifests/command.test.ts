@@ -43,7 +43,7 @@ describe("gatewright manifests", () => {
     };
     await writeFile(join(cwd, "gatewright.yaml"), JSON.stringify(config));
     const { code, out, err } = await run("--image", "example.com/a:1");
-    expect(out).to.match(/^# The self-test .*\n# +run-as-nonroot: .*namespaceSelector/m);
+    expect(out).to.match(/^# Errors .* self-test .*\n# +run-as-nonroot: .*namespaceSelector/m);
     expect({ code, err }).to.deep.equal({ code: 0, err: "" });
   });
 
@@ -51,7 +51,7 @@ describe("gatewright manifests", () => {
     for (const image of ["bad image", "Upper:1", "a:b:c", "https://a/b", ""]) {
       const { code, err } = await run("-c", LEAST, "--image", image);
       expect(code).to.equal(2);
-      expect(err).to.equal(`--image must be host/name:tag in lower case, not "${image}"\n`);
+      expect(err).to.equal(`--image must be host/name:tag in lowercase, not "${image}"\n`);
     }
     expect((await run("-c", LEAST, "--image", "[::1]:5000/a/b-c__d@sha256:00ff")).code).to.equal(0);
     expect(await run("-c", LEAST, "-o", "kustomize")).to.deep.equal({

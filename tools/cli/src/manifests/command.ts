@@ -14,18 +14,18 @@ interface ManifestsOptions {
 
 export function manifestsCommand(terminal: Terminal): Command {
   const command = new Command("manifests")
-    .summary("write the manifests that install the server")
+    .summary("generate the manifests that install the server")
     .description(
-      "Writes the manifests that install the server of a configuration file: Namespace, ServiceAccount, RBAC for the plugins, ConfigMap (only for YAML: a module is in the image), Deployment, Service, PodDisruptionBudget and NetworkPolicy. Plugins with `runs: api-server` become admission policies. The first comment lists the intercepted requests, and the reason for each right. No cluster is needed.",
+      "Generates the installation manifests for a configuration file: Namespace, ServiceAccount, RBAC for the plugins, ConfigMap (only for YAML: a module is in the image), Deployment, Service, PodDisruptionBudget and NetworkPolicy. Plugins with `runs: api-server` become admission policies. A header comment lists the intercepted requests and the reason for each RBAC permission. No cluster is needed.",
     )
     .addOption(configOption())
-    .option("--image <image>", "the server's image; overrides deployment.image of the file")
+    .option("--image <image>", "the server's image; overrides deployment.image in the configuration file")
     .addOption(
-      new Option("-o, --output <format>", "format of the manifests; kustomize and helm need --output-dir")
+      new Option("-o, --output <format>", "output format; kustomize and helm require --output-dir")
         .choices(["yaml", "kustomize", "helm"] satisfies Format[])
         .default("yaml"),
     )
-    .option("--output-dir <folder>", "folder for the files; by default YAML goes to standard output")
+    .option("--output-dir <folder>", "output directory (default: print YAML to standard output)")
     .action((options: ManifestsOptions) => write(terminal, options));
   addExamples(command, [
     [
@@ -46,7 +46,7 @@ async function write(terminal: Terminal, { config, image, output, outputDir }: M
   }
   const { isImageReference } = await import("./resources.ts");
   if (image !== undefined && !isImageReference(image)) {
-    const message = `--image must be host/name:tag in lower case, not "${image}"`;
+    const message = `--image must be host/name:tag in lowercase, not "${image}"`;
     throw new CommandError(message, exitCodes.wrongUsage);
   }
   const { planInstallation } = await import("./plan-installation.ts");

@@ -71,7 +71,7 @@ export function comparePolicies(
           ? "is outdated"
           : `is not enforced, because its binding refers to the missing policy ${current[0]?.policyName}`;
     const needs = kind.startsWith("Mutating") ? " to Kubernetes 1.36 or newer" : "";
-    problems.set(name, `${name} ${problem}: create the manifests, and apply them${needs}`);
+    problems.set(name, `${name} ${problem}: regenerate and apply the manifests${needs}`);
   }
   const removed = installed.filter((object) => !needed.has(object));
   if (removed.length === 0) return [...problems.values()];

@@ -115,7 +115,7 @@ webhooks: { pods.example.com: { plugins: [{ plugin: "@gatewright/plugin-run-as-n
   for (const [settings, deployment, message] of [
     ["", "networkPolicy: { apiServer: [10.0.0.1/32] }", "has no effect with hostNetwork"],
     ["port: 443", "", "must be above 1023 with hostNetwork"],
-    ["port: 10250", "", "is a port of the kubelet"],
+    ["port: 10250", "", "is used by the kubelet"],
   ] as const) {
     it(`are refused with hostNetwork and ${settings}${deployment}`, async () => {
       const { code, err } = await withHostNetwork(settings, deployment);

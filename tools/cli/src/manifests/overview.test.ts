@@ -117,7 +117,7 @@ describe("the first comment of the manifests", () => {
       "#   plugin holder",
       "#     get, list, watch: leases named other cluster-wide",
       "#     get: leases named third cluster-wide",
-      "#   context.can: each plugin can ask whether a user has a right",
+      "#   context.can: any plugin can check a user's permissions",
       "#     create: subjectaccessreviews cluster-wide",
       "",
     ]);
@@ -127,7 +127,7 @@ describe("the first comment of the manifests", () => {
     const { comment } = await run({ "gatewright.yaml": IN_API_SERVER });
     expect(comment)
       .to.match(/ValidatingAdmissionPolicy gatewright.no-latest-tag.a.example.com.*\n# +CREATE.*: v1\/pods/)
-      .and.not.include("Rights");
+      .and.not.include("Permissions");
   });
 
   for (const [title, files, args] of [

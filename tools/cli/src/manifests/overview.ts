@@ -40,14 +40,14 @@ export function formatOverview(policies: readonly ManifestObject[], server?: Ser
     ]),
   ];
   const sections: [title: string, lines: readonly string[]][] = [
-    ["Intercepted requests (with failurePolicy Fail, a webhook refuses them while the server is down)", requests],
+    ["Intercepted requests (with failurePolicy Fail, a webhook rejects them while the server is down)", requests],
   ];
   if (server !== undefined) {
     const { name, namespace, needs, registers } = server.installation;
     sections.push(
-      [`Rights of the ServiceAccount ${namespace}/${name}`, needs.length === 0 ? ["none"] : formatNeeds(needs)],
+      [`Permissions of the ServiceAccount ${namespace}/${name}`, needs.length === 0 ? ["none"] : formatNeeds(needs)],
       [
-        "The self-test of a new replica does not stop a rollout for errors of these plugins",
+        "Errors from these plugins in a new replica's self-test do not stop a rollout",
         registers ? formatUntested(server.description) : [],
       ],
     );
@@ -65,7 +65,7 @@ function listWebhooks({ configurations, description }: Server): Interceptor[] {
     webhooks.map((webhook): Interceptor => {
       const [phase, type] = kind?.startsWith("Mutating") ? ["mutate", "mutating"] : ["validate", "validating"];
       const endpoint = description.endpoints.find((other) => other.name === webhook.name && other.phase === phase);
-      const { plugins = ["a test of the connection"], notEnforced = [] } = endpoint ?? {};
+      const { plugins = ["a connectivity check"], notEnforced = [] } = endpoint ?? {};
       const names = plugins.map((name) => (notEnforced.includes(name) ? `${name} (not enforced)` : name)).join(", ");
       const { name, failurePolicy, timeoutSeconds } = webhook;
       return [`${type} webhook ${name}, failurePolicy ${failurePolicy}, ${timeoutSeconds} s: ${names}`, webhook];
@@ -129,9 +129,9 @@ const EXCLUDED: Readonly<Record<string, string>> = {
   "gatewright-not-nodes": "Nodes and CSINodes",
   "gatewright-not-certificatesigningrequests": "CertificateSigningRequests",
   "gatewright-not-leases": "Leases",
-  "gatewright-not-reviews": "reviews of tokens and access",
+  "gatewright-not-reviews": "token and access reviews",
   "gatewright-not-kubelets": "Pod status, tokens and Events from kubelets",
-  "gatewright-not-ended-pods": "deletions of Pods by kubelets",
+  "gatewright-not-ended-pods": "Pod deletions by kubelets",
   "gatewright-not-mirror-pods": "mirror Pods",
   "gatewright-not-itself": "the server's ClusterRoles and their bindings",
   "gatewright-not-own-reports": "the server's reports",

@@ -90,14 +90,14 @@ const REASONS = {
   certificate: "tls.secret: the server creates and renews its certificate",
   events: "events: the server writes Events for the objects that it reviews",
   reports: "reports: the server reviews existing objects, and writes reports",
-  registration: "registration: one replica registers the webhooks, repairs them, and removes them on uninstall",
+  registration: "registration: one replica registers the webhooks, reverts drift, and removes them on uninstall",
   conversions: "conversions: the server writes its address and its CA into the CustomResourceDefinition",
-  rollout: "rollouts: old replicas keep their rights in a second role, until they have ended",
+  rollout: "rollouts: old replicas keep their permissions in a second role until they exit",
 };
 
 /** The reasons for the rights that a server with a cluster needs for all of its plugins, by resource. */
 const SHARED_REASONS: Readonly<Record<string, string>> = {
-  subjectaccessreviews: "context.can: each plugin can ask whether a user has a right",
+  subjectaccessreviews: "context.can: any plugin can check a user's permissions",
   jobs: "exceptions: the server finds the CronJob of a Pod",
   namespaces: "podTemplates: the server reads the labels of a workload's namespace",
 };

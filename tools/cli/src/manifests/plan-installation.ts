@@ -154,7 +154,7 @@ function getHeading(
       : `\nThe Pods start when these objects exist in the namespace ${namespace}: ${[...new Set(needed)].join(", ")}.`;
   const image =
     configText === undefined
-      ? `\nThe image contains ${file}. After each change of that file, build an image with a new tag.`
+      ? `\nThe image contains ${file}. Whenever you change that file, build an image with a new tag.`
       : "";
   return `${registration}${image}${missing}${callers}${exposed}`;
 }

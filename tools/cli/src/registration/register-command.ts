@@ -20,7 +20,7 @@ interface Options extends ClusterOptions {
 
 export function registerCommand(terminal: Terminal): Command {
   const command = new Command("register")
-    .summary("wait for the rollout, register the webhooks, and check that they answer")
+    .summary("wait for the rollout, register the webhooks, and check that they respond")
     .description(
       "Waits until all replicas are ready, creates the webhook configurations, and checks that the API server can call the webhooks. It fails if admission policies differ from the file, or if a removed server still runs. The command also undoes `gatewright unregister`. A server with `registration` in its file registers without this command.",
     )
@@ -30,7 +30,7 @@ export function registerCommand(terminal: Terminal): Command {
       "namespace of the server, if the file has no deployment.namespace",
       DEFAULT_NAMESPACE,
     )
-    .option("--ca-file <file>", "PEM file of the CA of the server's certificate; overrides tls.files.ca")
+    .option("--ca-file <file>", "PEM file with the CA that issued the server's certificate; overrides tls.files.ca")
     .option("--timeout <seconds>", "maximum time to wait for the Deployment", wholeNumber(0, 999_999), 300)
     .option("--no-wait", "register now, without waiting for the replicas")
     .option("--dry-run", "show the webhook configurations; no cluster is needed")
@@ -85,7 +85,7 @@ async function registerWebhooks(terminal: Terminal, options: Options): Promise<v
     const { webhookConfigurations } = await import("@gatewright/kubernetes");
     const caBundle = plan.ca.kind === "pem" ? plan.ca.pem : undefined;
     if (caBundle === undefined) {
-      terminal.stderr.write("without caBundle, because the CA is in a Secret of the cluster\n");
+      terminal.stderr.write("caBundle is omitted because the CA is stored in a Secret in the cluster\n");
     }
     const items = webhookConfigurations(plan.endpoints, { ...plan.settings, caBundle });
     showConversions("would get");

@@ -17,7 +17,7 @@ interface Options extends ClusterOptions {
 
 export function unregisterCommand(terminal: Terminal): Command {
   const command = new Command("unregister")
-    .summary("in an emergency: let all requests pass without a review; register undoes this")
+    .summary("remove the webhooks in an emergency, so requests skip review; undo with register")
     .description(
       "Deletes the webhook configurations of a Gatewright server, and lists them. The server does not register them again until you run `gatewright register`. The command also works while all servers are down.",
     )
@@ -33,7 +33,7 @@ export function unregisterCommand(terminal: Terminal): Command {
     });
   addClusterOptions(command);
   addExamples(command, [
-    ["gatewright unregister -c gatewright.yaml", "before an uninstall, or in an outage"],
+    ["gatewright unregister -c gatewright.yaml", "before uninstalling, or during an outage"],
     ["gatewright unregister --name other", "a server with another name, without its file"],
   ]);
   return command;

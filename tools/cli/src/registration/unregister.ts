@@ -73,7 +73,7 @@ export async function unregister(
   try {
     isMarked = await setUnregistered(connection, { namespace, deployment }, true);
     if (!isMarked && found.length > 0) {
-      notes.push("if a server without a Deployment still runs, stop it: it registers its webhooks again");
+      notes.push("if a server without a Deployment is still running, stop it, or it will register its webhooks again");
     }
   } catch (error) {
     // The configurations are deleted anyway.

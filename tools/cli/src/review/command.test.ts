@@ -52,7 +52,7 @@ describe("gatewright review", () => {
 ~ k8s/a.yaml:14:3  Pod default/web  run-as-nonroot would change spec.securityContext.runAsNonRoot, spec.securityContext.runAsUser
 ✕ k8s/a.yaml:20:53  Pod default/api  run-as-nonroot
     spec.securityContext.runAsUser: runAsNonRoot specified, but runAsUser set to 0 (the root user)
-note  k8s/values.yaml:1:1 is no Kubernetes object with a name
+note  k8s/values.yaml:1:1 is not a Kubernetes object with a name
 3 objects: 1 denied, 1 changed
 `);
   });

@@ -41,23 +41,23 @@ export function reviewCommand(terminal: Terminal): Command {
     )
     .argument("[files...]", "manifests, folders of them, or - for standard input")
     .addOption(configOption())
-    .option("--against <file>", "old configuration file, to compare it for recorded reviews")
-    .option("--as <user>", "user who applies the objects; by default an administrator")
-    .option("--as-group <group>", "a group of this user; may be repeated", collect)
+    .option("--against <file>", "previous configuration file to compare against when replaying recorded reviews")
+    .option("--as <user>", "user who applies the objects (default: an administrator)")
+    .option("--as-group <group>", "group that the user belongs to; may be repeated", collect)
     .addOption(
       new Option("--cluster", "review the existing objects of a cluster instead of files").conflicts(FOR_FILES),
     )
     .option(
       "-n, --namespace <name>",
-      'namespace of objects that name none, by default "default"; with --cluster: only this namespace',
+      'namespace for objects without one (default: "default"); with --cluster, review only this namespace',
     )
     .option(
       "--objects <file...>",
-      "objects that exist in the cluster, for plugins that read them; all objects of each kind",
+      "existing cluster objects for plugins to read; must include all objects of each kind",
     )
     .option("--diff", "show what the plugins would change")
     .addOption(excludeOption())
-    .option("--new-cluster", "the cluster has no other objects than those of --objects")
+    .option("--new-cluster", "assume that the cluster contains only the objects from --objects")
     .addOption(failOnOption())
     .option(
       "--old <source>",
@@ -69,7 +69,10 @@ export function reviewCommand(terminal: Terminal): Command {
       parseOutput,
     )
     .addOption(skipOption())
-    .option("--snapshot <file>", "only write the cluster's objects that the plugins read, for --objects")
+    .option(
+      "--snapshot <file>",
+      "instead of reviewing, save the cluster objects that the plugins read, for use with --objects",
+    )
     .action((files: string[], options: Options) => run(terminal, files, options));
   addClusterOptions(command);
   addExamples(command, [
@@ -78,7 +81,7 @@ export function reviewCommand(terminal: Terminal): Command {
     ["helm template shop ./chart | gatewright review - -n shop", "a chart"],
     [
       "kustomize build overlays/prod | gatewright review - --as dev@example.com --as-group dev",
-      "what a certain user may apply",
+      "what a specific user may apply",
     ],
     [
       "gatewright review --snapshot cluster.yaml\n  gatewright review k8s/ --objects cluster.yaml",
@@ -96,7 +99,8 @@ export function reviewCommand(terminal: Terminal): Command {
 async function run(terminal: Terminal, files: readonly string[], options: Options): Promise<void> {
   const { cluster, snapshot, skip, namespace = "default" } = options;
   if ((snapshot === undefined && !cluster) === (files.length === 0)) {
-    const message = "name the files to review, or - for standard input, or only --cluster or --snapshot FILE";
+    const message =
+      "specify the files to review (- for standard input), or use either --cluster or --snapshot FILE without files";
     throw new CommandError(message, exitCodes.wrongUsage);
   }
   if (options.against !== undefined || files.some((file) => file.endsWith(".jsonl"))) {
@@ -157,7 +161,7 @@ async function run(terminal: Terminal, files: readonly string[], options: Option
   if (isFailure(report, options.failOn)) throw exitWith(exitCodes.refused);
 }
 
-const QUOTA_NOTE = "ResourceQuotas are not checked: the API server can still refuse an object that exceeds a quota";
+const QUOTA_NOTE = "ResourceQuotas are not checked: the API server can still reject an object that exceeds a quota";
 
 function isQuota({ apiVersion, kind }: Partial<KubernetesObject>): boolean {
   return apiVersion === "v1" && kind === "ResourceQuota";

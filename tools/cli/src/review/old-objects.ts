@@ -13,7 +13,7 @@ import { readObjects } from "./read-objects.ts";
 import type { Changes } from "@gatewright/simulator/manifests";
 
 const FETCH_ALL =
-  "fetch all of it, by fetch-depth: 0 of actions/checkout, GIT_DEPTH: 0 of GitLab, or git fetch --unshallow";
+  "fetch the full history with fetch-depth: 0 in actions/checkout, GIT_DEPTH: 0 in GitLab, or git fetch --unshallow";
 
 /**
  * Reads the Kubernetes objects that were added or changed since an old version of the manifests in `paths`.
@@ -177,7 +177,7 @@ async function findMergeBase(cwd: string, ref: string): Promise<string> {
   } catch (error) {
     const isShallow = await runGit(cwd, ["rev-parse", "--is-shallow-repository"]).catch(() => "");
     if (isShallow.trim() !== "true") throw error;
-    const message = `${(error as Error).message}; the clone has only a part of the history: ${FETCH_ALL}`;
+    const message = `${(error as Error).message}; this is a shallow clone: ${FETCH_ALL}`;
     throw new CommandError(message, exitCodes.wrongUsage);
   }
 }
@@ -206,7 +206,7 @@ async function runGit(
   } catch (error) {
     const { code, stderr = "" } = error as { code?: unknown; stderr?: string };
     const said = /^(?:fatal: )?(.+)/.exec(stderr)?.[1] ?? "nothing found";
-    const reason = code === "ENOENT" ? "there is no such program" : said;
+    const reason = code === "ENOENT" ? "command not found" : said;
     throw new CommandError(`git ${args.slice(0, 3).join(" ")}: ${reason}`, exitCodes.wrongUsage);
   }
 }

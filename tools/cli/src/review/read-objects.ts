@@ -20,7 +20,7 @@ export async function readObjects(
   );
   const notes = others.map(({ file, placeOf }: SourceObject) => {
     const { line, column } = placeOf?.("") ?? { line: 1, column: 1 };
-    return `${file}:${line}:${column} is no Kubernetes object with a name`;
+    return `${file}:${line}:${column} is not a Kubernetes object with a name`;
   });
   return { ...found, objects, notes: [...found.notes, ...notes] };
 }

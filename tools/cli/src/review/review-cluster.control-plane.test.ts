@@ -125,7 +125,7 @@ run-as-nonroot would change new Pods: spec.securityContext.runAsNonRoot: true, s
   shop/Pod/open
 
 2 of 3 objects would be denied
-Denied Pods keep running, but cannot be created again, for example after a node drain.
+Denied Pods keep running, but cannot be recreated, for example after a node drain.
 `);
     expect((await scan("--namespace", "default")).code).to.equal(0);
     expect(await versions()).to.deep.equal(before);
@@ -143,7 +143,7 @@ Denied Pods keep running, but cannot be created again, for example after a node 
 
   it("exits with 2 for files, and for options that need files", async () => {
     for (const [args, message] of [
-      [["k8s/"], "or only --cluster"],
+      [["k8s/"], "or use either --cluster"],
       [["--diff"], "option '--cluster' cannot be used with option '--diff'"],
       [["-o", "sarif"], "--output sarif needs files: with --cluster, use text or json"],
     ] as const) {

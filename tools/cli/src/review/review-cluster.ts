@@ -71,7 +71,7 @@ function reportText(report: ScanReport & { skippedPlugins?: readonly string[] })
   const more = all.size - denied.size;
   const deniesPods = [...all].some((object) => WITH_PODS.test(object));
   const advice = deniesPods
-    ? "Denied Pods keep running, but cannot be created again, for example after a node drain.\n"
+    ? "Denied Pods keep running, but cannot be recreated, for example after a node drain.\n"
     : "";
   const warned = countObjects(warnings);
   return [

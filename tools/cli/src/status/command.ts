@@ -15,14 +15,17 @@ const STYLES = { ok: "good", warning: "warning", error: "error", unknown: "warni
 
 export function statusCommand(terminal: Terminal): Command {
   const command = new Command("status")
-    .summary("show whether the server works, and what is wrong")
+    .summary("show the server's health and any problems")
     .description(
-      "Shows the state of a server in a cluster: replicas, registration, certificates and whether each caBundle verifies them, conversions, caches, reports, exceptions that end soon, admission policies, objects that were removed from the file, and the denials and errors of the last hour by plugin. It changes nothing, and needs no configuration file.",
+      "Shows the state of a server in a cluster: replicas, registration, certificates and whether each caBundle " +
+        "verifies them, conversions, caches, reports, exceptions that expire soon, admission policies, objects " +
+        "that were removed from the file, and the denials and errors of the last hour by plugin. The command is " +
+        "read-only and doesn't need a configuration file.",
     )
     .addOption(outputOption())
     .action((options: StatusOptions) => run(terminal, options));
   addServerOptions(command);
-  addExamples(command, [["gatewright status", "the first command in an outage"]]);
+  addExamples(command, [["gatewright status", "run this first during an outage"]]);
   return command;
 }
 

@@ -78,7 +78,7 @@ describe("connectToPods(terminal, options, timeoutMs)", () => {
     }
   });
 
-  const silent = "the Pod does not answer";
+  const silent = "the Pod is not responding";
   // The text is from containerd.
   const refused =
     'error forwarding port 8443 to pod 5f1c, uid : failed to execute portforward in network namespace "/var/run/netns/cni-1": failed to connect to localhost:8443 inside namespace "5f1c", IPv4: dial tcp4 127.0.0.1:8443: connect: connection refused IPv6 dial tcp6: address localhost: no suitable address found';

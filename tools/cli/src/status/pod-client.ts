@@ -102,7 +102,7 @@ export async function connectToPods(
     } catch (error) {
       const { message } = error as Error;
       const isForbidden = message.endsWith("403");
-      const advice = "your user needs the rights to get and create pods/portforward";
+      const advice = "your user needs RBAC permission to get and create pods/portforward";
       throw new Error(isForbidden ? advice : message, { cause: error });
     }
     return near;
@@ -120,7 +120,7 @@ export async function connectToPods(
     }
     const connection = await connect(pod, number);
     // The option `timeout` of requests and sockets has no effect on such a connection.
-    const timer = setTimeout(() => connection.destroy(new Error("the Pod does not answer")), timeoutMs);
+    const timer = setTimeout(() => connection.destroy(new Error("the Pod is not responding")), timeoutMs);
     try {
       return await work(connection);
     } finally {

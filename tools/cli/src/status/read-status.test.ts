@@ -72,8 +72,8 @@ describe("readStatus(connection, podClient, { name, namespace })", () => {
     const get = async () =>
       'gatewright_reports_failing 1\ngatewright_reports_unlisted{resource="example.com/v1/widgets"} 1\n';
     expect(await getLines("reports", { ready: true }, { get })).to.deep.equal([
-      "reports: error: the reports are old, because the last round failed: see the leader's log",
-      "reports: error: the reports lack example.com/v1/widgets, which the server cannot list: see the leader's log",
+      "reports: error: the reports are stale because the last scan failed: see the leader's log",
+      "reports: error: the reports are missing example.com/v1/widgets, which the server cannot list: see the leader's log",
     ]);
   });
 

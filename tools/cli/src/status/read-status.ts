@@ -240,7 +240,7 @@ async function getRegistration(
   if (reason === undefined) {
     return { subject, status: "ok", details: "the API server can call the registered webhooks" };
   }
-  const details = `${reason}. ${REACHABILITY_ADVICE}. To allow requests without a review meanwhile, run gatewright unregister`;
+  const details = `${reason}. ${REACHABILITY_ADVICE}. To allow requests without review in the meantime, run gatewright unregister`;
   return { subject, status: "error", details };
 }
 
@@ -369,10 +369,10 @@ function getHealth(samples: readonly Sample[]): StatusRow[] {
   const unlisted = new Set(listActive("gatewright_reports_unlisted").map(({ labels }) => labels["resource"]));
   const reportProblems = [
     ...(listActive("gatewright_reports_failing").length > 0
-      ? ["the reports are old, because the last round failed: see the leader's log"]
+      ? ["the reports are stale because the last scan failed: see the leader's log"]
       : []),
     ...[...unlisted].map(
-      (resource) => `the reports lack ${resource}, which the server cannot list: see the leader's log`,
+      (resource) => `the reports are missing ${resource}, which the server cannot list: see the leader's log`,
     ),
   ];
   return [
@@ -384,7 +384,7 @@ function getHealth(samples: readonly Sample[]): StatusRow[] {
     {
       subject: "caches",
       status: stale.length > 0 ? "error" : "ok",
-      details: stale.length > 0 ? `no changes arrive of ${resources.join(", ")}` : "all are current",
+      details: stale.length > 0 ? `not receiving watch events for ${resources.join(", ")}` : "all are up to date",
     },
     ...reportProblems.map((details): StatusRow => ({ subject: "reports", status: "error", details })),
     ...exceptions
@@ -393,7 +393,7 @@ function getHealth(samples: readonly Sample[]): StatusRow[] {
         return {
           subject: "exception",
           status: "warning",
-          details: `${which} ends in ${Math.floor(left)} days`,
+          details: `${which} expires in ${Math.floor(left)} days`,
         };
       }),
   ];

@@ -71,7 +71,7 @@ describe("gatewright status", () => {
       "registration: ok: the API server can call the registered webhooks",
       "caBundle: ok: all webhooks trust the certificates of all replicas",
       "certificates: ok: leaf: N days left, ca: N days left",
-      "caches: ok: all are current",
+      "caches: ok: all are up to date",
       "exception: warning: run-as-nonroot: legacy/* ends in N days",
       "last hour: ok: no denials and no errors",
     ]);
@@ -135,7 +135,7 @@ describe("gatewright status", () => {
       expect(line, part).to.match(new RegExp(`cannot .*resource "${resource}"`));
     }
     expect(lines).to.include(
-      "metrics of gatewright-0: unknown: your user needs the rights to get and create pods/portforward",
+      "metrics of gatewright-0: unknown: your user needs RBAC permission to get and create pods/portforward",
     );
   });
 
@@ -151,7 +151,7 @@ describe("gatewright status", () => {
     expect(text).to.match(/^pod gatewright-0: error: port \d+ of the Pod refused the connection$/m);
     expect(text).to.match(/^metrics of gatewright-0: unknown: port \d+ of the Pod refused/m);
     expect(text).to.match(/^certificate of gatewright-0: unknown: port \d+ of the Pod refused/m);
-    expect(text).to.match(/^registration: error: .* meanwhile, run gatewright unregister$/m);
+    expect(text).to.match(/^registration: error: .* in the meantime, run gatewright unregister$/m);
     expect(text).to.match(/^certificates: ok: /m);
   });
 

@@ -71,9 +71,7 @@ function getWidth(cell: string): number {
 export type OutputFormat = "table" | "json" | "yaml";
 
 export function outputOption(): Option {
-  return new Option("-o, --output <format>", "format of the result")
-    .choices(["table", "json", "yaml"])
-    .default("table");
+  return new Option("-o, --output <format>", "output format").choices(["table", "json", "yaml"]).default("table");
 }
 
 /**

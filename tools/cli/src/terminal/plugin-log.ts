@@ -37,7 +37,7 @@ export function createPluginLogger(
       lines.add(text);
       // On a terminal, this replaces the progress, which is printed again.
       const start = terminal.isTTY.stderr ? "\r\u001B[K" : "";
-      const shown = lines.size > MAX_LINES ? `${key}: more lines are not shown` : text;
+      const shown = lines.size > MAX_LINES ? `${key}: further lines omitted` : text;
       terminal.stderr.write(`${start}${shown}\n`);
     };
   return {

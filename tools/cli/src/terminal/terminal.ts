@@ -102,7 +102,7 @@ function getReadError({ code, message }: NodeJS.ErrnoException): string {
       return "it is a folder: give the path of a file";
     case "EACCES":
     case "EPERM":
-      return "you have no permission";
+      return "permission denied";
     default:
       return message;
   }

@@ -135,7 +135,7 @@ describe("gatewright types", () => {
     writeFileSync(join(cwd, "crd.yaml"), CRDS.replace("Allow", "Permit"));
     expect(await run(check)).to.include({
       code: 1,
-      err: "src/kinds.ts is not current: run this command without --check\n",
+      err: "src/kinds.ts is out of date: run this command without --check\n",
     });
     expect(readFileSync(join(cwd, "src/kinds.ts"), "utf8")).not.to.include("Permit");
     expect(await run("crd.yaml --out src/kinds.ts")).to.include({ code: 0 });

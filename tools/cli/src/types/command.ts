@@ -16,13 +16,13 @@ interface TypesOptions extends ClusterOptions {
 /** Creates the command that writes TypeScript types for CustomResourceDefinitions. */
 export function typesCommand(terminal: Terminal): Command {
   const command = new Command("types")
-    .summary("write TypeScript types for custom resources")
+    .summary("generate TypeScript types for custom resources")
     .description(
-      "Writes a type for each version of a CustomResourceDefinition, such as CronTabV1. Plugins that name the resource then get typed objects.",
+      "Generates a type for each version of a CustomResourceDefinition, such as CronTabV1. Plugins that name the resource then get typed objects.",
     )
     .argument("<crds...>", "files, folders, or - for standard input; with --cluster, names of CRDs")
-    .option("--out <file>", "write to this file; by default to standard output")
-    .option("--check", "write nothing, and exit with 1 if the file of --out is not current")
+    .option("--out <file>", "output file (default: standard output)")
+    .option("--check", "exit with code 1 if the --out file is out of date, without writing it")
     .option("--cluster", "read the CRDs from the cluster");
   addClusterOptions(command).action((crds: string[], options: TypesOptions) => writeTypes(terminal, crds, options));
   return addExamples(command, [
@@ -52,7 +52,7 @@ async function writeTypes(terminal: Terminal, crds: readonly string[], options: 
   if (check) {
     // On Windows, git can change the line endings.
     if (existing?.replaceAll("\r\n", "\n") === text) return;
-    const state = existing === undefined ? "does not exist" : "is not current";
+    const state = existing === undefined ? "does not exist" : "is out of date";
     throw new CommandError(`${out} ${state}: run this command without --check`, exitCodes.refused);
   }
   if (existing && !existing.includes(MARK)) {

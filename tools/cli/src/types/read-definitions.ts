@@ -27,7 +27,7 @@ export async function readDefinitions(terminal: Terminal, paths: readonly string
       );
       const others = kinds.size === 0 ? "" : `, only ${[...kinds].slice(0, 5).join(", ")}`;
       throw fail(
-        `${source} has no CustomResourceDefinition${others}: name the file that defines the resource, or use --cluster`,
+        `${source} has no CustomResourceDefinition${others}: specify the file that defines the resource, or use --cluster`,
       );
     }
     for (const { object, file = source } of crds) {
@@ -35,7 +35,7 @@ export async function readDefinitions(terminal: Terminal, paths: readonly string
       const name = `${definition.plural}.${definition.group}`;
       const earlier = found.get(name);
       if (earlier !== undefined && !isDeepStrictEqual(earlier.definition, definition)) {
-        throw fail(`${earlier.file} and ${file} have different definitions of ${name}: name only one of them`);
+        throw fail(`${earlier.file} and ${file} have different definitions of ${name}: specify only one of them`);
       }
       found.set(name, { definition, file });
     }

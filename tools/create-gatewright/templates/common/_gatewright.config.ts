@@ -7,6 +7,6 @@ export default defineConfig({
   },
   // For gatewright status and Prometheus.
   metrics: { port: 9090 },
-  // The name, the namespace and the image of the installation. The server creates its certificate, and registers its webhooks.
+  // The installation's name, namespace and image. The server creates its certificate and registers its webhooks.
   deployment: {},
 });

@@ -7,10 +7,10 @@ tls: { secret: {} } # the server creates and renews its certificate in a Secret
 registration: {} # the server registers its webhooks when all replicas are ready
 webhooks:
   policies.example.com:
-    # Remove the # in the next line for the first installation in a cluster: users then only get warnings.
+    # Uncomment the next line for your first rollout, so that users get warnings instead of denials.
     # enforcement: warn
-    # While the server is down, nobody can create workloads. With the next line, they are created without a review, even
-    # if users make the server too slow.
+    # The webhook fails closed: nobody can create workloads while the server is down. Uncomment the next line to fail
+    # open instead. Anyone who can overload the server can then bypass the policies.
     # failurePolicy: Ignore
     # Also denies Deployments whose Pods would be denied.
     podTemplates: deny

@@ -146,7 +146,10 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
           <div {...panel("code")}>
             {isForeign ? (
               <div class="notice">
-                <p>This plugin comes from the link, and does not run yet. Read it first. It cannot use the network.</p>
+                <p>
+                  This plugin came from a shared link and hasn't run yet. Read it before you run it. It cannot use the
+                  network.
+                </p>
                 <button
                   type="button"
                   class="primary"
@@ -167,7 +170,7 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
             )}
             {editor("code", "Plugin in TypeScript")}
             <small>
-              <DocsLink page="docs/reference/plugins.html">The plugin interface</DocsLink>
+              <DocsLink page="docs/reference/plugins.html">Plugin API</DocsLink>
             </small>
             <ConfigForm schema={plugin?.schema} texts={state.config} onChange={(config) => change({ config })} />
           </div>
@@ -177,7 +180,8 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
           <div {...panel("existing")}>
             <RequestForm state={state} change={change} />
             <p>
-              Existing objects <small>Plugins can read them. To apply one of them again is an update.</small>
+              Existing objects{" "}
+              <small>Plugins can read these objects. Applying one of them again counts as an update.</small>
             </p>
             {editor("existing", "Existing objects as YAML")}
           </div>
@@ -202,7 +206,7 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
             <small>{active.length === 0 ? "No policy is selected." : `Policies: ${active.join(", ")}`}</small>
           </header>
           {opened.problem && state === opened.state && <p class="notice">{opened.problem}</p>}
-          {isForeign && state.runsCode && <p class="notice">This result is without the plugin from the link.</p>}
+          {isForeign && state.runsCode && <p class="notice">This result doesn't include the plugin from the link.</p>}
           {answer && <Results answer={answer} state={state} goTo={goTo} />}
         </section>
       </main>

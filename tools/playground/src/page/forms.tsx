@@ -118,7 +118,7 @@ export function Policies({
         })}
       </ul>
       <Field
-        name="Settings of the webhook"
+        name="Webhook settings"
         schema={{
           type: "object",
           description:
@@ -157,7 +157,7 @@ export function RequestForm({ state, change }: StateProps) {
       <label class="switch">
         <input type="checkbox" checked={state.can} onChange={() => change({ can: !state.can })} />
         <span>
-          The user has each permission that a plugin asks for with <code>can()</code>
+          The user has every permission that a plugin checks with <code>can()</code>
         </span>
       </label>
     </div>

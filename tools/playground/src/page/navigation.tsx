@@ -5,9 +5,9 @@ import type { State } from "../state.ts";
 export const TABS = {
   manifest: "Manifest",
   code: "Write a plugin",
-  config: "Ready policies",
+  config: "Built-in policies",
   existing: "Cluster",
-  take: "Take it with you",
+  take: "Export",
 };
 export type Tab = keyof typeof TABS;
 

@@ -57,7 +57,7 @@ export async function openLink(hash: string): Promise<Opened> {
     if (entry === undefined) {
       return {
         ...initial,
-        problem: `The link names an unknown ${key}. This is the first example.`,
+        problem: `The link names an unknown ${key}. Showing the first example instead.`,
       };
     }
     const state = { ...initialState, ...getExample(entry, 0) };
@@ -66,7 +66,7 @@ export async function openLink(hash: string): Promise<Opened> {
   } catch {
     return {
       ...initial,
-      problem: "The link is incomplete, damaged or too long. This is the first example.",
+      problem: "The link is incomplete, corrupted or too long. Showing the first example instead.",
     };
   }
 }

@@ -7,11 +7,11 @@ import { DocsLink } from "./navigation.tsx";
 export type GoTo = (source: Mistake["source"], line: number) => void;
 
 const SOURCES = {
-  manifest: "The manifest has a mistake",
-  existing: "The existing objects have a mistake",
-  code: "The plugin has a mistake",
-  config: "The configuration has a mistake",
-  review: "The review has failed",
+  manifest: "The manifest has an error",
+  existing: "The existing objects have an error",
+  code: "The plugin has an error",
+  config: "The configuration has an error",
+  review: "The review failed",
 };
 
 /** Counts warnings, and findings that are not enforced. */
@@ -150,7 +150,7 @@ export function Results({ answer, state, goTo }: { answer: Answer; state: State;
       ))}
       <Logs answer={answer} />
       <section class="limits">
-        <h3>What this page cannot know</h3>
+        <h3>Playground limitations</h3>
         <ul>
           {notes.map((note) => (
             <li>{shorten(note)}</li>

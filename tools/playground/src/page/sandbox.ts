@@ -8,8 +8,8 @@ const REPLACE_AFTER_MS = 1000;
 /** A longer answer would block the page. */
 const MAX_ANSWER_LENGTH = 1_000_000;
 
-const TOO_SLOW = `The review was stopped after ${LIMIT_SECONDS} seconds. Look for an endless loop, or for very large input.`;
-const DAMAGED = "The plugin has damaged the result.";
+const TOO_SLOW = `The review was stopped after ${LIMIT_SECONDS} seconds. Look for an infinite loop or very large input.`;
+const DAMAGED = "The plugin corrupted the result.";
 
 function toFailure(message: string): Answer {
   return { mistakes: [{ source: "review", message }], objects: [], notes: [] };
@@ -61,7 +61,7 @@ export function createSandbox(): Sandbox {
     if (first !== NEEDS_LIBRARIES) return first;
     const libraries = await import("bundled:libraries").catch(() => undefined);
     if (libraries === undefined) {
-      return toFailure("Cannot load a part of the page. Check the connection, and load the page again.");
+      return toFailure("Part of the page failed to load. Check your connection and reload.");
     }
     if (next !== undefined) return undefined;
     const second = await ask({ state, libraries: libraries.default });

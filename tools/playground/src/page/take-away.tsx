@@ -42,7 +42,7 @@ export function TakeAway({ state, answer, link }: { state: State; answer: Answer
         text={link}
       />
       {answer.configFile === undefined || !hasPlugins ? (
-        <p>To get a project, select at least one policy, and correct all mistakes.</p>
+        <p>To export a project, select at least one policy and fix all errors.</p>
       ) : (
         <>
           {files.map(({ path, text }) => (

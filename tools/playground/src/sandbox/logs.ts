@@ -22,7 +22,7 @@ function format(value: unknown): string {
 const createMethod =
   (level: string) =>
   (...values: unknown[]) => {
-    if (lines.length === MAX_LINES) lines.push("More lines are not shown.");
+    if (lines.length === MAX_LINES) lines.push("Further lines omitted.");
     if (lines.length > MAX_LINES) return;
     lines.push(`${level}: ${values.map(format).join(" ")}`.slice(0, MAX_LENGTH));
   };

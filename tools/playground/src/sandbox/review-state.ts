@@ -55,14 +55,14 @@ export async function reviewState(state: State): Promise<Answer> {
     async create(resource, object, options) {
       if (resource !== ACCESS_REVIEWS) return cluster.connection.create(resource, object, options);
       notes.add(
-        `${options.plugin} asks what the user may do. The page answers ${state.can ? "yes" : "no"}, as set in the tab Cluster.`,
+        `${options.plugin} checks the user's permissions. The page answers ${state.can ? "yes" : "no"}, as set in the Cluster tab.`,
       );
       return { ...object, status: { allowed: state.can } };
     },
   };
   const started = await attempt("config", async () => {
     const settings = parseYaml(state.webhook) ?? {};
-    if (!isRecord(settings)) throw new Error("The settings of the webhook must be a YAML map.");
+    if (!isRecord(settings)) throw new Error("The webhook settings must be a YAML map.");
     const entries = Object.entries(state.policies).map(([name, texts]) =>
       configure(getModule(name), policies[name] as (config?: object) => Plugin, texts),
     );
@@ -111,7 +111,7 @@ export async function reviewState(state: State): Promise<Answer> {
       notes.add(`A cluster converts ${result.title} for the webhook, but this page cannot. Use the plugin's version.`);
     } else if (reviewed?.calls.some(({ uncertainty }) => uncertainty !== undefined)) {
       notes.add(
-        `Only a cluster knows whether the webhook receives ${result.title}. The result is without the webhook.`,
+        `Only a cluster knows whether the webhook receives ${result.title}. The result doesn't include the webhook.`,
       );
     } else if (reviewed?.calls.length === 0 && !reviewed.pods?.calls.length) {
       results[index] = {
@@ -138,10 +138,10 @@ function explainUnchecked(
 ): Pick<ObjectResult, "unchecked" | "isExcluded"> {
   const { operation, resource, namespace } = request;
   const excluded = skipped.find(({ field }) => field !== "rules");
-  if (excluded === undefined) return { unchecked: `No selected policy is for ${operation} of ${resource.resource}.` };
+  if (excluded === undefined) return { unchecked: `No selected policy matches ${operation} of ${resource.resource}.` };
   const unchecked = ["kube-system", "kube-node-lease", INSTALLATION.namespace].includes(namespace ?? "")
     ? `By default, the webhook excludes the namespace ${namespace}.`
-    : `The webhook does not get this request: ${excluded.reason}.`;
+    : `The webhook does not receive this request: ${excluded.reason}.`;
   return { unchecked, isExcluded: true };
 }
 

@@ -41,7 +41,7 @@ export function toResult(
 
   const diffs = [
     { title: "Changes", before: request.object, after: review },
-    { title: "Changes of its Pods", before: review?.pods?.request.object, after: review?.pods },
+    { title: "Changes to its Pods", before: review?.pods?.request.object, after: review?.pods },
   ]
     .filter(({ after }) => rejection === undefined && after?.patch.length)
     .map(({ title, before, after }) => ({ title, hunks: diffYaml(before, after?.object) }));

@@ -36,7 +36,7 @@ export const caBundleChecks: readonly Check[] = [
     id: "GWD401-ca-bundle-missing",
     severity: "error",
     title: "caBundle is missing",
-    why: "Without caBundle, the API server trusts only public CAs, which issue no certificates for .svc names. Use --skip if a server or a Job writes the caBundle later.",
+    why: "Without caBundle, the API server trusts only public CAs, which don't issue certificates for .svc names. Use --skip if a server or a Job writes the caBundle later.",
     source: CA_BUNDLE,
     fix: `clientConfig:
   caBundle: LS0tLS1CRUdJTi…   # the CA's PEM in base64, or use cert-manager:
@@ -58,7 +58,7 @@ export const caBundleChecks: readonly Check[] = [
     id: "GWD402-ca-bundle-unreadable",
     severity: "error",
     title: "invalid caBundle",
-    why: "caBundle must be PEM certificates in base64. The API server accepts other text in caBundle, but then all calls of the webhook fail. All users who can read the webhook configuration can read a private key in caBundle.",
+    why: "caBundle must contain base64-encoded PEM certificates. The API server accepts other content, but every webhook call then fails. A private key in caBundle is exposed to anyone who can read the webhook configuration.",
     source: CA_BUNDLE,
     fix: "# kubectl create … caBundle: $(base64 -w0 < ca.crt)",
     *find(context) {
@@ -87,9 +87,9 @@ export const caBundleChecks: readonly Check[] = [
     id: "GWD404-ca-expires-soon",
     severity: "warning",
     title: "the caBundle expires soon",
-    why: `All webhook calls fail in ${SOON_DAYS} days or less if the CA is not renewed.`,
+    why: `Unless the CA is renewed, all webhook calls will start failing within ${SOON_DAYS} days.`,
     source: "RFC 5280, section 6.1.3",
-    fix: "caBundle: LS0tLS1CRUdJTi…   # the old and the new CA, one after the other",
+    fix: "caBundle: LS0tLS1CRUdJTi…   # the old and new CAs, concatenated",
     *find(context) {
       for (const { webhook, bundle } of bundles(context)) {
         const last = getLast(bundle);

@@ -20,7 +20,7 @@ export const clientChecks: readonly Check[] = [
     id: "GWD608-url-loopback",
     severity: "warning",
     title: "the webhook URL points to the API server's own machine",
-    why: "The webhook must run on the machine of each API server.",
+    why: "This only works if the webhook runs on every API server host.",
     source: "kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#url",
     fix: `clientConfig:
   service: { namespace: webhook-system, name: webhook }`,

@@ -99,7 +99,9 @@ export const recoveryChecks: readonly Check[] = [
     id: "GWD202-cluster-recovery",
     severity: "error",
     title: "a webhook outage blocks requests that the cluster needs to recover",
-    why: "Nodes, DNS, the network plugin, leader election and authentication need these requests. Without them, the API server may not reach the webhook again. The outage table shows the blocked operations.",
+    why:
+      "Nodes, DNS, the network plugin, leader election and authentication need these requests. Without them, the " +
+      "API server may never be able to reach the webhook again. The outage table shows the blocked operations.",
     source: `${GOOD_PRACTICES}; KEP-589; KEP-1205`,
     *find(context) {
       const requests = getEssentialRequests(context.scenarios);
@@ -123,7 +125,7 @@ export const quotaChecks: readonly Check[] = [
     id: "GWD215-quota",
     severity: "error",
     title: "a ResourceQuota blocks Pods",
-    why: "If a quota limits cpu or memory, the API server refuses Pods that do not specify this resource. Running Pods cannot be replaced. A LimitRange can set default values.",
+    why: "If a quota limits cpu or memory, the API server rejects Pods that do not specify this resource. Running Pods cannot be replaced. A LimitRange can set default values.",
     source: "kubernetes.io/docs/concepts/policy/resource-quotas/",
     fix: `apiVersion: v1
 kind: LimitRange
@@ -138,7 +140,7 @@ spec:
         const workloadNames = refused.map(({ kind, name }) => `${kind}/${name}`).join(", ");
         yield {
           where: createLocation(quota.sourceObject, title, "/spec/hard"),
-          what: `${title} refuses ${workloadNames === "" ? "Pods" : `the Pods of ${workloadNames}`} without ${keys.join(", ")}`,
+          what: `${title} rejects ${workloadNames === "" ? "Pods" : `the Pods of ${workloadNames}`} without ${keys.join(", ")}`,
           ...(workloadNames === "" && { severity: "warning" as const }),
         };
       }

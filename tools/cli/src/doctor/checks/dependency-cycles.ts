@@ -44,7 +44,7 @@ export const cycleChecks: readonly Check[] = [
   {
     id: "GWD207-cycle",
     severity: "error",
-    title: "webhook servers need each other to start",
+    title: "webhook servers have a circular startup dependency",
     why: "If both webhook servers are down, for example after a restart of all nodes, neither can start without the other.",
     source: GOOD_PRACTICES,
     *find(context) {

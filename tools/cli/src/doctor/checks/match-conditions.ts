@@ -77,7 +77,7 @@ export const conditionChecks: readonly Check[] = [
     id: "GWD115-condition-error",
     severity: "error",
     title: "a match condition reads a missing field",
-    why: "Some requests have no subResource, namespace or name. For example, an object with generateName has no name yet. With failurePolicy Fail, the API server refuses requests if a match condition reads a missing field.",
+    why: "Some requests have no subResource, namespace or name. For example, an object with generateName has no name yet. With failurePolicy Fail, the API server rejects requests if a match condition reads a missing field.",
     source:
       "k8s.io/api/admission/v1/types.go; k8s.io/apiserver/pkg/registry/generic/registry/store.go (DeleteCollection); KEP-3716",
     fix: `matchConditions:

@@ -23,7 +23,7 @@ export const orderingChecks: readonly Check[] = [
         if (webhook.reinvocationPolicy === "IfNeeded") continue;
         const later = mutators.slice(index + 1).find((other) => getServer(other) !== getServer(webhook));
         if (later === undefined) continue;
-        const predicate = `changes pods, but is not called again after ${getDisplayName(later)}`;
+        const predicate = `changes pods, but is not reinvoked after ${getDisplayName(later)}`;
         yield createProblem(webhook, "/reinvocationPolicy", predicate);
       }
     },

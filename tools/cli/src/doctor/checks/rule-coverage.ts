@@ -45,7 +45,7 @@ export const coverageChecks: readonly Check[] = [
     id: "GWD125-pods-behind-workloads",
     severity: "warning",
     title: "pods bypass the webhook",
-    why: "Users can bypass a rule for Deployments by creating a Pod or a Job. If the webhook receives only one kind of workload, the finding is only an info, because the rule can be about that kind itself, such as its labels or replicas.",
+    why: "Users can bypass a rule for Deployments by creating a Pod or a Job. If the webhook receives only one kind of workload, the severity is only info, because the rule may concern that kind itself, such as its labels or replicas.",
     source: "kubernetes.io/docs/concepts/security/pod-security-admission/ (workload resources)",
     fix: ruleYaml(["CREATE"], ["pods"]),
     *find(context) {
@@ -68,7 +68,10 @@ export const coverageChecks: readonly Check[] = [
     id: "GWD126-ignore",
     severity: "warning",
     title: "a webhook outage allows all requests",
-    why: "With failurePolicy Ignore, the API server allows all requests while the webhook does not answer in time. Users who can overload the webhook can bypass it. With Fail, an outage blocks these requests instead.",
+    why:
+      "With failurePolicy Ignore, the webhook fails open: the API server allows any request that doesn't get a " +
+      "response in time. Users who can overload the webhook can bypass it. With Fail, an outage blocks these " +
+      "requests instead.",
     source: "kubernetes.io/docs/concepts/cluster-administration/admission-webhooks-good-practices/",
     fix: "failurePolicy: Fail",
     *find(context) {
@@ -76,7 +79,7 @@ export const coverageChecks: readonly Check[] = [
       const essential = [...getEssentialRequests(context.scenarios), ...ofServers.flatMap(({ requests }) => requests)];
       for (const interceptor of context.interceptors.filter(isValidating)) {
         if (interceptor.failurePolicy !== "Ignore" || isNotEnforced(interceptor)) continue;
-        const then = interceptor.client === undefined ? "its expressions fail" : "it does not answer";
+        const then = interceptor.client === undefined ? "its expressions fail" : "it does not respond";
         const strict = isWebhook(interceptor) ? [{ ...interceptor, failurePolicy: "Fail" }] : [];
         const refused = findBlockedRequests(strict, essential, context).flatMap((blocked) => blocked.refused);
         const fix = ["failurePolicy: Fail", exceptRequests(interceptor, refused)].join("\n").trimEnd();

@@ -79,7 +79,7 @@ export const ruleChecks: readonly Check[] = [
     id: "GWD121-version-not-served",
     severity: "error",
     title: "the version does not exist",
-    why: "The rule never matches, because the API server does not have this API version.",
+    why: "The rule never matches, because the API server does not serve this API version.",
     source: "kubernetes.io/docs/reference/using-api/deprecation-guide/",
     fix: ruleYaml(["CREATE", "UPDATE"], ["ingresses"], "networking.k8s.io", "v1"),
   }),
@@ -87,7 +87,7 @@ export const ruleChecks: readonly Check[] = [
     id: "GWD122-unknown-resource",
     severity: "error",
     title: "the resource does not exist",
-    why: "The rule never matches. Write resources as in URLs: pods, not Pod. Subresources such as pods/eviction have the API group of their resource.",
+    why: "The rule never matches. Use the lowercase plural name: pods, not Pod. Subresources such as pods/eviction use the API group of their parent resource.",
     source: `${API_RULES} (rules)`,
     fix: ruleYaml(["CREATE"], ["pods", "pods/eviction"]),
   }),
@@ -129,7 +129,7 @@ function mistakeCheck(fields: readonly RuleMistake["field"][], check: Omit<Check
           const fix = Object.entries(instead).map(([key, value]) => `${key}: ${JSON.stringify(value)}`);
           const pointer = `${rule.pointer}/${field}`;
           const changes = { severity, ...(fix.length > 0 && { fix: fix.join("\n") }) };
-          yield createProblem(interceptor, pointer, `has a wrong rule: ${problem}`, changes);
+          yield createProblem(interceptor, pointer, `has an invalid rule: ${problem}`, changes);
         }
       }
     },
@@ -166,7 +166,7 @@ export const emptyRuleChecks: readonly Check[] = [
     id: "GWD707-nothing-matched",
     severity: "error",
     title: "the webhook has no rules",
-    why: "The API server never calls a webhook without rules. The servers of Knative, Tekton and others write their rules when they start, so this is only a warning in files.",
+    why: "The API server never calls a webhook without rules. Knative, Tekton and others add their rules at startup, so this is only a warning when you check files.",
     source: `${API_RULES} (rules)`,
     fix: ruleYaml(["CREATE"], ["pods"]),
     *find({ webhooks, objects }) {

@@ -50,7 +50,7 @@ function* findRefusedCertificates(
       at,
     });
     if (refusal === undefined || !rules.includes(refusal.rule)) continue;
-    const predicate = `has a certificate that the API server refuses: ${refusal.message}`;
+    const predicate = `has a certificate that the API server rejects: ${refusal.message}`;
     yield createProblem(webhook, "/clientConfig", predicate);
   }
 }
@@ -68,10 +68,10 @@ export const servedCertificateChecks: readonly Check[] = [
   {
     id: "GWD407-wrong-name",
     severity: "error",
-    title: "the webhook's certificate is for another name",
+    title: "the webhook's certificate does not match its hostname",
     why: "The certificate needs the subject alternative name SERVICE.NAMESPACE.svc. The API server ignores the Common Name.",
     source: "k8s.io/apiserver/pkg/util/webhook/client.go; Go 1.15 release notes (crypto/x509)",
-    fix: "# in the Certificate of cert-manager\ndnsNames: [webhook.webhook-system.svc]",
+    fix: "# in the cert-manager Certificate\ndnsNames: [webhook.webhook-system.svc]",
     find: (context) => findRefusedCertificates(findServers(context), context.now, ["name"]),
   },
   {
@@ -87,7 +87,7 @@ export const servedCertificateChecks: readonly Check[] = [
     id: "GWD409-served-expires-soon",
     severity: "warning",
     title: "the webhook's certificate expires soon",
-    why: `All webhook calls fail in ${SOON_DAYS} days or less if the certificate is not renewed.`,
+    why: `Unless the certificate is renewed, all webhook calls will start failing within ${SOON_DAYS} days.`,
     source: "RFC 5280, section 6.1.3",
     fix: "# renew the certificate; with tls: { secret: {} }, a Gatewright server does this itself",
     *find(context) {

@@ -96,10 +96,10 @@ export const serviceChecks: readonly Check[] = [
   {
     id: "GWD602-service-port",
     severity: "error",
-    title: "the Service does not have the port",
+    title: "the Service does not expose the port",
     why: "clientConfig.service.port is the port of the Service, not of the container. The default is 443.",
     source: CLIENT,
-    fix: `# of the Service
+    fix: `# in the Service
 ports:
   - { name: https, port: 443, targetPort: https }`,
     *find(context) {

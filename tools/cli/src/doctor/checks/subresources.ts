@@ -41,16 +41,16 @@ export const subresourceChecks: readonly Check[] = [
   createSubresourceCheck({
     id: "GWD101-namespace-status",
     severity: "warning",
-    title: "updates of namespaces/status bypass the webhook",
-    why: "Updates of namespaces/status can also change a namespace's labels, annotations and ownerReferences.",
+    title: "updates to namespaces/status bypass the webhook",
+    why: "Updates to namespaces/status can also change a namespace's labels, annotations and ownerReferences.",
     source: "k8s.io/kubernetes/pkg/registry/core/namespace/strategy.go (namespaceStatusStrategy)",
     bypasses: [{ of: of("v1/namespaces", update), missing: of("v1/namespaces/status", update) }],
   }),
   createSubresourceCheck({
     id: "GWD102-namespace-finalize",
     severity: "warning",
-    title: "updates of namespaces/finalize bypass the webhook",
-    why: "Updates of namespaces/finalize can also change a namespace's labels, annotations and ownerReferences.",
+    title: "updates to namespaces/finalize bypass the webhook",
+    why: "Updates to namespaces/finalize can also change a namespace's labels, annotations and ownerReferences.",
     source: "k8s.io/kubernetes/pkg/registry/core/namespace/strategy.go (namespaceFinalizeStrategy)",
     bypasses: [{ of: of("v1/namespaces", update), missing: of("v1/namespaces/finalize", update) }],
   }),
@@ -81,7 +81,7 @@ export const subresourceChecks: readonly Check[] = [
   createSubresourceCheck({
     id: "GWD106-binding",
     severity: "info",
-    title: "bindings of pods to nodes bypass the webhook",
+    title: "pod bindings bypass the webhook",
     why: "pods/binding sets spec.nodeName and annotations of pods that are not scheduled yet.",
     source: "k8s.io/kubernetes/pkg/registry/core/pod/storage/storage.go (BindingREST)",
     bypasses: [{ of: of("v1/pods"), missing: of("v1/pods/binding") }],
@@ -102,8 +102,8 @@ export const subresourceChecks: readonly Check[] = [
   createSubresourceCheck({
     id: "GWD108-scale",
     severity: "info",
-    title: "changes of replicas bypass the webhook",
-    why: "kubectl scale and autoscalers change replicas through the subresource scale.",
+    title: "scaling bypasses the webhook",
+    why: "kubectl scale and autoscalers change replicas through the scale subresource.",
     source: "k8s.io/kubernetes/pkg/registry/apps/deployment/storage/storage.go (ScaleREST)",
     bypasses: ["deployments", "statefulsets", "replicasets"].map((workload) => ({
       of: of(`apps/v1/${workload}`, update),
@@ -113,8 +113,8 @@ export const subresourceChecks: readonly Check[] = [
   createSubresourceCheck({
     id: "GWD109-status",
     severity: "info",
-    title: "updates of the status bypass the webhook",
-    why: "An update of the status can also change labels and annotations. Updates of services/status can redirect traffic (CVE-2020-8554). Updates of nodes/status can change labels that the scheduler uses.",
+    title: "status updates bypass the webhook",
+    why: "A status update can also change labels and annotations. Updates to services/status can redirect traffic (CVE-2020-8554). Updates to nodes/status can change labels that the scheduler uses.",
     source: "k8s.io/kubernetes/pkg/registry/core/{service,node,pod}/strategy.go",
     bypasses: ["services", "nodes", "pods"].map((resource) => ({
       of: of(`v1/${resource}`, update),

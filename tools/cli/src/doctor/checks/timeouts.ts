@@ -49,10 +49,10 @@ export const timeoutChecks: readonly Check[] = [
   {
     id: "GWD502-timeouts-add-up",
     severity: "warning",
-    title: "the sum of the timeouts is too long",
-    why: "The API server calls mutating webhooks one after another, then all validating webhooks in parallel. After 34 s, a request fails with status 504, even with failurePolicy Ignore.",
+    title: "the combined timeout is too long",
+    why: "The API server calls mutating webhooks sequentially, then all validating webhooks in parallel. After 34 s, a request fails with status 504, even with failurePolicy Ignore.",
     source: "k8s.io/apiserver/pkg/endpoints/handlers/rest.go (requestTimeoutUpperBound)",
-    fix: "timeoutSeconds: 5   # of each webhook",
+    fix: "timeoutSeconds: 5   # for each webhook",
     *find(context) {
       const requests = getRequests(context).map((request) => {
         const called = context.webhooks.filter((webhook) => matchesRequest(webhook, request, context.objects) !== "no");

@@ -122,7 +122,7 @@ export function createScenarios(webhooks: readonly Webhook[], objects: Inventory
   const networkPods: Scenario = {
     id: "network-pods",
     isEssential: true,
-    title: "pods of the network plugin start",
+    title: "network plugin pods start",
     varying: "objects",
     requests: network.flatMap((name) => podRequests(name)),
     workloads: inNamespaces(network),
@@ -179,7 +179,7 @@ export function createScenarios(webhooks: readonly Webhook[], objects: Inventory
     },
     {
       id: "namespace-deletion",
-      title: "the deletion of a namespace ends",
+      title: "namespace deletion completes",
       varying: "namespaces",
       requests: recordedRequests("namespace-deletion", "example"),
       // The namespace controller deletes custom resources, and other controllers remove their finalizers.
@@ -221,7 +221,7 @@ export function createScenarios(webhooks: readonly Webhook[], objects: Inventory
     },
     {
       id: "pods",
-      title: "pods of users start (in default)",
+      title: "user pods start (in default)",
       varying: "namespaces",
       requests: [...podRequests("default"), ...recordedRequests("service-account-tokens")],
     },

@@ -65,8 +65,8 @@ function chart({ name }: Installation, version: string) {
   };
 }
 
-const CONFIG_VALUE = `# The text of a configuration file, instead of gatewright.yaml in this chart. You can change the key webhooks here, and add
-# policies that do not read the cluster. For other changes, create the chart again.
+const CONFIG_VALUE = `# Configuration that replaces this chart's gatewright.yaml. You can change the webhooks key here and add
+# policies that do not read the cluster. For other changes, regenerate the chart.
 config: ""
 
 `;
@@ -74,7 +74,7 @@ config: ""
 function valuesText({ image, replicas, resources, configText }: Installation): string {
   return `# The server's image, which contains the plugins.
 ${formatYaml({ image })}
-# With only one, every restart is an outage. Use null with an autoscaler.
+# With a single replica, every restart is an outage. Use null with an autoscaler.
 ${formatYaml({ replicas })}
 # Node's heap is 60 % of the memory limit.
 ${formatYaml({ resources })}
@@ -82,7 +82,7 @@ ${configText === undefined ? "" : CONFIG_VALUE}# Adds the release's Namespace to
 # Namespace.
 createNamespace: false
 
-# Other changes of the objects, by the names of their files in the folder objects:
+# Patches for the objects, keyed by file name in the objects directory:
 #   deployment: { spec: { template: { spec: { nodeSelector: { kubernetes.io/arch: arm64 } } } } }
 patches: {}
 `;

@@ -64,7 +64,7 @@ ${HEAP}`;
 function requireNamespace(namespace: string | undefined): string {
   if (namespace === undefined) return "";
   return `{{- if ne "${namespace}" .Release.Namespace -}}
-{{- fail (printf "the configuration or a plugin names the server's namespace ${namespace}, but the release is in %s: install with --namespace ${namespace}, or set deployment.namespace and create the chart again" .Release.Namespace) -}}
+{{- fail (printf "the configuration or a plugin names the server's namespace ${namespace}, but the release is in %s: install with --namespace ${namespace}, or set deployment.namespace and regenerate the chart" .Release.Namespace) -}}
 {{- end -}}
 `;
 }
@@ -83,4 +83,4 @@ const HEAP = `{{- /* Node's heap gets 60 % of the container's memory limit. With
 {{- end -}}
 `;
 
-const ANEW = "create the chart again with gatewright manifests -o helm";
+const ANEW = "regenerate the chart with gatewright manifests -o helm";

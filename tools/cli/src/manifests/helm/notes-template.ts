@@ -17,7 +17,7 @@ export function notesTemplate({ name, registers, hostNetwork, issuerRef, configT
 
     gatewright register --config ${file}
     gatewright unregister --config ${file}`,
-    ...(issuerRef === undefined ? [] : ["The cluster needs cert-manager and the issuer of the configuration."]),
+    ...(issuerRef === undefined ? [] : ["The cluster needs cert-manager and the configured issuer."]),
     `Set the Pod Security level of the namespace to ${level}:
 
     kubectl label namespace {{ .Release.Namespace }} pod-security.kubernetes.io/enforce=${level}`,

@@ -207,7 +207,7 @@ describe("runs: api-server", () => {
     ]);
     expect(JSON.parse(out).findings).to.deep.equal([]);
     expect(JSON.parse(out).notes).to.deep.equal([
-      "these policies need no webhook if you add runs: api-server: @gatewright/policies/no-node-ports",
+      "these policies don't need a webhook if you add runs: api-server: @gatewright/policies/no-node-ports",
     ]);
   });
 });

@@ -58,7 +58,7 @@ export async function createAdmissionPolicies(
     const warn = (message: string) => warnings.push(createIssue(entry.pointer, message));
     const since = cel.since ?? (cel.patch === undefined ? undefined : "1.36");
     if (since !== undefined) {
-      warn(`needs Kubernetes ${since}. An older cluster does not enforce the policy: there, remove runs`);
+      warn(`needs Kubernetes ${since}. Older clusters do not enforce the policy: remove runs for those clusters`);
     }
   }
   return { objects, warnings };

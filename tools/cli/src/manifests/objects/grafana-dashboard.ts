@@ -29,7 +29,7 @@ function dashboard(installation: Installation) {
     ]),
     panel("Reviews by result", "reqps", [[queries.reviews, "{{result}}"]]),
     panel("Errors by webhook", "reqps", [[queries.errors, "{{webhook}}"]]),
-    panel("Duration of reviews, p99", "s", [[queries.p99, "{{webhook}}"]]),
+    panel("Review latency, p99", "s", [[queries.p99, "{{webhook}}"]]),
     panel("Days until certificates expire", "d", [[queries.certificateDays, "{{certificate}}"]]),
     panel("Replicas with a stale cache", "none", [[queries.staleCaches, "{{resource}}"]]),
   ];

@@ -4,7 +4,7 @@
 # The Pods start when these objects exist in the namespace gatewright-system: Secret webhook-certificate.
 # Any address can call the webhooks. To restrict this, set deployment.networkPolicy.apiServer.
 #
-# Intercepted requests (with failurePolicy Fail, a webhook refuses them while the server is down):
+# Intercepted requests (with failurePolicy Fail, a webhook rejects them while the server is down):
 #   mutating webhook pods.example.com, failurePolicy Fail, 10 s: run-as-nonroot
 #     CREATE: v1/pods
 #     except namespaces gatewright-system, kube-system, kube-node-lease
@@ -12,11 +12,11 @@
 #     CREATE: v1/pods
 #     UPDATE: v1/pods/ephemeralcontainers
 #     except namespaces gatewright-system, kube-system, kube-node-lease
-#   validating webhook reachable.gatewright.dev, failurePolicy Fail, 5 s: a test of the connection
+#   validating webhook reachable.gatewright.dev, failurePolicy Fail, 5 s: a connectivity check
 #     CREATE: coordination.k8s.io/v1/leases
 #     only objects with the label gatewright.dev/reachability-check=gatewright
 #
-# Rights of the ServiceAccount gatewright-system/gatewright:
+# Permissions of the ServiceAccount gatewright-system/gatewright:
 #   none
 ---
 apiVersion: v1

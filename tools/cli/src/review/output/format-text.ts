@@ -43,7 +43,8 @@ export function formatText(report: ReviewReport, paint: Paint): string {
   for (const { place, message } of errors) {
     lines.push(`${paint("error", "?")} ${formatPlace(place)}  ${oneLine(message)}`);
   }
-  if (errors.length > 0) lines.push(`${paint("faint", "note")}  --exclude skips what is not applied: --exclude PATH`);
+  if (errors.length > 0)
+    lines.push(`${paint("faint", "note")}  to skip files that you don't apply, use --exclude PATH`);
   for (const plugin of skippedPlugins) lines.push(`${paint("faint", "note")}  ${plugin} was skipped (--skip)`);
   for (const notes of [describeSkippedWebhooks(objects), report.notes]) {
     for (const note of notes.slice(0, MAX_NOTES)) lines.push(`${paint("faint", "note")}  ${oneLine(note)}`);

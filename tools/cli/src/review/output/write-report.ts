@@ -32,7 +32,7 @@ export function parseOutput(value: string, earlier: readonly Output[] = []): Out
   const file = rest.length === 0 ? undefined : rest.join("=");
   if (!Object.hasOwn(formats, format) || file === "") {
     const names = Object.keys(formats).join(", ");
-    throw new InvalidArgumentError(`Write FORMAT or FORMAT=FILE. The formats are ${names}.`);
+    throw new InvalidArgumentError(`Expected FORMAT or FORMAT=FILE. The formats are ${names}.`);
   }
   if (file === undefined && earlier.some((output) => output.file === undefined)) {
     throw new InvalidArgumentError(

@@ -65,7 +65,7 @@ export function compareResults(
     (name) => isChanged(name) || difference?.messages.some(({ plugin }) => plugin === name),
   );
   if (isDenied || doubtful.length === 0) return difference;
-  const message = "reads a value that the recorder has removed, such as the data of a Secret";
+  const message = "reads a value that was redacted from the recording, such as Secret data";
   return { effect: "unknown", messages: doubtful.map((plugin) => ({ plugin, message })) };
 }
 

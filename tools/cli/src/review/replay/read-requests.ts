@@ -66,7 +66,7 @@ export async function readRequests(
         // Two recordings can have the same review.
         lines.set(parsed.id, { place, review: parsed });
       } else {
-        const message = `${place}: the line is not a recorded review: use a file of gatewright inspect --output`;
+        const message = `${place}: the line is not a recorded review: use a file written by gatewright inspect --output`;
         throw new CommandError(message, exitCodes.wrongUsage);
       }
     }

@@ -115,7 +115,7 @@ export async function replayPolicy(
           .filter(({ plugin }) => !missing.has(plugin)),
         ...[...missing].map(([plugin, resources]): PolicyMessage => {
           const message = resources.has(ACCESS_REVIEWS)
-            ? "asks what the user may do, which was not recorded"
+            ? "checks the user's permissions, which were not recorded"
             : `reads ${[...resources].join(", ")}, which was not recorded: --objects FILE`;
           return { kind: "unknown", plugin, enforcement: "enforce", message };
         }),

@@ -282,7 +282,7 @@ other changes: 1 request
     await write("list");
     const { unknown, groups } = await replayJson("-c", "list.yaml");
     expect(unknown).to.equal(2);
-    expect(groups[0]?.examples[0]?.message).to.include("asks what the user may do, which was not recorded");
+    expect(groups[0]?.examples[0]?.message).to.include("checks the user's permissions, which were not recorded");
   });
 
   it("passes the changes of mutators and of other clients' webhooks to the validators", async () => {
@@ -307,7 +307,7 @@ other changes: 1 request
     ]) {
       const { groups, unknown } = await replayJson(...args);
       expect(unknown).to.equal(1);
-      expect(groups[0]?.examples[0]?.message).to.match(/^reads a value that the recorder has removed/);
+      expect(groups[0]?.examples[0]?.message).to.match(/^reads a value that was redacted/);
     }
     const same = await replayJson("-c", "old.yaml", "--against", "old.yaml");
     expect(same.groups).to.deep.equal([]);
@@ -408,7 +408,7 @@ other changes: 1 request
     expect(await replay("-c", "new.yaml")).to.deep.equal({
       code: 2,
       out: "",
-      err: "reviews.jsonl:2: the line is not a recorded review: use a file of gatewright inspect --output\n",
+      err: "reviews.jsonl:2: the line is not a recorded review: use a file written by gatewright inspect --output\n",
     });
     expect((await replay("--fail-on", "warning")).err).to.match(/^--fail-on has no effect/);
   });

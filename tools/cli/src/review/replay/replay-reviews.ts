@@ -56,19 +56,21 @@ export async function replayReviews(
 ): Promise<void> {
   const wrong = files.find((file) => !file.endsWith(".jsonl"));
   if (wrong !== undefined || files.length === 0) {
-    const message = `--against and recorded reviews need only files of gatewright inspect --output, such as reviews.jsonl${wrong === undefined ? "" : `, not ${wrong}`}`;
+    const message =
+      "--against and recorded reviews only work with files written by gatewright inspect --output, such as " +
+      `reviews.jsonl${wrong === undefined ? "" : `, not ${wrong}`}`;
     throw new CommandError(message, exitCodes.wrongUsage);
   }
   const given = options as unknown as Readonly<Record<string, unknown>>;
   const unused = Object.entries(OF_MANIFESTS).find(([key]) => given[key] !== DEFAULTS[key]);
   if (unused !== undefined) {
-    const message = `${unused[1]} has no effect on recorded reviews: leave it out`;
+    const message = `${unused[1]} has no effect on recorded reviews: remove it`;
     throw new CommandError(message, exitCodes.wrongUsage);
   }
   const outputs = options.output ?? [];
   const other = outputs.find(({ format }) => format !== "text" && format !== "json");
   if (other !== undefined) {
-    const message = `recorded reviews have no report as ${other.format}: use text or json`;
+    const message = `recorded reviews cannot be reported as ${other.format}: use text or json`;
     throw new CommandError(message, exitCodes.wrongUsage);
   }
   const report = await withProgress(terminal, "reading", (showProgress) =>
