@@ -41,13 +41,13 @@ export async function buildPlayground(target: string): Promise<Review> {
   const inputs = new Set<string>();
   const toModule = (value: unknown) => `export default ${JSON.stringify(value)}`;
   const generators: Record<string, () => string | Promise<string>> = {
-    "initial-answer": async () => toModule(await review(initialState)),
-    answers: async () => {
-      const answers: Record<string, unknown> = {};
+    "initial-response": async () => toModule(await review(initialState)),
+    responses: async () => {
+      const responses: Record<string, unknown> = {};
       for (const entry of catalog) {
-        answers[entry.name] = await review({ ...initialState, ...getExample(entry, 0) });
+        responses[entry.name] = await review({ ...initialState, ...getExample(entry, 0) });
       }
-      return toModule(answers);
+      return toModule(responses);
     },
     catalog: () =>
       toModule(

@@ -1,4 +1,4 @@
-/** Reads the ready policies and the recipes with their examples, for the build and for the tests. */
+/** Reads the built-in policies and the recipes with their examples, for the build and for the tests. */
 import { partialDeepStrictEqual } from "node:assert";
 import { globSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -27,25 +27,27 @@ interface ExampleFile {
   changed?: { apply: KubernetesObject; to: object }[];
 }
 
-interface ReadyPolicy {
+interface BuiltinPolicy {
   name: string;
   plugin(config?: object): Plugin;
   example: ExampleFile;
 }
 
-async function readPolicies(): Promise<ReadyPolicy[]> {
+async function readPolicies(): Promise<BuiltinPolicy[]> {
   const folder = fileURLToPath(new URL(".", import.meta.resolve("@gatewright/policies/package.json")));
   return Promise.all(
     globSync("src/*/*.example.yaml", { cwd: folder }).map(async (file) => {
       const name = basename(file, ".example.yaml");
-      const { default: plugin } = (await import(`@gatewright/policies/${name}`)) as { default: ReadyPolicy["plugin"] };
+      const { default: plugin } = (await import(`@gatewright/policies/${name}`)) as {
+        default: BuiltinPolicy["plugin"];
+      };
       return { name, plugin, example: parse(read(join(folder, file))) as ExampleFile };
     }),
   );
 }
 
 /** Returns the policies of `@gatewright/policies`, and run-as-nonroot. */
-export async function readReadyPolicies(): Promise<ReadyPolicy[]> {
+export async function readBuiltinPolicies(): Promise<BuiltinPolicy[]> {
   const example = parse(read(join(import.meta.dirname, "src/run-as-nonroot.example.yaml")));
   return [
     ...(await readPolicies()),
@@ -54,7 +56,7 @@ export async function readReadyPolicies(): Promise<ReadyPolicy[]> {
 }
 
 export async function readCatalog(): Promise<Entry[]> {
-  return (await readReadyPolicies()).map(({ name, plugin, example }) => {
+  return (await readBuiltinPolicies()).map(({ name, plugin, example }) => {
     const { description = "Pods run as a user other than root", config } = plugin().definition;
     const policies = { [name]: toConfigTexts(example.config) };
     return {

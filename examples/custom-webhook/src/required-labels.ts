@@ -44,7 +44,7 @@ export default definePlugin({
       // Only the mutator skips an object that is being deleted. With a finalizer, a user can still change such an object.
       if (object.metadata.deletionTimestamp) return;
       object.metadata.labels ??= {};
-      // An empty label is a mistake of its author, which the validator reports.
+      // An empty label is a user error, which the validator reports.
       for (const label of LABELS) object.metadata.labels[label] ??= PLACEHOLDER;
     },
   },

@@ -5,8 +5,8 @@ import { creates, PluginTester, updates } from "@gatewright/testing";
 import plugin from "./call-a-service.ts";
 
 const scanner = createServer(({ url = "" }, response) => {
-  const answer = url.endsWith("busy") ? {} : { critical: url.endsWith("old") ? 2 : 0 };
-  response.setHeader("connection", "close").end(JSON.stringify(answer));
+  const body = url.endsWith("busy") ? {} : { critical: url.endsWith("old") ? 2 : 0 };
+  response.setHeader("connection", "close").end(JSON.stringify(body));
 });
 await once(scanner.listen(0, "127.0.0.1").unref(), "listening");
 
@@ -26,7 +26,7 @@ PluginTester.run(plugin, {
     creates(good),
     { name: "an image that the Pod already has", request: updates(bad, bad) },
     {
-      name: "an answer without a number",
+      name: "a response without a number",
       request: creates(pod("nginx:busy")),
       warnings: ["nginx:busy was not scanned"],
     },

@@ -57,7 +57,7 @@ describe("recipes on a real API server", () => {
   });
 
   for (const name of names) {
-    it(`${name} gives the answers in its example`, async () => {
+    it(`${name} gives the responses in its example`, async () => {
       const { allowed = [], denied = [], changed = [] } = await install(name);
       expect([...allowed, ...denied, ...changed]).not.to.have.length(0);
       for (const { apply: object, delete: deleted, message } of denied) {
@@ -158,7 +158,7 @@ describe("recipes on a real API server", () => {
       waitUntil(async () => expect((await plane.request(pathOf(copyIn("new")))).body.data).to.deep.equal(data), {
         what: "the copy",
       });
-    // The API server refuses each change of this Secret. The other namespace must get its copy anyway.
+    // The API server rejects each change of this Secret. The other namespace must get its copy anyway.
     await store({ ...copyIn(namespace), data: {}, immutable: true });
     await kubectl(`label namespace ${namespace} example.com/copy-registry=true`);
     await kubectl("create namespace new");
@@ -272,7 +272,7 @@ async function install(name: string, config?: object): Promise<Example> {
     tls: { development: { folder: join(plane.dir, "webhooks") } },
   });
   uninstall = () => server.close();
-  // From now on, the server has only the rights that the recipe declares.
+  // From now on, the server has only the permissions that the recipe declares.
   const leases = { apiGroups: ["coordination.k8s.io"], resources: ["leases"], verbs: VERBS };
   await grant("User", "gatewright", [...server.policyRules, leases]);
   const { unregister } = await registerServer(plane, server);

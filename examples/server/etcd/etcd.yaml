@@ -1,4 +1,4 @@
-# An etcd cluster with three members. Each member has the name of its Pod. For a trial only, because it has no TLS.
+# An etcd cluster with three members. Each member has the name of its Pod. For testing only, because it has no TLS.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -16,7 +16,7 @@ describe("the example server", () => {
   });
   afterEach(() => folder.close());
 
-  it("prints the labels and answers that its README shows, with --no-cluster", async () => {
+  it("prints the labels and responses that its README shows, with --no-cluster", async () => {
     const { greeting } = await folder.start(["--no-cluster"]);
     const readme = await readFile(new URL("../README.md", import.meta.url), "utf8");
     const [, shown] = /--no-cluster\n```\n\n```text\n(.*?)```/s.exec(readme) ?? [];
@@ -29,15 +29,15 @@ describe("the example server", () => {
     expect(commands).to.have.length(3);
     const curl = await run("curl", ["--version"]).catch(() => undefined);
     if (curl === undefined) this.skip();
-    const answers: boolean[] = [];
+    const verdicts: boolean[] = [];
     for (const command of commands) {
       const { stdout } = await run("sh", ["-c", command], { cwd: folder.path });
-      answers.push(JSON.parse(stdout).response.allowed);
+      verdicts.push(JSON.parse(stdout).response.allowed);
     }
-    expect(answers).to.deep.equal([true, true, false]);
+    expect(verdicts).to.deep.equal([true, true, false]);
   });
 
-  it("runs run-as-nonroot alone and says why, if the programs of Kubernetes cannot be had", async () => {
+  it("runs run-as-nonroot alone and says why, if the Kubernetes binaries are unavailable", async () => {
     const env = { PORT: "0", PATH: "", XDG_CACHE_HOME: folder.path, GATEWRIGHT_SKIP_DOWNLOAD: "1" };
     const { greeting } = await folder.start([], {
       ...env,

@@ -45,7 +45,7 @@ const options: ServerOptions = {
   tls: { development: { hosts: demo.certificateHosts } },
   metrics: { host: "127.0.0.1", port: 0 },
   log: "warn",
-  // Ctrl-C stops the server at once. In a cluster, remove this line: a server must answer the last calls.
+  // Ctrl-C stops the server at once. In a cluster, remove this line: a server must drain in-flight requests.
   shutdown: { gracePeriodSeconds: 0 },
 };
 if (demo.cluster) options.cluster = () => connectCluster(demo.cluster);

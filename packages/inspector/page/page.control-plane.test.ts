@@ -103,7 +103,7 @@ describe("page of the inspector", () => {
 
     await page.goto(inspector.url);
     await page.getByText("No requests yet").waitFor();
-    const answer = await plane.request("/api/v1/namespaces/default/pods", {
+    const response = await plane.request("/api/v1/namespaces/default/pods", {
       body: {
         apiVersion: "v1",
         kind: "Pod",
@@ -111,7 +111,7 @@ describe("page of the inspector", () => {
         spec: { hostNetwork: true, containers: [{ name: "web", image: "nginx" }] },
       },
     });
-    expect(answer.status).to.equal(403);
+    expect(response.status).to.equal(403);
     await reviews("Denied CREATE pods default/web").waitFor();
 
     const { keyboard } = page;

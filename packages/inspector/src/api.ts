@@ -5,11 +5,11 @@ import type { RecordedReview } from "./recorded-review.ts";
  * Messages between the page and the server. Each request has the header `Authorization: Bearer <token>`. The token is in
  * the fragment of the page's URL: `#token=…`.
  *
- * - `GET /api/events`: one JSON text in each line, which is an `InspectorEvent`. The answer never ends. It begins with the
+ * - `GET /api/events`: one `InspectorEvent` per line, as JSON. The response never ends. It begins with the
  *   state and all recorded reviews.
- * - `POST /api/replay` with a `ReplayRequest`: reviews the request again as a dry run, and answers a `ReplayResult`.
- * - `POST /api/review` with a `ReviewRequest`: reviews any request as a dry run, and answers its `RecordedReview`.
- * - `POST /api/explain` with an `AdmissionRequest`: answers a list of `WebhookMatch`.
+ * - `POST /api/replay` with a `ReplayRequest`: reviews the request again as a dry run, and returns a `ReplayResult`.
+ * - `POST /api/review` with a `ReviewRequest`: reviews any request as a dry run, and returns its `RecordedReview`.
+ * - `POST /api/explain` with an `AdmissionRequest`: returns a list of `WebhookMatch`.
  * @internal
  */
 export type InspectorEvent =
@@ -24,7 +24,7 @@ export interface InspectorState {
   /** Changes with each start of the server. The page then removes the old reviews. */
   readonly startedAt: string;
   readonly plugins: readonly string[];
-  /** Why the last saved file is not in force, with file and line. Only with `gatewright dev`. */
+  /** Why the last saved file is not active, with file and line. Only with `gatewright dev`. */
   readonly loadError?: string;
   /** The plugin that is loading, if this takes long. Only with `gatewright dev`. */
   readonly loading?: string;

@@ -14,7 +14,7 @@ export interface RecordedReview {
   readonly path: string;
   readonly result: "allowed" | "changed" | "denied" | "error";
   readonly milliseconds: number;
-  /** Time that the API server waits for the answer, in milliseconds. */
+  /** Time that the API server waits for the response, in milliseconds. */
   readonly timeoutMs: number;
   /** The request without secrets. Removed values are `"(removed)"`. */
   readonly request: AdmissionRequest;

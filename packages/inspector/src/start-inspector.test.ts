@@ -22,7 +22,7 @@ describe("startInspector(options): Promise<Inspector>", () => {
   });
   after(() => inspector.close());
 
-  /** Sends a request with the token, and returns the status, the headers and the text of the answer. */
+  /** Sends a request with the token, and returns the status, the headers and the text of the response. */
   async function call(path: string, headers: Record<string, string> = {}, body?: string) {
     const options: RequestOptions = {
       port: inspector.port,
@@ -32,17 +32,17 @@ describe("startInspector(options): Promise<Inspector>", () => {
       headers: { Authorization: "Bearer secret", Host: own(), ...headers },
     };
     const sent = request(options).end(body);
-    const [answer] = (await once(sent, "response")) as [IncomingMessage];
+    const [response] = (await once(sent, "response")) as [IncomingMessage];
     // The server closes the connection before it has read all of a large body.
     sent.on("error", () => {});
     let shown = "";
-    for await (const part of answer.setEncoding("utf8") as AsyncIterable<string>) {
+    for await (const part of response.setEncoding("utf8") as AsyncIterable<string>) {
       shown += part;
-      // The answer to `/api/events` never ends.
-      const isEndless = answer.headers["content-type"] === "application/x-ndjson";
+      // The response to `/api/events` never ends.
+      const isEndless = response.headers["content-type"] === "application/x-ndjson";
       if (isEndless && shown.split("\n").length >= 2 + store.list().length) break;
     }
-    return { status: answer.statusCode, headers: answer.headers, text: shown };
+    return { status: response.statusCode, headers: response.headers, text: shown };
   }
   const own = () => `127.0.0.1:${inspector.port}`;
 
@@ -85,7 +85,7 @@ describe("startInspector(options): Promise<Inspector>", () => {
     expect(headers).not.to.have.property("access-control-allow-origin");
   });
 
-  it("answers 413 to a large body, and 400 to a body that is not a JSON object", async () => {
+  it("returns 413 to a large body, and 400 to a body that is not a JSON object", async () => {
     expect((await call("/api/replay", {}, "x".repeat(5_000_000))).status).to.equal(413);
     for (const body of ["", "{", "null", "1"]) {
       expect((await call("/api/replay", {}, body)).status, body).to.equal(400);
@@ -94,8 +94,8 @@ describe("startInspector(options): Promise<Inspector>", () => {
 
   it("returns the error if a request cannot be reviewed", async () => {
     const { request: given, path } = deniedPod();
-    const answer = await call("/api/review", {}, JSON.stringify({ path: "/no", request: given }));
-    expect(answer).to.include({ status: 502, text: "the replica has ended" });
+    const response = await call("/api/review", {}, JSON.stringify({ path: "/no", request: given }));
+    expect(response).to.include({ status: 502, text: "the replica has ended" });
     const reviewed = await call("/api/review", {}, JSON.stringify({ path, request: given }));
     expect(JSON.parse(reviewed.text)).to.have.property("result", "denied");
   });

@@ -156,8 +156,8 @@ export async function startInspector(options: InspectorOptions): Promise<Inspect
     });
   });
   app.use(api.routes());
-  const answer = app.callback();
-  const server = createServer((request, response) => void answer(request, response));
+  const handle = app.callback();
+  const server = createServer((request, response) => void handle(request, response));
   server.listen(port, "127.0.0.1");
   await once(server, "listening");
   const unsubscribe = store.subscribe(({ added, removed }) => {
@@ -181,7 +181,7 @@ export async function startInspector(options: InspectorOptions): Promise<Inspect
   };
 }
 
-/** Reads the JSON text of a request. Answers 413 if it is too large, and 400 if it is not a JSON object. */
+/** Reads the JSON text of a request. Responds with 413 if it is too large, and 400 if it is not a JSON object. */
 async function readJson<Body extends object>(ctx: Koa.Context): Promise<Body> {
   const text = await readBody(ctx.req, {
     limit: MAX_BODY,
@@ -192,7 +192,7 @@ async function readJson<Body extends object>(ctx: Koa.Context): Promise<Body> {
     const body: unknown = JSON.parse(text);
     if (typeof body === "object" && body !== null) return body as Body;
   } catch {
-    // The error below is the answer to any other text.
+    // The error below is the response to any other text.
   }
   return ctx.throw(400, "the body must be a JSON object");
 }

@@ -38,8 +38,8 @@ describe("withInspector(options, port)", () => {
     const api = `http://127.0.0.1:${port}/api`;
     const object = { ...request.object, spec: { containers: [] } };
     const body = JSON.stringify({ id: `${path}/1`, request: { ...request, object } });
-    const answer = await fetch(`${api}/replay`, { method: "POST", body });
-    const { before, after } = (await answer.json()) as ReplayResult;
+    const response = await fetch(`${api}/replay`, { method: "POST", body });
+    const { before, after } = (await response.json()) as ReplayResult;
     expect([before.result, after.result]).to.deep.equal(["denied", "allowed"]);
     expect(after.request.dryRun).to.equal(true);
     const events = (await fetch(`${api}/events`)).body?.pipeThrough(new TextDecoderStream());

@@ -21,7 +21,7 @@ export async function askControlPlane(): Promise<ServedApi> {
   try {
     return await readServedApi(async (path) => {
       const { status, text } = await plane.request(path);
-      if (status !== 200) throw new Error(`${path} answers ${status} ${text}`);
+      if (status !== 200) throw new Error(`${path} returned ${status} ${text}`);
       // `/openapi/v3` returns JSON with the content type text/plain.
       return JSON.parse(text) as unknown;
     });

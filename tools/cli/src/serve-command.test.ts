@@ -88,7 +88,7 @@ ${more}webhooks:
     expect(stderr).to.match(/^cannot listen: .* 127\.0\.0\.1:\d+; .* \[GW_LISTEN\]\n$/);
   });
 
-  it("exits with 2 and the position of a mistake in the configuration", async () => {
+  it("exits with 2 and the position of an error in the configuration", async () => {
     await writeConfig("prot: 8443\n");
     const { code, err } = await fail();
     expect(code).to.equal(2);

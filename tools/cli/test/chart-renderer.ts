@@ -23,7 +23,7 @@ export interface ChartRenderer {
   /** Returns the objects that helm renders from the chart, with `values` added to the chart's own. */
   render(installation: Installation, values?: object, namespace?: string): Promise<ManifestObject[]>;
   /** Returns helm's error message for a chart that must not render. */
-  refusal(installation: Installation, values: object): Promise<string>;
+  rejection(installation: Installation, values: object): Promise<string>;
 }
 
 /** Prepares helm for all tests of the surrounding `describe`. */
@@ -63,7 +63,7 @@ export function useChartRenderer(): ChartRenderer {
         .map((document) => document.toJS() as ManifestObject | null)
         .filter((object) => object !== null);
     },
-    async refusal(installation, values) {
+    async rejection(installation, values) {
       return renderer.render(installation, values).then(
         () => expect.fail(`${JSON.stringify(values)} is rendered`),
         (error: { stderr: string }) => error.stderr,

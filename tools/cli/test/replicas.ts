@@ -91,8 +91,8 @@ export async function startReplicas(
   const create = async (path: string, body: NamedObject, status: object) => {
     await plane.request(path, { body });
     const url = `${path}/${body.metadata.name}/status`;
-    const answer = await plane.request(url, { method: "PATCH", body: { status } });
-    if (answer.status !== 200) throw new Error(answer.text);
+    const response = await plane.request(url, { method: "PATCH", body: { status } });
+    if (response.status !== 200) throw new Error(response.text);
   };
   await create(
     "/api/v1/nodes",

@@ -34,8 +34,8 @@ describe("createProject(folder, options)", () => {
     expect(stdout.match(/^ok \d+ - require-team$/gm)).to.have.lengthOf(imports.length);
   });
 
-  it("refuses the resources that are excluded by default, and writes nothing", () => {
-    const project = join(folder, "refused");
+  it("rejects the resources that are excluded by default, and writes nothing", () => {
+    const project = join(folder, "rejected");
     for (const name of excluded) {
       const resource = resources.find((known) => known.resource === name) ?? expect.fail(name);
       expect(() => createProject(project, { template: "validate", resource })).to.throw(

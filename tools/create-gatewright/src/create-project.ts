@@ -16,7 +16,7 @@ const templates = {
 /**
  * Type of a new project. The first plugin denies objects with `validate`, and changes them with `mutate`. With
  * `package`, the project is an npm package with plugins for other projects. With `policies`, the project has only a
- * configuration file with ready policies.
+ * configuration file with built-in policies.
  * @internal
  */
 export type Template = keyof typeof templates;

@@ -143,7 +143,7 @@ describe("runCreate(args, process)", () => {
     expect(test.match(/\{ resource: /g)).to.have.length(4);
   });
 
-  it("asks for missing options on a terminal, and again after a mistake", async () => {
+  it("asks for missing options on a terminal, and again after an error", async () => {
     const answers = [folder, "mutat", "mutate", "example.com/v1/widgets", "", "Widget"];
     const { code, out } = await run([], answers);
     expect(code).to.equal(0);

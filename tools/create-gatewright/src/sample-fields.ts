@@ -42,7 +42,7 @@ const TEXTS = ["example", "1Gi", "1", "example.com", "example.com/name", "/examp
 
 /**
  * Returns the `spec` and the required fields of a custom resource, with placeholders as values. Rules in CEL and unusual
- * patterns can still refuse the values.
+ * patterns can still reject the values.
  */
 export function createSampleFields(schema: Schema): Record<string, unknown> {
   const required = [...(schema.required ?? []), ...(schema.properties?.["spec"] ? ["spec"] : [])];

@@ -10,16 +10,16 @@ import type { Page } from "playwright-core";
 import { getPodTemplates } from "../../../packages/policies/test/policies.ts";
 import { getWarnings } from "../../cli/test/review/review-plane.ts";
 import { parseYaml, toYaml } from "@gatewright/ui/yaml";
-import { listExisting, NAMESPACE, readCatalog, readReadyPolicies, readRecipes } from "../read-examples.ts";
+import { listExisting, NAMESPACE, readCatalog, readBuiltinPolicies, readRecipes } from "../read-examples.ts";
 import { getResult, waitForResult } from "../test/page.ts";
 import { usePlayground } from "../test/use-playground.ts";
 import type { Example } from "./catalog.ts";
 import { WEBHOOK } from "./state.ts";
 
 const catalog = await readCatalog();
-const policies = await readReadyPolicies();
+const policies = await readBuiltinPolicies();
 
-/** The parts of an answer that the page and the API server must have in common. */
+/** The parts of a response that the page and the API server must have in common. */
 interface Result {
   denial: string | undefined;
   warnings: string[];
@@ -138,12 +138,12 @@ describe("playground, compared with a real API server", () => {
       try {
         const { unregister } = await registerServer(plane, server);
         for (const [index, testCase] of examples.entries()) {
-          const [plain = expect.fail(), answer] = [withoutPolicy[index], await dryRun(testCase)];
-          const isDenied = answer.status >= 400;
+          const [plain = expect.fail(), response] = [withoutPolicy[index], await dryRun(testCase)];
+          const isDenied = response.status >= 400;
           const expected: Result = {
-            denial: isDenied ? `(${answer.body.reason}): ${answer.body.message}` : undefined,
-            warnings: getWarnings(answer).filter((text) => !getWarnings(plain).includes(text)),
-            changes: isDenied ? {} : countChanges(toLines(plain), toLines(answer)),
+            denial: isDenied ? `(${response.body.reason}): ${response.body.message}` : undefined,
+            warnings: getWarnings(response).filter((text) => !getWarnings(plain).includes(text)),
+            changes: isDenied ? {} : countChanges(toLines(plain), toLines(response)),
           };
           expect(await askPage(page, `${name}/${index}`), testCase.label).to.deep.equal(expected);
           expectLabel(testCase, expected);
@@ -157,7 +157,7 @@ describe("playground, compared with a real API server", () => {
   }
 
   for (const { name, examples } of readRecipes()) {
-    it(`gives the answers in the example of the recipe ${name}`, async () => {
+    it(`gives the responses in the example of the recipe ${name}`, async () => {
       for (const [index, example] of examples.entries()) {
         expectLabel(example, await askPage(page, `${name}/${index}`));
       }

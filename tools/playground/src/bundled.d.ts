@@ -1,20 +1,20 @@
 /** The modules that `build.ts` generates. */
 
-/** The ready policies, each with only its name and its first example. */
+/** The built-in policies, each with only its name and its first example. */
 declare module "bundled:catalog" {
   const catalog: readonly import("./catalog.ts").Entry[];
   export default catalog;
 }
 
-declare module "bundled:initial-answer" {
-  const answer: import("./messages.ts").Answer;
-  export default answer;
+declare module "bundled:initial-response" {
+  const response: import("./messages.ts").SandboxResponse;
+  export default response;
 }
 
-/** The answer for the first example of each ready policy, by name. */
-declare module "bundled:answers" {
-  const answers: Record<string, import("./messages.ts").Answer>;
-  export default answers;
+/** The response for the first example of each built-in policy, by name. */
+declare module "bundled:responses" {
+  const responses: Record<string, import("./messages.ts").SandboxResponse>;
+  export default responses;
 }
 
 declare module "bundled:examples" {

@@ -1,7 +1,7 @@
 import type { Schema } from "./messages.ts";
 import type { State } from "./state.ts";
 
-/** A ready policy or a recipe, with its examples. Denied and changed examples are first. */
+/** A built-in policy or a recipe, with its examples. Denied and changed examples are first. */
 export interface Entry {
   readonly name: string;
   readonly description?: string;
@@ -24,10 +24,10 @@ export function getExample({ state, examples }: Entry, index: number): Partial<S
 
 const NONROOT = "run-as-nonroot";
 
-/** Returns the path of a ready policy's page on the site. */
+/** Returns the path of a built-in policy's page on the site. */
 export const getPage = (name: string) =>
   name === NONROOT ? `packages/plugin-${name}/index.html` : `policies/${name}.html`;
 
-/** Returns the module of a ready policy, as `gatewright.yaml` names it. */
+/** Returns the module of a built-in policy, as `gatewright.yaml` names it. */
 export const getModule = (name: string) =>
   name === NONROOT ? `@gatewright/plugin-${name}` : `@gatewright/policies/${name}`;

@@ -127,13 +127,13 @@ describe("playground with a hostile link", () => {
     await expectNoLeak();
   });
 
-  it("renders no element from an answer that a plugin forges", async () => {
+  it("renders no element from a response that a plugin forges", async () => {
     const element = `{ type: "img", props: { id: "injected", src: "/leak" }, constructor: undefined, __v: 1 }`;
-    const answer = (notes: string) => `{ mistakes: [], notes: ${notes}, objects: [
+    const response = (notes: string) => `{ issues: [], notes: ${notes}, objects: [
       { title: "forged", result: "allowed", output: [], findings: [], lines: [], diffs: [] }] }`;
     for (const [forged, expected] of [
-      [answer(`[${element}]`), "corrupted the result"],
-      [`JSON.stringify(${answer(`[${element}, { ...${element}, constructor: null }]`)})`, "Allowed: forged"],
+      [response(`[${element}]`), "corrupted the result"],
+      [`JSON.stringify(${response(`[${element}, { ...${element}, constructor: null }]`)})`, "Allowed: forged"],
     ]) {
       await openPlugin(
         toPlugin(`const { postMessage } = MessagePort.prototype;
@@ -145,7 +145,7 @@ describe("playground with a hostile link", () => {
     }
   });
 
-  it("stops an endless loop, and reviews the repaired plugin", async () => {
+  it("stops an infinite loop, and reviews the fixed plugin", async () => {
     await openPlugin(toPlugin("for (;;);"));
     await agree();
     await waitForResult(page, "stopped after 5 seconds");

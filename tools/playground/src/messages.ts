@@ -2,13 +2,13 @@
 import type { Finding as ShownFinding, Hunk, YamlLine } from "@gatewright/ui/yaml";
 import type { State } from "./state.ts";
 
-export interface Question {
+export interface SandboxRequest {
   readonly state: State;
   /** The source of `sandbox/libraries.ts`, after the worker has asked for it. */
   readonly libraries?: string;
 }
 
-/** The worker sends this text instead of an answer, if the review needs `libraries`. */
+/** The worker sends this text instead of a response, if the review needs `libraries`. */
 export const NEEDS_LIBRARIES = "needs libraries";
 
 /** The parts of a JSON Schema that a form shows. */
@@ -23,8 +23,8 @@ export interface Schema {
   readonly properties?: Readonly<Record<string, Schema>>;
 }
 
-/** A mistake in the input, which prevents the review. */
-export interface Mistake {
+/** An issue in the input, which prevents the review. */
+export interface Issue {
   readonly source: "manifest" | "existing" | "code" | "config" | "review";
   readonly message: string;
   /** Starts at 1. */
@@ -57,12 +57,12 @@ export interface ObjectResult {
   readonly diffs: readonly { title: string; hunks: readonly Hunk[] | undefined }[];
 }
 
-export type Review = (state: State) => Promise<Answer>;
+export type Review = (state: State) => Promise<SandboxResponse>;
 
-export interface Answer {
-  readonly mistakes: readonly Mistake[];
+export interface SandboxResponse {
+  readonly issues: readonly Issue[];
   readonly objects: readonly ObjectResult[];
-  /** The reasons why a real cluster can give another answer. */
+  /** The reasons why a real cluster can give another response. */
   readonly notes: readonly string[];
   /** The lines that plugins write with `log` and `console`. */
   readonly logs?: readonly string[];

@@ -90,7 +90,7 @@ describe("page of the playground", () => {
     await page.keyboard.press("ControlOrMeta+v");
   }
 
-  it("denies a pasted Deployment, allows its repair, and shares a new policy, with the keyboard alone", async () => {
+  it("denies a pasted Deployment, allows it once fixed, and shares a new policy, with the keyboard alone", async () => {
     const { keyboard } = page;
     await page.goto(playground.url);
     await tabTo(editor("Manifest"));
@@ -206,7 +206,7 @@ describe("page of the playground", () => {
     await waitForResult(page, `Deployment web${"x".repeat(15)}`);
   });
 
-  it("shows the lines of mistakes in the manifest and in the plugin", async () => {
+  it("shows the lines of errors in the manifest and in the plugin", async () => {
     await page.goto(playground.toLink({ manifest: "a: 1\n---\nb: [\n  c: }" }));
     await waitForResult(page, /invalid YAML.*Line 4 of the manifest/);
     await page.goto(playground.toLink({ manifest: DEPLOYMENT, policies: {} }));

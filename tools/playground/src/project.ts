@@ -1,5 +1,5 @@
 import { getModule } from "./catalog.ts";
-import type { Answer } from "./messages.ts";
+import type { SandboxResponse } from "./messages.ts";
 import type { State } from "./state.ts";
 
 /** Removes characters that a terminal would take for keys, such as Ctrl-C. The texts can come from a stranger's link. */
@@ -18,7 +18,7 @@ const toSpec = (name: string) => name;
 */
 
 /** Returns the files of a project with the policies of the page, and a shell command that creates this project. */
-export function describeProject(state: State, { configFile = "", plugin }: Answer) {
+export function describeProject(state: State, { configFile = "", plugin }: SandboxResponse) {
   const files = [{ path: "gatewright.yaml", text: toPrintable(configFile) }];
   if (plugin !== undefined) {
     const path = `plugins/${plugin.name.replaceAll(/[^a-z0-9-]/g, "")}.ts`;

@@ -11,7 +11,7 @@ describe("state in a link", () => {
     expect(throughLink({ manifest })).to.deep.equal({ ...initialState, manifest });
   });
 
-  it("is refused with wrong types, unknown policies or too much text", () => {
+  it("is rejected with wrong types, unknown policies or too much text", () => {
     for (const changes of [
       { manifest: { type: "img" } },
       { policies: null },

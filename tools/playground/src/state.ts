@@ -13,13 +13,13 @@ export interface State {
   readonly user: string;
   /** The groups of the user, with commas between them. */
   readonly groups: string;
-  /** The answer to each call of `can` by a plugin. */
+  /** The result of each call of `can` by a plugin. */
   readonly can: boolean;
   /** Objects that exist in the cluster, as YAML. */
   readonly existing: string;
   /** Settings of the webhook as YAML, such as `podTemplates: deny`. */
   readonly webhook: string;
-  /** The selected ready policies, by name. */
+  /** The selected built-in policies, by name. */
   readonly policies: Readonly<Record<string, ConfigTexts>>;
   /** The user's plugin in TypeScript. */
   readonly code: string;

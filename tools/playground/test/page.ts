@@ -25,7 +25,7 @@ const SITE = `<!doctype html><html class="dark"><body style="margin: 0">
 export async function startPlayground() {
   const folder = await mkdtemp(join(tmpdir(), "gatewright-playground-"));
   await buildPlayground(folder);
-  /** All requests that the host has received, with the compressed size of the answer. */
+  /** All requests that the host has received, with the compressed size of the response. */
   const requests: { path: string; bytes: number }[] = [];
   const server = createServer(({ url: path = "" }, response) => {
     const [, file] = /^\/site\/playground\/([\w.-]*)(?:\?embed)?$/.exec(path) ?? [];

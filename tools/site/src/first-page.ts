@@ -17,8 +17,8 @@ const STEPS: [comment: string, changes: Partial<State>][] = [
 export async function addExample(page: Page, review: Review): Promise<Page> {
   const lines: string[] = [];
   for (const [comment, changes] of STEPS) {
-    const { mistakes, objects } = await review({ ...state, ...changes });
-    if (mistakes[0]) throw new Error(`The example of the first page fails: ${mistakes[0].message}`);
+    const { issues, objects } = await review({ ...state, ...changes });
+    if (issues[0]) throw new Error(`The example of the first page fails: ${issues[0].message}`);
     lines.push(`# ${comment}`, "$ kubectl apply -f manifest.yaml");
     lines.push(...objects.flatMap(({ output }) => output));
   }

@@ -92,11 +92,11 @@ export async function startEtcdPods(plane: ControlPlane, program: string): Promi
     listMembers: () =>
       Promise.all(
         members.map(async ({ name, clientUrl }) => {
-          const answer = await fetch(`${clientUrl}/v3/maintenance/status`, {
+          const response = await fetch(`${clientUrl}/v3/maintenance/status`, {
             method: "POST",
             body: "{}",
           });
-          const { leader, header } = (await answer.json()) as {
+          const { leader, header } = (await response.json()) as {
             leader?: string;
             header: { member_id: string };
           };

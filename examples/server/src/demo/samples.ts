@@ -1,4 +1,4 @@
-/** Sends AdmissionReviews to run-as-nonroot as an API server would, and prints the answers. */
+/** Sends AdmissionReviews to run-as-nonroot as an API server would, and prints the responses. */
 import { once } from "node:events";
 import { readFile } from "node:fs/promises";
 import type { IncomingMessage } from "node:http";
@@ -30,8 +30,8 @@ export async function sendSamples({ url, caFile = "" }: Server): Promise<void> {
     const target = `${url}/${phase}/pods.gatewright.dev`;
     const headers = { "Content-Type": "application/json" };
     const call = request(target, { method: "POST", headers, ca, agent: false }).end(await readFile(file));
-    const [answer] = (await once(call, "response")) as [IncomingMessage];
-    const { response } = (await json(answer)) as { response: Response };
+    const [incoming] = (await once(call, "response")) as [IncomingMessage];
+    const { response } = (await json(incoming)) as { response: Response };
     console.log(`\n${styleText("bold", label)}`);
     console.log(`  $ ${curl} -d @${formatPath(file)} ${target}`);
     console.log(`  ${formatResponse(response)}`);

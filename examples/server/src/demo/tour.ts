@@ -1,4 +1,4 @@
-/** Runs kubectl commands that meet each reference plugin, and prints their answers. */
+/** Runs kubectl commands that meet each reference plugin, and prints their output. */
 import { styleText } from "node:util";
 import { type ControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import type { EtcdPods } from "./etcd-pods.ts";
@@ -22,13 +22,13 @@ export async function takeTour(plane: ControlPlane, etcd: EtcdPods): Promise<voi
     console.log(styleText("bold", label.padEnd(INDENT)) + typed);
     label = "";
     const { exitCode, stdout, stderr } = await plane.kubectl(args);
-    const answer = `${stdout}${stderr}`.trim().replace(DENIAL, "denied: ");
-    for (const line of wrap(answer)) {
+    const output = `${stdout}${stderr}`.trim().replace(DENIAL, "denied: ");
+    for (const line of wrap(output)) {
       console.log(" ".repeat(INDENT) + styleText(exitCode === 0 ? "green" : "red", line));
     }
   };
 
-  // So only the plugins refuse what alice and bob do.
+  // So only the plugins deny what alice and bob do.
   await plane.kubectl(["create", "clusterrole", "developer", "--verb=*", "--resource=*.*"]);
   const users = ["--user=alice", "--user=bob"];
   await plane.kubectl(["create", "clusterrolebinding", "developers", "--clusterrole=developer", ...users]);

@@ -66,7 +66,7 @@ deployment: ${deployment}`;
     });
   });
 
-  it("runs a ready policy in the API server, but not another plugin with its name", async () => {
+  it("runs a built-in policy in the API server, but not another plugin with its name", async () => {
     const write = (plugin: string) => runModule(toModule(`{ plugin: ${plugin}, runs: "api-server" }`), "manifests");
     expect((await write("noLatestTag()")).out).to.include("kind: ValidatingAdmissionPolicy");
     const namesake = await write("definePlugin({ ...noLatestTag.definition })()");
@@ -74,7 +74,7 @@ deployment: ${deployment}`;
   });
 
   for (const command of ["manifests", "serve", "dev", "register", "unregister", "status"]) {
-    it(`is refused beside gatewright.yaml by ${command}`, async () => {
+    it(`is rejected beside gatewright.yaml by ${command}`, async () => {
       const { code, err } = await run({ "gatewright.config.ts": toModule(), "gatewright.yaml": yaml }, command);
       expect(err).to.include("several configurations, gatewright.config.ts and gatewright.yaml");
       expect(code).to.equal(2);

@@ -30,7 +30,7 @@ export async function forwardRequests(
   const server = createServer(
     { ...tlsOptions({ cert, key }, undefined), keepAliveTimeout: 100_000 },
     (request, response) => {
-      const refuse = (message: string): void => {
+      const reject = (message: string): void => {
         if (response.headersSent) response.destroy();
         else response.writeHead(503, { "Content-Type": "text/plain" }).end(message);
       };
@@ -39,16 +39,16 @@ export async function forwardRequests(
       const port = path.startsWith(secretPath) ? getPort(path.slice(secretPath.length)) : undefined;
       if (port === undefined) {
         request.resume();
-        return refuse("the plugins are not running: see the output of gatewright dev");
+        return reject("the plugins are not running: see the output of gatewright dev");
       }
       const forwarded = send({ host: "127.0.0.1", port, path: url, method, headers });
       // The API server does not wait longer than the timeout of the webhook.
       response.on("close", () => forwarded.destroy());
-      forwarded.on("response", (answer) => {
-        response.writeHead(answer.statusCode ?? 502, answer.headers);
-        answer.pipe(response);
+      forwarded.on("response", (upstream) => {
+        response.writeHead(upstream.statusCode ?? 502, upstream.headers);
+        upstream.pipe(response);
       });
-      forwarded.on("error", ({ message }) => refuse(`the plugins are not responding: ${message}`));
+      forwarded.on("error", ({ message }) => reject(`the plugins are not responding: ${message}`));
       request.pipe(forwarded);
     },
   );

@@ -11,7 +11,7 @@ const SETTLE_MS = 50;
 /** Time after which the plugin that is loading is shown, in milliseconds. */
 const SHOW_LOADING_MS = 2_000;
 
-/** Time for which the previous worker still answers, because API servers load a new registration with a delay. */
+/** Time for which the previous worker still responds, because API servers load a new registration with a delay. */
 const RETIRE_MS = 5_000;
 
 export interface PluginRunnerOptions extends Omit<LoadMessage, "type"> {
@@ -23,7 +23,7 @@ export interface PluginRunnerOptions extends Omit<LoadMessage, "type"> {
   prepare(requirements: Requirements): Promise<PreparedCluster>;
   review(review: RecordedReview): void;
   /** Called if a request of `PluginRunner.review` cannot be reviewed. */
-  refused(id: string, message: string): void;
+  rejected(id: string, message: string): void;
   /** Called if a load takes long, with the plugin or the file that is loading. */
   loading(name: string, saved: string | undefined): void;
   /**
@@ -53,7 +53,7 @@ export class PluginRunner {
   readonly #watcher: FileWatcher;
   /** A started process without plugins, so that the next change needs less time. */
   #spare: Worker;
-  /** The current worker, and those that still answer. */
+  /** The current worker, and those that still respond. */
   #workers: Worker[] = [];
   #hasFailed = false;
   #isClosed = false;
@@ -73,7 +73,7 @@ export class PluginRunner {
     this.#watch(resolve(options.config));
   }
 
-  /** Returns the port of the worker that answers requests for a path. */
+  /** Returns the port of the worker that handles requests for a path. */
   getPort(path: string): number | undefined {
     return (this.#workers.find(({ paths }) => paths.has(path)) ?? this.#workers[0])?.port;
   }
@@ -121,7 +121,7 @@ export class PluginRunner {
     const timer = setInterval(() => {
       if (shown !== current) loading((shown = current), saved);
     }, SHOW_LOADING_MS);
-    const answered = new Promise<Extract<FromWorker, { type: "ready" | "failed" }>>((respond) => {
+    const responded = new Promise<Extract<FromWorker, { type: "ready" | "failed" }>>((respond) => {
       worker.child.on("message", (message: FromWorker) => {
         if (message.type === "loading") current = message.plugin ?? file;
         if (message.type === "prepare") {
@@ -137,26 +137,26 @@ export class PluginRunner {
       });
     });
     worker.send({ type: "load", config, skip, reconciles, secretPath });
-    const answer = await answered;
+    const response = await responded;
     clearInterval(timer);
     const isCurrent = this.#pending === worker;
     this.#pending = undefined;
-    if (answer.type === "failed" || !isCurrent) {
+    if (response.type === "failed" || !isCurrent) {
       worker.child.kill("SIGKILL");
       this.#spare = this.#fork();
-      if (answer.type === "ready" || !isCurrent || this.#isClosed) return;
+      if (response.type === "ready" || !isCurrent || this.#isClosed) return;
       this.#hasFailed = true;
-      return failed(answer.message);
+      return failed(response.message);
     }
     this.#hasFailed = false;
-    worker.port = answer.port;
-    worker.paths = new Set(answer.endpoints.map(({ path }) => path));
+    worker.port = response.port;
+    worker.paths = new Set(response.endpoints.map(({ path }) => path));
     const previous = this.#workers;
     this.#workers = [worker, ...previous];
     try {
-      await loaded(answer, saved);
+      await loaded(response, saved);
     } catch (error) {
-      // For example, the API server refuses a match condition.
+      // For example, the API server rejects a match condition.
       this.#workers = this.#workers.filter((other) => other !== worker);
       this.#spare = this.#fork();
       failed((error as Error).message);
@@ -179,7 +179,7 @@ export class PluginRunner {
     child.on("message", (message: FromWorker) => {
       if (message.type === "file") this.#watch(message.path);
       if (message.type === "review") this.#options.review(message.review);
-      if (message.type === "refused") this.#options.refused(message.id, message.message);
+      if (message.type === "rejected") this.#options.rejected(message.id, message.message);
     });
     child.once("exit", (code, signal) => {
       if (this.#workers[0]?.child === child && !this.#isClosed) {

@@ -80,7 +80,7 @@ describe("gatewright dev", () => {
     return { ...running, cluster: await connectCluster({ kubeconfig }) };
   }
 
-  /** Tries to create a Pod that the plugin denies. Returns the answer of the API server. */
+  /** Tries to create a Pod that the plugin denies. Returns the response of the API server. */
   async function createPod(cluster: ClusterConnection, generateName = "web-"): Promise<string> {
     const metadata = { generateName, namespace: "default" };
     const spec = { hostNetwork: true, containers: [{ name: "main", image: "nginx" }] };
@@ -105,7 +105,7 @@ describe("gatewright dev", () => {
       await end(running.child);
     });
     const save = (file: string, text: string) => writeFile(join(folder, file), text);
-    const answers = (text: string) =>
+    const respondsWith = (text: string) =>
       waitUntil(async () => (await createPod(running.cluster)).endsWith(text), { what: text });
 
     it("reviews each request while a file is saved, and uses the saved file", async () => {
@@ -116,20 +116,20 @@ describe("gatewright dev", () => {
       })();
       for (let version = 1; version <= CHANGES; version++) {
         await save("message.ts", `export const message = "version ${version}";`);
-        await answers(`version ${version}`);
+        await respondsWith(`version ${version}`);
       }
       isOver = true;
       await requests;
-      for (const answer of found) expect(answer).to.match(/denied the request: version \d+$/);
+      for (const response of found) expect(response).to.match(/denied the request: version \d+$/);
     });
 
-    it("keeps the previous plugins if a saved file has a mistake, or the API server refuses its webhooks", async () => {
+    it("keeps the previous plugins if a saved file has an error, or the API server rejects its webhooks", async () => {
       await save("message.ts", "export const message = ;");
       await running.prints("the plugins failed to load; the previous version is still active");
       await running.prints("(message.ts:1)");
       const condition = '    matchConditions: [{ name: broken, expression: "1 +" }]';
       await save("message.ts", files["message.ts"]);
-      await answers("version 0");
+      await respondsWith("version 0");
       await save("gatewright.yaml", `${files["gatewright.yaml"]}\n${condition}`);
       await running.prints("matchConditions[0].expression");
       expect(await createPod(running.cluster)).to.include("version 0");
@@ -151,15 +151,15 @@ describe("gatewright dev", () => {
       await mkdir(join(folder, "texts"));
       await delay(200);
       await create(1);
-      await answers("version 1");
+      await respondsWith("version 1");
       await rm(join(folder, "texts"), { recursive: true });
       await fails(2);
       await create(2);
-      await answers("version 2");
+      await respondsWith("version 2");
       await create(3);
-      await answers("version 3");
+      await respondsWith("version 3");
       await save("message.ts", files["message.ts"]);
-      await answers("version 0");
+      await respondsWith("version 0");
     });
 
     it("names a plugin that does not finish loading, and ends it when a file is saved", async () => {
@@ -171,7 +171,7 @@ describe("gatewright dev", () => {
         await running.prints(`message.ts saved: still loading ${name}`);
         expect(await createPod(running.cluster)).to.include(`version ${index}`);
         await save("message.ts", `export const message = "version ${index + 1}";`);
-        await answers(`version ${index + 1}`);
+        await respondsWith(`version ${index + 1}`);
       }
       const plugin = files["no-host-network.ts"];
       await save("no-host-network.ts", plugin.replace("validate:", "setup: () => new Promise(() => {}), validate:"));
@@ -179,7 +179,7 @@ describe("gatewright dev", () => {
       await save("message.ts", files["message.ts"]);
       await running.prints("message.ts saved: still loading no-host-network;");
       await save("no-host-network.ts", plugin);
-      await answers("version 0");
+      await respondsWith("version 0");
     });
 
     it("creates the new namespace when deployment.namespace changes", async () => {
@@ -188,9 +188,9 @@ describe("gatewright dev", () => {
       await waitUntil(exists, { what: "the namespace" });
       await save("gatewright.yaml", files["gatewright.yaml"]);
       await save("message.ts", 'export const message = "version 1";');
-      await answers("version 1");
+      await respondsWith("version 1");
       await save("message.ts", files["message.ts"]);
-      await answers("version 0");
+      await respondsWith("version 0");
     });
 
     it("names a plugin with an infinite loop, and its line", async () => {
@@ -199,9 +199,9 @@ describe("gatewright dev", () => {
       await waitUntil(() => line.test(running.getOutput()), { what: "the terminated review" });
       // A reload also resets the circuit breaker.
       await save("message.ts", 'export const message = "version 1";');
-      await answers("version 1");
+      await respondsWith("version 1");
       await save("message.ts", files["message.ts"]);
-      await answers("version 0");
+      await respondsWith("version 0");
     });
 
     it("names a plugin that can't be terminated, and restarts the plugins", async () => {
@@ -210,7 +210,7 @@ describe("gatewright dev", () => {
       expect(running.getOutput()).to.match(/"plugin":"no-host-network".*no-host-network\.ts:\d.*the process exits/);
       await running.prints("; restarting it");
       expect(await blocked).to.match(/failed calling webhook|no complete response/);
-      await answers("version 0");
+      await respondsWith("version 0");
     });
 
     it("keeps the objects of its API server after kill -9", async () => {

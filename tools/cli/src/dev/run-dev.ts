@@ -136,7 +136,7 @@ async function start(
     debugPort,
     // For plugins with a client of their own.
     env: { ...terminal.env, KUBECONFIG: cluster.options.kubeconfig ?? terminal.env["KUBECONFIG"] },
-    refused: (id, message) => replays.get(id)?.reject(new Error(message)),
+    rejected: (id, message) => replays.get(id)?.reject(new Error(message)),
     review(review) {
       const replay = replays.get(review.id);
       if (replay !== undefined) replay.resolve(review);
@@ -183,7 +183,7 @@ async function start(
       loadError = message;
       loading = undefined;
       inspector.stateChanged();
-      // The mistake can be in another file than the saved one.
+      // The error can be in another file than the saved one.
       const rest = plugins.length > 0 ? "; the previous version is still active" : "";
       print(`✕ the plugins failed to load${rest}\n${message}`);
     },
@@ -199,7 +199,7 @@ async function start(
     (path) => runner.getPort(path),
   );
   opened.push(() => forwarder.close());
-  // A previous process was possibly killed, and its address no longer answers.
+  // A previous process was possibly killed, and its address no longer responds.
   await unregister();
   await runner.load();
   if (registered.length > 0) await expectCalls(cluster, forwarder);

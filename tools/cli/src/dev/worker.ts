@@ -77,7 +77,7 @@ export type FromWorker =
   | { readonly type: "loading"; readonly plugin: string | undefined }
   | { readonly type: "review"; readonly review: RecordedReview }
   /** A request of the inspector cannot be reviewed. */
-  | { readonly type: "refused"; readonly id: string; readonly message: string };
+  | { readonly type: "rejected"; readonly id: string; readonly message: string };
 
 const send = (message: FromWorker): void => void process.send?.(message);
 
@@ -138,19 +138,19 @@ async function load(message: LoadMessage): Promise<void> {
   onPluginCode(undefined);
   const app = new Koa();
   for (const handler of [...middleware, webhooks.koaMiddleware]) app.use(handler);
-  const answer = app.callback();
+  const handle = app.callback();
   const server = createServer((request, response) => {
     const { url = "" } = request;
     if (!url.startsWith(`${secretPath}/`)) return void response.writeHead(404).end();
     request.url = url.slice(secretPath.length);
-    void answer(request, response);
+    void handle(request, response);
   });
   const review = async ({ path, request }: Extract<ToWorker, { type: "review" }>) => {
     try {
       await webhooks.review(path, request);
     } catch (error) {
       const id = `${path}/${request.uid}`;
-      send({ type: "refused", id, message: (error as Error).message });
+      send({ type: "rejected", id, message: (error as Error).message });
     }
   };
   server.listen(0, "127.0.0.1");

@@ -64,7 +64,7 @@ function applyFix(objects: readonly unknown[], { where, fix }: Finding): unknown
 describe("fix of a finding", () => {
   const inspect = (objects: readonly unknown[]) =>
     inspectWebhooks(createSnapshot([...Object.values(server()), ...objects]));
-  const answers: readonly OutageRow["works"][] = ["yes", "unless", "maybe", "no"];
+  const outcomes: readonly OutageRow["works"][] = ["yes", "unless", "maybe", "no"];
 
   it("resolves the finding, and blocks no additional operation during an outage", () => {
     for (const { name, objects } of cases) {
@@ -77,7 +77,7 @@ describe("fix of a finding", () => {
         for (const { id, works } of after.outage) {
           const old = before.outage.find((row) => row.id === id)?.works ?? "yes";
           const text = `${name}: ${id} after ${finding.id}: ${finding.fix}`;
-          expect(answers.indexOf(works), text).to.be.at.most(answers.indexOf(old));
+          expect(outcomes.indexOf(works), text).to.be.at.most(outcomes.indexOf(old));
         }
       }
     }

@@ -20,11 +20,11 @@ async function read(objects: readonly unknown[], around?: (cluster: ClusterConne
 describe("readCluster(connection, showProgress)", () => {
   it("returns a note for each resource that the user may not read, and skips its checks", async () => {
     const objects = [...Object.values(server()), validating(webhook())];
-    const refused = "v1/services policy/v1/poddisruptionbudgets v1/limitranges".split(" ");
+    const rejected = "v1/services policy/v1/poddisruptionbudgets v1/limitranges".split(" ");
     const { snapshot, notes } = await read(objects, (cluster) => ({
       ...cluster,
       list: (resource, options) =>
-        refused.includes(resource)
+        rejected.includes(resource)
           ? Promise.reject(new ClusterError(`${resource} is forbidden`, { status: 403, reason: "Forbidden" }))
           : cluster.list(resource, options),
     }));

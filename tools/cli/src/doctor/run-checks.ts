@@ -44,7 +44,7 @@ export interface Inspection {
   readonly checked: { readonly webhooks: number; readonly policies: number };
   /** Sorted by severity, errors first. */
   readonly findings: readonly Finding[];
-  /** Operations of a cluster, and whether they work while no webhook answers. */
+  /** Operations of a cluster, and whether they work while no webhook responds. */
   readonly outage: readonly OutageRow[];
 }
 

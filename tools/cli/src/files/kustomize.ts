@@ -50,7 +50,7 @@ interface Reference {
 }
 
 /**
- * Reads a file that a folder contains. Refuses a link to a device such as `/dev/zero`, which would fill the memory.
+ * Reads a file that a folder contains. Rejects a link to a device such as `/dev/zero`, which would fill the memory.
  *
  * @throws ManifestError
  */

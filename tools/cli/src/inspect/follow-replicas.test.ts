@@ -83,7 +83,7 @@ describe("followReplicas(options)", () => {
     await until("the review after the lost connection", () => seen.length === 3);
     expect(seen).to.deep.equal(["old: 1", "new: 2", "new: 3"]);
     expect(replicas.plugins()).to.deep.equal(["plugin of new"]);
-    // The inspector of a starting replica does not answer yet.
+    // The inspector of a starting replica does not respond yet.
     expect(lines.join("\n")).not.to.include("starting");
   });
 });

@@ -131,7 +131,7 @@ describe("gatewright inspect", () => {
     expect(await readProblem(expected, "--inspector-port", "8401")).to.match(expected);
   });
 
-  it("--output: names the missing rights for pods/portforward", async () => {
+  it("--output: names the missing permissions for pods/portforward", async () => {
     const rbac = "/apis/rbac.authorization.k8s.io/v1/namespaces/gatewright-system";
     const rules = [
       { apiGroups: ["apps"], resources: ["deployments"], verbs: ["get"] },

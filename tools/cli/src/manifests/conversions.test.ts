@@ -41,7 +41,7 @@ describe("conversions in a YAML file", () => {
     expect((await plan("./widgets.mjs"))?.resources.limits).to.deep.equal({ memory: "1Gi" });
   });
 
-  it("adds the file to the ConfigMap, and grants rights only for its CustomResourceDefinition", async () => {
+  it("adds the file to the ConfigMap, and grants permissions only for its CustomResourceDefinition", async () => {
     const installation = await plan("./widgets.mjs");
     expect(installation?.pluginFiles).to.deep.equal({ "widgets.mjs": CONVERSION });
     const rules = installation?.clusterRules.filter(({ resources }) => resources.includes("customresourcedefinitions"));
@@ -50,7 +50,7 @@ describe("conversions in a YAML file", () => {
 
   const inApiServer =
     '{ a.example.com: { plugins: [{ plugin: "@gatewright/policies/no-default-namespace", runs: api-server }] } }';
-  const mistakes: [string, string, RegExp, string?][] = [
+  const cases: [string, string, RegExp, string?][] = [
     ["a missing file", "./none.mjs", /:3:\d+: \/conversions\/0: the file .* does not exist/],
     ["a file without a conversion", "./empty.mjs", /\/conversions\/0: is not a conversion/],
     ["a second conversion of a resource", "./widgets.mjs, ./widgets.mjs", /already has a conversion/],
@@ -58,8 +58,8 @@ describe("conversions in a YAML file", () => {
     ["neither a webhook nor a conversion", "", /\/webhooks: must have at least one webhook/],
     ["a conversion without a server", "./widgets.mjs", /\/conversions: needs a server/, inApiServer],
   ];
-  for (const [title, conversions, message, webhooks] of mistakes) {
-    it(`refuses ${title}`, async () => {
+  for (const [title, conversions, message, webhooks] of cases) {
+    it(`rejects ${title}`, async () => {
       expect(String(await plan(conversions, webhooks).catch((error: unknown) => error))).to.match(message);
     });
   }

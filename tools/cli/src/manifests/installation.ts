@@ -66,7 +66,7 @@ export interface Installation
   readonly port: number;
   readonly metricsPort: number | undefined;
   readonly servicePort: number;
-  /** Longest time from SIGTERM until all requests are answered, in seconds. */
+  /** Longest time from SIGTERM until all requests have completed, in seconds. */
   readonly shutdownSeconds: number;
   /** cert-manager's issuer of the server's certificate. Undefined for certificates without cert-manager. */
   readonly issuerRef: Readonly<Record<string, string>> | undefined;

@@ -117,7 +117,7 @@ webhooks: { pods.example.com: { plugins: [{ plugin: "@gatewright/plugin-run-as-n
     ["port: 443", "", "must be above 1023 with hostNetwork"],
     ["port: 10250", "", "is used by the kubelet"],
   ] as const) {
-    it(`are refused with hostNetwork and ${settings}${deployment}`, async () => {
+    it(`are rejected with hostNetwork and ${settings}${deployment}`, async () => {
       const { code, err } = await withHostNetwork(settings, deployment);
       expect(code).to.equal(2);
       expect(err).to.include(message);

@@ -85,7 +85,7 @@ describe("the first comment of the manifests", () => {
     return { out, comment: out.slice(0, out.indexOf("\n---\n") + 1) };
   }
 
-  it("shows the requests, the conversion and the rights for a custom resource on one screen", async () => {
+  it("shows the requests, the conversion and the permissions for a custom resource on one screen", async () => {
     const { comment } = await run({ "gatewright.config.mjs": WIDGETS });
     await expectSnapshot(new URL("snapshots/widgets-overview.txt", import.meta.url), comment);
     expect(comment.split("\n")).to.have.length.below(50);
@@ -136,7 +136,7 @@ describe("the first comment of the manifests", () => {
     ["reads in single namespaces", { "gatewright.config.mjs": LIMITS }, []],
     ["Leases in another namespace", {}, ["-c", EVERYTHING]],
   ] as const) {
-    it(`lists exactly the rights of the roles for ${title}`, async () => {
+    it(`lists exactly the permissions of the roles for ${title}`, async () => {
       const { out, comment } = await run(files, ...args);
       const granted = parseAllDocuments(out)
         .map((document) => document.toJS() as { metadata: { namespace?: string }; rules?: PolicyRule[] })
@@ -154,7 +154,7 @@ describe("the first comment of the manifests", () => {
   }
 });
 
-/** Returns one text for each right of a rule. */
+/** Returns one text for each permission of a rule. */
 function expand(verbs: readonly string[], resources: readonly string[], names: readonly string[] = [""], where = "") {
   return verbs.flatMap((verb) =>
     resources.flatMap((resource) => names.map((name) => [verb, resource, name, where].join(" "))),

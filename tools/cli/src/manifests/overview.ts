@@ -27,7 +27,7 @@ interface Server {
 
 /**
  * Returns the text with which an administrator reviews an installation: the intercepted requests, and the reason for
- * each right of the server.
+ * each permission of the server.
  *
  * @param policies - the admission policies and their bindings
  */
@@ -151,7 +151,7 @@ function formatConditions(conditions: readonly MatchCondition[]): string[] {
 
 function formatNeeds(needs: readonly Need[]): string[] {
   return [...Map.groupBy(needs, ({ reason }) => reason)].flatMap(([reason, group]) => {
-    const rights = group.flatMap(({ namespace, rules }) =>
+    const permissions = group.flatMap(({ namespace, rules }) =>
       rules.map(({ verbs, apiGroups, resources, resourceNames = [] }) => ({
         verbs: join(verbs),
         resources: apiGroups.flatMap((apiGroup) =>
@@ -163,7 +163,7 @@ function formatNeeds(needs: readonly Need[]): string[] {
         ].join(" "),
       })),
     );
-    const lines = [...Map.groupBy(rights, ({ verbs, limits }) => `${verbs} ${limits}`).values()].map(
+    const lines = [...Map.groupBy(permissions, ({ verbs, limits }) => `${verbs} ${limits}`).values()].map(
       (same) => `${same[0]?.verbs}: ${join(same.flatMap(({ resources }) => resources))} ${same[0]?.limits}`,
     );
     const notes = new Set(group.flatMap((need) => need.notes ?? []));

@@ -40,7 +40,7 @@ describe("the roles of gatewright manifests", () => {
     const terminal = createTestTerminal({ cwd: folder.path() });
     const code = await runGatewright(["manifests", "-c", "gatewright.yaml", "--image", "a/b:1"], terminal);
     expect(code, terminal.err()).to.equal(0);
-    const rights = parseAllDocuments(terminal.out())
+    const permissions = parseAllDocuments(terminal.out())
       .map((document) => document.toJS() as { metadata: { namespace?: string }; rules?: PolicyRule[] })
       .flatMap(({ metadata, rules = [] }) =>
         rules
@@ -49,7 +49,7 @@ describe("the roles of gatewright manifests", () => {
             [metadata.namespace, verbs, resources, resourceNames].join(" "),
           ),
       );
-    expect(rights.map((right) => right.trim())).to.deep.equal([
+    expect(permissions.map((permission) => permission.trim())).to.deep.equal([
       "get limitranges",
       "gatewright-system get configmaps settings",
       "shop get configmaps settings",

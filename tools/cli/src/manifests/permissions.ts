@@ -95,7 +95,7 @@ const REASONS = {
   rollout: "rollouts: old replicas keep their permissions in a second role until they exit",
 };
 
-/** The reasons for the rights that a server with a cluster needs for all of its plugins, by resource. */
+/** The reasons for the permissions that a server with a cluster needs for all of its plugins, by resource. */
 const SHARED_REASONS: Readonly<Record<string, string>> = {
   subjectaccessreviews: "context.can: any plugin can check a user's permissions",
   jobs: "exceptions: the server finds the CronJob of a Pod",

@@ -55,7 +55,7 @@ const ROUND = "reviewed existing objects for the reports";
 const [OPEN, OLD] = REPORT_APIS;
 type Api = (typeof REPORT_APIS)[number];
 
-describe("the option reports, with the rights from gatewright manifests", () => {
+describe("the option reports, with the permissions from gatewright manifests", () => {
   const folder = useConfigurations();
   const servers: Server[] = [];
   const lines: { server: number; message: string; changed?: number }[] = [];
@@ -247,7 +247,7 @@ describe("the option reports, with the rights from gatewright manifests", () => 
     await untilReports(OLD, 1);
   });
 
-  it("lists a Pod that is denied because the mutator that would repair it only warns", async () => {
+  it("lists a Pod that is denied because the mutator that would fix it only warns", async () => {
     const write = (name: string, phase: string, code: string) =>
       folder.write(
         `${name}.mjs`,

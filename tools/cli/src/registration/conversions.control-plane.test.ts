@@ -51,7 +51,7 @@ describe("a server with a conversion, on a real API server", () => {
   const patchCrd = (patch: object) => kubectl(["patch", "crd", CRD_NAME, "--type=merge", "-p", JSON.stringify(patch)]);
   const untilRegistered = () =>
     until("the conversion", async () => (await getConversion())?.webhook?.clientConfig?.url?.startsWith(`${url}/`));
-  /** Writes and reads in a version that is not stored, so that no cache of the API server can answer. */
+  /** Writes and reads in a version that is not stored, so that no cache of the API server can respond. */
   const converts = async () => {
     const body = widget("v1alpha1", { count: "7" }, "probe");
     const { status, body: created } = await plane.request(`${path("v1alpha1")}?dryRun=All`, { body });

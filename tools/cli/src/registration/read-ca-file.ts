@@ -4,21 +4,21 @@ import { CommandError, exitCodes } from "../terminal/errors.ts";
 import { readInputFile } from "../terminal/terminal.ts";
 
 /**
- * Reads the CA certificates for a `caBundle` from a file. Refuses private keys, because all users who can read webhook
+ * Reads the CA certificates for a `caBundle` from a file. Rejects private keys, because all users who can read webhook
  * configurations see the `caBundle`.
  *
  * @param label - name of the file in error messages, such as `--ca-file ca.crt`
  * @throws CommandError if the file cannot be read, contains a private key, or contains no CA
  */
 export async function readCaFile(path: string, label: string): Promise<string> {
-  const refuse = (why: string) => new CommandError(`${label} ${why}`, exitCodes.wrongUsage);
+  const reject = (why: string) => new CommandError(`${label} ${why}`, exitCodes.wrongUsage);
   const pem = await readInputFile(path, label);
   if (hasPrivateKey(pem)) {
-    throw refuse("contains a private key: use a file with only the CA certificate");
+    throw reject("contains a private key: use a file with only the CA certificate");
   }
   const { certificates } = readCertificates(pem);
   // API servers also trust a self-signed certificate without the extension value CA:TRUE.
   const cas = certificates.filter(({ ca, subject, issuer }) => ca || subject === issuer);
-  if (cas.length === 0) throw refuse("has no CA certificate");
+  if (cas.length === 0) throw reject("has no CA certificate");
   return pem;
 }

@@ -58,7 +58,7 @@ describe("registration of the webhooks", () => {
   };
   const options = { timeoutSeconds: 5, showProgress() {}, everyMs: 5 };
   const found = (connection: ClusterConnection) => connection.get(CONFIGURATIONS.validate, "gatewright");
-  const refusal = (promise: Promise<unknown>) =>
+  const rejection = (promise: Promise<unknown>) =>
     promise.then(
       () => expect.fail("it was done"),
       (error: Error & { exitCode: number }) => `${error.exitCode}: ${error.message}`,
@@ -73,7 +73,7 @@ describe("registration of the webhooks", () => {
   it("uses the CA in the server's Secret if the certificate is valid for the server's host", async () => {
     const connection = cluster();
     const text = FILE.replace(/tls: .*/, "tls: { secret: {} }");
-    expect(await refusal(register(connection, await plan(text), options))).to.include(
+    expect(await rejection(register(connection, await plan(text), options))).to.include(
       "the CA is unknown: Secret gatewright-system/gatewright-tls does not exist",
     );
     const certificate = await testCertificate();
@@ -82,19 +82,19 @@ describe("registration of the webhooks", () => {
     expect(atob(result?.webhooks[0]?.clientConfig.caBundle ?? "")).to.equal(certificate["ca.crt"]);
     const named = text.replace("secret: {}", "secret: { name: gatewright-tls }");
     const other = await plan(named.replace("Seconds: 0", "Seconds: 0, service: { name: other }"));
-    expect(await refusal(register(connection, other, options))).to.match(
+    expect(await rejection(register(connection, other, options))).to.match(
       /^1: Secret gatewright-system\/gatewright-tls: the certificate is valid for .*, but not for other\.gatewright-system\.svc: add this name$/,
     );
   });
 
-  it("is refused if the Service does not lead to the server, also without waiting", async () => {
+  it("is rejected if the Service does not lead to the server, also without waiting", async () => {
     const connection = cluster();
     const now = { ...options, timeoutSeconds: undefined };
     const missing = await plan(FILE.replace("Seconds: 0", "Seconds: 0, service: { name: hook }"));
-    expect(await refusal(register(connection, missing, now))).to.include(
+    expect(await rejection(register(connection, missing, now))).to.include(
       "1: the webhooks were not registered: Service gatewright-system/hook does not exist",
     );
-    expect(await refusal(register(connection, await plan(`port: 9443${FILE}`), now))).to.include(
+    expect(await rejection(register(connection, await plan(`port: 9443${FILE}`), now))).to.include(
       "forwards to port 8443, but the server listens on port 9443",
     );
     expect(await found(connection)).to.equal(undefined);
@@ -115,16 +115,16 @@ describe("registration of the webhooks", () => {
     const apiVersion = "admissionregistration.k8s.io/v1";
     const kind = "ValidatingWebhookConfiguration";
     await connection.create(CONFIGURATIONS.validate, { apiVersion, kind, metadata }, AS_TEST);
-    expect(await refusal(register(connection, await plan(), options))).to.include(
+    expect(await rejection(register(connection, await plan(), options))).to.include(
       '1: a webhook configuration "gatewright" already exists and belongs to another client',
     );
-    expect(await refusal(unregister(connection, named))).to.match(
+    expect(await rejection(unregister(connection, named))).to.match(
       /^1: ValidatingWebhookConfiguration gatewright was not created by Gatewright and was not deleted/,
     );
     await connection.delete(CONFIGURATIONS.validate, "gatewright");
     await register(connection, await plan(), options);
     const other = { ...named, installation: "elsewhere/gatewright" };
-    expect(await refusal(unregister(connection, other))).to.include(
+    expect(await rejection(unregister(connection, other))).to.include(
       "belongs to the installation gatewright-system/gatewright, not to elsewhere/gatewright",
     );
     expect(await found(connection)).to.not.equal(undefined);

@@ -121,15 +121,15 @@ async function readCrds(
   connection: Pick<ClusterConnection, "get">,
   { conversions = [], settings }: RegistrationPlan,
 ): Promise<Map<ConversionEndpoint, LiveCrd>> {
-  const refuse = (reason: string) => new CommandError(`the webhooks were not registered: ${reason}`, exitCodes.refused);
+  const reject = (reason: string) => new CommandError(`the webhooks were not registered: ${reason}`, exitCodes.refused);
   const crds = new Map<ConversionEndpoint, LiveCrd>();
   for (const endpoint of conversions) {
     const crd = (await connection.get(CRDS, endpoint.crd)) as LiveCrd | undefined;
     if (crd === undefined) {
-      throw refuse(`CustomResourceDefinition ${endpoint.crd} does not exist: install it, or correct its conversion`);
+      throw reject(`CustomResourceDefinition ${endpoint.crd} does not exist: install it, or correct its conversion`);
     }
     const reason = findConversionConflict(crd, settings) ?? findUnknownVersions(crd, endpoint);
-    if (reason !== undefined) throw refuse(reason);
+    if (reason !== undefined) throw reject(reason);
     crds.set(endpoint, crd);
   }
   return crds;
@@ -220,7 +220,7 @@ async function getCaSource(
  * Returns the CA for the webhook configurations as PEM, from a file or a Secret. Returns undefined if cert-manager has
  * not created the certificate yet.
  *
- * @throws CommandError if the CA is not known, or if the API server would refuse the certificate in the Secret
+ * @throws CommandError if the CA is not known, or if the API server would reject the certificate in the Secret
  */
 async function readCaBundle(
   connection: Pick<ClusterConnection, "get">,
@@ -229,9 +229,9 @@ async function readCaBundle(
   if (ca.kind === "pem") return ca.pem;
   const secret: Secret | undefined = await connection.get(SECRETS, ca.name, { namespace });
   const { "ca.crt": caBundle, "tls.crt": cert } = decodeSecret(secret);
-  const refusal = cert && findTrustError(cert, { caBundle, host: getCalledHost(clientConfig) });
-  if (refusal) {
-    const message = `Secret ${namespace}/${ca.name}: ${refusal.message}`;
+  const rejection = cert && findTrustError(cert, { caBundle, host: getCalledHost(clientConfig) });
+  if (rejection) {
+    const message = `Secret ${namespace}/${ca.name}: ${rejection.message}`;
     throw new CommandError(message, exitCodes.refused);
   }
   if (caBundle !== undefined) return caBundle;

@@ -68,8 +68,8 @@ describe("gatewright review, compared with a real API server", () => {
     ] as const) {
       const within = kind === "Namespace" ? {} : { namespace };
       const object = { apiVersion: "v1", kind, metadata: { name, ...within } };
-      const { answer } = await reviewPlane.apply(object, { userInfo: user("alice") });
-      expect(answer.status, answer.text).to.equal(201);
+      const { response } = await reviewPlane.apply(object, { userInfo: user("alice") });
+      expect(response.status, response.text).to.equal(201);
     }
   });
   after(() => reviewPlane?.close());
@@ -140,7 +140,7 @@ describe("gatewright review, compared with a real API server", () => {
       for (const [index, object] of namespaced.entries()) {
         const applied = await reviewPlane.apply(object, { userInfo, dryRun: true });
         // `review` does not validate objects as the API server does before it calls validating webhooks.
-        if (applied.answer.status === 422) continue;
+        if (applied.response.status === 422) continue;
         const expected = getResult(applied);
         const found = toResult(reviewed[index] as ObjectReview, expected.message);
         const { operation, result } = reviewed[index] as ObjectReview;
@@ -172,15 +172,15 @@ interface Result {
 const withoutSignature = (patch: unknown): unknown =>
   JSON.parse(JSON.stringify(patch).replaceAll(/"[^"]+\.\d+\.[\w-]{80,}"/g, '"signature"'));
 
-/** Returns the answer of the API server, and the patch that it received. */
+/** Returns the response of the API server, and the patch that it received. */
 function getResult(applied: AppliedObject): Result {
-  const { answer, calls } = applied;
-  const { status, body } = answer;
+  const { response, calls } = applied;
+  const { status, body } = response;
   const own = getOwnWarnings(applied);
   return {
     isAllowed: status < 300,
     message: status < 300 ? "" : body.message.replace(/^admission webhook "[^"]+" denied .*?: /, ""),
-    warnings: getWarnings(answer)
+    warnings: getWarnings(response)
       .filter((text) => !own.includes(text))
       .map((text) => text.replace(NOT_ENFORCED, "$1: "))
       .sort(),

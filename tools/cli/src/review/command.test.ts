@@ -226,16 +226,16 @@ spec: { selector: { matchLabels: { a: b } }, template: ${template} }
   });
 
   it("exits with 0 for denials that are not enforced, or with 1 if --fail-on warning is set", async () => {
-    const trial = (enforcement: string) =>
+    const unenforced = (enforcement: string) =>
       `{ plugins: [{ plugin: "@gatewright/plugin-run-as-nonroot", enforcement: ${enforcement} }] }`;
-    const warned = await review(trial("warn"), ["-"], pod("api", ROOT));
+    const warned = await review(unenforced("warn"), ["-"], pod("api", ROOT));
     expect(warned.code).to.equal(0);
     expect(warned.out).to.match(
       /^! -:\d+:\d+ {2}Pod default\/api {2}run-as-nonroot \(enforcement: warn\)\n {4}would deny: .*\n1 object: 1 warning\n$/,
     );
     const onWarning = ["-", "--fail-on", "warning"];
-    expect((await review(trial("warn"), onWarning, pod("api", ROOT))).code).to.equal(1);
-    expect((await review(trial("audit"), onWarning, pod("api", ROOT))).code).to.equal(0);
+    expect((await review(unenforced("warn"), onWarning, pod("api", ROOT))).code).to.equal(1);
+    expect((await review(unenforced("audit"), onWarning, pod("api", ROOT))).code).to.equal(0);
   });
 
   it("calls a webhook only for the requests that the API server sends", async () => {

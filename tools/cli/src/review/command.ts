@@ -168,9 +168,9 @@ function isQuota({ apiVersion, kind }: Partial<KubernetesObject>): boolean {
 }
 
 function isFailure({ objects, errors }: ReviewReport, failOn: Options["failOn"]): boolean {
-  const isRefused = ({ result, messages }: ObjectReview) =>
+  const isRejected = ({ result, messages }: ObjectReview) =>
     result === "denied" || result === "unknown" || (failOn === "warning" && messages.some(isWarning));
-  return errors.length > 0 || objects.some(isRefused);
+  return errors.length > 0 || objects.some(isRejected);
 }
 
 /** Returns the user of the option `--as`, with the groups that the API server adds to an impersonated user. */

@@ -28,7 +28,7 @@ export async function readObjects(
 /**
  * Reads the objects of the option `--objects`.
  *
- * @throws CommandError even if only a part of the objects cannot be read, because plugins would then get wrong answers
+ * @throws CommandError even if only a part of the objects cannot be read, because plugins would then get wrong results
  */
 export async function readGivenObjects(terminal: Terminal, paths: readonly string[]): Promise<SourceObject[]> {
   const { objects, errors } = await readManifests(terminal, paths);

@@ -64,8 +64,8 @@ async function scan(
   });
   const cluster = createFakeCluster({ objects });
   const written = new Error("something was written");
-  const refuse = () => Promise.reject(written);
-  const watched = { ...cluster, create: refuse, update: refuse, apply: refuse, delete: refuse };
+  const reject = () => Promise.reject(written);
+  const watched = { ...cluster, create: reject, update: reject, apply: reject, delete: reject };
   const options = { webhooks, configurations, namespace: within, showProgress };
   try {
     return await scanCluster(around(watched), { ...options, conversions });
@@ -343,7 +343,7 @@ describe("scanCluster(connection, options)", () => {
       }
     });
 
-    it("lists neither a repaired workload nor a finished Job", async () => {
+    it("lists neither a fixed workload nor a finished Job", async () => {
       for (const phase of ["Failed", "Running"]) {
         const old = podOf("ReplicaSet", "web-1", phase, "bad");
         expect(await listDenied(workload("Deployment", "good"), old)).to.deep.equal([]);

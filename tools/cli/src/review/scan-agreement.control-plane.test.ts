@@ -105,8 +105,8 @@ describe("gatewright review --cluster, compared with a real API server", () => {
       metadata: { name },
     }));
     for (const object of [...namespaces, ...OBJECTS.map((object) => inNamespace(object, "shop"))]) {
-      const { answer } = await reviewPlane.apply(object, { userInfo });
-      expect(answer.status, answer.text).to.equal(201);
+      const { response } = await reviewPlane.apply(object, { userInfo });
+      expect(response.status, response.text).to.equal(201);
     }
     report = JSON.parse(await scan("-o", "json"));
   });
@@ -122,9 +122,9 @@ describe("gatewright review --cluster, compared with a real API server", () => {
   async function listDenied(namespace: string): Promise<string[]> {
     const denied: string[] = [];
     for (const object of OBJECTS) {
-      const { answer } = await reviewPlane.apply(inNamespace(object, namespace), { userInfo, dryRun: true });
-      expect(answer.status, answer.text).to.be.oneOf([201, 403]);
-      if (answer.status === 403) denied.push(`${object.kind}/${object.metadata?.name}`);
+      const { response } = await reviewPlane.apply(inNamespace(object, namespace), { userInfo, dryRun: true });
+      expect(response.status, response.text).to.be.oneOf([201, 403]);
+      if (response.status === 403) denied.push(`${object.kind}/${object.metadata?.name}`);
     }
     return denied;
   }

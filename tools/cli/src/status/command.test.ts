@@ -10,7 +10,7 @@ import { runGatewright } from "../run-gatewright.ts";
 describe("gatewright status and inspect", () => {
   const folder = useConfigurations();
   let requested = "";
-  // An API server for which the user has no rights.
+  // An API server for which the user has no permissions.
   const server = createServer(({ url = "" }, response) => {
     requested = url;
     response.writeHead(403).end();

@@ -24,7 +24,7 @@ const SERVER_RESOURCES =
 
 /**
  * Returns rows about the admission policies of an installation, and about objects that were removed from its file but
- * are still in force. `kubectl apply` deletes nothing. Each error says what to do.
+ * are still active. `kubectl apply` deletes nothing. Each error says what to do.
  */
 export async function compareWithFile(
   { cwd }: Pick<Terminal, "cwd">,

@@ -79,7 +79,7 @@ describe("gatewright status for a server with a conversion", () => {
   it("names a CustomResourceDefinition whose caBundle does not verify, also after gatewright unregister", async () => {
     await run("unregister");
     await expectRows("caBundle", /^ok: .*$/);
-    // The server would repair its own CustomResourceDefinition, so this is a copy with another name.
+    // The server would revert drift in its own CustomResourceDefinition, so this is a copy with another name.
     const { metadata, spec } = (await plane.request(`${CRDS}/${CRD_NAME}`)).body;
     const name = `gadgets.${GROUP}`;
     spec.conversion.webhook.clientConfig.caBundle = btoa(await testCa());

@@ -86,7 +86,12 @@ describe("connectToPods(terminal, options, timeoutMs)", () => {
   for (const [name, what, messages, error] of [
     ["https", "accepts the connection, and sends nothing", [], silent],
     ["metrics", "accepts the connection, and sends nothing", [], silent],
-    ["metrics", "sends only a part of the answer", ["\0ab", "\0HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\na"], silent],
+    [
+      "metrics",
+      "sends only a part of the response",
+      ["\0ab", "\0HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\na"],
+      silent,
+    ],
     [
       "https",
       "refuses the connection",

@@ -16,7 +16,7 @@ import {
 import { type ClusterOptions, toConnectOptions } from "../arguments/cluster.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 
-/** Reads the Pods of a server, and connects to them. A refused call is an Error with the API server's message. */
+/** Reads the Pods of a server, and connects to them. A rejected call is an Error with the API server's message. */
 export interface PodClient {
   list(namespace: string, labelSelector: string): Promise<V1Pod[]>;
   /** Returns the newest log lines of the last hour, also of the container before the last restart. */
@@ -69,7 +69,7 @@ export function isStarted(pod: V1Pod): boolean {
 /** Maximum number of log lines that are read from a Pod. */
 const LOG_LINES = 100_000;
 
-/** @param timeoutMs - time limit for the answer of a Pod, in milliseconds */
+/** @param timeoutMs - time limit for the response of a Pod, in milliseconds */
 export async function connectToPods(
   terminal: Pick<Terminal, "cwd">,
   options: ClusterOptions,
@@ -151,10 +151,10 @@ export async function connectToPods(
           createConnection: () =>
             port === "https" ? connectTls({ socket: connection, rejectUnauthorized: false }) : connection,
         }).end();
-        // The connection can also fail after the first part of the answer.
+        // The connection can also fail after the first part of the response.
         const failed = new Promise<never>((_, reject) => sent.on("error", reject));
-        const answer = once(sent, "response") as Promise<[IncomingMessage]>;
-        return Promise.race([failed, answer.then(([response]) => text(response))]);
+        const pending = once(sent, "response") as Promise<[IncomingMessage]>;
+        return Promise.race([failed, pending.then(([response]) => text(response))]);
       }),
     readChain: (pod, host) =>
       withPort(pod, "https", async (connection) => {
@@ -176,9 +176,9 @@ function getId({ metadata }: V1Pod) {
 }
 
 /** Replaces the library's errors, whose messages contain all headers of the response. */
-async function explain<T>(answer: Promise<T>): Promise<T> {
+async function explain<T>(pending: Promise<T>): Promise<T> {
   try {
-    return await answer;
+    return await pending;
   } catch (error) {
     if (!(error instanceof ApiException)) throw error;
     const body: unknown = error.body;

@@ -117,7 +117,7 @@ describe("readStatus(connection, podClient, { name, namespace })", () => {
       "Error (exit code 134): FATAL ERROR: Reached heap limit Allocation failed - JavaScript heap out of memory",
     ],
     [
-      "the mistake in the configuration",
+      "the error in the configuration",
       terminated("Error", 2, "/etc/gatewright/gatewright.yaml:7:1: unknown key\n"),
       "Error (exit code 2): /etc/gatewright/gatewright.yaml:7:1: unknown key",
     ],
@@ -146,7 +146,7 @@ describe("readStatus(connection, podClient, { name, namespace })", () => {
     const starting = ["pod a: warning: starting"];
     expect(await getLines("pod", { started: false })).to.deep.equal(starting);
     expect(await getLines("metrics", { started: false })).to.deep.equal([]);
-    // /readyz already answers, but the kubelet has not sent a request to it yet.
+    // /readyz already responds, but the kubelet has not sent a request to it yet.
     const get = async () => "ok";
     expect(await getLines("pod", { started: true }, { get })).to.deep.equal(starting);
     const state = { waiting: { reason: "ContainerCreating" } };
@@ -156,7 +156,7 @@ describe("readStatus(connection, podClient, { name, namespace })", () => {
   it("reports no error for a Pod that shuts down during a rollout", async () => {
     const get = async () => "not ready: shutting down";
     expect(await getLines("pod", { started: true }, { get }, new Date())).to.deep.equal([]);
-    const refuse = { get: () => Promise.reject(new Error("Unexpected server response: 500")) };
-    expect(await getLines("metrics", { started: true }, refuse, new Date())).to.deep.equal([]);
+    const reject = { get: () => Promise.reject(new Error("Unexpected server response: 500")) };
+    expect(await getLines("metrics", { started: true }, reject, new Date())).to.deep.equal([]);
   });
 });

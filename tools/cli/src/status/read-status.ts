@@ -177,7 +177,7 @@ async function getPodProblem(pod: V1Pod, podClient: PodClient): Promise<StatusRo
   const reason = isStarted(pod)
     ? await podClient.get(pod, "https", "readyz").catch((error: Error) => error.message)
     : [waiting?.reason, waiting?.message].filter(Boolean).join(": ");
-  // If /readyz answers "ok", the kubelet's next probe makes the Pod ready.
+  // If /readyz returns "ok", the kubelet's next probe makes the Pod ready.
   const isStarting = /^(?:ok$|ContainerCreating|PodInitializing|ContainersNotReady)/.test(reason);
   const details = [isStarting ? "starting" : reason || "waiting for a node", ...restarts].join("; ");
   return [{ subject, status: isStarting && restartCount === 0 ? "warning" : "error", details }];
@@ -269,9 +269,9 @@ async function checkCaBundles(
     return attempt(subject, async () => {
       const chain = await podClient.readChain(pod, host);
       for (const { where, clientConfig } of webhooks) {
-        const refusal = findTrustError(chain, { caBundle: atob(clientConfig.caBundle ?? ""), host });
-        if (refusal === undefined) continue;
-        return [{ subject, status: "error", details: `${where}: ${refusal.message}` }];
+        const rejection = findTrustError(chain, { caBundle: atob(clientConfig.caBundle ?? ""), host });
+        if (rejection === undefined) continue;
+        return [{ subject, status: "error", details: `${where}: ${rejection.message}` }];
       }
       return [];
     });

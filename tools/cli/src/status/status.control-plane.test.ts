@@ -94,7 +94,7 @@ describe("gatewright status", () => {
   });
 
   it("names a webhook whose caBundle does not verify the certificate of a replica", async () => {
-    // The server would repair its own configurations, so this is a copy with another name.
+    // The server would revert drift in its own configurations, so this is a copy with another name.
     const path = "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations";
     const { metadata, webhooks } = (await plane.request(`${path}/gatewright`)).body;
     const clientConfig = { ...webhooks[0].clientConfig, caBundle: btoa(await testCa()) };
@@ -139,7 +139,7 @@ describe("gatewright status", () => {
     );
   });
 
-  it("reports a replica that does not answer, and still reads the other replica", async () => {
+  it("reports a replica that does not respond, and still reads the other replica", async () => {
     const [first] = running?.replicas ?? [];
     await first?.kill();
     const pod = `/api/v1/namespaces/gatewright-system/pods/${first?.pod}`;

@@ -147,7 +147,7 @@ describe("gatewright types", () => {
     expect(readFileSync(join(cwd, "crd.yaml"), "utf8")).to.equal(CRDS);
   });
 
-  const mistakes: [args: string, stdin: string, message: string][] = [
+  const cases: [args: string, stdin: string, message: string][] = [
     ["crd.yaml -", "{ apiVersion: v1, kind: Pod }", "standard input has no CustomResourceDefinition, only Pod"],
     ["-", "a: [", "-:1:"],
     ["missing.yaml", "", "missing.yaml cannot be read"],
@@ -159,7 +159,7 @@ describe("gatewright types", () => {
     ["-", CRDS.replace("type: boolean", 'type: "A; run()"'), "odd: name.type must be one of"],
     ["-", CRDS.replace("openAPIV3Schema", "other"), "spec.versions.0.schema.openAPIV3Schema must be a schema"],
   ];
-  for (const [args, stdin, message] of mistakes) {
+  for (const [args, stdin, message] of cases) {
     it(`rejects wrong input with "${message}"`, async () => {
       const result = await run(args, stdin);
       expect(result).to.include({ code: 2, out: "" });

@@ -28,7 +28,7 @@ const binding = (matchResources: object) => ({
 });
 
 /** Creates a webhook configuration of Gatewright that denies no requests, because all its plugins only warn. */
-const trial = (changes: Loose) =>
+const unenforced = (changes: Loose) =>
   configuration("Validating", "example", [webhook(changes)], {
     annotations: { "gatewright.dev/not-enforced": "other.example.com,configmaps.example.com" },
   });
@@ -255,11 +255,11 @@ export const bypasses: readonly DoctorCase[] = [
   {
     name: "a webhook that only warns, with failurePolicy Ignore",
     finds: [],
-    objects: [trial({ failurePolicy: "Ignore" })],
+    objects: [unenforced({ failurePolicy: "Ignore" })],
   },
   {
     name: "a webhook that only warns, with failurePolicy Fail",
     finds: ["GWD128"],
-    objects: [trial({ failurePolicy: "Fail" })],
+    objects: [unenforced({ failurePolicy: "Fail" })],
   },
 ];

@@ -13,7 +13,7 @@ const withService = (spec: Loose) => [
 const at = (url: string): Loose[] => [validating(webhook({ clientConfig: { url, caBundle } }))];
 
 const priority = { scopeName: "PriorityClass", operator: "In", values: ["high"] };
-/** Creates a ResourceQuota that refuses Pods without a CPU limit. */
+/** Creates a ResourceQuota that rejects Pods without a CPU limit. */
 export const quota = (within: string, spec: Loose = {}): Loose => ({
   apiVersion: "v1",
   kind: "ResourceQuota",
@@ -27,7 +27,7 @@ const limitRange = (limits: Loose) => ({
   spec: { limits: [{ type: "Container", ...limits }] },
 });
 
-/** Test cases with mistakes in the address of a webhook server, or in its Service or pods. */
+/** Test cases with errors in the address of a webhook server, or in its Service or pods. */
 export const servers: readonly DoctorCase[] = [
   {
     name: "a webhook without a Service",
@@ -45,12 +45,12 @@ export const servers: readonly DoctorCase[] = [
     objects: withService({ ports: [{ port: 443, targetPort: "tls" }] }),
   },
   {
-    name: "a ResourceQuota that refuses the pods of the webhook server",
+    name: "a ResourceQuota that rejects the pods of the webhook server",
     finds: ["GWD215"],
     objects: [...withService({}), quota("webhook-system"), limitRange({ default: { memory: "1" } })],
   },
   {
-    name: "a ResourceQuota that refuses pods of users",
+    name: "a ResourceQuota that rejects pods of users",
     finds: ["GWD215"],
     objects: [...withService({}), quota("default")],
   },

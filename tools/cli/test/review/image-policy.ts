@@ -1,6 +1,6 @@
 import { definePlugin } from "@gatewright/core";
 
-/** Refuses images that are pulled at each start, which is the default for `latest`. */
+/** Denies images that are pulled at each start, which is the default for `latest`. */
 export default definePlugin({
   name: "image-policy",
   validate: {

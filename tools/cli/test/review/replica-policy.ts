@@ -1,6 +1,6 @@
 import { definePlugin } from "@gatewright/core";
 
-/** Refuses Deployments with one replica, which is the default. */
+/** Denies Deployments with one replica, which is the default. */
 export default definePlugin({
   name: "replica-policy",
   validate: {

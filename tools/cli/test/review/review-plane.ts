@@ -19,15 +19,15 @@ import {
 import type { InspectedConfigFile } from "@gatewright/server/config";
 import type { WebhookCall } from "@gatewright/simulator";
 
-/** The API server's answer to a write request, and the webhook calls that this request caused. */
+/** The API server's response to a write request, and the webhook calls that this request caused. */
 export interface AppliedObject {
-  readonly answer: ApiResponse;
+  readonly response: ApiResponse;
   readonly calls: readonly (WebhookCall & { readonly request: AdmissionRequest })[];
 }
 
 export interface ReviewPlane {
   readonly plane: ControlPlane;
-  /** Creates an object, or changes the existing one. Waits and tries again after an answer of 429. */
+  /** Creates an object, or changes the existing one. Waits and tries again after a 429 response. */
   apply(
     object: KubernetesObject,
     options: { readonly userInfo: UserInfo; readonly dryRun?: boolean },
@@ -53,7 +53,7 @@ const CONTROLLERS = [
  */
 const APPLY = { method: "PATCH", contentType: "application/apply-patch+yaml" };
 
-/** Maximum number of attempts for a request that the API server answers with 429. client-go has the same limit. */
+/** Maximum number of attempts for a request that gets a 429 response. client-go has the same limit. */
 const ATTEMPTS = 10;
 
 /**
@@ -111,16 +111,16 @@ export async function openReviewPlane(config: InspectedConfigFile): Promise<Revi
       const headers = { "impersonate-user": username, "impersonate-group": groups };
       for (let attempt = 1; ; attempt++) {
         recorded = [];
-        const answer = await plane.request(path, {
+        const response = await plane.request(path, {
           headers,
           body: object,
           ...(exists && APPLY),
         });
-        if (answer.status === 429 && attempt < ATTEMPTS) {
-          await delay(1000 * Number(answer.headers["retry-after"] ?? 1));
+        if (response.status === 429 && attempt < ATTEMPTS) {
+          await delay(1000 * Number(response.headers["retry-after"] ?? 1));
           continue;
         }
-        if (object.kind === "Namespace" && answer.status === 201 && !dryRun) {
+        if (object.kind === "Namespace" && response.status === 201 && !dryRun) {
           const account = `/api/v1/namespaces/${object.metadata?.name}/serviceaccounts/default`;
           await waitUntil(async () => (await plane.request(account)).status === 200, {
             what: account,
@@ -132,7 +132,7 @@ export async function openReviewPlane(config: InspectedConfigFile): Promise<Revi
         const validating = calls.filter(({ endpoint }) => endpoint.phase === "validate");
         // Validating webhooks run in parallel.
         validating.sort((a, b) => order.indexOf(a.endpoint.path) - order.indexOf(b.endpoint.path));
-        return { answer, calls: [...mutating, ...validating] };
+        return { response, calls: [...mutating, ...validating] };
       }
     },
   };
@@ -186,9 +186,9 @@ async function grantAccess(plane: ControlPlane): Promise<void> {
  * Returns the warnings that come from the API server and not from webhooks, such as warnings about deprecated API
  * versions.
  */
-export function getOwnWarnings({ answer, calls }: AppliedObject): string[] {
+export function getOwnWarnings({ response, calls }: AppliedObject): string[] {
   const known = calls.flatMap(({ request, outcome }) => toAdmissionResponse(request, outcome).warnings ?? []);
-  return getWarnings(answer).filter((message) => !known.includes(message));
+  return getWarnings(response).filter((message) => !known.includes(message));
 }
 
 /** Parses the `Warning` header of an API server's response: `299 - "text", 299 - "text"`. */

@@ -3,7 +3,7 @@ import { getPath } from "@gatewright/simulator/unstructured";
 
 const on = { "apps/v1/*": ["CREATE", "UPDATE"], "batch/v1/*": ["CREATE", "UPDATE"] } as const;
 
-/** Changes and refuses default values, so that its results depend on them. */
+/** Changes and denies default values, so that its results depend on them. */
 export default definePlugin({
   name: "workload-policy",
   mutate: {

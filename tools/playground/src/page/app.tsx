@@ -1,7 +1,7 @@
 import catalog from "bundled:catalog";
 import { useEffect, useLayoutEffect, useMemo, useState } from "preact/hooks";
 import type { Entry } from "../catalog.ts";
-import type { Answer, Mistake } from "../messages.ts";
+import type { SandboxResponse, Issue } from "../messages.ts";
 import { initialState, type State } from "../state.ts";
 import type { Mark } from "./editor.ts";
 import { ConfigForm, Policies, RequestForm } from "./forms.tsx";
@@ -22,15 +22,15 @@ function LateTakeAway(props: Parameters<typeof TakeAway>[0]) {
   return loaded ? <loaded.TakeAway {...props} /> : null;
 }
 
-function listMarks(answer: Answer | undefined, source: Mistake["source"]): Mark[] {
-  const { mistakes = [], objects = [] } = answer ?? {};
+function listMarks(response: SandboxResponse | undefined, source: Issue["source"]): Mark[] {
+  const { issues = [], objects = [] } = response ?? {};
   const ofFindings = objects
     .flatMap(({ findings }) => findings)
     .map(({ manifestLine, codeLine, kind, enforcement }) => ({
       line: { manifest: manifestLine, code: codeLine }[source as string],
       isWarning: kind === "warning" || enforcement !== undefined,
     }));
-  const all = [...mistakes.filter((mistake) => mistake.source === source), ...ofFindings];
+  const all = [...issues.filter((issue) => issue.source === source), ...ofFindings];
   return all.filter((mark) => Number.isInteger(mark.line)) as Mark[];
 }
 
@@ -46,10 +46,10 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
   const [example, setExample] = useState(opened.example ?? "");
   const [tab, setTab] = useState<Tab>(state.runsCode ? "code" : "manifest");
   const [target, setTarget] = useState<{ source: string; line: number }>();
-  const [answer, setAnswer] = useState(opened.answer);
+  const [response, setResponse] = useState(opened.response);
   const [reviewed, setReviewed] = useState<State>();
   const [codeKey, setCodeKey] = useState(0);
-  const [plugin, setPlugin] = useState<Answer["plugin"]>();
+  const [plugin, setPlugin] = useState<SandboxResponse["plugin"]>();
   const [entries, setEntries] = useState({ policies: catalog, recipes: [] as readonly Entry[] });
   // The large files wait for the worker, so that they do not delay its start.
   const hasWorker = reviewed !== undefined;
@@ -57,9 +57,9 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
 
   useLayoutEffect(() => {
     sandbox.review({ ...state, runsCode }, (next) => {
-      setAnswer(next);
+      setResponse(next);
       setReviewed(state);
-      // The form of the plugin stays while its code has a mistake.
+      // The form of the plugin stays while its code has an issue.
       if (next.plugin !== undefined || !runsCode) setPlugin(next.plugin);
     });
   }, [state, runsCode]);
@@ -100,9 +100,9 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
     setTarget({ source, line });
   };
   const marks = useMemo(() => {
-    const list = (source: Mistake["source"]) => listMarks(answer, source);
+    const list = (source: Issue["source"]) => listMarks(response, source);
     return { manifest: list("manifest"), existing: list("existing"), code: list("code") };
-  }, [answer]);
+  }, [response]);
   const editor = (source: keyof typeof marks, label: string) => (
     <TextEditor
       key={source === "code" ? codeKey : source}
@@ -194,20 +194,20 @@ export function App({ opened, sandbox, isEmbedded }: AppProps) {
                 </button>
               </p>
             )}
-            {tab === "take" && answer && <LateTakeAway state={state} answer={answer} link={getLink(state)} />}
+            {tab === "take" && response && <LateTakeAway state={state} response={response} link={getLink(state)} />}
           </div>
         </section>
         <section class="output" aria-label="Result" aria-busy={reviewed !== state} tabIndex={0}>
           <header>
             <h2>
-              {answer && <SummaryIcon answer={answer} />}
-              <span role="status">{answer ? summarize(answer) : "Reviewing…"}</span>
+              {response && <SummaryIcon response={response} />}
+              <span role="status">{response ? summarize(response) : "Reviewing…"}</span>
             </h2>
             <small>{active.length === 0 ? "No policy is selected." : `Policies: ${active.join(", ")}`}</small>
           </header>
           {opened.problem && state === opened.state && <p class="notice">{opened.problem}</p>}
           {isForeign && state.runsCode && <p class="notice">This result doesn't include the plugin from the link.</p>}
-          {answer && <Results answer={answer} state={state} goTo={goTo} />}
+          {response && <Results response={response} state={state} goTo={goTo} />}
         </section>
       </main>
       {isEmbedded && (

@@ -85,7 +85,7 @@ export interface StateProps {
   change: (changes: Partial<State>) => void;
 }
 
-/** The ready policies, each with its form, and the settings of the webhook. */
+/** The built-in policies, each with its form, and the settings of the webhook. */
 export function Policies({
   state: { policies, webhook },
   change,

@@ -1,7 +1,7 @@
 import catalog from "bundled:catalog";
-import initialAnswer from "bundled:initial-answer";
+import initialResponse from "bundled:initial-response";
 import { getExample } from "../catalog.ts";
-import type { Answer } from "../messages.ts";
+import type { SandboxResponse } from "../messages.ts";
 import { initialState, parseState, type State, toFragment } from "../state.ts";
 
 /** The content of a link. */
@@ -12,16 +12,16 @@ export interface Opened {
   /** The key of an example, such as `no-latest-tag/0`. */
   readonly example?: string;
   readonly problem?: string;
-  /** The answer from the build, which the page shows until the worker has started. */
-  readonly answer?: Answer | undefined;
+  /** The response from the build, which the page shows until the worker has started. */
+  readonly response?: SandboxResponse | undefined;
 }
 
 export const loadExamples = async () => (await import("bundled:examples")).default;
 
-/** Returns undefined if the file cannot be loaded, because the worker gives the same answer later. */
-async function loadAnswer(policy: string): Promise<Answer | undefined> {
-  const answers = await import("bundled:answers").catch(() => undefined);
-  return answers?.default[policy];
+/** Returns undefined if the file cannot be loaded, because the worker gives the same response later. */
+async function loadResponse(policy: string): Promise<SandboxResponse | undefined> {
+  const responses = await import("bundled:responses").catch(() => undefined);
+  return responses?.default[policy];
 }
 
 const loadRecipes = async () => (await loadExamples()).recipes;
@@ -39,7 +39,7 @@ export function saveDraft(state: State, isForeign: boolean): void {
 /** Reads a fragment: `#policy=NAME`, `#recipe=NAME` or `#state=…`. */
 export async function openLink(hash: string): Promise<Opened> {
   const [, key, value = ""] = /^#(policy|recipe|state)=(.*)/.exec(hash) ?? [];
-  const initial = { state: initialState, isForeign: false, answer: initialAnswer };
+  const initial = { state: initialState, isForeign: false, response: initialResponse };
   if (key === undefined) return initial;
   try {
     if (key === "state") {
@@ -61,8 +61,8 @@ export async function openLink(hash: string): Promise<Opened> {
       };
     }
     const state = { ...initialState, ...getExample(entry, 0) };
-    const answer = key === "policy" ? await loadAnswer(value) : undefined;
-    return { state, isForeign: false, example: `${value}/0`, answer };
+    const response = key === "policy" ? await loadResponse(value) : undefined;
+    return { state, isForeign: false, example: `${value}/0`, response };
   } catch {
     return {
       ...initial,

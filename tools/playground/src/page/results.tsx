@@ -1,10 +1,10 @@
 import { Diff, Findings, MarkedYaml, ResultIcon, resultNames, shorten } from "@gatewright/ui";
-import type { Answer, Mistake, ObjectResult } from "../messages.ts";
+import type { SandboxResponse, Issue, ObjectResult } from "../messages.ts";
 import type { State } from "../state.ts";
 import { DocsLink } from "./navigation.tsx";
 
 /** Moves the cursor to a line of an editor. */
-export type GoTo = (source: Mistake["source"], line: number) => void;
+export type GoTo = (source: Issue["source"], line: number) => void;
 
 const SOURCES = {
   manifest: "The manifest has an error",
@@ -22,8 +22,8 @@ const countWarnings = (objects: readonly ObjectResult[]) =>
 const getName = ({ result, unchecked }: ObjectResult) => (unchecked ? "Not checked" : resultNames[result]);
 
 /** Returns the result in a few words, such as `2 denied, 1 allowed`. */
-export function summarize({ mistakes: [mistake], objects }: Answer): string {
-  if (mistake !== undefined) return SOURCES[mistake.source];
+export function summarize({ issues: [issue], objects }: SandboxResponse): string {
+  if (issue !== undefined) return SOURCES[issue.source];
   const [first] = objects;
   if (first === undefined) return "The manifest is empty";
   const count = countWarnings(objects);
@@ -37,10 +37,14 @@ export function summarize({ mistakes: [mistake], objects }: Answer): string {
  * The symbol for the worst result. An object without a policy does not count beside an allowed object.
  * An excluded object counts, because the user can expect that its policy applies.
  */
-export function SummaryIcon({ answer: { mistakes, objects } }: { answer: Pick<Answer, "mistakes" | "objects"> }) {
+export function SummaryIcon({
+  response: { issues, objects },
+}: {
+  response: Pick<SandboxResponse, "issues" | "objects">;
+}) {
   const has = (wanted: string) => objects.some(({ result }) => result === wanted);
   if (has("denied")) return <ResultIcon result="denied" />;
-  if (has("error") || mistakes.length > 0) return <ResultIcon result="error" />;
+  if (has("error") || issues.length > 0) return <ResultIcon result="error" />;
   if (countWarnings(objects) > 0) {
     return (
       <span class="icon error" role="img" aria-label="Warning">
@@ -65,7 +69,7 @@ const linkCodes = (text: string) =>
     .split(/\b(GW_[A-Z_]+)/)
     .map((part, index) => (index % 2 === 1 ? <DocsLink page={`errors/${part}.html`}>{part}</DocsLink> : part));
 
-function Logs({ answer: { logs = [] } }: { answer: Answer }) {
+function Logs({ response: { logs = [] } }: { response: SandboxResponse }) {
   return logs.length === 0 ? null : (
     <section>
       <h3>Log</h3>
@@ -106,13 +110,13 @@ function Details({ object, goTo }: { object: ObjectResult; goTo: GoTo }) {
 }
 
 /** The output of kubectl, and the findings and changes for each object. */
-export function Results({ answer, state, goTo }: { answer: Answer; state: State; goTo: GoTo }) {
-  const { mistakes, objects, notes } = answer;
-  if (mistakes.length > 0) {
+export function Results({ response, state, goTo }: { response: SandboxResponse; state: State; goTo: GoTo }) {
+  const { issues, objects, notes } = response;
+  if (issues.length > 0) {
     return (
       <>
         <ul class="findings">
-          {mistakes.slice(0, 20).map(({ source, message, line }) => (
+          {issues.slice(0, 20).map(({ source, message, line }) => (
             <li class="error">
               <p class="message">{shorten(message)}</p>
               {line && (
@@ -123,7 +127,7 @@ export function Results({ answer, state, goTo }: { answer: Answer; state: State;
             </li>
           ))}
         </ul>
-        <Logs answer={answer} />
+        <Logs response={response} />
       </>
     );
   }
@@ -142,13 +146,13 @@ export function Results({ answer, state, goTo }: { answer: Answer; state: State;
         <section>
           {objects.length > 1 && (
             <h3 class="object">
-              <SummaryIcon answer={{ mistakes, objects: [object] }} /> {shorten(object.title)}
+              <SummaryIcon response={{ issues, objects: [object] }} /> {shorten(object.title)}
             </h3>
           )}
           <Details object={object} goTo={goTo} />
         </section>
       ))}
-      <Logs answer={answer} />
+      <Logs response={response} />
       <section class="limits">
         <h3>Playground limitations</h3>
         <ul>

@@ -1,23 +1,23 @@
 /** Sends the state to the worker in `sandbox.html`, and ends the worker if it takes too long. */
-import { type Answer, NEEDS_LIBRARIES, type Question } from "../messages.ts";
+import { type SandboxResponse, NEEDS_LIBRARIES, type SandboxRequest } from "../messages.ts";
 import type { State } from "../state.ts";
 
 const LIMIT_SECONDS = 5;
-/** After this time, a newer review ends an older one. So the repair of an endless loop need not wait for the limit. */
+/** After this time, a newer review ends an older one. So a fix for an infinite loop need not wait for the limit. */
 const REPLACE_AFTER_MS = 1000;
-/** A longer answer would block the page. */
-const MAX_ANSWER_LENGTH = 1_000_000;
+/** A longer response would block the page. */
+const MAX_RESPONSE_LENGTH = 1_000_000;
 
 const TOO_SLOW = `The review was stopped after ${LIMIT_SECONDS} seconds. Look for an infinite loop or very large input.`;
 const DAMAGED = "The plugin corrupted the result.";
 
-function toFailure(message: string): Answer {
-  return { mistakes: [{ source: "review", message }], objects: [], notes: [] };
+function toFailure(message: string): SandboxResponse {
+  return { issues: [{ source: "review", message }], objects: [], notes: [] };
 }
 
 export interface Sandbox {
   /** Reviews the state. Skips the states that are replaced before their review begins. */
-  review(state: State, onAnswer: (answer: Answer) => void): void;
+  review(state: State, onResponse: (response: SandboxResponse) => void): void;
   /** Ends the worker, and with it everything that a plugin has changed or started. */
   reset(): void;
 }
@@ -33,13 +33,13 @@ export function createSandbox(): Sandbox {
   let reset: (() => void) | undefined;
 
   /** Returns undefined if a newer review or a reset has ended this review. */
-  function ask(question: Question) {
+  function ask(request: SandboxRequest) {
     const { promise, resolve } = Promise.withResolvers<ReturnType<typeof parse> | undefined>();
     const { port1, port2 } = new MessageChannel();
     const began = performance.now();
-    const stop = (answer?: Answer) => {
+    const stop = (response?: SandboxResponse) => {
       frame.contentWindow?.postMessage("stop", "*");
-      resolve(answer);
+      resolve(response);
     };
     reset = stop;
     const timer = setInterval(() => {
@@ -49,14 +49,14 @@ export function createSandbox(): Sandbox {
     }, 100);
     port1.addEventListener("message", ({ data }) => resolve(parse(data)), { once: true });
     port1.start();
-    frame.contentWindow?.postMessage(question, "*", [port2]);
+    frame.contentWindow?.postMessage(request, "*", [port2]);
     return promise.finally(() => {
       clearInterval(timer);
       port1.close();
     });
   }
 
-  async function review(state: State): Promise<Answer | undefined> {
+  async function review(state: State): Promise<SandboxResponse | undefined> {
     const first = await ask({ state });
     if (first !== NEEDS_LIBRARIES) return first;
     const libraries = await import("bundled:libraries").catch(() => undefined);
@@ -72,10 +72,10 @@ export function createSandbox(): Sandbox {
     isBusy = true;
     await loaded;
     while (next !== undefined) {
-      const [state, onAnswer] = next;
+      const [state, onResponse] = next;
       next = undefined;
-      const answer = await review(state);
-      if (answer !== undefined) onAnswer(answer);
+      const response = await review(state);
+      if (response !== undefined) onResponse(response);
     }
     isBusy = false;
   }
@@ -89,15 +89,15 @@ export function createSandbox(): Sandbox {
   };
 }
 
-/** A plugin can forge the answer. As JSON, the answer cannot contain objects that Preact renders as elements. */
-function parse(data: unknown): Answer | typeof NEEDS_LIBRARIES {
+/** A plugin can forge the response. As JSON, the response cannot contain objects that Preact renders as elements. */
+function parse(data: unknown): SandboxResponse | typeof NEEDS_LIBRARIES {
   if (data === NEEDS_LIBRARIES) return data;
   if (typeof data !== "string") return toFailure(DAMAGED);
-  if (data.length > MAX_ANSWER_LENGTH) {
+  if (data.length > MAX_RESPONSE_LENGTH) {
     return toFailure("The result is too large to show. Review fewer or smaller objects.");
   }
   try {
-    return { ...toFailure(DAMAGED), ...JSON.parse(data) } as Answer;
+    return { ...toFailure(DAMAGED), ...JSON.parse(data) } as SandboxResponse;
   } catch {
     return toFailure(DAMAGED);
   }

@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import type { Answer } from "../messages.ts";
+import type { SandboxResponse } from "../messages.ts";
 import { describeProject, REQUIREMENTS } from "../project.ts";
 import type { State } from "../state.ts";
 import { DocsLink } from "./navigation.tsx";
@@ -31,9 +31,9 @@ function Copyable({ title, help, text }: { title: string; help?: string; text: s
 }
 
 /** The link, the files and the command for the reviewed state. */
-export function TakeAway({ state, answer, link }: { state: State; answer: Answer; link: string }) {
-  const { files, command } = describeProject(state, answer);
-  const hasPlugins = answer.plugin !== undefined || Object.keys(state.policies).length > 0;
+export function TakeAway({ state, response, link }: { state: State; response: SandboxResponse; link: string }) {
+  const { files, command } = describeProject(state, response);
+  const hasPlugins = response.plugin !== undefined || Object.keys(state.policies).length > 0;
   return (
     <>
       <Copyable
@@ -41,7 +41,7 @@ export function TakeAway({ state, answer, link }: { state: State; answer: Answer
         help="The link contains all your input, after the #. Browsers do not send this part to a server."
         text={link}
       />
-      {answer.configFile === undefined || !hasPlugins ? (
+      {response.configFile === undefined || !hasPlugins ? (
         <p>To export a project, select at least one policy and fix all errors.</p>
       ) : (
         <>

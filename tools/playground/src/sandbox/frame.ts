@@ -1,4 +1,4 @@
-/** The script of `sandbox.html`. It passes each question to a worker, and ends the worker when the page says "stop". */
+/** The script of `sandbox.html`. It passes each request to a worker, and ends the worker when the page says "stop". */
 
 // Only the attribute `sandbox` hides the storage of the site's origin. Another site could embed this file without it.
 if (origin === "null") {

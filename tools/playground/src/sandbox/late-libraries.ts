@@ -14,7 +14,7 @@ export function loadLibraries(source: string): void {
 /** Returns whether a review has failed because the libraries are not loaded. */
 export const needsLibraries = () => isUsed && libraries === undefined;
 
-/** @throws Error if the libraries are not loaded. The page then repeats its question with them */
+/** @throws Error if the libraries are not loaded. The page then repeats its request with them */
 export function getLibraries(): typeof Libraries {
   isUsed = true;
   if (libraries === undefined) throw new Error("the libraries are not loaded");

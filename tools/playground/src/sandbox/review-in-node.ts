@@ -1,6 +1,6 @@
-/** The review of the worker, for the build. Its answers are in a page before any script has run. */
+/** The review of the worker, for the build. Its responses are in a page before any script has run. */
 import libraries from "bundled:libraries";
-import type { Answer } from "../messages.ts";
+import type { SandboxResponse } from "../messages.ts";
 import type { State } from "../state.ts";
 import { loadLibraries } from "./late-libraries.ts";
 import { takeLogs } from "./logs.ts";
@@ -8,6 +8,6 @@ import { reviewState } from "./review-state.ts";
 
 loadLibraries(libraries);
 
-export default async function review(state: State): Promise<Answer> {
+export default async function review(state: State): Promise<SandboxResponse> {
   return { ...(await reviewState(state)), logs: takeLogs() };
 }

@@ -22,23 +22,23 @@ import {
 import { parseYaml, toYaml } from "@gatewright/ui/yaml";
 import { getModule } from "../catalog.ts";
 import { parseConfig } from "../config-texts.ts";
-import type { Answer, Mistake, ObjectResult, Schema } from "../messages.ts";
+import type { SandboxResponse, Issue, ObjectResult, Schema } from "../messages.ts";
 import { type ConfigTexts, type State, WEBHOOK } from "../state.ts";
-import { getMessage, toMistakes } from "./mistakes.ts";
+import { getMessage, toIssues } from "./issues.ts";
 import { importPlugin, INSTALLATION, startPlugins, hasPodValidator } from "./start-plugins.ts";
 import { toResult } from "./to-result.ts";
 
 /** The page stays fast with this number of results. */
 const MAX_OBJECTS = 200;
 
-export async function reviewState(state: State): Promise<Answer> {
-  const mistakes: Mistake[] = [];
+export async function reviewState(state: State): Promise<SandboxResponse> {
+  const issues: Issue[] = [];
   const names: string[] = [];
-  const attempt = async <T>(source: Mistake["source"], run: () => T) => {
+  const attempt = async <T>(source: Issue["source"], run: () => T) => {
     try {
       return await run();
     } catch (error) {
-      mistakes.push(...toMistakes(source, error, { code: state.code, names }));
+      issues.push(...toIssues(source, error, { code: state.code, names }));
       return undefined;
     }
   };
@@ -70,7 +70,7 @@ export async function reviewState(state: State): Promise<Answer> {
     const plugins = entries.map((entry) => entry.plugin);
     names.push(...plugins.map(({ name }) => name));
     const listed = entries.map(({ module, config }) => ({ plugin: module, config }));
-    // The page starts with this setting, but a server refuses it without a plugin for Pods.
+    // The page starts with this setting, but a server rejects it without a plugin for Pods.
     if (settings["podTemplates"] === "deny" && !(await hasPodValidator(plugins))) delete settings["podTemplates"];
     const configFile = toYaml({
       apiVersion: "gatewright.dev/v1",
@@ -83,8 +83,8 @@ export async function reviewState(state: State): Promise<Answer> {
     });
     return { configFile, ...(await startPlugins({ ...settings, plugins }, connection)) };
   });
-  const common = { mistakes, ...(plugin && { plugin }) };
-  if (!sources || !existing || !started || mistakes.length > 0) {
+  const common = { issues, ...(plugin && { plugin }) };
+  if (!sources || !existing || !started || issues.length > 0) {
     return { ...common, objects: [], notes: [] };
   }
 

@@ -8,7 +8,7 @@ import { toRegisteredWebhook } from "@gatewright/kubernetes/registration";
 import { WEBHOOK } from "../state.ts";
 import { evaluate, getLibraries } from "./late-libraries.ts";
 import { logger } from "./logs.ts";
-import { PLUGIN_FILE } from "./mistakes.ts";
+import { PLUGIN_FILE } from "./issues.ts";
 
 export const INSTALLATION = {
   name: "gatewright",

@@ -5,7 +5,7 @@ import type { RequestReview, SourceObject, WebhookCall } from "@gatewright/simul
 import { type Subject, type SubjectReview, toPointer } from "@gatewright/simulator/manifests";
 import { diffYaml, toYamlLines } from "@gatewright/ui/yaml";
 import type { Finding, ObjectResult } from "../messages.ts";
-import { findCodeLine, getMessage } from "./mistakes.ts";
+import { findCodeLine, getMessage } from "./issues.ts";
 
 const ACTIONS: Record<string, readonly [doing: string, done: string]> = {
   CREATE: ["creating", "created"],
@@ -16,7 +16,7 @@ const ACTIONS: Record<string, readonly [doing: string, done: string]> = {
 const listCertain = (review: RequestReview | undefined) =>
   review?.calls.filter(({ uncertainty }) => uncertainty === undefined) ?? [];
 
-/** @param review - undefined if the API server refuses the object without a webhook */
+/** @param review - undefined if the API server rejects the object without a webhook */
 export function toResult(
   source: SourceObject,
   { request, validationError, invalidField = "kind", placeOf }: Subject,
@@ -49,7 +49,7 @@ export function toResult(
   const name = request.name ?? request.object?.metadata?.generateName ?? "";
   const responses = calls.map(({ outcome }) => toAdmissionResponse(request, { ...outcome, patch: [] }));
   const warnings = new Set(responses.flatMap(({ warnings = [] }) => warnings));
-  const last = validationError ? `error: ${validationError.message}` : formatAnswer(request, name, rejection);
+  const last = validationError ? `error: ${validationError.message}` : formatResponse(request, name, rejection);
   let result: ObjectResult["result"] = review?.patch.length ? "changed" : "allowed";
   if (validationError || rejection) result = rejection?.outcome.kind === "error" ? "error" : "denied";
   return {
@@ -94,7 +94,7 @@ function toPodFindings(review: SubjectReview | undefined, own: readonly Finding[
 }
 
 /** Returns the last line that kubectl prints for a request. */
-function formatAnswer(request: AdmissionRequest, name: string, rejection: WebhookCall | undefined) {
+function formatResponse(request: AdmissionRequest, name: string, rejection: WebhookCall | undefined) {
   const [doing, done] = ACTIONS[request.operation] ?? ["sending", "allowed"];
   if (rejection === undefined) {
     const type = [request.kind.kind.toLowerCase(), request.kind.group].filter(Boolean).join(".");

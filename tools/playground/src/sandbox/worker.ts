@@ -1,8 +1,8 @@
-/** Answers the questions of the page. All input is parsed here, so that the page can end work that takes too long. */
-import { type Answer, NEEDS_LIBRARIES, type Question } from "../messages.ts";
+/** Handles requests from the page. All input is parsed here, so that the page can end work that takes too long. */
+import { type SandboxResponse, NEEDS_LIBRARIES, type SandboxRequest } from "../messages.ts";
 import { loadLibraries, needsLibraries } from "./late-libraries.ts";
 import { captureConsole, takeLogs } from "./logs.ts";
-import { toMistakes } from "./mistakes.ts";
+import { toIssues } from "./issues.ts";
 import { reviewState } from "./review-state.ts";
 
 // Browsers have this function only for secure origins, and the sandbox has no origin.
@@ -19,12 +19,12 @@ globalThis.fetch = (...args) => {
   return blockedFetch(...args).catch(() => Promise.reject(error));
 };
 
-addEventListener("message", ({ data, ports: [port] }: MessageEvent<Question>) => {
+addEventListener("message", ({ data, ports: [port] }: MessageEvent<SandboxRequest>) => {
   if (data.libraries !== undefined) loadLibraries(data.libraries);
   void reviewState(data.state)
-    .catch((error): Answer => ({ mistakes: toMistakes("review", error), objects: [], notes: [] }))
-    .then((answer) => {
-      const text = JSON.stringify({ ...answer, logs: takeLogs() });
+    .catch((error): SandboxResponse => ({ issues: toIssues("review", error), objects: [], notes: [] }))
+    .then((response) => {
+      const text = JSON.stringify({ ...response, logs: takeLogs() });
       port?.postMessage(needsLibraries() ? NEEDS_LIBRARIES : text, []);
     });
 });

@@ -5,8 +5,8 @@ import type { Interceptor, ParsedCondition, Selector } from "@gatewright/simulat
 import { findBackend } from "../inventory.ts";
 import type { Request } from "../request.ts";
 import { createLocation } from "../location.ts";
-import { findBlockedRequests, placedText, type Refusal } from "../outage/outage-report.ts";
-import { demandingQuotas } from "../outage/refused-pods.ts";
+import { findBlockedRequests, placedText, type Rejection } from "../outage/outage-report.ts";
+import { demandingQuotas } from "../outage/rejected-pods.ts";
 import { controlPlaneRequests, getEssentialRequests, podRequests } from "../outage/scenarios.ts";
 
 export const GOOD_PRACTICES = "kubernetes.io/docs/concepts/cluster-administration/admission-webhooks-good-practices/";
@@ -46,7 +46,7 @@ export function exceptRequests(interceptor: Interceptor, requests: readonly Requ
   const namespaces = requests.flatMap(({ namespace }) => namespace || []);
   const resources = requests.filter(({ namespace }) => namespace === "").map((request) => request.resource);
   const names = [...new Set(resources)].map((resource) => `"${resource}"`).join(", ");
-  // Other users are still reviewed. To write these objects, a service account needs the rights of an administrator.
+  // Other users are still reviewed. To write these objects, a service account needs the permissions of an administrator.
   const condition = {
     name: "not-kubernetes",
     expression: `!(request.resource.resource in [${names}] && request.userInfo.username.startsWith("system:"))`,
@@ -57,13 +57,13 @@ export function exceptRequests(interceptor: Interceptor, requests: readonly Requ
   ].join("\n");
 }
 
-function createOutageProblem({ webhook, refused, certainty }: Refusal, result: string): Problem {
-  const texts = [...new Set(refused.map(placedText))];
+function createOutageProblem({ webhook, rejected, certainty }: Rejection, result: string): Problem {
+  const texts = [...new Set(rejected.map(placedText))];
   const isSure = certainty === "yes";
   const predicate = `${isSure ? "blocks" : "can block"} ${joinExamples(texts)} during an outage: ${result}`;
   return createProblem(webhook, "/failurePolicy", predicate, {
     severity: isSure ? "error" : "warning",
-    fix: exceptRequests(webhook, refused),
+    fix: exceptRequests(webhook, rejected),
   });
 }
 
@@ -78,8 +78,8 @@ function* findOwnBlocks(
     if (serving === undefined) continue;
     const { namespace, workloads } = serving;
     const requests = [...podRequests(namespace, workloads), ...controlPlaneRequests(namespace)];
-    for (const refusal of findBlockedRequests([webhook], requests.filter(isRelevant), context)) {
-      yield createOutageProblem(refusal, result);
+    for (const rejection of findBlockedRequests([webhook], requests.filter(isRelevant), context)) {
+      yield createOutageProblem(rejection, result);
     }
   }
 }
@@ -105,8 +105,8 @@ export const recoveryChecks: readonly Check[] = [
     source: `${GOOD_PRACTICES}; KEP-589; KEP-1205`,
     *find(context) {
       const requests = getEssentialRequests(context.scenarios);
-      for (const refusal of findBlockedRequests(context.webhooks, requests, context)) {
-        yield createOutageProblem(refusal, "the cluster may not recover");
+      for (const rejection of findBlockedRequests(context.webhooks, requests, context)) {
+        yield createOutageProblem(rejection, "the cluster may not recover");
       }
     },
   },
@@ -134,10 +134,10 @@ spec:
   limits:
     - { type: Container, default: { cpu: 500m, memory: 256Mi } }`,
     *find({ objects }) {
-      for (const { quota, keys, refused, isForAll } of demandingQuotas(objects)) {
-        if (refused.length === 0 && !isForAll) continue;
+      for (const { quota, keys, rejected, isForAll } of demandingQuotas(objects)) {
+        if (rejected.length === 0 && !isForAll) continue;
         const title = `ResourceQuota/${quota.namespace}/${quota.name}`;
-        const workloadNames = refused.map(({ kind, name }) => `${kind}/${name}`).join(", ");
+        const workloadNames = rejected.map(({ kind, name }) => `${kind}/${name}`).join(", ");
         yield {
           where: createLocation(quota.sourceObject, title, "/spec/hard"),
           what: `${title} rejects ${workloadNames === "" ? "Pods" : `the Pods of ${workloadNames}`} without ${keys.join(", ")}`,

@@ -81,8 +81,8 @@ export const coverageChecks: readonly Check[] = [
         if (interceptor.failurePolicy !== "Ignore" || isNotEnforced(interceptor)) continue;
         const then = interceptor.client === undefined ? "its expressions fail" : "it does not respond";
         const strict = isWebhook(interceptor) ? [{ ...interceptor, failurePolicy: "Fail" }] : [];
-        const refused = findBlockedRequests(strict, essential, context).flatMap((blocked) => blocked.refused);
-        const fix = ["failurePolicy: Fail", exceptRequests(interceptor, refused)].join("\n").trimEnd();
+        const rejected = findBlockedRequests(strict, essential, context).flatMap((blocked) => blocked.rejected);
+        const fix = ["failurePolicy: Fail", exceptRequests(interceptor, rejected)].join("\n").trimEnd();
         yield createProblem(interceptor, "/failurePolicy", `denies nothing while ${then}`, { fix });
       }
     },

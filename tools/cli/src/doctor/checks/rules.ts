@@ -6,7 +6,7 @@ import type { Inventory } from "../inventory.ts";
 import { matchesInterceptorRule, requestFor } from "../request.ts";
 import { ruleYaml } from "./find-rule.ts";
 import { GOOD_PRACTICES } from "./cluster-recovery.ts";
-import { findRuleMistakes, type RuleMistake } from "./rule-mistakes.ts";
+import { findRuleIssues, type RuleIssue } from "./rule-issues.ts";
 
 const API_RULES = "kubernetes.io/docs/reference/kubernetes-api/extend-resources/validating-webhook-configuration-v1/";
 
@@ -75,7 +75,7 @@ export const ruleChecks: readonly Check[] = [
       }
     },
   },
-  mistakeCheck(["apiVersions"], {
+  issueCheck(["apiVersions"], {
     id: "GWD121-version-not-served",
     severity: "error",
     title: "the version does not exist",
@@ -83,7 +83,7 @@ export const ruleChecks: readonly Check[] = [
     source: "kubernetes.io/docs/reference/using-api/deprecation-guide/",
     fix: ruleYaml(["CREATE", "UPDATE"], ["ingresses"], "networking.k8s.io", "v1"),
   }),
-  mistakeCheck(["apiGroups", "resources"], {
+  issueCheck(["apiGroups", "resources"], {
     id: "GWD122-unknown-resource",
     severity: "error",
     title: "the resource does not exist",
@@ -91,7 +91,7 @@ export const ruleChecks: readonly Check[] = [
     source: `${API_RULES} (rules)`,
     fix: ruleYaml(["CREATE"], ["pods", "pods/eviction"]),
   }),
-  mistakeCheck(["scope"], {
+  issueCheck(["scope"], {
     id: "GWD123-scope",
     severity: "error",
     title: "the rule's scope excludes its resources",
@@ -104,7 +104,7 @@ export const ruleChecks: readonly Check[] = [
     resources: [namespaces]
     scope: Cluster`,
   }),
-  mistakeCheck(["operations"], {
+  issueCheck(["operations"], {
     id: "GWD129-operations",
     severity: "error",
     title: "the resource does not support the operation",
@@ -114,17 +114,17 @@ export const ruleChecks: readonly Check[] = [
   }),
 ];
 
-/** Creates a check that reports mistakes in certain fields of webhook rules, such as unknown resources. */
-function mistakeCheck(fields: readonly RuleMistake["field"][], check: Omit<Check, "find">): Check {
+/** Creates a check that reports issues in certain fields of webhook rules, such as unknown resources. */
+function issueCheck(fields: readonly RuleIssue["field"][], check: Omit<Check, "find">): Check {
   return {
     ...check,
     *find({ interceptors, objects }) {
       for (const { interceptor, rule } of getRules(interceptors)) {
         const { apiGroups, apiVersions, resources, operations } = rule;
-        // The API server refuses empty lists.
+        // The API server rejects empty lists.
         if ([apiGroups, apiVersions, resources, operations].some((list) => list.length === 0)) continue;
-        const mistakes = findRuleMistakes(rule, objects.resources);
-        for (const { field, problem, instead, severity } of mistakes) {
+        const issues = findRuleIssues(rule, objects.resources);
+        for (const { field, problem, instead, severity } of issues) {
           if (!fields.includes(field)) continue;
           const fix = Object.entries(instead).map(([key, value]) => `${key}: ${JSON.stringify(value)}`);
           const pointer = `${rule.pointer}/${field}`;

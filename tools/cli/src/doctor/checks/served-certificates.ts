@@ -32,10 +32,10 @@ const findServers = (context: CheckContext): Serving[] =>
 const decode = (base64: string): string => Buffer.from(base64, "base64").toString("utf8");
 
 /**
- * Finds certificates that the API server refuses because of one of `rules`. Other checks report a missing, damaged or
+ * Finds certificates that the API server rejects because of one of `rules`. Other checks report a missing, damaged or
  * expired `caBundle`.
  */
-function* findRefusedCertificates(
+function* findRejectedCertificates(
   served: Iterable<Serving>,
   at: Date,
   rules: readonly TrustError["rule"][],
@@ -44,13 +44,13 @@ function* findRefusedCertificates(
     const { caBundle } = webhook.client;
     const isUsable = parseCaBundle(caBundle).certificates.some(({ validToDate }) => validToDate > at);
     const trusted = isUsable ? decode(caBundle) : undefined;
-    const refusal = findTrustError(chain, {
+    const rejection = findTrustError(chain, {
       caBundle: trusted,
       host: getCalledHost(webhook.client),
       at,
     });
-    if (refusal === undefined || !rules.includes(refusal.rule)) continue;
-    const predicate = `has a certificate that the API server rejects: ${refusal.message}`;
+    if (rejection === undefined || !rules.includes(rejection.rule)) continue;
+    const predicate = `has a certificate that the API server rejects: ${rejection.message}`;
     yield createProblem(webhook, "/clientConfig", predicate);
   }
 }
@@ -63,7 +63,7 @@ export const servedCertificateChecks: readonly Check[] = [
     why: "All webhook calls fail with an x509 error.",
     source: "k8s.io/apiserver/pkg/util/webhook/client.go; Go's crypto/x509 (Certificate.Verify)",
     fix: "caBundle: LS0tLS1CRUdJTi…   # the CA that issued the server's certificate",
-    find: (context) => findRefusedCertificates(findServings(context), context.now, ["issuer", "content"]),
+    find: (context) => findRejectedCertificates(findServings(context), context.now, ["issuer", "content"]),
   },
   {
     id: "GWD407-wrong-name",
@@ -72,7 +72,7 @@ export const servedCertificateChecks: readonly Check[] = [
     why: "The certificate needs the subject alternative name SERVICE.NAMESPACE.svc. The API server ignores the Common Name.",
     source: "k8s.io/apiserver/pkg/util/webhook/client.go; Go 1.15 release notes (crypto/x509)",
     fix: "# in the cert-manager Certificate\ndnsNames: [webhook.webhook-system.svc]",
-    find: (context) => findRefusedCertificates(findServers(context), context.now, ["name"]),
+    find: (context) => findRejectedCertificates(findServers(context), context.now, ["name"]),
   },
   {
     id: "GWD408-served-expired",
@@ -81,7 +81,7 @@ export const servedCertificateChecks: readonly Check[] = [
     why: "All webhook calls fail.",
     source: "RFC 5280, section 6.1.3",
     fix: "# renew the certificate; with tls: { secret: {} }, a Gatewright server does this itself",
-    find: (context) => findRefusedCertificates(findServers(context), context.now, ["dates"]),
+    find: (context) => findRejectedCertificates(findServers(context), context.now, ["dates"]),
   },
   {
     id: "GWD409-served-expires-soon",

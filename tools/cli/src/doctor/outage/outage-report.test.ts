@@ -83,8 +83,8 @@ describe("outage table", () => {
     for (const [write, ids] of Object.entries(blocked)) {
       const [operation = "", resource = "", group] = write.split(" ");
       const all = after({ rules: [rule([resource], [operation], group)], namespaceSelector: {} });
-      const refused = Object.keys(all).filter((id) => all[id] === "no");
-      expect(refused.join(" "), write).to.equal(ids);
+      const rejected = Object.keys(all).filter((id) => all[id] === "no");
+      expect(rejected.join(" "), write).to.equal(ids);
     }
   });
 
@@ -147,7 +147,7 @@ describe("outage table", () => {
     ]);
   });
 
-  it("names a ResourceQuota that refuses the pods of a webhook server", () => {
+  it("names a ResourceQuota that rejects the pods of a webhook server", () => {
     const objects = [...Object.values(server()), validating(webhook()), quota("webhook-system")];
     const row = simulateOutage(objects).find(({ id }) => id.startsWith("serving-pods:"));
     expect(row).to.deep.include({

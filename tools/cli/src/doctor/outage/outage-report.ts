@@ -2,7 +2,7 @@ import { formatSelector } from "@gatewright/simulator";
 import type { Inventory, Workload } from "../inventory.ts";
 import { matchesRequest, type Request, requestText, type TriState } from "../request.ts";
 import { getDisplayName, type Webhook } from "../webhooks.ts";
-import { demandingQuotas } from "./refused-pods.ts";
+import { demandingQuotas } from "./rejected-pods.ts";
 import type { Scenario } from "./scenarios.ts";
 
 interface OutageContext {
@@ -14,10 +14,10 @@ interface OutageContext {
 export interface BlockedBy {
   /** `webhook pods.example.com (ValidatingWebhookConfiguration/pods)`. */
   readonly by: string;
-  /** Requests that are refused or might be refused: `CREATE pods in kube-system`. */
+  /** Requests that are rejected or might be rejected: `CREATE pods in kube-system`. */
   readonly requests: readonly string[];
   /**
-   * The only objects for which the requests are refused, such as `objects in namespaces with team in (a)`.
+   * The only objects for which the requests are rejected, such as `objects in namespaces with team in (a)`.
    * @default all
    */
   readonly only?: string;
@@ -25,7 +25,7 @@ export interface BlockedBy {
 
 /**
  * Row of the outage table of `gatewright doctor`: an operation of the cluster, and whether it works while no webhook
- * answers.
+ * responds.
  */
 export interface OutageRow {
   readonly id: string;
@@ -38,36 +38,36 @@ export interface OutageRow {
   readonly blockedBy: readonly BlockedBy[];
 }
 
-/** A webhook, and the requests that the API server refuses while the server of this webhook is down. */
-export interface Refusal {
+/** A webhook, and the requests that the API server rejects while the server of this webhook is down. */
+export interface Rejection {
   readonly webhook: Webhook;
-  readonly refused: readonly Request[];
-  /** `yes` if at least one request is certainly refused. */
+  readonly rejected: readonly Request[];
+  /** `yes` if at least one request is certainly rejected. */
   readonly certainty: "yes" | "maybe";
 }
 
 /**
- * Finds the webhooks that block some of these requests while no webhook server answers. Webhooks with failurePolicy
+ * Finds the webhooks that block some of these requests while no webhook server responds. Webhooks with failurePolicy
  * Ignore block no requests.
  */
 export function findBlockedRequests(
   webhooks: readonly Webhook[],
   requests: readonly Request[],
   { objects }: OutageContext,
-): Refusal[] {
+): Rejection[] {
   return webhooks.flatMap((webhook) => {
     if (webhook.failurePolicy === "Ignore") return [];
     const asked = requests.map((request) => matchesRequest(webhook, request, objects));
-    const refused = requests.filter((_, index) => asked[index] !== "no");
-    if (refused.length === 0) return [];
-    return [{ webhook, refused, certainty: asked.includes("yes") ? "yes" : "maybe" }];
+    const rejected = requests.filter((_, index) => asked[index] !== "no");
+    if (rejected.length === 0) return [];
+    return [{ webhook, rejected, certainty: asked.includes("yes") ? "yes" : "maybe" }];
   });
 }
 
-/** Returns the ResourceQuotas that refuse the Pods of at least one of these workloads. */
+/** Returns the ResourceQuotas that reject the Pods of at least one of these workloads. */
 function quotaBlocks(workloads: readonly Workload[], { objects }: OutageContext): BlockedBy[] {
   return demandingQuotas(objects)
-    .filter(({ refused }) => refused.some((workload) => workloads.includes(workload)))
+    .filter(({ rejected }) => rejected.some((workload) => workloads.includes(workload)))
     .map(({ quota: { namespace, name } }) => ({
       by: `ResourceQuota/${namespace}/${name}`,
       requests: [`CREATE pods in ${namespace}`],
@@ -101,9 +101,9 @@ function findOtherBlocks(scenario: Scenario, context: OutageContext): BlockedBy[
   return context.webhooks.flatMap((webhook) => {
     const others = [...labelled, ...(customRequests?.(webhook) ?? [])];
     const found = findBlockedRequests([ignoreLabels(webhook, varying)], others, context);
-    return found.map(({ refused }) => ({
+    return found.map(({ rejected }) => ({
       by: getDisplayName(webhook),
-      requests: [...new Set(refused.map(requestText))],
+      requests: [...new Set(rejected.map(requestText))],
       only: describeSelectors(webhook, varying),
     }));
   });
@@ -123,17 +123,17 @@ export function createOutageRow(scenario: Scenario, context: OutageContext): Out
   const { id, title, requests, workloads = [] } = scenario;
   const blocks = findBlockedRequests(context.webhooks, requests, context);
   const quotas = quotaBlocks(workloads, context);
-  const isRefused = quotas.length > 0 || blocks.some(({ certainty }) => certainty === "yes");
+  const isRejected = quotas.length > 0 || blocks.some(({ certainty }) => certainty === "yes");
   const others = blocks.length > 0 ? [] : findOtherBlocks(scenario, context);
   const orElse = blocks.length > 0 ? "maybe" : others.length > 0 ? "unless" : "yes";
   return {
     id,
     title,
-    works: isRefused ? "no" : orElse,
+    works: isRejected ? "no" : orElse,
     blockedBy: [
-      ...blocks.map(({ webhook, refused }) => ({
+      ...blocks.map(({ webhook, rejected }) => ({
         by: getDisplayName(webhook),
-        requests: [...new Set(refused.map(placedText))],
+        requests: [...new Set(rejected.map(placedText))],
       })),
       ...others,
       ...quotas,

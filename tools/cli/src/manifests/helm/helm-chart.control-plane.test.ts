@@ -12,7 +12,7 @@ import type { ManifestObject } from "../objects/metadata.ts";
 import { manifests } from "../manifests.ts";
 
 describe("Helm chart, rendered by helm", () => {
-  const { helm, write, render, refusal } = useChartRenderer();
+  const { helm, write, render, rejection } = useChartRenderer();
 
   const id = ({ kind, metadata }: ManifestObject) => `${kind} ${metadata.namespace ?? ""}/${metadata.name}`;
   const byId = (objects: readonly ManifestObject[]) =>
@@ -36,9 +36,9 @@ describe("Helm chart, rendered by helm", () => {
     });
   }
 
-  it("refuses another namespace than the one in a module", async () => {
+  it("rejects another namespace than the one in a module", async () => {
     const installation = { ...plainInstallation, configText: undefined, fixedNamespace: "shop" };
-    expect(await refusal(installation, {})).to.include("install with --namespace shop");
+    expect(await rejection(installation, {})).to.include("install with --namespace shop");
   });
 
   it("ignores the objects that an older configuration has left in the folder", async () => {
@@ -114,7 +114,7 @@ describe("Helm chart, rendered by helm", () => {
 
   it("rejects another namespace if a plugin names the server's namespace", async () => {
     const installation = { ...plainInstallation, fixedNamespace: "shop" };
-    expect(await refusal(installation, {})).to.include("install with --namespace shop");
+    expect(await rejection(installation, {})).to.include("install with --namespace shop");
   });
 
   it("does not change the text of the configuration, from the chart or from the values", async () => {
@@ -129,28 +129,28 @@ describe("Helm chart, rendered by helm", () => {
 
   it("rejects a configuration that needs other objects", async () => {
     const { configText = "" } = plainInstallation;
-    const port = await refusal(plainInstallation, { config: `${configText}port: 9443\n` });
+    const port = await rejection(plainInstallation, { config: `${configText}port: 9443\n` });
     expect(port).to.include("port in config differs from the configuration of this chart");
     const plugins = configText.replace("run-as-nonroot", "namespace-quota");
-    expect(await refusal(plainInstallation, { config: plugins })).to.include(
+    expect(await rejection(plainInstallation, { config: plugins })).to.include(
       "config has the plugin @gatewright/plugin-namespace-quota, but this chart has only the RBAC rules of @gatewright/plugin-run-as-nonroot",
     );
     const moved = "webhooks: { a.example.com: { plugins: [{ plugin: a, runs: api-server }] } }";
-    expect(await refusal({ ...plainInstallation, configText: moved }, {})).to.include(
+    expect(await rejection({ ...plainInstallation, configText: moved }, {})).to.include(
       "a chart has no admission policies",
     );
-    expect(await refusal(plainInstallation, { config: "a: [" })).to.include("config is not valid YAML");
+    expect(await rejection(plainInstallation, { config: "a: [" })).to.include("config is not valid YAML");
     const namespaced = {
       ...plainInstallation,
       configText: `${configText}deployment: { namespace: other }\n`,
     };
-    expect(await refusal(namespaced, {})).to.include(
+    expect(await rejection(namespaced, {})).to.include(
       "the configuration has deployment.namespace: other, but the release is in gatewright-system",
     );
   });
 
   it("rejects values that its schema does not have", async () => {
-    const error = await refusal(plainInstallation, { replicaCount: 3, replicas: "2", image: null });
+    const error = await rejection(plainInstallation, { replicaCount: 3, replicas: "2", image: null });
     expect(error).to.include("additional properties 'replicaCount'");
     expect(error).to.include("/replicas");
     expect(error).to.include("missing property 'image'");

@@ -38,7 +38,7 @@ describe("runs: api-server, with a real API server", () => {
     );
     await kubectl(`delete ${kinds.join()} --all`);
     await server?.close();
-    await untilAnswer("nginx", '"image":"nginx"');
+    await untilResponse("nginx", '"image":"nginx"');
   });
 
   async function kubectl(command: string, input?: string) {
@@ -71,7 +71,7 @@ describe("runs: api-server, with a real API server", () => {
     plane.request(`/api/v1/namespaces/${namespace}/pods?dryRun=All`, {
       body: { metadata: { name: "web" }, spec: { containers: [{ name: "a", image }], ...spec } },
     });
-  const untilAnswer = (image: string, part: string) =>
+  const untilResponse = (image: string, part: string) =>
     waitUntil(async () => (await createPod(image)).text.replaceAll(': "', ':"').includes(part), {
       what: part,
     });
@@ -79,7 +79,7 @@ describe("runs: api-server, with a real API server", () => {
   it("denies a Pod that makes an expression fail, although the file has failurePolicy: Ignore", async () => {
     const config = { registries: ["registry.example.com"] };
     await install(toFile([moved("allowed-registries", { config })], { failurePolicy: "Ignore" }));
-    await untilAnswer("nginx", "is not allowed");
+    await untilResponse("nginx", "is not allowed");
     const initContainers = [{ name: "init", image: "a".repeat(1_000_000) }];
     const { status, text } = await createPod("nginx", "default", { initContainers });
     expect([status >= 400, text.includes("cost")], text.slice(0, 300)).to.deep.equal([true, true]);
@@ -87,7 +87,7 @@ describe("runs: api-server, with a real API server", () => {
 
   it("applies in the namespace gatewright-system if there is no server", async () => {
     await install(toFile([moved("no-latest-tag")]));
-    await untilAnswer("nginx", "has no version");
+    await untilResponse("nginx", "has no version");
     await kubectl("create namespace gatewright-system");
     expect((await createPod("nginx", "gatewright-system")).status).to.equal(403);
   });
@@ -105,8 +105,8 @@ describe("runs: api-server, with a real API server", () => {
     };
     await writeFile(join(cwd, "prod/kustomization.yaml"), JSON.stringify(overlay));
     await kubectl(`apply -k ${join(cwd, "prod")}`);
-    await untilAnswer("nginx", "has no version");
-    await untilAnswer("nginx:1", "mirror.example.com/docker/library/nginx:1");
+    await untilResponse("nginx", "has no version");
+    await untilResponse("nginx:1", "mirror.example.com/docker/library/nginx:1");
     const { code, text } = await run("status");
     expect(code, text).to.equal(0);
     const binding = "mutatingadmissionpolicybinding/prod-gatewright.registry-mirror.a.example.com-eu";

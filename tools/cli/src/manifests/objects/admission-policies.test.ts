@@ -94,7 +94,7 @@ describe("runs: api-server", () => {
     expect([code, out.includes("nginx has no version")]).to.deep.equal([1, true]);
   });
 
-  it("refuses exceptions until they have ended, because the API server cannot end them", async () => {
+  it("rejects exceptions until they have ended, because the API server cannot end them", async () => {
     const until = (day: string) => ({
       exceptions: Array.from({ length: 150 }, (_, index) => ({
         namespace: "legacy",
@@ -111,7 +111,7 @@ describe("runs: api-server", () => {
     expect([ended.code, ended.out.includes("legacy")]).to.deep.equal([0, false]);
   });
 
-  it("refuses match conditions with failurePolicy: Ignore", async () => {
+  it("rejects match conditions with failurePolicy: Ignore", async () => {
     const matchConditions = [{ name: "a", expression: "object.metadata.labels.a == 'b'" }];
     const webhook = { failurePolicy: "Ignore", matchConditions, plugins: [moved("no-latest-tag")] };
     const { err } = await run("manifests", [], { webhooks: { "a.example.com": webhook } });
@@ -135,7 +135,7 @@ describe("runs: api-server", () => {
     expect((await run(command, [moved("no-latest-tag"), policy("no-node-ports")])).code).to.equal(0);
   });
 
-  it("gives the reports no rights for objects that they do not review", async () => {
+  it("gives the reports no permissions for objects that they do not review", async () => {
     const getListed = async (...plugins: object[]) => {
       const { out } = await run("manifests", plugins, { ...SERVER, reports: {} });
       const role = parseAllDocuments(out)

@@ -109,7 +109,7 @@ function createContainer(installation: Installation) {
     ],
     // Plugins fill their caches before the server listens. This takes up to two minutes in a large cluster.
     startupProbe: probe("/healthz", { periodSeconds: 2, timeoutSeconds: 2, failureThreshold: 60 }),
-    // `/readyz` asks the plugins, which have a second to answer.
+    // `/readyz` asks the plugins, which have a second to respond.
     readinessProbe: probe("/readyz", { periodSeconds: 5, timeoutSeconds: 3, failureThreshold: 2 }),
     // Only a server that hangs is restarted: a busy server would have the same work again after a restart.
     // Such a server ignores SIGTERM, so the kubelet does not wait for it.

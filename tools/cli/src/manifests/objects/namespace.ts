@@ -21,7 +21,7 @@ export function namespaceObject(installation: Installation) {
 }
 
 /**
- * Returns a ResourceQuota that allows pods with the server's PriorityClass. Without this quota, some clusters refuse
+ * Returns a ResourceQuota that allows pods with the server's PriorityClass. Without this quota, some clusters reject
  * system PriorityClasses outside of `kube-system`.
  */
 export function resourceQuotaObject(installation: Installation) {

@@ -71,7 +71,7 @@ describe("policies with runs: api-server, on a real API server", () => {
     plane = await useControlPlane(import.meta.filename);
     await createNamespace(PLAIN, {});
   });
-  after(() => console.log(`      compared answers: ${JSON.stringify(compared)}`));
+  after(() => console.log(`      compared responses: ${JSON.stringify(compared)}`));
 
   const cases = new Map<Policy, Case[]>();
   before("install the policies", async () => {
@@ -85,7 +85,7 @@ describe("policies with runs: api-server, on a real API server", () => {
   });
 
   for (const policy of policies) {
-    it(`${policy.name} gives the answers of its plugin, with each configuration`, async () => {
+    it(`${policy.name} gives the responses of its plugin, with each configuration`, async () => {
       const outcomes = new Set<string>();
       for (const testCase of cases.get(policy) ?? []) {
         for (const object of listObjects(policy)) outcomes.add(await compare(testCase, object));
@@ -95,9 +95,12 @@ describe("policies with runs: api-server, on a real API server", () => {
       const { denied = [], changed = [] } = policy.example;
       for (const { apply: object } of [...denied, ...changed]) {
         if (object?.kind !== "Pod") continue;
-        const [plain, answer] = [await createMirrorPod(object, PLAIN), await createMirrorPod(object, first.namespace)];
-        expectSuccess(answer);
-        expect(toComparable(answer.body), "a mirror Pod").to.deep.equal(toComparable(plain.body));
+        const [plain, response] = [
+          await createMirrorPod(object, PLAIN),
+          await createMirrorPod(object, first.namespace),
+        ];
+        expectSuccess(response);
+        expect(toComparable(response.body), "a mirror Pod").to.deep.equal(toComparable(plain.body));
       }
     });
   }
@@ -264,14 +267,14 @@ describe("policies with runs: api-server, on a real API server", () => {
     );
   }
 
-  /** Expects the same answer for an object from the API server and from the plugin, and returns its kind. */
+  /** Expects the same response for an object from the API server and from the plugin, and returns its kind. */
   async function compare({ namespace: own, objects, webhooks }: Case, object: KubernetesObject) {
     const {
       kind,
       apiVersion,
       metadata: { name, namespace = own },
     } = object;
-    const answer = await apply(object, own, true);
+    const response = await apply(object, own, true);
     // The plugin gets the object with the defaults of the API server.
     const complete = await addDefaults(object);
     const sent = { ...complete, metadata: { ...complete.metadata, namespace } };
@@ -281,15 +284,15 @@ describe("policies with runs: api-server, on a real API server", () => {
     const { body } = await plane.request(`/api/v1/namespaces/${namespace}`);
     const namespaceLabels = (body as KubernetesObject).metadata.labels;
     const result = await admit(webhooks, request, { cluster: createFakeCluster({ objects }), namespaceLabels });
-    const facts = `${JSON.stringify(object)} in ${own}: ${answer.text.slice(0, 600)}`;
-    expect(answer.text, "an error in CEL").not.to.match(/resulted in error|failed expression/i);
-    expect(answer.status < 300 ? 200 : answer.status, facts).to.equal(result.allowed ? 200 : 403);
+    const facts = `${JSON.stringify(object)} in ${own}: ${response.text.slice(0, 600)}`;
+    expect(response.text, "an error in CEL").not.to.match(/resulted in error|failed expression/i);
+    expect(response.status < 300 ? 200 : response.status, facts).to.equal(result.allowed ? 200 : 403);
     const isWarned = result.warnings.length > 0;
-    expect(String(answer.headers["warning"]).includes("AdmissionPolicy"), facts).to.equal(isWarned);
+    expect(String(response.headers["warning"]).includes("AdmissionPolicy"), facts).to.equal(isWarned);
     const isChanged = JSON.stringify(result.object) !== JSON.stringify(request.object);
     if (result.allowed && kind === "Pod" && old.status !== 200) {
       const expected = isChanged ? await addDefaults(result.object as KubernetesObject) : complete;
-      expect(toComparable(answer.body), facts).to.deep.equal(toComparable(expected));
+      expect(toComparable(response.body), facts).to.deep.equal(toComparable(expected));
     }
     const outcome = !result.allowed ? "denied" : isWarned ? "warned" : isChanged ? "changed" : "allowed";
     compared[outcome]++;
@@ -302,18 +305,18 @@ describe("policies with runs: api-server, on a real API server", () => {
     const object = { ...rest, metadata: { name, labels, annotations, ownerReferences } };
     const key = JSON.stringify(object);
     if (!completed.has(key)) {
-      const answer = await plane.request(`${pathOf(rest.kind, PLAIN, rest.apiVersion)}?dryRun=All`, { body: object });
-      expectSuccess(answer);
-      completed.set(key, answer.body as KubernetesObject);
+      const response = await plane.request(`${pathOf(rest.kind, PLAIN, rest.apiVersion)}?dryRun=All`, { body: object });
+      expectSuccess(response);
+      completed.set(key, response.body as KubernetesObject);
     }
     return completed.get(key) ?? expect.fail();
   }
 
   async function createNamespace(name: string, labels: Record<string, string>) {
-    const answer = await apply({ apiVersion: "v1", kind: "Namespace", metadata: { name, labels } }, name);
-    expectSuccess(answer);
+    const response = await apply({ apiVersion: "v1", kind: "Namespace", metadata: { name, labels } }, name);
+    expectSuccess(response);
     expectSuccess(await apply({ apiVersion: "v1", kind: "ServiceAccount", metadata: { name: "default" } }, name));
-    return answer.body as KubernetesObject;
+    return response.body as KubernetesObject;
   }
 
   /** Sends the request of a kubelet that runs this Pod as a static Pod. */

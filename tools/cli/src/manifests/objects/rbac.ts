@@ -19,7 +19,7 @@ export function serviceAccountObject(installation: Installation) {
 /**
  * Returns the roles and role bindings of the server's ServiceAccount. A server that registers its webhooks also has a
  * role without rules for each of these roles. The server writes the rules of the latest complete rollout into this role,
- * so that a manifest with fewer rules does not remove rights of old replicas.
+ * so that a manifest with fewer rules does not remove permissions of old replicas.
  */
 export function rbacObjects(installation: Installation): ManifestObject[] {
   const { name, namespace, clusterRules, namespacedRules, reportRules, registers } = installation;

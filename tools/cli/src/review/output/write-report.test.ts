@@ -193,7 +193,7 @@ describe("writeReport(terminal, outputs, report)", () => {
     }
   });
 
-  it("refuses a folder that is a symbolic link below the working directory", async () => {
+  it("rejects a folder that is a symbolic link below the working directory", async () => {
     await mkdir(join(folder.path(), "elsewhere"), { recursive: true });
     await mkdir(join(folder.path(), "deploy"), { recursive: true });
     await symlink("../elsewhere", join(folder.path(), "deploy/linked"));

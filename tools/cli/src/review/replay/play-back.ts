@@ -21,7 +21,7 @@ function toReadKey(plugin: string, method: string, args: readonly unknown[]): st
   return JSON.stringify([plugin, method, ...args]);
 }
 
-/** Returns a context that answers reads with the recorded results. Other reads get no answer. */
+/** Returns a context that serves reads from the recorded results. Other reads get no response. */
 export function playBack(
   context: ReviewContext,
   plugin: string,

@@ -264,7 +264,7 @@ other changes: 1 request
     expect(report).to.include({ requests: 1, unknown: 1 });
   });
 
-  it("uses the recorded answers of can(), and has an unknown result for another question", async () => {
+  it("uses the recorded responses of can(), and has an unknown result for another question", async () => {
     const write = async (verb: string) => {
       await folder.write(
         `${verb}.mjs`,

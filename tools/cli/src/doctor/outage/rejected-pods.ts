@@ -3,19 +3,19 @@ import { type LabelMap, type NamedObject, toSelector } from "@gatewright/simulat
 import { asArray, asObject, asString, getPath } from "@gatewright/simulator/unstructured";
 import type { Inventory, Workload } from "../inventory.ts";
 
-/** A ResourceQuota that refuses Pods if they do not specify their CPU or memory, and the affected workloads. */
+/** A ResourceQuota that rejects Pods if they do not specify their CPU or memory, and the affected workloads. */
 export interface DemandingQuota {
   readonly quota: NamedObject;
   /**
    * Keys of `hard` that Pods must specify, such as `limits.cpu`. Keys with a default from a LimitRange are left out.
    */
   readonly keys: readonly string[];
-  readonly refused: readonly Workload[];
-  /** Whether the namespace has no known workloads, so that the quota can refuse the Pods of unknown workloads. */
+  readonly rejected: readonly Workload[];
+  /** Whether the namespace has no known workloads, so that the quota can reject the Pods of unknown workloads. */
   readonly isForAll: boolean;
 }
 
-/** Returns the ResourceQuotas that refuse Pods if they do not specify their CPU or memory. */
+/** Returns the ResourceQuotas that reject Pods if they do not specify their CPU or memory. */
 export function demandingQuotas(objects: Inventory): DemandingQuota[] {
   // Like `validationSet` in Kubernetes' `pkg/quota/v1/evaluator/core/pods.go`.
   return objects.all("ResourceQuota").flatMap((quota) => {
@@ -27,10 +27,10 @@ export function demandingQuotas(objects: Inventory): DemandingQuota[] {
     });
     if (keys.length === 0) return [];
     const here = objects.workloads.filter((workload) => workload.namespace === namespace);
-    const refused = here.filter(
+    const rejected = here.filter(
       ({ podSpec }) => isInScope(quota, podSpec) && keys.some((key) => !specifies(podSpec, key)),
     );
-    return [{ quota, keys, refused, isForAll: here.length === 0 && isInScope(quota, {}) }];
+    return [{ quota, keys, rejected, isForAll: here.length === 0 && isInScope(quota, {}) }];
   });
 }
 

@@ -1,6 +1,6 @@
 import { ConfigurationError } from "@gatewright/core";
 import { ManifestError } from "@gatewright/simulator/manifests";
-import type { Mistake } from "../messages.ts";
+import type { Issue } from "../messages.ts";
 
 /** The name of the user's plugin in stack traces. */
 export const PLUGIN_FILE = "playground-plugin.ts";
@@ -32,12 +32,8 @@ export interface Input {
   readonly names?: readonly string[];
 }
 
-/** Converts an error to the mistakes that the page shows. */
-export function toMistakes(
-  source: Mistake["source"],
-  error: unknown,
-  { code = "", names = [] }: Input = {},
-): Mistake[] {
+/** Converts an error to the issues that the page shows. */
+export function toIssues(source: Issue["source"], error: unknown, { code = "", names = [] }: Input = {}): Issue[] {
   const message = getMessage(error);
   if (error instanceof ManifestError) return [{ source, message, line: error.place.line }];
   if (error instanceof ConfigurationError) {

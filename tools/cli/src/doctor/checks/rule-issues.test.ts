@@ -2,7 +2,7 @@ import { builtinResources } from "@gatewright/core";
 import type { AnyRule } from "@gatewright/core/k8s";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { findRuleMistakes } from "./rule-mistakes.ts";
+import { findRuleIssues } from "./rule-issues.ts";
 
 /** Parses a rule such as `apps:v1 deployments,deployments/scale CREATE,UPDATE Namespaced`. `-` is the core group. */
 function parse(text: string): AnyRule {
@@ -17,8 +17,8 @@ function parse(text: string): AnyRule {
   };
 }
 
-describe("findRuleMistakes(rule, served)", () => {
-  it("finds no mistake in a rule that selects at least one request for each resource", () => {
+describe("findRuleIssues(rule, served)", () => {
+  it("finds no issue in a rule that selects at least one request for each resource", () => {
     for (const text of [
       "-:v1 pods,pods/eviction,pods/*,*/status CREATE",
       "*:* * CREATE Cluster",
@@ -30,12 +30,12 @@ describe("findRuleMistakes(rule, served)", () => {
       "example.com:v1 widgets,sheep,pod",
       "-,example.com:v1 pods,widgets",
     ]) {
-      expect(findRuleMistakes(parse(text), builtinResources), text).to.deep.equal([]);
+      expect(findRuleIssues(parse(text), builtinResources), text).to.deep.equal([]);
     }
   });
 
   it("returns the correct fields for a rule that selects no request", () => {
-    const mistakes: Record<string, Partial<AnyRule>> = {
+    const issues: Record<string, Partial<AnyRule>> = {
       "core:v1 pods": { apiGroups: [""] },
       "apps/v1,batch:v1 deployments,jobs": { apiGroups: ["apps"], resources: ["deployments"] },
       "batch:v1beta1 cronjobs": { apiVersions: ["v1"] },
@@ -47,8 +47,8 @@ describe("findRuleMistakes(rule, served)", () => {
       "-:v1 namespaces CREATE Namespaced": { scope: "Cluster" },
       "apps:v1 * CREATE Cluster": { scope: "Namespaced" },
     };
-    for (const [text, instead] of Object.entries(mistakes)) {
-      const [found, ...more] = findRuleMistakes(parse(text), builtinResources);
+    for (const [text, instead] of Object.entries(issues)) {
+      const [found, ...more] = findRuleIssues(parse(text), builtinResources);
       expect(found, text).to.deep.include({ instead, severity: "error" });
       expect(more, text).to.deep.equal([]);
     }
@@ -56,7 +56,7 @@ describe("findRuleMistakes(rule, served)", () => {
 
   it("returns only a warning for a resource that a newer Kubernetes can have", () => {
     for (const text of ["-:v2 pods", "scheduling.k8s.io:v1 workloads", "-:v1 pods/checkpoint"]) {
-      const [found] = findRuleMistakes(parse(text), builtinResources);
+      const [found] = findRuleIssues(parse(text), builtinResources);
       expect(found?.severity, text).to.equal("warning");
     }
   });

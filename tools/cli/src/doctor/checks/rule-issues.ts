@@ -7,7 +7,7 @@ import {
 } from "@gatewright/core/k8s";
 
 /** A part of a webhook rule that matches no request, and the probable correction. */
-export interface RuleMistake {
+export interface RuleIssue {
   readonly field: keyof AnyRule;
   readonly problem: string;
   /** Correct fields for the resource. Empty if no known name is similar. */
@@ -17,19 +17,19 @@ export interface RuleMistake {
 }
 
 /** Finds the parts of a webhook rule that match no request, such as the resource `pod` or CREATE for `pods/exec`. */
-export function findRuleMistakes(rule: AnyRule, served: readonly ServedResource[]): RuleMistake[] {
+export function findRuleIssues(rule: AnyRule, served: readonly ServedResource[]): RuleIssue[] {
   const resources = rule.resources.map((pattern) => checkResource(rule, pattern, served));
-  const mistakes = resources.flatMap((result) => ("problem" in result ? [result] : []));
-  if (mistakes.length > 0) return mistakes;
+  const issues = resources.flatMap((result) => ("problem" in result ? [result] : []));
+  if (issues.length > 0) return issues;
   const matched = resources.flatMap((result) => ("problem" in result ? [] : result));
   const names = rule.resources.join(", ");
   const operations = [...new Set(matched.flatMap((parts) => listOperations(parts, served)))];
   if (operations.length === 0) {
     const problem = `the API server calls no webhook for ${names}`;
-    mistakes.push({ field: "resources", problem, instead: {}, severity: "error" });
+    issues.push({ field: "resources", problem, instead: {}, severity: "error" });
   } else if (rule.operations.every((operation) => operation !== "*" && !operations.includes(operation))) {
     const problem = `requests for ${names} are never ${rule.operations.join(" or ")}`;
-    mistakes.push({ field: "operations", problem, instead: { operations }, severity: "error" });
+    issues.push({ field: "operations", problem, instead: { operations }, severity: "error" });
   }
   const scopes = matched.flatMap(({ group, resource }) => {
     const found = served.filter((entry) => entry.group === group && (resource === "*" || entry.resource === resource));
@@ -39,26 +39,26 @@ export function findRuleMistakes(rule: AnyRule, served: readonly ServedResource[
   if (scope !== "*" && !scopes.includes("*") && !scopes.includes(scope)) {
     const instead = { scope: scopes[0] ?? "*" };
     const problem = `the scope of ${names} is not ${scope}`;
-    mistakes.push({ field: "scope", problem, instead, severity: "error" });
+    issues.push({ field: "scope", problem, instead, severity: "error" });
   }
-  return mistakes;
+  return issues;
 }
 
-/** Returns the resources that a pattern such as `pods/*` selects in the rule's groups and versions, or the mistake. */
+/** Returns the resources that a pattern such as `pods/*` selects in the rule's groups and versions, or the issue. */
 function checkResource(
   rule: AnyRule,
   pattern: string,
   served: readonly ServedResource[],
-): readonly ResourceParts[] | RuleMistake {
+): readonly ResourceParts[] | RuleIssue {
   const [resource = "", subresource] = pattern.split("/");
   const all = rule.apiGroups.flatMap((group) =>
     rule.apiVersions.map((version) => ({ group, version, resource, subresource })),
   );
-  const checked = all.map((parts) => ({ parts, mistake: findResourceIssue(parts, served) }));
-  const correct = checked.filter(({ mistake }) => mistake === undefined);
-  const found = checked.find(({ mistake }) => mistake?.severity === "error") ?? checked[0];
-  if (correct.length > 0 || found?.mistake === undefined) return correct.map(({ parts }) => parts);
-  const { problem, severity, instead } = found.mistake;
+  const checked = all.map((parts) => ({ parts, issue: findResourceIssue(parts, served) }));
+  const correct = checked.filter(({ issue }) => issue === undefined);
+  const found = checked.find(({ issue }) => issue?.severity === "error") ?? checked[0];
+  if (correct.length > 0 || found?.issue === undefined) return correct.map(({ parts }) => parts);
+  const { problem, severity, instead } = found.issue;
   const { group, version } = instead;
   const name = [instead.resource ?? resource, instead.subresource ?? subresource].filter(Boolean).join("/");
   const field = version !== undefined ? "apiVersions" : group !== undefined ? "apiGroups" : "resources";
