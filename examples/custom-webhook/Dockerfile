@@ -1,7 +1,7 @@
 FROM node:24-trixie-slim AS build
 WORKDIR /build
 COPY . .
-# Keeps the files that Node can import, and three whole folders. So no key or kubeconfig in another place gets into the image.
+# Keep only importable files and three whole directories, so that stray keys and kubeconfigs stay out of the image.
 RUN find . -type f ! -path './plugins/*' ! -path './src/*' ! -path './vendor/*' \
   ! -name '*.[jt]s' ! -name '*.[cm][jt]s' ! -name '*.json' ! -name '*.wasm' ! -name '*.node' -delete
 RUN npm ci --omit=dev
@@ -14,6 +14,6 @@ ENV NODE_ENV=production
 ENV TMPDIR=/dev/shm
 USER 65532:65532
 EXPOSE 8443 9090
-# Serves gatewright.config.ts. To start a program of your own, replace the last line by:
+# Serves gatewright.config.ts. To use a custom entry point, replace the last line with:
 #   ENTRYPOINT ["/nodejs/bin/node", "main.ts"]
 ENTRYPOINT ["/nodejs/bin/node", "/app/node_modules/@gatewright/server/dist/main.js"]

@@ -100,7 +100,7 @@ describe("gatewright doctor", () => {
   it("prints a note if there is no webhook configuration", async () => {
     const { code, out } = await doctor(["-"], list());
     expect(code).to.equal(0);
-    expect(out).to.match(/note {2}found no webhook configuration .*\n0 webhooks, 0 policies: nothing/);
+    expect(out).to.match(/note {2}found no webhook configurations .*\n0 webhooks, 0 policies: nothing/);
   });
 
   it("exits with 2 if a file cannot be read, or a plugin rejects its configuration", async () => {
