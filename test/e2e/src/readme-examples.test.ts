@@ -13,7 +13,7 @@ import { developmentCertificate } from "@gatewright/core/tls";
 import { connectCluster } from "@gatewright/kubernetes";
 import { loadConfigFile } from "@gatewright/server";
 import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
-import { admit, createFakeCluster, creates, PluginTester, updates } from "@gatewright/testing";
+import { admit, createFakeCluster, creates, deletes, PluginTester, updates } from "@gatewright/testing";
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, afterEach, before, describe, it } from "mocha";
@@ -102,7 +102,9 @@ describe("the code of the guides", () => {
     await writeFile(join(folder, "package.json"), JSON.stringify({ type: "module" }));
     const page = `docs/guides/${name}.md`;
     for (const { language, code, line } of findSnippets(page, await readFile(page, "utf8"))) {
-      const file = language === "yaml" ? "gatewright.yaml" : /^\/\/ (\S+\.ts)\n/.exec(code)?.[1];
+      if (language === "console") continue;
+      const named = /^(?:\/\/|#) (\S+\.(?:ts|yaml))\n/.exec(code)?.[1];
+      const file = named ?? (language === "yaml" ? "gatewright.yaml" : undefined);
       const path = join(folder, file ?? expect.fail(`${page}:${line}: the block names no file`));
       await mkdir(dirname(path), { recursive: true });
       await writeFile(path, edit(code));
@@ -149,6 +151,39 @@ describe("the code of the guides", () => {
     const call = request(`https://127.0.0.1:${port}/mutate/pods.example.com`, { ...options, agent: false });
     const [response] = (await once(call.end(JSON.stringify(review)), "response")) as [IncomingMessage];
     expect(await json(response)).to.have.nested.property("response.patchType", "JSONPatch");
+  }
+
+  /** Starts `gatewright dev` in a guide's folder, checks the guide's `console` blocks, and then calls `next`. */
+  async function followSession(
+    name: string,
+    folder: string,
+    next?: (sh: (command: string) => Promise<string>) => Promise<void>,
+  ): Promise<void> {
+    const options = { cwd: folder, env: { ...process.env, INIT_CWD: folder } };
+    const dev = spawn(resolve("test/e2e/node_modules/.bin/gatewright"), ["dev", "--port", "0"], options);
+    const closed = once(dev, "close");
+    let output = "";
+    for (const stream of [dev.stdout, dev.stderr]) stream.on("data", (text) => (output += text));
+    try {
+      const hasSettled = () => output.includes("Inspector: http") || dev.exitCode !== null;
+      await waitUntil(hasSettled, { what: "gatewright dev", timeoutMs: 180_000 });
+      const exportLine = /export KUBECONFIG.*/.exec(output)?.[0] ?? expect.fail(output);
+      const sh = async (command: string) =>
+        (await promisify(execFile)("sh", ["-c", `${exportLine}\n${command} 2>&1 || true`], options)).stdout.trim();
+      const page = `docs/guides/${name}.md`;
+      const entries = findSnippets(page, await readFile(page, "utf8"))
+        .filter(({ language }) => language === "console")
+        .flatMap(({ code }) => code.split(/^\$ /m).slice(1));
+      expect(entries).not.to.have.length(0);
+      for (const entry of entries) {
+        const [command = "", ...lines] = entry.trim().split("\n");
+        expect(await sh(command), command).to.equal(lines.join("\n"));
+      }
+      await next?.(sh);
+    } finally {
+      dev.kill("SIGINT");
+      await closed;
+    }
   }
 
   it("has a test for each guide", function () {
@@ -238,6 +273,42 @@ describe("the code of the guides", () => {
     await run(await writeGuide("test"));
     const broken = await writeGuide("test", (code) => code.replace(', "UPDATE"', ""));
     expect(await run(broken).catch(String)).to.include("kubectl patch service web");
+  });
+
+  it("inject-a-sidecar.md: passes its test, and injects a sidecar in gatewright dev", async () => {
+    const folder = await writeGuide("inject-a-sidecar");
+    await runSuites(() => importFile(folder, "plugins/sidecar.test.ts"));
+    await followSession("inject-a-sidecar", folder, async (sh) => {
+      expect(await sh("kubectl get pod web -o jsonpath='{.spec.initContainers[*].restartPolicy}'")).to.equal("Always");
+    });
+  });
+
+  it("settings-from-a-configmap.md: passes its test, follows the ConfigMap, and fails closed without it", async () => {
+    const folder = await writeGuide("settings-from-a-configmap");
+    await runSuites(() => importFile(folder, "plugins/sidecar.test.ts"));
+    await followSession("settings-from-a-configmap", folder, async (sh) => {
+      const create = "kubectl run next --image=nginx --labels=example.com/ship-logs=true --dry-run=server -o yaml";
+      const waitFor = (what: string) =>
+        waitUntil(async () => (await sh(create)).includes(what), { what, timeoutMs: 60_000 });
+      await sh("sed s/shipper:2/shipper:3/ settings.yaml | kubectl apply -f -");
+      await waitFor("log-shipper:3");
+      await sh("kubectl delete -f settings.yaml");
+      await waitFor('denied the request: set "image" in the ConfigMap gatewright-system/sidecar-settings');
+    });
+  });
+
+  it("protect-from-deletion.md: passes its test, and protects a claim and its namespace", async () => {
+    const folder = await writeGuide("protect-from-deletion");
+    await runSuites(() => importFile(folder, "plugins/protect-claims.test.ts"));
+    await mkdir(join(folder, "node_modules/@gatewright"), { recursive: true });
+    await symlink(resolve("packages/policies"), join(folder, "node_modules/@gatewright/policies"));
+    const { webhooks } = await importFile(folder, "gatewright.config.ts");
+    const labeled = claim({ "gatewright.dev/protected": "true" });
+    const objects = [namespace("shop"), { ...labeled, metadata: { ...labeled.metadata, namespace: "shop" } }];
+    for (const object of objects) {
+      const { status } = await admit(webhooks, deletes(object), { cluster: createFakeCluster({ objects }) });
+      expect(status?.message).to.match(/data is protected|shop contains protected objects/);
+    }
   });
 
   it("yaml.md: configures a ready plugin", async () => {
