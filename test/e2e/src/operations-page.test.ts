@@ -36,7 +36,7 @@ describe("docs/operations.md", () => {
     );
     const rule = JSON.stringify(objects.find(({ kind }) => kind === "PrometheusRule"));
     const alerts = [...rule.matchAll(/"alert":"(\w+)"/g)].map(([, name]) => name);
-    const documented = [...page.matchAll(/^\| `(Gatewright\w+)` \|/gm)].map(([, name]) => name);
+    const documented = [...page.matchAll(/^### `(Gatewright\w+)`$/gm)].map(([, name]) => name);
     expect(documented).to.deep.equal(alerts);
     const dashboard = objects.find(({ data }) => data?.["gatewright-gates.json"]);
     const { panels } = JSON.parse(dashboard?.data?.["gatewright-gates.json"] ?? "") as {
