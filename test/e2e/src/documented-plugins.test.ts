@@ -29,6 +29,13 @@ const SUITES: Readonly<Record<string, PluginSuite>> = {
   "team-label": denying(deployment({ team: "shop" }), deployment()),
   "owner-label": denying(deployment({ owner: "alice" }), deployment()),
   "no-host-network": denying(pod({}), pod({ hostNetwork: true })),
+  "pod-rules": denying(
+    pod({}, { labels: { logs: "standard" } }),
+    pod(
+      { containers: [{ name: "web", image: "nginx", securityContext: { privileged: true } }] },
+      { labels: { logs: "standard" } },
+    ),
+  ),
   "reserved-names": denying(service("web"), service("admin")),
   "frozen-namespaces": {
     ...denying(pod({}), pod({}, { namespace: "old" })),

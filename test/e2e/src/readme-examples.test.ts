@@ -188,6 +188,8 @@ describe("the code of the guides", () => {
 
   it("has a test for each guide", function () {
     const tested = this.test?.parent?.tests.map(({ title }) => title.split(":")[0]);
+    // This guide needs an API server, so `how-to-pages.test.ts` runs it.
+    tested?.push("debugging.md");
     expect(tested).to.include.members(globSync("docs/guides/*.md").map((page) => basename(page)));
   });
 
