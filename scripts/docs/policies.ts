@@ -30,10 +30,10 @@ function toReadme(policies: readonly Policy[]): string {
     const rows = policies
       .filter((policy) => policy.area === area)
       .map(({ name, plugin, celText }) => {
-        const mark = name === "pod-security" ? "built in" : celText === undefined ? "no" : "yes";
+        const mark = name === "pod-security" ? "Native" : celText === undefined ? "No" : "Yes";
         return `| [${name}](docs/${name}.md) | ${plugin.definition.description} | ${mark} |`;
       });
-    return [`### ${title}`, "", "| policy | | without a webhook |", "|---|---|---|", ...rows].join("\n");
+    return [`### ${title}`, "", "| Policy | Description | Runs without a webhook |", "|---|---|---|", ...rows].join("\n");
   });
   const readme = readFileSync(join(root, "README.md"), "utf8");
   const start = readme.indexOf("\n### ");
@@ -59,7 +59,7 @@ function toPage({ name, source, plugin, example, celText }: Policy): string {
     required?: string[];
   };
   const toDefault = (key: string, option: Option) => {
-    if (required.includes(key)) return "required";
+    if (required.includes(key)) return "Required";
     return option.default === undefined ? "" : `\`${JSON.stringify(option.default)}\``;
   };
   const rows = Object.entries(properties).map(
@@ -80,25 +80,25 @@ function toPage({ name, source, plugin, example, celText }: Policy): string {
       ...(plugin.definition.reads !== undefined && { cluster: {} }),
       webhooks: { "policies.example.com": webhook },
     }),
-    ...(rows.length > 0 ? [["| option | default | |", "|---|---|---|", ...rows].join("\n")] : []),
+    ...(rows.length > 0 ? [["| Option | Default | Description |", "|---|---|---|", ...rows].join("\n")] : []),
     ...(example.note === undefined ? [] : [example.note.trim()]),
     "## Example",
-    ...(namespaceLabels === undefined ? [] : ["The namespace has these labels:", yaml(namespaceLabels)]),
+    ...(namespaceLabels === undefined ? [] : ["In this example, the namespace has these labels:", yaml(namespaceLabels)]),
     ...(denied === undefined
       ? []
       : [
-          `${denied.apply === undefined ? "The deletion of this object" : "This object"} is denied:`,
+          `The policy denies ${denied.apply === undefined ? "a request to delete this object" : "this object"}:`,
           yaml(denied.apply ?? denied.delete),
           fence("text", denied.message),
         ]),
     ...(changed === undefined
       ? []
-      : ["The policy changes this object:", yaml(changed.apply), "The result has these fields:", yaml(changed.to)]),
+      : ["Given this object:", yaml(changed.apply), "The mutated object contains:", yaml(changed.to)]),
     "## Without a webhook",
     ...(celText === undefined ? [] : [describeCel(celText, source), fence("yaml", celText)]),
     ...(example.cel === undefined ? [] : [example.cel.trim()]),
     "## Source",
-    `[${file}](../${source}) is also an example for [plugins of your own](../../../docs/guides/validate.md).${describeImports(source)}`,
+    `You can use [${file}](../${source}) as a starting point for a [custom plugin](../../../docs/guides/validate.md).${describeImports(source)}`,
   ].join("\n\n")}\n`;
 }
 
@@ -109,7 +109,7 @@ function describeImports(source: string): string {
     const path = join(dirname(source), file);
     return `[${basename(path)}](../${path})`;
   });
-  return files.length === 0 ? "" : ` It uses ${files.join(", ")}.`;
+  return files.length === 0 ? "" : ` It imports ${files.join(", ")}.`;
 }
 
 function describeCel(text: string, source: string): string {
@@ -118,6 +118,6 @@ function describeCel(text: string, source: string): string {
     include,
     since = patch === undefined ? "1.30" : "1.36",
   } = parse(text) as Record<string, string | undefined>;
-  const shared = include === undefined ? "" : `, with [${include}](../${join(dirname(source), include)})`;
-  return `From Kubernetes ${since} on, [\`runs: api-server\`](../README.md#without-a-server) uses this CEL${shared}:`;
+  const shared = include === undefined ? "" : `, together with [${include}](../${join(dirname(source), include)})`;
+  return `On Kubernetes ${since} or later, you can set [\`runs: api-server\`](../README.md#running-as-a-validatingadmissionpolicy-cel) to enforce this policy in the API server. It then uses the following CEL${shared}:`;
 }

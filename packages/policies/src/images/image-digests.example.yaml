@@ -5,7 +5,7 @@ note: |
   images: [{ name: nginx, digest: "sha256:…" }]
   ```
 
-  `docker buildx imagetools inspect nginx:1.29` shows the digest of an image.
+  To look up an image's digest, run `docker buildx imagetools inspect nginx:1.29`.
 allowed:
   - apiVersion: v1
     kind: Pod

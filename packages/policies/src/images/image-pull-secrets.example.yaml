@@ -2,10 +2,12 @@ config:
   secrets: { registry.example.com: registry-credentials }
 otherConfigs:
   - { secrets: { docker.io/library: hub, quay.io: hub, registry.example.com: a.b } }
-note: >
-  Create the Secret in each namespace that uses the registry. The policy does not copy Secrets: for this, the server would
-  need the right to write all Secrets. If the Secret is missing, `kubectl describe pod` shows the event
-  `FailedToRetrieveImagePullSecret`. If you also use [registry-mirror](registry-mirror.md), list it first.
+note: |
+  Create the Secret in every namespace that uses the registry. The policy doesn't copy Secrets, because that would
+  require permission to write any Secret. If it's missing, `kubectl describe pod` shows a
+  `FailedToRetrieveImagePullSecret` event.
+
+  If you also use [registry-mirror](registry-mirror.md), list it before this policy.
 allowed:
   - apiVersion: v1
     kind: Pod

@@ -3,10 +3,10 @@ config:
 otherConfigs:
   - { mirrors: { docker.io/nginx: mirror.example.com/web, docker.io/library: quay.io/hub } }
   - { mirrors: { docker.io: quay.io/hub, docker.io/library: mirror.example.com, registry.example.com: quay.io/own } }
-note: >
-  [allowed-registries](allowed-registries.md) reviews the changed image. If you use both policies, also allow the
-  mirror. If users must use the mirror, allow only the mirror: this policy cannot know all names of a registry, such
-  as its IP address.
+note: |
+  If you also use [allowed-registries](allowed-registries.md), add the mirror to its list, because it checks the
+  rewritten image name. To make the mirror mandatory, allow nothing else. Otherwise, users can avoid the rewrite by
+  referring to a registry by another name, such as its IP address.
 allowed:
   - apiVersion: v1
     kind: Pod

@@ -1,20 +1,16 @@
-note: >
-  The first namespace with a host gets it. A wildcard such as `*.example.com` also reserves the hosts that it includes.
-  Ingresses that are older than the policy keep their hosts. If two namespaces create Ingresses with the same new host in
-  the same second, both can get it.
+note: |
+  The first namespace to use a host owns it, and a wildcard such as `*.example.com` reserves every host that it matches.
+  Existing Ingresses keep their hosts. If two namespaces claim the same new host within a second, both may succeed.
 
+  Ingresses often have no host when each one gets its own load balancer, as on AWS and Google Cloud. To allow this, set
+  `sharedHosts: [""]`.
 
-  If each Ingress has a load balancer of its own, as with the controllers of AWS and Google Cloud, Ingresses often have no
-  host. Then allow them with `sharedHosts: [""]`.
+  The policy only checks `spec.rules`. It ignores HTTPRoutes, `spec.tls`, and annotations such as
+  `nginx.ingress.kubernetes.io/server-alias`. With some controllers, such as Contour, an Ingress that has both rules and
+  a `defaultBackend` also receives traffic for unknown hosts.
 
-
-  The policy reviews only `spec.rules`. It does not review HTTPRoutes, `spec.tls`, and annotations with hosts, such as
-  `nginx.ingress.kubernetes.io/server-alias`. With some controllers, such as Contour, a `defaultBackend` beside rules also
-  gets the requests for unknown hosts.
-
-
-  Each review compares the hosts with those of all Ingresses. So an Ingress can have at most 1,000 rules. Also [limit the
-  number of Ingresses](../../../docs/limits.md#the-caches).
+  Because each request is compared with all existing Ingresses, an Ingress is limited to 1,000 rules. You should also
+  [limit the number of Ingresses](../../../docs/limits.md#the-caches).
 existing:
   - apiVersion: v1
     kind: Namespace
@@ -45,4 +41,5 @@ denied:
       metadata: { name: search }
       spec: { rules: [{ host: "*.example.com", http: *http }] }
     message: "spec.rules: *.example.com belongs to the Ingress web in namespace shop"
-cel: A CEL policy cannot do the same, because it cannot see the Ingresses of other namespaces.
+cel: |
+  This policy needs a webhook, because a CEL policy can't read the Ingresses in other namespaces.

@@ -3,8 +3,8 @@ config:
 otherConfigs:
   - { classes: [] }
   - { classes: ["example.*/*"], allowDefault: true }
-note: >
-  The policy does not review annotations. With some classes, an annotation can make an internal load balancer public.
+note: |
+  The policy doesn't check annotations. With some classes, an annotation can make an internal load balancer public.
 allowed:
   - apiVersion: v1
     kind: Service

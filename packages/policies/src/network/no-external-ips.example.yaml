@@ -4,13 +4,12 @@ otherConfigs:
   - {}
   - { allowed: [192.0.2.5/24, "2001:db8::/32"] }
   - { allowed: ["::/0"] }
-note: >
-  Users who may change `services/status` can do the same with the address of a load balancer. The ClusterRoles `edit` and
-  `admin` do not allow this.
+note: |
+  Users with permission to update `services/status` can intercept traffic in the same way by setting a load balancer
+  address. The `edit` and `admin` ClusterRoles don't grant this permission.
 
-
-  Some load balancers, such as kube-vip, also take any address from `spec.loadBalancerIP` or an annotation. Do not allow
-  their class in [load-balancer-classes](load-balancer-classes.md).
+  Some load balancers, such as kube-vip, also accept arbitrary addresses from `spec.loadBalancerIP` or an annotation.
+  Use [load-balancer-classes](load-balancer-classes.md) to block them.
 allowed:
   - apiVersion: v1
     kind: Service

@@ -1,9 +1,9 @@
 otherConfigs:
   - { allowLoadBalancers: false }
-note: >
-  A Service of type LoadBalancer also opens ports on the nodes, even if no load balancer is created for it. To limit this
-  type, use [load-balancer-classes](load-balancer-classes.md). With `externalTrafficPolicy: Local`, load balancers always have
-  a port for health checks.
+note: |
+  A LoadBalancer Service also opens node ports, even if no load balancer is provisioned for it. With
+  `externalTrafficPolicy: Local`, it always has a node port for health checks. To restrict these Services, use
+  [load-balancer-classes](load-balancer-classes.md).
 allowed:
   - apiVersion: v1
     kind: Service

@@ -2,9 +2,9 @@ config:
   labels: [team, cost-center]
 otherConfigs:
   - { labels: [kubernetes.io/metadata.name, absent] }
-note: >
-  If you change the labels of a namespace, only its new Pods get them. The policy does not keep the labels: users who
-  may change `pods` or `pods/status` can remove them.
+note: |
+  Labels are copied when a Pod is created, so relabeling a namespace doesn't affect its existing Pods. Anyone who can
+  update `pods` or `pods/status` can remove the labels afterward.
 namespaceLabels: { team: shop, cost-center: "4711" }
 changed:
   - apply:

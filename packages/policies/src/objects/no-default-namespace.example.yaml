@@ -1,6 +1,7 @@
-note: >
-  Objects of Kubernetes itself are allowed, and objects with an owner, such as the Pods of an older Deployment. Helm can
-  upgrade older releases. Users can write any owner into an object, so the policy prevents only mistakes.
+note: |
+  The policy allows Kubernetes' own objects, Helm upgrades of existing releases, and objects with an owner reference,
+  such as the Pods of an existing Deployment. Users can set any owner reference, so this policy prevents accidents but
+  isn't a security boundary.
 webhook:
   namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: default } }
 existing:

@@ -1,11 +1,11 @@
-note: >
-  Protect an object with `kubectl label persistentvolumeclaims/data gatewright.dev/protected=true`. Any user who may change
-  the object or its status can remove the label again, so the policy prevents only mistakes. The values `false`, `no`, `off`, `disabled` and `0` protect
-  nothing.
+note: |
+  To protect an object from deletion, label it:
+  `kubectl label persistentvolumeclaims/data gatewright.dev/protected=true`. The values `false`, `no`, `off`, `disabled`
+  and `0` turn protection off. Anyone who can update the object or its status can remove the label, so the policy only
+  prevents accidental deletion.
 
-
-  If a CustomResourceDefinition is deleted, Kubernetes deletes its objects without a request to webhooks. So also protect
-  the CustomResourceDefinition. An eviction, for example by `kubectl drain`, also deletes protected Pods.
+  When you protect a custom resource, protect its CustomResourceDefinition too. Deleting a CRD deletes its objects
+  without calling any webhooks. Protected Pods can still be evicted, for example by `kubectl drain`.
 existing:
   - apiVersion: v1
     kind: Namespace
@@ -20,6 +20,6 @@ denied:
     message: "data is protected. To delete it, first remove the label: kubectl label -n shop persistentvolumeclaims/data gatewright.dev/protected-"
   - delete: { apiVersion: v1, kind: Namespace, metadata: { name: shop } }
     message: "shop contains protected objects. First remove the label gatewright.dev/protected from PersistentVolumeClaim data"
-cel: >-
-  A CEL policy can protect the labelled objects themselves. But it cannot see the objects in a namespace, so it would let
-  users delete the namespace with everything in it.
+cel: |
+  A CEL policy could protect the labeled objects themselves. However, it can't see what a namespace contains, so users
+  could still delete the namespace and everything in it.

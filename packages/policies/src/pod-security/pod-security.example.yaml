@@ -1,8 +1,8 @@
 config:
   level: restricted
-note: >
-  Network plugins, storage drivers and monitoring agents need access to their nodes, which no level allows. [Exclude their
-  namespaces](../../../docs/registration.md#what-is-left-out).
+note: |
+  Network plugins, storage drivers and monitoring agents need host access, which this policy doesn't allow at any level.
+  [Exclude their namespaces](../../../docs/registration.md#what-is-left-out).
 allowed:
   - apiVersion: v1
     kind: Pod
@@ -26,20 +26,20 @@ denied:
             securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }
     message: 'spec.containers[0].securityContext.runAsNonRoot: Pod Security "restricted" requires true, here or in the Pod''s securityContext'
 cel: |
-  The API server has the same standards built in. A label enforces them, without a webhook and also during its outages:
+  Kubernetes' own Pod Security admission enforces the same standards without a webhook. Enable it with a label:
 
   ```sh
   kubectl label namespace shop pod-security.kubernetes.io/enforce=restricted
   ```
 
-  This policy denies the same Pods. In addition, it has:
+  This policy denies the same Pods, and adds:
 
-  - [exceptions](../../../docs/configuration.md#exceptions) for single workloads, with a reason and an end
+  - [exceptions](../../../docs/configuration.md#exceptions) for individual workloads, with a reason and an expiry date
   - a message for each denied field
-  - denials of Deployments at `kubectl apply`, where the API server only warns
+  - the option to deny a Deployment when it is applied, where Pod Security admission only warns
 
-  Two more differences:
+  There are two other differences:
 
-  - The label sets the level of one namespace. This policy has one level in all namespaces of its webhook. For another
+  - The label sets the level per namespace, while this policy uses one level for the whole webhook. For a second
     level, add a webhook with a [`namespaceSelector`](../../../docs/configuration.md#every-key).
   - With `latest`, the API server applies the standards of its own version.

@@ -1,11 +1,12 @@
-note: >
-  The policy ignores budgets that allow the eviction of a single Pod, such as those with `maxUnavailable: 1`, and
-  selectors of more than 10,000 characters. If a budget selects several workloads, their replicas count together.
+note: |
+  If a PodDisruptionBudget would block node drains for a workload with one replica, the policy denies scaling that
+  workload down to one. Set `minReplicas: 2` on its HorizontalPodAutoscaler, if it has one.
 
+  Creating a workload with one replica only produces a warning, as does adding a budget during the workload's first
+  minute. This is because the autoscaler is often created last.
 
-  A HorizontalPodAutoscaler is often created after its Deployment and its budget. So users only get warnings when they
-  create a workload with 1 replica, or a budget in the first minute of this workload. A change from more replicas to 1 is
-  denied, as in the example. The HorizontalPodAutoscaler needs `minReplicas: 2`, because it cannot scale the workload to 1.
+  If a budget selects several workloads, their replicas are counted together. The policy ignores budgets that let a lone
+  Pod be evicted, such as `maxUnavailable: 1`, and selectors longer than 10,000 characters.
 existing:
   - apiVersion: policy/v1
     kind: PodDisruptionBudget
@@ -55,5 +56,6 @@ denied:
           metadata: { labels: { app: web } }
           spec: { containers: [{ name: web, image: "nginx:1.29" }] }
     message: "spec.replicas: the PodDisruptionBudget web blocks node drains with 1 replica: use 2"
-cel: >-
-  A CEL policy cannot do the same. For `kubectl scale`, it would need the labels of the Pods, which are not in the request.
+cel: |
+  This policy needs a webhook, because a `kubectl scale` request doesn't include the Pod labels that a CEL policy would
+  have to check.

@@ -2,12 +2,12 @@ config:
   sleepSeconds: 10
 otherConfigs:
   - {}
-note: >
-  The API server needs version 1.30 or newer, which has the field `sleep`.
+note: |
+  The policy adds a `preStop` hook with a `sleep` action, which requires Kubernetes 1.30 or later. It also extends the
+  termination grace period and annotates the Pod with `gatewright.dev/graceful-shutdown`.
 
-
-  Containers with a `preStop` hook keep it. If such a hook sleeps for longer than the grace period, the new grace period is
-  also longer than this sleep. The annotation `gatewright.dev/graceful-shutdown` marks changed Pods.
+  Containers that already have a `preStop` hook keep it. If that hook sleeps for longer than the original grace period,
+  the extended grace period covers it too.
 changed:
   - apply:
       apiVersion: v1

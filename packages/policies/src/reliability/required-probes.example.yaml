@@ -3,12 +3,11 @@ config:
 otherConfigs:
   - {}
   - { probes: [startupProbe], ignoredContainers: ["w*"] }
-note: >
-  Many ready-made containers have no readiness probe, such as `kube-rbac-proxy` and `cert-manager-controller`. Istio adds
-  the probe of `istio-proxy` only to Pods. List such containers in `ignoredContainers`.
+note: |
+  Many third-party containers, such as `kube-rbac-proxy` and `cert-manager-controller`, have no readiness probe, and
+  `istio-proxy` only gets one when the Pod is created. List such containers in `ignoredContainers`.
 
-
-  Init containers need no probes, even if they are sidecars with `restartPolicy: Always`.
+  Init containers are exempt, including sidecars with `restartPolicy: Always`.
 allowed:
   - apiVersion: v1
     kind: Pod

@@ -1,5 +1,5 @@
-note: >
-  The Pods of Jobs are not changed.
+note: |
+  The policy doesn't change Pods that belong to a Job.
 changed:
   - apply:
       apiVersion: v1

@@ -8,13 +8,12 @@ otherConfigs:
         { "*": { limits: { cpu: 50m } }, "case-*": { requests: { cpu: 200m } }, other: { limits: { cpu: "9" } } },
     }
   - { namespaces: { other: { requests: { cpu: "1" } } } }
-note: >
-  **Running Pods keep their resources, but new ones get the limits.** Kubernetes kills a container that uses more memory
-  than its limit. So first compare the limits with `kubectl top pods --containers`, or set only `requests`.
+note: |
+  **The default limits also apply when an existing workload replaces its Pods**, and a container that exceeds its memory
+  limit is OOM-killed. Compare your limits with `kubectl top pods --containers` first, or set only `requests`.
 
-
-  Pods with `spec.resources`, which are for all containers together, get no defaults. Containers keep their own values, even
-  a limit of 0, which means no limit. To require limits, add [required-resources](required-resources.md).
+  The policy skips Pods that set Pod-level `spec.resources`. It never overrides a container's own values, even a limit
+  of 0, which means unlimited. To require limits, add [required-resources](required-resources.md).
 allowed:
   - apiVersion: v1
     kind: Pod

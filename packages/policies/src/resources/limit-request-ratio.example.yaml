@@ -3,9 +3,9 @@ config:
 otherConfigs:
   - { maxLimitRequestRatio: { memory: 1.5, cpu: 3 } }
   - { maxLimitRequestRatio: { memory: 100 } }
-note: >
-  If LimitRanges set defaults in your namespaces, use `podTemplates: off`. Pods get these defaults when they are created,
-  so Deployments do not have them yet.
+note: |
+  If you rely on LimitRange defaults, set `podTemplates: off`. Those defaults are only applied when a Pod is created, so
+  they don't appear in a Deployment's Pod template.
 allowed:
   - apiVersion: v1
     kind: Pod
@@ -42,6 +42,8 @@ denied:
             image: nginx:1.29
             resources: { requests: { memory: "0" }, limits: { memory: "0" } }
     message: "spec.containers[0].resources.limits.memory: set at most 2 times the request, which is 0"
-cel: >-
-  In a single namespace, `maxLimitRequestRatio` in a LimitRange does the same, also for resized Pods. If a Deployment has
-  limits for the whole Pod, and requests only for its containers, this CEL policy denies only the Pods.
+cel: |
+  If a Deployment sets Pod-level limits but only container-level requests, the CEL policy denies its Pods rather than
+  the Deployment itself.
+
+  For a single namespace, you can use `maxLimitRequestRatio` in a LimitRange instead, which also covers resized Pods.

@@ -3,14 +3,13 @@ config:
 otherConfigs:
   - { maxReplicas: 1 }
   - { maxReplicas: 100 }
-note: >
-  During a rollout, a Deployment has `replicas` plus `maxSurge` Pods. So a new or raised `maxSurge` must be at most
-  `maxReplicas` or `100%`. Older Deployments can keep higher values.
+note: |
+  During a rollout, a Deployment can run `replicas` plus `maxSurge` Pods, so the policy also caps `maxSurge` at
+  `maxReplicas` or `100%`. Existing Deployments can keep a higher value, but can't raise it.
 
-
-  **The policy prevents mistakes, but does not limit the number of Pods.** Users can create many workloads, or Jobs. With
-  forged annotations, they can also make the Deployment controller scale a ReplicaSet far above `maxReplicas`.
-  To limit Pods, give each namespace a ResourceQuota with `count/pods`, for example with
+  **This policy prevents accidents, but doesn't limit the total number of Pods.** Users can create more workloads or
+  Jobs, or forge annotations that make the Deployment controller scale a ReplicaSet far beyond `maxReplicas`. For a hard
+  limit, give each namespace a ResourceQuota with `count/pods`, for example with
   [namespace-quota](../../plugin-namespace-quota/README.md).
 existing:
   - apiVersion: apps/v1
@@ -99,4 +98,5 @@ denied:
           metadata: { labels: { app: web } }
           spec: { containers: [{ name: web, image: "nginx:1.29" }] }
     message: "spec.strategy.rollingUpdate.maxSurge: must be at most 20 or 100%"
-cel: The limit `count/pods` of a ResourceQuota is for all Pods of a namespace together.
+cel: |
+  To limit the total number of Pods in a namespace instead, use `count/pods` in a ResourceQuota.

@@ -4,13 +4,12 @@ config:
 otherConfigs:
   - { requests: [], limits: [cpu] }
   - { requests: [memory], limits: [] }
-note: >
-  Many Helm charts set no resources. [default-resources](default-resources.md) adds the missing ones. The Pods are reviewed
-  after this change.
+note: |
+  Many Helm charts don't set resource requests or limits. Use [default-resources](default-resources.md) to fill them in
+  before this policy checks the Pod.
 
-
-  If LimitRanges set defaults in your namespaces, use `podTemplates: off`. Pods get these defaults when they are created,
-  so Deployments do not have them yet.
+  If you rely on LimitRange defaults, set `podTemplates: off`. Those defaults are only applied when a Pod is created, so
+  they don't appear in a Deployment's Pod template.
 existing:
   - apiVersion: apps/v1
     kind: Deployment
