@@ -121,7 +121,7 @@ describe("the site", () => {
       "Recipes",
       "Examples",
       "Reference plugins",
-      "Ready policies",
+      "Built-in policies",
     ]);
   });
 
@@ -165,7 +165,7 @@ describe("the site", () => {
     expect(box?.y).to.be.below(500);
   });
 
-  it("embeds the playground of each ready policy in the policy's page", async () => {
+  it("embeds the playground of each built-in policy in the policy's page", async () => {
     expect(policies).to.include("no-latest-tag");
     for (const name of policies) {
       expect(read(`${DIST}/policies/${name}.html`)).to.include(`?embed#policy=${name}"`);
@@ -192,7 +192,7 @@ describe("the site", () => {
 
   it("has a first command and the emergency exit on the pages of alerts and plugin errors", () => {
     for (const route of ["alerts/GatewrightCallsFail", "errors/GW_PLUGIN_ERROR"]) {
-      expect(read(`${DIST}/${route}.html`)).to.match(/gatewright status[^]*#in-an-emergency/);
+      expect(read(`${DIST}/${route}.html`)).to.match(/gatewright status[^]*#disabling-the-webhooks-in-an-emergency/);
     }
   });
 
@@ -236,7 +236,7 @@ describe("the site", () => {
     it("finds how to exclude a namespace, and what to do in an emergency", async () => {
       await expectFirstResult("exclude namespace", "docs/registration.html#exclude-a-namespace");
       await page.locator("#localsearch-input").fill("failed calling webhook");
-      await page.locator('#localsearch-list li > a[href$="deploying.html#in-an-emergency"]').waitFor();
+      await page.locator('#localsearch-list li > a[href$="#disabling-the-webhooks-in-an-emergency"]').waitFor();
     });
 
     it("finds the page of each alert first", async () => {

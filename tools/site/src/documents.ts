@@ -23,7 +23,7 @@ function toRoute(source: string): string {
   return source.replace(pattern, route).toLowerCase();
 }
 
-/** Returns the name of the ready policy that a file describes. */
+/** Returns the name of the built-in policy that a file describes. */
 function getPolicy(source: string): string | undefined {
   if (source === "packages/plugin-run-as-nonroot/README.md") return "run-as-nonroot";
   return /^packages\/policies\/docs\/(.*)\.md$/.exec(source)?.[1];

@@ -13,7 +13,7 @@ interface Alert {
 }
 
 const FIRST_STEPS = `In a cluster, first run \`gatewright status\`, and read [the log](operations.md#logs).
-If the webhooks block urgent work, [remove them](deploying.md#in-an-emergency).`;
+If the webhooks block urgent work, [remove them](deploying.md#disabling-the-webhooks-in-an-emergency).`;
 
 /** Errors of a running server that can block requests. */
 const BLOCKING = /^GW_PLUGIN_(?:ERROR|TIMEOUT)$/;
@@ -65,7 +65,7 @@ export function createAlertPages(documents: Page[]): Page[] {
       `# ${alert}`,
       annotations.summary.replaceAll(/\{\{ \$labels\.(\w+) \}\}/g, "`<$1>`"),
       `## What to do\n\n${FIRST_STEPS}\n\n${entry.text}`,
-      `## The rule\n\nThe alert has the severity \`${labels.severity}\`. It fires when this query has a result for ${duration}:`,
+      `## Alerting rule\n\nThe alert has the severity \`${labels.severity}\`. It fires when this query has a result for ${duration}:`,
       toBlock("text", expr),
     ].join("\n\n");
     return { route: `alerts/${alert}`, source: entry.source, markdown };

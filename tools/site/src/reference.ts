@@ -65,7 +65,7 @@ function describeKeys(schema: Schema, path: string): string[] {
 export function createConfigurationPage(): Page {
   const source = "packages/server/gatewright.schema.json";
   const markdown = [
-    "# Keys of gatewright.yaml",
+    "# Configuration options",
     "This page lists all keys of the [JSON Schema](gatewright.schema.json) of the configuration file.",
     ...describeKeys(JSON.parse(read(source)), ""),
   ].join("\n\n");

@@ -12,7 +12,7 @@ const GROUPS: [text: string, routes?: RegExp][] = [
   ["Recipes", /^recipes\//],
   ["Examples", /^examples\//],
   ["Reference plugins", /^packages\/plugin-/],
-  ["Ready policies", /^policies\//],
+  ["Built-in policies", /^policies\//],
   ["Packages", /^(packages|tools)\//],
   ["API", /^reference\//],
   ["Error codes", /^errors\//],
