@@ -3,7 +3,7 @@ export const exitCodes = {
   /** Success. For `doctor`, `review` and `status`: no problem was found. */
   done: 0,
   /** The command found a problem or could not do its work, or the server could not start. */
-  refused: 1,
+  rejected: 1,
   /** The command line or the configuration is invalid. Nothing was done. */
   wrongUsage: 2,
   /** The API server cannot be reached, or rejected a call that the command needs. */
@@ -63,7 +63,7 @@ export function getExitCode(error: unknown): ExitCode {
   const code = gatewrightCode(error);
   if (code === undefined) return exitCodes.internal;
   if (code === "GW_CLUSTER") return exitCodes.cluster;
-  return OF_CONFIGURATION.has(code) ? exitCodes.wrongUsage : exitCodes.refused;
+  return OF_CONFIGURATION.has(code) ? exitCodes.wrongUsage : exitCodes.rejected;
 }
 
 // The code is checked instead of the class, because plugins and the program can load different copies of the core.

@@ -50,7 +50,7 @@ async function start({ cwd = ".", config, port, kubeconfig, context, ...loading 
     options.cluster = toClusterSource(settings, cwd, inspected.file);
   }
   const { cluster } = options;
-  let exitCode: ExitCode = exitCodes.refused;
+  let exitCode: ExitCode = exitCodes.rejected;
   if (typeof cluster === "function") {
     options.cluster = async () => {
       try {

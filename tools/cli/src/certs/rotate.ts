@@ -69,7 +69,7 @@ export async function rotateCa(
     if (missing === undefined) break;
     if (Date.now() > deadline) {
       const message = `the CA was not replaced, because the caBundle of ${missing.where} does not have the new CA after ${timeoutSeconds} s\nif the server does not register its webhooks itself, run gatewright register while this command waits`;
-      throw new CommandError(message, exitCodes.refused);
+      throw new CommandError(message, exitCodes.rejected);
     }
     showProgress(`waiting until the caBundle of ${missing.where} has the new CA`);
     await delay(POLL_MS);
@@ -101,11 +101,11 @@ async function changeSecret(
     const found: Secret | undefined = await connection.get(SECRETS, name, { namespace });
     if (found === undefined) {
       const message = `${where} does not exist. A server with tls.secret creates it at startup. Check --namespace and --secret, or deployment.namespace and tls.secret.name in the file`;
-      throw new CommandError(message, exitCodes.refused);
+      throw new CommandError(message, exitCodes.rejected);
     }
     if (!isManagedByGatewright(found)) {
       const message = `${where} is not managed by Gatewright: replace the certificate with the tool that created the Secret`;
-      throw new CommandError(message, exitCodes.refused);
+      throw new CommandError(message, exitCodes.rejected);
     }
     const data = decodeSecret(found);
     try {

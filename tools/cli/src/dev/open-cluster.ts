@@ -63,7 +63,7 @@ export async function startOwnCluster(
     (error: NodeJS.ErrnoException) => {
       if (error.code !== "ERR_MODULE_NOT_FOUND") throw error;
       const message = `gatewright dev needs a package: ${getInstallAdvice("@gatewright/testing")}`;
-      throw new CommandError(message, exitCodes.refused);
+      throw new CommandError(message, exitCodes.rejected);
     },
   );
   const kubeconfig = join(folder, "kubeconfig");
@@ -71,14 +71,14 @@ export async function startOwnCluster(
   if (running !== undefined) {
     await running.close();
     const message = "gatewright dev is already running in this folder: stop it first";
-    throw new CommandError(message, exitCodes.refused);
+    throw new CommandError(message, exitCodes.rejected);
   }
   const state = join(folder, "etcd");
   if (reset) await rm(state, { recursive: true, force: true });
   const log = (line: string) => void terminal.stderr.write(`${line}\n`);
   const binaries = await findControlPlane({ log }).catch(({ message }: Error) => {
     const alternative = "To use an existing cluster instead, add --context or --kubeconfig.";
-    throw new CommandError(`${message}\n${alternative}`, exitCodes.refused);
+    throw new CommandError(`${message}\n${alternative}`, exitCodes.rejected);
   });
   const { versions, source } = binaries;
   log(`starting a local API server: Kubernetes ${versions.kubernetes} (source: ${source})`);
@@ -86,7 +86,7 @@ export async function startOwnCluster(
   const plane = await startControlPlane({ binaries, log, etcdFolder: state }).catch((error: Error) => {
     if (!hasState) throw error;
     const advice = "If the state was saved by a different version of etcd or Kubernetes, use --reset.";
-    throw new CommandError(`${error.message}\n${advice}`, exitCodes.refused);
+    throw new CommandError(`${error.message}\n${advice}`, exitCodes.rejected);
   });
   await writeFile(kubeconfig, await readFile(plane.kubeconfig), { mode: 0o600 });
   const { setUpServiceAccount } = await import("./service-account.ts");
@@ -200,7 +200,7 @@ async function confirm({ stderr, isTTY }: Terminal, folder: string, target: stri
     const answer = await asking.question(`Register webhooks in ${target}? [y/N] `);
     asking.close();
     if (!/^y(?:es)?$/i.test(answer.trim())) {
-      throw new CommandError("nothing was changed", exitCodes.refused);
+      throw new CommandError("nothing was changed", exitCodes.rejected);
     }
   }
   await mkdir(folder, { recursive: true });

@@ -102,7 +102,7 @@ async function start(
   }).catch((error: NodeJS.ErrnoException) => {
     if (error.code !== "EADDRINUSE") throw error;
     const message = `port ${options.port} is in use, perhaps by another gatewright dev: choose one with --port, or npm run dev -- --port 8401`;
-    throw new CommandError(message, exitCodes.refused);
+    throw new CommandError(message, exitCodes.rejected);
   });
   opened.push(() => inspector.close());
 
@@ -241,5 +241,5 @@ async function expectCalls({ connection, name, host }: DevCluster, { port }: For
     "  minikube      host.minikube.internal, as in: minikube ssh 'getent hosts host.minikube.internal'",
     "  a remote one  an address in its network, or run gatewright dev without --context",
   ];
-  throw new CommandError(advice.join("\n"), exitCodes.refused);
+  throw new CommandError(advice.join("\n"), exitCodes.rejected);
 }

@@ -75,7 +75,7 @@ async function examine(terminal: Terminal, files: readonly string[], options: Do
   await writeOutput(terminal, options.output, report, () =>
     reportText(report, createColors(terminal), terminal.isTTY.stdout ? terminal.columns : undefined),
   );
-  if (findings.length > 0 || isPartial) throw exitWith(exitCodes.refused);
+  if (findings.length > 0 || isPartial) throw exitWith(exitCodes.rejected);
 }
 
 async function readSnapshot(

@@ -21,7 +21,7 @@ export async function writeFiles(terminal: Terminal, folder: string, files: File
     .find((file) => existsSync(resolve(terminal.cwd, file)));
   if (isPrivate && existing !== undefined) {
     const message = `${existing} already exists: choose another folder`;
-    throw new CommandError(message, exitCodes.refused);
+    throw new CommandError(message, exitCodes.rejected);
   }
   for (const [path, text] of files) {
     const file = join(folder, path);
@@ -29,7 +29,7 @@ export async function writeFiles(terminal: Terminal, folder: string, files: File
     const link = await findLinkedFolder(terminal.cwd, file);
     if (link !== undefined) {
       const message = `cannot write ${file}: ${link} is a symbolic link: write to the folder itself`;
-      throw new CommandError(message, exitCodes.refused);
+      throw new CommandError(message, exitCodes.rejected);
     }
     try {
       await mkdir(dirname(absolute), { recursive: true, ...(isPrivate && { mode: 0o700 }) });
@@ -41,7 +41,7 @@ export async function writeFiles(terminal: Terminal, folder: string, files: File
       const { code, message: detail } = cause as NodeJS.ErrnoException;
       const reason = code === "EEXIST" || code === "ENOTDIR" ? `${folder} is a file: choose a folder` : detail;
       const message = `cannot write ${file}: ${reason}`;
-      throw new CommandError(message, exitCodes.refused, { cause });
+      throw new CommandError(message, exitCodes.rejected, { cause });
     }
     terminal.stderr.write(`${file}\n`);
   }

@@ -63,7 +63,7 @@ export async function runInspect(terminal: Terminal, options: InspectOptions): P
       },
     }).catch((error: Error) => {
       const message = `cannot serve the page: ${error.message}; choose another port with --port`;
-      throw new CommandError(message, exitCodes.refused);
+      throw new CommandError(message, exitCodes.rejected);
     });
     terminal.stdout.write(`Inspector: ${inspector.url}\n`);
     await waitForSignal();
@@ -146,7 +146,7 @@ function createFile(path: string, name: string): number {
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     const reason = code === "EEXIST" ? `${name} already exists: choose another file, or delete it` : message;
-    throw new CommandError(reason, exitCodes.refused);
+    throw new CommandError(reason, exitCodes.rejected);
   }
 }
 

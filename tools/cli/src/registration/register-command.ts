@@ -63,7 +63,7 @@ async function run(terminal: Terminal, options: Options): Promise<void> {
   if (problems.length > 0) {
     const done = server === undefined ? "" : "the webhooks are registered, but ";
     const message = [`${done}the cluster may differ from ${config}:`, ...problems].join("\n");
-    throw new CommandError(message, exitCodes.refused);
+    throw new CommandError(message, exitCodes.rejected);
   }
   if (server === undefined) {
     terminal.stderr.write(`${config} has no webhooks, and its admission policies are installed\n`);
@@ -102,7 +102,7 @@ async function registerWebhooks(terminal: Terminal, options: Options): Promise<v
   await show(terminal, options.output, registered);
   if (reason !== undefined) {
     const message = `the webhooks are registered, but the API server cannot call them: ${reason}\n${REACHABILITY_ADVICE}. To stop the calls, run gatewright unregister`;
-    throw new CommandError(message, exitCodes.refused);
+    throw new CommandError(message, exitCodes.rejected);
   }
 }
 

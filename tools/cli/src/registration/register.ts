@@ -70,18 +70,18 @@ export async function register(
   const pod = getTemplate(deployment);
   const serviceError = await getServiceError(connection, settings, { pod, port });
   if (serviceError !== undefined) {
-    throw new CommandError(`the webhooks were not registered: ${serviceError}`, exitCodes.refused);
+    throw new CommandError(`the webhooks were not registered: ${serviceError}`, exitCodes.rejected);
   }
   const caBundle = await readCaBundle(connection, plan);
   const live = await readConfigurations(connection, name);
   const other = findOtherOwner(live, installation);
   if (other !== undefined) {
     const message = `a webhook configuration "${name}" already exists and belongs to ${other}: choose another registration.name`;
-    throw new CommandError(message, exitCodes.refused);
+    throw new CommandError(message, exitCodes.rejected);
   }
   const owner = await findRegistrationOwner(connection, settings, deployment).catch((error: Error) => {
     const message = `${error.message}\ncheck deployment.name and deployment.namespace in the file`;
-    throw new CommandError(message, exitCodes.refused);
+    throw new CommandError(message, exitCodes.rejected);
   });
   const options = { ...plan.settings, caBundle, ownerReferences: [owner] };
   const desired = webhookConfigurations(plan.endpoints, options);
@@ -121,7 +121,8 @@ async function readCrds(
   connection: Pick<ClusterConnection, "get">,
   { conversions = [], settings }: RegistrationPlan,
 ): Promise<Map<ConversionEndpoint, LiveCrd>> {
-  const reject = (reason: string) => new CommandError(`the webhooks were not registered: ${reason}`, exitCodes.refused);
+  const reject = (reason: string) =>
+    new CommandError(`the webhooks were not registered: ${reason}`, exitCodes.rejected);
   const crds = new Map<ConversionEndpoint, LiveCrd>();
   for (const endpoint of conversions) {
     const crd = (await connection.get(CRDS, endpoint.crd)) as LiveCrd | undefined;
@@ -232,14 +233,14 @@ async function readCaBundle(
   const rejection = cert && findTrustError(cert, { caBundle, host: getCalledHost(clientConfig) });
   if (rejection) {
     const message = `Secret ${namespace}/${ca.name}: ${rejection.message}`;
-    throw new CommandError(message, exitCodes.refused);
+    throw new CommandError(message, exitCodes.rejected);
   }
   if (caBundle !== undefined) return caBundle;
   // cert-manager's cainjector writes the `caBundle` as soon as the Secret exists.
   if (certManager !== undefined) return undefined;
   const why = secret === undefined ? "does not exist" : "has no ca.crt";
   const message = `the CA is unknown: Secret ${namespace}/${ca.name} ${why}\nstart the server, which creates the Secret, or use --ca-file`;
-  throw new CommandError(message, exitCodes.refused);
+  throw new CommandError(message, exitCodes.rejected);
 }
 
 const EVERY_MS = 1_000;
@@ -266,11 +267,11 @@ async function awaitRollout(
     if (rollout.state === "complete") return;
     if (rollout.state === "leaving") {
       const message = `${rollout.reason}, so the webhooks were not registered\ninstall the server first with gatewright manifests, or use --namespace`;
-      throw new CommandError(message, exitCodes.refused);
+      throw new CommandError(message, exitCodes.rejected);
     }
     if (performance.now() >= deadline) {
       const message = `not registered after ${timeoutSeconds} s: ${rollout.reason}\nfor the cause, run gatewright status --namespace ${namespace} --name ${deployment}`;
-      throw new CommandError(message, exitCodes.refused);
+      throw new CommandError(message, exitCodes.rejected);
     }
     showProgress(rollout.reason);
     await delay(everyMs);

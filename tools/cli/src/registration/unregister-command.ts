@@ -73,5 +73,5 @@ async function run(terminal: Terminal, options: Options, isMissing: boolean): Pr
     return lines.join("\n");
   });
   // With a configuration file this is no error, because its webhooks can already be unregistered.
-  if (name !== undefined && result.deleted.length === 0) throw exitWith(exitCodes.refused);
+  if (name !== undefined && result.deleted.length === 0) throw exitWith(exitCodes.rejected);
 }

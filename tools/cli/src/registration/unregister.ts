@@ -37,12 +37,12 @@ async function findRegistered(
     if (configuration === undefined) continue;
     if (!isOurs(configuration, undefined)) {
       const message = `${configuration.kind} ${name} was not created by Gatewright and was not deleted\nto delete it, run kubectl delete ${configuration.kind.toLowerCase()} ${name}`;
-      throw new CommandError(message, exitCodes.refused);
+      throw new CommandError(message, exitCodes.rejected);
     }
     if (!isOurs(configuration, installation)) {
       const owner = configuration.metadata?.annotations?.[INSTALLATION_ANNOTATION];
       const message = `${configuration.kind} ${name} belongs to the installation ${owner}, not to ${installation}, and was not deleted\nto delete it, run gatewright unregister --name ${name}, or correct deployment.namespace and deployment.name in the file`;
-      throw new CommandError(message, exitCodes.refused);
+      throw new CommandError(message, exitCodes.rejected);
     }
     found.push(configuration);
   }

@@ -158,7 +158,7 @@ async function run(terminal: Terminal, files: readonly string[], options: Option
     return { objects: reviewed, ...(skip && { skippedPlugins: skip }), ...rest, notes };
   });
   await writeReport(terminal, options.output ?? [], report);
-  if (isFailure(report, options.failOn)) throw exitWith(exitCodes.refused);
+  if (isFailure(report, options.failOn)) throw exitWith(exitCodes.rejected);
 }
 
 const QUOTA_NOTE = "ResourceQuotas are not checked: the API server can still reject an object that exceeds a quota";

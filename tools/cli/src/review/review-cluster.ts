@@ -48,7 +48,7 @@ export async function reviewCluster(terminal: Terminal, config: InspectedConfigF
   if (unlisted.length > 0) throw exitWith(exitCodes.cluster);
   const failures = violations.length + errors.length;
   if (failures > 0 || (options.failOn === "warning" && warnings.length > 0)) {
-    throw exitWith(exitCodes.refused);
+    throw exitWith(exitCodes.rejected);
   }
 }
 

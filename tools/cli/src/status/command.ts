@@ -48,7 +48,7 @@ async function run(terminal: Terminal, options: StatusOptions): Promise<void> {
     columns: ["subject", "status", "details"],
     rows: rows.map(({ subject, status, details }) => [subject, paint(STYLES[status], status), details]),
   }));
-  if (rows.some(({ status }) => status === "error")) throw exitWith(exitCodes.refused);
+  if (rows.some(({ status }) => status === "error")) throw exitWith(exitCodes.rejected);
 }
 
 /** Reads the configuration file of an installation. In an outage, the user can be in a folder without a valid file. */

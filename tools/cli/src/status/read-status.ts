@@ -120,7 +120,7 @@ export async function readDeployment(
   const deployment = (await connection.get(DEPLOYMENTS, name, { namespace })) as Deployment | undefined;
   if (deployment === undefined) {
     const message = `Deployment ${namespace}/${name} does not exist: use -c FILE, or --namespace and --name`;
-    throw new CommandError(message, exitCodes.refused);
+    throw new CommandError(message, exitCodes.rejected);
   }
   const { matchLabels = {} } = deployment.spec?.selector ?? {};
   const labels = Object.entries(matchLabels).map(([key, value]) => `${key}=${value}`);

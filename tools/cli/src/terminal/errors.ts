@@ -2,7 +2,7 @@ import { CommandError, type ExitCode, exitCodes } from "@gatewright/server/progr
 
 export { CommandError, type ExitCode, exitCodes };
 
-/** Returns an error that ends a command without a message: `throw exitWith(exitCodes.refused)`. */
+/** Returns an error that ends a command without a message: `throw exitWith(exitCodes.rejected)`. */
 export function exitWith(exitCode: Exclude<ExitCode, typeof exitCodes.done>): CommandError {
   return new CommandError("", exitCode);
 }

@@ -53,12 +53,12 @@ async function writeTypes(terminal: Terminal, crds: readonly string[], options: 
     // On Windows, git can change the line endings.
     if (existing?.replaceAll("\r\n", "\n") === text) return;
     const state = existing === undefined ? "does not exist" : "is out of date";
-    throw new CommandError(`${out} ${state}: run this command without --check`, exitCodes.refused);
+    throw new CommandError(`${out} ${state}: run this command without --check`, exitCodes.rejected);
   }
   if (existing && !existing.includes(MARK)) {
     throw new CommandError(
       `${out} was not written by gatewright types: delete it, or choose another file`,
-      exitCodes.refused,
+      exitCodes.rejected,
     );
   }
   await writeFiles(terminal, dirname(out), new Map([[basename(out), text]]));

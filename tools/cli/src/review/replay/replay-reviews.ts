@@ -83,7 +83,7 @@ export async function replayReviews(
     if (file === undefined) terminal.stdout.write(text);
     else await writeFiles(terminal, dirname(file), new Map([[basename(file), text]]));
   }
-  if (report.newlyDenied + report.unknown > 0) throw exitWith(exitCodes.refused);
+  if (report.newlyDenied + report.unknown > 0) throw exitWith(exitCodes.rejected);
 }
 
 async function compare(
