@@ -140,6 +140,17 @@ describe("the site", () => {
     }
   });
 
+  it("doesn't cut off the code on the home page", async () => {
+    await page.goto(url);
+    for (const width of [700, 1000, 1400, 1920]) {
+      await page.setViewportSize({ width, height: 800 });
+      const overflows = await page.evaluate<number[]>(
+        '[...document.querySelectorAll("html, pre")].map((block) => block.scrollWidth - block.clientWidth)',
+      );
+      expect(Math.max(...overflows), `${width} px`).to.equal(0);
+    }
+  });
+
   it("wraps commands and their output on a phone, but not pictures", async () => {
     await page.setViewportSize({ width: 390, height: 800 });
     const getOverflows = async (route: string, selector: string) => {
