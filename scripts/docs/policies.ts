@@ -33,7 +33,9 @@ function toReadme(policies: readonly Policy[]): string {
         const mark = name === "pod-security" ? "Native" : celText === undefined ? "No" : "Yes";
         return `| [${name}](docs/${name}.md) | ${plugin.definition.description} | ${mark} |`;
       });
-    return [`### ${title}`, "", "| Policy | Description | Runs without a webhook |", "|---|---|---|", ...rows].join("\n");
+    return [`### ${title}`, "", "| Policy | Description | Runs without a webhook |", "|---|---|---|", ...rows].join(
+      "\n",
+    );
   });
   const readme = readFileSync(join(root, "README.md"), "utf8");
   const start = readme.indexOf("\n### ");
@@ -83,7 +85,9 @@ function toPage({ name, source, plugin, example, celText }: Policy): string {
     ...(rows.length > 0 ? [["| Option | Default | Description |", "|---|---|---|", ...rows].join("\n")] : []),
     ...(example.note === undefined ? [] : [example.note.trim()]),
     "## Example",
-    ...(namespaceLabels === undefined ? [] : ["In this example, the namespace has these labels:", yaml(namespaceLabels)]),
+    ...(namespaceLabels === undefined
+      ? []
+      : ["In this example, the namespace has these labels:", yaml(namespaceLabels)]),
     ...(denied === undefined
       ? []
       : [

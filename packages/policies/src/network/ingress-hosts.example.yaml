@@ -10,7 +10,7 @@ note: |
   a `defaultBackend` also receives traffic for unknown hosts.
 
   Because each request is compared with all existing Ingresses, an Ingress is limited to 1,000 rules. You should also
-  [limit the number of Ingresses](../../../docs/limits.md#the-caches).
+  [limit the number of Ingresses](../../../docs/limits.md#cache-memory-usage).
 existing:
   - apiVersion: v1
     kind: Namespace

@@ -2,7 +2,7 @@ config:
   level: restricted
 note: |
   Network plugins, storage drivers and monitoring agents need host access, which this policy doesn't allow at any level.
-  [Exclude their namespaces](../../../docs/registration.md#what-is-left-out).
+  [Exclude their namespaces](../../../docs/registration.md#default-exclusions).
 allowed:
   - apiVersion: v1
     kind: Pod
@@ -34,12 +34,12 @@ cel: |
 
   This policy denies the same Pods, and adds:
 
-  - [exceptions](../../../docs/configuration.md#exceptions) for individual workloads, with a reason and an expiry date
+  - [exceptions](../../../docs/configuration.md#policy-exceptions) for individual workloads, with a reason and an expiry date
   - a message for each denied field
   - the option to deny a Deployment when it is applied, where Pod Security admission only warns
 
   There are two other differences:
 
   - The label sets the level per namespace, while this policy uses one level for the whole webhook. For a second
-    level, add a webhook with a [`namespaceSelector`](../../../docs/configuration.md#every-key).
+    level, add a webhook with a [`namespaceSelector`](../../../docs/configuration.md#configuration-reference).
   - With `latest`, the API server applies the standards of its own version.
