@@ -1,4 +1,4 @@
-/** Decides when reviews and conversions start. See "Overload" in docs/limits.md. */
+/** Decides when reviews and conversions start. See "Concurrency and load shedding" in docs/limits.md. */
 import { setImmediate } from "node:timers";
 import { setImmediate as nextTurn, setTimeout as delay } from "node:timers/promises";
 import { BadRequestError } from "../errors.ts";
