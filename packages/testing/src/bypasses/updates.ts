@@ -73,6 +73,8 @@ export async function findUpdates(attempt: Attempt, start: Start, denied: Admiss
     }
     return false;
   };
+  // An injector denies labels and annotations that it can't act on. Changing them later has no effect on the Pod.
+  const isInjector = !attempt.hasValidator && stored.kind === "Pod" && request.operation === "CREATE";
   const findings: Finding[] = [];
   for (const writer of Object.keys(HINTS) as (keyof typeof HINTS)[]) {
     // A resize must also change a request that defaults to the limit. The stringData of a Secret becomes its data.
@@ -80,6 +82,7 @@ export async function findUpdates(attempt: Attempt, start: Start, denied: Admiss
     const all = needsDefaults ? listChanges(toSent(written), toSent(denied)) : listChanges(written, denied);
     const causes = await findCauses(
       all
+        .filter(({ path }) => !isInjector || path[0] !== "metadata")
         .filter(({ path }) => (findWriters(request.resource, path) ?? custom?.findWriters(path))?.includes(writer))
         .map((change) => keepTolerations(stored, change)),
       (changes) => isForbidden(applyChanges(stored, changes)),

@@ -141,6 +141,19 @@ describe("PluginTester with an injector", () => {
     ],
   });
 
+  it("reports no bypass for an invalid annotation that is added after the injection", async () => {
+    const plugin = mutator(({ object }, { deny }) => {
+      if (object.metadata.annotations?.inject === "maybe") deny("no");
+    });
+    const annotated = (inject: string) => creates({ ...pod("a"), metadata: { name: "a", annotations: { inject } } });
+    const { failures, bypass } = await run(plugin, {
+      allows: [annotated("false")],
+      denies: [{ request: annotated("maybe"), message: "no" }],
+    });
+    expect(failures).to.equal("");
+    expect(bypass).to.match(/^tried /);
+  });
+
   // The API server mounts the token into the new container, and then calls the mutator again by itself.
   for (const spec of [{}, { automountServiceAccountToken: false }]) {
     it(`fails if the second call denies or throws, for a Pod with ${JSON.stringify(spec)}`, async () => {
