@@ -21,7 +21,7 @@ export interface FakeClusterOptions {
    * You can backdate an object with `creationTimestamp`, or make it terminating with `deletionTimestamp` and
    * finalizers.
    */
-  objects?: readonly KubernetesObject[];
+  objects?: readonly (KubernetesObject | (KubernetesObject & Record<string, unknown>))[];
   /** Custom resources by key, such as `{ "example.com/v1/widgets": { kind: "Widget" } }`. @default none */
   customResources?: Readonly<Record<string, FakeCustomResource>>;
   /**
