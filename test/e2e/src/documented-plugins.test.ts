@@ -37,6 +37,28 @@ const SUITES: Readonly<Record<string, PluginSuite>> = {
     ),
   ),
   "reserved-names": denying(service("web"), service("admin")),
+  "retired-hosts": {
+    allows: [
+      creates(service("web")),
+      {
+        request: creates(
+          object("v1", "Service", {}, { spec: { type: "ExternalName", externalName: "old.example.com" } }),
+        ),
+        warnings: ["this host has been retired"],
+      },
+    ],
+    cluster: () =>
+      createFakeCluster({
+        objects: [
+          {
+            apiVersion: "v1",
+            kind: "ConfigMap",
+            metadata: { name: "old", namespace: "gatewright-system", labels: { retired: "true" } },
+            data: { host: "old.example.com" },
+          },
+        ],
+      }),
+  },
   "frozen-namespaces": {
     ...denying(pod({}), pod({}, { namespace: "old" })),
     cluster: () =>
