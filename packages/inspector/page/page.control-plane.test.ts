@@ -298,7 +298,7 @@ describe("page of the inspector", () => {
     await page.keyboard.press("Control+Enter");
     await page.getByRole("region", { name: "After" }).waitFor();
     await page.getByRole("button", { name: "Copy as test" }).click();
-    await page.getByText("The test case of the edited request is copied").waitFor();
+    await page.getByText("The test case of the edited request was copied").waitFor();
     expect(await readCopy())
       .to.match(/list "allows"[^]*name: "edited"/)
       .and.not.match(/hostNetwork|dryRun/);

@@ -330,7 +330,7 @@ describe("the option reports, with the permissions from gatewright manifests", (
       timeoutMs: 90_000,
     });
     await untilReports(OLD, 2);
-    expect(JSON.stringify(await readReports(OLD))).to.contain("lack example.com/v2/widgets");
+    expect(JSON.stringify(await readReports(OLD))).to.contain("missing example.com/v2/widgets");
     const readMetrics = async () => {
       const url = `http://127.0.0.1:${servers.at(-1)?.metricsPort}/metrics`;
       return (await fetch(url, { headers: { connection: "close" } })).text();

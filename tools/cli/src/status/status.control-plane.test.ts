@@ -72,7 +72,7 @@ describe("gatewright status", () => {
       "caBundle: ok: all webhooks trust the certificates of all replicas",
       "certificates: ok: leaf: N days left, ca: N days left",
       "caches: ok: all are up to date",
-      "exception: warning: run-as-nonroot: legacy/* ends in N days",
+      "exception: warning: run-as-nonroot: legacy/* expires in N days",
       "last hour: ok: no denials and no errors",
     ]);
   });
