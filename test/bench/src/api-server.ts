@@ -75,9 +75,9 @@ export async function benchApiServer(
   }
   const without = times[0]?.p50 ?? [];
   return [
-    `### Through a real kube-apiserver: ${CALLS} dry-run Pod creations, one at a time`,
+    `### Latency through a real kube-apiserver: ${CALLS} dry-run Pod creations, one at a time`,
     "",
-    "| webhook | p50 ms | p99 ms | p50 above no webhook, ms |",
+    "| Webhook | p50 (ms) | p99 (ms) | Added p50 latency (ms) |",
     "|---|---|---|---|",
     ...times.map(({ p50, p99 }, index) => {
       const above = p50.map((value, round) => value - (without[round] ?? Number.NaN));

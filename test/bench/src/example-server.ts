@@ -44,7 +44,7 @@ export async function benchExampleServer(
   return [
     "### Peak memory of the example server without a cluster",
     "",
-    `| server | MB after the start | MB after ${REVIEWS} reviews of each size |`,
+    `| Server | MB after startup | MB after ${REVIEWS} reviews of each size |`,
     "|---|---|---|",
     ...variants.map(({ name, idle, peaks }) => `| ${name} | ${spread(idle, 0)} | ${spread(peaks, 0)} |`),
     "",

@@ -116,7 +116,12 @@ function table(what: string, variants: readonly Variant[], results: readonly num
       return `| ${name} | ${microseconds} | ${other.name} | ${spread(ratios)} |`;
     });
   });
-  return [`### ${what}`, "", "| server | CPU µs a review | beside | times |", "|---|---|---|---|", ...rows, ""].join(
-    "\n",
-  );
+  return [
+    `### ${what}`,
+    "",
+    "| Server | CPU time per review (µs) | Baseline | Ratio |",
+    "|---|---|---|---|",
+    ...rows,
+    "",
+  ].join("\n");
 }

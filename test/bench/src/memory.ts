@@ -40,9 +40,9 @@ export async function benchMemory(
   }
   const [bare = []] = peaks;
   return [
-    `### Peak memory of a process, after ${SECONDS} s of each load`,
+    `### Peak memory after ${SECONDS} s of each load`,
     "",
-    "| server | MB | of bare |",
+    "| Server | MB | Ratio to the bare server |",
     "|---|---|---|",
     ...variants.map(({ name }, index) => {
       const own = peaks[index] ?? [];

@@ -41,5 +41,5 @@ export async function countPromises({ certFile, keyFile }: Certificate): Promise
     await server.close();
     rows.push(`| run-as-nonroot${watchdog ? "" : " without the watchdog"} | ${median(counts)} |`);
   }
-  return ["### Promises per review", "", "| server | promises |", "|---|---|", ...rows, ""].join("\n");
+  return ["### Promises per review", "", "| Server | Promises |", "|---|---|", ...rows, ""].join("\n");
 }

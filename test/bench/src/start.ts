@@ -34,9 +34,9 @@ export async function benchStart(
   }
   const koa = variants[0]?.times ?? [];
   return [
-    "### From the start of the process to listening",
+    "### Startup time",
     "",
-    "| server | ms | times Koa |",
+    "| Server | ms | Ratio to Koa |",
     "|---|---|---|",
     ...variants.map(({ name, times }, index) => {
       const ratios = times.map((time, round) => time / (koa[round] as number));

@@ -57,7 +57,7 @@ async function callEachSecond(send: () => Promise<number | undefined>): Promise<
   }
   const statuses = await Promise.all(calls);
   const count = (expected: number) => statuses.filter((status) => status === expected).length;
-  const refused = count(429) > 0 ? `, and ${count(429)} refused in time` : "";
+  const refused = count(429) > 0 ? `, and ${count(429)} rejected in time` : "";
   return `${count(200)} of ${statuses.length}${refused}`;
 }
 

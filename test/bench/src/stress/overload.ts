@@ -30,9 +30,9 @@ export async function benchOverload(
   rows = overloads,
 ): Promise<string> {
   const lines = [
-    "### Overload: a plugin that needs 25 ms, and clients that close their connection after 10 s",
+    "### Overload: a plugin that uses 25 ms of CPU time, and clients that time out after 10 s",
     "",
-    "| clients | the plugin first awaits | good answers a second | `/readyz` within 3 s | a client with a new connection |",
+    "| Clients | The plugin first awaits | Successful reviews/s | `/readyz` within 3 s | Reviews on new connections |",
     "|---|---|---|---|---|",
   ];
   for (const overload of rows) {

@@ -35,7 +35,7 @@ export async function benchWaitingPlugin(
     return [
       `### Throughput of a plugin that awaits 20 ms, with ${CONNECTIONS} clients`,
       "",
-      "| server | reviews/s | of plain Koa |",
+      "| Server | Reviews/s | Ratio to plain Koa |",
       "|---|---|---|",
       `| plain Koa | ${throughput("koa")} | 1 |`,
       `| Gatewright | ${throughput("ours")} | ${spread(results.map((result) => result.ours / result.koa))} |`,
