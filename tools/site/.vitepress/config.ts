@@ -58,8 +58,8 @@ export default defineConfig({
             combineWith: "AND",
             boostDocument: (id: string) => {
               if (/\/(errors|alerts)\/\w+\.html#(gw_|gatewright)/.test(id)) return 2;
-              // The reference has many short sections, which would hide the guides.
-              return id.includes("/reference/") ? 0.4 : 1;
+              // The generated reference has many short sections, which would hide the guides.
+              return /(?<!\/docs)\/reference\//.test(id) ? 0.4 : 1;
             },
           },
         },
