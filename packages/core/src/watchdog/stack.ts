@@ -1,10 +1,15 @@
-/** Reads the stack of the code that blocks the event loop. This only works during a sample, on top of that code. */
+/**
+ * Reads the stack of the code that blocks the event loop. This only works during a sample, on top of that code.
+ *
+ * Don't use regular expressions here. A sample can interrupt one, and they all share V8's backtracking stack. If ours
+ * makes that stack grow, the interrupted one can crash the process (seen on Node.js 24.21).
+ */
 
 /** Returns the top of the stack, in lines such as `    at handle (file:///app/team.ts:9:5)`. */
 export function formatStack(): string[] {
   const lines = String(captureStack(Error.prepareStackTrace)).split("\n");
   // The sampler's expression separates our own frames from the blocking code.
-  const start = lines.findIndex((line) => /^\s*at <anonymous>:1:/.test(line)) + 1;
+  const start = lines.findIndex((line) => line.trimStart().startsWith("at <anonymous>:1:")) + 1;
   return lines.slice(start, start + 10);
 }
 
@@ -22,8 +27,9 @@ export function getActivity(): "loading" | "runtime" | "other" {
     return file.startsWith("node:internal/modules/") || (file.startsWith("file:") && isTopLevel(site));
   });
   if (isLoading) return "loading";
-  const innermost = sites.map((site) => site.getFileName()).find(Boolean);
-  return /^node:|[\\/](?:pino|sonic-boom)[\\/]/.test(innermost ?? "node:") ? "runtime" : "other";
+  const innermost = sites.map((site) => site.getFileName()).find(Boolean) ?? "node:";
+  const path = innermost.replaceAll("\\", "/");
+  return path.startsWith("node:") || path.includes("/pino/") || path.includes("/sonic-boom/") ? "runtime" : "other";
 }
 
 function isTopLevel(site: NodeJS.CallSite): boolean {

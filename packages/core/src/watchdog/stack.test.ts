@@ -1,0 +1,18 @@
+import { mock } from "node:test";
+import { expect } from "chai";
+import { describe, it } from "mocha";
+import { formatStack, getActivity } from "./stack.ts";
+
+describe("the watchdog's stack inspection", () => {
+  for (const inspect of [formatStack, getActivity]) {
+    it(`runs no regular expression in ${inspect.name}, because that can crash an interrupted one`, () => {
+      const exec = mock.method(RegExp.prototype, "exec");
+      try {
+        inspect();
+      } finally {
+        exec.mock.restore();
+      }
+      expect(exec.mock.callCount()).to.equal(0);
+    });
+  }
+});
