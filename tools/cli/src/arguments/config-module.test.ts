@@ -76,7 +76,7 @@ deployment: ${deployment}`;
   for (const command of ["manifests", "serve", "dev", "register", "unregister", "status"]) {
     it(`is rejected beside gatewright.yaml by ${command}`, async () => {
       const { code, err } = await run({ "gatewright.config.ts": toModule(), "gatewright.yaml": yaml }, command);
-      expect(err).to.include("several configurations, gatewright.config.ts and gatewright.yaml");
+      expect(err).to.include("multiple configuration files, gatewright.config.ts and gatewright.yaml");
       expect(code).to.equal(2);
     });
   }

@@ -6,7 +6,7 @@ import type { Terminal } from "../terminal/terminal.ts";
 export type CommandGroups = Readonly<Record<string, readonly ((terminal: Terminal) => Command)[]>>;
 
 const FOOTER = `
-Most commands read gatewright.config.ts, gatewright.yaml or -c FILE. To start, see Gatewright's README
+Most commands read gatewright.config.ts, gatewright.yaml or -c FILE. New project: see the README
 Options and examples: gatewright COMMAND --help. Other options: --version, --no-color`;
 
 /** Advice for unknown commands. A key is the command line after `gatewright`. */
