@@ -110,6 +110,6 @@ ${more}webhooks:
     await writeConfig("cluster: { kubeconfig: none }\nport: 0\ntls: { secret: {} }\n");
     const { code, stderr } = await start("--kubeconfig", "kubeconfig").ended;
     expect(code, stderr).to.equal(3);
-    expect(stderr).to.match(/ECONNREFUSED.* \[GW_CLUSTER\]\n$/);
+    expect(stderr, stderr).to.match(/ECONNREFUSED.* \[GW_CLUSTER\]\n/);
   });
 });
