@@ -50,14 +50,14 @@ export class Buffers {
 }
 
 /**
- * Reads the body of a review. Returns undefined if the client closes the connection first.
+ * Reads the chunks of a request body. Returns undefined if the client closes the connection first.
  *
  * @throws BadRequestError
  * - 413: the body is larger than `maxBytes`
  * - 415: the content type is not `application/json`, or the body is compressed
  * - 500: a middleware has already read the body, and has not kept its bytes
  */
-export function readBody(ctx: Context, maxBytes: number, buffers: Buffers): Promise<Buffer | undefined> {
+export function readBody(ctx: Context, maxBytes: number, buffers: Buffers): Promise<Buffer[] | undefined> {
   const request = ctx.req;
   const { headers, socket } = request;
   if (!/^application\/json\s*(?:;|$)/i.test(headers["content-type"] ?? "")) {
@@ -70,7 +70,7 @@ export function readBody(ctx: Context, maxBytes: number, buffers: Buffers): Prom
   if (request.readableDidRead || request.readableEnded) {
     const body = getRawBody(ctx);
     if (body.length > maxBytes) throw tooLarge();
-    return Promise.resolve(body);
+    return Promise.resolve([body]);
   }
   if (Number(headers["content-length"] ?? 0) > maxBytes) throw tooLarge();
   return new Promise((resolve, reject) => {
@@ -83,9 +83,14 @@ export function readBody(ctx: Context, maxBytes: number, buffers: Buffers): Prom
       buffers.take(socket, chunk.length + CHUNK_BYTES);
     });
     // The listeners stay until the end of the review, and must not keep the chunks.
-    request.on("end", () => resolve(chunks.length === 1 ? chunks.pop() : Buffer.concat(chunks.splice(0))));
+    request.on("end", () => resolve(chunks.splice(0)));
     request.on("close", () => resolve(undefined));
   });
+}
+
+/** Returns the total size of a body's chunks, in bytes. */
+export function countBytes(chunks: readonly Uint8Array[]): number {
+  return chunks.reduce((sum, { length }) => sum + length, 0);
 }
 
 /** Returns the body that the application has already read. A parsed body is of no use: its large integers are rounded. */

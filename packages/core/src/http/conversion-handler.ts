@@ -21,7 +21,7 @@ export interface ConversionHandler {
    * @param reserve - called with the estimated memory of the parsed objects, in bytes
    * @throws BadRequestError if the body is not a ConversionReview
    */
-  convert(body: Buffer, deadline: number, reserve: (bytes: number) => void): Promise<ConversionReview>;
+  convert(body: readonly Buffer[], deadline: number, reserve: (bytes: number) => void): Promise<ConversionReview>;
 }
 
 /** Time after which a long list lets other requests run, in milliseconds. */

@@ -5,7 +5,7 @@ import { createReview, podRequest } from "../../test/reviews.ts";
 import { BadRequestError } from "../errors.ts";
 import { decodeReview, MAX_LEVELS, MAX_VALUES } from "./decode-review.ts";
 
-const decode = (text: string) => decodeReview(Buffer.from(text));
+const decode = (text: string) => decodeReview([Buffer.from(text)]);
 
 /** Returns a review with these fields in its request. A field whose value is undefined is removed. */
 function reviewWith(fields: object, envelope: object = {}): string {
@@ -22,6 +22,19 @@ describe("decodeReview(body): DecodedReview", () => {
       expect(decoded).to.deep.include({ apiVersion, request, digits: new Map() });
     });
   }
+
+  for (const padding of [0, MAX_VALUES]) {
+    it(`decodes characters that are split across chunks, with ${padding} bytes of padding`, () => {
+      const name = "é€🙂";
+      const chunks = [...Buffer.from(reviewWith({ name }))].map((byte) => Buffer.of(byte));
+      expect(decodeReview([...chunks, Buffer.alloc(padding, " ")]).request.name).to.equal(name);
+    });
+  }
+
+  it("doesn't carry a truncated character over to the next request", () => {
+    expect(() => decodeReview([Buffer.from("€").subarray(0, 2)])).to.throw(BadRequestError);
+    expect(decode(reviewWith({ name: "next" })).request.name).to.equal("next");
+  });
 
   it("returns the exact digits of large integers", () => {
     const body = reviewWith({ object: { count: "COUNT", text: "1234567890123456789" } });
@@ -90,7 +103,7 @@ describe("decodeReview(body): DecodedReview", () => {
     fc.assert(
       fc.property(any, (body) => {
         try {
-          decodeReview(Buffer.from(body));
+          decodeReview([Buffer.from(body)]);
         } catch (error) {
           expect(error).to.be.instanceOf(BadRequestError);
         }

@@ -4,6 +4,7 @@ import type { AdmissionObject, AdmissionRequest, AdmissionReviewVersion } from "
 import type { ConversionRequest, ConversionReview } from "../k8s/conversion-review.ts";
 import { isEqualData, isRecord, type KubernetesObject } from "../k8s/object.ts";
 import { type IntegerDigits, isLargeInteger, parseJson } from "../patch/json-patch.ts";
+import { countBytes } from "./body.ts";
 
 /** Result of `decodeReview`: a parsed admission request, and the API version of its AdmissionReview. @internal */
 export interface DecodedReview {
@@ -42,12 +43,12 @@ const MAX_NAME_LENGTH = 4_096;
 const CONTAINER_BYTES = 400;
 
 /**
- * Parses the body of an HTTP request as an AdmissionReview of `admission.k8s.io/v1` or `v1beta1`.
+ * Parses the chunks of a request body as an AdmissionReview of `admission.k8s.io/v1` or `v1beta1`.
  *
  * @throws BadRequestError with status 400, or 413 for more values than an API server sends
  * @internal
  */
-export function decodeReview(body: Buffer): DecodedReview {
+export function decodeReview(body: readonly Uint8Array[]): DecodedReview {
   const { review, digits, memory, values, isDeep, hasTooMany } = parseBody(body);
   const { apiVersion, kind, request } = isRecord(review) ? review : {};
   if (kind !== "AdmissionReview") throw badRequest("the body is not an AdmissionReview");
@@ -89,11 +90,11 @@ export interface DecodedConversionReview extends Pick<DecodedReview, "digits" | 
 const MAX_CONVERTED_VALUES = 1.5 * 2 ** 20;
 
 /**
- * Parses the body of an HTTP request as a ConversionReview of `apiextensions.k8s.io/v1` or `v1beta1`.
+ * Parses the chunks of a request body as a ConversionReview of `apiextensions.k8s.io/v1` or `v1beta1`.
  *
  * @throws BadRequestError with status 400, or 413 for too many values
  */
-export function decodeConversionReview(body: Buffer): DecodedConversionReview {
+export function decodeConversionReview(body: readonly Uint8Array[]): DecodedConversionReview {
   const { review, digits, memory, values, isDeep, hasTooMany } = parseBody(body);
   const { apiVersion, kind, request } = isRecord(review) ? review : {};
   if (kind !== "ConversionReview") throw badRequest("the body is not a ConversionReview");
@@ -130,12 +131,14 @@ function isObject(value: unknown): value is KubernetesObject {
 }
 
 /** Parses a body, and measures it. If it `hasTooMany` large integers, they are rounded. */
-function parseBody(body: Buffer) {
-  // Smaller bodies cannot have so many values.
-  const values = body.length > MAX_VALUES ? countValues(body) : 0;
+function parseBody(body: readonly Uint8Array[]) {
+  const bytes = countBytes(body);
+  // Smaller bodies can't exceed any limit on values.
+  const large = bytes > MAX_VALUES ? Buffer.concat(body) : undefined;
+  const values = large === undefined ? 0 : countValues(large);
   // Parsed JSON can take 20 times as much memory as its text.
   if (values > MAX_SENT_VALUES) throw new BadRequestError(413, "the body has too many values");
-  const text = body.toString();
+  const text = large?.toString() ?? decodeUtf8(body);
   let review = parse(text, JSON.parse);
   const { isDeep, largeIntegers, containers } = inspectJson(review);
   let digits: IntegerDigits = new Map();
@@ -145,8 +148,15 @@ function parseBody(body: Buffer) {
     review = undefined;
     ({ value: review, digits } = parse(text, parseJson));
   }
-  const memory = 3 * body.length + CONTAINER_BYTES * containers;
+  const memory = 3 * bytes + CONTAINER_BYTES * containers;
   return { review, digits, memory, values, isDeep, hasTooMany };
+}
+
+const utf8 = new TextDecoder("utf-8", { ignoreBOM: true });
+
+/** Avoids `Buffer.concat`, whose off-heap copies trigger frequent full garbage collections under load. */
+function decodeUtf8(chunks: readonly Uint8Array[]): string {
+  return chunks.map((chunk) => utf8.decode(chunk, { stream: true })).join("") + utf8.decode();
 }
 
 /** Removes objects that are too complex for plugins from a review. `limit` is the limit that the objects exceed. */

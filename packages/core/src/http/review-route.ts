@@ -8,7 +8,7 @@ import type { ReviewOptions } from "../admission/reviewer.ts";
 import { BadRequestError } from "../errors.ts";
 import type { AdmissionRequest, AdmissionReview } from "../k8s/admission-review.ts";
 import { limitErrors, type Logger } from "../logger.ts";
-import { Buffers, DEFAULT_MAX_REQUEST_BYTES, readBody } from "./body.ts";
+import { Buffers, countBytes, DEFAULT_MAX_REQUEST_BYTES, readBody } from "./body.ts";
 import { createConnectionAging } from "./connection-age.ts";
 import type { ConversionHandler } from "./conversion-handler.ts";
 import { decodeReview } from "./decode-review.ts";
@@ -92,7 +92,7 @@ export function createReviewRoute(options: ReviewRouteOptions) {
     // If the client disconnects while the request is queued, the body is released immediately.
     res.once("close", () => (body = undefined));
     const limiter = "convert" in handler ? conversionLimiter : reviewLimiter;
-    const reservation = { bytes: REQUEST_BYTES + body.length, startBy: received + MAX_WAIT * timeLimit, deadline };
+    const reservation = { bytes: REQUEST_BYTES + countBytes(body), startBy: received + MAX_WAIT * timeLimit, deadline };
     await limiter.acquire(reservation);
     try {
       if (body === undefined) return undefined;

@@ -29,7 +29,7 @@ const SAMPLE = JSON.stringify({
 export function exitIfReviewsFail(): void {
   try {
     restoreBuiltIns();
-    const { apiVersion, request, digits } = decodeReview(Buffer.from(SAMPLE));
+    const { apiVersion, request, digits } = decodeReview([Buffer.from(SAMPLE)]);
     const draft = openDraft(request.object as KubernetesObject);
     draft.object.metadata?.finalizers?.push("b");
     const changed = draft.finish(() => {});

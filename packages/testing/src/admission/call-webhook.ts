@@ -32,7 +32,7 @@ export async function callWebhook({ endpoint, review }: Reviewer, about: Admissi
   // The API server creates a new uid for each call: `uuid.NewUUID()` in apiserver/pkg/admission/plugin/webhook/request.
   const sent = { ...about, uid: randomUUID() };
   const envelope = { apiVersion: "admission.k8s.io/v1", kind: "AdmissionReview", request: sent };
-  const { apiVersion, request, ...decoded } = decodeReview(Buffer.from(JSON.stringify(envelope)));
+  const { apiVersion, request, ...decoded } = decodeReview([Buffer.from(JSON.stringify(envelope))]);
   const timeoutMs = endpoint.timeoutSeconds * 1_000;
   const outcome = await review(request, { timeoutMs, ...decoded });
   const call = { endpoint, patch: [], errors: outcome.errors, errorText: "", reinvocation: false };

@@ -1,5 +1,5 @@
 /**
- * Sends reviews to one server in rounds. In each round, its certificate is renewed and a handler is ended. In every
+ * Sends reviews to one server in rounds. In each round, its certificate is renewed and a handler is terminated. In every
  * fourth round, the API server restarts.
  */
 import { fork } from "node:child_process";
@@ -87,7 +87,7 @@ async function runRounds(server: Soak, reviews: number): Promise<Usage[]> {
       }
     };
     const disturb = async (): Promise<void> => {
-      await Promise.all([renewCertificate(server), endHandler(server, round), restarts && restart(server.plane)]);
+      await Promise.all([renewCertificate(server), terminateHandler(server, round), restarts && restart(server.plane)]);
       isDisturbed = false;
     };
     await Promise.all([disturb(), ...Array.from({ length: CLIENTS }, sendReviews)]).finally(() => agent.destroy());
@@ -126,13 +126,13 @@ async function renewCertificate(server: Soak): Promise<void> {
   await waitUntil(isServed, { what: "the new certificate" });
 }
 
-async function endHandler(server: Soak, round: number): Promise<void> {
+async function terminateHandler(server: Soak, round: number): Promise<void> {
   const stuck = JSON.parse(REVIEW);
   stuck.request.name = STUCK_PODS[round % STUCK_PODS.length];
   stuck.request.userInfo.username = `mallory-${round}`;
   const { status, body } = await post(server, "stuck", JSON.stringify(stuck));
   if (status !== 500 || !body.includes("GW_PLUGIN_TIMEOUT")) {
-    throw new Error(`round ${round}: the handler for ${stuck.request.name} was not ended: ${status} ${body}`);
+    throw new Error(`round ${round}: the handler for ${stuck.request.name} was not terminated: ${status} ${body}`);
   }
 }
 
