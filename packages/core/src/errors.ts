@@ -26,7 +26,7 @@ export const errorCodes = {
   GW_READ_ONLY:
     "A mutator used its object after it had finished, or added a value that it had modified in another review.",
   GW_CONTEXT_ENDED: "A plugin called `deny`, `warn`, `audit` or a method of `cluster` after its review had finished.",
-  GW_INVALID_ARGUMENT: "A plugin called `deny`, `warn`, `audit` or `hasChanged` with an invalid argument.",
+  GW_INVALID_ARGUMENT: "A plugin called `deny`, `warn`, `audit`, `can` or `hasChanged` with an invalid argument.",
   GW_BAD_METRIC: "A plugin declared or updated a metric with an invalid value.",
 } as const;
 

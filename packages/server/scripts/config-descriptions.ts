@@ -7,7 +7,7 @@ const descriptions: Readonly<Record<string, string>> = {
   metrics: "A separate port for GET /metrics, over plain HTTP. Default: none.",
   "metrics.port": "The port to listen on. 0 selects a free port.",
   "metrics.host": "The address to listen on. Default: all addresses.",
-  log: "Log level. info logs denials, mutations and errors; debug also logs allowed requests. Logs go to standard output as JSON, or as text in a terminal.",
+  log: "Log level. info logs denials and errors; debug also logs mutations and allowed requests. Logs go to standard output as JSON, or as text in a terminal.",
   tls: "Where the serving certificate comes from. Set one of files, secret, certManager or development. Paths are relative to this file. Default: secret if deployment is set; otherwise a development certificate in .gatewright in the working directory.",
   "tls.files": "PEM files. The server reloads them when they change. Default: none.",
   "tls.files.cert": "The certificate chain, leaf first.",

@@ -115,7 +115,7 @@ describe("runHandler(plugin, phase, request, scope)", () => {
     const { result: hanging, steps } = await run(() => new Promise<void>(() => {}), -1);
     const { error: timeout } = await hanging;
     expect(timeout?.code).to.equal("GW_PLUGIN_TIMEOUT");
-    expect(String(timeout?.cause)).to.include("was not run");
+    expect(String(timeout?.cause)).to.include("had no time left");
     expect(steps).to.deep.equal(["one"]);
   });
 

@@ -142,7 +142,7 @@ async function withTimeout(promise: Promise<unknown>, milliseconds: number, onTi
 function createTimeoutError({ name }: LoadedPlugin, timeoutMs: number): Error {
   const reason =
     timeoutMs === 0
-      ? "was not run because the review had already timed out"
+      ? "had no time left, because the review had already timed out"
       : `timed out after ${Math.round(timeoutMs)} ms`;
   return new GatewrightError("GW_PLUGIN_TIMEOUT", `plugin "${name}" ${reason}`);
 }
