@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
-import { requireProgram } from "@gatewright/test-helpers";
+import { requireBinary } from "@gatewright/test-helpers";
 import { expect } from "chai";
 import { after, before } from "mocha";
 import { parseAllDocuments } from "yaml";
@@ -32,7 +32,7 @@ export function useChartRenderer(): ChartRenderer {
   let folder: string | undefined;
   let charts = 0;
   before(async function () {
-    binary = await requireProgram(this, "helm");
+    binary = await requireBinary(this, "helm");
     folder = mkdtempSync(join(tmpdir(), "gatewright-helm-"));
   });
   after(() => {

@@ -2,7 +2,7 @@ config:
   level: restricted
 note: |
   Network plugins, storage drivers and monitoring agents need host access, which this policy doesn't allow at any level.
-  [Exclude their namespaces](../../../docs/registration.md#default-exclusions).
+  [Exclude their namespaces](../../../docs/registration.md#exclude-a-namespace).
 allowed:
   - apiVersion: v1
     kind: Pod
