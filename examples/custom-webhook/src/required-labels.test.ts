@@ -36,9 +36,9 @@ PluginTester.run(requiredLabels, {
     updates(service({}), service({ labels: complete })),
     { name: "opted out", request: creates(deployment({ annotations: off })) },
     {
-      name: "opted out, refuse",
+      name: "opted out, deny",
       request: creates(service({ annotations: off })),
-      config: { missing: "refuse" },
+      config: { missing: "deny" },
     },
     {
       name: "a finalizer is removed from what is being deleted",
@@ -78,16 +78,16 @@ PluginTester.run(requiredLabels, {
   ],
   denies: [
     {
-      name: "one is missing, refuse",
+      name: "one is missing, deny",
       request: creates(deployment({ labels: five })),
-      config: { missing: "refuse" },
+      config: { missing: "deny" },
       message: "the label is required",
       field: "metadata.labels[app.kubernetes.io/part-of]",
     },
     {
-      name: "all are missing, refuse",
+      name: "all are missing, deny",
       request: updates(service({ labels: complete }), service({})),
-      config: { missing: "refuse" },
+      config: { missing: "deny" },
       messages: Object.keys(complete).map((label) => ({
         message: "the label is required",
         field: `metadata.labels[${label}]`,

@@ -32,7 +32,7 @@ export default definePlugin({
     properties: {
       missing: {
         description: "Whether to add a missing label or deny the object.",
-        enum: ["add", "refuse"],
+        enum: ["add", "deny"],
         default: "add",
       },
     },
@@ -40,7 +40,7 @@ export default definePlugin({
   mutate: {
     on,
     handle({ object }, { config }) {
-      if (config.missing === "refuse" || isLeftAlone(object)) return;
+      if (config.missing === "deny" || isLeftAlone(object)) return;
       // Only the mutator skips an object that is being deleted. With a finalizer, a user can still change such an object.
       if (object.metadata.deletionTimestamp) return;
       object.metadata.labels ??= {};

@@ -18,7 +18,7 @@ const pod = (image: string, spec = {}) => ({
 });
 const [good, bad] = [pod("nginx:1.29"), pod("nginx:old")];
 const debugged = pod("nginx:1.29", { ephemeralContainers: [{ name: "sh", image: "nginx:old" }] });
-const message = "nginx:old has 2 critical flaws";
+const message = "nginx:old has 2 critical vulnerabilities";
 
 PluginTester.run(plugin, {
   config: { url: `http://127.0.0.1:${(scanner.address() as AddressInfo).port}` },

@@ -27,12 +27,12 @@ export default definePlugin({
       for (const image of getImages(object)) {
         if (oldImages.has(image)) continue;
         try {
-          const url = new URL(`/flaws?image=${encodeURIComponent(image)}`, config.url);
+          const url = new URL(`/scan?image=${encodeURIComponent(image)}`, config.url);
           const response = await fetch(url, { signal: timeout });
           if (!response.ok) throw new Error(`the scanner responded with status ${response.status}`);
           const { critical } = (await response.json()) as { critical?: unknown };
-          if (typeof critical !== "number") throw new Error("the response has no number of flaws");
-          if (critical > 0) deny(`${image} has ${critical} critical flaws`);
+          if (typeof critical !== "number") throw new Error("the response has no vulnerability count");
+          if (critical > 0) deny(`${image} has ${critical} critical vulnerabilities`);
         } catch (error) {
           warn(`${image} was not scanned`);
           log.error({ err: error, image }, "the scanner failed");

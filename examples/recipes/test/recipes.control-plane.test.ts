@@ -83,7 +83,7 @@ describe("recipes on a real API server", () => {
     });
     await kubectl("run web --image=new");
     for (const command of ["run a --image=old", "set image pod/web web=old", "debug web --image=old"]) {
-      await kubectl(command, { denial: "old has 2 critical flaws" });
+      await kubectl(command, { denial: "old has 2 critical vulnerabilities" });
     }
     expect((await kubectl("run b --image=slow")).stderr).to.contain("slow was not scanned");
     scanner.closeAllConnections();

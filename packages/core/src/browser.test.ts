@@ -6,7 +6,7 @@ import { build } from "esbuild";
 import { describe, it } from "mocha";
 import { podRequest } from "../test/reviews.ts";
 
-/** Reviews a Pod with a ready policy, as a page in a browser would do. */
+/** Reviews a Pod with a built-in policy, as a page in a browser would do. */
 const PAGE = `
   import { createReviewers, loadWebhooks } from "@gatewright/core";
   import allowedRegistries from "@gatewright/policies/allowed-registries";
@@ -18,7 +18,7 @@ const PAGE = `
   };`;
 
 describe("the review in a browser", () => {
-  it("has all functions that the ready policies import", async () => {
+  it("has all functions that the built-in policies import", async () => {
     const policies = fileURLToPath(new URL("../../policies", import.meta.url));
     const entryPoints = globSync(`${policies}/src/*/*.ts`, { exclude: ["**/*.test.ts"] });
     const options = { bundle: true, platform: "browser", write: false, outdir: policies } as const;

@@ -44,10 +44,10 @@ function startsAs(
   { securityContext }: PodSecurity,
   container: ContainerSecurity,
   imageUid: number,
-): number | "refused" {
+): number | "rejected" {
   const said = { ...withoutNulls(securityContext), ...withoutNulls(container.securityContext) };
   const uid = said.runAsUser ?? imageUid;
-  return said.runAsNonRoot === true && uid === 0 ? "refused" : uid;
+  return said.runAsNonRoot === true && uid === 0 ? "rejected" : uid;
 }
 
 function withoutNulls(said: SecurityContext | null | undefined): SecurityContext {
@@ -160,7 +160,7 @@ describe("run-as-nonroot, for any Pod", () => {
       if (pod.securityContext?.runAsNonRoot === true) return;
       const { spec, patches } = await create(lenient, pod);
       const uid = startsAs(spec, { name: "debugger" }, 0);
-      expect(uid).not.to.equal("refused");
+      expect(uid).not.to.equal("rejected");
       if (patches.length > 0) expect(uid).to.equal(pod.securityContext?.runAsUser ?? 1234);
     });
     return fc.assert(property, { examples: [[{ containers: [nonRoot, { name: "plain" }] }]] });
@@ -169,10 +169,10 @@ describe("run-as-nonroot, for any Pod", () => {
   test("denies the Pods that the kubelet would not start because of uid 0", async (pod) => {
     const { spec, denials } = await create(lenient, pod);
     const started = all(spec).map((container) => startsAs(spec, container, 7));
-    if (denials.length === 0) expect(started).not.to.include("refused");
+    if (denials.length === 0) expect(started).not.to.include("rejected");
     // Otherwise, the plugin denies only pods whose own settings contradict each other.
     const { runAsNonRoot, runAsUser } = spec.securityContext ?? {};
-    if (!started.includes("refused") && !(runAsNonRoot === true && runAsUser === 0)) {
+    if (!started.includes("rejected") && !(runAsNonRoot === true && runAsUser === 0)) {
       expect(denials).to.deep.equal([]);
     }
   });

@@ -49,7 +49,7 @@ export async function expectRejection(
   message = /./,
 ): Promise<void> {
   const error = await call.then(
-    (result) => new Error(`it was not refused: ${JSON.stringify(result)}`),
+    (result) => new Error(`it was not rejected: ${JSON.stringify(result)}`),
     (rejection: unknown) => rejection as Error,
   );
   const { code, status: got, reason: why } = error as Partial<ClusterError>;

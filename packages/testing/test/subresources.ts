@@ -22,7 +22,7 @@ export const SUBRESOURCES = [
 export function throwForSubresource(key: string, operation: string) {
   const on: Any = { [key.replace(/\/\w+$/, "")]: ["CREATE"], [key]: [operation] };
   const handle = ({ subResource }: Any) => {
-    if (subResource !== undefined) throw new Error("not implemented");
+    if (subResource !== undefined) throw new Error("unexpected subresource");
   };
   return definePlugin({ name: "rule", validate: { on, handle } });
 }

@@ -98,7 +98,7 @@ async function createPods(plane: Awaited<ReturnType<typeof startControlPlane>>, 
       body: pod(4, `bench-${index}`),
     });
     taken.push(performance.now() - started);
-    if (status !== 201) throw new Error(`the API server answered ${status}: ${text}`);
+    if (status !== 201) throw new Error(`the API server returned ${status}: ${text}`);
   }
   return taken;
 }

@@ -1,5 +1,5 @@
 /**
- * The simplest possible webhook server, with only `node:https`: TLS, HTTP, parsing the review, and an answer with a
+ * The simplest possible webhook server, with only `node:https`: TLS, HTTP, parsing the review, and a response with a
  * constant patch.
  * Usage: node bare-server.ts CERT KEY PORT
  */
@@ -12,7 +12,7 @@ const patch = Buffer.from(
   '[{"op":"add","path":"/spec/securityContext","value":{"runAsNonRoot":true,"runAsUser":1234}}]',
 ).toString("base64");
 
-async function answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+async function handle(request: IncomingMessage, response: ServerResponse): Promise<void> {
   const chunks: Buffer[] = [];
   for await (const chunk of request as AsyncIterable<Buffer>) chunks.push(chunk);
   const review = JSON.parse(Buffer.concat(chunks).toString()) as {
@@ -34,6 +34,6 @@ async function answer(request: IncomingMessage, response: ServerResponse): Promi
 
 const server = createServer(
   { cert: readFileSync(certFile), key: readFileSync(keyFile), keepAliveTimeout: 100_000 },
-  (request, response) => void answer(request, response),
+  (request, response) => void handle(request, response),
 );
 server.listen(Number(port), "127.0.0.1", () => console.log("listening"));

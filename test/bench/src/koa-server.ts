@@ -8,9 +8,9 @@ import Koa from "koa";
 
 const [certFile, keyFile, port] = process.argv.slice(2) as [string, string, string];
 
-const answer = new Koa().callback();
+const handle = new Koa().callback();
 const server = createServer(
   { cert: readFileSync(certFile), key: readFileSync(keyFile) },
-  (request, response) => void answer(request, response),
+  (request, response) => void handle(request, response),
 );
 server.listen(Number(port), "127.0.0.1", () => console.log("listening"));

@@ -11,9 +11,9 @@ export type Load = { url: string; body: string; connections?: number } & Length;
 const run = promisify(execFile);
 
 /**
- * Sends load to one server from another core, over keep-alive connections (16 by default). Returns the number of answers.
+ * Sends load to one server from another core, over keep-alive connections (16 by default). Returns the number of responses.
  *
- * @throws Error if an answer is not 2xx
+ * @throws Error if a response is not 2xx
  */
 export async function sendLoad({ url, body, connections = 16, ...length }: Load): Promise<number> {
   const cli = createRequire(import.meta.url).resolve("autocannon/autocannon.js");
@@ -30,7 +30,7 @@ export async function sendLoad({ url, body, connections = 16, ...length }: Load)
     errors: number;
   };
   if (result.requests.total === 0 || result.non2xx > 0 || result.errors > 0) {
-    throw new Error(`${url}: ${result.non2xx} answers were not 2xx, ${result.errors} calls failed`);
+    throw new Error(`${url}: ${result.non2xx} responses were not 2xx, ${result.errors} calls failed`);
   }
   return result.requests.total;
 }

@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { delimiter, dirname, join, resolve } from "node:path";
 import { createServer } from "@gatewright/core";
 import { recordReviews } from "@gatewright/inspector";
-import { requireProgram } from "@gatewright/test-helpers";
+import { requireBinary } from "@gatewright/test-helpers";
 import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
 import { type ControlPlane, findControlPlane, registerServer } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
@@ -157,7 +157,7 @@ describe("the commands in Markdown files", () => {
   }
 
   before(async function () {
-    const helm = await requireProgram(this, "helm");
+    const helm = await requireBinary(this, "helm");
     const plane = await useControlPlane(import.meta.filename);
     const { kubectl } = await findControlPlane();
     root = fs.realpathSync(fs.mkdtempSync(join(tmpdir(), "gatewright-commands-")));

@@ -51,8 +51,8 @@ describe("docs/operations.md", () => {
   it("has commands that find denied requests and slow plugins in the log", async () => {
     const lines = (await logOfDenial()).map((line) => JSON.stringify({ time: "now", ...line }));
     const filters = [...page.matchAll(/jq -rR '(.*)'/g)].map(([, filter = ""]) => filter);
-    const answers = filters.map((filter) => jq.raw(lines.join("\n"), filter, ["-rR"]));
-    const [denied, slow] = (await Promise.all(answers)).map((text) => text.trimEnd().split("\t"));
+    const responses = filters.map((filter) => jq.raw(lines.join("\n"), filter, ["-rR"]));
+    const [denied, slow] = (await Promise.all(responses)).map((text) => text.trimEnd().split("\t"));
     expect(denied?.slice(0, 6)).to.deep.equal(["now", "alice", "CREATE", "v1/pods", "shop", "web"]);
     expect(denied?.[6]).to.include("root");
     expect(slow?.splice(3, 1).map(Number)[0]).to.be.at.least(500);
@@ -117,7 +117,7 @@ async function logOfDenial(): Promise<readonly object[]> {
         rejectUnauthorized: false,
       });
       call.on("error", reject);
-      call.on("response", (answer) => void text(answer).then(() => resolve(), reject));
+      call.on("response", (response) => void text(response).then(() => resolve(), reject));
       call.end(JSON.stringify(review));
     });
   } finally {

@@ -136,24 +136,24 @@ describe("an operator that follows docs/conversion.md, on a real API server", ()
   /** No client writes these objects again, so only the documented steps can store them in v2. */
   const IDLE = ["idle-created", "idle-applied"];
 
-  type Client = (version: Version, round: number) => Promise<{ answer: ApiResponse; count?: number }>;
+  type Client = (version: Version, round: number) => Promise<{ response: ApiResponse; count?: number }>;
   const clients: Record<string, Client> = {
     async create(version, round) {
       const name = `new-${version}`;
       await plane.request(`${toPath(version)}/${name}`, { method: "DELETE" });
       const body = toWidget(version, { name, labels: { round: String(round) } }, toSpec(version));
-      return { answer: await plane.request(toPath(version), { body }) };
+      return { response: await plane.request(toPath(version), { body }) };
     },
     async patch(version, round) {
       const body = { metadata: { labels: { [`patch-${version}`]: String(round) } } };
-      return { answer: await plane.request(`${toPath(version)}/${SHARED[round % 2]}`, { method: "PATCH", body }) };
+      return { response: await plane.request(`${toPath(version)}/${SHARED[round % 2]}`, { method: "PATCH", body }) };
     },
     async "apply a label"(version, round) {
       const labels = { [`apply-${version}`]: String(round) };
-      return { answer: await apply(version, SHARED[round % 2] ?? "", `labels-${version}`, { labels }) };
+      return { response: await apply(version, SHARED[round % 2] ?? "", `labels-${version}`, { labels }) };
     },
     async "apply the spec"(version, round) {
-      return { answer: await apply(version, "scaled", `spec-${version}`, {}, toSpec(version, round)), count: round };
+      return { response: await apply(version, "scaled", `spec-${version}`, {}, toSpec(version, round)), count: round };
     },
   };
 
@@ -177,14 +177,14 @@ describe("an operator that follows docs/conversion.md, on a real API server", ()
     for (let round = 0; !stopping.signal.aborted; round++) {
       for (const state of states) {
         const { version, name, send } = state;
-        const { answer, count } = await send(version, round);
-        if (answer.status >= 300) {
+        const { response, count } = await send(version, round);
+        if (response.status >= 300) {
           state.failures++;
-          state.error = answer.text;
+          state.error = response.text;
           continue;
         }
         state.successes++;
-        const { metadata, spec } = answer.body;
+        const { metadata, spec } = response.body;
         const isComplete = isDeepStrictEqual(spec, toSpec(version, count));
         if (!isComplete) losses.add(`${name} in ${version}: ${metadata.name} has ${JSON.stringify(spec)}`);
       }
@@ -192,7 +192,7 @@ describe("an operator that follows docs/conversion.md, on a real API server", ()
     }
   };
 
-  /** Waits until each client of these versions has had more answers. Expects that no answer so far lacked a field. */
+  /** Waits until each client of these versions has had more responses. Expects that no response so far lacked a field. */
   const expectClients = async (counter: "successes" | "failures", ...versions: Version[]) => {
     const goals = states
       .filter(({ version }) => versions.includes(version))

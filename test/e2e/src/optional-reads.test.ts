@@ -78,8 +78,8 @@ describe("an optional resource that the API server cannot serve", () => {
         headers: { "content-type": "application/json" },
       };
       const sent = request(`${server.url}${path}`, options).end(body && JSON.stringify(body));
-      const [answer] = (await once(sent, "response")) as [IncomingMessage];
-      return { status: answer.statusCode, text: await readText(answer) };
+      const [response] = (await once(sent, "response")) as [IncomingMessage];
+      return { status: response.statusCode, text: await readText(response) };
     };
     const review = (plugin: string) => {
       const { path = "" } = server.endpoints.find(({ plugins }) => plugins.includes(plugin)) ?? {};
@@ -99,7 +99,7 @@ describe("an optional resource that the API server cannot serve", () => {
     };
   }
 
-  it("fails only the reads of its plugin, until its conversion webhook answers again", async () => {
+  it("fails only the reads of its plugin, until its conversion webhook responds again", async () => {
     const [port] = (await freePorts(1)) as [number];
     const same = (monitor: never) => monitor;
     const versions = { v1: { toHub: same, fromHub: same } };

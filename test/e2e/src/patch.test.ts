@@ -64,9 +64,9 @@ describe("a custom resource that a plugin changes", () => {
     await bed.serve([editor()]);
   });
 
-  /** Creates all objects in batches. Returns the answers and the stored objects, by name. */
+  /** Creates all objects in batches. Returns the responses and the stored objects, by name. */
   async function create(all: readonly Case[]) {
-    const answers = new Map<string, ApiResponse>();
+    const responses = new Map<string, ApiResponse>();
     for (let from = 0; from < all.length; from += batch) {
       const created = all.slice(from, from + batch).map(async ({ name, sent, script }) => {
         scriptOf.set(name, script);
@@ -76,7 +76,7 @@ describe("a custom resource that a plugin changes", () => {
           metadata: { name },
           spec: sent,
         });
-        answers.set(name, await bed.plane.request(path(), { body }));
+        responses.set(name, await bed.plane.request(path(), { body }));
       });
       await Promise.all(created);
     }
@@ -84,19 +84,19 @@ describe("a custom resource that a plugin changes", () => {
       items: { metadata: { name: string }; spec: ExactJson }[];
     };
     return {
-      answers,
+      responses,
       stored: new Map(list.items.map(({ metadata, spec }) => [metadata.name, spec])),
     };
   }
 
   it(`${count} random changes are stored exactly as the plugin made them`, async () => {
     const all = cases(small, "tree");
-    const { answers, stored } = await create(all);
+    const { responses, stored } = await create(all);
     for (const sample of all) {
       const built = structuredClone(sample.sent);
       edit(built, sample.script);
-      expect(answers.get(sample.name)?.status, told(sample, answers)).to.equal(201);
-      expect(stored.get(sample.name), told(sample, answers)).to.deep.equal(built);
+      expect(responses.get(sample.name)?.status, told(sample, responses)).to.equal(201);
+      expect(stored.get(sample.name), told(sample, responses)).to.deep.equal(built);
     }
     const changed = all.filter(({ name, sent }) => !isDeepStrictEqual(stored.get(name), sent));
     expect(changed.length, "scripts that change something").to.be.above(count / 2);
@@ -104,13 +104,13 @@ describe("a custom resource that a plugin changes", () => {
 
   it(`${count} objects with integers above 2^53 keep all digits`, async () => {
     const all = cases(fc.oneof(small, int64), "exact");
-    const { answers, stored } = await create(all);
+    const { responses, stored } = await create(all);
     let changed = 0;
     for (const sample of all) {
       const built = structuredClone(sample.sent);
       edit(built, sample.script);
-      expect(answers.get(sample.name)?.status, told(sample, answers)).to.equal(201);
-      expect(stored.get(sample.name), told(sample, answers)).to.deep.equal(built);
+      expect(responses.get(sample.name)?.status, told(sample, responses)).to.equal(201);
+      expect(stored.get(sample.name), told(sample, responses)).to.deep.equal(built);
       const were = new Set(bigintsOf(sample.sent));
       if (bigintsOf(built).some((placed) => !were.has(placed))) changed++;
     }
@@ -126,8 +126,8 @@ function sortKeys<Value extends ExactJson>(value: Value): Value {
   return Object.fromEntries(entries.map(([key, member]) => [key, sortKeys(member)])) as Value;
 }
 
-function told({ name, sent, script }: Case, answers: Map<string, ApiResponse>): string {
-  const { status, text } = answers.get(name) ?? {};
+function told({ name, sent, script }: Case, responses: Map<string, ApiResponse>): string {
+  const { status, text } = responses.get(name) ?? {};
   return [
     `seed ${seed}, ${name}: ${status} ${text}`,
     `sent ${stringifyExactly(sent)}`,

@@ -144,7 +144,7 @@ describe("the code of the guides", () => {
     metadata: { name, labels },
   });
 
-  /** Expects that run-as-nonroot answers a review on this port with a patch. */
+  /** Expects that run-as-nonroot responds to a review on this port with a patch. */
   async function expectPatch(port: number): Promise<void> {
     const review = { apiVersion: "admission.k8s.io/v1", kind: "AdmissionReview", request: creates(pod()) };
     const options = { method: "POST", headers: { "content-type": "application/json" }, rejectUnauthorized: false };
@@ -319,7 +319,7 @@ describe("the code of the guides", () => {
     expect(object).to.have.nested.property("spec.securityContext.runAsUser", 1234);
   });
 
-  it("embed.md: answers a review in Express, and ends after SIGTERM", async () => {
+  it("embed.md: responds to a review in Express, and ends after SIGTERM", async () => {
     const listen = 'listen(0, "127.0.0.1", () => console.log(JSON.stringify(server.address())))';
     const folder = await writeGuide("embed", (code) => code.replace("listen(8443)", listen));
     await mkdir(join(folder, "node_modules"));
@@ -332,7 +332,7 @@ describe("the code of the guides", () => {
     expect(await once(child!, "exit")).to.deep.equal([0, null]);
   });
 
-  it("serve.md: stores its certificate in a Secret, and answers a review", async () => {
+  it("serve.md: stores its certificate in a Secret, and responds to a review", async () => {
     const { kubeconfig } = await useControlPlane(import.meta.filename);
     const cluster = await connectCluster({ kubeconfig });
     try {

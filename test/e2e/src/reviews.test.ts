@@ -47,7 +47,7 @@ describe("a webhook that is registered for AdmissionReview v1beta1", () => {
     }),
   );
 
-  // The API server rejects an answer with another version than the request.
+  // The API server rejects a response with another version than the request.
   it("changes and denies Pods", async () => {
     expect((await bed.kubectl(["create", "-f", "-"], pod("old"))).stderr).to.equal("");
     const { spec } = await bed.stored("pod/old");

@@ -1,7 +1,7 @@
 import { execFile } from "node:child_process";
 import { globSync, readFileSync } from "node:fs";
 import { promisify } from "node:util";
-import { requireProgram } from "@gatewright/test-helpers";
+import { requireBinary } from "@gatewright/test-helpers";
 import { expect } from "chai";
 import { before, describe, it } from "mocha";
 
@@ -10,7 +10,7 @@ describe("the GitHub workflows", () => {
   const created = globSync("tools/create-gatewright/templates/*/.github/workflows/*.yaml");
   let actionlint: string;
   before(async function () {
-    actionlint = await requireProgram(this, "actionlint");
+    actionlint = await requireBinary(this, "actionlint");
   });
 
   it("have no errors, also in projects of create-gatewright", async () => {

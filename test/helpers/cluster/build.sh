@@ -12,7 +12,7 @@ docker version >/dev/null 2>&1 || { start dockerd env PATH="${PATH#"$bin:"}" doc
 
 # ---- programs
 if [ ! -x "$bin/kube-apiserver" ]; then
-  control_plane=$(node "$here/../src/programs.ts" | tail -1)
+  control_plane=$(node "$here/../src/binaries.ts" | tail -1)
   ln -sf "$control_plane"/{etcd,kube-apiserver,kube-controller-manager,kubectl} "$bin"
 fi
 build() { # <folder in test/helpers/go> <package> <program> [variable=value for the linker]

@@ -49,5 +49,5 @@ export async function getConfigError(loading: Promise<unknown>, folder: string):
     if (!(error instanceof ConfigurationError)) throw error;
     return error.message.replaceAll(`${folder}/`, "").replaceAll(folder, ".").split("\n");
   }
-  throw new Error("the configuration was not refused");
+  throw new Error("the configuration was not rejected");
 }

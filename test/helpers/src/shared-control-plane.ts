@@ -79,18 +79,18 @@ async function readObjects(plane: ControlPlane): Promise<Map<string, string>> {
   return new Map(objects.filter(([key]) => !OWN.test(key)));
 }
 
-interface EtcdAnswer {
+interface EtcdResponse {
   kvs?: { key: string; value?: string }[];
 }
 
 /** Calls the JSON gateway of etcd. Keys and values are in base64. */
-async function callEtcd(plane: ControlPlane, call: string, body: object): Promise<EtcdAnswer> {
+async function callEtcd(plane: ControlPlane, call: string, body: object): Promise<EtcdResponse> {
   const target = { socketPath: plane.etcdSocket, path: `/v3/kv/${call}`, method: "POST" };
   const asking = request({ ...target, agent: false }).end(JSON.stringify(body));
   const [response] = (await once(asking, "response")) as [IncomingMessage];
-  const answer = await text(response);
-  if (response.statusCode === 200) return JSON.parse(answer) as EtcdAnswer;
-  throw new Error(`etcd answers ${response.statusCode}: ${answer}`);
+  const payload = await text(response);
+  if (response.statusCode === 200) return JSON.parse(payload) as EtcdResponse;
+  throw new Error(`etcd returns ${response.statusCode}: ${payload}`);
 }
 
 const encode = (text: string) => Buffer.from(text).toString("base64");

@@ -50,7 +50,7 @@ export function toClusterError(apiCall: string, code: number, text: string, retr
   // A proxy sends no reason. For most codes, Kubernetes' reason is the HTTP status text without spaces.
   const reason = status.reason || (STATUS_CODES[code]?.replaceAll(" ", "") ?? "Unknown");
   const detail = status.message || firstLine(text);
-  const missing = code === 403 ? missingRight(apiCall, detail) : undefined;
+  const missing = code === 403 ? toPermissionError(apiCall, detail) : undefined;
   if (missing !== undefined) return missing;
   const seconds = Number(status.details?.retryAfterSeconds ?? retryAfter);
   const advice = OWNER_ADVICE.find(([text]) => detail.includes(text))?.[1] ?? "";
@@ -141,7 +141,7 @@ const FORBIDDEN_MESSAGE =
  * @param apiCall - the call, such as `GET https://…/api/v1/pods`
  * @param message - the message in the API server's Status
  */
-export function missingRight(apiCall: string, message: string): ClusterError | undefined {
+export function toPermissionError(apiCall: string, message: string): ClusterError | undefined {
   const [found, accountNamespace = "", name = "", verb = "", resource = "", namespace] =
     FORBIDDEN_MESSAGE.exec(message) ?? [];
   if (found === undefined) return undefined;
@@ -156,7 +156,7 @@ export function missingRight(apiCall: string, message: string): ClusterError | u
   return error;
 }
 
-/** Returns whether an error is from `missingRight`. Admission controllers and quotas also respond with 403. */
+/** Returns whether an error is from `toPermissionError`. Admission controllers and quotas also respond with 403. */
 export function isMissingPermission(error: unknown): boolean {
   return error instanceof ClusterError && error.message.includes(": 403 Forbidden: ServiceAccount ");
 }

@@ -1,5 +1,5 @@
 /**
- * Describes the ready policies of `@gatewright/policies`: their definitions, their pages and their CEL.
+ * Describes the built-in policies of `@gatewright/policies`: their definitions, their pages and their CEL.
  *
  * @packageDocumentation
  */

@@ -15,7 +15,7 @@ const [port, webhook, clients] = process.argv.slice(2) as [string, string, strin
 
 const SECONDS = 35;
 
-/** Good answers count only at the end of the load, when the clients have connected and the first ones have timed out. */
+/** Good responses count only at the end of the load, when the clients have connected and the first ones have timed out. */
 const COUNTED_SECONDS = 10;
 
 const body = review(4);
@@ -33,10 +33,10 @@ const sendReview = () => call(`/validate/${webhook}?timeout=10s`, 10_000, body);
 
 if (clients === "probes") console.log(await callEachSecond(() => call("/readyz", 3_000)));
 else if (clients === "newcomers") console.log(await callEachSecond(sendReview));
-else console.log(await countGoodAnswers());
+else console.log(await countGoodResponses());
 agent.destroy();
 
-async function countGoodAnswers(): Promise<string> {
+async function countGoodResponses(): Promise<string> {
   let good = 0;
   const runClient = async () => {
     while (performance.now() < end) {
@@ -57,11 +57,11 @@ async function callEachSecond(send: () => Promise<number | undefined>): Promise<
   }
   const statuses = await Promise.all(calls);
   const count = (expected: number) => statuses.filter((status) => status === expected).length;
-  const refused = count(429) > 0 ? `, and ${count(429)} rejected in time` : "";
-  return `${count(200)} of ${statuses.length}${refused}`;
+  const rejected = count(429) > 0 ? `, and ${count(429)} rejected in time` : "";
+  return `${count(200)} of ${statuses.length}${rejected}`;
 }
 
-/** Returns the status of the answer, or undefined after an error or a timeout. */
+/** Returns the status of the response, or undefined after an error or a timeout. */
 async function call(path: string, timeoutMs: number, payload?: string): Promise<number | undefined> {
   const sent = request({
     agent,
@@ -73,9 +73,9 @@ async function call(path: string, timeoutMs: number, payload?: string): Promise<
     signal: AbortSignal.timeout(timeoutMs),
   });
   try {
-    const [answer] = (await once(sent.end(payload), "response")) as [IncomingMessage];
-    await text(answer);
-    return answer.statusCode;
+    const [response] = (await once(sent.end(payload), "response")) as [IncomingMessage];
+    await text(response);
+    return response.statusCode;
   } catch {
     return undefined;
   }

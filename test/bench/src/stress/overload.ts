@@ -23,7 +23,7 @@ const PORT = 18_600;
 
 const run = promisify(execFile);
 
-/** Measures a server that gets more reviews than it can answer. Returns a table in Markdown. */
+/** Measures a server that gets more reviews than it can handle. Returns a table in Markdown. */
 export async function benchOverload(
   certificate: Certificate,
   log: (line: string) => void,

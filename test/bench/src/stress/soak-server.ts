@@ -1,5 +1,5 @@
 /**
- * The server of the soak. It answers each message of its parent process with a `Usage`.
+ * The server of the soak. It responds to each message of its parent process with a `Usage`.
  * Usage: node --expose-gc soak-server.ts CERT KEY KUBECONFIG
  */
 import { readdirSync } from "node:fs";

@@ -148,7 +148,7 @@ async function expectCacheAndLease(server: Soak, round: number): Promise<void> {
     ? plane.request(configMaps, { body })
     : plane.request(`${configMaps}/round`, { method: "PUT", body }));
   const conditions = {
-    // Without its cache, the plugin would get the right answer from the API server.
+    // Without its cache, the plugin would get the right response from the API server.
     "current caches": async () => {
       const metrics = await (await fetch(`http://127.0.0.1:${metricsPort}/metrics`)).text();
       return metrics.includes('gatewright_cluster_cache_stale{resource="v1/configmaps"} 0');
@@ -170,8 +170,8 @@ async function post({ url, paths }: Addresses, plugin: string, body: string, age
     rejectUnauthorized: false,
     timeout: 30_000,
   });
-  sent.on("timeout", () => sent.destroy(new Error("the server did not answer for 30 s")));
-  const [answer] = (await once(sent.end(body), "response")) as [IncomingMessage];
-  const fingerprint = agent ? undefined : (answer.socket as TLSSocket).getPeerCertificate().fingerprint256;
-  return { status: answer.statusCode, body: await text(answer), fingerprint };
+  sent.on("timeout", () => sent.destroy(new Error("the server did not respond for 30 s")));
+  const [response] = (await once(sent.end(body), "response")) as [IncomingMessage];
+  const fingerprint = agent ? undefined : (response.socket as TLSSocket).getPeerCertificate().fingerprint256;
+  return { status: response.statusCode, body: await text(response), fingerprint };
 }

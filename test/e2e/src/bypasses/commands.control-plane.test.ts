@@ -134,7 +134,7 @@ describe("the commands that PluginTester prints", () => {
           }
         });
 
-        it("get an answer from the repaired plugin", async () => {
+        it("get a response from the fixed plugin", async () => {
           for (const error of await follow(example, twin(false))) {
             // A plugin that requires the missing field denies the object.
             if (example.requiresField) expect(error).to.include(`"${twin(false).webhook}" denied the request`);
@@ -147,7 +147,7 @@ describe("the commands that PluginTester prints", () => {
           expect(await isBroken(example, twin(true))).to.equal(true);
         });
 
-        it("are denied by the repaired plugin", async () => {
+        it("are denied by the fixed plugin", async () => {
           const errors = await follow(example, twin(false));
           const failures = errors.filter((error) => error !== "");
           if (example.deniedCommands === undefined) expect(failures).to.deep.equal(errors.slice(-1));

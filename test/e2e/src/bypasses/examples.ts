@@ -13,7 +13,7 @@ export function getName(example: Example): string {
 }
 
 /**
- * Runs the author's suite with PluginTester, and returns the messages of its failed tests, and its notes about rights.
+ * Runs the author's suite with PluginTester, and returns the messages of its failed tests, and its notes about permissions.
  *
  * @param namespace - the namespace of both test cases
  */

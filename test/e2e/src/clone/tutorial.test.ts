@@ -77,7 +77,7 @@ describe("docs/tutorial.md", () => {
 
   it("adds a second version", () => reader.follow(4, runTests));
 
-  it("shows the answers of the API server of npm run dev", () =>
+  it("shows the responses of the API server of npm run dev", () =>
     reader.follow(5, async (command) => {
       const [exportLine] = /export KUBECONFIG.*/.exec(await startDev(command)) ?? [];
       const [kubeconfig, path] = (await reader.sh(`${exportLine}; echo "$KUBECONFIG"; echo "$PATH"`)).split("\n");

@@ -10,7 +10,7 @@ import { join, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import type { ClusterConnection } from "@gatewright/core";
 import { connectCluster } from "@gatewright/kubernetes";
-import { requireProgram, requireSigningTools } from "@gatewright/test-helpers";
+import { requireBinary, requireSigningTools } from "@gatewright/test-helpers";
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
@@ -104,7 +104,7 @@ describe("Gatewright in a cluster", function () {
   let commands: Awaited<ReturnType<typeof openCluster>>;
 
   /**
-   * Adds a test that runs while Pods are created. The test fails if a Pod is refused or not reviewed.
+   * Adds a test that runs while Pods are created. The test fails if a Pod is rejected or not reviewed.
    * @param allowed - what may happen to Pods in this step
    */
   function step(
@@ -284,7 +284,7 @@ describe("Gatewright in a cluster", function () {
         const metrics = await run(`
           kubectl port-forward ${metadata.name} --namespace ${namespace} 19090:9090 >/dev/null 2>&1 &
           trap "kill $!; wait" EXIT
-          curl --silent --show-error --fail --noproxy '*' --retry 20 --retry-delay 1 --retry-connrefused http://127.0.0.1:19090/metrics`);
+          curl --silent --show-error --fail --noproxy '*' --retry 20 --retry-delay 1 --retry-connrejected http://127.0.0.1:19090/metrics`);
         const series = [...metrics.matchAll(/^gatewright_review_duration_seconds_count\S* (\d+)$/gm)];
         const reviews = series.reduce((sum, [, count]) => sum + Number(count), 0);
         counts.set(metadata.name, reviews);
@@ -312,32 +312,32 @@ describe("Gatewright in a cluster", function () {
     }
   });
 
-  /** The plugin file `mistake.ts`, which `gatewright manifests` adds to the ConfigMap. */
+  /** The plugin file `faulty.ts`, which `gatewright manifests` adds to the ConfigMap. */
   const addPlugin =
     (code: string): Change =>
     (config) => {
       const handler = `{ on: { "v1/pods": ["CREATE"] }, handle() { ${code} } }`;
       writeFileSync(
-        join(folder, "mistake.ts"),
+        join(folder, "faulty.ts"),
         `import { definePlugin } from "@gatewright/core";
-        export default definePlugin({ name: "mistake", validate: ${handler} });`,
+        export default definePlugin({ name: "faulty", validate: ${handler} });`,
       );
-      config.webhooks["pods.example.com"].plugins.push({ plugin: "./mistake.ts" });
+      config.webhooks["pods.example.com"].plugins.push({ plugin: "./faulty.ts" });
     };
-  const mistakes: Record<string, Change> = {
+  const faults: Record<string, Change> = {
     "too little memory": (config) => {
       config.deployment.resources = { limits: { memory: "64Mi" } };
-      // Old replicas keep the RBAC rights of this plugin.
+      // Old replicas keep the RBAC permissions of this plugin.
       delete config.webhooks["tenancy.example.com"];
     },
-    "a plugin that always throws": addPlugin('throw new Error("mistake");'),
+    "a plugin that always throws": addPlugin('throw new Error("faulty");'),
     "a plugin that blocks the process": addPlugin("for (;;);"),
   };
-  for (const [mistake, change] of Object.entries(mistakes)) {
-    step(`a rollout stops because of ${mistake}`, async () => {
-      // Some seconds after a rollout, the server copies its rights for old replicas.
-      const rights = "kubectl get clusterrole gatewright-rollout --output jsonpath={.rules[0].verbs} | grep .";
-      await waitUntil(() => run(rights), { what: "the rights for old replicas" });
+  for (const [fault, change] of Object.entries(faults)) {
+    step(`a rollout stops because of ${fault}`, async () => {
+      // Some seconds after a rollout, the server copies its permissions for old replicas.
+      const permissions = "kubectl get clusterrole gatewright-rollout --output jsonpath={.rules[0].verbs} | grep .";
+      await waitUntil(() => run(permissions), { what: "the permissions for old replicas" });
       await applyManifests(change);
       const status = `kubectl rollout status deployment/gatewright --namespace ${namespace}`;
       await expectFailure(`${status} --timeout 40s`, /timed out/);
@@ -350,7 +350,7 @@ describe("Gatewright in a cluster", function () {
     });
   }
 
-  step("one label keeps a plugin computing, and the replicas go on", async () => {
+  step("the replicas survive catastrophic backtracking in a plugin", async () => {
     writeFileSync(
       join(folder, "team-name.ts"),
       `import { definePlugin } from "@gatewright/core";
@@ -441,7 +441,7 @@ describe("Gatewright in a cluster", function () {
       });
       const old = await waitUntil(getCas, { what: "the conversion webhook", timeoutMs: 300_000 });
       expect(await getWebhook("service.namespace")).to.equal(namespace);
-      // The server registers a conversion during its rollout, and old replicas answer it with 404.
+      // The server registers a conversion during its rollout, and old replicas respond to it with 404.
       await run(`kubectl rollout status deployment/gatewright --namespace ${namespace}`);
       const listEnding = `kubectl get pods --namespace ${namespace} --output jsonpath='{..deletionTimestamp}'`;
       await waitUntil(async () => (await run(listEnding)) === "", { what: "the end of old Pods", timeoutMs: 90_000 });
@@ -791,7 +791,7 @@ describe("Gatewright in a cluster", function () {
   step(
     "the Helm chart installs, upgrades and uninstalls the server",
     async function () {
-      const helm = await requireProgram(this, "helm");
+      const helm = await requireBinary(this, "helm");
       await run(`
         gatewright unregister
         gatewright manifests | kubectl delete --ignore-not-found -f -

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { ClusterConnection } from "@gatewright/core";
 
-/** The results of Pod creations: how many, and which of them had no answer or no review. */
+/** The results of Pod creations: how many, and which of them had no response or no review. */
 export interface Writes {
   writes: number;
   failed: number;

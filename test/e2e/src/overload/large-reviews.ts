@@ -41,7 +41,7 @@ export function review(operation: "CREATE" | "UPDATE", containers: string): Buff
 /** Reviews with the highest costs for a server, by name. */
 export const largestReviews: ReadonlyMap<string, () => Buffer> = new Map([
   ...Object.entries(shapes).map(([shape, containers]) => [shape, () => review("UPDATE", containers())] as const),
-  // run-as-nonroot changes each container, so the answer has 11 MB.
+  // run-as-nonroot changes each container, so the response has 11 MB.
   [
     "a patch for each container",
     () => review("CREATE", `{"securityContext":{"runAsNonRoot":true}},${list(87_000, () => "{}")}`),

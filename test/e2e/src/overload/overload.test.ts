@@ -42,15 +42,15 @@ function useServer(limitMebibytes: number, marginMebibytes: number) {
     expect(Number(kibibytes) / 1024).to.be.below(limitMebibytes - marginMebibytes);
   });
 
-  /** Sends a review. Returns the status of the answer. */
+  /** Sends a review. Returns the status of the response. */
   async function send(path: string, body: Buffer, timeout = "30s"): Promise<number | undefined> {
     const headers = { "content-type": "application/json" };
     const sent = request({ port, path: `${path}?timeout=${timeout}`, method: "POST", headers, agent });
     sent.end(body);
-    const [answer] = await once(sent, "response");
-    answer.resume();
-    await once(answer, "end");
-    return answer.statusCode;
+    const [response] = await once(sent, "response");
+    response.resume();
+    await once(response, "end");
+    return response.statusCode;
   }
 
   return { send, agent, getPort: () => port };
@@ -59,14 +59,14 @@ function useServer(limitMebibytes: number, marginMebibytes: number) {
 describe("a server with the default resources", () => {
   const { send } = useServer(768, 0);
 
-  it("answers the largest reviews of all shapes", async () => {
+  it("handles the largest reviews of all shapes", async () => {
     for (const [index, [shape, createBody]] of [...largestReviews].entries()) {
       const phase = index % 2 === 0 ? "mutate" : "validate";
       expect(await send(`/${phase}/pods.gatewright.dev`, createBody()), shape).to.equal(200);
     }
   });
 
-  it("answers 200 reviews of 40 KiB at the same time, with a plugin that waits for a second", async () => {
+  it("handles 200 reviews of 40 KiB at the same time, with a plugin that waits for a second", async () => {
     const object = { metadata: { name: "a" }, data: { text: "a".repeat(40 * 1024) } };
     const configMapReview = {
       apiVersion: "admission.k8s.io/v1",
@@ -91,13 +91,13 @@ describe("a server with the default resources", () => {
 describe("a server with the default resources for conversions", () => {
   const { send, agent, getPort } = useServer(1_024, 200);
 
-  it("answers twelve conversions that are full of 1e308", async () => {
+  it("handles twelve conversions that are full of 1e308", async () => {
     const body = conversionReview(170, 1_000, "1e308");
     const sent = Array.from({ length: 12 }, () => send(CONVERT, body));
     expect(new Set(await Promise.all(sent))).to.deep.equal(new Set([200]));
   });
 
-  it("answers a conversion of the objects with the most values", async () => {
+  it("handles a conversion of the objects with the most values", async () => {
     expect(await send(CONVERT, conversionReview(2, 786_000, "{}"), "300s")).to.equal(200);
   });
 
@@ -108,7 +108,7 @@ describe("a server with the default resources for conversions", () => {
     expect(statuses).to.include(200);
   });
 
-  it("answers three conversions of 20 MB and a large review at the same time", async () => {
+  it("handles three conversions of 20 MB and a large review at the same time", async () => {
     // A large integer makes the server parse twice, and a character outside of Latin-1 doubles the memory of the text.
     const body = conversionReview(100, 1, `9007199254740993,"€${"a".repeat(150_000)}"${",{}".repeat(16_000)}`);
     const large = review("UPDATE", "[],".repeat(699_999) + "[]");
@@ -116,7 +116,7 @@ describe("a server with the default resources for conversions", () => {
     expect(await Promise.all(sent)).to.deep.equal([200, 200, 200, 200]);
   });
 
-  it("stays alive if clients do not read the answers of their conversions", async () => {
+  it("stays alive if clients do not read the responses of their conversions", async () => {
     // The text fills the kernel's buffers, and the empty objects take 20 times their size in the heap.
     const body = conversionReview(100, 1, `"${"a".repeat(50_000)}"${",{}".repeat(8_000)}`);
     const headers = { "content-type": "application/json" };
@@ -131,7 +131,7 @@ describe("a server with the default resources for conversions", () => {
     for (const client of clients) client.destroy();
   });
 
-  it("answers reviews while 70 connections send conversions", async () => {
+  it("handles reviews while 70 connections send conversions", async () => {
     const body = conversionReview(1, 330_000, "{}");
     const attacker = new Agent({ rejectUnauthorized: false });
     const headers = { "content-type": "application/json" };
@@ -139,13 +139,13 @@ describe("a server with the default resources for conversions", () => {
       request({ port: getPort(), path: `${CONVERT}?timeout=30s`, method: "POST", headers, agent: attacker }).end(body),
     );
     let converted = 0;
-    const answers = conversions.map((sent) =>
+    const responses = conversions.map((sent) =>
       once(sent, "response").then(
         () => converted++,
         () => {},
       ),
     );
-    await Promise.race(answers);
+    await Promise.race(responses);
     const reviews = Array.from({ length: 100 }, () =>
       send("/validate/pods.gatewright.dev", review("CREATE", "{}"), "10s"),
     );

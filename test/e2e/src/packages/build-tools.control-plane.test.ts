@@ -124,11 +124,11 @@ describe(`${PAGE}, with the packed packages`, () => {
       });
       const apiVersion = "admission.k8s.io/v1";
       call.end(JSON.stringify({ apiVersion, kind: "AdmissionReview", request: admission }));
-      const [answer] = (await once(call, "response")) as [IncomingMessage];
-      const body = (await json(answer)) as {
+      const [response] = (await once(call, "response")) as [IncomingMessage];
+      const body = (await json(response)) as {
         response?: { allowed: boolean; patch?: string; status?: { message: string } };
       };
-      expect(answer.statusCode, JSON.stringify(body)).to.equal(200);
+      expect(response.statusCode, JSON.stringify(body)).to.equal(200);
       return body.response;
     }
     return { output, review };

@@ -50,13 +50,13 @@ describe("npm create gatewright", () => {
   it("rejects floating promises and catastrophic backtracking in npm test", async () => {
     const file = join(project.folder, "plugins/require-team.ts");
     const source = readFileSync(file, "utf8");
-    const mistakes = {
+    const bugs = {
       "no-floating-promises": 'fetch("http://127.0.0.1/notify");',
       "no-misused-promises": "[1].forEach(async () => deny(await Promise.resolve('no')));",
       "no-super-linear-backtracking": "if (!/^([a-z]+-?)+$/.test('team')) deny('no');",
     };
-    for (const [rule, mistake] of Object.entries(mistakes)) {
-      writeFileSync(file, source.replace("{ deny }) {\n", `$&      ${mistake}\n`));
+    for (const [rule, bug] of Object.entries(bugs)) {
+      writeFileSync(file, source.replace("{ deny }) {\n", `$&      ${bug}\n`));
       const { code, output } = await project.run("npm", "test");
       expect(code, output).to.equal(1);
       expect(output)
@@ -97,7 +97,7 @@ describe("npm create gatewright", () => {
     });
   }
 
-  it("creates a project with ready policies, whose samples are allowed", async () => {
+  it("creates a project with built-in policies, whose samples are allowed", async () => {
     const folder = await create("../ready", "--template", "policies");
     await project.expectRun("npm", "install", "--prefix", folder);
     const command = `cd ${folder} && npm test && npx gatewright manifests --image registry.example.com/gatewright:1`;

@@ -11,8 +11,8 @@ import { after, before, describe, it } from "mocha";
 import { copyProject, type PackedProject } from "./packed-project.ts";
 import { findSnippets } from "../../../../scripts/snippets.ts";
 
-/** The fields of a review's answer that the tests read. */
-interface Answer {
+/** The fields of a review's response that the tests read. */
+interface ReviewBody {
   response: { allowed: boolean; patch?: string; status?: { message: string; code: number } };
 }
 
@@ -120,7 +120,7 @@ describe("examples/custom-webhook, installed from a registry", () => {
     });
 
     /** Sends a review from the folder `reviews` over TLS, as kube-apiserver does. */
-    async function review(phase: "mutate" | "validate", name: string): Promise<Answer["response"]> {
+    async function review(phase: "mutate" | "validate", name: string): Promise<ReviewBody["response"]> {
       const body = readFileSync(join(project.folder, "reviews", `${name}.json`));
       const call = request(`${url}/${phase}/policy.example.com`, {
         method: "POST",
@@ -128,12 +128,12 @@ describe("examples/custom-webhook, installed from a registry", () => {
         headers: { "content-type": "application/json" },
         agent: false,
       }).end(body);
-      const [answer] = (await once(call, "response")) as [IncomingMessage];
-      expect(answer.statusCode).to.equal(200);
-      return (JSON.parse(await text(answer)) as Answer).response;
+      const [response] = (await once(call, "response")) as [IncomingMessage];
+      expect(response.statusCode).to.equal(200);
+      return (JSON.parse(await text(response)) as ReviewBody).response;
     }
 
-    function patchOf({ patch = "" }: Answer["response"]): unknown[] {
+    function patchOf({ patch = "" }: ReviewBody["response"]): unknown[] {
       return JSON.parse(Buffer.from(patch, "base64").toString()) as unknown[];
     }
 
@@ -166,16 +166,16 @@ describe("examples/custom-webhook, installed from a registry", () => {
       ]);
     });
 
-    it("answers the curl commands as the README says", async function () {
+    it("responds to the curl commands as the README says", async function () {
       const shown = [...readme.matchAll(/```sh\n(curl .*?)```\s+```(?:json|text)\n(.*?)```/gs)];
       expect(shown.length).to.equal(3);
       const run = promisify(execFile);
       if ((await run("curl", ["--version"]).catch(() => undefined)) === undefined) this.skip();
-      for (const [, command = "", answer] of shown) {
+      for (const [, command = "", response] of shown) {
         const here = command.replace("https://127.0.0.1:8443", url);
         const { cwd, env } = { cwd: project.folder, env: project.env };
         const { stdout } = await run("sh", ["-c", here], { cwd, env });
-        expect(stdout).to.equal(answer);
+        expect(stdout).to.equal(response);
       }
     });
 

@@ -21,7 +21,7 @@ const asking = definePlugin({
   },
 });
 
-describe("context.can, in a server with the rights of its manifests", () => {
+describe("context.can, in a server with the permissions of its manifests", () => {
   const bed = useTestBed();
   let kubeconfig: string;
 
@@ -81,7 +81,7 @@ describe("context.can, in a server with the rights of its manifests", () => {
     return status === 201;
   }
 
-  it("answers as RBAC does", async () => {
+  it("responds as RBAC does", async () => {
     await serve("enforce");
     const { namespace } = bed;
     const proxy = { verb: "get", resource: "v1/nodes/proxy" };
@@ -89,7 +89,7 @@ describe("context.can, in a server with the rights of its manifests", () => {
       what: "the roles to be in effect",
     });
     expect(await can(proxy, { group: "others" })).to.equal(false);
-    const pairs: [allowed: ResourceAttributes, refused: Partial<ResourceAttributes>][] = [
+    const pairs: [allowed: ResourceAttributes, rejected: Partial<ResourceAttributes>][] = [
       [{ verb: "get", resource: "v1/secrets", namespace, name: "tls" }, { name: "other" }],
       [{ verb: "get", resource: "v1/secrets", namespace, name: "tls" }, { namespace: "default" }],
       [{ verb: "get", resource: "v1/pods/log", namespace }, { resource: "v1/pods" }],
@@ -97,13 +97,13 @@ describe("context.can, in a server with the rights of its manifests", () => {
       [{ verb: "approve", resource: "example.com/v1/widgets", namespace }, { verb: "delete" }],
       [{ verb: "impersonate", resource: "v1/users", name: "bob" }, { name: "admin" }],
     ];
-    for (const [allowed, refused] of pairs) {
-      const answers = [await can(allowed), await can({ ...allowed, ...refused })];
-      expect(answers, JSON.stringify([allowed, refused])).to.deep.equal([true, false]);
+    for (const [allowed, rejected] of pairs) {
+      const responses = [await can(allowed), await can({ ...allowed, ...rejected })];
+      expect(responses, JSON.stringify([allowed, rejected])).to.deep.equal([true, false]);
     }
   });
 
-  it("answers for another subject and for a path as the API server answers kubectl --as", async () => {
+  it("responds for another subject and for a path as the API server responds to kubectl --as", async () => {
     await serve("enforce");
     const { namespace } = bed;
     const allow = (path: string) => [{ nonResourceURLs: [path], verbs: ["get"] }];
@@ -134,13 +134,13 @@ describe("context.can, in a server with the rights of its manifests", () => {
 
   const log = () => ({ verb: "get", resource: "v1/pods/log", namespace: bed.namespace });
 
-  it("answers in a dry run", async () => {
+  it("responds in a dry run", async () => {
     await serve("enforce");
     const dry = { query: "?dryRun=All" };
     expect([await can(log(), dry), await can({ ...log(), verb: "list" }, dry)]).to.deep.equal([true, false]);
   });
 
-  it("answers with enforcement warn", async () => {
+  it("responds with enforcement warn", async () => {
     await serve("warn");
     expect((await ask(log())).headers.warning).to.equal(undefined);
     expect((await ask({ ...log(), verb: "list" })).headers.warning).to.include("would deny: you may not");

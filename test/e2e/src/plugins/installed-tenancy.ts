@@ -38,7 +38,7 @@ interface Metadata {
 type TenancyConfig = Parameters<typeof namespaceTenancy>[0];
 
 /**
- * A server with namespace-tenancy, which has the rights that `gatewright manifests` gives it, and registers itself. The
+ * A server with namespace-tenancy, which has the permissions that `gatewright manifests` gives it, and registers itself. The
  * API server calls it at a URL of this machine. Users are in the group `tenants`, which may create namespaces.
  */
 export interface InstalledTenancy {

@@ -48,20 +48,20 @@ describe("the output of gatewright manifests, applied with kubectl", () => {
     }
   });
 
-  it("gives the ServiceAccount exactly the declared rights", async () => {
+  it("gives the ServiceAccount exactly the declared permissions", async () => {
     const token = `/api/v1/namespaces/${namespace}/serviceaccounts/${name}/token`;
     const { body } = await plane.request(token, { body: { spec: {} } });
     const headers = { authorization: `Bearer ${body.status.token}` };
-    const rightsIn = async (where: string) => {
+    const permissionsIn = async (where: string) => {
       const path = "/apis/authorization.k8s.io/v1/selfsubjectrulesreviews";
       const review = await plane.request(path, { headers, body: { spec: { namespace: where } } });
-      // Every user may review his own rights.
+      // Every user may review their own permissions.
       const rules: PolicyRule[] = review.body.status.resourceRules;
-      return listRights(rules.filter(({ resources: [first] }) => !first.startsWith("selfsubject")));
+      return listPermissions(rules.filter(({ resources: [first] }) => !first.startsWith("selfsubject")));
     };
     const { cluster, own } = await declareRules();
-    expect(await rightsIn("default")).to.deep.equal(listRights(cluster));
-    expect(await rightsIn(namespace)).to.deep.equal(listRights([...cluster, ...own]));
+    expect(await permissionsIn("default")).to.deep.equal(listPermissions(cluster));
+    expect(await permissionsIn(namespace)).to.deep.equal(listPermissions([...cluster, ...own]));
   });
 
   it("allows the documented command to delete only ConfigMaps that no ReplicaSet uses", async () => {
@@ -122,13 +122,13 @@ async function declareRules(): Promise<{ cluster: PolicyRule[]; own: PolicyRule[
 }
 
 /** Returns a line for each right, such as `get deployments.apps gatewright`. */
-function listRights(rules: readonly PolicyRule[]): string[] {
-  const rights = rules.flatMap(({ apiGroups, resources, verbs, resourceNames = [""] }) =>
+function listPermissions(rules: readonly PolicyRule[]): string[] {
+  const permissions = rules.flatMap(({ apiGroups, resources, verbs, resourceNames = [""] }) =>
     apiGroups.flatMap((group) =>
       resources.flatMap((resource) =>
         verbs.flatMap((verb) => resourceNames.map((resourceName) => `${verb} ${resource}.${group} ${resourceName}`)),
       ),
     ),
   );
-  return [...new Set(rights)].toSorted();
+  return [...new Set(permissions)].toSorted();
 }

@@ -22,7 +22,7 @@ describe("namespace-quota in a new namespace", () => {
   it("allows one ConfigMap of the user if the limit is 1", async () => {
     const name = await bed.createNamespace({ limit: "one" });
     const create = (which: string) => bed.kubectl("create", "configmap", which, "--namespace", name);
-    // The first answers are 429. kubectl repeats the request without a message.
+    // The first responses are 429. kubectl repeats the request without a message.
     expect(await create("first")).to.deep.equal({
       stdout: "configmap/first created\n",
       stderr: "",
@@ -71,22 +71,22 @@ describe("namespace-quota in existing namespaces", () => {
     await waitUntil(() => Date.now() > created + 1_000, { what: "the next second" });
   });
 
-  /** Creates ConfigMaps and Secrets in all namespaces until `work` ends. Returns the answers other than 201. */
+  /** Creates ConfigMaps and Secrets in all namespaces until `work` ends. Returns the responses other than 201. */
   const writeDuring = async (work: () => Promise<unknown>): Promise<string[]> => {
-    const refusals: string[] = [];
+    const rejections: string[] = [];
     let isDone = false;
     const write = async (resource: string) => {
       for (let index = 0; !isDone; index++) {
         const { status, text } = await bed.call(pathOf(names[index % names.length] ?? "", resource), {
           body: { metadata: { generateName: "a-" } },
         });
-        if (status !== 201) refusals.push(`${status} ${text}`);
+        if (status !== 201) rejections.push(`${status} ${text}`);
       }
     };
     const writers = [write("configmaps"), write("secrets")];
     await work().finally(() => (isDone = true));
     await Promise.all(writers);
-    return refusals;
+    return rejections;
   };
   const untilCounted = async (limits: number) => {
     const isReady = (quota: { spec: { hard: object } }) =>
@@ -96,7 +96,7 @@ describe("namespace-quota in existing namespaces", () => {
 
   let server: QuotaServer;
 
-  it("refuses no write while the plugin is installed, and while it gets a new limit", async () => {
+  it("rejects no write while the plugin is installed, and while it gets a new limit", async () => {
     const installing = await writeDuring(async () => {
       server = await bed.serve({ rules: [{ quota: { configmaps: 100_000 } }] });
       await untilCounted(1);
@@ -126,16 +126,16 @@ describe("namespace-quota in existing namespaces", () => {
     await bed.untilQuota(name, (quota) => quota.metadata.uid !== metadata.uid && isExpected(quota));
   });
 
-  // The manifests of a configuration without the plugin take the rights at once, and old replicas still answer.
-  it("refuses no write after the server has lost its rights", async () => {
-    const refusals = await writeDuring(async () => {
-      await bed.revokeRights();
+  // The manifests of a configuration without the plugin take the permissions at once, and old replicas still respond.
+  it("rejects no write after the server has lost its permissions", async () => {
+    const rejections = await writeDuring(async () => {
+      await bed.revokePermissions();
       const path = pathOf(await bed.createNamespace(), "configmaps");
       const create = () => bed.call(path, { body: { metadata: { name: "a" } } });
       // The API server applies RBAC changes after a moment.
       await waitUntil(async () => (await create()).status === 201, { what: "a new ConfigMap" });
     });
-    expect(refusals).to.deep.equal([]);
+    expect(rejections).to.deep.equal([]);
   });
 });
 
@@ -209,7 +209,7 @@ const attacks: [name: string, method: string, path: string, body?: object][] = [
   ],
 ];
 
-describe("namespace-quota, attacked by a user with all RBAC rights", () => {
+describe("namespace-quota, attacked by a user with all RBAC permissions", () => {
   const bed = useQuotaBed();
   let namespace = "";
   before("start the server, and create a namespace", async () => {

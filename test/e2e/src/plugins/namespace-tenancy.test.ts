@@ -221,18 +221,18 @@ describe("namespace-tenancy", () => {
     });
     const selected = `${roles}?labelSelector=tenancy.gatewright.dev/approves`;
     await waitUntil(async () => (await tenancy.request("forger", selected)).status === 200, {
-      what: "the rights of the forger",
+      what: "the permissions of the forger",
     });
     const [{ metadata }] = (await tenancy.plane.request(selected)).body.items;
     const body = { metadata: { annotations: { [OWNERS]: '["forger"]' } } };
-    const answer = await tenancy.request("forger", `${roles}/${metadata.name}`, {
+    const response = await tenancy.request("forger", `${roles}/${metadata.name}`, {
       method: "PATCH",
       body,
     });
-    expect(answer.body.message).to.include("attempting to grant RBAC permissions not currently held");
+    expect(response.body.message).to.include("attempting to grant RBAC permissions not currently held");
   });
 
-  it("gives no rights to users who changed owners while the plugin was missing or not enforced", async () => {
+  it("gives no permissions to users who changed owners while the plugin was missing or not enforced", async () => {
     const role = { apiGroup: RBAC_GROUP, kind: "ClusterRole", name: "patch-namespaces" };
     const rules = [{ apiGroups: [""], resources: ["namespaces"], verbs: ["patch"] }];
     await create(`${RBAC}/clusterroles`, { metadata: { name: role.name }, rules });
@@ -279,7 +279,7 @@ describe("namespace-tenancy", () => {
     }
   });
 
-  it("gives no rights to users who changed the owners of a namespace while it was excluded", async () => {
+  it("gives no permissions to users who changed the owners of a namespace while it was excluded", async () => {
     const path = `${NAMESPACES}/calico`;
     const role = ["calico", "--verb=patch", "--resource=namespaces"];
     await tenancy.plane.kubectl(["create", "clusterrole", ...role]);

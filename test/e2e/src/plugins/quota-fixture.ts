@@ -28,12 +28,12 @@ export interface QuotaServer {
 /** Functions for a suite. RBAC allows alice everything, but she is no administrator of the plugin. */
 export interface QuotaBed {
   serve(config: Parameters<typeof namespaceQuota>[0]): Promise<QuotaServer>;
-  /** Takes the rights of all servers away, as the manifests do after the plugin is removed. */
-  revokeRights(): Promise<void>;
+  /** Takes the permissions of all servers away, as the manifests do after the plugin is removed. */
+  revokePermissions(): Promise<void>;
   /** Creates a namespace as alice, without waiting for its quota. Returns its name. */
   createNamespace(labels?: Record<string, string>): Promise<string>;
   kubectl(...args: string[]): Promise<KubectlResult>;
-  /** Sends one request, as alice by default. Returns any answer. */
+  /** Sends one request, as alice by default. Returns any response. */
   call(path: string, request?: ApiRequest): Promise<ApiResponse>;
   /** Waits until the managed ResourceQuota fulfills a condition, and returns it. */
   // oxlint-disable-next-line typescript/no-explicit-any -- a test reaches for the one field it is about
@@ -52,7 +52,7 @@ export function useQuotaBed(): QuotaBed {
     const args = ["create", "clusterrolebinding", "alice", "--clusterrole=cluster-admin"];
     await cluster.plane.kubectl([...args, "--user=alice"]);
     const canCreate = async () => (await cluster.plane.request("/api/v1/namespaces", { user: "alice" })).status === 200;
-    await waitUntil(canCreate, { what: "the rights of alice" });
+    await waitUntil(canCreate, { what: "the permissions of alice" });
   });
   after("stop the servers", async () => {
     for (const server of running) await server.stop();
@@ -82,7 +82,7 @@ export function useQuotaBed(): QuotaBed {
       running.add(started);
       return started;
     },
-    async revokeRights() {
+    async revokePermissions() {
       await cluster.plane.kubectl(["delete", "clusterrole", name]);
     },
     async createNamespace(labels = {}) {

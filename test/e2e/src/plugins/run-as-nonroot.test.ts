@@ -11,7 +11,7 @@ const applied = { apiVersion: "v1", kind: "Pod", ...root };
 const strategic = "application/strategic-merge-patch+json";
 const apply = "application/apply-patch+yaml";
 
-/** Changes of a Pod that runs as 1234. The API server ignores some fields, so the answer can be 200. */
+/** Changes of a Pod that runs as 1234. The API server ignores some fields, so the response can be 200. */
 const changes: [name: string, path: string, contentType: string, body: object, status: number][] = [
   ["an ephemeral container", "/ephemeralcontainers", strategic, debugAsRoot, 403],
   ["its container", "", strategic, root, 422],

@@ -5,7 +5,7 @@ import type { Cluster } from "../shared-control-plane.ts";
 import { configFile, gatewright, name, namespace } from "./gatewright-command.ts";
 
 /**
- * Creates the server's ServiceAccount, with the rights that `gatewright manifests` gives it. Returns the path of a
+ * Creates the server's ServiceAccount, with the permissions that `gatewright manifests` gives it. Returns the path of a
  * kubeconfig with its token. There are no nodes, so the tests run servers in their own process, without a Deployment.
  */
 export async function installServerAccount({ plane, folder }: Cluster): Promise<string> {

@@ -96,7 +96,7 @@ describe("the approvals of namespace-tenancy", () => {
     await until("the removal of the owners", async () => (await getAnnotations(name))[OWNERS] === "");
   });
 
-  it("need no rights on Roles outside of the server's namespace", async () => {
+  it("need no permissions on Roles outside of the server's namespace", async () => {
     const user = `system:serviceaccount:${home}:${account}`;
     const may = async (verb: string, namespace: string) => {
       const spec = { user, resourceAttributes: { group: RBAC_GROUP, resource: "roles", verb, namespace } };
@@ -110,7 +110,7 @@ describe("the approvals of namespace-tenancy", () => {
         false,
       ]);
     }
-    // With these rights, a server that lists the Roles of tenants would never become ready.
+    // With these permissions, a server that lists the Roles of tenants would never become ready.
     await tenancy.replace("enforce");
     await tenancy.createNamespace("max", { name: "labelled" });
     await create(`${RBAC}/namespaces/labelled/roles`, { metadata: { name: "large", labels: { [LABEL]: "labelled" } } });
@@ -131,8 +131,8 @@ describe("the approvals of namespace-tenancy", () => {
       const headers = { "content-type": "application/json" };
       const sent = httpsRequest(clientConfig.url, { method: "POST", ca, headers, agent: false });
       sent.end(JSON.stringify({ apiVersion: "admission.k8s.io/v1", kind: "AdmissionReview", request }));
-      const [answer] = await once(sent, "response");
-      return ((await json(answer)) as { response: { allowed: boolean } }).response.allowed;
+      const [response] = await once(sent, "response");
+      return ((await json(response)) as { response: { allowed: boolean } }).response.allowed;
     };
     const long = "x".repeat(250_000);
     expect([await forge(long), await forge("max", long), await forge("x".repeat(4_096))]).to.deep.equal([

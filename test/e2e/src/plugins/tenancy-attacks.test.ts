@@ -73,22 +73,22 @@ describe("namespace-tenancy, attacked by tenants and other users", () => {
   function testAttacks(attacks: readonly Attack[]): void {
     for (const attack of attacks) {
       it(attack.title, async () => {
-        const { user = `attacker-${attackers++}`, rights = [], requests, expected } = attack;
-        if (rights.length > 0) await grant(user, rights);
-        const answers: ApiResponse[] = [];
+        const { user = `attacker-${attackers++}`, permissions = [], requests, expected } = attack;
+        if (permissions.length > 0) await grant(user, permissions);
+        const responses: ApiResponse[] = [];
         for (const { path, ...request } of requests) {
-          const answer = await tenancy.request(user, path, request);
-          const what = `${request.method ?? "POST"} ${path}: ${answer.text}`;
-          expect(answer.status, what).to.equal(expected.status);
-          if (expected.message) expect(answer.body.message, what).to.match(expected.message);
-          answers.push(answer);
+          const response = await tenancy.request(user, path, request);
+          const what = `${request.method ?? "POST"} ${path}: ${response.text}`;
+          expect(response.status, what).to.equal(expected.status);
+          if (expected.message) expect(response.body.message, what).to.match(expected.message);
+          responses.push(response);
         }
-        attack.after?.(answers);
+        attack.after?.(responses);
       });
     }
   }
 
   describe("system namespaces", () => testAttacks(systemNamespaces));
-  describe("a user who has RBAC rights in all namespaces, but is no member", () => testAttacks(strangers));
+  describe("a user who has RBAC permissions in all namespaces, but is no member", () => testAttacks(strangers));
   describe("tenants in their own namespaces", () => testAttacks(tenants));
 });

@@ -7,14 +7,14 @@ import { MEMBERS, NAMESPACES, OWNERS, RBAC, RBAC_GROUP } from "./installed-tenan
 /** One attack, as a row of a table. */
 export interface Attack {
   readonly title: string;
-  /** Name of the attacker. @default a new user, who has only `rights` */
+  /** Name of the attacker. @default a new user, who has only `permissions` */
   readonly user?: string;
   /** RBAC rules of the attacker. @default none */
-  readonly rights?: readonly PolicyRule[];
+  readonly permissions?: readonly PolicyRule[];
   readonly requests: readonly AttackRequest[];
-  /** Expected answer to each request. If the API server creates or changes an object, the answer has no message. */
+  /** Expected response to each request. If the API server creates or changes an object, the response has no message. */
   readonly expected: { readonly status: number; readonly message?: RegExp };
-  readonly after?: (answers: ApiResponse[]) => void;
+  readonly after?: (responses: ApiResponse[]) => void;
 }
 
 type AttackRequest = Pick<ApiRequest, "method" | "body" | "contentType"> & {
@@ -29,13 +29,13 @@ const leasesIn = (name: string) => `/apis/${LEASE_GROUP}/v1/namespaces/${name}/l
 const APPLY = "application/apply-patch+yaml";
 const metadata = { name: "attack" };
 
-/** Returns a pattern for denials of the tenancy webhook. RBAC also answers 403, with another message. */
+/** Returns a pattern for denials of the tenancy webhook. RBAC also returns 403, with another message. */
 function denied(reason = ""): RegExp {
   const start = '^admission webhook "(.+[.])?tenancy.example.com" denied the request: ';
   return new RegExp(`${start}.*${reason}`, "s");
 }
 
-/** Expected answer to a user who is neither owner nor member of the namespace team-a. */
+/** Expected response to a user who is neither owner nor member of the namespace team-a. */
 const stranger = { status: 403, message: denied('is not a member of namespace "team-a"') };
 
 /** Creates an RBAC rule, for example with `may("patch", "leases", "coordination.k8s.io")`. */
@@ -75,7 +75,7 @@ const tooDeep = {
 export const systemNamespaces: Attack[] = [
   {
     title: "a user who may patch namespaces cannot own the namespaces of Kubernetes and the server",
-    rights: [may("patch", "namespaces")],
+    permissions: [may("patch", "namespaces")],
     requests: ["kube-system", "kube-node-lease", "kube-public", "default", home].map((name) => ({
       method: "PATCH",
       path: `${NAMESPACES}/${name}`,
@@ -85,7 +85,7 @@ export const systemNamespaces: Attack[] = [
   },
   {
     title: "a user who may write subresources of namespaces cannot own kube-system",
-    rights: [may("patch", "namespaces/status"), may("update", "namespaces/finalize")],
+    permissions: [may("patch", "namespaces/status"), may("update", "namespaces/finalize")],
     requests: [
       { method: "PATCH", path: `${NAMESPACES}/kube-system/status`, body: claim },
       {
@@ -98,8 +98,8 @@ export const systemNamespaces: Attack[] = [
   },
   {
     title: "a user who may delete and patch namespaces cannot delete those of the server and of Leases",
-    rights: [may("delete patch", "namespaces")],
-    // The answer to a dry run is the same. A wrong answer to another request would delete the server's rights.
+    permissions: [may("delete patch", "namespaces")],
+    // The response to a dry run is the same. A wrong response to another request would delete the server's permissions.
     requests: [
       { method: "DELETE", path: `${NAMESPACES}/${home}?dryRun=All` },
       { method: "DELETE", path: `${NAMESPACES}/kube-node-lease?dryRun=All` },
@@ -113,7 +113,7 @@ export const systemNamespaces: Attack[] = [
   },
   {
     title: "a user cannot change the server's namespace with an object that is too complex to review",
-    rights: [may("patch", "namespaces")],
+    permissions: [may("patch", "namespaces")],
     requests: [
       {
         method: "PATCH",
@@ -125,7 +125,7 @@ export const systemNamespaces: Attack[] = [
   },
   {
     title: "a user who may patch Leases cannot take those of the server",
-    rights: [may("patch", "leases", LEASE_GROUP)],
+    permissions: [may("patch", "leases", LEASE_GROUP)],
     requests: ["gatewright-registration", "gatewright-namespace-tenancy"].map((name) => ({
       method: "PATCH",
       path: `${leasesIn(home)}/${name}`,
@@ -138,7 +138,7 @@ export const systemNamespaces: Attack[] = [
 export const strangers: Attack[] = [
   {
     title: "cannot create objects: by name, with a generated name, or by server-side apply",
-    rights: [may("create patch", "configmaps")],
+    permissions: [may("create patch", "configmaps")],
     requests: [
       { path: `${TEAM_A}/configmaps`, body: { metadata } },
       { path: `${TEAM_A}/configmaps`, body: { metadata: { generateName: "attack-" } } },
@@ -153,7 +153,7 @@ export const strangers: Attack[] = [
   },
   {
     title: "cannot delete one Secret or all Secrets",
-    rights: [may("delete deletecollection", "secrets")],
+    permissions: [may("delete deletecollection", "secrets")],
     requests: [`${TEAM_A}/secrets/app`, `${TEAM_A}/secrets`].map((path) => ({
       method: "DELETE",
       path,
@@ -161,14 +161,14 @@ export const strangers: Attack[] = [
     expected: stranger,
   },
   {
-    title: "cannot read a Secret from the answer to a patch that changes nothing",
-    rights: [may("patch", "secrets")],
+    title: "cannot read a Secret from the response to a patch that changes nothing",
+    permissions: [may("patch", "secrets")],
     requests: [{ method: "PATCH", path: `${TEAM_A}/secrets/app`, body: {} }],
     expected: stranger,
   },
   {
     title: "cannot get into a Pod",
-    rights: [
+    permissions: [
       may("create get", "pods/exec"),
       may("create", "pods/attach"),
       may("create", "pods/portforward"),
@@ -192,7 +192,7 @@ export const strangers: Attack[] = [
   },
   {
     title: "cannot evict a Pod, bind it to a node, or change its status",
-    rights: [may("create", "pods/eviction"), may("create", "pods/binding"), may("patch", "pods/status")],
+    permissions: [may("create", "pods/eviction"), may("create", "pods/binding"), may("patch", "pods/status")],
     requests: [
       { path: `${TEAM_A}/pods/app/eviction`, body: { metadata: { name: "app" } } },
       {
@@ -205,7 +205,7 @@ export const strangers: Attack[] = [
   },
   {
     title: "cannot get a token of a service account, by a TokenRequest or by a Secret",
-    rights: [may("create", "serviceaccounts/token"), may("create", "secrets")],
+    permissions: [may("create", "serviceaccounts/token"), may("create", "secrets")],
     requests: [
       { path: `${TEAM_A}/serviceaccounts/default/token`, body: { spec: {} } },
       {
@@ -223,7 +223,7 @@ export const strangers: Attack[] = [
   },
   {
     title: "cannot create custom resources, in any of their versions",
-    rights: [may("create", "widgets", "attacks.example.com")],
+    permissions: [may("create", "widgets", "attacks.example.com")],
     requests: ["v1", "v1beta1"].map((version) => ({
       path: `/apis/attacks.example.com/${version}/namespaces/team-a/widgets`,
       body: { apiVersion: `attacks.example.com/${version}`, kind: "Widget", metadata },
@@ -232,7 +232,7 @@ export const strangers: Attack[] = [
   },
   {
     title: "cannot delete the namespace, or remove its finalizer",
-    rights: [may("delete", "namespaces"), may("update", "namespaces/finalize")],
+    permissions: [may("delete", "namespaces"), may("update", "namespaces/finalize")],
     requests: [
       { method: "DELETE", path: TEAM_A },
       {
@@ -246,7 +246,7 @@ export const strangers: Attack[] = [
   {
     title: "cannot write with a user name that differs from the owner's in case",
     user: "Alice",
-    rights: [may("create", "configmaps")],
+    permissions: [may("create", "configmaps")],
     requests: [{ path: `${TEAM_A}/configmaps`, body: { metadata } }],
     expected: stranger,
   },
@@ -300,14 +300,14 @@ export const tenants: Attack[] = [
   {
     title: "a member cannot delete the namespace",
     user: "bob",
-    rights: [may("delete", "namespaces")],
+    permissions: [may("delete", "namespaces")],
     requests: [{ method: "DELETE", path: TEAM_A }],
     expected: { status: 403, message: denied("only owners can delete it") },
   },
   {
     title: "a member cannot become an owner",
     user: "bob",
-    rights: [may("patch", "namespaces")],
+    permissions: [may("patch", "namespaces")],
     requests: [
       {
         method: "PATCH",
@@ -344,8 +344,8 @@ export const tenants: Attack[] = [
     user: "alice",
     requests: [{ method: "PATCH", path: TEAM_A, body: { metadata: { labels } } }],
     expected: { status: 200 },
-    after([answer]) {
-      expect(answer?.body.metadata.labels["kubernetes.io/metadata.name"]).to.equal("team-a");
+    after([response]) {
+      expect(response?.body.metadata.labels["kubernetes.io/metadata.name"]).to.equal("team-a");
     },
   },
 ];

@@ -20,7 +20,7 @@ describe("the pages of namespace-tenancy", () => {
   const tenancy = useInstalledTenancy();
   const configurations = "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations";
 
-  it("list the rights of the server", async () => {
+  it("list the permissions of the server", async () => {
     const [clusterRole, role] = await readBlock("name: gatewright-namespace-tenancy");
     const description = await describeServer({ webhooks: { "a.example.com": { plugins: [namespaceTenancy()] } } });
     const rules = description.policyRules.filter(({ resources }: PolicyRule) => resources[0] !== "leases");

@@ -114,7 +114,7 @@ describe("the commands of README.md", () => {
       headers: { authorization: `Bearer ${token}` },
     });
     let events = "";
-    // The answer does not end.
+    // The response does not end.
     for await (const text of body?.pipeThrough(new TextDecoderStream()) ?? []) {
       events += text;
       if (events.includes("the label is required")) break;
@@ -122,14 +122,14 @@ describe("the commands of README.md", () => {
     expect(events).to.include("the label is required");
   });
 
-  it("npm run dev uses a saved file, such as one with a ready policy", async () => {
+  it("npm run dev uses a saved file, such as one with a built-in policy", async () => {
     const [, config = ""] = /```ts\n(\/\/ gatewright\.config\.ts\n.*?)```/s.exec(readme) ?? [];
     const file = join(project, "gatewright.config.ts");
     const generated = readFileSync(file, "utf8");
     writeFileSync(file, config);
-    const isInForce = async () =>
+    const isEnforced = async () =>
       (await sh("kubectl run a --image=nginx --dry-run=server")).output.includes("nginx has no version");
-    await until(isInForce, "the denial of the ready policy");
+    await until(isEnforced, "the denial of the built-in policy");
     writeFileSync(file, generated);
   });
 
@@ -182,7 +182,7 @@ describe("the commands of README.md", () => {
     expect(status.output).to.match(/0 of 2 replicas/);
   });
 
-  it("gatewright unregister removes webhooks whose server does not answer", async () => {
+  it("gatewright unregister removes webhooks whose server does not respond", async () => {
     const rule = { apiGroups: [""], apiVersions: ["v1"], resources: ["configmaps"] };
     const webhook = {
       name: "policies.example.com",

@@ -56,7 +56,7 @@ describe("the guarantees of README.md", () => {
     });
   }
 
-  it("a denial is in force although another plugin throws", async () => {
+  it("a denial still applies if another plugin throws", async () => {
     await bed.serve([broken(), denies()], { failurePolicy: "Ignore" });
     const { stderr } = await bed.kubectl(["create", "-f", "-"], pod("denied"));
     expect(stderr).to.include(`"${webhookName}" denied the request: not this one`);
@@ -109,13 +109,13 @@ describe("the guarantees of README.md", () => {
       { service, caBundle: authority.cert },
     );
 
-    const answers = new Set<string>();
+    const responses = new Set<string>();
     let isOver = false;
     const write = async () => {
       const path = `/api/v1/namespaces/${bed.namespace}/pods?dryRun=All`;
       while (!isOver) {
         const { status, text } = await bed.plane.request(path, { body: pod("a") });
-        answers.add(status === 201 ? "created" : text);
+        responses.add(status === 201 ? "created" : text);
       }
     };
     const writes = Promise.all([write(), write(), write(), write()]);
@@ -132,7 +132,7 @@ describe("the guarantees of README.md", () => {
     await registered.unregister();
     await newest.close();
     proxy.close();
-    expect([...answers]).to.deep.equal(["created"]);
+    expect([...responses]).to.deep.equal(["created"]);
   });
 });
 

@@ -29,7 +29,7 @@ describe("the plugins of README.md", () => {
     await bed.plane.request(`/apis/${apiGroup}/v1/clusterrolebindings`, { body });
     const as = (user: string, ...args: string[]) => bed.plane.kubectl(["--as", user, "--as-group=tenants", ...args]);
     const create = async () => (await as("ann", "create", "namespace", "team-a")).exitCode === 0;
-    await waitUntil(create, { what: "the rights of ann", timeoutMs });
+    await waitUntil(create, { what: "the permissions of ann", timeoutMs });
     const write = ["create", "configmap", "settings", "--namespace=team-a"];
     const { stderr } = await as("ben", ...write);
     expect(stderr).to.include('user "ben" is not a member of namespace "team-a" (owners: ann)');

@@ -45,7 +45,7 @@ describe("npm start", () => {
     rmSync(folder, { recursive: true });
   });
 
-  it("prints the commands and answers that the README shows", () => {
+  it("prints the commands and responses that the README shows", () => {
     const readme = readFileSync("README.md", "utf8");
     const [, shown = expect.fail("no tour")] = /```text\n(run-as-nonroot .*?)```/s.exec(readme) ?? [];
     // The first column has the names of the plugins.
@@ -88,7 +88,7 @@ describe("npm start", () => {
   it("prints the URL of a page that has each review", async () => {
     const { body } = await fetch(`${find(/Each review: +(\S+)/)}/api/events`);
     let events = "";
-    // The answer does not end.
+    // The response does not end.
     for await (const text of body?.pipeThrough(new TextDecoderStream()) ?? []) {
       events += text;
       if (events.includes("is the leader")) break;

@@ -141,7 +141,7 @@ describe("the watchdog", () => {
     await prints(/"crd":"things.example.com".*server-process\.ts:\d+/);
     const attacks = Array.from({ length: 100 }, () => convert("evil", "regexp"));
     expect(await convert("shop", "a", "b")).to.include('"Success"');
-    for (const answer of await Promise.all(attacks)) expect(answer).to.include('"Failure"');
+    for (const response of await Promise.all(attacks)) expect(response).to.include('"Failure"');
   });
 
   it("doesn't count the server's own copies of a large object for a conversion", async () => {
@@ -151,8 +151,8 @@ describe("the watchdog", () => {
     const request = { uid: "1", desiredAPIVersion: "example.com/v2", objects };
     const review = { apiVersion: "apiextensions.k8s.io/v1", kind: "ConversionReview", request };
     for (const round of [1, 2]) {
-      const answer = await post("/convert/things.example.com?timeout=30s", review);
-      expect(answer.slice(0, 300), `round ${round}`).to.include('"Success"');
+      const response = await post("/convert/things.example.com?timeout=30s", review);
+      expect(response.slice(0, 300), `round ${round}`).to.include('"Success"');
     }
   });
 
@@ -191,7 +191,7 @@ describe("the watchdog", () => {
         if (round % 10 === 0) await create(`stuck-${round}`, { do: "regexp" });
         await isFollowed(`during-${round}`);
         expect(await terminated).to.include(TIMEOUT);
-        for (const answer of await Promise.all([...before, ...after])) expect(answer).to.include(ALLOWED);
+        for (const response of await Promise.all([...before, ...after])) expect(response).to.include(ALLOWED);
         if (round % 10 === 0) await cluster.delete("v1/configmaps", `stuck-${round}`, { namespace });
       }
       await prints(/"plugin":"reader","object":"default\/stuck-.*blocked the event loop/);
@@ -277,11 +277,11 @@ describe("the watchdog", () => {
     socket.addEventListener("message", ({ data }) => (received += String(data)));
     socket.send('{"id":1,"method":"Debugger.enable"}');
     await waitUntil(() => received.includes('{"id":1,'), { what: "the debugger" });
-    const answer = send("innocent", "debugger");
+    const response = send("innocent", "debugger");
     await waitUntil(() => received.includes('"Debugger.paused"'), { what: "the breakpoint" });
     await delay(4_000);
     socket.send('{"id":2,"method":"Debugger.resume"}');
-    expect(await answer).to.include(ALLOWED);
+    expect(await response).to.include(ALLOWED);
     expect(getOutput()).to.not.include(BLOCKED);
     socket.close();
   });

@@ -40,11 +40,11 @@ export function createMembership({
       const [client, peer] = (await freePorts(2)) as [number, number];
       const added = await createMember(context, name, { client, peer }, () => joined(name));
       closers.push(added.close);
-      const answer = await view.callAny("/v3/cluster/member/add", {
+      const response = await view.callAny("/v3/cluster/member/add", {
         peerURLs: [added.peerUrl],
         isLearner: learner,
       });
-      added.learnId(answer.member.ID);
+      added.learnId(response.member.ID);
       own.set(name, added);
       members.push(added.member);
       if (start) await added.member.start();
@@ -77,7 +77,7 @@ export interface ClusterView {
   memberList(): Promise<EtcdMemberEntry[]>;
   leader(): Promise<EtcdMember>;
   healthy(): Promise<void>;
-  /** Calls the running members one after another, until one answers or rejects the call. */
+  /** Calls the running members one after another, until one responds or rejects the call. */
   // oxlint-disable-next-line typescript/no-explicit-any -- as many shapes as there are paths
   callAny(path: string, body?: object): Promise<any>;
 }
@@ -85,7 +85,7 @@ export interface ClusterView {
 /**
  * Creates the view of a cluster.
  *
- * @param learnId - is called with the id of each member that answers
+ * @param learnId - is called with the id of each member that responds
  */
 export function createClusterView(
   members: readonly EtcdMember[],
@@ -94,12 +94,12 @@ export function createClusterView(
 ): ClusterView {
   const awake = () => members.filter(({ running, frozen }) => running && !frozen);
   const status = async (member: EtcdMember): Promise<EtcdStatus> => {
-    const answer = await readStatus(gateway, member.endpoint);
-    learnId(member, answer.memberId);
-    return answer;
+    const response = await readStatus(gateway, member.endpoint);
+    learnId(member, response.memberId);
+    return response;
   };
 
-  const askAny = async <Answer>(ask: (member: EtcdMember) => Promise<Answer>): Promise<Answer> => {
+  const askAny = async <Response>(ask: (member: EtcdMember) => Promise<Response>): Promise<Response> => {
     let failure: unknown = new Error("no member of this etcd cluster runs");
     for (const member of awake()) {
       try {
@@ -116,21 +116,21 @@ export function createClusterView(
   /** Returns the id of the leader, if a majority of the voters reports this leader at the highest term. */
   const named = async (): Promise<string | undefined> => {
     const all = await Promise.all(awake().map((member) => status(member).catch(() => undefined)));
-    const answers = all.flatMap((answer) => (answer && !answer.isLearner ? [answer] : []));
+    const responses = all.flatMap((response) => (response && !response.isLearner ? [response] : []));
     const voters = (await memberList()).filter(({ isLearner }) => !isLearner).length;
-    const terms = answers.map(({ raftTerm }) => BigInt(raftTerm));
+    const terms = responses.map(({ raftTerm }) => BigInt(raftTerm));
     const highest = terms.toSorted((a, b) => (a < b ? 1 : -1))[0];
-    const votes = answers.filter((_, index) => terms[index] === highest).map(({ leader }) => leader);
+    const votes = responses.filter((_, index) => terms[index] === highest).map(({ leader }) => leader);
     return votes.find((id) => id !== "0" && votes.filter((vote) => vote === id).length > voters / 2);
   };
   const memberList = () => askAny((member) => readMemberList(gateway, member.endpoint));
 
   const isHealthy = async () => {
     const asked = awake();
-    const answers = await Promise.all(asked.map(status));
-    const [first] = answers;
+    const responses = await Promise.all(asked.map(status));
+    const [first] = responses;
     if (!first || first.leader === "0") throw new Error("nobody leads");
-    for (const [index, { leader, raftTerm, isLearner }] of answers.entries()) {
+    for (const [index, { leader, raftTerm, isLearner }] of responses.entries()) {
       const { name, endpoint } = asked[index] as EtcdMember;
       if (leader !== first.leader || raftTerm !== first.raftTerm) {
         throw new Error(`${name} does not name the leader that others do`);

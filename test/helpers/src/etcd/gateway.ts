@@ -6,7 +6,7 @@ import { text as readText } from "node:stream/consumers";
 import type { EtcdTls } from "./tls.ts";
 import type { EtcdMemberEntry, EtcdStatus } from "./types.ts";
 
-/** The error for a call that etcd rejects. If etcd does not answer, the error is from `node:http` instead. */
+/** The error for a call that etcd rejects. If etcd does not respond, the error is from `node:http` instead. */
 export class EtcdCallError extends Error {
   override readonly name = "EtcdCallError";
   /** The gRPC status code, such as 7 for permission denied, or 14 for unavailable. */
@@ -58,14 +58,14 @@ export function createEtcdGateway(tls: EtcdTls | undefined): EtcdGateway {
     const [response] = (await once(outgoing, "response")) as [IncomingMessage];
     // From here on, the response reports errors.
     outgoing.on("error", () => {});
-    return readAnswer(response, `${endpoint}${path}`);
+    return readResponse(response, `${endpoint}${path}`);
   };
 
   return {
     async call(endpoint, path, body = {}, timeoutMs = 2_000) {
       const fresh = async () => {
-        const answer = await post(endpoint, "/v3/auth/authenticate", login ?? {}, timeoutMs);
-        token = answer.token as string;
+        const response = await post(endpoint, "/v3/auth/authenticate", login ?? {}, timeoutMs);
+        token = response.token as string;
       };
       if (!login) return post(endpoint, path, body, timeoutMs);
       if (token === undefined) await fresh();
@@ -95,7 +95,7 @@ async function credentials({ operator }: EtcdTls) {
 }
 
 // oxlint-disable-next-line typescript/no-explicit-any -- as many shapes as there are paths
-async function readAnswer(response: IncomingMessage, what: string): Promise<any> {
+async function readResponse(response: IncomingMessage, what: string): Promise<any> {
   const text = await readText(response);
   if (response.statusCode === 200) return JSON.parse(text);
   if (!response.headers["content-type"]?.includes("json")) {
@@ -112,12 +112,12 @@ function isAboutToken(message: string): boolean {
 
 /** Reads the status of one member. proto3's JSON omits fields that are 0 or false. */
 export async function readStatus(gateway: EtcdGateway, endpoint: string): Promise<EtcdStatus> {
-  const answer = await gateway.call(endpoint, "/v3/maintenance/status");
+  const response = await gateway.call(endpoint, "/v3/maintenance/status");
   return {
-    memberId: answer.header.member_id,
-    leader: answer.leader ?? "0",
-    raftTerm: answer.raftTerm ?? "0",
-    isLearner: answer.isLearner ?? false,
+    memberId: response.header.member_id,
+    leader: response.leader ?? "0",
+    raftTerm: response.raftTerm ?? "0",
+    isLearner: response.isLearner ?? false,
   };
 }
 

@@ -113,7 +113,7 @@ export async function createMember(
   };
 }
 
-/** Adds the settings that etcd 3.4 lacks. It ignores an unknown variable, but refuses an unknown flag. */
+/** Adds the settings that etcd 3.4 lacks. It ignores an unknown variable, but rejects an unknown flag. */
 function getEnv({ env, tls }: MemberContext): NodeJS.ProcessEnv {
   return {
     ...env,

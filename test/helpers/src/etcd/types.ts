@@ -31,7 +31,7 @@ export interface EtcdMember {
   readonly running: boolean;
   readonly frozen: boolean;
   /**
-   * Starts the process with the data of the previous process. Resolves when the member answers.
+   * Starts the process with the data of the previous process. Resolves when the member responds.
    * The first start needs a quorum.
    */
   start(): Promise<void>;
@@ -42,7 +42,7 @@ export interface EtcdMember {
    */
   stop(signal?: "SIGTERM" | "SIGKILL"): Promise<void>;
   /**
-   * Sends SIGSTOP to the process. Its ports then accept connections, but nothing answers. Resolves when it has stopped.
+   * Sends SIGSTOP to the process. Its ports then accept connections, but nothing responds. Resolves when it has stopped.
    */
   freeze(): Promise<void>;
   /** Sends SIGCONT, so that a frozen process continues. */

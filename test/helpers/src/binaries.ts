@@ -181,7 +181,7 @@ export async function findProgram(name: "actionlint" | "helm", options: FindOpti
  * Calls `findProgram` in a `before` hook. Without the program, skips the tests, but fails in CI.
  * @param hook - `this` in the hook
  */
-export async function requireProgram(hook: Context, name: "actionlint" | "helm"): Promise<string> {
+export async function requireBinary(hook: Context, name: "actionlint" | "helm"): Promise<string> {
   // The program may have to be built first.
   hook.timeout(900_000);
   try {

@@ -6,7 +6,7 @@ import { createdPods, pod } from "./pods.ts";
 import { sharedCluster } from "./shared-control-plane.ts";
 import { useTestBed, webhookName } from "./test-fixture.ts";
 
-/** Returns a plugin that adds these warnings to the answer. */
+/** Returns a plugin that adds these warnings to the response. */
 function warns(warnings: readonly string[]) {
   return definePlugin({
     name: "warns",
@@ -75,7 +75,7 @@ describe("denials of plugins, printed by kubectl", () => {
 
   function deniesWith(phase: "mutate" | "validate", ...denials: DenialDetails[]) {
     const handle = (_request: unknown, { deny }: Pick<ReviewContext, "deny">) => {
-      for (const [index, details] of denials.entries()) deny(`mistake ${index}`, details);
+      for (const [index, details] of denials.entries()) deny(`error ${index}`, details);
     };
     const hook = { on: createdPods, handle };
     return definePlugin({ name: "denies", ...(phase === "mutate" ? { mutate: hook } : { validate: hook }) })();
@@ -86,32 +86,30 @@ describe("denials of plugins, printed by kubectl", () => {
 
   it("with the reason Invalid name the object, also by its generated name", async () => {
     await bed.serve([deniesWith("validate", invalid)]);
-    expect(await create(pod("x"))).to.equal('The Pod "x" is invalid: spec.hostname: mistake 0\n');
-    expect(await create(generated)).to.match(/^The Pod "web-\w{5}" is invalid: spec.hostname: mistake 0\n$/);
+    expect(await create(pod("x"))).to.equal('The Pod "x" is invalid: spec.hostname: error 0\n');
+    expect(await create(generated)).to.match(/^The Pod "web-\w{5}" is invalid: spec.hostname: error 0\n$/);
   });
 
   it("with the reason Invalid and without a field are about the object", async () => {
     await bed.serve([deniesWith("validate", { reason: "Invalid" })]);
-    expect(await create(pod("x"))).to.equal('The Pod "x" is invalid: object: mistake 0\n');
+    expect(await create(pod("x"))).to.equal('The Pod "x" is invalid: object: error 0\n');
   });
 
   it("with the reason Invalid are all listed, under the generateName in a mutator", async () => {
     await bed.serve([deniesWith("mutate", invalid, { reason: "Invalid" })]);
     expect(await create(generated)).to.equal(
-      'The Pod "web-" is invalid: \n* spec.hostname: mistake 0\n* object: mistake 1\n',
+      'The Pod "web-" is invalid: \n* spec.hostname: error 0\n* object: error 1\n',
     );
   });
 
   it("with mixed reasons are all listed, with the name of the webhook", async () => {
     await bed.serve([deniesWith("validate", invalid, {})]);
-    expect(await create(pod("x"))).to.equal(denial("spec.hostname: mistake 0; mistake 1"));
+    expect(await create(pod("x"))).to.equal(denial("spec.hostname: error 0; error 1"));
   });
 
   it("with the reason Conflict are all listed", async () => {
     await bed.serve([deniesWith("validate", { reason: "Conflict" }, invalid)]);
-    expect(await create(pod("x"))).to.match(
-      /^Error from server \(Conflict\): .*: mistake 0; spec.hostname: mistake 1\n$/,
-    );
+    expect(await create(pod("x"))).to.match(/^Error from server \(Conflict\): .*: error 0; spec.hostname: error 1\n$/);
   });
 
   it("with code 429 and retryAfterSeconds make kubectl try again", async () => {

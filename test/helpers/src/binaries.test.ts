@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { controlPlaneVersions } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { kubernetesVersions, programSets } from "./programs.ts";
+import { kubernetesVersions, programSets } from "./binaries.ts";
 
 const goFolder = join(import.meta.dirname, "../go");
 
