@@ -284,7 +284,7 @@ describe("Gatewright in a cluster", function () {
         const metrics = await run(`
           kubectl port-forward ${metadata.name} --namespace ${namespace} 19090:9090 >/dev/null 2>&1 &
           trap "kill $!; wait" EXIT
-          curl --silent --show-error --fail --noproxy '*' --retry 20 --retry-delay 1 --retry-connrejected http://127.0.0.1:19090/metrics`);
+          curl --silent --show-error --fail --noproxy '*' --retry 20 --retry-delay 1 --retry-connrefused http://127.0.0.1:19090/metrics`);
         const series = [...metrics.matchAll(/^gatewright_review_duration_seconds_count\S* (\d+)$/gm)];
         const reviews = series.reduce((sum, [, count]) => sum + Number(count), 0);
         counts.set(metadata.name, reviews);
