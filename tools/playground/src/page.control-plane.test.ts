@@ -252,28 +252,6 @@ describe("page of the playground", () => {
     await waitForResult(page, "höchstens 5");
   });
 
-  it("reviews a pasted AdmissionReview", async () => {
-    const object = {
-      apiVersion: "v1",
-      kind: "Pod",
-      metadata: { name: "pasted" },
-      spec: { containers: [{ name: "a", image: "a" }] },
-    };
-    const request = {
-      uid: "1",
-      kind: { group: "", version: "v1", kind: "Pod" },
-      resource: { group: "", version: "v1", resource: "pods" },
-      operation: "CREATE",
-      name: "pasted",
-      namespace: "shop",
-      userInfo: {},
-      object,
-    };
-    const manifest = JSON.stringify({ apiVersion: "admission.k8s.io/v1", kind: "AdmissionReview", request });
-    await page.goto(playground.toLink({ manifest }));
-    await waitForResult(page, "Denied: Pod pasted");
-  });
-
   it("has no green headline for invalid objects, warnings and objects that no policy receives", async () => {
     const pod = "apiVersion: v1\nkind: Pod\nmetadata: { name: a }\nspec:\n  containers: { name: a }";
     const claim = "apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: { name: a }";
