@@ -229,7 +229,7 @@ describe("the site", () => {
     /** Searches for the name, and waits until the first result is the given URL. */
     async function expectFirstResult(name: string, route: string) {
       await page.locator("#localsearch-input").fill(name);
-      await page.locator(`#localsearch-list li:first-child > a[href^="${BASE}${route}"]`).waitFor();
+      await page.locator(`#localsearch-list > li:first-child > a[href^="${BASE}${route}"]`).waitFor();
     }
     beforeEach(async () => {
       await page.goto(url);
@@ -247,7 +247,11 @@ describe("the site", () => {
     it("finds how to exclude a namespace, and what to do in an emergency", async () => {
       await expectFirstResult("exclude namespace", "docs/registration.html#exclude-a-namespace");
       await page.locator("#localsearch-input").fill("failed calling webhook");
-      await page.locator('#localsearch-list li > a[href$="#disabling-the-webhooks-in-an-emergency"]').waitFor();
+      await page.locator('#localsearch-list > li > a[href$="#disabling-the-webhooks-in-an-emergency"]').waitFor();
+    });
+
+    it("finds a guide even if it doesn't contain every word of the query", async () => {
+      await expectFirstResult("deny request with message", "docs/guides/validate.html");
     });
 
     it("finds the page of each alert first", async () => {

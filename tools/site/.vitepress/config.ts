@@ -55,7 +55,11 @@ export default defineConfig({
             tokenize: (text) => [...(text.match(/[\p{L}\p{N}]+/gu) ?? []), ...(text.match(/\w+_\w+/g) ?? [])],
           },
           searchOptions: {
-            combineWith: "AND",
+            // Common words would otherwise rank every heading that contains them.
+            processTerm: (term: string) =>
+              /^(?:an?|and|by|do|for|from|how|i|in|is|my|of|on|or|the|to|vs|with)$/i.test(term)
+                ? null
+                : term.toLowerCase(),
             boostDocument: (id: string) => {
               if (/\/(errors|alerts)\/\w+\.html#(gw_|gatewright)/.test(id)) return 2;
               // The generated reference has many short sections, which would hide the guides.
