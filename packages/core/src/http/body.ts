@@ -89,7 +89,7 @@ export function readBody(ctx: Context, maxBytes: number, buffers: Buffers): Prom
 }
 
 /** Returns the total size of a body's chunks, in bytes. */
-export function countBytes(chunks: readonly Uint8Array[]): number {
+export function countBytes(chunks: readonly Buffer[]): number {
   return chunks.reduce((sum, { length }) => sum + length, 0);
 }
 

@@ -32,8 +32,9 @@ describe("decodeReview(body): DecodedReview", () => {
   }
 
   it("doesn't carry a truncated character over to the next request", () => {
-    expect(() => decodeReview([Buffer.from("€").subarray(0, 2)])).to.throw(BadRequestError);
-    expect(decode(reviewWith({ name: "next" })).request.name).to.equal("next");
+    expect(() => decodeReview([Buffer.of(0xe2), Buffer.of(0x82)])).to.throw(BadRequestError);
+    const next = [Buffer.from(reviewWith({ name: "next" })), Buffer.from("\n")];
+    expect(decodeReview(next).request.name).to.equal("next");
   });
 
   it("returns the exact digits of large integers", () => {

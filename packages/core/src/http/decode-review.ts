@@ -48,7 +48,7 @@ const CONTAINER_BYTES = 400;
  * @throws BadRequestError with status 400, or 413 for more values than an API server sends
  * @internal
  */
-export function decodeReview(body: readonly Uint8Array[]): DecodedReview {
+export function decodeReview(body: readonly Buffer[]): DecodedReview {
   const { review, digits, memory, values, isDeep, hasTooMany } = parseBody(body);
   const { apiVersion, kind, request } = isRecord(review) ? review : {};
   if (kind !== "AdmissionReview") throw badRequest("the body is not an AdmissionReview");
@@ -94,7 +94,7 @@ const MAX_CONVERTED_VALUES = 1.5 * 2 ** 20;
  *
  * @throws BadRequestError with status 400, or 413 for too many values
  */
-export function decodeConversionReview(body: readonly Uint8Array[]): DecodedConversionReview {
+export function decodeConversionReview(body: readonly Buffer[]): DecodedConversionReview {
   const { review, digits, memory, values, isDeep, hasTooMany } = parseBody(body);
   const { apiVersion, kind, request } = isRecord(review) ? review : {};
   if (kind !== "ConversionReview") throw badRequest("the body is not a ConversionReview");
@@ -131,7 +131,7 @@ function isObject(value: unknown): value is KubernetesObject {
 }
 
 /** Parses a body, and measures it. If it `hasTooMany` large integers, they are rounded. */
-function parseBody(body: readonly Uint8Array[]) {
+function parseBody(body: readonly Buffer[]) {
   const bytes = countBytes(body);
   // Smaller bodies can't exceed any limit on values.
   const large = bytes > MAX_VALUES ? Buffer.concat(body) : undefined;
@@ -155,7 +155,8 @@ function parseBody(body: readonly Uint8Array[]) {
 const utf8 = new TextDecoder("utf-8", { ignoreBOM: true });
 
 /** Avoids `Buffer.concat`, whose off-heap copies trigger frequent full garbage collections under load. */
-function decodeUtf8(chunks: readonly Uint8Array[]): string {
+function decodeUtf8(chunks: readonly Buffer[]): string {
+  if (chunks.length === 1) return String(chunks[0]);
   return chunks.map((chunk) => utf8.decode(chunk, { stream: true })).join("") + utf8.decode();
 }
 

@@ -175,7 +175,7 @@ function reject(message: string, place: Place): ReviewMessage {
 function fromRecordedReview(source: SourceObject, userInfo: UserInfo | undefined): Subject {
   let recorded: AdmissionRequest;
   try {
-    const { request, tooComplex } = decodeReview([new TextEncoder().encode(JSON.stringify(source.object))]);
+    const { request, tooComplex } = decodeReview([Buffer.from(JSON.stringify(source.object))]);
     if (tooComplex !== undefined) throw new Error(`the object is too complex: ${tooComplex.reason}`);
     recorded = request;
   } catch (error) {
