@@ -110,7 +110,6 @@ ${more}webhooks:
     await writeConfig("cluster: { kubeconfig: none }\nport: 0\ntls: { secret: {} }\n");
     const { code, stderr } = await start("--kubeconfig", "kubeconfig").ended;
     expect(code, stderr).to.equal(3);
-    // On a busy machine, the watchdog can still be sampling when the process exits. See docs/limits.md.
-    expect(stderr, stderr).to.match(/ECONNREFUSED.* \[GW_CLUSTER\]\n(?:Waiting for the debugger.*\n)?$/);
+    expect(stderr, stderr).to.match(/ECONNREFUSED.* \[GW_CLUSTER\]\n$/);
   });
 });

@@ -154,7 +154,7 @@ describe("serve(options): Promise<Server | undefined>", () => {
     const other = createServer().listen(0, "127.0.0.1");
     await once(other, "listening");
     const { port } = other.address() as AddressInfo;
-    const server = await child(`port: ${port}, watchdog: false,`);
+    const server = await child(`port: ${port}`);
     expect(await server.ended).to.equal(1);
     other.close();
     expect(server.err()).to.match(/^cannot listen: .*EADDRINUSE.* another port: .*\[GW_LISTEN\]\n$/);

@@ -4,7 +4,7 @@ import { runInThisContext } from "node:vm";
 import { Worker } from "node:worker_threads";
 
 /** Indices into the memory that both threads share. */
-const [HEARTBEAT, IS_ON, TERMINATION] = [0, 1, 2];
+const [HEARTBEAT, IS_ON, TERMINATION, IS_CONNECTED] = [0, 1, 2, 3];
 
 /** Values at the index `TERMINATION`. */
 const [PENDING, DECLINED, REQUESTED, SENT] = [0, 1, 2, 3];
@@ -12,8 +12,7 @@ const [PENDING, DECLINED, REQUESTED, SENT] = [0, 1, 2, 3];
 const HEARTBEAT_MS = 100;
 const SAMPLE_MS = 50;
 
-// The source is a string, so that bundlers don't need a second entry point. The session only exists during a stall,
-// because Node announces a debugger if it exits with an open session.
+// The source is a string, so that bundlers don't need a second entry point. The session only exists during a stall.
 const THREAD = `
 const { Session } = require("node:inspector/promises");
 const { setTimeout: delay } = require("node:timers/promises");
@@ -37,6 +36,7 @@ async function watch() {
     const isBlocked = () => Atomics.load(state, ${IS_ON}) && Atomics.load(state, ${HEARTBEAT}) === heartbeat;
     await delay(${2 * HEARTBEAT_MS});
     if (!isBlocked()) continue;
+    Atomics.store(state, ${IS_CONNECTED}, 1);
     const session = new Session();
     session.connectToMainThread();
     while (isBlocked()) {
@@ -44,6 +44,8 @@ async function watch() {
       await delay(${SAMPLE_MS});
     }
     session.disconnect();
+    Atomics.store(state, ${IS_CONNECTED}, 0);
+    Atomics.notify(state, ${IS_CONNECTED});
   }
 }
 
@@ -67,7 +69,7 @@ export interface Sampler {
  * @param onError - called if the thread fails
  */
 export function startSampler(onStall: () => (cpuMs: number) => boolean, onError: (error: unknown) => void): Sampler {
-  const state = new Int32Array(new SharedArrayBuffer(12));
+  const state = new Int32Array(new SharedArrayBuffer(16));
   const name = `gatewright.watchdog.${randomUUID()}`;
   const thread = new Worker(THREAD, {
     eval: true,
@@ -92,21 +94,31 @@ export function startSampler(onStall: () => (cpuMs: number) => boolean, onError:
   };
   // Under Jest, `globalThis` isn't the object that the inspector sees.
   const globals = runInThisContext("globalThis") as Record<symbol, unknown>;
+  let isSampling = false;
   globals[Symbol.for(name)] = (): void => {
     let decision = DECLINED;
+    isSampling = true;
     try {
       if (Atomics.load(state, IS_ON) === 1 && sample()) decision = REQUESTED;
     } finally {
+      isSampling = false;
       Atomics.store(state, TERMINATION, decision);
       Atomics.notify(state, TERMINATION);
     }
     // If the blocking code resumed in the meantime, it could finish, and V8 would terminate other code instead.
-    Atomics.wait(state, TERMINATION, REQUESTED);
+    if (decision === REQUESTED) Atomics.wait(state, TERMINATION, REQUESTED);
   };
+  // Node prints "Waiting for the debugger to disconnect" if it exits with an open session.
+  const disconnect = (): void => {
+    Atomics.store(state, IS_ON, 0);
+    if (!isSampling) Atomics.wait(state, IS_CONNECTED, 1, 1_000);
+  };
+  process.once("exit", disconnect);
   return {
     setOn: (isOn) => void Atomics.store(state, IS_ON, Number(isOn)),
     close() {
       clearInterval(heartbeat);
+      process.off("exit", disconnect);
       delete globals[Symbol.for(name)];
       void thread.terminate();
     },
