@@ -60,8 +60,10 @@ export default defineConfig({
               /^(?:an?|and|by|do|for|from|how|i|in|is|my|of|on|or|the|to|vs|with)$/i.test(term)
                 ? null
                 : term.toLowerCase(),
-            boostDocument: (id: string) => {
-              if (/\/(errors|alerts)\/\w+\.html#(gw_|gatewright)/.test(id)) return 2;
+            boostDocument: (id: string, term: string) => {
+              // The page of an error or an alert only comes first in a search for its name.
+              if (/\/(errors|alerts)\//.test(id))
+                return id.endsWith(`#${term}`) && /^(gw_|gatewright)/.test(term) ? 4 : 0.7;
               // The generated reference has many short sections, which would hide the guides.
               return /(?<!\/docs)\/reference\//.test(id) ? 0.4 : 1;
             },
