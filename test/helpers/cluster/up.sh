@@ -128,6 +128,8 @@ podLogsDir: $state/$name/logs
 evictionHard: { memory.available: 200Mi, nodefs.available: 2%, imagefs.available: 2% }
 imageGCHighThresholdPercent: 97
 imageGCLowThresholdPercent: 95
+# The signature test pulls busybox under another name. After that, the kubelet would no longer trust the preloaded image.
+imagePullCredentialsVerificationPolicy: NeverVerify
 C
   # kube-proxy ends if this file is written again.
   [ -e "$folder/kube-proxy.yaml" ] || cat >"$folder/kube-proxy.yaml" <<C
