@@ -46,6 +46,17 @@ describe("a server with conversions", () => {
     });
   });
 
+  it("closes the connection only after a large response, when Node.js could reset the next request", async () => {
+    const { call } = await start();
+    const headers = { "Content-Type": "application/json", Connection: "keep-alive" };
+    const send = (bytes: number) => {
+      const body = toReview("v2", [{ ...v1, padding: "a".repeat(bytes) }]);
+      return call(`/convert/${CRD_NAME}`, { method: "POST", headers, body });
+    };
+    expect((await send(30_000)).headers).to.include({ connection: "keep-alive" });
+    expect((await send(65_536)).headers).to.include({ connection: "close" });
+  });
+
   it("responds to v1beta1 in v1beta1", async () => {
     const { post } = await start();
     const { body } = await post(toReview("v2", [v1], "apiextensions.k8s.io/v1beta1"));

@@ -145,12 +145,16 @@ export function createReviewRoute(options: ReviewRouteOptions) {
       return;
     }
     const { status, body } = response;
+    const size = estimateSize(body);
     // The memory of a closed connection would never be released.
-    if (!socket.destroyed) buffers.take(socket, estimateSize(body));
+    if (!socket.destroyed) buffers.take(socket, size);
     // An open connection would also work without the Service, so each check of the registration needs a new one. The
     // rest of a rejected body can have any length.
     const isLast = isDraining() || path === REACHABILITY_PATH || !req.complete;
-    if (isLast || retireConnection(socket)) res.shouldKeepAlive = false;
+    // After a response above the high-water mark, Node.js 24.21 can reset the next request over TLS with HPE_PAUSED.
+    // The margin covers the headers and the JSON syntax, which the estimate leaves out.
+    const isLarge = size > socket.writableHighWaterMark / 2;
+    if (isLast || isLarge || retireConnection(socket)) res.shouldKeepAlive = false;
     ctx.status = status;
     ctx.set("Content-Type", typeof body === "string" ? "text/plain; charset=utf-8" : "application/json");
     ctx.body = body;

@@ -170,7 +170,7 @@ describe("a server with a conversion, on a real API server", () => {
 
   it("shows the user why a conversion failed", async () => {
     const { body } = await plane.request(path("v1alpha1"), { body: widget("v1alpha1", { count: "many" }, "c") });
-    expect(body.message).to.contain('v1alpha1.toHub failed: the value of "replicas" is not JSON: NaN');
+    expect(body.message, body.message).to.contain('v1alpha1.toHub failed: the value of "replicas" is not JSON: NaN');
   });
 
   it("reverts a change to the strategy None, and to a Service", async () => {
