@@ -1,8 +1,9 @@
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, readdirSync } from "node:fs";
+import { existsSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { expect } from "chai";
@@ -91,16 +92,24 @@ describe("startControlPlane({ users, apiServerArgs, … })", () => {
   });
 
   it("fails with the end of the component's log if a component does not start", async () => {
-    const findFolders = () => readdirSync(tmpdir()).filter((name) => name.startsWith("gatewright-control-plane-"));
-    const found = findFolders();
-    const error = await startControlPlane({ apiServerArgs: ["--no-such-flag"] }).then(
-      () => expect.fail("the control plane started"),
-      (reason: Error) => reason,
-    );
-    expect(error.message)
-      .to.match(/^kube-apiserver exited \(exit code 1\) before it was ready\. .*:\n/)
-      .and.include("unknown flag: --no-such-flag");
-    expect(findFolders()).to.deep.equal(found);
+    // Tests in other processes create and remove control planes in the shared temporary directory.
+    const previous = process.env["TMPDIR"];
+    const dir = mkdtempSync(join(tmpdir(), "gatewright-"));
+    process.env["TMPDIR"] = dir;
+    try {
+      const error = await startControlPlane({ apiServerArgs: ["--no-such-flag"] }).then(
+        () => expect.fail("the control plane started"),
+        (reason: Error) => reason,
+      );
+      expect(error.message)
+        .to.match(/^kube-apiserver exited \(exit code 1\) before it was ready\. .*:\n/)
+        .and.include("unknown flag: --no-such-flag");
+      expect(readdirSync(dir)).to.deep.equal([]);
+    } finally {
+      if (previous === undefined) delete process.env["TMPDIR"];
+      else process.env["TMPDIR"] = previous;
+      rmSync(dir, { recursive: true, force: true });
+    }
   });
 
   it("ends all components after a SIGKILL of the process that started the control plane", async () => {
