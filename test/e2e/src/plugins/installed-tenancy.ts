@@ -10,13 +10,7 @@ import {
 } from "@gatewright/core";
 import { connectCluster, registerWebhooks } from "@gatewright/kubernetes";
 import namespaceTenancy from "@gatewright/plugin-namespace-tenancy";
-import {
-  type ApiRequest,
-  type ApiResponse,
-  type ControlPlane,
-  freePorts,
-  waitUntil,
-} from "@gatewright/testing/control-plane";
+import { type ApiRequest, type ApiResponse, type ControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { after, before } from "mocha";
 import { parse } from "yaml";
@@ -163,15 +157,14 @@ export function useInstalledTenancy(): InstalledTenancy {
     registration: Parameters<typeof registerWebhooks>[0],
     cluster: () => Promise<ClusterConnection>,
   ): Promise<void> {
-    const [port] = (await freePorts(1)) as [number];
-    const url = `https://127.0.0.1:${port}`;
     server = await createServer({
-      port,
+      port: 0,
       log: "silent",
       tls: developmentTls(await sharedCluster()),
       shutdown: { gracePeriodSeconds: 0 },
       cluster,
-      registration: registerWebhooks({ url, settleSeconds: 0, ...registration }),
+      registration: (context) =>
+        registerWebhooks({ url: `https://127.0.0.1:${context.port}`, settleSeconds: 0, ...registration })(context),
       webhooks: { "tenancy.example.com": webhook },
     });
   }
