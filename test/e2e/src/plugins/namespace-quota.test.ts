@@ -1,3 +1,4 @@
+import { setTimeout as delay } from "node:timers/promises";
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { before, describe, it } from "mocha";
@@ -71,16 +72,24 @@ describe("namespace-quota in existing namespaces", () => {
     await waitUntil(() => Date.now() > created + 1_000, { what: "the next second" });
   });
 
-  /** Creates ConfigMaps and Secrets in all namespaces until `work` ends. Returns the responses other than 201. */
+  /**
+   * Creates ConfigMaps and Secrets in all namespaces until `work` ends, and returns the responses other than 201.
+   * Retries a write once if the API server fails to update the quota's usage, which can happen with any ResourceQuota:
+   * https://github.com/kubernetes/kubernetes/issues/67761
+   */
   const writeDuring = async (work: () => Promise<unknown>): Promise<string[]> => {
     const rejections: string[] = [];
     let isDone = false;
     const write = async (resource: string) => {
       for (let index = 0; !isDone; index++) {
-        const { status, text } = await bed.call(pathOf(names[index % names.length] ?? "", resource), {
-          body: { metadata: { generateName: "a-" } },
-        });
-        if (status !== 201) rejections.push(`${status} ${text}`);
+        const path = pathOf(names[index % names.length] ?? "", resource);
+        const create = () => bed.call(path, { body: { metadata: { generateName: "a-" } } });
+        let response = await create();
+        if (response.status === 409 && response.text.includes("cannot be fulfilled on resourcequotas")) {
+          await delay(500);
+          response = await create();
+        }
+        if (response.status !== 201) rejections.push(`${response.status} ${response.text}`);
       }
     };
     const writers = [write("configmaps"), write("secrets")];
