@@ -30,7 +30,9 @@ describe("the limiter and the watchdog, with ordinary plugins", () => {
 
   it("don't charge the work of a shared queue to the review that started it", async () => {
     const { review } = await startServer();
-    await expectAllowed(40, () => review("/validate/innocent.example.com", { data: { do: "queued" } }, "a"));
+    await expectAllowed(40, () =>
+      review("/validate/innocent.example.com?timeout=30s", { data: { do: "queued" } }, "a"),
+    );
   });
 
   it("let a plugin initialize lazily for 1.5 s", async () => {
@@ -39,14 +41,16 @@ describe("the limiter and the watchdog, with ordinary plugins", () => {
   });
 
   it("let a handler run for longer than the limit if it yields, or waits for a child process", async () => {
-    const { send } = await startServer();
-    for (const action of ["chunks", "native"]) await expectAllowed(1, () => send("innocent", action));
+    const { review } = await startServer();
+    for (const action of ["chunks", "native"]) {
+      await expectAllowed(1, () => review("/validate/innocent.example.com?timeout=30s", { data: { do: action } }, "a"));
+    }
   });
 
   for (const action of ["import", "topLevelAwait"]) {
     it(`let a handler import a slow module: ${action}`, async () => {
       const { review, getOutput } = await startServer();
-      await expectAllowed(1, () => review("/validate/innocent.example.com", { data: { do: action } }, "a"));
+      await expectAllowed(1, () => review("/validate/innocent.example.com?timeout=30s", { data: { do: action } }, "a"));
       expect(getOutput()).to.not.include("event loop");
     });
   }
@@ -72,8 +76,8 @@ describe("the limiter and the watchdog, with ordinary plugins", () => {
 
   for (const seconds of [6, 12]) {
     it(`allow a review during which the process is frozen for ${seconds} s`, async () => {
-      const { review, child, prints } = await startServer();
-      const response = review("/validate/innocent.example.com?timeout=10s", { data: { do: "compute700" } }, "alice");
+      const { send, child, prints } = await startServer();
+      const response = send("innocent", "compute700");
       await prints(/computing/);
       // The watchdog has started sampling by then.
       await delay(450);

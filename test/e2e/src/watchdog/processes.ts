@@ -60,9 +60,7 @@ export function useProcesses() {
       const object = { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "a" }, ...content };
       const update = isUpdate && { operation: "UPDATE", oldObject: object };
       const request = { ...creates(object), ...update, namespace, userInfo: { username } };
-      // The API server passes the webhook's `timeoutSeconds` in the query. Without it, the deadline is 10 s.
-      const query = path === "/validate/innocent.example.com" ? "?timeout=30s" : "";
-      return post(path + query, { apiVersion: "admission.k8s.io/v1", kind: "AdmissionReview", request });
+      return post(path, { apiVersion: "admission.k8s.io/v1", kind: "AdmissionReview", request });
     };
     const send = (webhook: string, action: string, user = "alice", namespace?: string) =>
       review(`/validate/${webhook}.example.com`, { data: { do: action } }, user, namespace);

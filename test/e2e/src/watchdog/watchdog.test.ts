@@ -261,10 +261,11 @@ describe("the watchdog", () => {
   });
 
   it("warns once if something opens the inspector", async () => {
-    const { send, prints, getOutput } = await startServer();
+    const { send, review, prints, getOutput } = await startServer();
     await send("innocent", "inspect");
     await prints(/inspector is open.*the watchdog is disabled/);
-    expect(await send("innocent", "chunks")).to.include(ALLOWED);
+    const response = await review("/validate/innocent.example.com?timeout=30s", { data: { do: "chunks" } }, "alice");
+    expect(response).to.include(ALLOWED);
     expect(getOutput().match(/the watchdog is disabled/g)).to.have.length(1);
   });
 
