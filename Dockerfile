@@ -2,9 +2,9 @@
 #
 #     docker build -t registry.example.com/gatewright:0.1.0 .
 #
-# docs/deploying.md says what is in it, and how to build one with plugins of your own.
+# docs/deploying.md describes its contents, and how to build an image with custom plugins.
 
-# Nothing that is built depends on the platform: one build serves all of them.
+# The build output is platform-independent, so all target platforms share one build.
 FROM --platform=$BUILDPLATFORM node:24-trixie-slim@sha256:0820eaa85e07d0490446dd01d14707e17e6108a36988cf374899cd057eb3812d AS build
 WORKDIR /build
 COPY . .
@@ -13,16 +13,16 @@ RUN npx -y pnpm@12.21.0 install --frozen-lockfile --filter gatewright-workspace 
 RUN npx tsc -b packages/image && node packages/inspector/build.ts
 RUN node packages/image/build.ts /app
 
-# No shell, no package manager: Node, its libraries, certificates of public authorities, and a user "nonroot".
+# Distroless has no shell or package manager, just Node, its libraries, CA certificates and a "nonroot" user.
 FROM gcr.io/distroless/nodejs24-debian13:nonroot@sha256:6abfcb367ebc291572c774c1592a986be2ab26a2486f73093401327495a5962a
 WORKDIR /app
-# Owned by root: the server runs as somebody else, and cannot change itself.
+# The files are owned by root, so the server can't modify its own code.
 COPY --from=build --chown=0:0 /app/node_modules ./node_modules
 COPY --from=build --chown=0:0 /build/LICENSE ./LICENSE
 ENV NODE_ENV=production
 # The root file system is read-only, and Sigstore's client downloads into temporary files.
 ENV TMPDIR=/dev/shm
-# By number, or a kubelet could not tell that it is not root.
+# The kubelet needs a numeric UID to verify runAsNonRoot.
 USER 65532:65532
 EXPOSE 8443 9090
 ENTRYPOINT ["/nodejs/bin/node", "/app/node_modules/@gatewright/server/dist/main.js"]

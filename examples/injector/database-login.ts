@@ -12,7 +12,7 @@ export default definePlugin({
     "v1/serviceaccounts": ({ metadata }) => ({ secret: metadata.annotations?.[ANNOTATION] }),
     "v1/secrets": {
       cache: false,
-      // The handler gets no values, so it cannot put them into a Pod, a message or a log.
+      // The handler never sees the values, so it can't leak them into a Pod, a message or a log.
       keep: ({ type, data }) => (type === TYPE ? Object.entries(KEYS).filter(([, key]) => data?.[key]) : undefined),
     },
   },
@@ -27,7 +27,7 @@ export default definePlugin({
         return deny(`service account ${account} needs the Secret "${secret}" of type ${TYPE}`);
       }
       for (const container of [...(spec.initContainers ?? []), ...(spec.containers ?? [])]) {
-        // With a host of its own, a container would send the password to another database.
+        // A container that sets its own host would send the password to a different database.
         if (container.env?.some(({ name }) => Object.hasOwn(KEYS, name))) continue;
         const env = variables.map(([name, key]) => ({ name, valueFrom: { secretKeyRef: { name: secret, key } } }));
         // A variable can refer only to earlier ones, as in `$(PGHOST)`.

@@ -6,7 +6,7 @@ spec:
   group: backup.example.com
   scope: Namespaced
   names: { kind: BackupPlan, plural: backupplans }
-  # Without these lines, a replacement of the CRD would turn the conversion off. The server adds the caBundle.
+  # Without these lines, replacing the CRD would disable conversion. The server adds the caBundle.
   conversion:
     strategy: Webhook
     webhook:

@@ -39,7 +39,7 @@ export default definePlugin({
       if (!spec || annotations?.[WANTED] !== "true") return;
 
       // Checks the containers and not the annotation, which any user can write.
-      // After a second call, or in a copy of an existing Pod, the sidecar is already there.
+      // Stay idempotent: the sidecar already exists on reinvocation, or in a copy of an existing Pod.
       const all = [...(spec.initContainers ?? []), ...(spec.containers ?? [])];
       if (all.some(({ name }) => name === container.name)) {
         if (annotations[INJECTED] !== container.name) {

@@ -53,7 +53,7 @@ export default definePlugin({
     handle(request, { deny }) {
       if (isLeftAlone(request.object)) return;
       // Controllers must be able to update objects that existed before this plugin.
-      // The removal of the annotation counts, too: otherwise it would leave a checked object without labels.
+      // Removing the annotation counts too, because that would otherwise leave a checked object without labels.
       if (!hasChanged(request, ({ metadata }) => [metadata.labels ?? {}, metadata.annotations?.[ANNOTATION]])) return;
       const labels = request.object.metadata.labels ?? {};
       for (const label of LABELS) {

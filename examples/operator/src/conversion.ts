@@ -8,7 +8,7 @@ export default defineConversion({
   hub: "v2",
   versions: {
     v1: {
-      // Each field can be missing: server-side apply also converts a plan without the fields of one manager.
+      // Any field may be missing, because server-side apply also converts objects with one manager's fields removed.
       toHub(plan) {
         const { [TIME_ZONE]: timeZone, ...annotations } = plan.metadata.annotations ?? {};
         if (!plan.spec) return { ...plan, metadata: { annotations }, spec: undefined };

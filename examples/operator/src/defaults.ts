@@ -11,7 +11,7 @@ export default definePlugin({
       const everyHours = spec?.schedule?.everyHours;
       // The API server checks the schema after the mutators. Leave an invalid plan to the schema's clear message.
       if (!spec || typeof everyHours !== "number" || everyHours < 1) return;
-      // The schema cannot have this default, because it depends on another field.
+      // The schema can't express this default, because it depends on another field.
       spec.keep ??= Math.max(2, Math.ceil(WEEK_HOURS / everyHours));
     },
   },

@@ -16,7 +16,7 @@ export default definePlugin({
     on: { "v1/pods": ["CREATE"] },
     handle({ object: { metadata, spec } }, { config }) {
       if (metadata.labels?.["example.com/ship-logs"] !== "true" || spec.os?.name === "windows") return;
-      // The API server can call a mutator twice, and users create copies of Pods.
+      // Stay idempotent: the API server may reinvoke a mutator, and users copy Pods.
       const all = [...(spec.initContainers ?? []), ...(spec.containers ?? [])];
       if (all.some(({ name }) => name === NAME)) return;
       spec.initContainers ??= [];

@@ -21,7 +21,7 @@ export default definePlugin({
     // `kubectl set image` is an UPDATE, and `kubectl debug` adds an ephemeral container.
     on: { "v1/pods": ["CREATE", "UPDATE"], "v1/pods/ephemeralcontainers": ["UPDATE"] },
     async handle({ object, oldObject }, { config, signal, deny, warn, log }) {
-      // One timeout for all images. After the plugin's deadline, it is too late for a warning.
+      // One timeout for all images. Once the plugin's deadline passes, it's too late to warn.
       const timeout = AbortSignal.any([signal, AbortSignal.timeout(3_000)]);
       const oldImages = getImages(oldObject);
       for (const image of getImages(object)) {

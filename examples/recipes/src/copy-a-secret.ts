@@ -20,7 +20,7 @@ export default definePlugin({
   },
   reconcile: {
     resource: "v1/secrets",
-    // A change of a namespace or of a copy also reconciles the source.
+    // Also reconcile the source when a namespace or a copy changes.
     watches: { "v1/namespaces": () => SOURCE, "v1/secrets": () => SOURCE },
     async handle({ name, namespace: from, object: source }, { cluster, log }) {
       if (from !== SOURCE.namespace || source === undefined) return undefined;

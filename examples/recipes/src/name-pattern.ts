@@ -1,12 +1,12 @@
 import { definePlugin, SYSTEM_CONTROLLERS } from "@gatewright/core";
 
-// Without ^ and $, a part of the name would be enough.
+// Anchor the pattern so that it must match the whole name.
 const PATTERN = /^[a-z][a-z0-9]*-(dev|staging|prod)(-[a-z0-9]+)?$/;
 
 export default definePlugin({
   name: "name-pattern",
   validate: {
-    // A name never changes, so older namespaces keep working.
+    // Names are immutable, so existing namespaces keep working.
     on: { "v1/namespaces": ["CREATE"] },
     exemptUsernames: SYSTEM_CONTROLLERS,
     handle({ object }, { deny }) {

@@ -34,7 +34,7 @@ export default definePlugin({
       if (userInfo.groups?.includes("on-call")) return;
       const { name, annotations } = oldObject.metadata;
       const id = annotations?.[TRACKING_ID];
-      // The copy of an object has the id of the original, and Argo CD ignores the copy.
+      // A copied object keeps the original's tracking ID, and Argo CD ignores it.
       if (!id?.endsWith(`/${oldObject.kind}:${namespace}/${name}`)) return;
       if (!hasChanged(request, getContent)) return;
       deny(`the Argo CD application ${id.split(":")[0]} manages ${name}: change it in Git`);

@@ -1,4 +1,4 @@
-# Without working days, the result is the same on each day. Try `days: [Mon, Tue, Wed, Thu, Fri]`.
+# With no days listed, the result is the same every day. Try `days: [Mon, Tue, Wed, Thu, Fri]`.
 config: { timeZone: Europe/Berlin, days: [] }
 existing:
   - apiVersion: apps/v1

@@ -21,7 +21,7 @@ export default definePlugin({
   checkConfig({ fromHour, untilHour }) {
     return fromHour < untilHour ? [] : [{ path: ["untilHour"], message: "must be greater than fromHour" }];
   },
-  // With an unknown time zone, the server does not start.
+  // An unknown time zone fails at startup.
   setup: ({ config: { timeZone } }) => new Intl.DateTimeFormat("en-US", { ...FORMAT, timeZone }),
   validate: {
     on: { "apps/v1/deployments": ["CREATE", "UPDATE"] },

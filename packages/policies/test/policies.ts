@@ -4,7 +4,7 @@ import type { KubernetesObject, Plugin, PluginFactory } from "@gatewright/core";
 import { loadWebhooks, validatesPods } from "@gatewright/core/config";
 import { parse } from "yaml";
 
-/** Objects that users apply, and the expected answers: the file `<policy>.example.yaml`. */
+/** Objects that users apply, and the expected responses: the file `<policy>.example.yaml`. */
 export interface Example {
   /** The policy's configuration. */
   config?: object;

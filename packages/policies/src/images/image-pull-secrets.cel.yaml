@@ -1,6 +1,6 @@
 include: image.cel.yaml
 variables:
-  # Istio can replace the image `auto` later.
+  # Istio may replace the `auto` placeholder image later.
   - name: missing
     expression: >-
       variables.config.secrets.map(registry, string(registry)).sort()

@@ -1,11 +1,11 @@
-# The variables of all policies for images, like the functions in image.ts.
+# Variables shared by all image policies. They mirror the functions in image.ts.
 variables:
   - name: containers
     expression: >-
       variables.objects.map(pod, pod.spec.?initContainers.orValue([]) +
         pod.spec.containers + pod.spec.?ephemeralContainers.orValue([]))
-  # Pods that are older than the policy can still get labels and lose finalizers.
-  # Istio replaces the image `auto` of a template when the Pod is created.
+  # Pods that predate the policy can still have labels added and finalizers removed.
+  # Istio replaces a template's `auto` placeholder image when the Pod is created.
   - name: newImages
     expression: >-
       (variables.containers[0].filter(c, variables.isNew ||
@@ -15,7 +15,7 @@ variables:
         .map(v, string(v.?image.?reference.orValue(''))))
       .filter(image, image != '' && (image != 'auto' || request.kind.kind == 'Pod'))
   # `nginx` is the same as `docker.io/library/nginx`, and `Quay.io.:443` as `quay.io`. But `sha256:…` and hexadecimal
-  # names are ids of images on the node.
+  # names are image IDs on the node.
   - name: fullNames
     expression: >-
       variables.newImages
@@ -30,7 +30,7 @@ variables:
   - name: repositories
     expression: >-
       variables.fullNames.map(image, (image.matches('^sha256:|^[a-f0-9]+$') ? image : image.find('^[^/]*/[^:@]*')) + '/')
-  # A setting can also name the image `docker.io/library/nginx` as `docker.io/nginx`.
+  # The configuration can also refer to `docker.io/library/nginx` as `docker.io/nginx`.
   - name: shortNames
     expression: >-
       variables.repositories.map(repository,

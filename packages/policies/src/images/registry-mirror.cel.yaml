@@ -26,7 +26,7 @@ variables:
           {'path': '/spec/' + key + '/' + string(i) + '/image', 'image': string(c.?image.orValue(''))})).flatten() +
       object.spec.?volumes.orValue([]).transformList(i, v, variables.isNew,
         {'path': '/spec/volumes/' + string(i) + '/image/reference', 'image': string(v.?image.?reference.orValue(''))})
-# Istio can replace the image `auto` later.
+# Istio may replace the `auto` placeholder image later.
 patch: >-
   variables.fields.filter(field, field.image != 'auto' &&
     field.image in variables.newImages && variables.mirrored[variables.newImages.indexOf(field.image)] != '')

@@ -1,5 +1,5 @@
 matchConditions:
-  # The class of a load balancer is immutable.
+  # A load balancer's class is immutable.
   - name: is-new-load-balancer
     expression: >-
       object.spec.type == 'LoadBalancer' && (oldObject == null || oldObject.spec.type != 'LoadBalancer')

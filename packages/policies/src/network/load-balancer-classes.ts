@@ -30,7 +30,7 @@ export default definePlugin({
     on: { "v1/services": ["CREATE", "UPDATE"] },
     handle(request, { config, deny }) {
       const { object } = request;
-      // The class of a load balancer is immutable.
+      // A load balancer's class is immutable.
       if (object.spec?.type !== "LoadBalancer" || !hasChanged(request, ({ spec }) => spec?.type)) return;
       const { loadBalancerClass: name } = object.spec;
       const isAllowed = config.classes.some((pattern) => matchesGlob(pattern, name ?? ""));

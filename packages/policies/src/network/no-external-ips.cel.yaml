@@ -1,6 +1,6 @@
 since: "1.31"
 variables:
-  # Services that are older than the policy keep their addresses.
+  # Services that predate the policy keep their addresses.
   - name: denied
     expression: >-
       object.spec.?externalIPs.orValue([]).map(address, string(address)).filter(address,

@@ -6,7 +6,7 @@ variables:
         (service.spec.?allocateLoadBalancerNodePorts.orValue(true) ||
           service.spec.?ports.orValue([]).exists(port, has(port.nodePort))))
 validations:
-  # Services that are older than the policy can still change.
+  # Services that predate the policy can still be updated.
   - expression: "!variables.hasNodePorts[0] || !variables.isNew && variables.hasNodePorts[1]"
     messageExpression: >-
       object.spec.type == 'NodePort' ? 'NodePort is not allowed: use ClusterIP with an Ingress'

@@ -7,10 +7,10 @@ matchConditions:
     expression: >-
       !request.userInfo.username.matches(
         '^system:(apiserver|kube-controller-manager|kube-scheduler|node:.+|serviceaccount:kube-system:.+)$')
-  # Objects that are older than the policy still need their Pods, certificates and the like.
+  # Objects that predate the policy still need their Pods, certificates and the like.
   - name: without-owner
     expression: object.metadata.?ownerReferences.orValue([]).size() == 0
-  # For an upgrade of an older release, Helm creates another Secret.
+  # Helm creates a new Secret when it upgrades an existing release.
   - name: not-by-helm-upgrade
     expression: >-
       request.kind.kind != 'Secret' ||

@@ -21,7 +21,7 @@ export default definePlugin({
     handle({ namespace, object, resource, userInfo }, { deny }) {
       if (namespace !== "default" || KUBERNETES.test(userInfo.username ?? "")) return;
       if (IGNORED.includes(resource.resource)) return;
-      // Objects that are older than the policy still need their Pods, certificates and the like.
+      // Objects that predate the policy still need their Pods, certificates and the like.
       if (object.metadata.ownerReferences?.length) return;
       if (object.kind === "Secret" && HELM_UPGRADE.test(object.metadata.name ?? "")) return;
       deny("objects are not allowed in the default namespace: set another metadata.namespace, or use --namespace");

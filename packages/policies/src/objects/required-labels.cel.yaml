@@ -1,6 +1,6 @@
 reviewsStatus: true
 matchConditions:
-  # Kubernetes creates these objects in each namespace, without labels.
+  # Kubernetes creates these objects in every namespace, without labels.
   - name: not-of-kubernetes
     expression: >-
       !(request.kind.kind + ' ' + object.metadata.?name.orValue('') in
@@ -8,7 +8,7 @@ matchConditions:
 variables:
   - name: labels
     expression: variables.objects.map(item, item.?metadata.?labels.orValue({}))
-  # Objects that are older than the policy can still change.
+  # Objects that predate the policy can still be updated.
   - name: denied
     expression: >-
       variables.config.labels.filter(label,

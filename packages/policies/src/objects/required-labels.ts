@@ -1,7 +1,7 @@
 import { definePlugin, hasChanged, matchesGlob } from "@gatewright/core";
 import { LABEL_NAME, LABELLED_RESOURCE } from "./schemas.ts";
 
-/** Objects that Kubernetes creates in each namespace, without labels. */
+/** Objects that Kubernetes creates in every namespace, without labels. */
 const OWN = ["ConfigMap kube-root-ca.crt", "ServiceAccount default"];
 
 export default definePlugin({

@@ -1,11 +1,11 @@
 matchConditions:
-  # The Pods of Jobs have another restart policy, and get no requests. Some Pods must end at once.
+  # Job Pods, identified by their restart policy, don't serve traffic. Some Pods must terminate immediately.
   - name: serves-requests
     expression: object.spec.restartPolicy == 'Always' && object.spec.terminationGracePeriodSeconds != 0
   - name: needs-sleep
     expression: object.spec.containers.exists(c, !c.?lifecycle.?preStop.hasValue())
 variables:
-  # The seconds for which each hook sleeps, also with commands such as `sleep 1m`.
+  # How long each hook sleeps, in seconds, including commands such as `sleep 1m`.
   - name: sleeps
     expression: >-
       (object.spec.?initContainers.orValue([]) + object.spec.containers).map(c,

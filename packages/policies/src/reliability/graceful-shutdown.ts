@@ -1,7 +1,7 @@
 import { definePlugin } from "@gatewright/core";
 import { type Container, listContainers } from "../containers.ts";
 
-/** Marks a Pod whose grace period is longer already. Its containers can have equal hooks of their own. */
+/** Marks a Pod whose grace period has already been extended. Its containers may define identical hooks themselves. */
 const DONE = "gatewright.dev/graceful-shutdown";
 
 const SECONDS: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3_600 };
@@ -33,7 +33,7 @@ export default definePlugin({
   mutate: {
     on: { "v1/pods": ["CREATE"] },
     handle({ object: { metadata, spec } }, { config: { sleepSeconds: seconds } }) {
-      // The Pods of Jobs have another restart policy, and get no requests. Some Pods must end at once.
+      // Job Pods, identified by their restart policy, don't serve traffic. Some Pods must terminate immediately.
       if (spec.restartPolicy !== "Always" || spec.terminationGracePeriodSeconds === 0) return;
       const longest = listContainers({ spec }).reduce(
         (most, { container }) => Math.max(most, getSleep(container)),

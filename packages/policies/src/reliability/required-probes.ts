@@ -33,7 +33,7 @@ export default definePlugin({
   validate: {
     on: { "v1/pods": ["CREATE"] },
     handle({ object: { spec } }, { config, deny }) {
-      // The Pods of Jobs have another restart policy, and need no probes.
+      // Job Pods, identified by their restart policy, don't need probes.
       if (spec.restartPolicy !== "Always") return;
       for (const [index, container] of (spec.containers ?? []).entries()) {
         if (config.ignoredContainers.some((pattern) => matchesGlob(pattern, container.name))) continue;

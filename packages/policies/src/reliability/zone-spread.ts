@@ -1,6 +1,6 @@
 import { definePlugin } from "@gatewright/core";
 
-// With a constraint of its own, a Pod loses the scheduler's default constraints, which also spread over nodes.
+// Setting any constraint disables the scheduler's default constraints, which also spread Pods across nodes.
 const TOPOLOGY_KEYS = ["topology.kubernetes.io/zone", "kubernetes.io/hostname"];
 
 export default definePlugin({
@@ -9,9 +9,9 @@ export default definePlugin({
   mutate: {
     on: { "v1/pods": ["CREATE"] },
     handle({ object: { metadata, spec } }) {
-      // The Pods of Jobs have another restart policy, and often exchange much data.
+      // Job Pods, identified by their restart policy, often exchange a lot of data with each other.
       if (spec.restartPolicy !== "Always" || spec.topologySpreadConstraints?.length) return;
-      // StatefulSets and many operators add labels with the index and the name of the Pod.
+      // StatefulSets and many operators add labels with the Pod's index and name.
       const shared = Object.entries(metadata.labels ?? {}).filter(
         ([label, value]) => label !== "apps.kubernetes.io/pod-index" && value !== metadata.name,
       );

@@ -1,10 +1,10 @@
 affects: [required-resources, limit-request-ratio]
 matchConditions:
-  # Such a Pod has resources for all its containers together.
+  # These Pods set Pod-level resources.
   - name: no-shared-resources
     expression: "!has(object.spec.resources)"
 variables:
-  # The requests, and the limits. The exact name has priority over patterns, and `b*` over `*`.
+  # The requests and limits. An exact name takes precedence over patterns, and `b*` over `*`.
   - name: defaults
     expression: >-
       ['requests', 'limits'].map(kind, [variables.config.namespaces.map(pattern, string(pattern)).filter(pattern,

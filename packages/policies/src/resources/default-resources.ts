@@ -34,7 +34,7 @@ export default definePlugin({
   mutate: {
     on: { "v1/pods": ["CREATE"] },
     handle({ object: { spec }, namespace }, { config: { namespaces } }) {
-      // Such a Pod has resources for all its containers together.
+      // These Pods set Pod-level resources.
       if (spec.resources !== undefined) return;
       const patterns = Object.keys(namespaces).filter((pattern) => matchesGlob(pattern, namespace));
       // Later values replace earlier ones: `b*` those of `*`, and the exact name those of all patterns.

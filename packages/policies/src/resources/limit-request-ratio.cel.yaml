@@ -1,6 +1,6 @@
 variables:
-  # A Pod can also have limits for all its containers together. A limit is also the default of the request, and 0 means no
-  # limit. Numbers such as 0.9 / 0.3 are not exact.
+  # Pod-level limits count too. A request defaults to its limit, and a limit of 0 means unlimited.
+  # Ratios such as 0.9 / 0.3 are subject to floating-point rounding.
   - name: exceeded
     expression: >-
       variables.objects.map(pod, variables.config.maxLimitRequestRatio.map(name,
@@ -18,5 +18,5 @@ variables:
       variables.exceeded[0].filter(message, message != '' && (variables.isNew || !(message in variables.exceeded[1])))
 validations:
   - expression: variables.denied.size() == 0
-    # The API server ignores a message above 5 KiB.
+    # The API server ignores messages longer than 5 KiB.
     messageExpression: variables.denied.join('; ').find('^.{0,1000}')

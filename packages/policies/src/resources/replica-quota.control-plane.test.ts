@@ -7,7 +7,7 @@ import replicaQuota from "./replica-quota.ts";
 
 const maxReplicas = 5;
 
-/** The controller reverts its mistake a moment later. This plugin stops that, so that the attacker always wins the race. */
+/** The controller corrects itself a moment later. This plugin prevents that, so the attacker always wins the race. */
 const holdReplicas = definePlugin({
   name: "hold-replicas",
   validate: {

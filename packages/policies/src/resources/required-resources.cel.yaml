@@ -1,6 +1,6 @@
 variables:
-  # A Pod can also have resources for all its containers together. A limit is also the default of the request, and 0 means
-  # none. A Pod with limits of its own also has a request of its own if one of its containers has one.
+  # Pod-level resources count too. A request defaults to its limit, and 0 is treated as unset. If a Pod has Pod-level
+  # limits, its Pod-level request is defaulted as soon as any container has a request.
   - name: missing
     expression: >-
       variables.objects.map(pod, ['requests', 'limits'].map(kind, variables.config[kind].map(name,
@@ -17,5 +17,5 @@ variables:
       variables.missing[0].filter(message, message != '' && (variables.isNew || !(message in variables.missing[1])))
 validations:
   - expression: variables.denied.size() == 0
-    # The API server ignores a message above 5 KiB.
+    # The API server ignores messages longer than 5 KiB.
     messageExpression: variables.denied.join('; ').find('^.{0,1000}')
