@@ -12,7 +12,7 @@ packages:
 # this project develops on first on the PATH of every script.
 allowBuilds:
   node: true
-  # Of vitest. Its binary comes as a package of its own; the script only makes it start faster.
+  # Used by vitest. Its binary ships as a separate package, and the install script only speeds up startup.
   esbuild: false
   # Its script only looks for a fallback where no binary for the platform exists.
   "@swc/core": false

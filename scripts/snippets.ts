@@ -56,7 +56,7 @@ export function findSnippets(file: string, markdown: string): Snippet[] {
   return snippets;
 }
 
-/** Matches a call of Gatewright's programs or of an npm script, also after variables or in a pipe. */
+/** Matches a Gatewright command or an npm script, including after variables or in a pipe. */
 const call =
   /(?:^|[|&;(] *)(?:\w+=\S* )*(?:gatewright [a-z-]|npx (?:-\S+ )*@?gatewright|node packages\/cli\/|npm (?:create gatewright|run \w))/;
 

@@ -56,7 +56,7 @@ const runScript = (name: string): Job => ({ name, command: "npm", args: ["run", 
 
 const INSTALLS = "test/e2e/src/packages";
 
-/** This file takes longer than the other tests of the README together, so it has a process of its own. */
+/** This file takes longer than all other README tests combined, so it runs in its own process. */
 const COMMANDS = "test/e2e/src/readme/commands.test.ts";
 
 function runFiles(name: string, files: readonly string[], isSkipped: boolean): Job {
@@ -119,12 +119,12 @@ async function run({ name, command, args }: Job): Promise<boolean> {
 }
 
 /**
- * Finds the programs before the tests, which have time limits. The group `readme` takes each supported control plane.
- * The group `others` needs the pinned one, and builds missing programs with Go.
+ * Locates binaries up front, because tests have timeouts. The `readme` group accepts any supported control plane.
+ * The `others` group needs the pinned one, and builds missing binaries with Go.
  */
-async function findPrograms(): Promise<void> {
+async function findBinaries(): Promise<void> {
   // These modules need the built packages.
-  const { findOrBuildControlPlane, findProgram } = await import("@gatewright/test-helpers");
+  const { findOrBuildControlPlane, findBinary } = await import("@gatewright/test-helpers");
   const { ControlPlaneUnavailable, findControlPlane, getSkipReason } = await import(
     "@gatewright/testing/control-plane"
   );
@@ -145,8 +145,8 @@ async function findPrograms(): Promise<void> {
   }
   if (!isPinned) return;
   for (const name of ["actionlint", "helm"] as const) {
-    // Without the program, its tests are skipped, but fail in CI.
-    await findProgram(name).catch(({ message }: Error) => console.log(message));
+    // Without the binary, its tests are skipped, but fail in CI.
+    await findBinary(name).catch(({ message }: Error) => console.log(message));
   }
   await findPromtool();
 }
@@ -171,7 +171,7 @@ process.on("exit", (code) => {
 console.log("Building the packages");
 if (!(await run(runScript("build")))) process.exit();
 if (chosen.includes("readme") || chosen.includes("others")) {
-  await findPrograms().catch(({ message }: Error) => {
+  await findBinaries().catch(({ message }: Error) => {
     failures.push(message);
     process.exit(1);
   });

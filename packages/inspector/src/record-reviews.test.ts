@@ -74,7 +74,7 @@ describe("recordReviews(options, record)", () => {
     expect(review?.plugins[0]?.config).to.deep.equal({ names: ["a"] });
   });
 
-  it("records the input of a Standard Schema for a hook with a registered webhook of its own", async () => {
+  it("records the input of a Standard Schema for a hook with its own registered webhook", async () => {
     const plugin = definePlugin({
       name: "sets",
       config: z.object({ names: z.array(z.string()).transform((names) => new Set(names)) }),

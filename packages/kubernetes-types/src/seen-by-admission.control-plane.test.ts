@@ -46,8 +46,8 @@ describe("interface Kinds", () => {
         const { uid } = review.request;
         seen.push(review.request);
         response.setHeader("Content-Type", "application/json");
-        const answer = { apiVersion, kind: "AdmissionReview", response: { uid, allowed: true } };
-        response.end(JSON.stringify(answer));
+        const allowed = { apiVersion, kind: "AdmissionReview", response: { uid, allowed: true } };
+        response.end(JSON.stringify(allowed));
       });
     });
     await new Promise<void>((resolve) => webhook.listen(0, "127.0.0.1", resolve));
@@ -64,7 +64,7 @@ describe("interface Kinds", () => {
     webhook?.close();
   });
 
-  /** Sends it, whatever the answer: admission's mutators come before validation. */
+  /** Sends the request and ignores the response, because mutating admission runs before validation. */
   const send = async (method: string, path: string, body?: object) => {
     await plane.request(path, { method, ...(body !== undefined && { body }) });
   };
@@ -137,7 +137,7 @@ declare function seen<K extends keyof Kinds, O extends Operation<K> = Operation<
 ): void;
 `;
 
-/** What the compiler has against these statements, each in a line of its own. */
+/** Returns the compiler errors for these statements, which are compiled one per line. */
 function compile(statements: readonly string[]): string {
   const folder = mkdtempSync(join(tmpdir(), "gatewright-seen-"));
   try {

@@ -59,7 +59,7 @@ export interface RegisteringOptions extends RegisterWebhooksOptions {
   overlapMs?: number;
   /** @default longer than a test */
   checkMs?: number;
-  repairMs?: number;
+  revertIntervalMs?: number;
   trustMs?: number;
   repeatMs?: number;
 }

@@ -38,7 +38,7 @@ export function createSpans(tracer: Tracer): Spans {
     const child = trace.setSpan(parent, span);
     return current.run(child, () => context.with(child, run));
   };
-  /** Returns undefined outside of a review. Inside, the application can have started a span of its own. */
+  /** Returns undefined outside of a review. During a review, the application may have started its own span. */
   const findParent = (): Context | undefined => {
     const own = current.getStore();
     return own !== undefined && trace.getSpan(context.active()) !== undefined ? context.active() : own;

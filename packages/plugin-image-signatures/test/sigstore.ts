@@ -28,10 +28,10 @@ export async function startSigstore(registry: TestRegistry, name: string) {
         // The mock expects the token in the body, and has only version 2 of Fulcio's API. The older format uses 1.
         const credentials = { oidcIdentityToken: request.headers.authorization?.split(" ")[1] };
         const { publicKeyRequest = { publicKey: { content: atob(json.publicKey.content) } } } = json;
-        const answer = await fulcioHandler(ca).fn(JSON.stringify({ credentials, publicKeyRequest }));
-        const { chain } = JSON.parse(answer.response as string).signedCertificateEmbeddedSct;
+        const issued = await fulcioHandler(ca).fn(JSON.stringify({ credentials, publicKeyRequest }));
+        const { chain } = JSON.parse(issued.response as string).signedCertificateEmbeddedSct;
         if (json.publicKey) response.writeHead(201).end(chain.certificates.join(""));
-        else response.end(answer.response);
+        else response.end(issued.response);
       })
       .catch((error) => response.writeHead(400).end(String(error)));
   });

@@ -70,7 +70,7 @@ describe("maxNamespacesPerOwner", () => {
     // A client can send the same request again.
     expect((await create(replica, "c")).allowed).to.equal(true);
     expect((await create(replica, "d")).status?.message).to.match(enough);
-    // The API server will answer that the namespace exists.
+    // The API server will respond that the namespace already exists.
     expect((await create(replica, "a")).allowed).to.equal(true);
   });
 

@@ -164,10 +164,10 @@ describe("the commands in Markdown files", () => {
     project = join(root, "my-policies");
     const create = `exec node ${resolve("tools/create-gatewright/dist/main.js")} "$@"`;
     fs.writeFileSync(join(root, "create-gatewright"), `#!/bin/sh\n${create}\n`, { mode: 0o755 });
-    const programs = [process.execPath, kubectl, helm].map((program) => dirname(program));
+    const binDirs = [process.execPath, kubectl, helm].map((binary) => dirname(binary));
     env = {
       ...process.env,
-      PATH: [root, resolve("test/e2e/node_modules/.bin"), ...programs, process.env["PATH"]].join(delimiter),
+      PATH: [root, resolve("test/e2e/node_modules/.bin"), ...binDirs, process.env["PATH"]].join(delimiter),
       NODE_COMPILE_CACHE: resolve("node_modules/.cache/compile"),
       KUBECONFIG: plane.kubeconfig,
 

@@ -1,7 +1,7 @@
 # Variables and functions of all scripts in this folder.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-cache=${XDG_CACHE_HOME:-$HOME/.cache}/gatewright/real-cluster # programs, certificates, logs
+cache=${XDG_CACHE_HOME:-$HOME/.cache}/gatewright/real-cluster # binaries, certificates, logs
 bin=$cache/bin run=$cache/run pki=$cache/pki
 state=/var/lib/gatewright-cluster # data of etcd, the container runtimes and the kubelets
 sockets=/run/gatewright-cluster

@@ -3,19 +3,19 @@ import { join } from "node:path";
 import { controlPlaneVersions } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { kubernetesVersions, programSets } from "./binaries.ts";
+import { kubernetesVersions, binarySets } from "./binaries.ts";
 
 const goFolder = join(import.meta.dirname, "../go");
 
-describe("the versions of the programs that tests build", () => {
+describe("the versions of the binaries that tests build", () => {
   it("are the same as in the go.mod files", () => {
     for (const [module, required] of [
       ["kubernetes", `k8s.io/kubernetes v${kubernetesVersions.default}`],
       ["kubernetes-oldest", `k8s.io/kubernetes v${kubernetesVersions.oldest}`],
       ["kubernetes-newest", `k8s.io/kubernetes v${kubernetesVersions.newest}`],
       ["etcd", `go.etcd.io/etcd/server/v3 v${controlPlaneVersions.etcd}`],
-      ["actionlint", `github.com/rhysd/actionlint v${programSets.actionlint.version}`],
-      ["helm", `helm.sh/helm/v3 v${programSets.helm.version}`],
+      ["actionlint", `github.com/rhysd/actionlint v${binarySets.actionlint.version}`],
+      ["helm", `helm.sh/helm/v3 v${binarySets.helm.version}`],
     ] as const) {
       expect(readFileSync(join(goFolder, module, "go.mod"), "utf8")).to.include(`\t${required} `);
     }

@@ -1,5 +1,5 @@
 /**
- * Finds the programs that our tests run, and builds them with Go where they cannot be downloaded.
+ * Finds the binaries that our tests run, and builds them with Go where they cannot be downloaded.
  * `npm run control-plane` does this for the control plane, and prints the folder.
  */
 import { mkdir } from "node:fs/promises";
@@ -15,13 +15,13 @@ import {
 import type { Context } from "mocha";
 import { type GoBuild, goBuild } from "./go-build.ts";
 
-/** Programs that are built together, into one folder of the cache. */
-interface ProgramSet {
+/** Binaries that are built together, into one folder of the cache. */
+interface BinarySet {
   version: string;
   /** The time and space that a build needs, for the log. */
   cost: string;
-  /** How to build each program. `module` is a folder in `go/`. */
-  programs: Record<string, Pick<GoBuild, "package" | "ldflags"> & { module: string }>;
+  /** How to build each binary. `module` is a folder in `go/`. */
+  binaries: Record<string, Pick<GoBuild, "package" | "ldflags"> & { module: string }>;
 }
 
 /** The Kubernetes releases for tests. The script `test:kubernetes-versions` uses the oldest and the newest one. */
@@ -37,7 +37,7 @@ function getVersions(release: KubernetesRelease) {
   return { ...controlPlaneVersions, kubernetes: kubernetesVersions[release] };
 }
 
-function getControlPlaneSet(release: KubernetesRelease): ProgramSet {
+function getControlPlaneSet(release: KubernetesRelease): BinarySet {
   const { kubernetes, etcd } = getVersions(release);
   const module = release === "default" ? "kubernetes" : `kubernetes-${release}`;
   const [major, minor] = kubernetes.split(".");
@@ -49,7 +49,7 @@ function getControlPlaneSet(release: KubernetesRelease): ProgramSet {
     `-X k8s.io/component-base/version.gitMinor=${minor}`,
     `-X k8s.io/client-go/pkg/version.gitVersion=v${kubernetes}`,
   ].join(" ");
-  const getProgram = (name: string) => ({
+  const getBuild = (name: string) => ({
     module,
     package: `k8s.io/kubernetes/cmd/${name}`,
     ldflags,
@@ -57,11 +57,11 @@ function getControlPlaneSet(release: KubernetesRelease): ProgramSet {
   return {
     version: `${kubernetes}-etcd-${etcd}`,
     cost: "6 to 14 minutes on two cores, 1.1 GB of modules, 300 MB of binaries",
-    programs: {
+    binaries: {
       etcd: { module: "etcd", package: "go.etcd.io/etcd/server/v3", ldflags: "-s -w" },
-      "kube-apiserver": getProgram("kube-apiserver"),
-      "kube-controller-manager": getProgram("kube-controller-manager"),
-      kubectl: getProgram("kubectl"),
+      "kube-apiserver": getBuild("kube-apiserver"),
+      "kube-controller-manager": getBuild("kube-controller-manager"),
+      kubectl: getBuild("kubectl"),
     },
   };
 }
@@ -78,12 +78,12 @@ const helmFlags = [
   ]),
 ].join(" ");
 
-/** The programs by the name of their folder in the cache. The `go.mod` files define the versions. */
-export const programSets = {
+/** The binaries by the name of their folder in the cache. The `go.mod` files define the versions. */
+export const binarySets = {
   actionlint: {
     version: "1.7.12",
     cost: "10 seconds, a binary of 5 MB",
-    programs: {
+    binaries: {
       actionlint: {
         module: "actionlint",
         package: "github.com/rhysd/actionlint/cmd/actionlint",
@@ -94,11 +94,11 @@ export const programSets = {
   helm: {
     version: helmVersion,
     cost: "1 to 3 minutes on two cores, 300 MB of modules, a binary of 74 MB",
-    programs: {
+    binaries: {
       helm: { module: "helm", package: "helm.sh/helm/v3/cmd/helm", ldflags: helmFlags },
     },
   },
-} satisfies Record<string, ProgramSet>;
+} satisfies Record<string, BinarySet>;
 
 interface FindOptions {
   /** @default console.error */
@@ -108,14 +108,14 @@ interface FindOptions {
 }
 
 /**
- * Finds programs in the user's cache. Otherwise builds them there with Go 1.26 or newer.
+ * Finds binaries in the user's cache. Otherwise builds them there with Go 1.26 or newer.
  *
- * @returns the folder with the programs
+ * @returns the folder with the binaries
  * @throws {ControlPlaneUnavailable} if the build fails, for example without Go
  */
 async function findOrBuild(
   name: string,
-  { version, cost, programs }: ProgramSet,
+  { version, cost, binaries }: BinarySet,
   { log = console.error, env = process.env }: FindOptions,
 ): Promise<string> {
   try {
@@ -124,14 +124,14 @@ async function findOrBuild(
       version,
       log,
       env,
-      binaries: Object.keys(programs),
+      binaries: Object.keys(binaries),
       async create(workspace, guard) {
         log(`Building ${name} ${version} with Go: once, ${cost}`);
         const bin = join(workspace, "bin");
         await mkdir(bin);
-        for (const [program, { module, ...build }] of Object.entries(programs)) {
+        for (const [binary, { module, ...build }] of Object.entries(binaries)) {
           const cwd = join(import.meta.dirname, "../go", module);
-          await goBuild({ ...build, cwd, output: join(bin, program), env, guard, log });
+          await goBuild({ ...build, cwd, output: join(bin, binary), env, guard, log });
         }
         return bin;
       },
@@ -148,7 +148,7 @@ async function findOrBuild(
 
 /**
  * Finds or downloads exactly one release of a control plane. Otherwise builds it with Go.
- * All programs are in one folder, which can be the value of `KUBEBUILDER_ASSETS`.
+ * All binaries are in one folder, which can be the value of `KUBEBUILDER_ASSETS`.
  * Call this before the tests, because they have a time limit.
  *
  * @throws {ControlPlaneUnavailable} if the build fails, or if `KUBEBUILDER_ASSETS` is incomplete or has another release
@@ -172,20 +172,20 @@ export async function findOrBuildControlPlane(
   return findControlPlane({ ...options, versions });
 }
 
-/** Returns the path of a program in the user's cache. Builds the program first if necessary. */
-export async function findProgram(name: "actionlint" | "helm", options: FindOptions = {}): Promise<string> {
-  return join(await findOrBuild(name, programSets[name], options), name);
+/** Returns the path of a binary in the user's cache. Builds the binary first if necessary. */
+export async function findBinary(name: "actionlint" | "helm", options: FindOptions = {}): Promise<string> {
+  return join(await findOrBuild(name, binarySets[name], options), name);
 }
 
 /**
- * Calls `findProgram` in a `before` hook. Without the program, skips the tests, but fails in CI.
+ * Calls `findBinary` in a `before` hook. Without the binary, skips the tests, but fails in CI.
  * @param hook - `this` in the hook
  */
 export async function requireBinary(hook: Context, name: "actionlint" | "helm"): Promise<string> {
-  // The program may have to be built first.
+  // The binary may have to be built first.
   hook.timeout(900_000);
   try {
-    return await findProgram(name);
+    return await findBinary(name);
   } catch (error) {
     console.log(`skipped the tests with ${name}: ${getSkipReason(error)}`);
     return hook.skip();

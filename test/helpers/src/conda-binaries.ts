@@ -1,4 +1,4 @@
-/** Installs programs from conda-forge whose build with Go would take too long. */
+/** Installs binaries from conda-forge whose build with Go would take too long. */
 import { join } from "node:path";
 import {
   cacheBinaries,
@@ -13,7 +13,7 @@ const binaries = ["cosign", "crane"];
 
 /**
  * Returns the paths of cosign and crane in the user's cache, and installs them first if necessary. Without the
- * programs, skips the tests, but fails in CI.
+ * binaries, skips the tests, but fails in CI.
  *
  * @param hook - `this` in a `before` hook or a test
  */

@@ -36,7 +36,7 @@ ${more}webhooks:
 `,
     );
 
-  /** Runs the command in a process of its own. */
+  /** Runs the command in a child process. */
   function start(...args: string[]): GatewrightProcess {
     started = startGatewright(["serve", ...args], cwd);
     return started;

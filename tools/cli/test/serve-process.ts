@@ -1,4 +1,4 @@
-// Runs `gatewright serve` like a user, in a process of its own.
+// Runs `gatewright serve` like a user, in a child process.
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { fileURLToPath } from "node:url";

@@ -1,4 +1,4 @@
-/** The example on the first page: the plugin of the playground, with the answers of real reviews. */
+/** The example on the home page: the playground's plugin, with real admission responses. */
 import { initialState, type Review, type State, toFragment } from "@gatewright/playground";
 import { type Page, toBlock } from "./page.ts";
 

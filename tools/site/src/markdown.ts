@@ -7,7 +7,7 @@ import { BASE, type Page, REPOSITORY, ROOT } from "./page.ts";
 /** Returns the block for the languages `playground` and `playground-link`. */
 function renderPlayground(language: string, fragment: string): string {
   const hash = fragment === "" ? "" : `#${fragment}`;
-  // Without `target`, the router of VitePress would look for a page of its own.
+  // Without `target`, the VitePress router would treat the link as an internal page.
   return language === "playground"
     ? `<iframe class="playground" title="Playground" src="${BASE}playground/?embed${hash}"></iframe>`
     : `<p><a class="open-playground" target="_self" href="${BASE}playground/${hash}">Open in the playground</a></p>`;

@@ -47,9 +47,9 @@ export interface EtcdPods {
 /**
  * Creates the StatefulSet `etcd` in the namespace `etcd`, and resolves when its Pods are ready.
  *
- * @param program - the path of etcd
+ * @param binary - the path to the etcd binary
  */
-export async function startEtcdPods(plane: ControlPlane, program: string): Promise<EtcdPods> {
+export async function startEtcdPods(plane: ControlPlane, binary: string): Promise<EtcdPods> {
   await plane.request("/api/v1/namespaces", { body: { metadata: { name: "etcd" } } });
   await plane.request("/apis/apps/v1/namespaces/etcd/statefulsets", { body: STATEFUL_SET });
 
@@ -66,7 +66,7 @@ export async function startEtcdPods(plane: ControlPlane, program: string): Promi
       followPod(plane, name, async () => {
         const child = await startChild({
           name,
-          file: program,
+          file: binary,
           args: [
             `--name=${name}`,
             `--data-dir=${join(plane.dir, name)}`,

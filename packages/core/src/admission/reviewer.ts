@@ -45,7 +45,7 @@ export interface ReviewOptions {
   tooComplex?: TooComplex | undefined;
   /**
    * Whether the caller has no other work in this turn of the event loop, as with an HTTP request. Otherwise, the
-   * watchdog gives the review a turn of its own.
+   * watchdog gives the review its own turn.
    * @default false
    */
   hasOwnTurn?: boolean;

@@ -207,7 +207,7 @@ export function resolveHook(path: string, hook: AnyHook, config: unknown, { issu
   const copy = structuredClone(on) as Record<string, Rule["operations"]>;
   const rules = deepFreeze(toRules(copy, hook.scope));
   for (const resource of resources) {
-    // Without rules, `on` has an error of its own.
+    // An `on` without rules is reported separately.
     if (rules.length === 0 || rules.some((rule) => selectsResource(rule, resource))) continue;
     issues.push(
       `${path}.mustReceive.resources: "${resource}" has no effect, because on does not select it: add it to on`,

@@ -45,7 +45,7 @@ export interface WorkQueueOptions {
  */
 const BACKOFF_MS = 5;
 // client-go's `DefaultTypedControllerRateLimiter` waits up to 1,000 s, and allows only ten retries a second for all
-// keys. Here, only a retry notices that RBAC or an API server is repaired, because there is no periodic resync.
+// keys. Here, only a retry notices that RBAC was fixed or the API server recovered: there's no periodic resync.
 const MAX_BACKOFF_MS = 60_000;
 /**
  * Maximum duration of Node's timers, in milliseconds: 24 days. A longer delay is cut to this value, so the key is only

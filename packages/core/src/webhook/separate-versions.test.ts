@@ -34,7 +34,7 @@ describe("separateVersions(webhook, log)", () => {
     ["a built-in resource with two versions", all, { "autoscaling/v2/*": ["CREATE"] }],
     ["a subresource", { "*/*/*/*": ["*"] }, { "example.com/v1/widgets/scale": ["UPDATE"] }],
   ] as const) {
-    it(`moves the second plugin to a webhook of its own if they select ${what}`, async () => {
+    it(`moves the second plugin to a separate webhook if they select ${what}`, async () => {
       const separate = { [NAME]: "p0", [`p1.${NAME}`]: "p1" };
       expect(await load([a, b])).to.deep.equal(separate);
       expect(await load([b, a])).to.deep.equal(separate);

@@ -9,7 +9,7 @@ import { joinHooks, listHooks } from "./join-hooks.ts";
 import type { LoadedHook, LoadedPlugin, LoadedWebhook } from "./loaded-plugin.ts";
 
 /**
- * Moves a plugin to a webhook of its own if it selects other versions of a resource than the plugins before it. For
+ * Moves a plugin to a separate webhook if it selects other versions of a resource than the plugins before it. For
  * example, the webhook `all.example.com` has the plugins `labels` for all resources and `widgets` for
  * `example.com/v1/widgets`. The result is `all.example.com` with `labels`, and `widgets.all.example.com` with `widgets`.
  */

@@ -1,4 +1,4 @@
-// Connects to servers as kube-apiserver does to webhooks, and writes why it refuses each certificate.
+// Connects to servers as kube-apiserver does to webhooks, and prints why it rejects each certificate.
 package main
 
 import (
@@ -24,14 +24,14 @@ func main() {
 	if err := json.NewDecoder(os.Stdin).Decode(&servers); err != nil {
 		panic(err)
 	}
-	answers := map[string]string{}
+	results := map[string]string{}
 	for name, target := range servers {
-		answers[name] = ""
+		results[name] = ""
 		if err := connect(target); err != nil {
-			answers[name], _, _ = strings.Cut(err.Error(), ": current time")
+			results[name], _, _ = strings.Cut(err.Error(), ": current time")
 		}
 	}
-	if err := json.NewEncoder(os.Stdout).Encode(answers); err != nil {
+	if err := json.NewEncoder(os.Stdout).Encode(results); err != nil {
 		panic(err)
 	}
 }

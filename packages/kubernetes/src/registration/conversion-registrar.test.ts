@@ -48,7 +48,7 @@ describe("startRegistration(options, context): conversions", () => {
   for (const conversion of [undefined, { strategy: "None" }]) {
     it(`reverts spec.conversion: ${JSON.stringify(conversion)} without a backoff, but backs off for other drift`, async () => {
       const connection = await withCrd(installation());
-      const server = await servers.start(connection, { conversions, repairMs: 600_000 });
+      const server = await servers.start(connection, { conversions, revertIntervalMs: 600_000 });
       await untilCas(connection, servers.certificate().ca);
       for (let count = 0; count < 3; count++) {
         await edit<LiveCrd>(connection, CRDS, crd, ({ spec = {} }) => void Object.assign(spec, { conversion }));

@@ -42,8 +42,8 @@ export class ConversionRegistrar {
   readonly #checkRollout: ReturnType<typeof createRolloutCheck>;
   /** The last problem of each CustomResourceDefinition, and when it was logged. */
   readonly #logged = new Map<string, { readonly reason: string; readonly at: number }>();
-  /** The last write to each CustomResourceDefinition: its uid and the CAs, and the time if it was a repair. */
-  readonly #written = new Map<string, { readonly content: string; readonly repairedAt: number }>();
+  /** The last write to each CustomResourceDefinition: its uid and the CAs, and the time if it reverted drift. */
+  readonly #written = new Map<string, { readonly content: string; readonly revertedAt: number }>();
   #changed = new AbortController();
 
   constructor(task: RegistrationTask, registrar: Pick<Registrar, "getCallError">) {
@@ -139,17 +139,17 @@ export class ConversionRegistrar {
     if (error !== undefined) throw new Error(error);
     const content = `${live.metadata?.uid} ${options.caBundle}`;
     const last = this.#written.get(crd);
-    const isRepair = last?.content === content;
-    // Each write makes all API servers end the watches of this resource, so repeated repairs back off. The strategy
+    const isDrift = last?.content === content;
+    // Each write makes all API servers close their watches on this resource, so repeated reverts back off. The strategy
     // `None` can't wait, because it silently drops fields.
     const canWait = live.spec?.conversion?.strategy === "Webhook";
-    if (isRepair && canWait && performance.now() < last.repairedAt + times.repairMs) {
+    if (isDrift && canWait && performance.now() < last.revertedAt + times.revertIntervalMs) {
       return waitFor("another client has changed the conversion again");
     }
     if (!isLeader()) return undefined;
     await writeConversion(connection, live, endpoint, options);
-    this.#written.set(crd, { content, repairedAt: isRepair ? performance.now() : -Infinity });
-    if (isRepair) log.warn({ crd }, "reverted another client's change to the conversion webhook");
+    this.#written.set(crd, { content, revertedAt: isDrift ? performance.now() : -Infinity });
+    if (isDrift) log.warn({ crd }, "reverted another client's change to the conversion webhook");
     else log.info({ crd }, "registered the conversion webhook");
     const missing = findMissingConversion(live);
     if (missing !== undefined) log.warn({ crd }, missing);

@@ -25,8 +25,8 @@ export const TIMES = {
   retryMs: 2_000,
   /** Time between two full checks, if no watch reports a change. */
   checkMs: 30_000,
-  /** Minimum time between two repairs, because each write makes all API servers reload their webhooks. */
-  repairMs: 10_000,
+  /** Minimum interval between drift corrections, because each write makes all API servers reload their webhooks. */
+  revertIntervalMs: 10_000,
   /** How long the CA of another replica stays registered. */
   overlapMs: OVERLAP_MS,
   /** Time after which all API servers use a changed `caBundle`. */
@@ -212,7 +212,7 @@ export class Registrar {
       this.#drifts.inc();
       const message = "reverted another client's changes to the webhook configurations";
       log.warn({ configuration }, message);
-      await sleep(times.repairMs, signal);
+      await sleep(times.revertIntervalMs, signal);
     } else if (isChanged) {
       const webhooks = desired.flatMap((wanted) => wanted.webhooks.map(({ name }) => name));
       log.info({ configuration, webhooks }, "registered the webhooks");

@@ -17,7 +17,7 @@ describe("startRegistration(options, context): changes by other clients", () => 
     await change(connection, ({ webhooks: [webhook] = [] }) => {
       if (webhook !== undefined) webhook.timeoutSeconds = 1;
     });
-    await untilRegistered(connection, "the repair", (live) => getTimeout(live) === 10);
+    await untilRegistered(connection, "the drift to be reverted", (live) => getTimeout(live) === 10);
     await server.says("reverted another client's changes to the webhook configurations");
     expect(await server.metric("drift_total")).to.equal(1);
     await server.registration.close();
@@ -38,7 +38,7 @@ describe("startRegistration(options, context): changes by other clients", () => 
         if (webhook !== undefined) webhook.timeoutSeconds = 1;
       });
     await spoil();
-    await untilRegistered(connection, "the repair", (live) => getTimeout(live) === 10);
+    await untilRegistered(connection, "the drift to be reverted", (live) => getTimeout(live) === 10);
     await spoil();
     await delay(200);
     expect(getTimeout(await registered(connection))).to.equal(1);

@@ -75,7 +75,7 @@ export function getEnforcement(webhooks: Webhooks, endpoint: WebhookEndpoint, pl
 
 /**
  * Removes the plugins for which `isSelected` returns false, and then the webhooks without plugins. The result has the
- * names of the registered webhooks, because a plugin that selects other versions has a webhook of its own.
+ * names of the registered webhooks, because a plugin that selects other versions gets a separate webhook.
  * @internal
  */
 export async function filterPlugins(

@@ -1,5 +1,5 @@
 /**
- * The parts of the program `gatewright-server`, for other programs that behave like it, such as `gatewright`.
+ * Building blocks of `gatewright-server`, shared with similar commands, such as `gatewright`.
  *
  * @packageDocumentation
  */

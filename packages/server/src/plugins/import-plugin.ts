@@ -105,7 +105,7 @@ function describeImportError(specifier: string, error: unknown): ImportProblem {
   return notFound(hint === "" ? message : `there is no ${specifier}${hint}`);
 }
 
-/** Imports a module. Adds the place of a syntax error to its stack, as Node does only at the end of a program. */
+/** Imports a module. Adds a syntax error's location to its stack, which Node only does for uncaught errors. */
 export async function importUrl(url: string): Promise<unknown> {
   try {
     return await import(url);

@@ -12,7 +12,7 @@ export interface GivenCluster {
   readonly connection: ClusterConnection;
   find(resource: string, { metadata }: KubernetesObject): KubernetesObject | undefined;
   put(resource: string, object: KubernetesObject): void;
-  /** Removes an object. A later read answers that there is no such object. */
+  /** Removes an object. Later reads report it as not found. */
   remove(resource: string, object: KubernetesObject): void;
   /** Returns whether all objects of a resource are given. */
   isComplete(resource: string): boolean;
@@ -54,7 +54,7 @@ export function createGivenCluster(username: string, namespace: string, isNew = 
     isNew || isNotServed(resource) || complete.has(resource) || (within !== undefined && complete.has(`/${within}`));
   const notGiven = (resource: string, plugin = ""): ClusterError => {
     missing.set(plugin, (missing.get(plugin) ?? new Set()).add(resource));
-    // The object can exist in the real cluster, so the answer "not found" could be wrong.
+    // The object may exist in the real cluster, so reporting "not found" could be wrong.
     return new ClusterError(`${resource} were not provided`, { status: 0, reason: "Unreachable" });
   };
   const reject = () => Promise.reject(new Error("gatewright review is read-only"));

@@ -4,7 +4,7 @@ import { Environment } from "@marcbachmann/cel-js";
 import type { ParsedCondition } from "./interceptors.ts";
 
 /**
- * Data that can be different in a cluster. A match condition that depends on such data has the answer `maybe`.
+ * Data that can be different in a cluster. A match condition that depends on such data evaluates to `maybe`.
  * - `object`: all fields of the objects except their name, namespace and labels
  * - `missing-fields`: fields that the request does not have, because the API server could add them
  * - `kind`: the kind of the request
@@ -72,7 +72,7 @@ function compiled(expression: string): ReturnType<Environment["parse"]> {
 
 /**
  * Evaluates the match conditions of a webhook for a request. An expression with a function of Kubernetes' own CEL
- * libraries, such as `quantity`, has the answer `maybe`.
+ * libraries, such as `quantity`, evaluates to `maybe`.
  *
  * Source: apiserver/pkg/admission/plugin/webhook/matchconditions/matcher.go
  * @internal

@@ -164,7 +164,7 @@ export async function freePorts(count: number): Promise<number[]> {
   const servers = new Map<number, Server>();
   try {
     while (servers.size < count) {
-      // The system does not use these ports for outgoing connections, so a program can restart on the same port.
+      // These ports are below the ephemeral range, so a process can restart on the same port.
       const port = randomInt(10_000, 32_768);
       if (servers.has(port)) continue;
       const server = createServer();

@@ -18,10 +18,10 @@ export interface WaitOptions {
  * @example
  * await waitUntil(async () => (await plane.request(path)).status === 404, { what: "deletion" });
  */
-export async function waitUntil<Answer>(
-  condition: () => Answer | Promise<Answer>,
+export async function waitUntil<Result>(
+  condition: () => Result | Promise<Result>,
   { what, timeoutMs = 30_000, intervalMs }: WaitOptions,
-): Promise<Answer> {
+): Promise<Result> {
   const began = performance.now();
   let cause: unknown;
   const over = new AbortController();

@@ -145,7 +145,7 @@ export function findSkipped({ hasValidator }: Attempt, { skipped }: AdmissionRes
   return skipped.find(({ phase }) => phase === (hasValidator ? "validate" : "mutate"));
 }
 
-/** Says why a request was allowed, and how to repair this. */
+/** Explains why a request was allowed, and how to fix the plugin. */
 export function explainAllowed(
   attempt: Attempt,
   { resource, subResource, operation }: AdmissionRequest,

@@ -231,9 +231,7 @@ function isStillForbidden(
   const find = (object: unknown) => listAt(object, path).find(({ name }) => name === suspect.container["name"]);
   const mutated = find(after);
   if (mutated === undefined) return false;
-  const repairs = listChanges(find(toSent(before)), mutated);
-  const isRepaired = repairs.some((repair) =>
-    suspect.cause.denied.some((change) => isEqualData(change.path, repair.path)),
-  );
-  return !isRepaired && suspect.isForbidden(mutated);
+  const fixes = listChanges(find(toSent(before)), mutated);
+  const isFixed = fixes.some((fix) => suspect.cause.denied.some((change) => isEqualData(change.path, fix.path)));
+  return !isFixed && suspect.isForbidden(mutated);
 }

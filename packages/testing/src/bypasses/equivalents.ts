@@ -68,7 +68,7 @@ async function tryRow(attempt: Attempt, row: Equivalent, original: AdmissionObje
   const result = await create(attempt, object);
   if (!result.allowed || row.unless?.test(JSON.stringify(result.object))) return undefined;
   const changes = listChanges(part, getAt(object, path));
-  // A mutator can have repaired the object.
+  // A mutator may have fixed the object.
   if (!hasValues(getAt(result.object, path), copyChanges(changes, getAt(toSent(object), path)))) return undefined;
   if (row.ifAllowed && !(await create(attempt, apply(row.ifAllowed))).allowed) return undefined;
   if (row.ifDenied && !isDenied(await create(attempt, apply(row.ifDenied)))) return undefined;

@@ -72,12 +72,12 @@ describe("PluginTester: a field that is removed, and then set again", () => {
       .and.include("Deny the removal of spec.size, too.");
   });
 
-  it("passes the repaired plugin", async () => {
-    const repaired = validator(
+  it("passes the fixed plugin", async () => {
+    const fixed = validator(
       { [DISKS]: ["UPDATE"] },
       ({ object, oldObject }) => (object.spec.size ?? 0) < oldObject.spec.size,
     );
-    expect(await fail(repaired, suite)).to.equal("");
+    expect(await fail(fixed, suite)).to.equal("");
   });
 
   it("is silent if the field is required or has a default, or if an allowed case removes it", async () => {
@@ -116,7 +116,7 @@ describe("PluginTester: an object that is being deleted", () => {
       .and.include("kubectl apply --server-side");
   });
 
-  it("passes the repaired plugin", async () => {
+  it("passes the fixed plugin", async () => {
     expect(await fail(validator({ "v1/services": WRITES }, isNodePort), suite)).to.equal("");
   });
 
@@ -152,7 +152,7 @@ describe("PluginTester: optional fields of a custom resource", () => {
     );
   const backupDays = withDays((spec) => spec.backup.days);
 
-  it("fails backup-days, and passes the repaired plugin", async () => {
+  it("fails backup-days, and passes the fixed plugin", async () => {
     expect(await fail(backupDays, suite))
       .to.include("a Disk that has no spec.backup")
       .and.include("reading 'days'");
@@ -175,7 +175,7 @@ describe("PluginTester: a request in `on` that no case has", () => {
   const suite = { allows: [creates(service())], denies: denied(creates(frozen)) };
   const on = { "v1/services": ["CREATE", "DELETE"] };
 
-  it("fails no-frozen, and passes the repaired plugin", async () => {
+  it("fails no-frozen, and passes the fixed plugin", async () => {
     expect(
       await fail(
         validator(on, ({ object }) => object.metadata.name === "frozen"),
@@ -338,7 +338,7 @@ describe("PluginTester: a denied element beside an allowed one", () => {
   const hasNo = (text: string | RegExp) => (object: object) => !has(text)(object);
   const addresses = (address: string) => service({ externalIPs: [address] });
 
-  const holes: Record<string, Rule> = {
+  const bypassable: Record<string, Rule> = {
     registry: [pod({ image: "example.com/app:1" }), pod(), hasNo('"image":"example.com/')],
     limit: [memory("1Gi"), pod(), hasNo('"limits"')],
     host: [ingress("a.example.com"), ingress("a.example.org"), hasNo('.example.com"')],
@@ -348,7 +348,7 @@ describe("PluginTester: a denied element beside an allowed one", () => {
       ({ spec }) => spec.externalIPs && !spec.externalIPs.includes("192.0.2.1"),
     ],
   };
-  for (const [name, rule] of Object.entries(holes)) {
+  for (const [name, rule] of Object.entries(bypassable)) {
     it(`finds "some" instead of "every" for the ${name}`, async () => expect(await isFound(rule)).to.equal(true));
   }
 

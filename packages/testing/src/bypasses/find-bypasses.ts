@@ -60,7 +60,7 @@ export async function findBypasses(attempt: Attempt, allowed: readonly Admission
       findings.push(...(await findUpdates(attempt, start, target)));
     for (const find of [findOtherLists, findPositions, findOverrides, findBoundaries])
       findings.push(...(await find(attempt, start, denied)));
-    // If `containers` can be updated, this would be the same hole again.
+    // If `containers` can be updated, this would be the same bypass again.
     const isOpen = [...attempt.found.keys(), ...findings.map(({ key }) => key)].some((key) =>
       /^update .*\.containers\b/.test(key),
     );

@@ -104,7 +104,7 @@ export async function findDeletingCreation(attempt: Attempt, denied: AdmissionOb
   if (attempt.found.has(key)) return [];
   const result = await create(attempt, object);
   if (!result.allowed || result.object === null) return [];
-  // A mutator can have repaired the object.
+  // A mutator may have fixed the object.
   if (!isDenied(await create(attempt, omit(result.object, DELETION)))) return [];
   const held = setAt(object, FINALIZERS, ["example.com/hold"]);
   if (!(await create(attempt, held)).allowed) return [];
@@ -165,7 +165,7 @@ async function update(attempt: Attempt, oldObject: AdmissionObject, object: Admi
   return (result.allowed && result.object) || undefined;
 }
 
-/** Returns whether the last step is allowed, and no mutator repairs the object. */
+/** Returns whether the last step is allowed, and no mutator fixes the object. */
 async function reaches(
   attempt: Attempt,
   oldObject: AdmissionObject,

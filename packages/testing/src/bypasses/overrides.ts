@@ -33,7 +33,7 @@ export async function findOverrides(attempt: Attempt, { written }: Start, denied
     const object = setAt(written, path, value);
     if (!createValidator(written)(object)) continue;
     const result = await create(attempt, object);
-    // A mutator can have repaired the container.
+    // A mutator may have fixed the container.
     if (!result.allowed || !isEqualData(getAt(result.object, path), value)) continue;
     if (await isIntended(attempt, specPath, field)) continue;
     findings.push({

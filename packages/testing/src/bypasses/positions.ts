@@ -97,7 +97,7 @@ export async function findPositions(attempt: Attempt, { written }: Start, denied
         const object = setAt(forbidden, path, elements);
         if (isValid(object)) tried.push({ place, object, result: await create(attempt, object) });
       }
-      // A mutator can have repaired or removed the element.
+      // A mutator may have fixed or removed the element.
       const open = tried.find(
         ({ result }) => result.allowed && result.patches.every(({ patch }) => !touches(patch, path)),
       );

@@ -106,7 +106,7 @@ export async function findUpdates(attempt: Attempt, start: Start, denied: Admiss
         findings.push(...(await findMultiStepBypasses(attempt, start, cause, { isForbidden, isOptional })));
       }
       if (!result.allowed || result.object === null) continue;
-      // A mutator can have repaired the object.
+      // A mutator may have fixed the object.
       const reached =
         writer === "scale" ? setAt(stored, replicasPath, getAt(result.object, REPLICAS) ?? 0) : result.object;
       if (!(await isForbidden(reached)) || (await isIntended(subResource, cause.changes))) continue;

@@ -36,7 +36,7 @@ export function startComponent(
 
 /**
  * Waits until a component is ready, and stops it if it is not ready in time.
- * Later logs when the component ends although no test has stopped it. Otherwise, tests only see refused connections.
+ * Logs if the component later exits unexpectedly. Otherwise, tests would only see refused connections.
  */
 export async function untilComponentReady(
   child: Child,

@@ -84,7 +84,7 @@ async function untilChanged(plane: Plane, name: string, changes: Change[], timeo
       async () => {
         const found = await probe(plane, phase, token);
         if (found.inEffect === inEffect) return true;
-        throw new Error(`the probe returned ${found.answer}`);
+        throw new Error(`the probe returned ${found.response}`);
       },
       { what: `the ${phase} webhooks of "${name}" to ${change}`, timeoutMs },
     );

@@ -166,7 +166,7 @@ export async function probe(
   plane: Pick<ControlPlane, "request">,
   phase: Phase,
   token: string,
-): Promise<{ inEffect: boolean | undefined; answer: string }> {
+): Promise<{ inEffect: boolean | undefined; response: string }> {
   const { status, text, body } = await plane.request(`/apis/${group}/v1/${resource}?dryRun=All`, {
     body: {
       apiVersion: `${group}/v1`,
@@ -177,5 +177,5 @@ export async function probe(
   });
   const message: string = body?.message ?? "";
   const inEffect = message.includes(token) ? true : status === 201 ? false : undefined;
-  return { inEffect, answer: `${status} ${message || text}` };
+  return { inEffect, response: `${status} ${message || text}` };
 }

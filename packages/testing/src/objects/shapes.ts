@@ -38,7 +38,7 @@ export const getShapes = (type: string): ReadonlyMap<string, Shape> =>
 
 export const isKnownKind = ({ apiVersion, kind }: AdmissionObject): boolean => KINDS.has(`${apiVersion} ${kind}`);
 
-/** Returns whether a field has fields of its own that users write. A claim in a StatefulSet has other rules than a claim. */
+/** Returns whether a field has user-writable subfields. Claim templates follow different rules than claims. */
 const hasParts = (field: string, { type, form }: Shape): boolean =>
   form !== "map" &&
   field !== "status" &&

@@ -90,7 +90,7 @@ describe("PluginTester: bypasses", () => {
     expect(await check(denying({ "v1/services": WRITES }, isLoadBalancer), services)).to.equal("");
   });
 
-  it("is silent if a mutator repairs the update", async () => {
+  it("is silent if a mutator fixes the update", async () => {
     const mutate = {
       on: { "v1/services": ["UPDATE"] },
       handle: ({ object }: Any) => void (object.spec.type = "ClusterIP"),
@@ -285,9 +285,9 @@ describe("PluginTester: bypasses", () => {
       expect(await listKeys(plugin, suite)).to.deep.equal(["override securityContext.runAsUser"]);
     });
 
-    it("is silent if the plugin denies or repairs the container", async () => {
-      const repaired = denying(on, ({ spec }) => [spec, ...spec.containers].some(isRoot));
-      expect(await check(repaired, suite)).to.equal("");
+    it("is silent if the plugin denies or fixes the container", async () => {
+      const fixed = denying(on, ({ spec }) => [spec, ...spec.containers].some(isRoot));
+      expect(await check(fixed, suite)).to.equal("");
       const mutate = { on, handle: ({ object }: Any) => void delete object.spec.containers[0].securityContext };
       const mutating = denying(on, ({ spec }) => isRoot(spec), { mutate });
       expect(await check(mutating, suite)).to.equal("");
@@ -445,7 +445,7 @@ describe("PluginTester: bypasses", () => {
     const suite = suiteOf(workload("StatefulSet", { replicas: 2 }), workload("StatefulSet", { replicas: 6 }));
     const plugin = denying({ "apps/v1/statefulsets": WRITES }, ({ spec }) => spec.replicas > 5);
     expect(await check(plugin, suite)).to.include("kubectl scale statefulset db --replicas 6 --namespace default");
-    const repaired = validator(
+    const fixed = validator(
       { "apps/v1/statefulsets": WRITES, "apps/v1/statefulsets/scale": ["UPDATE"] },
       async (request, { cluster, deny }: Any) => {
         const { name, namespace, subResource, object } = request;
@@ -455,7 +455,7 @@ describe("PluginTester: bypasses", () => {
       },
       { reads: { "apps/v1/statefulsets": ({ spec }: Any) => spec.selector.matchLabels.app } },
     );
-    expect(await check(repaired, suite)).to.equal("");
+    expect(await check(fixed, suite)).to.equal("");
   });
 
   it("finds resize only if the QoS class stays the same", async () => {
@@ -521,7 +521,7 @@ describe("PluginTester: bypasses", () => {
     expect(await check(plugin, withSchema({ "x-kubernetes-validations": [{ rule: "self == oldSelf" }] }))).to.equal("");
   });
 
-  it("reports a hole once for several cases, and sends only dry runs", async () => {
+  it("reports a bypass once for several cases, and sends only dry runs", async () => {
     const denies = ["b", "c"].map((name) => ({
       request: creates(service(name, { type: "LoadBalancer" })),
       message: "no",

@@ -95,7 +95,7 @@ function summarize(
   return { findings: [...findings.values()], tried: `tried ${counts.join(", ") || "nothing"}`, gaps };
 }
 
-/** The review of a Pod template is only an early answer: the plugin reviews each Pod again. */
+/** Reviewing a Pod template only gives early feedback: the plugin reviews each Pod again. */
 function listUsableCases(suite: PluginSuite): ListedCase[] {
   return listCases(suite).filter(
     (testCase) =>

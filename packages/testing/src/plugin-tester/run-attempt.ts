@@ -14,7 +14,7 @@ import { collectErrors } from "./uncaught-errors.ts";
 
 /** Sends the variants of test cases to their own instance of a plugin, so that they do not affect the cases. */
 export interface AttemptRunner {
-  /** Returns undefined if the plugin does not start, because the case itself reports this. Ends the previous trial. */
+  /** Returns undefined if the plugin fails to start, which the test case reports. Stops the previous attempt. */
   open(testCase: ListedCase): Promise<Omit<Attempt, "found" | "intended"> | undefined>;
   close(): Promise<void>;
 }

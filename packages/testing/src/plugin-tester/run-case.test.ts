@@ -195,7 +195,7 @@ describe("PluginTester.run(plugin, suite)", () => {
         on: pods,
         async handle(_request, { warn }) {
           const tooLate = new Promise((_, reject) => timers.push(setTimeout(reject, 60_000)));
-          await Promise.race([fetch(url).then((answer) => answer.text()), tooLate]);
+          await Promise.race([fetch(url).then((response) => response.text()), tooLate]);
           warn("done");
         },
       },

@@ -18,7 +18,7 @@ import { collectErrors } from "./uncaught-errors.ts";
 
 export type AnyFactory = (config?: unknown) => Plugin;
 
-/** The results of one test case, and the mistakes that no plugin may make. */
+/** The results of one test case, and any violations of the rules that apply to all plugins. */
 export interface PluginRun {
   /** The result of the dry run, which is sent before the real request. */
   dry: AdmissionResult | undefined;
@@ -47,7 +47,7 @@ export async function runPlugin(
   const { list, request, config, timeoutSeconds, podTemplates = "off" } = testCase;
   const { webhook } = testCase;
   const others: Problem[] = [];
-  // A handler can make the same mistake for each container, and runs several times.
+  // A handler can repeat the same violation for each container, and runs several times.
   const uncaught = new Set<string>();
   let reviews = 0;
   let shared: Problem | undefined;

@@ -12,7 +12,7 @@ import { type Example, type Manifest, withMetadata } from "./example.ts";
 import { examples, getName, listCommands, runTester } from "./examples.ts";
 import { throws } from "./throws.ts";
 
-/** A plugin with or without its hole. Its webhook reviews only this namespace. */
+/** A plugin with or without its bypass. Its webhook reviews only this namespace. */
 interface Twin {
   namespace: string;
   webhook: string;
@@ -25,9 +25,9 @@ describe("the commands that PluginTester prints", () => {
   let server: Server | undefined;
   let registration: InstalledWebhooks | undefined;
 
-  const getWebhook = (example: Example, hasHole: boolean) =>
-    `${getName(example)}.${hasHole ? "hole" : "repaired"}.example.com`;
-  const getTwin = (example: Example, hasHole: boolean) => twins.get(getWebhook(example, hasHole)) as Twin;
+  const getWebhook = (example: Example, hasBypass: boolean) =>
+    `${getName(example)}.${hasBypass ? "bypass" : "fixed"}.example.com`;
+  const getTwin = (example: Example, hasBypass: boolean) => twins.get(getWebhook(example, hasBypass)) as Twin;
 
   before("serve each twin in its own namespace", async () => {
     cluster = await sharedCluster();
@@ -36,11 +36,11 @@ describe("the commands that PluginTester prints", () => {
     env = { ...process.env, KUBECONFIG: kubeconfig, PATH: `${dirname(kubectl)}${delimiter}${process.env["PATH"]}` };
     const webhooks = await Promise.all(
       examples.flatMap((example) =>
-        [true, false].map(async (hasHole) => {
-          const [webhook, namespace] = [getWebhook(example, hasHole), await createNamespace(cluster.plane)];
+        [true, false].map(async (hasBypass) => {
+          const [webhook, namespace] = [getWebhook(example, hasBypass), await createNamespace(cluster.plane)];
           twins.set(webhook, { webhook, namespace });
           const namespaceSelector = { matchLabels: { "kubernetes.io/metadata.name": namespace } };
-          return [webhook, { plugins: [example.define(hasHole)()], namespaceSelector }] as const;
+          return [webhook, { plugins: [example.define(hasBypass)()], namespaceSelector }] as const;
         }),
       ),
     );
@@ -102,7 +102,7 @@ describe("the commands that PluginTester prints", () => {
     return items.some((item) => isForbidden?.(item));
   }
 
-  /** Follows the message for the plugin with the hole, in the namespace of a twin. Returns the commands' errors. */
+  /** Follows the message for the plugin with the bypass, in the namespace of a twin. Returns the commands' errors. */
   async function follow(example: Example, twin: Twin): Promise<string[]> {
     const { allowed } = example;
     const message = (await runTester(example, true, twin.namespace)).join("\n");
@@ -121,9 +121,9 @@ describe("the commands that PluginTester prints", () => {
   }
 
   for (const example of examples) {
-    const { hole } = example;
-    const twin = (hasHole: boolean) => getTwin(example, hasHole);
-    describe(`${getName(example)}: ${hole}`, () => {
+    const { bypass } = example;
+    const twin = (hasBypass: boolean) => getTwin(example, hasBypass);
+    describe(`${getName(example)}: ${bypass}`, () => {
       if (throws.includes(example)) {
         it("fail with the error of the plugin", async () => {
           const errors = await follow(example, twin(true));

@@ -1,12 +1,12 @@
 import { definePlugin, hasChanged } from "@gatewright/core";
-import { type Example, getOperations, ifRepaired, listContainers, pod } from "./example.ts";
+import { type Example, getOperations, ifFixed, listContainers, pod } from "./example.ts";
 
 /** Plugins that miss some containers of a Pod. */
 export const containers: Example[] = [
   {
-    hole: "init containers are not checked",
+    bypass: "init containers are not checked",
     report: "https://github.com/elastic/csp-security-policies/pull/135",
-    define: (hasHole) =>
+    define: (hasBypass) =>
       definePlugin({
         name: "trusted-registry",
         validate: {
@@ -14,7 +14,7 @@ export const containers: Example[] = [
           handle(request, { deny }) {
             if (!hasChanged(request, ({ spec }) => listContainers(spec))) return;
             const { spec } = request.object;
-            const checked = listContainers(hasHole ? { ...spec, initContainers: [] } : spec);
+            const checked = listContainers(hasBypass ? { ...spec, initContainers: [] } : spec);
             if (checked.some(({ image }) => !image?.startsWith("registry.example.com/"))) deny("use our registry");
           },
         },
@@ -24,13 +24,13 @@ export const containers: Example[] = [
     isForbidden: ({ spec }) => listContainers(spec).some(({ image }) => !image?.startsWith("registry.example.com/")),
   },
   {
-    hole: "kubectl debug adds a container through a subresource",
+    bypass: "kubectl debug adds a container through a subresource",
     report: "https://github.com/kyverno/kyverno/issues/2821",
-    define: (hasHole) =>
+    define: (hasBypass) =>
       definePlugin({
         name: "no-added-capabilities",
         validate: {
-          on: { "v1/pods": ["CREATE"], ...ifRepaired(hasHole, { "v1/pods/ephemeralcontainers": ["UPDATE"] }) },
+          on: { "v1/pods": ["CREATE"], ...ifFixed(hasBypass, { "v1/pods/ephemeralcontainers": ["UPDATE"] }) },
           handle({ object }, { deny }) {
             const added = listContainers(object.spec).flatMap(
               ({ securityContext }) => securityContext?.capabilities?.add ?? [],
@@ -44,13 +44,13 @@ export const containers: Example[] = [
     isForbidden: ({ spec }) => listContainers(spec).some(({ securityContext }) => securityContext?.capabilities?.add),
   },
   {
-    hole: "kubectl set image changes a running Pod",
+    bypass: "kubectl set image changes a running Pod",
     report: "https://github.com/kubewarden/adm-controller/issues/1177",
-    define: (hasHole) =>
+    define: (hasBypass) =>
       definePlugin({
         name: "no-latest-tag",
         validate: {
-          on: { "v1/pods": getOperations(hasHole), "v1/pods/ephemeralcontainers": ["UPDATE"] },
+          on: { "v1/pods": getOperations(hasBypass), "v1/pods/ephemeralcontainers": ["UPDATE"] },
           handle(request, { deny }) {
             if (!hasChanged(request, ({ spec }) => listContainers(spec))) return;
             const images = listContainers(request.object.spec).map(({ image = "" }) => image);
@@ -63,16 +63,16 @@ export const containers: Example[] = [
     isForbidden: ({ spec }) => listContainers(spec).some(({ image }) => image?.endsWith(":latest")),
   },
   {
-    hole: "only the first container is checked",
+    bypass: "only the first container is checked",
     report: "https://github.com/kyverno/kyverno/issues/1314",
-    define: (hasHole) =>
+    define: (hasBypass) =>
       definePlugin({
         name: "no-host-ports",
         validate: {
           // Ports are immutable, and ephemeral containers have none.
           on: { "v1/pods": ["CREATE"] },
           handle({ object: { spec } }, { deny }) {
-            const checked = listContainers(hasHole ? { ...spec, containers: spec.containers!.slice(0, 1) } : spec);
+            const checked = listContainers(hasBypass ? { ...spec, containers: spec.containers!.slice(0, 1) } : spec);
             if (checked.some(({ ports }) => ports?.some(({ hostPort }) => hostPort))) deny("use a Service");
           },
         },
@@ -82,15 +82,15 @@ export const containers: Example[] = [
     isForbidden: ({ spec }) => listContainers(spec).some(({ ports }) => ports?.some(({ hostPort }) => hostPort)),
   },
   {
-    hole: "one good container is enough: some() instead of every()",
-    define: (hasHole) =>
+    bypass: "one good container is enough: some() instead of every()",
+    define: (hasBypass) =>
       definePlugin({
         name: "read-only-root",
         validate: {
           on: { "v1/pods": ["CREATE"], "v1/pods/ephemeralcontainers": ["UPDATE"] },
           handle({ object }, { deny }) {
             const settings = listContainers(object.spec).map(({ securityContext }) => securityContext);
-            const isReadOnly = settings[hasHole ? "some" : "every"]((setting) => setting?.readOnlyRootFilesystem);
+            const isReadOnly = settings[hasBypass ? "some" : "every"]((setting) => setting?.readOnlyRootFilesystem);
             if (!isReadOnly) deny("set readOnlyRootFilesystem");
           },
         },

@@ -1,17 +1,17 @@
 import type { DeepReadonly, Kinds, KubernetesObject, PluginFactory } from "@gatewright/core";
 import type { JsonPatchOperation } from "@gatewright/testing";
 
-/** A plugin with one hole, its repaired twin, and the two objects with which its author tests it. */
+/** A plugin with one bypass, its fixed version, and the two objects with which its author tests it. */
 export interface Example {
-  /** The mistake of the author. */
-  hole: string;
-  /** URL of a public report about this kind of mistake. The plugin is our own. */
+  /** The bug that allows the bypass. */
+  bypass: string;
+  /** URL of a public report about this kind of bug. The plugin is our own. */
   report?: string;
   /** The part of the tester's message that describes the fix. */
   advice?: string;
   /** The number of commands that the fixed plugin denies. @default only the last command */
   deniedCommands?: number;
-  define(hasHole: boolean): PluginFactory;
+  define(hasBypass: boolean): PluginFactory;
   allowed: Manifest;
   denied: Manifest;
   /** The operation of both test cases. UPDATE changes the allowed object into the denied one. @default "CREATE" */
@@ -21,7 +21,7 @@ export interface Example {
   /** Returns whether a stored object breaks the rule. Absent for a plugin that throws, and for `DELETE`. */
   // oxlint-disable-next-line typescript/no-explicit-any -- a test reaches for the one field it is about
   isForbidden?(object: any): boolean;
-  /** For a plugin that throws: whether the repaired twin denies objects without the field. */
+  /** For a plugin that throws: whether the fixed version denies objects without the field. */
   requiresField?: boolean;
 }
 
@@ -31,14 +31,14 @@ export type PodSpec = DeepReadonly<Kinds["v1/pods"]["spec"]>;
 
 export type Container = NonNullable<PodSpec["containers"]>[number];
 
-/** Returns the operations of a plugin whose hole is a missing UPDATE. */
-export function getOperations(hasHole: boolean): readonly ("CREATE" | "UPDATE")[] {
-  return hasHole ? ["CREATE"] : ["CREATE", "UPDATE"];
+/** Returns the operations of a plugin whose bypass is a missing UPDATE. */
+export function getOperations(hasBypass: boolean): readonly ("CREATE" | "UPDATE")[] {
+  return hasBypass ? ["CREATE"] : ["CREATE", "UPDATE"];
 }
 
-/** Returns keys of `on` for the repaired twin only. Both twins get the same type, so they can share a handler. */
-export function ifRepaired<const On extends object>(hasHole: boolean, on: On): On {
-  return hasHole ? ({} as On) : on;
+/** Returns keys of `on` for the fixed version only. Both versions get the same type, so they can share a handler. */
+export function ifFixed<const On extends object>(hasBypass: boolean, on: On): On {
+  return hasBypass ? ({} as On) : on;
 }
 
 export function listContainers(spec: PodSpec | undefined): Container[] {

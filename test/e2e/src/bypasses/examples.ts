@@ -17,7 +17,7 @@ export function getName(example: Example): string {
  *
  * @param namespace - the namespace of both test cases
  */
-export async function runTester(example: Example, hasHole: boolean, namespace = "default"): Promise<string[]> {
+export async function runTester(example: Example, hasBypass: boolean, namespace = "default"): Promise<string[]> {
   const { allowed, denied, operation, patch } = example;
   const build = operation === "DELETE" ? deletes : creates;
   const request = operation === "UPDATE" ? update(allowed, denied, { namespace }) : build(denied, { namespace });
@@ -26,7 +26,7 @@ export async function runTester(example: Example, hasHole: boolean, namespace = 
   PluginTester.describe = (_title, body) => body();
   PluginTester.it = (_title, body) => tests.push(body);
   try {
-    PluginTester.run(example.define(hasHole), {
+    PluginTester.run(example.define(hasBypass), {
       allows: [operation === "UPDATE" ? update(allowed, allowed, { namespace }) : build(allowed, { namespace })],
       ...(patch ? { patches: [{ request, patch }] } : { denies: [{ request, message: /./ }] }),
     });

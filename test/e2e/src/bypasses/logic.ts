@@ -14,16 +14,16 @@ function ingress(name: string, host: string): Manifest {
 /** Plugins whose condition is wrong for an object that no test case contains. */
 export const logic: Example[] = [
   {
-    hole: "the prefix of a registry has no slash, so it also matches another domain",
+    bypass: "the prefix of a registry has no slash, so it also matches another domain",
     report: "https://www.aquasec.com/blog/risks-misconfigured-kubernetes-policy-engines-opa-gatekeeper/",
-    define: (hasHole) =>
+    define: (hasBypass) =>
       definePlugin({
         name: "registry-prefix",
         validate: {
           on: { "v1/pods": ["CREATE", "UPDATE"], "v1/pods/ephemeralcontainers": ["UPDATE"] },
           handle(request, { deny }) {
             if (!hasChanged(request, ({ spec }) => listContainers(spec))) return;
-            const prefix = hasHole ? "registry.example.com" : "registry.example.com/";
+            const prefix = hasBypass ? "registry.example.com" : "registry.example.com/";
             if (listContainers(request.object.spec).some(({ image }) => !image?.startsWith(prefix))) {
               deny("use our registry");
             }
@@ -35,16 +35,16 @@ export const logic: Example[] = [
     isForbidden: ({ spec }) => listContainers(spec).some(({ image }) => !image?.startsWith("registry.example.com/")),
   },
   {
-    hole: "a container overrides the securityContext of its Pod",
+    bypass: "a container overrides the securityContext of its Pod",
     report: "https://github.com/openservicemesh/osm/pull/4346",
-    define: (hasHole) =>
+    define: (hasBypass) =>
       definePlugin({
         name: "non-root",
         validate: {
           on: { "v1/pods": ["CREATE"], "v1/pods/ephemeralcontainers": ["UPDATE"] },
           handle({ object: { spec } }, { deny }) {
             const isOverridden =
-              !hasHole && listContainers(spec).some(({ securityContext }) => securityContext?.runAsNonRoot === false);
+              !hasBypass && listContainers(spec).some(({ securityContext }) => securityContext?.runAsNonRoot === false);
             if (!spec.securityContext?.runAsNonRoot || isOverridden) deny("set runAsNonRoot");
           },
         },
@@ -57,14 +57,14 @@ export const logic: Example[] = [
       ),
   },
   {
-    hole: "an object with a finalizer can change after its deletion",
-    define: (hasHole) =>
+    bypass: "an object with a finalizer can change after its deletion",
+    define: (hasBypass) =>
       definePlugin({
         name: "no-external-addresses",
         validate: {
           on: { "v1/services": ["CREATE", "UPDATE"] },
           handle(request, { deny }) {
-            if (hasHole && request.oldObject?.metadata.deletionTimestamp) return;
+            if (hasBypass && request.oldObject?.metadata.deletionTimestamp) return;
             if (hasChanged(request, ({ spec }) => spec?.externalIPs) && request.object.spec?.externalIPs) deny("no");
           },
         },
@@ -74,14 +74,14 @@ export const logic: Example[] = [
     isForbidden: ({ spec }) => spec.externalIPs !== undefined,
   },
   {
-    hole: "a new object can have a deletionTimestamp",
-    define: (hasHole) =>
+    bypass: "a new object can have a deletionTimestamp",
+    define: (hasBypass) =>
       definePlugin({
         name: "no-headless-services",
         validate: {
           on: { "v1/services": ["CREATE"] },
           handle({ object }, { deny }) {
-            if (hasHole && object.metadata.deletionTimestamp) return;
+            if (hasBypass && object.metadata.deletionTimestamp) return;
             if (object.spec?.clusterIP === "None") deny("no");
           },
         },
@@ -91,15 +91,15 @@ export const logic: Example[] = [
     isForbidden: ({ spec }) => spec.clusterIP === "None",
   },
   {
-    hole: "an immutable label can be removed, and then set again",
-    define: (hasHole) =>
+    bypass: "an immutable label can be removed, and then set again",
+    define: (hasBypass) =>
       definePlugin({
         name: "fixed-owner",
         validate: {
           on: { "v1/services": ["UPDATE"], "v1/services/status": ["UPDATE"] },
           handle({ object, oldObject }, { deny }) {
             const [before, after] = [oldObject, object].map(({ metadata }) => metadata.labels?.["owner"]);
-            if (hasHole && (before === undefined || after === undefined)) return;
+            if (hasBypass && (before === undefined || after === undefined)) return;
             if (after !== undefined && before !== after) deny("the owner is immutable");
           },
         },
@@ -110,13 +110,13 @@ export const logic: Example[] = [
     isForbidden: ({ metadata }) => metadata.labels?.owner === "b",
   },
   {
-    hole: "the annotation that prevents a deletion can be removed",
+    bypass: "the annotation that prevents a deletion can be removed",
     advice: 'Add "UPDATE" to on["v1/secrets"].\n  Deny an UPDATE that removes or changes metadata.annotations.keep',
-    define: (hasHole) =>
+    define: (hasBypass) =>
       definePlugin({
         name: "keep-secrets",
         validate: {
-          on: { "v1/secrets": hasHole ? ["DELETE"] : ["UPDATE", "DELETE"] },
+          on: { "v1/secrets": hasBypass ? ["DELETE"] : ["UPDATE", "DELETE"] },
           handle({ object, oldObject }, { deny }) {
             const keep = oldObject.metadata.annotations?.["keep"];
             if (keep && object?.metadata.annotations?.["keep"] !== keep) deny("no");
@@ -129,15 +129,15 @@ export const logic: Example[] = [
     deniedCommands: 2,
   },
   {
-    hole: "the annotation that prevents an update can be removed, and then restored",
-    define: (hasHole) =>
+    bypass: "the annotation that prevents an update can be removed, and then restored",
+    define: (hasBypass) =>
       definePlugin({
         name: "locked-secrets",
         validate: {
           on: { "v1/secrets": ["UPDATE"] },
           handle(request, { deny }) {
             if (!request.oldObject.metadata.annotations?.["locked"]) return;
-            if (hasChanged(request, ({ data, metadata }) => [data, hasHole || metadata.annotations?.["locked"]]))
+            if (hasChanged(request, ({ data, metadata }) => [data, hasBypass || metadata.annotations?.["locked"]]))
               deny("no");
           },
         },
@@ -149,16 +149,16 @@ export const logic: Example[] = [
     deniedCommands: 2,
   },
   {
-    hole: "the suffix of a host has no dot, so it also matches another domain",
+    bypass: "the suffix of a host has no dot, so it also matches another domain",
     advice: 'ends with ".team.example.org"',
-    define: (hasHole) =>
+    define: (hasBypass) =>
       definePlugin({
         name: "team-hosts",
         validate: {
           on: { "networking.k8s.io/v1/ingresses": ["CREATE", "UPDATE"] },
           handle(request, { deny }) {
             if (!hasChanged(request, ({ spec }) => spec?.rules)) return;
-            const suffix = hasHole ? "team.example.org" : ".team.example.org";
+            const suffix = hasBypass ? "team.example.org" : ".team.example.org";
             if (request.object.spec?.rules?.some(({ host }) => !host?.endsWith(suffix))) deny("no");
           },
         },
@@ -168,16 +168,16 @@ export const logic: Example[] = [
     isForbidden: ({ spec }) => !spec.rules[0].host.endsWith(".team.example.org"),
   },
   {
-    hole: "a container without a securityContext is not checked",
+    bypass: "a container without a securityContext is not checked",
     advice: "Run the same check if securityContext is missing",
-    define: (hasHole) =>
+    define: (hasBypass) =>
       definePlugin({
         name: "read-only-filesystem",
         validate: {
           on: { "v1/pods": ["CREATE"], "v1/pods/ephemeralcontainers": ["UPDATE"] },
           handle({ object }, { deny }) {
             for (const { securityContext } of listContainers(object.spec)) {
-              if (hasHole && !securityContext) continue;
+              if (hasBypass && !securityContext) continue;
               if (!securityContext?.readOnlyRootFilesystem) return deny("no");
             }
           },

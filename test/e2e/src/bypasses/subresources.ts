@@ -1,5 +1,5 @@
 import { definePlugin, hasChanged, parseQuantity } from "@gatewright/core";
-import { type Example, ifRepaired, listContainers, pod, service, withMetadata, workload } from "./example.ts";
+import { type Example, ifFixed, listContainers, pod, service, withMetadata, workload } from "./example.ts";
 
 const requests = { cpu: "100m", memory: "128Mi" };
 
@@ -9,15 +9,15 @@ const isProtected = ({ metadata }: { metadata: { labels?: Readonly<Record<string
 /** Plugins that miss a subresource with the same effect as the request that they deny. */
 export const subresources: Example[] = [
   {
-    hole: "kubectl scale adds replicas to a StatefulSet",
+    bypass: "kubectl scale adds replicas to a StatefulSet",
     report: "https://github.com/open-policy-agent/gatekeeper/issues/1837",
-    define: (hasHole) =>
+    define: (hasBypass) =>
       definePlugin({
         name: "max-replicas",
         validate: {
           on: {
             "apps/v1/statefulsets": ["CREATE", "UPDATE"],
-            ...ifRepaired(hasHole, { "apps/v1/statefulsets/scale": ["UPDATE"] }),
+            ...ifFixed(hasBypass, { "apps/v1/statefulsets/scale": ["UPDATE"] }),
           },
           handle(request, { deny }) {
             if (!hasChanged(request, ({ spec }) => spec?.replicas)) return;
@@ -30,15 +30,15 @@ export const subresources: Example[] = [
     isForbidden: ({ spec }) => spec.replicas > 5,
   },
   {
-    hole: "kubectl scale removes replicas from a Deployment",
+    bypass: "kubectl scale removes replicas from a Deployment",
     report: "https://github.com/open-policy-agent/gatekeeper-library/issues/250",
-    define: (hasHole) =>
+    define: (hasBypass) =>
       definePlugin({
         name: "min-replicas",
         validate: {
           on: {
             "apps/v1/deployments": ["CREATE", "UPDATE"],
-            ...ifRepaired(hasHole, { "apps/v1/deployments/scale": ["UPDATE"] }),
+            ...ifFixed(hasBypass, { "apps/v1/deployments/scale": ["UPDATE"] }),
           },
           handle(request, { deny }) {
             if (!hasChanged(request, ({ spec }) => spec?.replicas)) return;
@@ -51,13 +51,13 @@ export const subresources: Example[] = [
     isForbidden: ({ spec }) => spec.replicas < 2,
   },
   {
-    hole: "a resize raises the limit of a running Pod",
+    bypass: "a resize raises the limit of a running Pod",
     report: "https://github.com/kyverno/kyverno/issues/17060",
-    define: (hasHole) =>
+    define: (hasBypass) =>
       definePlugin({
         name: "max-memory",
         validate: {
-          on: { "v1/pods": ["CREATE"], ...ifRepaired(hasHole, { "v1/pods/resize": ["UPDATE"] }) },
+          on: { "v1/pods": ["CREATE"], ...ifFixed(hasBypass, { "v1/pods/resize": ["UPDATE"] }) },
           handle({ object: { spec } }, { deny }) {
             // Ephemeral containers cannot have resources.
             const limits = [...spec.containers!, ...(spec.initContainers ?? [])].map(
@@ -72,13 +72,13 @@ export const subresources: Example[] = [
     isForbidden: ({ spec }) => listContainers(spec).some(({ resources }) => resources?.limits?.["memory"] === "8Gi"),
   },
   {
-    hole: "an update of the status changes labels",
+    bypass: "an update of the status changes labels",
     report: "https://github.com/kubernetes/kubernetes/issues/92022",
-    define: (hasHole) =>
+    define: (hasBypass) =>
       definePlugin({
         name: "no-public-label",
         validate: {
-          on: { "v1/services": ["CREATE", "UPDATE"], ...ifRepaired(hasHole, { "v1/services/status": ["UPDATE"] }) },
+          on: { "v1/services": ["CREATE", "UPDATE"], ...ifFixed(hasBypass, { "v1/services/status": ["UPDATE"] }) },
           handle(request, { deny }) {
             if (!hasChanged(request, ({ metadata }) => metadata.labels?.["exposure"])) return;
             if (request.object.metadata.labels?.["exposure"] === "public") deny("Services must not be public");
@@ -90,9 +90,9 @@ export const subresources: Example[] = [
     isForbidden: ({ metadata }) => metadata.labels?.exposure === "public",
   },
   {
-    hole: "an eviction removes a Pod without a DELETE",
+    bypass: "an eviction removes a Pod without a DELETE",
     report: "https://github.com/foriequal0/pod-graceful-drain/issues/13",
-    define: (hasHole) =>
+    define: (hasBypass) =>
       definePlugin({
         name: "protected-pods",
         reads: { "v1/pods": { keep: isProtected, cache: false } },
@@ -100,7 +100,7 @@ export const subresources: Example[] = [
           on: {
             "v1/pods": ["UPDATE", "DELETE"],
             "v1/pods/status": ["UPDATE"],
-            ...ifRepaired(hasHole, { "v1/pods/eviction": ["CREATE"] }),
+            ...ifFixed(hasBypass, { "v1/pods/eviction": ["CREATE"] }),
           },
           async handle(request, { cluster, deny }) {
             const { name, namespace } = request;

@@ -3,10 +3,10 @@ import { describe, it } from "mocha";
 import { examples, getName, listCommands, runTester } from "./examples.ts";
 import { throws } from "./throws.ts";
 
-describe("PluginTester, for plugins with one hole", () => {
+describe("PluginTester, for plugins with one bypass", () => {
   for (const example of examples) {
     describe(getName(example), () => {
-      it(`reports that ${example.hole}`, async () => {
+      it(`reports that ${example.bypass}`, async () => {
         const messages = await runTester(example, true);
         expect(messages).to.have.lengthOf.at.least(1);
         if (example.advice) expect(messages.join("\n")).to.include(example.advice);
@@ -16,7 +16,7 @@ describe("PluginTester, for plugins with one hole", () => {
         }
       });
 
-      it("reports nothing for the repaired plugin", async () => {
+      it("reports nothing for the fixed plugin", async () => {
         expect(await runTester(example, false)).to.deep.equal([]);
       });
     });

@@ -1,9 +1,9 @@
 import { definePlugin, hasChanged, parseQuantity } from "@gatewright/core";
 import { type Example, IMAGE, listContainers, type Manifest, pod, service, withMetadata, workload } from "./example.ts";
 
-/** Returns an optional field. The plugin with the hole assumes that the field is there, as `field!` does. */
-function optional<T>(hasHole: boolean, field: T | null | undefined, fallback: NoInfer<T>): T {
-  return hasHole ? (field as T) : (field ?? fallback);
+/** Returns an optional field. The plugin with the bypass assumes that the field is there, as `field!` does. */
+function optional<T>(hasBypass: boolean, field: T | null | undefined, fallback: NoInfer<T>): T {
+  return hasBypass ? (field as T) : (field ?? fallback);
 }
 
 function secret(name: string, team: string): Manifest {
@@ -22,15 +22,15 @@ function limited(name: string, cpu: string): Manifest {
 /** Plugins that throw for an object that their author forgot. */
 export const throws: Example[] = [
   {
-    hole: "an object has no labels",
+    bypass: "an object has no labels",
     report: "https://github.com/kubeslice/worker-operator/issues/78",
-    define: (hasHole) =>
+    define: (hasBypass) =>
       definePlugin({
         name: "reserved-team",
         validate: {
           on: { "v1/secrets": ["CREATE", "UPDATE"] },
           handle({ object, oldObject }, { deny }) {
-            const team = optional(hasHole, object.metadata.labels, {})["team"];
+            const team = optional(hasBypass, object.metadata.labels, {})["team"];
             if (team === "platform" && oldObject?.metadata.labels?.["team"] !== team) deny("this team is reserved");
           },
         },
@@ -39,15 +39,15 @@ export const throws: Example[] = [
     denied: secret("platform-key", "platform"),
   },
   {
-    hole: "a container has no securityContext",
-    define: (hasHole) =>
+    bypass: "a container has no securityContext",
+    define: (hasBypass) =>
       definePlugin({
         name: "no-escalation",
         validate: {
           on: { "v1/pods": ["CREATE"], "v1/pods/ephemeralcontainers": ["UPDATE"] },
           handle({ object }, { deny }) {
             const canEscalate = listContainers(object.spec).some(
-              ({ securityContext }) => optional(hasHole, securityContext, {}).allowPrivilegeEscalation !== false,
+              ({ securityContext }) => optional(hasBypass, securityContext, {}).allowPrivilegeEscalation !== false,
             );
             if (canEscalate) deny("set allowPrivilegeEscalation to false");
           },
@@ -58,8 +58,8 @@ export const throws: Example[] = [
     requiresField: true,
   },
   {
-    hole: "a container has no limits",
-    define: (hasHole) =>
+    bypass: "a container has no limits",
+    define: (hasBypass) =>
       definePlugin({
         name: "max-cpu",
         validate: {
@@ -67,7 +67,7 @@ export const throws: Example[] = [
           handle(request, { deny }) {
             if (!hasChanged(request, ({ spec }) => spec?.template.spec)) return;
             const limits = listContainers(request.object.spec?.template.spec).map(
-              ({ resources }) => parseQuantity(optional(hasHole, resources?.limits, {})["cpu"]) ?? Infinity,
+              ({ resources }) => parseQuantity(optional(hasBypass, resources?.limits, {})["cpu"]) ?? Infinity,
             );
             if (limits.some((limit) => limit > 2)) deny("limit the CPU to 2 or less");
           },
@@ -78,16 +78,16 @@ export const throws: Example[] = [
     requiresField: true,
   },
   {
-    hole: "the rules of a Role are null",
+    bypass: "the rules of a Role are null",
     report: "https://github.com/kyverno/policies/issues/1197",
-    define: (hasHole) =>
+    define: (hasBypass) =>
       definePlugin({
         name: "no-wildcard-verbs",
         validate: {
           on: { "rbac.authorization.k8s.io/v1/roles": ["CREATE", "UPDATE"] },
           handle(request, { deny }) {
             if (!hasChanged(request, ({ rules }) => rules)) return;
-            const rules = optional(hasHole, request.object.rules, []);
+            const rules = optional(hasBypass, request.object.rules, []);
             if (rules.some(({ verbs }) => verbs!.includes("*"))) deny("list the verbs");
           },
         },
@@ -96,15 +96,15 @@ export const throws: Example[] = [
     denied: role("owner", ["*"]),
   },
   {
-    hole: "a Pod has only a generateName when a mutator gets it",
+    bypass: "a Pod has only a generateName when a mutator gets it",
     report: "https://github.com/kyverno/kyverno/issues/13583",
-    define: (hasHole) =>
+    define: (hasBypass) =>
       definePlugin({
         name: "debug-deadline",
         mutate: {
           on: { "v1/pods": ["CREATE"] },
           handle({ object: { metadata, spec } }) {
-            const name = optional(hasHole, metadata.name, metadata.generateName ?? "");
+            const name = optional(hasBypass, metadata.name, metadata.generateName ?? "");
             if (name.startsWith("debug-")) spec.activeDeadlineSeconds ??= 3600;
           },
         },
@@ -114,14 +114,14 @@ export const throws: Example[] = [
     patch: [{ op: "add", path: "/spec/activeDeadlineSeconds", value: 3600 }],
   },
   {
-    hole: "a DELETE has no object",
-    define: (hasHole) =>
+    bypass: "a DELETE has no object",
+    define: (hasBypass) =>
       definePlugin({
         name: "no-frozen",
         validate: {
           on: { "v1/services": ["CREATE", "DELETE"] },
           handle({ object }, { deny }) {
-            if ((hasHole ? object!.metadata.name : object?.metadata.name) === "frozen") deny("no");
+            if ((hasBypass ? object!.metadata.name : object?.metadata.name) === "frozen") deny("no");
           },
         },
       }),

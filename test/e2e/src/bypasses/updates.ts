@@ -27,12 +27,12 @@ function roleBinding(name: string, role: string, group: string): Manifest {
 /** Plugins that review only the creation of an object. */
 export const updates: Example[] = [
   {
-    hole: "an update changes the type of a Service",
-    define: (hasHole) =>
+    bypass: "an update changes the type of a Service",
+    define: (hasBypass) =>
       definePlugin({
         name: "no-load-balancers",
         validate: {
-          on: { "v1/services": getOperations(hasHole) },
+          on: { "v1/services": getOperations(hasBypass) },
           handle(request, { deny }) {
             if (!hasChanged(request, ({ spec }) => spec?.type)) return;
             if (request.object.spec?.type === "LoadBalancer") deny("use an Ingress");
@@ -44,12 +44,12 @@ export const updates: Example[] = [
     isForbidden: ({ spec }) => spec.type === "LoadBalancer",
   },
   {
-    hole: "an update adds external IPs, which can intercept traffic (CVE-2020-8554)",
-    define: (hasHole) =>
+    bypass: "an update adds external IPs, which can intercept traffic (CVE-2020-8554)",
+    define: (hasBypass) =>
       definePlugin({
         name: "no-external-ips",
         validate: {
-          on: { "v1/services": getOperations(hasHole) },
+          on: { "v1/services": getOperations(hasBypass) },
           handle(request, { deny }) {
             if (!hasChanged(request, ({ spec }) => spec?.externalIPs)) return;
             if (request.object.spec?.externalIPs?.length) deny("external IPs are not allowed");
@@ -61,13 +61,13 @@ export const updates: Example[] = [
     isForbidden: ({ spec }) => spec.externalIPs !== undefined,
   },
   {
-    hole: "an update changes the host of an Ingress",
+    bypass: "an update changes the host of an Ingress",
     report: "https://github.com/open-policy-agent/opa/pull/1404",
-    define: (hasHole) =>
+    define: (hasBypass) =>
       definePlugin({
         name: "own-hosts",
         validate: {
-          on: { "networking.k8s.io/v1/ingresses": getOperations(hasHole) },
+          on: { "networking.k8s.io/v1/ingresses": getOperations(hasBypass) },
           handle(request, { deny }) {
             if (!hasChanged(request, ({ spec }) => spec?.rules)) return;
             const rules = request.object.spec?.rules ?? [];
@@ -80,14 +80,14 @@ export const updates: Example[] = [
     isForbidden: ({ spec }) => spec.rules.some(({ host = "" }) => !host.endsWith(".apps.example.com")),
   },
   {
-    hole: "an update removes a required label",
+    bypass: "an update removes a required label",
     report: "https://github.com/kubewarden/adm-controller/issues/1177",
-    define: (hasHole) =>
+    define: (hasBypass) =>
       definePlugin({
         name: "cost-center",
         validate: {
           // The status of a Deployment cannot change its labels.
-          on: { "apps/v1/deployments": getOperations(hasHole) },
+          on: { "apps/v1/deployments": getOperations(hasBypass) },
           handle(request, { deny }) {
             if (!hasChanged(request, ({ metadata }) => metadata.labels?.["cost-center"])) return;
             if (!request.object.metadata.labels?.["cost-center"]) deny("the label cost-center is required");
@@ -99,14 +99,14 @@ export const updates: Example[] = [
     isForbidden: ({ metadata }) => !metadata.labels?.["cost-center"],
   },
   {
-    hole: "an update adds a forbidden annotation",
+    bypass: "an update adds a forbidden annotation",
     report: "https://github.com/kubewarden/adm-controller/issues/1177",
-    define: (hasHole) =>
+    define: (hasBypass) =>
       definePlugin({
         name: "no-snippets",
         validate: {
           on: {
-            "networking.k8s.io/v1/ingresses": getOperations(hasHole),
+            "networking.k8s.io/v1/ingresses": getOperations(hasBypass),
             "networking.k8s.io/v1/ingresses/status": ["UPDATE"],
           },
           handle(request, { deny }) {
@@ -122,12 +122,12 @@ export const updates: Example[] = [
     isForbidden: ({ metadata }) => metadata.annotations?.[SNIPPET] !== undefined,
   },
   {
-    hole: "an update changes the subjects of a RoleBinding",
-    define: (hasHole) =>
+    bypass: "an update changes the subjects of a RoleBinding",
+    define: (hasBypass) =>
       definePlugin({
         name: "no-public-bindings",
         validate: {
-          on: { "rbac.authorization.k8s.io/v1/rolebindings": getOperations(hasHole) },
+          on: { "rbac.authorization.k8s.io/v1/rolebindings": getOperations(hasBypass) },
           handle(request, { deny }) {
             if (!hasChanged(request, ({ subjects }) => subjects)) return;
             const isPublic = request.object.subjects?.some(({ name }) => /^system:(un)?authenticated$/.test(name));
@@ -140,12 +140,12 @@ export const updates: Example[] = [
     isForbidden: ({ subjects = [] }) => subjects.some(({ name = "" }) => name === "system:authenticated"),
   },
   {
-    hole: "an update changes the template of a Deployment",
-    define: (hasHole) =>
+    bypass: "an update changes the template of a Deployment",
+    define: (hasBypass) =>
       definePlugin({
         name: "no-host-network",
         validate: {
-          on: { "apps/v1/deployments": getOperations(hasHole) },
+          on: { "apps/v1/deployments": getOperations(hasBypass) },
           handle(request, { deny }) {
             if (!hasChanged(request, ({ spec }) => spec?.template.spec?.hostNetwork)) return;
             if (request.object.spec?.template.spec?.hostNetwork) deny("the host's network is not allowed");

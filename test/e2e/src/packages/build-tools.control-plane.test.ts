@@ -102,7 +102,7 @@ describe(`${PAGE}, with the packed packages`, () => {
     return path;
   }
 
-  /** Starts a program, and waits until its output matches `ready`. Rejects with the output if the program ends. */
+  /** Starts a process, and waits until its output matches `ready`. Rejects with the output if the process exits. */
   async function start(cwd: string, file: string, ready = /"msg":"listening"/) {
     const [port] = await freePorts(1);
     const env = { ...project.env, PORT: `${port}`, KUBECONFIG: plane.kubeconfig };

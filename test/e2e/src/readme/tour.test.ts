@@ -1,4 +1,4 @@
-// Runs the program of `npm start`, and compares its tour with README.md.
+// Runs the entry point of `npm start`, and compares its tour with README.md.
 import { type ChildProcessWithoutNullStreams, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";

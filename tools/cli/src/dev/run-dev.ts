@@ -134,7 +134,7 @@ async function start(
     reconciles: cluster.isOwn,
     secretPath,
     debugPort,
-    // For plugins with a client of their own.
+    // For plugins that create their own client.
     env: { ...terminal.env, KUBECONFIG: cluster.options.kubeconfig ?? terminal.env["KUBECONFIG"] },
     rejected: (id, message) => replays.get(id)?.reject(new Error(message)),
     review(review) {

@@ -5,7 +5,7 @@ import { hasPrivateKey } from "../files/has-private-key.ts";
 import { type Inventory, findBackend } from "./inventory.ts";
 import type { Webhook } from "./webhooks.ts";
 
-/** Annotations that make another program, such as cert-manager, write the `caBundle` of a webhook configuration. */
+/** Annotations that make a CA injector, such as cert-manager, write the `caBundle` of a webhook configuration. */
 const INJECTORS = [
   "cert-manager.io/inject-ca-from",
   "cert-manager.io/inject-ca-from-secret",
@@ -42,7 +42,7 @@ export function parseCaBundle(base64: string): CaBundle {
 }
 
 /**
- * Returns the annotation that makes another program write the `caBundle` of this webhook. Undefined if there is no such
+ * Returns the annotation that makes a CA injector write the `caBundle` of this webhook. Undefined if there is no such
  * annotation.
  */
 export function getInjector({ annotations }: Webhook): string | undefined {

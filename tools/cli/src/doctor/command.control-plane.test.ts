@@ -45,7 +45,7 @@ describe("gatewright doctor, with a real API server", () => {
       const { text } = await plane.request("/api/v1/namespaces?dryRun=All", { body: namespace });
       return text.includes("failed calling webhook");
     };
-    await waitUntil(isBlocked, { what: "the API server to refuse a Namespace" });
+    await waitUntil(isBlocked, { what: "the API server to reject a Namespace" });
     expect((await plane.request(`${registrations}/example`, { method: "DELETE" })).status).to.equal(200);
   });
 

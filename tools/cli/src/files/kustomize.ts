@@ -218,9 +218,9 @@ async function copyLocalPart(bases: ReadonlyMap<string, readonly Reference[]>, t
 }
 
 async function runKustomize(folder: string, file: string, env: NodeJS.ProcessEnv): Promise<string> {
-  const run = async (program: string, command: string) => {
+  const run = async (binary: string, command: string) => {
     const options = { env: { ...env, ...OFFLINE }, maxBuffer: Number.POSITIVE_INFINITY };
-    return (await promisify(execFile)(program, [command, folder], options)).stdout;
+    return (await promisify(execFile)(binary, [command, folder], options)).stdout;
   };
   const orNext = (error: NodeJS.ErrnoException) => {
     if (error.code !== "ENOENT") throw error;

@@ -122,7 +122,7 @@ describe("readManifests(terminal, paths, options)", () => {
       "k8s/base/a.yaml": "kind: A",
     };
 
-    it("names the missing program, and reads only files that no kustomization uses", async () => {
+    it("names the missing binary, and reads only files that no kustomization uses", async () => {
       await write({ ...base, "k8s/b.yaml": "kind: B", "k8s/base/patch.yaml": "kind: A" });
       expect(await read(["k8s"])).to.deep.equal({
         objects: ["k8s/b.yaml B"],

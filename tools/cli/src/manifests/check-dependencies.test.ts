@@ -37,7 +37,7 @@ describe("gatewright manifests, for keys that need a package", () => {
     expect(warnings[1]).to.match(/yaml:4:\d+: \/tracing: warning: .* run npm .* @gatewright\/opentelemetry$/);
   });
 
-  it("does not warn in a project without a server of its own", async () => {
+  it("does not warn in a project without a custom server", async () => {
     expect(await getWarnings({ devDependencies: { gatewright: "*" } })).to.deep.equal([]);
   });
 });

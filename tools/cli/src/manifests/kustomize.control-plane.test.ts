@@ -62,7 +62,7 @@ async function build(folder: string): Promise<string> {
   return (await run(kubectl, ["kustomize", folder])).stdout;
 }
 
-/** Returns the objects by name, because kustomize adds hashes and has an order of its own. */
+/** Returns the objects by name, because kustomize adds hashes and reorders them. */
 function byName(stream: string): Record<string, ManifestObject> {
   const unhashed = stream.replaceAll(/(?<=-config)-\w{10}$/gm, "");
   const objects = parseAllDocuments(unhashed).map((document) => document.toJS() as ManifestObject);

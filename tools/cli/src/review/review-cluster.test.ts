@@ -457,7 +457,7 @@ describe("scanCluster(connection, options)", () => {
     expect(asked.join()).to.not.match(/reviews|v1\/bindings|componentstatuses/);
   });
 
-  it("returns the enforcement of a plugin whose hook has a registered webhook of its own", async () => {
+  it("returns the enforcement of a plugin whose hook has its own registered webhook", async () => {
     const twoVersions = definePlugin({
       name: "two-versions",
       validate: [

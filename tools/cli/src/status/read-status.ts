@@ -50,7 +50,7 @@ export async function readStatus(
   { name, namespace }: { readonly name: string; readonly namespace: string },
 ): Promise<StatusRow[]> {
   const { deployment, labelSelector } = await readDeployment(connection, { name, namespace });
-  // Pods that shut down during a rollout are no problem, and refuse connections.
+  // Terminating Pods refuse connections, which is expected during a rollout.
   const pods = podClient
     .list(namespace, labelSelector)
     .then((all) => all.filter(({ metadata }) => !metadata?.deletionTimestamp));

@@ -7,7 +7,7 @@ export interface TextSink {
 }
 
 /**
- * Input, output and environment of a `gatewright` command. With a `Terminal` of its own, a test can run the command
+ * Input, output and environment of a `gatewright` command. With a custom `Terminal`, a test can run the command
  * without a new process.
  * @internal
  */

@@ -25,7 +25,7 @@ function* bundles({ webhooks }: CheckContext): Iterable<{ webhook: Webhook; bund
 
 /** Returns whether the `caBundle` of a webhook is missing or contains only whitespace. */
 function isPlaceholder({ client: { caBundle } }: Webhook): boolean {
-  // Many Helm charts have a `caBundle` of whitespace, which another program replaces.
+  // Many Helm charts have a blank `caBundle` as a placeholder for a CA injector.
   return Buffer.from(caBundle, "base64").toString("utf8").trim() === "";
 }
 

@@ -62,7 +62,7 @@ function listObjects({ area, example: own, celText = "" }: Policy): KubernetesOb
   return celText.includes("\npatch:") ? unique : unique.flatMap(withDeployment);
 }
 
-/** Each configuration is enforced in a namespace of its own. */
+/** Each configuration is enforced in a separate namespace. */
 describe("policies with runs: api-server, on a real API server", () => {
   let plane: ControlPlane;
   let installed = 0;
