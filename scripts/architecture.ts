@@ -17,10 +17,10 @@ export const coreFolders = [
   "webhook",
   "plugin",
   "cluster",
-  "patch",
   "metrics",
   "k8s",
+  "json",
 ] as const;
 
 /** The folders of core with the review and the plugin interface. They also run in browsers. */
-export const reviewFolders = ["admission", "conversion", "webhook", "plugin", "patch", "k8s"] as const;
+export const reviewFolders = ["admission", "conversion", "webhook", "plugin", "k8s", "json"] as const;

@@ -16,11 +16,10 @@ export {
   matchesLabelSelector,
   parseLabelSelector,
 } from "./k8s/label-selector.ts";
-export { toValidatingRequest } from "./k8s/object.ts";
 export { isFromPodTemplate } from "./k8s/pod-template.ts";
 export { findQuantityIssues, parseQuantity } from "./k8s/quantity.ts";
 export { SYSTEM_CONTROLLERS } from "./k8s/system-controllers.ts";
-export { clone } from "./patch/clone.ts";
+export { clone } from "./json/clone.ts";
 export { definePlugin, type Plugin } from "./plugin/define-plugin.ts";
 export { matchesGlob } from "./webhook/exceptions.ts";
 export { loadWebhooks } from "./webhook/load-webhooks.ts";

@@ -23,8 +23,6 @@ export const errorCodes = {
   GW_PLUGIN_UNCAUGHT: "A plugin caused an uncaught exception or an unhandled promise rejection.",
   GW_PLUGIN_TIMEOUT: "A plugin timed out.",
   GW_PATCH_NOT_JSON: "A mutator set a value that JSON does not support.",
-  GW_READ_ONLY:
-    "A mutator used its object after it had finished, or added a value that it had modified in another review.",
   GW_CONTEXT_ENDED: "A plugin called `deny`, `warn`, `audit` or a method of `cluster` after its review had finished.",
   GW_INVALID_ARGUMENT: "A plugin called `deny`, `warn`, `audit`, `can` or `hasChanged` with an invalid argument.",
   GW_BAD_METRIC: "A plugin declared or updated a metric with an invalid value.",

@@ -69,8 +69,8 @@ export type { Rule, SideEffects } from "./k8s/rule.ts";
 export { SYSTEM_CONTROLLERS } from "./k8s/system-controllers.ts";
 export type { Logger, LogLevel, LogMethod } from "./logger.ts";
 export type { MetricDeclaration, PluginCounter, PluginGauge, PluginHistogram, PluginMetrics } from "./metrics/types.ts";
-export { clone, type DeepWritable } from "./patch/clone.ts";
-export type { PatchOperation } from "./patch/json-patch.ts";
+export { clone, type DeepWritable } from "./json/clone.ts";
+export type { PatchOperation } from "./json/json-patch.ts";
 export type { ClusterSource } from "./pipeline/open-cluster.ts";
 export type {
   ConfigInput,

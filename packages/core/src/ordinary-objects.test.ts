@@ -6,6 +6,8 @@ import lodash from "lodash";
 import { describe, it } from "mocha";
 import { z } from "zod";
 import { type Handler, type PodDraft, plugin, podRequest, reviewWith } from "../test/reviews.ts";
+import { convertObject } from "./conversion/convert-object.ts";
+import { defineConversion } from "./conversion/define-conversion.ts";
 import { createPipeline } from "./pipeline/pipeline.ts";
 import { definePlugin } from "./plugin/define-plugin.ts";
 
@@ -39,37 +41,40 @@ describe("the object of a handler", () => {
       }
     });
   }
-
-  it("cannot be cloned by structuredClone in a mutator, and the error says what to use", async () => {
-    const handle: Handler = ({ object }) => void structuredClone(object);
-    const [pluginError] = (await review("mutate", handle)).errors;
-    expect(String(pluginError?.cause)).to.match(/use clone\(value\)/);
-  });
 });
 
-/** Names such as `constructor`, which every object with a prototype has. */
-const INHERITED = Object.getOwnPropertyNames(Object.prototype);
-
-/** Throws an error if code such as `if (!allowed[team]) deny()` would find an inherited name in an object. */
-function expectOnlyData(...objects: unknown[]): undefined {
-  for (const object of objects as Record<string, unknown>[]) {
-    const found = INHERITED.filter((name) => object[name] !== undefined || name in object);
-    if (found.length > 0) throw new Error(`${found.join()} in ${JSON.stringify(object)}`);
-  }
+/** Throws unless the values equal their own JSON, including their prototypes. */
+function expectOrdinary(...values: unknown[]): undefined {
+  assert.deepStrictEqual(values, JSON.parse(JSON.stringify(values)));
 }
 
-describe("names of Object.prototype, such as constructor,", () => {
-  it("are not in the request", async () => {
+describe("the data that a plugin receives", () => {
+  it("is a copy if the request is reviewed in process", async () => {
+    const { object, userInfo } = podRequest();
+    await reviewWith("validate", [plugin("reader", { validate() {} })], { object, userInfo });
+    await reviewWith("mutate", [plugin("reader", { mutate() {} })], { object, userInfo });
+    expect([object, userInfo].some(Object.isFrozen)).to.equal(false);
+  });
+
+  it("is ordinary in a conversion", () => {
+    const convert = (object: object) => expectOrdinary(object) ?? {};
+    const versions = { v1: { toHub: convert, fromHub: convert } };
+    const conversion = defineConversion({ resource: "example.com/things", hub: "v2", versions });
+    const thing = { apiVersion: "example.com/v1", kind: "Thing", metadata: { labels: { a: "b" } } };
+    expectOrdinary(convertObject(conversion, thing, "v2"));
+  });
+
+  it("is ordinary in the request", async () => {
     const handle: Handler = (request) => {
       const { object, userInfo, options } = request;
       const [container] = object.spec.containers;
-      expectOnlyData(request, object, object.metadata.labels, container, userInfo, options);
+      expectOrdinary(request, object, object.metadata.labels, container, userInfo, options);
     };
     expect((await review("validate", handle)).errors).to.deep.equal([]);
     expect((await review("mutate", handle)).errors).to.deep.equal([]);
   });
 
-  it("are not in the configuration and in objects of the cluster", async () => {
+  it("is ordinary in the configuration and in objects of the cluster", async () => {
     const metadata = { name: "teams", namespace: "default" };
     const teams = { apiVersion: "v1", kind: "ConfigMap", metadata, data: { web: "yes" } };
     const seen: string[] = [];
@@ -83,10 +88,10 @@ describe("names of Object.prototype, such as constructor,", () => {
       reads: { "v1/configmaps": ({ data }) => ({ data }) },
       reconcile: {
         resource: "v1/configmaps",
-        watches: { "v1/configmaps": ({ object }) => expectOnlyData(object.data) },
+        watches: { "v1/configmaps": ({ object }) => expectOrdinary(object.data) },
         async handle({ object }, { cluster, config }) {
           const [listed] = await cluster.list("v1/configmaps");
-          expectOnlyData(config, config.allowed, object, object?.data, listed?.data);
+          expectOrdinary(config, config.allowed, object, object?.data, listed?.data);
           seen.push("reconciled");
         },
       },
@@ -104,11 +109,6 @@ describe("names of Object.prototype, such as constructor,", () => {
 
 describe("a handler that misuses its request", () => {
   for (const phase of ["validate", "mutate"] as const) {
-    it(`object.hasOwnProperty() fails, and the error names Object.hasOwn(): ${phase}`, async () => {
-      const [pluginError] = (await review(phase, ({ object }) => object.metadata.labels.hasOwnProperty("app"))).errors;
-      expect(String(pluginError?.cause)).to.match(/use Object\.hasOwn\(object\.metadata\.labels, key\)$/);
-    });
-
     it(`changes of userInfo fail, and the error has the line of the plugin: ${phase}`, async () => {
       const handle: Handler = ({ userInfo }) => void (userInfo as { groups: string[] }).groups.push("x");
       const [pluginError] = (await review(phase, handle)).errors;

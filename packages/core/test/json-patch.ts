@@ -1,6 +1,6 @@
 // Applies RFC 6902 as kube-apiserver's library does, but accepts no invalid patches. Core creates patches with another
 // library, and tests check them with this one.
-import type { PatchOperation } from "../src/patch/json-patch.ts";
+import type { PatchOperation } from "../src/json/json-patch.ts";
 import { put } from "./json-trees.ts";
 
 /**

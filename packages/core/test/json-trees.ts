@@ -1,4 +1,4 @@
-// Random JSON objects, and random edits. Tests apply the same edits to an object of `openDraft` and to a plain copy.
+// Random JSON objects, and random edits. Tests apply the same edits to a mutator's copy and to a reference.
 import fc from "fast-check";
 
 export type Json = null | boolean | number | string | Json[] | { [key: string]: Json };

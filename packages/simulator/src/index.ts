@@ -29,3 +29,4 @@ export {
   type WebhookCall,
 } from "./review/review-request.ts";
 export { applySchemaDefaults, getVersionSchema } from "./review/schema-defaults.ts";
+export { toValidatingRequest } from "./review/validating-request.ts";

@@ -5,7 +5,7 @@ import type { LoadedPlugin } from "../webhook/loaded-plugin.ts";
 import type { PluginError } from "./plugin-error.ts";
 import type { PluginResult } from "./run-handler.ts";
 import { combineResults } from "./outcome.ts";
-import type { PatchOperation } from "../patch/json-patch.ts";
+import type { PatchOperation } from "../json/json-patch.ts";
 
 type Enforcement = LoadedPlugin["enforcement"];
 

@@ -7,7 +7,7 @@ import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { definePlugin } from "../plugin/define-plugin.ts";
 import { isApplied, mutate } from "./mutate.ts";
 import type { PluginResult } from "./run-handler.ts";
-import type { PatchOperation } from "../patch/json-patch.ts";
+import type { PatchOperation } from "../json/json-patch.ts";
 import type { PluginEntry } from "../webhook/options.ts";
 
 interface Mutation {
@@ -147,7 +147,13 @@ describe("mutate(plugins, request, scope, digits)", () => {
     await late.passed;
     expect(listErrors(mutation)).to.deep.equal(["slow GW_PLUGIN_TIMEOUT"]);
     expect(mutation.patch.map(({ path }) => path)).to.deep.equal(["/metadata/labels/hurry"]);
-    expect(afterwards).to.have.property("code", "GW_READ_ONLY");
+    expect(afterwards).to.be.instanceOf(TypeError);
+  });
+
+  it("adds a field again after an earlier mutator has set it to undefined", async () => {
+    const unset: Handler = ({ object }) => void Object.assign(object.metadata.labels, { app: undefined });
+    const { patch } = await run({ unset, set: label("app") });
+    expect(patch.map(({ op }) => op)).to.deep.equal(["remove", "add"]);
   });
 
   it("throws if a mutator changes other fields of the request", async () => {

@@ -1,8 +1,10 @@
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
-import { toFrozenData } from "../k8s/object.ts";
+import { clone } from "../json/clone.ts";
+import { deepFreeze } from "../json/freeze.ts";
 import { matches } from "../k8s/rule.ts";
-import { openDraft } from "../patch/draft.ts";
-import { createPatch, type IntegerDigits } from "../patch/json-patch.ts";
+import { freezeMutated } from "../json/freeze-mutated.ts";
+import type { IntegerDigits } from "../json/exact-integers.ts";
+import { createPatch } from "../json/json-patch.ts";
 import type { Phase } from "../webhook/endpoint.ts";
 import { joinHooks, listHooks } from "../webhook/join-hooks.ts";
 import type { LoadedPlugin } from "../webhook/loaded-plugin.ts";
@@ -22,7 +24,7 @@ export async function mutate(
 ): Promise<readonly PluginResult[]> {
   const plugins: LoadedPlugin[] = [];
   for (const plugin of matched) plugins.push(...separateApplied(plugin, "mutate", received));
-  let request = freezeFields(received);
+  let request = received;
   const results = new Map<LoadedPlugin, PluginResult>();
   for (const plugin of plugins.filter((candidate) => isApplied(candidate, "mutate"))) {
     const { result, object } = await runMutator(plugin, request, scope, digits);
@@ -42,13 +44,6 @@ export async function mutate(
   return plugins.map((plugin) => results.get(plugin) as PluginResult);
 }
 
-/** Returns a request with frozen fields for all mutators. Only `object` is not frozen, because each gets its own copy. */
-export function freezeFields(request: AdmissionRequest): AdmissionRequest {
-  const fields: AdmissionRequest & Record<string, unknown> = { ...request };
-  for (const key of Object.keys(fields)) if (key !== "object") fields[key] = toFrozenData(fields[key]);
-  return fields;
-}
-
 /**
  * Splits a plugin that is not enforced in two: the hooks with `alwaysApply`, and the others. Returns one plugin if all
  * hooks for the request are of the same kind.
@@ -66,43 +61,36 @@ export function isApplied(plugin: LoadedPlugin, phase: Phase): boolean {
   return plugin.enforcement === "enforce" || (plugin[phase]?.alwaysApply === true && plugin.exception === undefined);
 }
 
-/**
- * Runs the `mutate` hook of one plugin. Returns the changed object, or the given one if the hook fails.
- *
- * @param request - as `freezeFields` returns it
- */
+/** Runs one mutator on its own copy of the object. Returns the changed object, or the given one if the mutator fails. */
 export async function runMutator(
   plugin: LoadedPlugin,
   request: AdmissionRequest,
   scope: ReviewScope,
   digits: IntegerDigits = new Map(),
 ): Promise<{ result: PluginResult; object: AdmissionRequest["object"] }> {
-  const { object: before } = request;
-  const draft = before === null ? undefined : openDraft(before);
-  const view = Object.freeze({ ...request, object: draft?.object ?? null, __proto__: null });
-  const result = await runHandler(plugin, "mutate", view, scope);
-  if (draft === undefined || result.error !== undefined) {
-    draft?.close();
-    return { result, object: before };
-  }
+  const { object: original } = request;
+  const copy = clone(original);
+  const frozenFields = deepFreeze({ ...request, object: null });
+  const result = await runHandler(plugin, "mutate", Object.freeze({ ...frozenFields, object: copy }), scope);
+  if (original === null || copy === null) return { result, object: null };
   try {
-    const object = draft.finish((path, value) => {
-      warnOfSharedValue(plugin, path);
-      scope.observer.sharedValueAdded?.(path, value);
-    });
-    return { result: { ...result, changes: createPatch(before, object, digits) }, object };
+    // The copy of a failed mutator is frozen too, because the mutator may still be running.
+    const { object, sharedPath } = freezeMutated(copy, original);
+    if (sharedPath !== undefined) {
+      warnOfSharedValue(plugin, sharedPath);
+      scope.observer.sharedValueAdded?.(sharedPath);
+    }
+    if (result.error !== undefined) return { result, object: original };
+    return { result: { ...result, changes: createPatch(original, copy, digits) }, object };
   } catch (cause) {
-    return { result: { ...result, error: toPluginError(plugin, cause) }, object: before };
+    return { result: { ...result, error: result.error ?? toPluginError(plugin, cause) }, object: original };
   }
 }
 
 /** The definitions of the plugins for which `warnOfSharedValue` has logged its line. */
 const warned = new WeakSet<object>();
 
-/**
- * Logs once that a mutator adds the same value in several reviews. The draft cannot detect changes that the plugin made
- * to this value before it was first added.
- */
+/** Warns once per plugin. It isn't an error, because the server can't tell whether the plugin has modified the value. */
 function warnOfSharedValue({ definition, log }: LoadedPlugin, path: string): void {
   if (warned.has(definition)) return;
   warned.add(definition);

@@ -1,4 +1,4 @@
-import type { PatchOperation } from "../patch/json-patch.ts";
+import type { PatchOperation } from "../json/json-patch.ts";
 import type { Denial } from "./handler-context.ts";
 import { isApplied } from "./mutate.ts";
 import type { PluginError } from "./plugin-error.ts";

@@ -17,7 +17,6 @@ export interface PluginError {
 const REVIEW_CODES: ReadonlySet<string> = new Set<ErrorCode>([
   "GW_PLUGIN_TIMEOUT",
   "GW_PATCH_NOT_JSON",
-  "GW_READ_ONLY",
   "GW_CONTEXT_ENDED",
   "GW_INVALID_ARGUMENT",
   "GW_BAD_METRIC",
@@ -42,26 +41,19 @@ export function toPluginError(
 /** Matches V8's errors for changes of a frozen object. */
 const FROZEN = /^Cannot (?:assign to read only property|(?:add|define) property .* is not extensible|delete property)/;
 
-const READ_ONLY = "only mutate can change the object of a request, and everything else is read-only";
-const READ_ONLY_IN_MUTATE =
-  "config, the rest of the request, results of cluster, and values that a mutator has added in another review are read-only";
-const CLONE = "clone(value) from @gatewright/core";
+const FROZEN_ADVICE = {
+  validate:
+    "only mutate can change the object of a request, and everything else is read-only: change a copy, clone(value) from @gatewright/core",
+  mutate:
+    "config, the rest of the request, results of cluster, and values that a mutator has added in another review are read-only: change a copy, clone(value) from @gatewright/core",
+  uncaught: "a mutator's object is frozen once its handler has finished, and shared data always is: await all promises",
+};
 
-/** Adds advice to a TypeError that occurs because the objects of a review are frozen, or have no prototype. */
+/** Adds advice to the TypeError from a write to frozen data. V8 gives these errors no code, only a message. */
 function explain(cause: unknown, phase: Phase | undefined): unknown {
-  if (!(cause instanceof Error)) return cause;
+  if (!(cause instanceof Error) || !FROZEN.test(cause.message)) return cause;
   const { message, stack = "" } = cause;
-  const [, object] = /^(.+)\.hasOwnProperty is not a function$/.exec(message) ?? [];
-  const advice =
-    object !== undefined
-      ? `use Object.hasOwn(${object}, key)`
-      : FROZEN.test(message)
-        ? `${phase === "mutate" ? READ_ONLY_IN_MUTATE : READ_ONLY}: change a copy, ${CLONE}`
-        : cause.name === "DataCloneError"
-          ? `to copy the object of a mutator, use ${CLONE}`
-          : undefined;
-  if (advice === undefined) return cause;
-  const explained = new TypeError(`${message}; ${advice}`);
+  const explained = new TypeError(`${message}; ${FROZEN_ADVICE[phase ?? "uncaught"]}`);
   explained.stack = stack.replace(message, () => explained.message);
   return explained;
 }

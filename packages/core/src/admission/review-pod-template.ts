@@ -5,7 +5,7 @@ import { applyExceptions } from "../webhook/exceptions.ts";
 import type { LoadedPlugin, LoadedWebhook } from "../webhook/loaded-plugin.ts";
 import { getsPods, mutatesNewPods, needsLabels } from "../webhook/template-mutators.ts";
 import { callMutatingWebhooks } from "./admission-order.ts";
-import { freezeFields, isApplied, runMutator, separateApplied } from "./mutate.ts";
+import { isApplied, runMutator, separateApplied } from "./mutate.ts";
 import type { PluginResult, ReviewScope } from "./run-handler.ts";
 import { validate } from "./validate.ts";
 
@@ -54,7 +54,7 @@ async function reviewPod(
   let failure: PluginResult[] = [];
   const { mutated, isRejected } = await callMutatingWebhooks(
     webhooks.map((webhook) => ({ webhook, reinvocationPolicy: webhook.registration.reinvocationPolicy })),
-    freezeFields(request),
+    request,
     {
       match: ({ webhook }, current) => (selects(webhook, current) ? webhook : "skipped"),
       async call(webhook: LoadedWebhook, current) {

@@ -1,9 +1,10 @@
 import type { ClusterConnection } from "../cluster/connection.ts";
+import { clone } from "../json/clone.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { workloadRules } from "../k8s/pod-template.ts";
 import { getAttributes, matches, matchesRule } from "../k8s/rule.ts";
 import { isMirrorPod } from "../k8s/workload.ts";
-import type { IntegerDigits } from "../patch/json-patch.ts";
+import type { IntegerDigits } from "../json/exact-integers.ts";
 import { type OnTerminated, TerminatedError } from "../watchdog-types.ts";
 import { toEndpoint, type WebhookEndpoint } from "../webhook/endpoint.ts";
 import { applyExceptions, findCronJob } from "../webhook/exceptions.ts";
@@ -44,11 +45,11 @@ export interface ReviewOptions {
    */
   tooComplex?: TooComplex | undefined;
   /**
-   * Whether the caller has no other work in this turn of the event loop, as with an HTTP request. Otherwise, the
-   * watchdog gives the review its own turn.
+   * Whether the request was just decoded from HTTP, so that the caller has no other use for it. Such a request is frozen
+   * in place, and any other is copied first.
    * @default false
    */
-  hasOwnTurn?: boolean;
+  isFromHttp?: boolean;
 }
 
 /**
@@ -132,11 +133,12 @@ function createReviewer(
 
   return {
     endpoint,
-    review(request, options = {}) {
+    review(received, options = {}) {
+      const request = options.isFromHttp ? received : clone(received);
       const deadline = performance.now() + (options.timeoutMs ?? 10_000);
       if (watchdog === undefined) return runPlugins(request, options, { deadline, observer });
       return watchdog
-        .isolate((fail) => runPlugins(request, options, createScope(deadline, observer, fail)), options.hasOwnTurn)
+        .isolate((fail) => runPlugins(request, options, createScope(deadline, observer, fail)), options.isFromHttp)
         .catch(toTerminatedOutcome);
     },
   };

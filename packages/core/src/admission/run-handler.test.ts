@@ -155,8 +155,8 @@ describe("toPluginError(plugin, cause)", () => {
   it("has the code only of errors that a review can cause", async () => {
     const [step] = await loaded([plugin("one", { validate() {} })]);
     const codeOf = (cause: unknown) => toPluginError(step as never, cause).code;
-    expect(codeOf(new GatewrightError("GW_READ_ONLY", ""))).to.equal("GW_READ_ONLY");
-    for (const cause of [new GatewrightError("GW_LISTEN", ""), { code: "GW_READ_ONLY" }, null]) {
+    expect(codeOf(new GatewrightError("GW_CONTEXT_ENDED", ""))).to.equal("GW_CONTEXT_ENDED");
+    for (const cause of [new GatewrightError("GW_LISTEN", ""), { code: "GW_CONTEXT_ENDED" }, null]) {
       expect(codeOf(cause)).to.equal("GW_PLUGIN_ERROR");
     }
   });

@@ -1,9 +1,9 @@
 import { GatewrightError } from "../errors.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
-import { isRecord } from "../k8s/object.ts";
+import { isRecord } from "../json/values.ts";
 import type { ReviewContext } from "../plugin/define-plugin.ts";
 import type { OnTerminated, WatchedCall } from "../watchdog-types.ts";
-import type { PatchOperation } from "../patch/json-patch.ts";
+import type { PatchOperation } from "../json/json-patch.ts";
 import type { Phase } from "../webhook/endpoint.ts";
 import type { LoadedHook, LoadedPlugin } from "../webhook/loaded-plugin.ts";
 import { createContext, type Denial } from "./handler-context.ts";
@@ -17,7 +17,7 @@ export type AroundHandler = (
   call: {
     readonly plugin: string;
     readonly phase: Phase;
-    /** The request that the handler receives. A mutator's object is only usable until the mutator finishes. */
+    /** The request that the handler receives. A mutator's object is frozen when the mutator finishes. */
     readonly request: AdmissionRequest;
     readonly context: ReviewContext;
   },
@@ -32,7 +32,7 @@ export interface HandlerObserver {
   /** Called when a plugin's handler ends or times out, with its duration. */
   handlerEnded?(plugin: LoadedPlugin, milliseconds: number, request: AdmissionRequest): void;
   /** Called when a mutator adds a value that it has added in another review, too. `path` is a JSON Pointer. */
-  sharedValueAdded?(path: string, value: object): void;
+  sharedValueAdded?(path: string): void;
   /** Called when a plugin calls `deny`, `warn` or another method after the end of its review. */
   callAfterEnd?(plugin: LoadedPlugin, method: string, request: AdmissionRequest, hasTimedOut: boolean): void;
 }

@@ -1,4 +1,4 @@
-import { describePatch } from "../patch/json-patch.ts";
+import { describePatch } from "../json/json-patch.ts";
 import { formatDenial } from "./handler-context.ts";
 import type { PluginError } from "./plugin-error.ts";
 import type { PluginResult } from "./run-handler.ts";

@@ -1,5 +1,5 @@
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
-import { toFrozenData } from "../k8s/object.ts";
+import { deepFreeze } from "../json/freeze.ts";
 import { matches } from "../k8s/rule.ts";
 import type { LoadedPlugin } from "../webhook/loaded-plugin.ts";
 import { isApplied, runMutator, separateApplied } from "./mutate.ts";
@@ -14,7 +14,7 @@ export async function validate(
   received: AdmissionRequest,
   scope: ReviewScope,
 ): Promise<readonly PluginResult[]> {
-  const request = toFrozenData(received);
+  const request = deepFreeze(received);
   return Promise.all(
     plugins
       .flatMap((plugin) => separateApplied(plugin, "validate", request))
@@ -44,5 +44,5 @@ async function validateUnenforced(
     }
     dryRun.object = object;
   }
-  return runHandler(plugin, "validate", toFrozenData(dryRun), scope);
+  return runHandler(plugin, "validate", deepFreeze(dryRun), scope);
 }

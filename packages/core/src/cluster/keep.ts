@@ -1,5 +1,6 @@
 import { GatewrightError } from "../errors.ts";
-import { type KubernetesObject, toFrozenData } from "../k8s/object.ts";
+import { clone } from "../json/clone.ts";
+import type { KubernetesObject } from "../k8s/object.ts";
 import type { DeclaredRead } from "./cluster.ts";
 import type { Transform } from "./connection.ts";
 
@@ -16,9 +17,7 @@ class CachedObject implements KubernetesObject {
     this.metadata = { name, namespace, resourceVersion };
     try {
       const { managedFields: _, ...metadata } = object.metadata ?? {};
-      const kept = keep({ ...object, metadata });
-      assertJson(kept);
-      this.kept = toFrozenData(kept);
+      this.kept = freezeJson(clone(keep({ ...object, metadata })));
     } catch (cause) {
       // The cache must not get this error, because it would list all objects again.
       const path = [namespace, name].filter(Boolean).join("/");
@@ -50,12 +49,13 @@ export function isIgnored(object: KubernetesObject): boolean {
   return kept === undefined && error === undefined;
 }
 
-/** Throws a TypeError for a value that is not JSON. The frozen copy of a Map would be an empty object. */
-function assertJson(value: unknown): void {
+/** Freezes JSON data. Throws a TypeError for a value such as a Map, which would stay mutable. */
+function freezeJson(value: unknown): unknown {
   const type = Object.prototype.toString.call(value).slice(8, -1);
-  if (["Undefined", "Null", "Boolean", "Number", "String"].includes(type)) return;
+  if (["Undefined", "Null", "Boolean", "Number", "String"].includes(type)) return value;
   if (type !== "Object" && type !== "Array") {
     throw new TypeError(`the function must return JSON data, not a ${type}`);
   }
-  for (const member of Object.values(value as object)) assertJson(member);
+  for (const member of Object.values(value as object)) freezeJson(member);
+  return Object.freeze(value);
 }

@@ -18,7 +18,7 @@ import type { Cache } from "./cache.ts";
 import { parseLabelSelector } from "../k8s/label-selector.ts";
 import { getWholeResource } from "../k8s/resource.ts";
 import { correctResourceKey } from "../k8s/resource-issues.ts";
-import { clone } from "../patch/clone.ts";
+import { clone } from "../json/clone.ts";
 import { createTransform, getKept } from "./keep.ts";
 import { ignoreNotInstalled } from "./not-installed.ts";
 import { freezeShared } from "./store.ts";

@@ -1,5 +1,7 @@
 import type { Transform, WatchEvent } from "./connection.ts";
-import { isEqualData, type KubernetesObject, toFrozenData } from "../k8s/object.ts";
+import { isEqualData } from "../json/values.ts";
+import { toFrozenData } from "../json/freeze.ts";
+import type { KubernetesObject } from "../k8s/object.ts";
 import type { Labels } from "../k8s/label-selector.ts";
 
 /**

@@ -1,5 +1,7 @@
-import { isRecord, type KubernetesObject, toFrozenData } from "../k8s/object.ts";
-import { isPlain } from "../patch/added-values.ts";
+import { isRecord } from "../json/values.ts";
+import { toFrozenData } from "../json/freeze.ts";
+import type { KubernetesObject } from "../k8s/object.ts";
+import { isPlain } from "../json/values.ts";
 import type { Conversion, ObjectInVersion, VersionConverter, VersionOf } from "./define-conversion.ts";
 
 /**

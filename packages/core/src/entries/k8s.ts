@@ -9,7 +9,7 @@ export {
 } from "../k8s/builtin-resources.ts";
 export { createRequest, type RequestContent } from "../k8s/create-request.ts";
 export { type LabelRequirement, matchesLabels, NAME_LABEL } from "../k8s/label-selector.ts";
-export { isEqualData, isRecord, toValidatingRequest } from "../k8s/object.ts";
+export { isEqualData, isRecord } from "../json/values.ts";
 export {
   createPod,
   findNewPodTemplate,
@@ -30,4 +30,4 @@ export {
   type RequestAttributes,
 } from "../k8s/rule.ts";
 export { findWorkload, type Workload } from "../k8s/workload.ts";
-export { applyPatch } from "../patch/json-patch.ts";
+export { applyPatch } from "../admission/apply-patch.ts";

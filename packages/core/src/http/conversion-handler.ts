@@ -6,7 +6,7 @@ import { toConversionEndpoint } from "../conversion/endpoint.ts";
 import type { ConversionResponse, ConversionReview } from "../k8s/conversion-review.ts";
 import type { KubernetesObject } from "../k8s/object.ts";
 import { limitErrors, type Logger } from "../logger.ts";
-import { restoreDigits } from "../patch/json-patch.ts";
+import { restoreDigits } from "../json/exact-integers.ts";
 import { formatCause } from "../pipeline/format-cause.ts";
 import { currentCode } from "../watchdog/current-plugin.ts";
 import { getWatchdog } from "../watchdog/watchdog.ts";

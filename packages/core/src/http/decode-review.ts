@@ -2,8 +2,9 @@ import type { TooComplex } from "../admission/reviewer.ts";
 import { BadRequestError } from "../errors.ts";
 import type { AdmissionObject, AdmissionRequest, AdmissionReviewVersion } from "../k8s/admission-review.ts";
 import type { ConversionRequest, ConversionReview } from "../k8s/conversion-review.ts";
-import { isEqualData, isRecord, type KubernetesObject } from "../k8s/object.ts";
-import { type IntegerDigits, isLargeInteger, parseJson } from "../patch/json-patch.ts";
+import { isEqualData, isRecord } from "../json/values.ts";
+import type { KubernetesObject } from "../k8s/object.ts";
+import { type IntegerDigits, isLargeInteger, parseJson } from "../json/exact-integers.ts";
 import { countBytes } from "./body.ts";
 
 /** Result of `decodeReview`: a parsed admission request, and the API version of its AdmissionReview. @internal */
@@ -12,7 +13,7 @@ export interface DecodedReview {
   readonly request: AdmissionRequest;
   /** Exact digits of the large integers in `request`, because JavaScript rounds such integers. */
   readonly digits: IntegerDigits;
-  /** Estimated memory of `request` and of its copy for plugins, in bytes. */
+  /** Estimated memory of `request` and of a mutator's copy, in bytes. */
   readonly memory: number;
   /** Set if the objects are too complex to review. `request` then does not contain them. */
   readonly tooComplex?: TooComplex;
@@ -220,7 +221,7 @@ function inspectJson(json: unknown) {
       // This runs for every value of every review. Object.values would be slower, and most members are strings.
       for (const key in value) {
         const member = (value as Record<string, unknown>)[key];
-        if (typeof member !== "string") visit(member, level + 1);
+        if (typeof member !== "string" && Object.hasOwn(value, key)) visit(member, level + 1);
       }
     }
   };

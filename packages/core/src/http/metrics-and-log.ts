@@ -3,7 +3,7 @@ import type { ErrorCode } from "../errors.ts";
 import { limitErrors, type Logger } from "../logger.ts";
 import type { Metrics } from "./metrics.ts";
 import { ALLOWED, type Outcome } from "../admission/outcome.ts";
-import { describePatch } from "../patch/json-patch.ts";
+import { describePatch } from "../json/json-patch.ts";
 import type { Reviewer } from "../admission/reviewer.ts";
 import type { ReviewHandler } from "./review-route.ts";
 import { type PluginError, toPluginError } from "../admission/plugin-error.ts";

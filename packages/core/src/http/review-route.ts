@@ -104,7 +104,7 @@ export function createReviewRoute(options: ReviewRouteOptions) {
       const { apiVersion, request, memory, digits, tooComplex } = decodeReview(body);
       limiter.grow(reservation, memory);
       const timeoutMs = deadline - performance.now();
-      const outcome = await handler(request, { timeoutMs, digits, tooComplex, hasOwnTurn: true }, req.headers);
+      const outcome = await handler(request, { timeoutMs, digits, tooComplex, isFromHttp: true }, req.headers);
       if (outcome.kind === "error") return { status: 500, body: formatPluginErrors(request, outcome) };
       const response = toAdmissionResponse(request, outcome);
       return { status: 200, body: toAdmissionReview(apiVersion, response) };

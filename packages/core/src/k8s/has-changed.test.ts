@@ -1,8 +1,7 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { openDraft } from "../patch/draft.ts";
 import { hasChanged } from "./has-changed.ts";
-import { toFrozenData } from "./object.ts";
+import { toFrozenData } from "../json/freeze.ts";
 
 function differs(before: unknown, after: unknown): boolean {
   return hasChanged({ oldObject: { spec: before, status: 1 }, object: { spec: after, status: 2 } }, ({ spec }) => spec);
@@ -39,16 +38,6 @@ describe("hasChanged(request, select)", () => {
   it("compares 10,000 levels", () => {
     const nest = (leaf: number): unknown => JSON.parse(`${"[".repeat(10_000)}${leaf}${"]".repeat(10_000)}`);
     expect([differs(nest(1), nest(1)), differs(nest(1), nest(2))]).to.deep.equal([false, true]);
-  });
-
-  it("sees the changes in a mutator's draft, and makes none", () => {
-    const oldObject = toFrozenData({ spec: { ports: [{ port: 80 }] } });
-    const untouched = openDraft(oldObject);
-    expect(hasChanged({ object: untouched.object, oldObject }, ({ spec }) => spec)).to.equal(false);
-    expect(untouched.finish()).to.equal(oldObject);
-    const { object } = openDraft(oldObject);
-    object.spec.ports.push({ port: 443 });
-    expect(hasChanged({ object, oldObject }, ({ spec }) => spec)).to.equal(true);
   });
 
   it("throws for values whose content it cannot see", () => {

@@ -1,6 +1,6 @@
 import type { AdmissionObject, AdmissionRequest } from "./admission-review.ts";
 import { createRequest } from "./create-request.ts";
-import { isRecord, isEqualData } from "./object.ts";
+import { isRecord, isEqualData } from "../json/values.ts";
 import { parseQuantity, toQuantity } from "./quantity.ts";
 import { matches, type RequestAttributes, type Rule } from "./rule.ts";
 

@@ -1,5 +1,5 @@
 import type { ConfigurationIssue } from "../errors.ts";
-import { isRecord } from "./object.ts";
+import { isRecord } from "../json/values.ts";
 
 const DECIMAL_SUFFIXES: Readonly<Record<string, string>> = {
   n: "e-9",

@@ -13,7 +13,7 @@ interface RequestFacts extends DeepReadonly<Omit<AdmissionRequest, "operation" |
  */
 export interface CreateRequest<T, Received = DeepReadonly<T>> extends RequestFacts {
   readonly operation: "CREATE";
-  /** The new object. In a `mutate` handler, it's a draft that you modify in place. */
+  /** The new object. In a `mutate` handler, it's a copy that you modify in place. */
   readonly object: Received;
   readonly oldObject: null;
   readonly options: DeepReadonly<CreateOptions>;
@@ -23,7 +23,7 @@ export interface CreateRequest<T, Received = DeepReadonly<T>> extends RequestFac
 export interface UpdateRequest<T, Received = DeepReadonly<T>> extends RequestFacts {
   readonly operation: "UPDATE";
   /**
-   * The object as it would be stored. In a `mutate` handler, it's a draft that you modify in place. Add shared values
+   * The object as it would be stored. In a `mutate` handler, it's a copy that you modify in place. Add shared values
    * with `clone(value)`, because added values are frozen after the review.
    */
   readonly object: Received;

@@ -3,7 +3,7 @@ import type { ClusterAccess, DeclaredRead } from "../cluster/cluster.ts";
 import { formatReadExample } from "../cluster/scoped-cluster.ts";
 import { builtinGroups, builtinResources } from "../k8s/builtin-resources.ts";
 import { findLabelSelectorIssues, NAMESPACE_NAME } from "../k8s/label-selector.ts";
-import { deepFreeze } from "../k8s/object.ts";
+import { deepFreeze } from "../json/freeze.ts";
 import { correctResourceKey, findResourceIssue, listOperations, type ResourceIssue } from "../k8s/resource-issues.ts";
 import {
   formatResourceKey,

@@ -1,5 +1,5 @@
 import { type ConfigurationIssue, type LocatedIssue, createIssue, toJsonPointer } from "../errors.ts";
-import { isRecord } from "../k8s/object.ts";
+import { isRecord } from "../json/values.ts";
 import type { AnyPluginDefinition } from "./define-plugin.ts";
 
 /**

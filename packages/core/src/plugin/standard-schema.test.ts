@@ -5,7 +5,7 @@ import { describe, it } from "mocha";
 import * as v from "valibot";
 import { z } from "zod";
 import { ConfigurationError } from "../errors.ts";
-import { clone } from "../patch/clone.ts";
+import { clone } from "../json/clone.ts";
 import { loadWebhooks } from "../webhook/load-webhooks.ts";
 import type { StandardConfigSchema } from "./config-types.ts";
 import { definePlugin } from "./define-plugin.ts";

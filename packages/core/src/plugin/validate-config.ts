@@ -1,5 +1,5 @@
 import { type LocatedIssue, createIssue } from "../errors.ts";
-import { isPlain } from "../patch/added-values.ts";
+import { isPlain } from "../json/values.ts";
 import { createValidator } from "./validate-schema.ts";
 
 const validateWithDefaults = createValidator({ useDefaults: true, strict: true });
@@ -35,17 +35,6 @@ export function copyConfig(input: unknown, pointer: string): Validated {
 }
 
 /**
- * Returns a frozen copy of a validated configuration, whose objects have no prototype. Instances of classes stay as they
- * are: a copy would lose their content, and a frozen `RegExp` cannot set its `lastIndex`.
- */
-export function freezeConfig(value: unknown): unknown {
-  if (Array.isArray(value)) return Object.freeze(value.map(freezeConfig));
-  if (typeof value !== "object" || value === null || !isPlain(value)) return value;
-  const copy = Object.fromEntries(Object.entries(value).map(([key, member]) => [key, freezeConfig(member)]));
-  return Object.freeze(Object.setPrototypeOf(copy, null));
-}
-
-/**
  * Returns a deep copy of plain data, such as objects, arrays and strings.
  *
  * @throws TypeError for other values than plain data
@@ -55,7 +44,6 @@ function copyData(value: unknown): unknown {
   if (typeof value === "function" || typeof value === "symbol") throw new TypeError("no data");
   if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value)) return value.map(copyData);
-  const prototype: unknown = Object.getPrototypeOf(value);
-  if (prototype !== null && Object.getPrototypeOf(prototype) !== null) throw new TypeError("no data");
+  if (!isPlain(value)) throw new TypeError("no data");
   return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, copyData(member)]));
 }

@@ -2,9 +2,11 @@ import { ALLOWED } from "../admission/outcome.ts";
 import { decodeReview } from "../http/decode-review.ts";
 import { encodeReview, toAdmissionResponse } from "../http/encode-review.ts";
 import { createRequest } from "../k8s/create-request.ts";
-import { type KubernetesObject, toFrozenData } from "../k8s/object.ts";
-import { openDraft } from "../patch/draft.ts";
-import { createPatch } from "../patch/json-patch.ts";
+import { deepFreeze } from "../json/freeze.ts";
+import type { KubernetesObject } from "../k8s/object.ts";
+import { clone } from "../json/clone.ts";
+import { freezeMutated } from "../json/freeze-mutated.ts";
+import { createPatch } from "../json/json-patch.ts";
 import { formatCause } from "../pipeline/format-cause.ts";
 import { restoreBuiltIns } from "../watchdog/built-ins.ts";
 import { exitProcess } from "../watchdog/watchdog.ts";
@@ -30,11 +32,11 @@ export function exitIfReviewsFail(): void {
   try {
     restoreBuiltIns();
     const { apiVersion, request, digits } = decodeReview([Buffer.from(SAMPLE)]);
-    const draft = openDraft(request.object as KubernetesObject);
-    draft.object.metadata?.finalizers?.push("b");
-    const changed = draft.finish(() => {});
-    const patch = createPatch(request.object, changed, digits);
-    encodeReview(apiVersion, toAdmissionResponse(toFrozenData(request), { ...ALLOWED, patch }));
+    const original = request.object as KubernetesObject;
+    const copy = clone(original);
+    copy.metadata.finalizers?.push("b");
+    const patch = createPatch(original, freezeMutated(copy, original).object, digits);
+    encodeReview(apiVersion, toAdmissionResponse(deepFreeze(request), { ...ALLOWED, patch }));
   } catch (error) {
     exitProcess(
       { cause: formatCause(error) },

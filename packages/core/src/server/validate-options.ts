@@ -1,6 +1,6 @@
 import { validateConversions } from "../conversion/validate-conversions.ts";
 import { ConfigurationError, createIssue } from "../errors.ts";
-import { isRecord } from "../k8s/object.ts";
+import { isRecord } from "../json/values.ts";
 import { callback, closed, name, text, validateSchema } from "../plugin/validate-schema.ts";
 import { parseChain } from "../tls/certificate.ts";
 import { labelSelector } from "../webhook/options.ts";

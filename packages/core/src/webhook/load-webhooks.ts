@@ -1,7 +1,7 @@
 import { createScopedCluster } from "../cluster/scoped-cluster.ts";
 import { ConfigurationError, type LocatedIssue, createIssue, toJsonPointer } from "../errors.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
-import { isRecord } from "../k8s/object.ts";
+import { isRecord } from "../json/values.ts";
 import { type Logger, silentLogger } from "../logger.ts";
 import type { Plugin } from "../plugin/define-plugin.ts";
 import {
@@ -14,7 +14,8 @@ import {
 import { runCheck } from "../plugin/run-check.ts";
 import { isStandardSchema, validateStandardConfig } from "../plugin/standard-schema.ts";
 import { watchPluginCode } from "../plugin/watch-code.ts";
-import { freezeConfig, type Validated, validateConfig } from "../plugin/validate-config.ts";
+import { toFrozenData } from "../json/freeze.ts";
+import { type Validated, validateConfig } from "../plugin/validate-config.ts";
 import { findPluginIssues } from "../plugin/validate-definition.ts";
 import { closed, validateSchema } from "../plugin/validate-schema.ts";
 import { listEndpoints } from "./endpoint.ts";
@@ -214,7 +215,7 @@ async function loadConfig({ name, config, definition }: Plugin, at: string): Pro
       ? await validateStandardConfig(schema, config, pointer)
       : validateConfig(schema, config, pointer);
     if (!("value" in result)) return result;
-    const value = freezeConfig(result.value);
+    const value = toFrozenData(result.value);
     const issues = runCheck(definition, "checkConfig", [value], at);
     return issues.length > 0 ? { issues } : { value };
   } catch (error) {

@@ -1,5 +1,5 @@
 import type { AdmissionObject, AdmissionRequest, Conversion, KubernetesObject, PatchOperation } from "@gatewright/core";
-import { applyPatch, isCustomGroup, toValidatingRequest } from "@gatewright/core/k8s";
+import { applyPatch, isCustomGroup } from "@gatewright/core/k8s";
 import { callMutatingWebhooks, type MutatingSteps } from "@gatewright/core/review";
 import jsonPatch from "fast-json-patch";
 import type { Interceptor } from "../match/interceptors.ts";
@@ -9,6 +9,7 @@ import { type Match, matchRequest } from "../match/match-request.ts";
 import type { ClusterObjects } from "../objects/cluster-objects.ts";
 import { applyFieldDefaults, isSameWhenDecoded, mountTokenAgain } from "./defaults.ts";
 import { prepareRequest } from "./prepare-object.ts";
+import { toValidatingRequest } from "./validating-request.ts";
 
 /** One call of a webhook that `dispatchRequest` asks for. @internal */
 export interface Invocation {

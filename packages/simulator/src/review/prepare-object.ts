@@ -4,13 +4,14 @@
  * Source: `PrepareForCreate` and `PrepareForUpdate` in kubernetes/pkg/registry/GROUP/KIND/strategy.go
  */
 import type { AdmissionObject, AdmissionRequest } from "@gatewright/core";
-import { isEqualData, isRecord, parseQuantity, toValidatingRequest } from "@gatewright/core/k8s";
+import { isEqualData, isRecord, parseQuantity } from "@gatewright/core/k8s";
 import type { ClusterObjects } from "../objects/cluster-objects.ts";
 import { asArray, asObject, asString, asStrings, getLabels, getPath } from "../objects/unstructured.ts";
 import { addMetadata, getContainers, listFields, setStoredVersions } from "./defaults.ts";
 import { OBJECTS } from "./defaults-table.ts";
 import { getVersion } from "./schema-defaults.ts";
 import { addEmptyFields, getShapes, sortKeys } from "./shapes.ts";
+import { toValidatingRequest } from "./validating-request.ts";
 
 type Fields = Record<string, unknown>;
 

@@ -13,7 +13,6 @@ import type { ListedCase } from "./cases.ts";
 import { checkUpdates } from "./controller-updates.ts";
 import { loadDefinition } from "./definitions.ts";
 import { listActive, type SetupResources, trackSetup, waitForLateWork } from "./open-handles.ts";
-import { checkSharedValue } from "./shared-values.ts";
 import { collectErrors } from "./uncaught-errors.ts";
 
 export type AnyFactory = (config?: unknown) => Plugin;
@@ -55,8 +54,9 @@ export async function runPlugin(
   const observer: NonNullable<PipelineOptions["observer"]> = {
     aroundHandler: ({ context }, next) =>
       next(wrapReads(context, (method, args, read) => playBack(testCase, method, args, read))),
-    sharedValueAdded(path, value) {
-      shared ??= checkSharedValue(request, path, value);
+    sharedValueAdded(path) {
+      const message = `the mutator adds the same value at ${path} in each review, so data can leak from one object to another; add a copy with clone() from @gatewright/core`;
+      shared ??= { key: "shared value", message };
     },
     handlerEnded: () => void reviews++,
     callAfterEnd: (_plugin, method, _request, hasTimedOut) =>

@@ -35,13 +35,18 @@ function setRole(container: Container, namespace: string): Container {
 }
 
 describe("PluginTester with a template that reviews share", () => {
-  it("fails if the template has data of the request", async () => {
-    const problems = await run((template, namespace) => setRole({ ...template }, namespace));
-    expect(problems).to.include('/spec/initContainers/0/env in each review, and the value contains "blue"');
+  const SHARED = "adds the same value at /spec/initContainers/0";
+
+  it("fails if the mutator modifies a shallow copy", async () => {
+    expect(await run((template, namespace) => setRole({ ...template }, namespace))).to.include(`${SHARED}/env `);
   });
 
-  it("passes for a copy, and for a template that is never changed", async () => {
+  it("fails even if the modification contains nothing from the request", async () => {
+    expect(await run((template) => setRole(template, "admin"))).to.include(`${SHARED} `);
+  });
+
+  it("passes for a clone, and for a constant that the plugin has frozen", async () => {
     expect(await run((template, namespace) => setRole(clone(template), namespace))).to.equal("");
-    expect(await run((template) => template)).to.equal("");
+    expect(await run((template) => Object.freeze(template))).to.equal("");
   });
 });

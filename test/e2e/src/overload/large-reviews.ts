@@ -46,6 +46,15 @@ export const largestReviews: ReadonlyMap<string, () => Buffer> = new Map([
     "a patch for each container",
     () => review("CREATE", `{"securityContext":{"runAsNonRoot":true}},${list(87_000, () => "{}")}`),
   ],
+  // A spread would allocate 12 KB for each of these objects.
+  [
+    "numeric keys",
+    () =>
+      review(
+        "CREATE",
+        list(87_000, () => '{"1023":0}'),
+      ),
+  ],
   // No plugin gets these reviews, because they are too complex.
   ["700,000 lists", () => review("UPDATE", "[],".repeat(699_999) + "[]")],
   ["9,000 levels", () => review("UPDATE", `${'{"a":'.repeat(9_000)}0${"}".repeat(9_000)}`)],

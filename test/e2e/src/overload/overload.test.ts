@@ -60,9 +60,10 @@ describe("a server with the default resources", () => {
   const { send } = useServer(768, 0);
 
   it("handles the largest reviews of all shapes", async () => {
-    for (const [index, [shape, createBody]] of [...largestReviews].entries()) {
-      const phase = index % 2 === 0 ? "mutate" : "validate";
-      expect(await send(`/${phase}/pods.gatewright.dev`, createBody()), shape).to.equal(200);
+    for (const [shape, createBody] of largestReviews) {
+      for (const phase of ["mutate", "validate"]) {
+        expect(await send(`/${phase}/pods.gatewright.dev`, createBody()), shape).to.equal(200);
+      }
     }
   });
 

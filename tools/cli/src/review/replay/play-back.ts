@@ -41,7 +41,7 @@ export function playBack(
 /** Returns a frozen copy of recorded data, as plugins get it. Calls a function when a removed value is read. */
 export function watchRemoved<T>(value: T, isRead: () => void): T {
   if (typeof value !== "object" || value === null) return value;
-  const copy = (Array.isArray(value) ? [] : Object.create(null)) as Record<string, unknown>;
+  const copy = Array.isArray(value) ? [] : {};
   for (const [key, member] of Object.entries(value)) {
     if (typeof member === "string" && member.includes("(removed)")) {
       const get = () => {
@@ -49,7 +49,9 @@ export function watchRemoved<T>(value: T, isRead: () => void): T {
         return member;
       };
       Object.defineProperty(copy, key, { get, enumerable: true });
-    } else copy[key] = watchRemoved(member, isRead);
+    } else {
+      Object.defineProperty(copy, key, { value: watchRemoved(member, isRead), enumerable: true });
+    }
   }
   return Object.freeze(copy) as T;
 }

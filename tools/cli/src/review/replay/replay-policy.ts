@@ -2,13 +2,14 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import type { AdmissionObject, AdmissionRequest, Logger, Outcome, PatchOperation } from "@gatewright/core";
 import { type AroundHandler, createPipeline } from "@gatewright/core/review";
 import { ACCESS_REVIEWS } from "@gatewright/core/cluster";
-import { applyPatch, isEqualData, toValidatingRequest } from "@gatewright/core/k8s";
+import { applyPatch, isEqualData } from "@gatewright/core/k8s";
 import {
   applyFieldDefaults,
   createRequestReview,
   indexClusterObjects,
   parseInterceptors,
   type SourceObject,
+  toValidatingRequest,
 } from "@gatewright/simulator";
 import { createGivenCluster } from "@gatewright/simulator/cluster";
 import { type RecordedReview, redactPatch } from "@gatewright/inspector";

@@ -4,8 +4,10 @@ import { describe, it } from "mocha";
 import { deepStrictEqual } from "node:assert/strict";
 import { edit, edits, objects } from "../../test/json-trees.ts";
 import { applyPatch } from "../../test/json-patch.ts";
-import { openDraft } from "./draft.ts";
-import { parseJson, createPatch, type PatchOperation } from "./json-patch.ts";
+import { clone } from "./clone.ts";
+import { freezeMutated } from "./freeze-mutated.ts";
+import { parseJson } from "./exact-integers.ts";
+import { createPatch, type PatchOperation } from "./json-patch.ts";
 
 const leaves = fc.oneof(
   fc.constantFrom(null, true, false, "", "x", "/", "~1", 0, 1, -1, 1.5, 1e21),
@@ -13,13 +15,13 @@ const leaves = fc.oneof(
 );
 
 /** Changes a copy of the object in `text`, and returns the patch. */
-function patchOf(text: string, change: (draft: object) => void): PatchOperation[] {
+function patchOf(text: string, change: (copy: object) => void): PatchOperation[] {
   const { value, digits } = parseJson(text);
   const received = value as object;
   const before = structuredClone(received);
-  const draft = openDraft(received);
-  change(draft.object);
-  const patch = createPatch(received, draft.finish(), digits);
+  const copy = clone(received);
+  change(copy);
+  const patch = createPatch(received, freezeMutated(copy, received).object, digits);
   expect(received).to.deep.equal(before);
   return patch;
 }
@@ -32,7 +34,7 @@ describe("createPatch(before, after, digits): PatchOperation[]", () => {
         const text = JSON.stringify(original);
         const desired = JSON.parse(text) as object;
         edit(desired, script);
-        const patch = patchOf(text, (draft) => edit(draft, script));
+        const patch = patchOf(text, (copy) => edit(copy, script));
         const sent = JSON.parse(JSON.stringify(patch)) as PatchOperation[];
         const stored = applyPatch(JSON.parse(text) as object, sent);
         deepStrictEqual(stored, JSON.parse(JSON.stringify(desired)));
@@ -78,7 +80,7 @@ describe("createPatch(before, after, digits): integers beyond 2^53", () => {
       fc.property(exactTexts, scripts, ({ exact, text }, script) => {
         const desired = JSON.parse(exact) as object;
         edit(desired, script);
-        const patch = patchOf(text, (draft) => edit(draft, script));
+        const patch = patchOf(text, (copy) => edit(copy, script));
         if (/\d{16}/.test(JSON.stringify(patch))) large++;
         const stored = applyPatch(JSON.parse(exact) as object, withNumbersAsText(patch));
         deepStrictEqual(stored, JSON.parse(JSON.stringify(desired)));

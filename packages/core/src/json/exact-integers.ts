@@ -1,25 +1,3 @@
-import jsonPatch from "fast-json-patch";
-import type { KubernetesObject } from "../k8s/object.ts";
-
-/** One operation of a JSON Patch (RFC 6902) that changes an object: `add`, `replace` or `remove`. */
-export type PatchOperation = { op: "add" | "replace"; path: string; value: unknown } | { op: "remove"; path: string };
-
-/** Returns the JSON Patch (RFC 6902) that changes `before` into `after`. It is empty without an object. */
-export function createPatch(before: object | null, after: object | null, digits: IntegerDigits): PatchOperation[] {
-  if (before === null || after === null) return [];
-  // Skips nested objects that are the same instance in both.
-  const patch = jsonPatch.compare(before, after) as PatchOperation[];
-  restoreDigits(patch, digits);
-  return patch;
-}
-
-/** Returns a copy of an object with the changes of a JSON Patch. @internal */
-export function applyPatch(object: unknown, patch: readonly PatchOperation[]): KubernetesObject {
-  // The library puts values of the patch into the object, and values of an outcome can be frozen.
-  const copy = JSON.parse(JSON.stringify(patch)) as jsonPatch.Operation[];
-  return jsonPatch.applyPatch(object, copy, false, false).newDocument as KubernetesObject;
-}
-
 /**
  * Contains the exact digits of large integers, because JavaScript rounds such integers. For example, the key
  * `9007199254740992` has the value `"9007199254740993"`.
@@ -83,24 +61,4 @@ export function restoreDigits(value: unknown, digits: IntegerDigits): void {
     const exact = rawJSON(digits.get(member) ?? BigInt(member).toString());
     Object.defineProperty(value, key, { value: exact });
   }
-}
-
-/** Maximum number of changes in the text that `describePatch` returns. */
-const MAX_LISTED_CHANGES = 20;
-
-/**
- * Returns the changes of a JSON Patch as text, such as `add /spec/securityContext`. The option `withValues` adds the
- * new values. Never log these values, because they can be secret.
- */
-export function describePatch(patch: readonly PatchOperation[], withValues = false): string {
-  const named = patch.slice(0, MAX_LISTED_CHANGES).map((operation) => {
-    const change = `${operation.op} ${operation.path}`;
-    return operation.op === "remove" || !withValues ? change : `${change} ${shorten(JSON.stringify(operation.value))}`;
-  });
-  const more = patch.length - named.length;
-  return [...named, ...(more > 0 ? [`and ${more} more`] : [])].join("; ");
-}
-
-function shorten(text: string): string {
-  return text.length > 120 ? `${text.slice(0, 119)}…` : text;
 }

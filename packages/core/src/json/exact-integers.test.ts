@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { createPatch, parseJson, restoreDigits } from "./json-patch.ts";
+import { parseJson, restoreDigits } from "./exact-integers.ts";
+import { createPatch } from "./json-patch.ts";
 
 function roundTrip(text: string): string {
   const { value, digits } = parseJson(text);

@@ -3,9 +3,9 @@ import { describe, it } from "mocha";
 import { createRecordingLogger } from "../../test/log-recorder.ts";
 import { type Handler, plugin, podRequest } from "../../test/reviews.ts";
 import { gate } from "../../test/servers.ts";
-import { toFrozenData } from "../k8s/object.ts";
+import { toFrozenData } from "../json/freeze.ts";
 import { createPipeline } from "../pipeline/pipeline.ts";
-import { clone } from "./clone.ts";
+import { clone } from "../json/clone.ts";
 
 interface Container {
   name: string;
@@ -26,6 +26,8 @@ async function start(change: (spec: Spec, namespace: string) => unknown) {
   };
   return { review, log };
 }
+
+const WARNING = /adds the same value in several reviews.*clone\(/;
 
 const createAgent = (): Container => ({ name: "agent", env: [] });
 
@@ -48,41 +50,44 @@ describe("a constant that a mutator adds and then changes", () => {
     "an object with a frozen first level": (spec, agent) => spec["containers"]?.push(Object.freeze(agent)),
   };
   for (const [way, add] of Object.entries(ways)) {
-    it(`is an error in the next review, if it is added by ${way}`, async () => {
+    it(`is logged in the next review if it is added by ${way}`, async () => {
       const agent = createAgent();
-      const { review } = await start((spec, namespace) => {
+      const { review, log } = await start((spec, namespace) => {
         add(spec, agent);
         setRole(spec["containers"], namespace);
         setRole(spec["init"], namespace);
       });
       expect(await review("blue")).to.include("role-of-blue");
-      expect(await review("green")).to.match(/\/spec\/.*\/env contains data from another review.*clone\(/);
+      await review("green");
+      expect(JSON.stringify(log.lines)).to.match(WARNING);
     });
   }
 
-  it("is an error in the next review, if the first review failed", async () => {
+  it("is logged in the next review if the first one failed", async () => {
     const agent = createAgent();
-    const { review } = await start((spec, namespace) => {
+    const { review, log } = await start((spec, namespace) => {
       spec["containers"]?.push({ ...agent });
       setRole(spec["containers"], namespace);
       if (namespace === "blue") throw new Error("no");
     });
     await review("blue");
-    expect(await review("green")).to.include("contains data from another review");
+    await review("green");
+    expect(JSON.stringify(log.lines)).to.match(WARNING);
   });
 
-  it("does not reach a review that runs at the same time", async () => {
+  it("is logged if the two reviews run concurrently", async () => {
     const agent = createAgent();
     const held = gate();
-    const { review } = await start(async (spec, namespace) => {
+    const { review, log } = await start(async (spec, namespace) => {
       spec["containers"]?.push({ ...agent });
       if (namespace === "green") await held.passed;
       else setRole(spec["containers"], namespace);
     });
     const green = review("green");
-    expect(await review("blue")).to.include("clone(value)");
+    await review("blue");
     held.open();
-    expect(await green).not.to.include("blue");
+    await green;
+    expect(JSON.stringify(log.lines)).to.match(WARNING);
   });
 
   it("is an error in the next review, if it is changed before it is added", async () => {
@@ -105,6 +110,18 @@ describe("a constant that a mutator only adds", () => {
   });
 });
 
+describe("a value that a mutator can't leak", () => {
+  it("isn't logged if it is frozen, or new and added twice", async () => {
+    const frozen = toFrozenData(createAgent());
+    const { review, log } = await start((spec) => {
+      const agent = createAgent();
+      spec["init"] = [frozen, agent, agent];
+    });
+    for (const name of ["a", "b"]) expect(await review(name)).to.include('"name":"agent"');
+    expect(log.lines).to.deep.equal([]);
+  });
+});
+
 describe("clone(value)", () => {
   it("copies constants, frozen data and parts of the mutator's object", async () => {
     const [constant, frozen] = [createAgent(), toFrozenData(createAgent())];
@@ -118,7 +135,7 @@ describe("clone(value)", () => {
   });
 
   it("treats __proto__ as data", () => {
-    const text = '{"__proto__":{"a":1}}';
+    const text = '{"__proto__":{"1":1,"__proto__":{"a":1}}}';
     expect(JSON.stringify(clone(JSON.parse(text)))).to.equal(text);
   });
 });

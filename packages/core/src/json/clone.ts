@@ -1,0 +1,38 @@
+import { type Container, isContainer, isPlain } from "./values.ts";
+
+/** Makes `T` recursively writable. The inverse of `DeepReadonly`. */
+export type DeepWritable<T> = T extends object ? { -readonly [K in keyof T]: DeepWritable<T[K]> } : T;
+
+/**
+ * Returns a mutable deep copy of JSON data. Use it whenever a mutator adds a shared value to its object, such as a
+ * constant or part of `config`, `state` or a `cluster.get()` result. Unlike `structuredClone`, it also removes
+ * `readonly` from the type. Class instances aren't copied.
+ *
+ * @example
+ * (spec.initContainers ??= []).unshift(clone(SIDECAR));
+ */
+export function clone<T>(value: T): DeepWritable<T>;
+export function clone(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map((item) => clone(item));
+  if (!isContainer(value) || !isPlain(value)) return value;
+  const copy = hasNumericKey(value) ? copySparse(value) : { ...value };
+  for (const key in copy) {
+    if (isContainer(copy[key]) && Object.hasOwn(copy, key)) copy[key] = clone(copy[key]);
+  }
+  return copy;
+}
+
+/** Checks only the first key, because JavaScript lists numeric keys before all others. */
+function hasNumericKey(object: Container): boolean {
+  for (const key in object) return key.charAt(0) >= "0" && key.charAt(0) <= "9";
+  return false;
+}
+
+/**
+ * Makes a shallow copy whose keys come from `JSON.parse`. A spread would allocate 12 KB for each `{"1023":0}`, as if it
+ * were an array, so a request of 1 MB could exhaust the heap.
+ */
+function copySparse(object: Container): Container {
+  const members = Object.keys(object).map((key) => `${JSON.stringify(key)}:null`);
+  return Object.assign(JSON.parse(`{${members.join()}}`) as Container, object);
+}

@@ -1,0 +1,111 @@
+import { expect } from "chai";
+import { describe, it } from "mocha";
+import { clone } from "./clone.ts";
+import { freezeMutated } from "./freeze-mutated.ts";
+import { GatewrightError } from "../errors.ts";
+import { createPatch } from "./json-patch.ts";
+
+interface Pod {
+  metadata: { labels: Record<string, unknown>; [key: string]: unknown };
+  spec: { containers: unknown[]; extra: Record<string, unknown>; [key: string]: unknown };
+  copy?: unknown;
+}
+
+function pod(): Pod {
+  return {
+    metadata: { labels: { a: "1" } },
+    spec: { containers: [{ name: "x", env: [{ name: "A" }] }, { name: "y" }], extra: {} },
+  };
+}
+
+function changed<T extends object>(base: T, make: (copy: T) => unknown): T {
+  const copy = clone(base) as T;
+  make(copy);
+  return freezeMutated(copy, base).object;
+}
+
+describe("freezeMutated", () => {
+  it("freezes the whole copy and the added values, but not the original", () => {
+    const base = pod();
+    const template = Object.freeze({ env: [{ name: "A" }] });
+    const { metadata } = changed(base, (copy) => copy.spec.containers.push(template));
+    expect(template.env).to.be.frozen;
+    expect(metadata.labels).to.be.frozen;
+    expect(base.metadata.labels).not.to.be.frozen;
+  });
+
+  it("rejects a few objects that would expand into millions", () => {
+    let value = {};
+    for (let level = 0; level < 40; level++) value = { a: value, b: value };
+    expect(() => changed(pod(), (copy) => (copy.spec.extra = value))).to.throw("more than 262144 changed objects");
+  });
+
+  it("accepts parts of the copy within new values, even if these are frozen", () => {
+    const { copy } = changed(pod(), (copy) => {
+      copy.copy = Object.freeze({ of: copy.metadata, list: [copy.spec.containers[1]] });
+      copy.metadata.labels["b"] = "2";
+    });
+    expect(copy).to.deep.equal({ of: { labels: { a: "1", b: "2" } }, list: [{ name: "y" }] });
+  });
+
+  it("omits undefined members, as JSON.stringify does", () => {
+    const { metadata, spec } = changed(pod(), (copy) => {
+      Object.assign(copy.metadata, { labels: undefined });
+      copy.spec.extra["new"] = { a: undefined, b: 1 };
+    });
+    expect(Object.keys(metadata)).to.deep.equal([]);
+    expect(spec.extra).to.deep.equal({ new: { b: 1 } });
+  });
+
+  class Quantity {
+    value = "1";
+  }
+  const circle: { self?: unknown } = {};
+  circle.self = circle;
+
+  const values: Record<string, [value: unknown, message: RegExp]> = {
+    "a class instance": [new Quantity(), /^\/spec\/extra\/x .*instance of Quantity/],
+    NaN: [NaN, /^\/spec\/extra\/x was set to NaN/],
+    "a function": [{ toJSON: () => 1 }, /^\/spec\/extra\/x\/toJSON .*function/],
+    "a bigint": [1n, /bigint/],
+    "undefined in an array": [[undefined], /^\/spec\/extra\/x\/0 .*undefined/],
+    "a lone surrogate": ["\ud800", /a lone surrogate/],
+    "a lone surrogate as a key": [{ "\udc00": "x" }, /a lone surrogate/],
+    "a circle": [circle, /^\/spec\/extra\/x\/self\/self\/.*a circular reference/],
+  };
+  const changes: Record<string, [make: (copy: Pod) => unknown, message: RegExp]> = {
+    // fast-json-patch finds no difference here, so the patch alone wouldn't reveal the missing await.
+    "a promise in place of an empty object": [
+      (d) => (d.spec.extra = Promise.resolve() as never),
+      /^\/spec\/extra .*Promise/,
+    ],
+    "a hole by length": [(d) => (d.spec.containers.length = 3), /^\/spec\/containers\/2 .*undefined/],
+    "a circle in the copy": [(d) => (d.spec.extra["spec"] = d.spec), /\/extra\/spec\/.*a circular reference/],
+    "a bad value under a key to be escaped": [(d) => (d.metadata.labels["a/b~"] = NaN), /^\/metadata\/labels\/a~1b~0 /],
+  };
+  for (const [what, [value, message]] of Object.entries(values)) {
+    changes[what] = [(copy) => (copy.spec.extra["x"] = value), message];
+  }
+  for (const [what, [make, message]] of Object.entries(changes)) {
+    it(`rejects ${what}, with its path`, () => {
+      const base = pod();
+      expect(() => changed(base, make))
+        .to.throw(GatewrightError, message)
+        .with.property("code", "GW_PATCH_NOT_JSON");
+      expect(base).to.deep.equal(pod());
+    });
+  }
+
+  it("rejects objects with more levels than a review can have", () => {
+    const nested = (levels: number): object => {
+      let value = {};
+      for (let level = 1; level < levels; level++) value = { a: value };
+      return value;
+    };
+    // The review is on the first level, its request on the second, and the object on the third.
+    const after = changed<{ a?: object }>({}, (copy) => (copy.a = nested(997)));
+    expect(createPatch({}, after, new Map())).to.have.length(1);
+    const deeper = () => changed<{ a?: object }>({}, (copy) => (copy.a = nested(998)));
+    expect(deeper).to.throw(/more than 1,000 levels/);
+  });
+});

@@ -1,0 +1,39 @@
+/** An object or an array, for code that walks both in the same way. */
+export type Container = Record<string, unknown>;
+
+export function isContainer(value: unknown): value is Container {
+  return typeof value === "object" && value !== null;
+}
+
+/** Returns whether a value is an object, and neither null nor an array. @internal */
+export function isRecord(value: unknown): value is Record<string, unknown> {
+  return typeof value === "object" && value !== null && !Array.isArray(value);
+}
+
+/** Returns whether an object is plain data, as opposed to an array or another class instance. */
+export function isPlain(value: object): boolean {
+  const prototype: unknown = Object.getPrototypeOf(value);
+  // The last condition accepts objects from another realm, as under Jest.
+  return prototype === Object.prototype || prototype === null || Object.getPrototypeOf(prototype) === null;
+}
+
+/**
+ * Returns whether two JSON values are equal. Uses no recursion, because an API server accepts 10,000 levels.
+ * @internal
+ */
+export function isEqualData(left: unknown, right: unknown): boolean {
+  const pairs: [unknown, unknown][] = [[left, right]];
+  // The loop also visits the pairs that it adds.
+  for (const [a, b] of pairs) {
+    if (a === b) continue;
+    if (!(isRecord(a) && isRecord(b)) && !(Array.isArray(a) && Array.isArray(b))) return false;
+    const [own, others] = [a, b] as [Container, Container];
+    const keys = Object.keys(own);
+    if (keys.length !== Object.keys(others).length) return false;
+    for (const key of keys) {
+      if (!Object.hasOwn(others, key)) return false;
+      pairs.push([own[key], others[key]]);
+    }
+  }
+  return true;
+}
