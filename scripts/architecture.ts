@@ -11,6 +11,7 @@ export const coreFolders = [
   "tls",
   "pipeline",
   "watchdog",
+  "runtime",
   "reconcile",
   "admission",
   "conversion",

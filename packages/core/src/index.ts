@@ -1,5 +1,5 @@
 export type { Outcome, PluginChange, PluginDenial, PluginWarning } from "./admission/outcome.ts";
-export type { AroundHandler } from "./admission/run-handler.ts";
+export type { AroundHandler } from "./admission/review-scope.ts";
 export type { UnenforcedResult } from "./admission/unenforced.ts";
 export type { AroundClusterCall } from "./cluster/call-metrics.ts";
 export type {

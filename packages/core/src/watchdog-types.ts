@@ -29,9 +29,8 @@ export interface Watchdog {
    * so the task starts in a new turn of the event loop, and its caller resumes in another one.
    *
    * @param task - gets a function for `watch`, which rejects the returned promise
-   * @param hasOwnTurn - skips both turns, if the caller has no other work in this turn
    */
-  isolate<T>(task: (onTerminated: OnTerminated) => T | PromiseLike<T>, hasOwnTurn?: boolean): Promise<T>;
+  isolate<T>(task: (onTerminated: OnTerminated) => T | PromiseLike<T>): Promise<T>;
   /** Returns whether the plugin's reviews have kept timing out since a termination, as if it had left a lock held. */
   isDeadlocked(): boolean;
 }

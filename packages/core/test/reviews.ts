@@ -6,7 +6,7 @@ import { type AnyReads, definePlugin, type Plugin, type ReviewContext } from "..
 import type { Outcome } from "../src/admission/outcome.ts";
 import type { Reviewer } from "../src/admission/reviewer.ts";
 import { createPipeline } from "../src/pipeline/pipeline.ts";
-import type { HandlerObserver } from "../src/admission/run-handler.ts";
+import type { HandlerObserver } from "../src/admission/review-scope.ts";
 import type { Phase } from "../src/webhook/endpoint.ts";
 import { loadWebhooks } from "../src/webhook/load-webhooks.ts";
 import type { PluginEntry, WebhookOptions } from "../src/webhook/options.ts";

@@ -3,7 +3,7 @@ import { expect } from "chai";
 import { describe, it } from "mocha";
 import type { LoadedPlugin } from "../webhook/loaded-plugin.ts";
 import type { PluginError } from "./plugin-error.ts";
-import type { PluginResult } from "./run-handler.ts";
+import type { PluginResult } from "./plugin-result.ts";
 import { combineResults } from "./outcome.ts";
 import type { PatchOperation } from "../json/json-patch.ts";
 

@@ -17,7 +17,9 @@ function open() {
   const facts = { name: "one", config, state: { s: 1 }, log, openCluster };
   const plugin = facts as unknown as LoadedPlugin;
   const until = performance.now() + 5_000;
-  const created = createContext(plugin, hook, podRequest({ uid: "u1" }), until, (method) => late.push(method));
+  const created = createContext(plugin, hook, podRequest({ uid: "u1" }), until, {
+    callAfterEnd: (_plugin, method) => void late.push(method),
+  });
   return { ...created, log, late, plugin, until };
 }
 

@@ -4,6 +4,7 @@ import { GatewrightError } from "../errors.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import type { DenialDetails, ReviewContext } from "../plugin/define-plugin.ts";
 import type { LoadedHook, LoadedPlugin } from "../webhook/loaded-plugin.ts";
+import type { HandlerObserver } from "./review-scope.ts";
 
 /** The message and details passed to one `deny` call. */
 export interface Denial extends DenialDetails {
@@ -49,8 +50,8 @@ export interface HandlerContext {
     readonly warnings: readonly string[];
     readonly annotations: ReadonlyMap<string, string>;
   };
-  /** Returns the first error of an invalid call such as `deny("")`, even if the handler caught it. */
-  misuse(): Error | undefined;
+  /** Rethrows the error of an invalid call such as `deny("")`, so that catching it can't allow the request. */
+  throwIfMisused(): void;
   /** Ends the review: methods such as `deny` then throw an error. If `reason` is given, `signal` aborts. */
   end(reason?: Error): void;
 }
@@ -59,15 +60,15 @@ export interface HandlerContext {
  * Creates the `ReviewContext` of a handler.
  *
  * @param until - end of the plugin's time, on the clock of `performance.now()`
- * @param callAfterEnd - called when the handler uses the context after the end of its review
  */
 export function createContext(
   plugin: LoadedPlugin,
   { sideEffects }: LoadedHook,
-  { uid, dryRun, userInfo }: AdmissionRequest,
+  request: AdmissionRequest,
   until: number,
-  callAfterEnd: (method: string, hasTimedOut: boolean) => void,
+  observer: HandlerObserver,
 ): HandlerContext {
+  const { uid, dryRun, userInfo } = request;
   const denials: Denial[] = [];
   const warnings: string[] = [];
   const annotations = new Map<string, string>();
@@ -84,7 +85,7 @@ export function createContext(
   const assertActive = (method: string): void => {
     if (!hasEnded) return;
     const { aborted: hasTimedOut } = abort.signal;
-    callAfterEnd(method, hasTimedOut);
+    observer.callAfterEnd?.(plugin, method, request, hasTimedOut);
     const advice = hasTimedOut
       ? "after its review had timed out: pass context.signal to slow calls"
       : "after its review had finished: await all promises";
@@ -101,7 +102,6 @@ export function createContext(
       assertActive,
       recordMisuse,
       signal: abort.signal,
-      watchdog: plugin.watchdog,
     }),
     log: plugin.log.child({ uid }),
     signal: abort.signal,
@@ -155,7 +155,9 @@ export function createContext(
   return {
     context,
     findings: { denials, warnings, annotations },
-    misuse: () => firstMisuse,
+    throwIfMisused() {
+      if (firstMisuse !== undefined) throw firstMisuse;
+    },
     end(reason) {
       hasEnded = true;
       if (reason !== undefined) abort.abort(reason);

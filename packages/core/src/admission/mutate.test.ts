@@ -6,9 +6,10 @@ import { gate } from "../../test/servers.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { definePlugin } from "../plugin/define-plugin.ts";
 import { isApplied, mutate } from "./mutate.ts";
-import type { PluginResult } from "./run-handler.ts";
+import type { PluginResult } from "./plugin-result.ts";
 import type { PatchOperation } from "../json/json-patch.ts";
 import type { PluginEntry } from "../webhook/options.ts";
+import { immediateScheduler } from "./review-scope.ts";
 
 interface Mutation {
   request: AdmissionRequest;
@@ -29,7 +30,12 @@ async function run(
   }));
   const deadline = performance.now() + 60_000;
   const { observer } = observed();
-  const results = await mutate(await loaded(entries), request, { deadline, observer }, new Map());
+  const results = await mutate(
+    await loaded(entries),
+    request,
+    { deadline, observer, scheduler: immediateScheduler },
+    new Map(),
+  );
   expect(request).to.deep.equal(before);
   const patch = results.flatMap(({ plugin, changes }) => (isApplied(plugin, "mutate") ? changes : []));
   return { results, patch, request };

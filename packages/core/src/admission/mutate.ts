@@ -9,7 +9,9 @@ import type { Phase } from "../webhook/endpoint.ts";
 import { joinHooks, listHooks } from "../webhook/join-hooks.ts";
 import type { LoadedPlugin } from "../webhook/loaded-plugin.ts";
 import { toPluginError } from "./plugin-error.ts";
-import { type PluginResult, type ReviewScope, runHandler } from "./run-handler.ts";
+import type { ReviewScope } from "./review-scope.ts";
+import type { PluginResult } from "./plugin-result.ts";
+import { runHandler } from "./run-handler.ts";
 
 /**
  * Runs the `mutate` hooks of the plugins. The hooks of enforced plugins run one after another, and each gets the object

@@ -6,7 +6,8 @@ import type { LoadedPlugin, LoadedWebhook } from "../webhook/loaded-plugin.ts";
 import { getsPods, mutatesNewPods, needsLabels } from "../webhook/template-mutators.ts";
 import { callMutatingWebhooks } from "./admission-order.ts";
 import { isApplied, runMutator, separateApplied } from "./mutate.ts";
-import type { PluginResult, ReviewScope } from "./run-handler.ts";
+import type { ReviewScope } from "./review-scope.ts";
+import type { PluginResult } from "./plugin-result.ts";
 import { validate } from "./validate.ts";
 
 export type PodTemplateReviewer = (request: AdmissionRequest, scope: ReviewScope) => Promise<readonly PluginResult[]>;

@@ -5,7 +5,6 @@ import { workloadRules } from "../k8s/pod-template.ts";
 import { getAttributes, matches, matchesRule } from "../k8s/rule.ts";
 import { isMirrorPod } from "../k8s/workload.ts";
 import type { IntegerDigits } from "../json/exact-integers.ts";
-import { type OnTerminated, TerminatedError } from "../watchdog-types.ts";
 import { toEndpoint, type WebhookEndpoint } from "../webhook/endpoint.ts";
 import { applyExceptions, findCronJob } from "../webhook/exceptions.ts";
 import type { LoadedPlugin, LoadedWebhook } from "../webhook/loaded-plugin.ts";
@@ -13,7 +12,7 @@ import { separateHooks } from "../webhook/separate-versions.ts";
 import { mutate } from "./mutate.ts";
 import { ALLOWED, combineResults, type Outcome } from "./outcome.ts";
 import { createPodTemplateReviewer, type PodTemplateReviewer, toTemplatePlugin } from "./review-pod-template.ts";
-import type { HandlerObserver, ReviewScope } from "./run-handler.ts";
+import { type HandlerObserver, type HandlerScheduler, immediateScheduler, type ReviewScope } from "./review-scope.ts";
 import { validate } from "./validate.ts";
 
 /**
@@ -50,6 +49,8 @@ export interface ReviewOptions {
    * @default false
    */
   isFromHttp?: boolean;
+  /** @default immediateScheduler */
+  scheduler?: HandlerScheduler;
 }
 
 /**
@@ -99,68 +100,46 @@ function createReviewer(
     structuredClone(plugin[phase]?.rules ?? []).map((rule) => ({ plugin, rule })),
   );
   const hasExceptions = plugins.some(({ exceptions }) => exceptions.length > 0);
-  const watchdog = plugins[0]?.watchdog;
 
-  async function runPlugins(request: AdmissionRequest, options: ReviewOptions, scope: ReviewScope): Promise<Outcome> {
-    const { digits = new Map(), tooComplex } = options;
+  /** Returns the plugins whose rules match a request, in their configured order. */
+  function matchPlugins(request: AdmissionRequest): LoadedPlugin[] {
     const attributes = getAttributes(request);
     const matchedRules = allRules.filter(({ rule }) => matchesRule(rule, attributes));
-    let matched: readonly LoadedPlugin[] = [...new Set(matchedRules.map(({ plugin }) => plugin))];
+    const matched = [...new Set(matchedRules.map(({ plugin }) => plugin))];
+    if (!isMirrorPod(request)) return matched;
+    // A mirror Pod is already running. Only audit it, because a patch or a denial would just hide it from the API.
+    if (phase === "mutate") return [];
+    return matched.map((plugin) => (plugin.enforcement === "enforce" ? { ...plugin, enforcement: "audit" } : plugin));
+  }
+
+  /** Returns the plugins that would review the Pod template of a workload, such as a Deployment. */
+  function matchTemplatePlugins(request: AdmissionRequest): LoadedPlugin[] {
+    if (reviewTemplate === undefined || !matches(workloadRules, request)) return [];
+    return plugins.filter(({ podTemplates }) => podTemplates !== "off").map(toTemplatePlugin);
+  }
+
+  async function review(received: AdmissionRequest, options: ReviewOptions = {}): Promise<Outcome> {
+    const { timeoutMs = 10_000, digits = new Map(), tooComplex, scheduler = immediateScheduler } = options;
+    const scope: ReviewScope = { deadline: performance.now() + timeoutMs, observer, scheduler };
+    const request = options.isFromHttp ? received : clone(received);
+
+    let matched: readonly LoadedPlugin[] = matchPlugins(request);
     if (matched.length === 0 && reviewTemplate === undefined) return ALLOWED;
-    if (isMirrorPod(request)) {
-      // The Pod runs already. The API server rejects many changes of it, and a denial would only hide the Pod.
-      if (phase === "mutate") return ALLOWED;
-      matched = matched.map((plugin) =>
-        plugin.enforcement === "enforce" ? { ...plugin, enforcement: "audit" } : plugin,
-      );
-    }
-    if (tooComplex !== undefined && reviewTemplate !== undefined && matches(workloadRules, request)) {
-      const reviewing = plugins.filter(({ podTemplates }) => podTemplates !== "off");
-      matched = [...matched, ...reviewing.map(toTemplatePlugin)];
-    }
+    // Otherwise, an oversized workload would bypass the review of its Pod template.
+    if (tooComplex !== undefined) matched = [...matched, ...matchTemplatePlugins(request)];
     if (hasExceptions) {
       const cronJob = await findCronJob(matched, request, connection);
       matched = applyExceptions(matched, request, Date.now(), cronJob);
     }
+
     if (tooComplex !== undefined) return handleTooComplex(matched, tooComplex);
-    if (phase === "validate") {
-      const results = await validate(matched, request, scope);
-      const others = (await reviewTemplate?.(request, scope)) ?? [];
-      return combineResults([...results, ...others]);
-    }
-    return combineResults(await mutate(matched, request, scope, digits));
+    if (phase === "mutate") return combineResults(await mutate(matched, request, scope, digits));
+    const results = await validate(matched, request, scope);
+    const templateResults = reviewTemplate === undefined ? [] : await reviewTemplate(request, scope);
+    return combineResults([...results, ...templateResults]);
   }
 
-  return {
-    endpoint,
-    review(received, options = {}) {
-      const request = options.isFromHttp ? received : clone(received);
-      const deadline = performance.now() + (options.timeoutMs ?? 10_000);
-      if (watchdog === undefined) return runPlugins(request, options, { deadline, observer });
-      return watchdog
-        .isolate((fail) => runPlugins(request, options, createScope(deadline, observer, fail)), options.isFromHttp)
-        .catch(toTerminatedOutcome);
-    },
-  };
-}
-
-/** This is a separate function so that `onTerminated`, which a plugin's sockets can retain, doesn't capture the request. */
-function createScope(deadline: number, observer: HandlerObserver, fail: OnTerminated): ReviewScope {
-  const scope: ReviewScope = {
-    deadline,
-    observer,
-    onTerminated(error) {
-      scope.isTerminated = true;
-      fail(error);
-    },
-  };
-  return scope;
-}
-
-/** The results of other plugins may be lost, so the review fails even if the terminated plugin isn't enforced. */
-function toTerminatedOutcome(cause: unknown): Outcome {
-  if (!(cause instanceof TerminatedError)) throw cause;
-  return { ...ALLOWED, kind: "error", errors: [{ plugin: cause.plugin, code: cause.code, cause }] };
+  return { endpoint, review };
 }
 
 /**

@@ -6,6 +6,7 @@ import { GatewrightError } from "../errors.ts";
 import type { PluginError } from "./plugin-error.ts";
 import { toPluginError } from "./plugin-error.ts";
 import { runHandler } from "./run-handler.ts";
+import { immediateScheduler } from "./review-scope.ts";
 
 const LONG = 60_000;
 
@@ -18,7 +19,11 @@ async function run(handle: Handler, timeoutMs = LONG, ownSeconds?: number) {
   if (step === undefined) throw new Error("not loaded");
   const request = podRequest();
   const deadline = performance.now() + timeoutMs;
-  const result = runHandler(step, "validate", request, { deadline, observer: watch.observer });
+  const result = runHandler(step, "validate", request, {
+    deadline,
+    observer: watch.observer,
+    scheduler: immediateScheduler,
+  });
   return { result, ...watch };
 }
 

@@ -1,7 +1,7 @@
 import { describePatch } from "../json/json-patch.ts";
 import { formatDenial } from "./handler-context.ts";
 import type { PluginError } from "./plugin-error.ts";
-import type { PluginResult } from "./run-handler.ts";
+import type { PluginResult } from "./plugin-result.ts";
 
 /** A denial, mutation, warning or error from a plugin in `warn` or `audit` mode. It doesn't affect the request. */
 export interface UnenforcedResult {

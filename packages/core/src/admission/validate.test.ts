@@ -2,15 +2,20 @@ import { expect } from "chai";
 import { describe, it } from "mocha";
 import { type Handler, loaded, observed, plugin, podRequest } from "../../test/reviews.ts";
 import { gate } from "../../test/servers.ts";
-import type { PluginResult } from "./run-handler.ts";
+import type { PluginResult } from "./plugin-result.ts";
 import { validate } from "./validate.ts";
+import { immediateScheduler } from "./review-scope.ts";
 
 async function run(handlers: Record<string, Handler>): Promise<readonly PluginResult[]> {
   const plugins = Object.entries(handlers).map(([name, handle]) => plugin(name, { validate: handle }));
   const request = podRequest({ oldObject: podRequest().object });
   const before = structuredClone(request);
   const { observer } = observed();
-  const results = await validate(await loaded(plugins), request, { deadline: performance.now() + 60_000, observer });
+  const results = await validate(await loaded(plugins), request, {
+    deadline: performance.now() + 60_000,
+    observer,
+    scheduler: immediateScheduler,
+  });
   expect(request).to.deep.equal(before);
   return results;
 }
@@ -44,7 +49,11 @@ describe("validate(plugins, request, scope)", () => {
       }),
     ]);
     const { observer } = observed();
-    const results = await validate(plugins, podRequest(), { deadline: performance.now() + 60_000, observer });
+    const results = await validate(plugins, podRequest(), {
+      deadline: performance.now() + 60_000,
+      observer,
+      scheduler: immediateScheduler,
+    });
     expect(results.map(({ error: pluginError }) => pluginError)).to.deep.equal([undefined, undefined]);
   });
 

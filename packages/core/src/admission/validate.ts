@@ -3,7 +3,9 @@ import { deepFreeze } from "../json/freeze.ts";
 import { matches } from "../k8s/rule.ts";
 import type { LoadedPlugin } from "../webhook/loaded-plugin.ts";
 import { isApplied, runMutator, separateApplied } from "./mutate.ts";
-import { type PluginResult, type ReviewScope, runHandler } from "./run-handler.ts";
+import type { ReviewScope } from "./review-scope.ts";
+import type { PluginResult } from "./plugin-result.ts";
+import { runHandler } from "./run-handler.ts";
 
 /**
  * Runs the `validate` hooks of all plugins in parallel. The function waits for all hooks, so that the user sees every

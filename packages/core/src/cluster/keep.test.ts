@@ -5,7 +5,7 @@ import { settled } from "../../test/fake-clock.ts";
 import { asTest, namespace } from "../../test/reconcile-fixture.ts";
 import { type Handler, plugin, podRequest } from "../../test/reviews.ts";
 import type { Labels } from "../k8s/label-selector.ts";
-import { formatCause } from "../pipeline/format-cause.ts";
+import { formatCause } from "../runtime/format-cause.ts";
 import { createPipeline } from "../pipeline/pipeline.ts";
 
 describe("a function in reads", () => {

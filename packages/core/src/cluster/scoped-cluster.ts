@@ -329,8 +329,9 @@ class ScopedCluster {
 }
 
 /** Makes a call to the API server for a plugin, where a termination of plugin code can't interrupt it. */
-export function detach<T>({ watchdog }: Pick<HandlerScope, "watchdog">, call: () => Promise<T>): Promise<T> {
-  return watchdog?.isolate(call) ?? call();
+export async function detach<T>({ watchdog }: Pick<HandlerScope, "watchdog">, call: () => Promise<T>): Promise<T> {
+  // Awaiting here rejects in the plugin's async context, so a call that it doesn't await counts as its own error.
+  return await (watchdog?.isolate(call) ?? call());
 }
 
 /** Returns the declaration that lets a plugin read a resource, for error messages. */

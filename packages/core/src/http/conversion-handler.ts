@@ -7,10 +7,10 @@ import type { ConversionResponse, ConversionReview } from "../k8s/conversion-rev
 import type { KubernetesObject } from "../k8s/object.ts";
 import { limitErrors, type Logger } from "../logger.ts";
 import { restoreDigits } from "../json/exact-integers.ts";
-import { formatCause } from "../pipeline/format-cause.ts";
-import { currentCode } from "../watchdog/current-plugin.ts";
+import { formatCause } from "../runtime/format-cause.ts";
+import { createCodeRunner } from "../runtime/code-runner.ts";
 import { getWatchdog } from "../watchdog/watchdog.ts";
-import type { Watchdog } from "../watchdog-types.ts";
+import type { Sender, WatchedCall } from "../watchdog-types.ts";
 import { type DecodedConversionReview, decodeConversionReview } from "./decode-review.ts";
 import { createDurationHistogram, type Metrics } from "./metrics.ts";
 
@@ -53,7 +53,7 @@ export function createConversionHandlers(
   for (const conversion of conversions) {
     const { crd, path } = toConversionEndpoint(conversion);
     const logError = limitErrors(log);
-    const watchdog = getWatchdog(log.child({ crd }));
+    const runBatch = createBatchRunner(conversion, log.child({ crd }));
     handlers.set(path, {
       async convert(body, deadline, reserve) {
         const decoded = decodeConversionReview(body);
@@ -63,7 +63,7 @@ export function createConversionHandlers(
         const endTimer = duration.startTimer({ crd });
         let response: ConversionResponse;
         try {
-          const version = await convertAll(conversion, decoded, deadline, watchdog);
+          const version = await convertAll(conversion, decoded, deadline, runBatch);
           response = { uid, result: { status: "Success" }, convertedObjects: objects };
           endTimer({ result: "success" });
           // Only an object proves that the version is known, and clients must not choose labels.
@@ -88,14 +88,14 @@ async function convertAll(
   conversion: Conversion,
   { request: { desiredAPIVersion, objects }, digits, findExceededLimit }: DecodedConversionReview,
   deadline: number,
-  watchdog: Watchdog | undefined,
+  runBatch: BatchRunner,
 ): Promise<string> {
   const [group, version = "", ...rest] = desiredAPIVersion.split("/");
   if (!conversion.resource.startsWith(`${group}/`) || rest.length > 0) {
     throw new Error(`${desiredAPIVersion} is not a version of ${conversion.resource}`);
   }
   let index = 0;
-  const convertSome = (converter: Conversion): void => {
+  const convertBatch = (converter: Conversion): void => {
     const turnEnd = performance.now() + TURN_MS;
     do {
       const object = objects[index] as KubernetesObject;
@@ -112,14 +112,7 @@ async function convertAll(
   while (index < objects.length) {
     if (performance.now() > deadline) throw new Error(`timed out after ${index} of ${objects.length} objects`);
     try {
-      if (watchdog === undefined) convertSome(conversion);
-      else {
-        await watchdog.isolate((onTerminated) => {
-          // Only the user's functions are watched, because our copies of a large object take longer than they do.
-          const code = { plugin: conversion.resource, watched: watchdog.watch(sender, onTerminated) };
-          convertSome(wrap(conversion, (convert) => currentCode.run(code, convert)));
-        });
-      }
+      await runBatch(sender, convertBatch);
     } catch (error) {
       const object = formatObject((objects[index] ?? objects.at(-1)) as KubernetesObject);
       throw new Error(`cannot convert ${object} to ${version}: ${(error as Error).message}`, { cause: error });
@@ -133,6 +126,20 @@ async function convertAll(
 /** Returns at most 63 characters, because a forged request can have any value. */
 function getNamespace({ metadata }: KubernetesObject): string {
   return typeof metadata?.namespace === "string" ? metadata.namespace.slice(0, 63) : "";
+}
+
+/** Calls `convertBatch` with a conversion whose functions are monitored like a plugin's code. */
+type BatchRunner = (sender: Sender, convertBatch: (conversion: Conversion) => void) => Promise<void>;
+
+function createBatchRunner(conversion: Conversion, log: Logger): BatchRunner {
+  const run = createCodeRunner(conversion.resource, log);
+  const watchdog = getWatchdog(log);
+  return async (sender, convertBatch) => {
+    // Only the user's functions are watched, because our copies of a large object take longer than they do.
+    const start = (watched?: WatchedCall) => convertBatch(wrap(conversion, (code) => run(code, { sender, watched })));
+    if (watchdog === undefined) start();
+    else await watchdog.isolate((onTerminated) => start(watchdog.watch(sender, onTerminated)));
+  };
 }
 
 /** Returns a conversion whose functions run inside of `around`. */

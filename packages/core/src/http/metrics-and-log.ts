@@ -7,10 +7,10 @@ import { describePatch } from "../json/json-patch.ts";
 import type { Reviewer } from "../admission/reviewer.ts";
 import type { ReviewHandler } from "./review-route.ts";
 import { type PluginError, toPluginError } from "../admission/plugin-error.ts";
-import type { HandlerObserver } from "../admission/run-handler.ts";
+import type { HandlerObserver } from "../admission/review-scope.ts";
 import type { LoadedPlugin } from "../webhook/loaded-plugin.ts";
 import { formatWorkload } from "../k8s/workload.ts";
-import { formatCause } from "../pipeline/format-cause.ts";
+import { formatCause } from "../runtime/format-cause.ts";
 import type { WebhookEndpoint } from "../webhook/endpoint.ts";
 
 /**

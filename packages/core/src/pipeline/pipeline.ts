@@ -1,9 +1,10 @@
 import { GatewrightError } from "../errors.ts";
 import type { AroundClusterCall } from "../cluster/call-metrics.ts";
+import type { DeclaredRead } from "../cluster/cluster.ts";
 import type { LabelSelector } from "../k8s/label-selector.ts";
 import type { LeaderElectionOptions } from "../reconcile/leader-election.ts";
 import type { LoadedPlugin, LoadedWebhook } from "../webhook/loaded-plugin.ts";
-import { type Logger, silentLogger } from "../logger.ts";
+import { limitErrors, type Logger, silentLogger } from "../logger.ts";
 import { Gauge, Registry } from "prom-client";
 import { createPluginMetrics } from "../metrics/plugin-metrics.ts";
 import type { PolicyRule } from "../k8s/resource.ts";
@@ -11,11 +12,13 @@ import { namespacedPolicyRules, policyRules } from "../webhook/rbac.ts";
 import { createReadiness } from "./readiness.ts";
 import { type ClusterSource, openCluster } from "./open-cluster.ts";
 import { startControllers } from "../reconcile/manager.ts";
-import { describeError, formatCause } from "./format-cause.ts";
+import { describeError, formatCause } from "../runtime/format-cause.ts";
 import { createReviewers, type Reviewer } from "../admission/reviewer.ts";
-import type { HandlerObserver } from "../admission/run-handler.ts";
+import type { HandlerObserver } from "../admission/review-scope.ts";
 import { watchPluginCode } from "../plugin/watch-code.ts";
-import { currentCode } from "../watchdog/current-plugin.ts";
+import { revertPollution } from "../runtime/built-ins.ts";
+import { createCodeRunner } from "../runtime/code-runner.ts";
+import { watchReviewer } from "../watchdog/watch-reviewer.ts";
 import { getWatchdog, startWatchdog } from "../watchdog/watchdog.ts";
 import { loadWebhooks } from "../webhook/load-webhooks.ts";
 import type { WebhookOptions } from "../webhook/options.ts";
@@ -125,18 +128,16 @@ export async function createPipeline(options: PipelineOptions): Promise<Pipeline
   assertSupportedNode();
   const { log = silentLogger, observer = {}, registry = new Registry(), convertedResources = [] } = options;
   const loaded = await loadWebhooks(options.webhooks, log, convertedResources.length > 0);
-  const cluster = await openCluster(loaded, options.cluster, log, registry, undefined, options.aroundClusterCall);
-  const connected = loaded.map((webhook) => ({
-    ...webhook,
-    plugins: webhook.plugins.map((plugin) => observePlugin(cluster.connectPlugin(plugin), observer)),
-  }));
+  const attributed = mapPlugins(loaded, (plugin) => withCodeRunner(plugin, observer));
+  const cluster = await openCluster(attributed, options.cluster, log, registry, undefined, options.aroundClusterCall);
+  const connected = mapPlugins(attributed, cluster.connectPlugin);
   const started = await setUp(connected, registry, options).catch(async (error: unknown) => {
     await cluster.close();
     throw error;
   });
   // The watchdog starts after `setup`, which may block the event loop for a long time.
   const stopWatchdog = options.watchdog ? startWatchdog(log) : undefined;
-  const webhooks = started.map((webhook) => ({ ...webhook, plugins: webhook.plugins.map(watchPlugin) }));
+  const webhooks = mapPlugins(started, withWatchdog);
   const plugins = webhooks.flatMap((webhook) => webhook.plugins);
   addExceptionMetrics(registry, plugins);
   const reconciling = startControllers(plugins, cluster.backend, { ...options, registry });
@@ -149,7 +150,7 @@ export async function createPipeline(options: PipelineOptions): Promise<Pipeline
   const isConverted = (key: string) => convertedResources.includes(key.replace(/\/[^/]+\//, "/"));
   let closing: Promise<void> | undefined;
   return {
-    reviewers: createReviewers(webhooks, observer, cluster.backend?.connection),
+    reviewers: protectReviewers(createReviewers(webhooks, observer, cluster.backend?.connection), plugins, log),
     namespace: (typeof options.cluster === "function" ? cluster.backend?.connection : options.cluster)?.namespace,
     registry,
     policyRules: policyRules(plugins, options.cluster !== undefined, readsNamespaces(webhooks)),
@@ -165,14 +166,44 @@ export async function createPipeline(options: PipelineOptions): Promise<Pipeline
   };
 }
 
-/** Returns a copy of a plugin whose code runs with `currentCode`. */
-function observePlugin(plugin: LoadedPlugin, observer: HandlerObserver): LoadedPlugin {
-  const onError = observer.createErrorHandler?.(plugin);
-  return { ...plugin, run: (code, scope) => currentCode.run({ plugin: plugin.name, onError, ...scope }, code) };
+function mapPlugins(webhooks: readonly LoadedWebhook[], map: (plugin: LoadedPlugin) => LoadedPlugin): LoadedWebhook[] {
+  return webhooks.map((webhook) => ({ ...webhook, plugins: webhook.plugins.map(map) }));
 }
 
-function watchPlugin(plugin: LoadedPlugin): LoadedPlugin {
-  return { ...plugin, watchdog: getWatchdog(plugin.log) };
+/** Returns a copy of a plugin whose uncaught errors are attributed to it, including those from its `reads` functions. */
+function withCodeRunner(plugin: LoadedPlugin, observer: HandlerObserver): LoadedPlugin {
+  const run = createCodeRunner(plugin.name, plugin.log, observer.createErrorHandler?.(plugin));
+  const reads = new Map<string, DeclaredRead>();
+  for (const [resource, read] of plugin.access.reads) {
+    reads.set(resource, { ...read, keep: (object) => run(() => read.keep(object)) });
+  }
+  return { ...plugin, run, access: { ...plugin.access, reads } };
+}
+
+function withWatchdog(plugin: LoadedPlugin): LoadedPlugin {
+  const watchdog = getWatchdog(plugin.log);
+  return { ...plugin, watchdog, openCluster: (scope) => plugin.openCluster({ ...scope, watchdog }) };
+}
+
+/** Protects reviews from plugins that block the event loop, or that pollute a prototype from a timer or a callback. */
+function protectReviewers(
+  reviewers: ReadonlyMap<string, Reviewer>,
+  plugins: readonly LoadedPlugin[],
+  log: Logger,
+): Map<string, Reviewer> {
+  const isWatched = plugins.some(({ watchdog }) => watchdog !== undefined);
+  const logError = limitErrors(log);
+  const protect = (reviewer: Reviewer): Reviewer => {
+    const { endpoint, review } = isWatched ? watchReviewer(reviewer) : reviewer;
+    return {
+      endpoint,
+      review(request, options) {
+        revertPollution(logError);
+        return review(request, options);
+      },
+    };
+  };
+  return new Map([...reviewers].map(([path, reviewer]) => [path, protect(reviewer)]));
 }
 
 /** Adds a metric with the days until the exceptions of all plugins end. Expired exceptions are left out. */

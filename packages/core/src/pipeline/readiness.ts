@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { ClusterAccess } from "../cluster/cluster.ts";
 import { limitErrors, type Logger } from "../logger.ts";
-import { formatCause } from "./format-cause.ts";
+import { formatCause } from "../runtime/format-cause.ts";
 import type { LoadedPlugin } from "../webhook/loaded-plugin.ts";
 
 // The limit is shorter than the default timeout of a readiness probe, which is one second.

@@ -161,7 +161,6 @@ export async function handleObject(
       return error;
     },
     signal: term.signal,
-    watchdog,
   });
   const context = { config, state, cluster, log: lines, signal: term.signal };
   const object = getKept(caches.map((cache) => cache.get(name, namespace)).find(Boolean)) as never;

@@ -60,7 +60,12 @@ const MAX_CONNECTIONS = 2_000;
  * @throws GatewrightError `GW_NODE_TOO_OLD`, `GW_CLUSTER_CONFIG`, `GW_PLUGIN_SETUP`, `GW_CERTIFICATE` or `GW_LISTEN`,
  *   after closing everything that was started.
  */
-export async function createServer(options: ServerOptions): Promise<Server> {
+export function createServer(options: ServerOptions): Promise<Server> {
+  return startServer(options, () => false);
+}
+
+/** Implements `createServer`. The readiness probe fails once `hasCrashed` returns true. */
+export async function startServer(options: ServerOptions, hasCrashed: () => boolean): Promise<Server> {
   const { port = 8443, host, tls = {}, clientCertificates } = options;
   const started = Promise.withResolvers<void>();
   const webhooks = await startWebhooks(options, started.promise);
@@ -113,6 +118,7 @@ export async function createServer(options: ServerOptions): Promise<Server> {
         throw new BadRequestError(403, "send a client certificate that the server accepts");
       },
       notReady: createReadinessCheck({
+        hasCrashed,
         plugins: webhooks.unready,
         certificate: () => ({ source, served }),
         registration: () => (options.registration === undefined ? "none" : registration),

@@ -94,13 +94,12 @@ describe("createWebhooks(options): Promise<Webhooks>", () => {
     return { status: response.status, body: await response.text() };
   }
 
-  it("starts the watchdog in the application's process only with the option watchdog", async () => {
-    const isWatched = () => getWatchdog(silentLogger) !== undefined;
+  it("doesn't start the watchdog, and rejects its option", async () => {
     await open();
-    expect(isWatched()).to.equal(false);
-    await open([deny], { watchdog: true });
-    // The watchdog can't run on Node.js 22.18.
-    expect(isWatched()).to.equal("threadCpuUsage" in process);
+    expect(getWatchdog(silentLogger)).to.equal(undefined);
+    // @ts-expect-error -- JavaScript callers can still pass it
+    const error = await open([deny], { watchdog: true }).catch(String);
+    expect(error).to.include("/watchdog: is only an option of serve() and createServer()");
   });
 
   for (const [name, host] of Object.entries(hosts)) {

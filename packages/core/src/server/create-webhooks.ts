@@ -10,8 +10,8 @@ import { openMetrics, startWebhooks } from "./start-webhooks.ts";
 
 const SERVER_OPTIONS = ["port", "host", "tls", "clientCertificates", "registration", "shutdown", "middleware"] as const;
 
-/** The same options as for `createServer`, minus those for the HTTPS server and webhook registration. */
-export type CreateWebhooksOptions = Omit<ServerOptions, (typeof SERVER_OPTIONS)[number]>;
+/** The same options as for `createServer`, minus those for the HTTPS server, webhook registration and the watchdog. */
+export type CreateWebhooksOptions = Omit<ServerOptions, (typeof SERVER_OPTIONS)[number] | "watchdog">;
 
 /** Admission handlers to embed in an application that has its own HTTP server. Returned by `createWebhooks`. */
 export interface Webhooks extends HttpHandler {
@@ -51,7 +51,18 @@ export async function createWebhooks(options: CreateWebhooksOptions): Promise<We
   // An ignored `clientCertificates` would suggest a protection that does not exist.
   const message = "is only an option of createServer(); configure the application's own server";
   const issues = SERVER_OPTIONS.filter((key) => key in options).map((key) => createIssue(`/${key}`, message));
+  if ("watchdog" in options) {
+    const reason = "terminating a handler could also interrupt the application's own work";
+    issues.push(createIssue("/watchdog", `is only an option of serve() and createServer(), because ${reason}`));
+  }
   if (issues.length > 0) throw new ConfigurationError(issues);
+  return createDedicatedWebhooks(options);
+}
+
+/** Like `createWebhooks`, for a process that runs nothing but plugins and can therefore have a watchdog. @internal */
+export async function createDedicatedWebhooks(
+  options: CreateWebhooksOptions & Pick<ServerOptions, "watchdog">,
+): Promise<Webhooks> {
   const webhooks = await startWebhooks(options);
   const { log, metrics, pipeline, handlers, unready } = webhooks;
   let isClosed = false;

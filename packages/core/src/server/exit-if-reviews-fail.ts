@@ -7,8 +7,8 @@ import type { KubernetesObject } from "../k8s/object.ts";
 import { clone } from "../json/clone.ts";
 import { freezeMutated } from "../json/freeze-mutated.ts";
 import { createPatch } from "../json/json-patch.ts";
-import { formatCause } from "../pipeline/format-cause.ts";
-import { restoreBuiltIns } from "../watchdog/built-ins.ts";
+import { formatCause } from "../runtime/format-cause.ts";
+import { restoreBuiltIns } from "../runtime/built-ins.ts";
 import { exitProcess } from "../watchdog/watchdog.ts";
 
 const SAMPLE = JSON.stringify({

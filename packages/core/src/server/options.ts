@@ -5,7 +5,7 @@ import type { ClientCertificateOptions } from "../tls/client-auth.ts";
 import type { TlsOptions } from "../tls/open-certificate.ts";
 import type { Middleware } from "koa";
 import type { AroundReview } from "../http/metrics-and-log.ts";
-import type { AroundHandler } from "../admission/run-handler.ts";
+import type { AroundHandler } from "../admission/review-scope.ts";
 import type { LeaderElectionOptions } from "../reconcile/leader-election.ts";
 import type { Logger, LogLevel } from "../logger.ts";
 import type { AroundClusterCall } from "../cluster/call-metrics.ts";
@@ -102,7 +102,7 @@ export interface ServerOptions {
   /**
    * Starts a thread that terminates a handler after 2.5 s of CPU time without yielding to the event loop. Where
    * termination isn't safe, the process exits instead. It's disabled while the inspector is open. See `docs/limits.md`.
-   * @default true in `serve`; false in `createServer` and `createWebhooks`, whose process belongs to your application
+   * @default true in `serve`; false in `createServer`, whose process belongs to your application
    */
   watchdog?: boolean;
   shutdown?: {

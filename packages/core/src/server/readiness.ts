@@ -3,6 +3,8 @@ import type { CertificateSource } from "../tls/certificate-source.ts";
 import type { Registration } from "./registration.ts";
 
 export interface ServerParts {
+  /** Returns whether the server is shutting down because of an uncaught error. */
+  hasCrashed(): boolean;
   /** Returns the plugins that are not ready. */
   plugins(): Promise<string[]>;
   /** Returns the certificates, and the fingerprint of the one that new connections get. */
@@ -17,6 +19,8 @@ export interface ServerParts {
 export function createReadinessCheck(parts: ServerParts): () => Promise<string[]> {
   let wasReady = false;
   return async () => {
+    // Unlike after SIGTERM, the Pod isn't terminating, so only this probe removes it from the Service.
+    if (parts.hasCrashed()) return ["shutting down after an uncaught error"];
     const plugins = await parts.plugins();
     const { source, served } = parts.certificate();
     const registration = parts.registration();

@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import type { IncomingMessage } from "node:http";
 import { Agent, request as sendRequest } from "node:https";
 import { setTimeout as delay } from "node:timers/promises";
-import { formatCause } from "../pipeline/format-cause.ts";
+import { formatCause } from "../runtime/format-cause.ts";
 import type { Reviewer } from "../admission/reviewer.ts";
 import { OutageError } from "../cluster/outage.ts";
 import type { ReviewHandler } from "../http/review-route.ts";

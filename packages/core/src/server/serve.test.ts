@@ -18,8 +18,8 @@ interface Child {
 
 const started: Child[] = [];
 
-/** Starts a process that calls `serve` with one plugin. `options`, `plugin` and `before` are source code. */
-async function child(options: string, plugin = "", before = ""): Promise<Child> {
+/** Starts a process that calls `serve` with one plugin. `options`, `plugin`, `before` and `after` are source code. */
+async function child(options: string, plugin = "", before = "", after = ""): Promise<Child> {
   const url = (file: string) => JSON.stringify(new URL(file, import.meta.url).href);
   const script = `
     import { definePlugin } from ${url("../plugin/define-plugin.ts")};
@@ -41,7 +41,8 @@ async function child(options: string, plugin = "", before = ""): Promise<Child> 
       tls: { development: { folder: ${JSON.stringify(await certificateFolder())} } },
       ${options}
     });
-    console.log(server === undefined ? "not started" : "started");`;
+    console.log(server === undefined ? "not started" : "started");
+    ${after}`;
   const process_ = spawn(process.execPath, ["--input-type=module", "-e", script], {
     stdio: ["ignore", "pipe", "pipe"],
   });
@@ -57,10 +58,11 @@ async function child(options: string, plugin = "", before = ""): Promise<Child> 
 const isStarted = ({ out }: Child) => until("the server has started", () => out().includes("started\n"));
 
 /** Calls `/readyz` of a server, which calls the plugin's `ready`. */
-async function callReadyz({ out }: Child): Promise<void> {
+async function callReadyz({ out }: Child): Promise<number> {
   await until("the URL is logged", () => out().includes('"url"'));
   const [, url = ""] = /"url":"(.*?)"/.exec(out()) ?? [];
-  await once(get(`${url}/readyz`, { rejectUnauthorized: false }), "response");
+  const [response] = await once(get(`${url}/readyz`, { rejectUnauthorized: false }), "response");
+  return response.statusCode;
 }
 
 describe("serve(options): Promise<Server | undefined>", () => {
@@ -94,26 +96,52 @@ describe("serve(options): Promise<Server | undefined>", () => {
         void Promise.reject(new Error("in ready"));
         return true;
       },`;
-    const own = `
-      import { connect } from "node:net";
-      process.on("SIGUSR2", () => { throw new Error("own"); });`;
-    const server = await child("shutdown: { gracePeriodSeconds: 0 }, metrics: { port: 0 }", faultyCode, own);
+    const imports = 'import { connect } from "node:net";';
+    const server = await child("shutdown: { gracePeriodSeconds: 0 }, metrics: { port: 0 }", faultyCode, imports);
     await isStarted(server);
     await callReadyz(server);
-    server.process.kill("SIGUSR2");
     const lines = () =>
       server
         .out()
         .split("\n")
         .filter((line) => line.includes('"cause"'));
-    await until("all errors are logged", () => lines().length === 4);
+    await until("all errors are logged", () => lines().length === 3);
     for (const cause of ["in setup", "ECONNREFUSED", "in ready"]) {
       const line = JSON.parse(lines().find((text) => text.includes(cause)) ?? "{}") as object;
       expect(line).to.include({ plugin: "one", code: "GW_PLUGIN_UNCAUGHT" });
     }
-    expect(JSON.parse(lines().find((text) => text.includes("own")) ?? "{}")).not.to.have.property("plugin");
     server.process.kill("SIGTERM");
     expect(await server.ended).to.equal(0);
+  });
+
+  const applicationErrors = {
+    "an exception": 'throw new Error("own");',
+    "an unhandled rejection": 'void Promise.reject(new Error("own"));',
+  };
+  for (const [kind, code] of Object.entries(applicationErrors)) {
+    it(`closes the plugins and exits with 1 after ${kind} in the application`, async () => {
+      const server = await child("shutdown: { gracePeriodSeconds: 0 }", "", "", code);
+      expect(await server.ended).to.equal(1);
+      expect(server.out())
+        .to.match(/Error: own.*uncaught error outside of a plugin/)
+        .and.include("plugin closed");
+    });
+  }
+
+  it("fails the readiness probe, and keeps the grace period if the application throws repeatedly", async () => {
+    const code = 'setInterval(() => { throw new Error("own"); }, 5);';
+    const server = await child("shutdown: { gracePeriodSeconds: 3600 }", "", "", code);
+    await until("ten errors are logged", () => server.out().includes("suppressing similar errors"));
+    expect(await callReadyz(server)).to.equal(503);
+    server.process.kill("SIGTERM");
+    expect(await server.ended).to.equal(1);
+  });
+
+  it("exits with 1 if the application throws during startup", async () => {
+    const slow = "setup: () => new Promise((resolve) => setTimeout(resolve, 3_600_000)),";
+    const server = await child("", slow, 'setTimeout(() => { throw new Error("own"); });');
+    expect(await server.ended).to.equal(1);
+    expect(server.out()).to.include("Error: own");
   });
 
   it("leaves the built-ins of JavaScript as they are", async () => {

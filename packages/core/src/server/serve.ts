@@ -1,11 +1,10 @@
 import { ConfigurationError, GatewrightError } from "../errors.ts";
 import { DEFAULT_GRACE_SECONDS } from "./shutdown.ts";
-import { formatCause } from "../pipeline/format-cause.ts";
-import { limitErrors, type Logger } from "../logger.ts";
-import { currentCode } from "../watchdog/current-plugin.ts";
+import type { Logger } from "../logger.ts";
+import { handleUncaughtErrors } from "../runtime/uncaught-errors.ts";
 import type { ServerOptions } from "./options.ts";
 import { createLogger } from "./create-logger.ts";
-import { createServer, type Server } from "./create-server.ts";
+import { type Server, startServer } from "./create-server.ts";
 
 /** Maximum time between the shutdown of the server and the end of the process, in milliseconds. */
 const EXIT_DELAY_MS = 1_000;
@@ -14,8 +13,8 @@ const SIGNALS = ["SIGTERM", "SIGINT"] as const;
 
 /**
  * Runs a server and exits the process once it has shut down. SIGTERM or SIGINT starts a graceful shutdown, and a second
- * signal skips the rest of the grace period. Uncaught errors are logged without stopping the server. `watchdog` is
- * enabled by default.
+ * signal skips the rest of the grace period. A plugin's uncaught errors are only logged, and any other uncaught error
+ * starts a graceful shutdown with exit code 1. `watchdog` is enabled by default.
  *
  * @returns undefined if the server cannot start. The reason is then printed, and the exit code is 1.
  */
@@ -23,37 +22,36 @@ export async function serve(options: ServerOptions): Promise<Server | undefined>
   // As process 1 of a container, Node would ignore a signal without a listener, and the server would start. Elsewhere,
   // Ctrl-C has no listener yet, so that it also ends a plugin that blocks the process.
   const signals = process.pid === 1 ? SIGNALS : (["SIGTERM"] as const);
-  for (const name of signals) process.on(name, endStart);
+  for (const name of signals) process.on(name, abortStartup);
   const { log: logOption = "info" } = options;
   const log = typeof logOption === "string" ? createLogger(logOption) : logOption;
-  // Plugins can cause such errors during their `setup`, too.
-  logUncaughtErrors(log);
-  let server: Server;
+  let server: Server | undefined;
+  let hasCrashed = false;
+  let isClosing = false;
+  const close = (): void => {
+    isClosing = true;
+    // With `unref`, the timer fires only if something else keeps the process running.
+    void server?.close().then(() => setTimeout(forceExit, EXIT_DELAY_MS, log).unref());
+  };
+  // This comes before startup, because a plugin's `setup` can cause uncaught errors too.
+  handleUncaughtErrors(log, () => {
+    hasCrashed = true;
+    process.exitCode = 1;
+    if (server === undefined) process.exit();
+    // Closing a second time would skip the grace period.
+    if (!isClosing) close();
+  });
   try {
-    server = await createServer({ ...options, log, watchdog: options.watchdog ?? true });
+    server = await startServer({ ...options, log, watchdog: options.watchdog ?? true }, () => hasCrashed);
   } catch (error) {
     process.stderr.write(`${formatStartError(error)}\n`);
     process.exitCode = 1;
     return undefined;
   } finally {
-    for (const name of signals) process.off(name, endStart);
+    for (const name of signals) process.off(name, abortStartup);
   }
   const { url, endpoints } = server;
   const seconds = options.shutdown?.gracePeriodSeconds ?? DEFAULT_GRACE_SECONDS;
-  const close = (): void => {
-    // With `unref`, the timer fires only if something else keeps the process running.
-    void server.close().then(() => setTimeout(exit, EXIT_DELAY_MS).unref());
-  };
-  const exit = (): void => {
-    // These are standard output and a write of the log, which a plugin need not close.
-    const expectedResources = ["PipeWrap", "TTYWrap", "FSReqCallback"];
-    const open = process.getActiveResourcesInfo().filter((type) => !expectedResources.includes(type));
-    log.warn(
-      { open },
-      "the process cannot exit because these resources are still open; close them in the plugin's close()",
-    );
-    process.exit();
-  };
   for (const name of SIGNALS) {
     // Before the listeners of plugins, because a listener that throws an error stops the next ones.
     process.prependListener(name, (signal) => {
@@ -67,28 +65,19 @@ export async function serve(options: ServerOptions): Promise<Server | undefined>
   return server;
 }
 
-let logError: ReturnType<typeof limitErrors> | undefined;
-
-/**
- * Logs uncaught errors with the name of their plugin, and keeps the process running. Without a listener, Node would end
- * the process. A later call replaces the logger.
- * @internal
- */
-export function logUncaughtErrors(log: Logger): void {
-  const isFirst = logError === undefined;
-  logError = limitErrors(log);
-  if (!isFirst) return;
-  // Node also reports rejected promises here.
-  process.on("uncaughtException", (error) => {
-    const { plugin, onError, uid } = currentCode.getStore() ?? {};
-    if (onError !== undefined) return onError(error, uid);
-    const fields = { plugin, cause: formatCause(error) };
-    logError?.(fields, "uncaught error; check the code for unawaited promises");
-  });
+function forceExit(log: Logger): void {
+  // Standard output and a pending log write aren't a plugin's to close.
+  const expectedResources = ["PipeWrap", "TTYWrap", "FSReqCallback"];
+  const open = process.getActiveResourcesInfo().filter((type) => !expectedResources.includes(type));
+  log.warn(
+    { open },
+    "the process cannot exit because these resources are still open; close them in the plugin's close()",
+  );
+  process.exit();
 }
 
-/** Ends the process after a signal during the start. No Lease is held yet, and no request was accepted. */
-function endStart(signal: NodeJS.Signals): void {
+/** Exits after a signal during startup. No Lease is held yet, and no request was accepted. */
+function abortStartup(signal: NodeJS.Signals): void {
   process.stderr.write(`the process received ${signal} before the server had started\n`);
   process.exit();
 }

@@ -1,10 +1,8 @@
 import { setImmediate } from "node:timers";
-import { setImmediate as nextTurn } from "node:timers/promises";
 import { GatewrightError } from "../errors.ts";
 import { limitErrors, type Logger } from "../logger.ts";
 import type { OnTerminated, Sender, TerminatedError, Watchdog, WatchedCall } from "../watchdog-types.ts";
-import { restoreBuiltIns } from "./built-ins.ts";
-import { currentCode } from "./current-plugin.ts";
+import { isolate } from "./isolate.ts";
 
 /** How long the circuit breaker stays open for a sender, in milliseconds. */
 const BREAKER_MS = 60_000;
@@ -60,7 +58,6 @@ export class PluginWatchdog implements Watchdog {
       timedOut,
       settled: () => {
         settledCalls++;
-        this.#restoreBuiltIns(sender);
         // An older call proves nothing, because it may have passed the lock before the termination.
         if (terminationsAtStart !== terminations) return;
         this.#lastSettled = terminations;
@@ -72,29 +69,13 @@ export class PluginWatchdog implements Watchdog {
         timedOut();
         this.#openUntil.set(toKey(sender), performance.now() + BREAKER_MS);
         onTerminated(error);
-        // The terminated code may have been called by the logger.
-        setImmediate(this.#logError, { ...sender, code: error.code, cause: error.stack }, message);
+        // Log after the sample, because the logger is application code, and may be what was interrupted.
+        setImmediate(() => this.#logError({ ...sender, code: error.code, cause: error.stack }, message));
       },
     };
   }
 
-  isolate<T>(task: (onTerminated: OnTerminated) => T | PromiseLike<T>, hasOwnTurn = false): Promise<T> {
-    const { promise, resolve, reject } = Promise.withResolvers<T>();
-    const start = () => task(inNextTurn(reject));
-    if (hasOwnTurn) {
-      // An async function that returns our promise subscribes to it in a microtask, which has to run before the task.
-      Promise.resolve()
-        .then(() => {})
-        .then(start)
-        .then(resolve, reject);
-      return promise;
-    }
-    currentCode.run(undefined, () => {
-      const result = nextTurn().then(start);
-      result.finally(() => this.#restoreBuiltIns({})).then(inNextTurn(resolve), inNextTurn(reject));
-    });
-    return promise;
-  }
+  readonly isolate = isolate;
 
   isDeadlocked(): boolean {
     return this.#wasInterrupted && this.#consecutiveTimeouts >= DEADLOCK_TIMEOUTS;
@@ -106,19 +87,6 @@ export class PluginWatchdog implements Watchdog {
     for (const [key, until] of this.#openUntil) if (until < now) this.#openUntil.delete(key);
     return this.#openUntil.has(toKey(sender));
   }
-
-  #restoreBuiltIns(sender: Sender): void {
-    const restored = restoreBuiltIns();
-    if (restored.length === 0) return;
-    this.#logError(
-      { ...sender, restored: restored.slice(0, 10).map((name) => name.slice(0, 100)) },
-      "reverted prototype pollution; don't assign to keys that come from a request, such as constructor or __proto__",
-    );
-  }
-}
-
-function inNextTurn<T>(settle: (result: T) => void): (result: T) => void {
-  return (result) => void setImmediate(settle, result);
 }
 
 /** Includes the namespace, because one controller sends requests on behalf of all tenants. */

@@ -1,14 +1,15 @@
 import { mock } from "node:test";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { formatStack, getActivity } from "./stack.ts";
+import { createStackReader, formatStack, getActivity } from "./stack.ts";
 
 describe("the watchdog's stack inspection", () => {
   for (const inspect of [formatStack, getActivity]) {
     it(`runs no regular expression in ${inspect.name}, because that can crash an interrupted one`, () => {
+      const readStack = createStackReader();
       const exec = mock.method(RegExp.prototype, "exec");
       try {
-        inspect();
+        inspect(readStack());
       } finally {
         exec.mock.restore();
       }

@@ -1,16 +1,46 @@
 /**
  * Reads the stack of the code that blocks the event loop. This only works during a sample, on top of that code.
  *
- * Don't use regular expressions here. A sample can interrupt one, and they all share V8's backtracking stack. If ours
- * makes that stack grow, the interrupted one can crash the process (seen on Node.js 24.21).
+ * A sample must not run regular expressions, or application code that might. It can interrupt one, and they all share
+ * V8's backtracking stack, so the interrupted one could crash the process (seen on Node.js 24.21).
  */
+import { runInNewContext } from "node:vm";
 
-/** Returns the top of the stack, in lines such as `    at handle (file:///app/team.ts:9:5)`. */
-export function formatStack(): string[] {
-  const lines = String(captureStack(Error.prepareStackTrace)).split("\n");
-  // The sampler's expression separates our own frames from the blocking code.
-  const start = lines.findIndex((line) => line.trimStart().startsWith("at <anonymous>:1:")) + 1;
-  return lines.slice(start, start + 10);
+export type Stack = readonly NodeJS.CallSite[];
+
+/** Number of frames that are logged. */
+const MAX_FRAMES = 10;
+
+/**
+ * Creates a function that captures the blocking code's stack. It has a separate V8 context, so that it never touches
+ * the application's `Error.prepareStackTrace`. Source: https://v8.dev/docs/stack-trace-api
+ */
+export function createStackReader(): () => Stack {
+  const capture = runInNewContext(`
+    Error.stackTraceLimit = Infinity;
+    Error.prepareStackTrace = (_error, sites) => sites;
+    () => new Error().stack;`) as () => Stack;
+  return () => {
+    const sites = capture();
+    // The sampler's expression separates our own frames from the blocking code.
+    return sites.slice(sites.findIndex((site) => isTopLevel(site) && !site.getFileName()) + 1);
+  };
+}
+
+/** Returns the top of a stack, in lines such as `    at handle (file:///app/team.ts:9:5)`. */
+export function formatStack(stack: Stack): string[] {
+  // oxlint-disable-next-line typescript/no-base-to-string -- Node's types omit CallSite.toString
+  return stack.slice(0, MAX_FRAMES).map((site) => `    at ${site.toString()}`);
+}
+
+/** Formats an error's stack with the application's source maps. This runs its code, so don't call it in a sample. */
+export function applySourceMaps(error: Error, stack: Stack): void {
+  try {
+    const formatted: unknown = Error.prepareStackTrace?.(error, stack.slice(0, MAX_FRAMES));
+    if (typeof formatted === "string") error.stack = formatted;
+  } catch {
+    // The error keeps the positions in the compiled code.
+  }
 }
 
 /**
@@ -18,9 +48,7 @@ export function formatStack(): string[] {
  * - `loading`: it loads or evaluates a module, which could never be imported again if it were terminated.
  * - `runtime`: it's inside Node or the logger right now, whose state the whole process shares.
  */
-export function getActivity(): "loading" | "runtime" | "other" {
-  const all = captureStack((_error, sites) => sites) as NodeJS.CallSite[];
-  const sites = all.slice(all.findIndex((site) => isTopLevel(site) && !site.getFileName()) + 1);
+export function getActivity(sites: Stack): "loading" | "runtime" | "other" {
   const isLoading = sites.some((site) => {
     const file = site.getFileName() ?? "";
     // After a top-level await, the module loader is no longer on the stack.
@@ -34,15 +62,4 @@ export function getActivity(): "loading" | "runtime" | "other" {
 
 function isTopLevel(site: NodeJS.CallSite): boolean {
   return !site.getFunctionName() && site.getEnclosingLineNumber() === 1 && site.getEnclosingColumnNumber() === 1;
-}
-
-/** Source: https://v8.dev/docs/stack-trace-api */
-function captureStack(prepare: typeof Error.prepareStackTrace): unknown {
-  const { prepareStackTrace, stackTraceLimit } = Error;
-  Object.assign(Error, { prepareStackTrace: prepare, stackTraceLimit: Infinity });
-  try {
-    return new Error().stack;
-  } finally {
-    Object.assign(Error, { prepareStackTrace, stackTraceLimit });
-  }
 }

@@ -2,17 +2,20 @@
 import { executionAsyncId } from "node:async_hooks";
 import { closeSync, writeSync } from "node:fs";
 import { url as inspectorUrl } from "node:inspector";
-import { clearInterval, clearTimeout, setInterval, setTimeout } from "node:timers";
+import { clearInterval, clearTimeout, setImmediate, setInterval, setTimeout } from "node:timers";
 import { isMainThread } from "node:worker_threads";
 import type { Logger } from "../logger.ts";
 import { TerminatedError, type Watchdog } from "../watchdog-types.ts";
-import { currentCode } from "./current-plugin.ts";
+import { currentCode } from "../runtime/current-plugin.ts";
 import { countSettledCalls, PluginWatchdog, type TerminableCall } from "./plugin-watchdog.ts";
 import { type Sampler, startSampler } from "./sampler.ts";
-import { formatStack, getActivity } from "./stack.ts";
+import { applySourceMaps, createStackReader, formatStack, getActivity, type Stack } from "./stack.ts";
 
 /** CPU time that one call can use without yielding to the event loop, in milliseconds. */
 const LIMIT_MS = 2_500;
+
+/** Termination depends on details of V8, so add a major version only once `test/e2e/src/watchdog` passes on it. */
+const TESTED_NODE_VERSIONS = [22, 24, 26];
 
 const BLOCKED = "plugin code blocked the event loop; check it for infinite loops and catastrophic backtracking (ReDoS)";
 const DISABLED = "the watchdog is disabled, so nothing terminates a plugin that blocks the event loop";
@@ -27,7 +30,13 @@ export function startWatchdog(log: Logger): () => void {
   const warn = (reason: string): void => log.warn({ reason }, DISABLED);
   try {
     assertSupported();
-    sampler ??= startSampler(createSampleHandler, (error) => warn(String(error)));
+    if (sampler === undefined) {
+      const readStack = createStackReader();
+      sampler = startSampler(
+        () => createSampleHandler(readStack),
+        (error) => warn(String(error)),
+      );
+    }
   } catch (error) {
     warn((error as Error).message);
     return () => {};
@@ -61,6 +70,10 @@ export function getWatchdog(log: Logger): Watchdog | undefined {
 }
 
 function assertSupported(): void {
+  const major = Number.parseInt(process.versions.node, 10);
+  if (!TESTED_NODE_VERSIONS.includes(major)) {
+    throw new Error(`it hasn't been tested on Node.js ${major}, only on ${TESTED_NODE_VERSIONS.join(", ")}`);
+  }
   if (!isMainThread) throw new Error("Gatewright runs in a worker thread");
   if (typeof process.threadCpuUsage !== "function") throw new Error("it requires Node.js 22.19 or later");
   // Node aborts if a thread connects to the inspector without this permission.
@@ -71,7 +84,7 @@ function assertSupported(): void {
  * Creates the function that handles the samples of one stall. It runs on top of the blocking code, and returns whether
  * V8 must terminate that code.
  */
-function createSampleHandler(): (cpuMs: number) => boolean {
+function createSampleHandler(readStack: () => Stack): (cpuMs: number) => boolean {
   const usedByCall = new Map<TerminableCall | undefined, number>();
   let settledCalls = countSettledCalls();
   return (cpuMs) => {
@@ -80,7 +93,8 @@ function createSampleHandler(): (cpuMs: number) => boolean {
     settledCalls = countSettledCalls();
     // A developer can pause at a breakpoint, or step through a loop, for any length of time.
     if (inspectorUrl() !== undefined) return false;
-    const activity = getActivity();
+    const stack = readStack();
+    const activity = getActivity(stack);
     if (activity === "loading") return false;
     const { plugin, watched } = currentCode.getStore() ?? {};
     const call = watched as TerminableCall | undefined;
@@ -93,7 +107,7 @@ function createSampleHandler(): (cpuMs: number) => boolean {
       if (usedBefore < LIMIT_MS) {
         writeLog(
           40,
-          { plugin, stack: formatStack().join("\n") },
+          { plugin, stack: formatStack(stack).join("\n") },
           "code outside of a handler is blocking the event loop",
         );
       }
@@ -101,12 +115,14 @@ function createSampleHandler(): (cpuMs: number) => boolean {
     }
     // A later sample probably hits the plugin's own code, which is a safer place, and gives us its line.
     if (activity === "runtime" && used < 2 * LIMIT_MS) return false;
-    const error = new TerminatedError(plugin, formatStack());
+    const error = new TerminatedError(plugin, formatStack(stack));
     // Only a microtask without async_hooks has the id 0. Anywhere else, termination would corrupt Node's own state.
     if (executionAsyncId() !== 0) {
       const fields = { plugin, ...call.sender, code: error.code, cause: error.stack };
       exitProcess(fields, `${BLOCKED}. It can't be terminated safely`);
     }
+    // Immediates run in order, so this precedes the ones that log the error and fail the review.
+    setImmediate(applySourceMaps, error, stack);
     call.terminated(error, BLOCKED);
     usedByCall.delete(call);
     // Terminated code can't leave its context.

@@ -5,7 +5,7 @@ import type { AnyHook, AnyPluginDefinition, MustReceive } from "../plugin/define
 import type { PolicyRule } from "../k8s/resource.ts";
 import type { AnyReconcileHook } from "../plugin/reconcile-types.ts";
 import type { OutboundConnection } from "../plugin/resolve-definition.ts";
-import type { Watchdog, WatchedCall } from "../watchdog-types.ts";
+import type { Sender, Watchdog, WatchedCall } from "../watchdog-types.ts";
 import type { Rule } from "../k8s/rule.ts";
 import type { Enforcement, PodTemplates, RegistrationOptions, WebhookOptions } from "./options.ts";
 
@@ -89,15 +89,20 @@ export interface LoadedPlugin {
    * Runs code of the plugin, such as `setup` or a handler, in an async context that names the plugin. That's how
    * uncaught errors and a blocked event loop are attributed to it.
    */
-  readonly run: <T>(code: () => T, scope?: CallScope) => T;
+  readonly run: CodeRunner;
   /** Set in a pipeline, if the process has a watchdog. */
   readonly watchdog?: Watchdog | undefined;
 }
 
+/** Calls `code` and returns its result. The caller must handle a rejection. @internal */
+export type CodeRunner = <T>(code: () => T, scope?: CallScope) => T;
+
 /** Identifies one call of a plugin's function. @internal */
 export interface CallScope {
   /** The uid of the review. */
-  readonly uid?: string;
+  readonly uid?: string | undefined;
+  /** Who caused the call, for the log. */
+  readonly sender?: Sender;
   /** Set if the watchdog may terminate the code. */
   readonly watched?: WatchedCall | undefined;
 }

@@ -37,11 +37,11 @@ export async function runServer(options: RunServerOptions = {}): Promise<void> {
 async function start({ cwd = ".", config, port, kubeconfig, context, ...loading }: RunServerOptions): Promise<void> {
   // These imports take a while, and process 1 of a container would ignore the signals during static imports.
   const { serve } = await import("@gatewright/core");
-  const { createLogger, logUncaughtErrors } = await import("@gatewright/core/diagnostics");
+  const { createLogger, handleUncaughtErrors } = await import("@gatewright/core/diagnostics");
   const { toClusterSource } = await import("../config/to-server-options.ts");
   const { inspectConfigFile, loadServerOptions } = await import("../loader/load-config-file.ts");
-  // Plugins can cause such errors during their import, too.
-  logUncaughtErrors(createLogger());
+  // A plugin can cause uncaught errors while it is imported, before `serve` handles them.
+  const stopHandlingErrors = handleUncaughtErrors(createLogger(), () => process.exit(1));
   const inspected = await inspectConfigFile(resolve(cwd, config ?? findConfig(cwd)), { env: process.env, ...loading });
   const options = await loadServerOptions(inspected, loading);
   if (port !== undefined) options.port = port;
@@ -61,6 +61,7 @@ async function start({ cwd = ".", config, port, kubeconfig, context, ...loading 
       }
     };
   }
+  stopHandlingErrors();
   // `serve` has already printed why the server could not start.
   if ((await serve(options)) === undefined) throw new CommandError("", exitCode);
 }

@@ -46,9 +46,14 @@ export function useProcesses() {
     };
   }
 
-  async function startServer({ flags = [] as string[], args = [] as string[], env = {} } = {}) {
-    const started = startProcess([...flags, "server-process.ts", folder, ...args], env);
-    const [, url] = await started.prints(/"url":"(.*?)"/);
+  async function startServer({
+    script = "server-process.ts",
+    flags = [] as string[],
+    args = [] as string[],
+    env = {},
+  } = {}) {
+    const started = startProcess([...flags, script, folder, ...args], env);
+    const [, url] = await started.prints(/"url":"(https.*?)"/);
     const call = async (method: string, path: string, body?: object) => {
       const headers = { "content-type": "application/json" };
       const options = { method, headers, rejectUnauthorized: false, agent: false };
@@ -65,7 +70,7 @@ export function useProcesses() {
     const send = (webhook: string, action: string, user = "alice", namespace?: string) =>
       review(`/validate/${webhook}.example.com`, { data: { do: action } }, user, namespace);
     const probe = async () => Object.values(await call("GET", "/healthz")).join(" ");
-    return { ...started, post, review, send, probe };
+    return { ...started, url: new URL(url ?? ""), call, post, review, send, probe };
   }
 
   return { startProcess, startServer, killAll };

@@ -14,6 +14,9 @@ const [folder = "", kubeconfig] = process.argv.slice(2);
 if (process.env["ASYNC_HOOKS"]) createHook({ init() {} }).enable();
 if (process.env["FAST_CLOCK"]) speedUpCpuClock();
 
+if (process.env["FAKE_VERSION"])
+  Object.defineProperty(process.versions, "node", { value: process.env["FAKE_VERSION"] });
+
 const backtrack = () => /^([a-z0-9]+-?)+$/.test(`${"a".repeat(60)}_x`);
 
 let schemas: Promise<void> | undefined;
@@ -40,6 +43,8 @@ function createBarrier(count: number): () => Promise<void> {
   };
 }
 
+const waitForBoth = createBarrier(2);
+
 const queue: (() => void)[] = [];
 
 /** Runs the tasks of all reviews in the async context of the first one, as p-limit 3 does. */
@@ -48,6 +53,24 @@ async function enqueue(task: () => void): Promise<void> {
   if (queue.push(() => resolve(task())) > 1) return promise;
   while (queue.length < 40) await delay(10);
   for (const run of queue) await Promise.resolve().then(run);
+}
+
+/** Blocks with a stack formatter installed, as source-map-support and tracing agents have, and reports its use. */
+function blockWithFormatter(): void {
+  let isBlocking = true;
+  setImmediate(() => (isBlocking = false));
+  const report = () => void (isBlocking && writeSync(2, "application code ran in a sample\n"));
+  const format = (error: Error) => report() ?? `${error.message} at original.ts:1`;
+  Object.defineProperty(Error, "prepareStackTrace", { get: () => report() ?? format, set: report });
+  backtrack();
+}
+
+/** Returns before the microtasks that release its lock have run. */
+async function lockInBackground(): Promise<void> {
+  await delay(1);
+  void withLock(async () => {
+    for (let step = 0; step < 100; step++) await Promise.resolve();
+  });
 }
 
 const importSource = (name: string) => import(`./slow-module.ts?${name}`);
@@ -98,6 +121,10 @@ const actions: Record<string, Action> = {
   topLevelAwait: () => importSource("topLevelAwait"),
   lock: () => withLock(() => {}),
   lockAndBlock: () => withLock(backtrack),
+  lockInBackground,
+  lockUntilBoth: () => withLock(waitForBoth),
+  blockAfterBoth: () => waitForBoth().then(backtrack),
+  blockWithFormatter,
   hang: () => new Promise(() => {}),
   outage: ({ signal }) => delay(60_000, undefined, { signal }),
   waitFor6: createBarrier(6),
@@ -192,6 +219,8 @@ await serve({
       plugins: [
         { plugin: obey("first"), timeoutSeconds: 1 },
         { plugin: obey("second", "validate", "second"), enforcement: "audit" },
+        { plugin: obey("first-mutator", "mutate"), timeoutSeconds: 1 },
+        obey("second-mutator", "mutate", "second"),
       ],
     },
     "copy.example.com": { plugins: [copyAnnotations()] },

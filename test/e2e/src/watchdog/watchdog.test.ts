@@ -62,6 +62,31 @@ describe("the watchdog", () => {
     expect(await sendPair({ second: "regexp" })).to.include(ALLOWED);
   });
 
+  for (const [phase, action] of [
+    ["validate", "lock"],
+    ["mutate", "lockInBackground"],
+  ]) {
+    it(`doesn't interrupt an earlier plugin of the same review: ${phase}`, async () => {
+      const { review } = await startServer({ env: FAST });
+      const sendPair = (data: object, user: string) => review(`/${phase}/pair.example.com`, { data }, user);
+      expect(await sendPair({ do: action, second: "regexp" }, "mallory")).to.include(TIMEOUT);
+      expect(await sendPair({ do: "lock" }, "alice")).to.include(ALLOWED);
+    });
+  }
+
+  it("applies the application's stack formatter only after the termination", async () => {
+    const { send, prints, getOutput } = await startServer({ env: FAST });
+    expect(await send("guilty", "blockWithFormatter")).to.include(TIMEOUT);
+    expect(getOutput()).to.not.include("application code ran in a sample");
+    await prints(new RegExp(`original\\.ts:1.*${BLOCKED}`));
+  });
+
+  it("is off with one warning on an untested major version of Node.js", async () => {
+    const { send, getOutput } = await startServer({ env: { ...FAST, FAKE_VERSION: "99.0.0" } });
+    expect(await send("innocent", "compute2000")).to.include(ALLOWED);
+    expect(getOutput().match(/tested on Node.js 99.*the watchdog is disabled/g)).to.have.length(1);
+  });
+
   it("opens the circuit breaker for one user, namespace and plugin", async () => {
     const { send, prints, getOutput } = await startServer({ env: FAST });
     const attacks = Array.from({ length: 40 }, () => send("guilty", "regexp", CONTROLLER));
@@ -89,10 +114,10 @@ describe("the watchdog", () => {
       await prints(/failing the liveness probe/);
     });
 
-    it("fails it if the termination has interrupted another plugin that held a lock", async () => {
+    it("fails it if the termination has interrupted another plugin that awaited the same promise", async () => {
       const { review, probe, prints } = await startServer({ env: FAST });
       const sendPair = (data: object, user: string) => review("/validate/pair.example.com", { data }, user);
-      expect(await sendPair({ do: "lock", second: "regexp" }, "mallory")).to.include(TIMEOUT);
+      expect(await sendPair({ do: "lockUntilBoth", second: "blockAfterBoth" }, "mallory")).to.include(TIMEOUT);
       await prints(new RegExp(BLOCKED));
       await timeOutThrice(() => sendPair({ do: "lock" }, "alice"));
       expect(await probe()).to.equal("503 deadlocked: plugin first");

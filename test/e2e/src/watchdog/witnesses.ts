@@ -3,7 +3,8 @@ import { once } from "node:events";
 import { stat } from "node:fs/promises";
 import { type AddressInfo, connect, createServer } from "node:net";
 import { setImmediate as nextTurn, setTimeout as delay } from "node:timers/promises";
-import { createWebhooks, definePlugin } from "@gatewright/core";
+import { definePlugin } from "@gatewright/core";
+import { createDedicatedWebhooks } from "@gatewright/core/review";
 import { creates } from "@gatewright/testing";
 import { speedUpCpuClock } from "./cpu.ts";
 
@@ -29,7 +30,7 @@ const plugin = definePlugin({
     },
   },
 });
-const webhooks = await createWebhooks({
+const webhooks = await createDedicatedWebhooks({
   webhooks: { "a.example.com": { plugins: [plugin()] } },
   log: "silent",
   watchdog: true,

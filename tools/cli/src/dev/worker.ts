@@ -12,7 +12,6 @@ import {
   type AdmissionRequest,
   type ClusterConnection,
   type ConversionEndpoint,
-  createWebhooks,
   definePlugin,
   type Logger,
   type Plugin,
@@ -20,7 +19,8 @@ import {
   type WebhookEndpoint,
 } from "@gatewright/core";
 import { loadWebhooks } from "@gatewright/core/config";
-import { createLogger, logUncaughtErrors, onPluginCode, silentLogger } from "@gatewright/core/diagnostics";
+import { createLogger, handleUncaughtErrors, onPluginCode, silentLogger } from "@gatewright/core/diagnostics";
+import { createDedicatedWebhooks } from "@gatewright/core/review";
 import { type RecordedReview, recordReviews } from "@gatewright/inspector";
 import { connectCluster } from "@gatewright/kubernetes";
 import Koa from "koa";
@@ -110,12 +110,12 @@ async function load(message: LoadMessage): Promise<void> {
   });
   const { leaderElection, maxRequestBytes, aroundReview, aroundHandler, aroundClusterCall, middleware = [] } = options;
   const logger = createLogger("warn");
-  logUncaughtErrors(logger);
+  handleUncaughtErrors(logger, () => process.exit(1));
   const requirements = { server: getServerIdentity(file), reads: await listReads(options) };
   send({ type: "prepare", requirements });
   const [{ cluster, missing }] = (await once(process, "message")) as [PreparedCluster];
   const log = withoutDuplicates(logger, missing);
-  const webhooks = await createWebhooks(
+  const webhooks = await createDedicatedWebhooks(
     recordReviews(
       {
         webhooks: reconciles ? options.webhooks : withoutReconcile(options.webhooks),

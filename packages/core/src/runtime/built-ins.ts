@@ -10,12 +10,18 @@ function listMethods(path: string, object: object) {
 
 const inheritedMethods = listMethods("Object.prototype", Object.prototype);
 
-const methods = [...listMethods("Object", Object), ...inheritedMethods];
+const methods = [
+  ...listMethods("Object", Object),
+  ...listMethods("Array.prototype", Array.prototype),
+  ...inheritedMethods,
+];
 
-/** The values that each object inherits, such as `toString`, with the properties that they have at the start. */
-const inherited = [{ method: Object.prototype, path: "Object.prototype" }, ...inheritedMethods].map(
-  ({ method, path }) => ({ owner: method as Members, path, known: new Set(keys(method)) }),
-);
+/** The built-ins that a key such as `toString` can reach from JSON data, with the properties they had at startup. */
+const inherited = [
+  { method: Object.prototype, path: "Object.prototype" },
+  { method: Array.prototype, path: "Array.prototype" },
+  ...inheritedMethods,
+].map(({ method, path }) => ({ owner: method as Members, path, known: new Set(keys(method)) }));
 
 /**
  * Undoes what `object[a][b] = value` does with keys such as `constructor`, `__proto__` and `toString`: it changes
@@ -37,4 +43,15 @@ export function restoreBuiltIns(): string[] {
     }
   }
   return restored;
+}
+
+/** Restores the built-in objects, and logs an error with `fields` if they were modified. Returns whether they were. */
+export function revertPollution(logError: (fields: object, message: string) => void, fields?: object): boolean {
+  const restored = restoreBuiltIns();
+  if (restored.length === 0) return false;
+  logError(
+    { ...fields, restored: restored.slice(0, 10).map((name) => name.slice(0, 100)) },
+    "reverted prototype pollution; don't assign to keys that come from a request, such as constructor or __proto__",
+  );
+  return true;
 }

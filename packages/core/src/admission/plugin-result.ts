@@ -1,0 +1,15 @@
+import type { PatchOperation } from "../json/json-patch.ts";
+import type { LoadedPlugin } from "../webhook/loaded-plugin.ts";
+import type { Denial } from "./handler-context.ts";
+import type { PluginError } from "./plugin-error.ts";
+
+/** What one plugin's handler reported, before its enforcement mode is applied. */
+export interface PluginResult {
+  readonly plugin: LoadedPlugin;
+  readonly denials: readonly Denial[];
+  readonly warnings: readonly string[];
+  readonly annotations: ReadonlyMap<string, string>;
+  /** JSON Patch for the object that the plugin's mutator got. */
+  readonly changes: readonly PatchOperation[];
+  readonly error?: PluginError | undefined;
+}

@@ -1,0 +1,30 @@
+import { isRecord } from "../json/values.ts";
+import type { AdmissionRequest } from "../k8s/admission-review.ts";
+import type { Phase } from "../webhook/endpoint.ts";
+
+/**
+ * Throws a TypeError if a handler tried to allow, deny or change a request by its return value, such as `false`. Such a
+ * value has no effect.
+ */
+export function assertNoResult(returned: unknown, request: AdmissionRequest, phase: Phase): void {
+  // A mutator can be an arrow function that returns the assigned value: `({ object }) => (object.a = 1)`.
+  const isDecision =
+    phase === "mutate" ? returned === false || (isRecord(returned) && "allowed" in returned) : returned !== undefined;
+  if (isDecision) {
+    throw new TypeError(
+      "the handler returned a value, but a return value does not deny a request: call context.deny() instead",
+    );
+  }
+  if (phase === "mutate" && isChange(returned, request)) {
+    throw new TypeError(
+      "the handler returned an object or a JSON Patch, but return values are ignored: modify request.object in place instead",
+    );
+  }
+}
+
+/** Returns whether a mutator returned a changed copy of its object, or a JSON Patch. */
+function isChange(returned: unknown, { object }: AdmissionRequest): boolean {
+  if (Array.isArray(returned)) return returned.some((item) => isRecord(item) && "op" in item);
+  const isObject = isRecord(returned) && "kind" in returned && "metadata" in returned;
+  return isObject && returned !== object;
+}

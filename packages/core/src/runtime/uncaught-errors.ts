@@ -1,0 +1,31 @@
+import { limitErrors, type Logger } from "../logger.ts";
+import { revertPollution } from "./built-ins.ts";
+import { currentCode } from "./current-plugin.ts";
+import { formatCause } from "./format-cause.ts";
+
+/**
+ * Logs uncaught exceptions and unhandled rejections. If an error belongs to a plugin, the process keeps running.
+ *
+ * @param onFatal - called after any other error, and must make the process exit
+ * @returns a function that removes the listener
+ * @internal
+ */
+export function handleUncaughtErrors(log: Logger, onFatal: () => void): () => void {
+  const logError = limitErrors(log);
+  // This has a separate limit, so that a noisy plugin can't hide why the process exits.
+  const logFatal = limitErrors(log);
+  const listener = (error: unknown): void => {
+    // A prototype that a plugin has polluted can make any code throw, including Node's own.
+    const wasPolluted = revertPollution(logError);
+    const { plugin, onError, uid } = currentCode.getStore() ?? {};
+    if (onError !== undefined) return onError(error, uid);
+    const fields = { plugin, cause: formatCause(error) };
+    if (plugin !== undefined || wasPolluted)
+      return logError(fields, "uncaught error; check the code for unawaited promises");
+    logFatal(fields, "uncaught error outside of a plugin; shutting down");
+    onFatal();
+  };
+  // Node also reports unhandled rejections through this event.
+  process.on("uncaughtException", listener);
+  return () => void process.off("uncaughtException", listener);
+}

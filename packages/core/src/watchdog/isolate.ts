@@ -1,0 +1,33 @@
+import { setImmediate } from "node:timers";
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { currentCode } from "../runtime/current-plugin.ts";
+import type { OnTerminated } from "../watchdog-types.ts";
+
+/** Work that can be terminated. Calling `onTerminated` rejects the task's promise, which would otherwise never settle. */
+type Task<T> = (onTerminated: OnTerminated) => T | PromiseLike<T>;
+
+/** Implements `Watchdog.isolate`. */
+export function isolate<T>(task: Task<T>): Promise<T> {
+  const { promise, resolve, reject } = Promise.withResolvers<T>();
+  currentCode.run(undefined, () => {
+    nextTurn()
+      .then(() => task(inNextTurn(reject)))
+      .then(inNextTurn(resolve), inNextTurn(reject));
+  });
+  return promise;
+}
+
+/** A cheaper `isolate`, for a caller that has no other work in this turn of the event loop. */
+export function runInThisTurn<T>(task: Task<T>): Promise<T> {
+  const { promise, resolve, reject } = Promise.withResolvers<T>();
+  // An async function that returns our promise subscribes to it in a microtask, which has to run before the task.
+  Promise.resolve()
+    .then(() => {})
+    .then(() => task(inNextTurn(reject)))
+    .then(resolve, reject);
+  return promise;
+}
+
+function inNextTurn<T>(settle: (result: T) => void): (result: T) => void {
+  return (result) => void setImmediate(settle, result);
+}
