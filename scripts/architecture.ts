@@ -8,6 +8,7 @@ export const coreFolders = [
   "entries",
   "server",
   "http",
+  "limits",
   "tls",
   "pipeline",
   "watchdog",

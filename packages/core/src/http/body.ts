@@ -1,6 +1,6 @@
-import type { Socket } from "node:net";
 import type { Context } from "koa";
 import { BadRequestError } from "../errors.ts";
+import type { Buffers } from "../limits/buffers.ts";
 
 /**
  * Default maximum size of a request body, in bytes. etcd stores at most 1.5 MiB, a review has the old and the new object,
@@ -10,44 +10,6 @@ export const DEFAULT_MAX_REQUEST_BYTES = 20 * 1024 * 1024;
 
 /** Memory that Node needs for each chunk of a body in addition to its content, in bytes. */
 const CHUNK_BYTES = 1_024;
-
-/**
- * Memory for the bodies and responses of all requests. If there is not enough, the connection that uses the most memory
- * is closed. Otherwise, a few clients that send or read slowly could fill the server's memory.
- */
-export class Buffers {
-  #free: number;
-  /** The memory of each connection, in bytes. */
-  readonly #taken = new Map<Socket, number>();
-
-  readonly #onClosed: () => void;
-
-  /**
-   * @param bytes - the memory for all connections
-   * @param onClosed - called for each closed connection
-   */
-  constructor(bytes: number, onClosed: () => void) {
-    this.#free = bytes;
-    this.#onClosed = onClosed;
-  }
-
-  take(socket: Socket, bytes: number): void {
-    this.#free -= bytes;
-    this.#taken.set(socket, (this.#taken.get(socket) ?? 0) + bytes);
-    while (this.#free < 0) {
-      const [largest] = [...this.#taken].reduce((a, b) => (b[1] > a[1] ? b : a));
-      this.release(largest);
-      largest.destroy();
-      this.#onClosed();
-    }
-  }
-
-  /** Releases all memory of a connection. */
-  release(socket: Socket): void {
-    this.#free += this.#taken.get(socket) ?? 0;
-    this.#taken.delete(socket);
-  }
-}
 
 /**
  * Reads the chunks of a request body. Returns undefined if the client closes the connection first.

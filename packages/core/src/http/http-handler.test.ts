@@ -6,7 +6,7 @@ import { describe, it } from "mocha";
 import { plugin, podRequest, createReview } from "../../test/reviews.ts";
 import { type HttpResponse, type Call, post, readAll, servers, WEBHOOK } from "../../test/servers.ts";
 import type { AdmissionResponse } from "../k8s/admission-review.ts";
-import { parseTimeout } from "./review-route.ts";
+import { parseTimeout } from "./route-runner.ts";
 
 const PATH = `/validate/${WEBHOOK}`;
 const JSON_TYPE = { "Content-Type": "application/json" };

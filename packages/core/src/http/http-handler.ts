@@ -2,13 +2,13 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import { Router } from "@koa/router";
 import Koa, { type Context, type Middleware } from "koa";
 import { limitErrors } from "../logger.ts";
-import { countRejection, createReviewRoute, type PathHandler, type ReviewRouteOptions } from "./review-route.ts";
+import { countRejection, type Route, RouteRunner, type RouteRunnerOptions } from "./route-runner.ts";
 
-export interface HttpHandlerOptions extends ReviewRouteOptions {
-  /** The handlers of the webhooks by their URL paths. Each path is a route. */
-  handlers: ReadonlyMap<string, PathHandler>;
-  /** Returns the handler for a path without a route, such as the path of a removed webhook. @default none */
-  findFallback?(path: string): PathHandler | undefined;
+export interface HttpHandlerOptions extends RouteRunnerOptions {
+  /** The routes of the webhooks and conversions by their URL paths. */
+  routes: ReadonlyMap<string, Route>;
+  /** Returns a route for a path that is only known at run time, such as the path of a removed webhook. @default none */
+  findFallback?(path: string): Route | undefined;
   /** Koa middleware that runs before every request. @default none */
   middleware?: readonly Middleware[] | undefined;
   /** Returns why the server is not ready; empty if it is ready. */
@@ -36,28 +36,12 @@ export interface HttpHandler {
 
 /** Creates the functions that handle HTTP requests: admission requests, and the probes `/healthz` and `/readyz`. */
 export function createHttpHandler(options: HttpHandlerOptions): HttpHandler {
-  const { handlers, findFallback, notReady, deadlocked, isDraining, log, middleware = [] } = options;
-  const handleReview = createReviewRoute(options);
+  const { routes, findFallback, isDraining, log, middleware = [] } = options;
+  const runner = new RouteRunner(options);
   const reviews = new Router({ sensitive: true, strict: true });
-  for (const [path, handler] of handlers) reviews.all(path, (ctx) => handleReview(ctx, handler));
+  for (const [path, route] of routes) reviews.all(path, (ctx) => runner.run(ctx, route));
   const koaMiddleware = reviews.routes() as Middleware;
-  const logError = limitErrors(log);
-  const probes = new Router()
-    .get("/healthz", (ctx) => {
-      const plugins = deadlocked();
-      ctx.status = plugins.length === 0 ? 200 : 503;
-      ctx.body = plugins.length === 0 ? "ok" : `deadlocked: ${plugins.map((name) => `plugin ${name}`).join(", ")}`;
-      if (plugins.length === 0) return;
-      logError(
-        { plugins },
-        "failing the liveness probe, because reviews keep timing out since a handler was terminated",
-      );
-    })
-    .get("/readyz", async (ctx) => {
-      const reasons = await notReady();
-      ctx.status = reasons.length === 0 ? 200 : 503;
-      ctx.body = reasons.length === 0 ? "ok" : `not ready: ${reasons.join(", ")}`;
-    });
+  const probes = createProbeRouter(options);
   const app = new Koa();
   app.on("error", (error: Error & { expose?: boolean }, { req }: Context) => {
     // Koa also reports rejected requests, and clients that closed their connection.
@@ -74,8 +58,8 @@ export function createHttpHandler(options: HttpHandlerOptions): HttpHandler {
   for (const handler of middleware) app.use(handler);
   app.use(koaMiddleware);
   app.use((ctx, next) => {
-    const handler = findFallback?.(ctx.path);
-    return handler === undefined ? next() : handleReview(ctx, handler);
+    const route = findFallback?.(ctx.path);
+    return route === undefined ? next() : runner.run(ctx, route);
   });
   app.use(async (ctx, next) => {
     await next();
@@ -90,10 +74,30 @@ export function createHttpHandler(options: HttpHandlerOptions): HttpHandler {
   return {
     koaMiddleware,
     nodeHandler(request, response, next) {
-      if (next === undefined || handlers.has(getPath(request))) void callback(request, response);
+      if (next === undefined || routes.has(getPath(request))) void callback(request, response);
       else next();
     },
   };
+}
+
+function createProbeRouter({ notReady, deadlocked, log }: HttpHandlerOptions): Router {
+  const logError = limitErrors(log);
+  return new Router()
+    .get("/healthz", (ctx) => {
+      const plugins = deadlocked();
+      ctx.status = plugins.length === 0 ? 200 : 503;
+      ctx.body = plugins.length === 0 ? "ok" : `deadlocked: ${plugins.map((name) => `plugin ${name}`).join(", ")}`;
+      if (plugins.length === 0) return;
+      logError(
+        { plugins },
+        "failing the liveness probe, because reviews keep timing out since a handler was terminated",
+      );
+    })
+    .get("/readyz", async (ctx) => {
+      const reasons = await notReady();
+      ctx.status = reasons.length === 0 ? 200 : 503;
+      ctx.body = reasons.length === 0 ? "ok" : `not ready: ${reasons.join(", ")}`;
+    });
 }
 
 function getPath({ url = "" }: IncomingMessage): string {

@@ -5,7 +5,7 @@ import type { Metrics } from "./metrics.ts";
 import { ALLOWED, type Outcome } from "../admission/outcome.ts";
 import { describePatch } from "../json/json-patch.ts";
 import type { Reviewer } from "../admission/reviewer.ts";
-import type { ReviewHandler } from "./review-route.ts";
+import type { ReviewHandler } from "./admission-route.ts";
 import { type PluginError, toPluginError } from "../admission/plugin-error.ts";
 import type { HandlerObserver } from "../admission/review-scope.ts";
 import type { LoadedPlugin } from "../webhook/loaded-plugin.ts";

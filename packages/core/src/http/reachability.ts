@@ -1,4 +1,6 @@
-import { ALLOWED, type Outcome } from "../admission/outcome.ts";
+import { ALLOWED } from "../admission/outcome.ts";
+import { createAdmissionRoute } from "./admission-route.ts";
+import type { Route } from "./route-runner.ts";
 
 /** URL path of the webhook with which the registration checks whether API servers can call this server. @internal */
 export const REACHABILITY_PATH = "/validate/reachable.gatewright.dev";
@@ -10,7 +12,8 @@ export const REACHABILITY_PATH = "/validate/reachable.gatewright.dev";
  */
 export const REACHED = "the API server can call the webhooks";
 
-/** Allows the request of the check. */
-export async function handleReachabilityCheck(): Promise<Outcome> {
-  return { ...ALLOWED, warnings: [REACHED] };
-}
+export const reachabilityRoute: Route = {
+  ...createAdmissionRoute(async () => ({ ...ALLOWED, warnings: [REACHED] })),
+  // Make each check open a new connection, because an existing one keeps working even if the Service is broken.
+  closesConnection: true,
+};

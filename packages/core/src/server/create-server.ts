@@ -13,6 +13,7 @@ import { clientIsAuthorized, applyCertificate, tlsOptions } from "../tls/client-
 import { openCertificates } from "../tls/open-certificate.ts";
 import { findTrustError } from "../tls/verify-chain.ts";
 import type { WebhookEndpoint } from "../webhook/endpoint.ts";
+import { createAdmissionRoute } from "../http/admission-route.ts";
 import { createHttpHandler } from "../http/http-handler.ts";
 import { createRemovedWebhookHandlers } from "../http/metrics-and-log.ts";
 import { createReadinessCheck } from "./readiness.ts";
@@ -103,9 +104,12 @@ export async function startServer(options: ServerOptions, hasCrashed: () => bool
       metrics,
       middleware: options.middleware,
       maxRequestBytes: options.maxRequestBytes,
-      handlers: webhooks.handlers,
-      findFallback: (path) =>
-        selfTest.findHandler(path) ?? (registration?.removed().has(path) ? getRemovedHandler(path) : undefined),
+      routes: webhooks.routes,
+      findFallback(path) {
+        const review =
+          selfTest.findHandler(path) ?? (registration?.removed().has(path) ? getRemovedHandler(path) : undefined);
+        return review && createAdmissionRoute(review);
+      },
       isDraining: drain.isDraining,
       deadlocked: pipeline.deadlocked,
       authorize({ socket }, path) {
@@ -114,7 +118,7 @@ export async function startServer(options: ServerOptions, hasCrashed: () => bool
         if (selfTest.findHandler(path) !== undefined) return;
         // API servers have no credentials for conversions: `newWebhookConverterFactory` in apiextensions-apiserver reads
         // no kubeconfig. A conversion has no side effects, and reads only its request.
-        if ("convert" in (webhooks.handlers.get(path) ?? {})) return;
+        if (webhooks.routes.get(path)?.kind === "conversion") return;
         throw new BadRequestError(403, "send a client certificate that the server accepts");
       },
       notReady: createReadinessCheck({

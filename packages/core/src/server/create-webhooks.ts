@@ -64,10 +64,10 @@ export async function createDedicatedWebhooks(
   options: CreateWebhooksOptions & Pick<ServerOptions, "watchdog">,
 ): Promise<Webhooks> {
   const webhooks = await startWebhooks(options);
-  const { log, metrics, pipeline, handlers, unready } = webhooks;
+  const { log, metrics, pipeline, routes, unready } = webhooks;
   let isClosed = false;
   const handler = createHttpHandler({
-    handlers,
+    routes,
     log,
     metrics,
     maxRequestBytes: options.maxRequestBytes,

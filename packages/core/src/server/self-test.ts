@@ -8,7 +8,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { formatCause } from "../runtime/format-cause.ts";
 import type { Reviewer } from "../admission/reviewer.ts";
 import { OutageError } from "../cluster/outage.ts";
-import type { ReviewHandler } from "../http/review-route.ts";
+import type { ReviewHandler } from "../http/admission-route.ts";
 import { matches } from "../k8s/rule.ts";
 import type { Logger } from "../logger.ts";
 import { findUnmetSetting, listSamples } from "./self-test-requests.ts";

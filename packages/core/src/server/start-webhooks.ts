@@ -1,12 +1,13 @@
 import type { AddressInfo } from "node:net";
 import { type ConversionEndpoint, toConversionEndpoint } from "../conversion/endpoint.ts";
-import { createConversionHandlers } from "../http/conversion-handler.ts";
+import { createConversionRoutes } from "../http/conversion-route.ts";
 import { recordDenials } from "../http/denial-events.ts";
 import { createHandlerObserver, withMetricsAndLog } from "../http/metrics-and-log.ts";
 import { listenForScrapes } from "../http/metrics-listener.ts";
 import { createMetrics, type Metrics } from "../http/metrics.ts";
-import { handleReachabilityCheck, REACHABILITY_PATH } from "../http/reachability.ts";
-import type { PathHandler, ReviewHandler } from "../http/review-route.ts";
+import { REACHABILITY_PATH, reachabilityRoute } from "../http/reachability.ts";
+import { createAdmissionRoute, type ReviewHandler } from "../http/admission-route.ts";
+import type { Route } from "../http/route-runner.ts";
 import { type LazyConnection, shareConnection } from "../pipeline/open-cluster.ts";
 import { createPipeline, type Pipeline } from "../pipeline/pipeline.ts";
 import { createLogger } from "./create-logger.ts";
@@ -23,8 +24,8 @@ export interface StartedWebhooks extends StartedPlugins {
   readonly cluster: LazyConnection;
   readonly pipeline: Pipeline;
   readonly conversions: readonly ConversionEndpoint[];
-  /** The handlers of admission webhooks and conversions by their URL paths. */
-  readonly handlers: ReadonlyMap<string, PathHandler>;
+  /** The routes of admission webhooks and conversions by their URL paths. */
+  readonly routes: ReadonlyMap<string, Route>;
   /** Returns the plugins that are not ready, as `plugin quota`. */
   unready(): Promise<string[]>;
   close(): Promise<void>;
@@ -61,11 +62,16 @@ export async function startWebhooks(
   });
   const check = options.watchdog ? setInterval(exitIfReviewsFail, 1_000).unref() : undefined;
   const around = options.events ? recordDenials(cluster.connection, log, aroundReview) : aroundReview;
-  const handlers = new Map<string, ReviewHandler>([[REACHABILITY_PATH, handleReachabilityCheck]]);
+  const handlers = new Map<string, ReviewHandler>();
+  const routes = new Map([
+    [REACHABILITY_PATH, reachabilityRoute],
+    ...createConversionRoutes(conversions, metrics, log),
+  ]);
   for (const [path, reviewer] of pipeline.reviewers) {
-    handlers.set(path, withMetricsAndLog(reviewer, metrics, log, around));
+    const handler = withMetricsAndLog(reviewer, metrics, log, around);
+    handlers.set(path, handler);
+    routes.set(path, createAdmissionRoute(handler));
   }
-  const conversionHandlers = createConversionHandlers(conversions, metrics, log);
   const running: StartedPlugins = {
     log,
     registry: metrics.registry,
@@ -92,7 +98,7 @@ export async function startWebhooks(
     cluster,
     pipeline,
     conversions: conversions.map(toConversionEndpoint),
-    handlers: new Map<string, PathHandler>([...handlers, ...conversionHandlers]),
+    routes,
     unready: async () => (await pipeline.unready()).map((name) => `plugin ${name}`),
     async close() {
       try {

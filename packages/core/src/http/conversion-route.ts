@@ -13,16 +13,7 @@ import { getWatchdog } from "../watchdog/watchdog.ts";
 import type { Sender, WatchedCall } from "../watchdog-types.ts";
 import { type DecodedConversionReview, decodeConversionReview } from "./decode-review.ts";
 import { createDurationHistogram, type Metrics } from "./metrics.ts";
-
-/** Handles the ConversionReviews of one resource, and counts and logs the results. */
-export interface ConversionHandler {
-  /**
-   * @param deadline - a time of `performance.now()`
-   * @param reserve - called with the estimated memory of the parsed objects, in bytes
-   * @throws BadRequestError if the body is not a ConversionReview
-   */
-  convert(body: readonly Buffer[], deadline: number, reserve: (bytes: number) => void): Promise<ConversionReview>;
-}
+import type { Route } from "./route-runner.ts";
 
 /** Time after which a long list lets other requests run, in milliseconds. */
 const TURN_MS = 10;
@@ -30,14 +21,14 @@ const TURN_MS = 10;
 /** Maximum length of a failure's message, because it contains names from the request. */
 const MAX_MESSAGE_LENGTH = 2_048;
 
-/** Returns the handler of each conversion by its URL path. */
-export function createConversionHandlers(
+/** Returns the route of each conversion by its URL path: decode, convert, encode. */
+export function createConversionRoutes(
   conversions: readonly Conversion[],
   { registry }: Pick<Metrics, "registry">,
   log: Logger,
-): Map<string, ConversionHandler> {
-  const handlers = new Map<string, ConversionHandler>();
-  if (conversions.length === 0) return handlers;
+): Map<string, Route> {
+  const routes = new Map<string, Route>();
+  if (conversions.length === 0) return routes;
   const duration = createDurationHistogram(
     registry,
     "conversion_duration_seconds",
@@ -54,10 +45,11 @@ export function createConversionHandlers(
     const { crd, path } = toConversionEndpoint(conversion);
     const logError = limitErrors(log);
     const runBatch = createBatchRunner(conversion, log.child({ crd }));
-    handlers.set(path, {
-      async convert(body, deadline, reserve) {
+    routes.set(path, {
+      kind: "conversion",
+      async handle({ body, deadline, reserveMemory }) {
         const decoded = decodeConversionReview(body);
-        reserve(decoded.memory);
+        reserveMemory(decoded.memory);
         const { uid, desiredAPIVersion, objects } = decoded.request;
         const fields = { crd, uid, desiredAPIVersion, objects: objects.length };
         const endTimer = duration.startTimer({ crd });
@@ -76,11 +68,13 @@ export function createConversionHandlers(
           endTimer({ result: "failure" });
           logError({ ...fields, reason: message, cause: cause && formatCause(cause) }, "conversion failed");
         }
-        return { apiVersion: decoded.apiVersion, kind: "ConversionReview", response };
+        const review: ConversionReview = { apiVersion: decoded.apiVersion, kind: "ConversionReview", response };
+        // Serialize now, because a response stays in memory until the client reads it, and objects take 20 times more.
+        return { status: 200, body: Buffer.from(JSON.stringify(review)) };
       },
     });
   }
-  return handlers;
+  return routes;
 }
 
 /** Replaces the objects of the request, so that a long list is in memory only once. Returns their new version. */

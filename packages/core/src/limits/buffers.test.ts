@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { Buffers } from "./body.ts";
+import { Buffers } from "./buffers.ts";
 
 describe("Buffers", () => {
   it("closes the connection that takes most, if there is not enough memory", async () => {

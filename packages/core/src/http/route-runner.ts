@@ -1,0 +1,153 @@
+import type { IncomingHttpHeaders, IncomingMessage } from "node:http";
+import type { Context } from "koa";
+import { BadRequestError } from "../errors.ts";
+import { createBudgets } from "../limits/budgets.ts";
+import { ConnectionPolicy } from "../limits/connection-policy.ts";
+import { limitErrors, type Logger } from "../logger.ts";
+import { countBytes, DEFAULT_MAX_REQUEST_BYTES, readBody } from "./body.ts";
+import type { Metrics } from "./metrics.ts";
+
+/** Turns the request bodies for one URL path into responses. See `admission-route.ts` and `conversion-route.ts`. */
+export interface Route {
+  readonly kind: "admission" | "conversion";
+  /** Whether every response closes its connection. @default false */
+  readonly closesConnection?: boolean;
+  /** @throws BadRequestError if the body is invalid */
+  handle(request: RouteRequest): Promise<RouteResponse>;
+}
+
+interface RouteRequest {
+  readonly body: readonly Buffer[];
+  readonly headers: IncomingHttpHeaders;
+  /** When the response is due, on the clock of `performance.now()`. */
+  readonly deadline: number;
+  /** Counts the parsed objects toward the memory budget, in bytes, until the request finishes. */
+  reserveMemory(bytes: number): void;
+}
+
+interface RouteResponse {
+  readonly status: number;
+  /** A string is sent as plain text. An object, or a Buffer with a serialized one, is sent as JSON. */
+  readonly body: object | string;
+}
+
+export interface RouteRunnerOptions {
+  /** @default 20 MiB */
+  maxRequestBytes?: number | undefined;
+  /** Returns whether responses must close their connection, so that clients connect to another server. */
+  isDraining(): boolean;
+  /** @throws BadRequestError if the client may not send reviews to this path */
+  authorize(request: IncomingMessage, path: string): void;
+  log: Logger;
+  metrics: Pick<Metrics, "badRequests">;
+}
+
+/** Status that middleware sees if the client has closed its connection before the review. nginx logs the same. */
+const CLIENT_CLOSED = 499;
+
+/** Fraction of its timeout that a request can spend in the limiter's queue. The rest is for the plugins. */
+const MAX_WAIT = 0.75;
+
+/** Memory that a request needs regardless of its size, in bytes. */
+const REQUEST_BYTES = 50_000;
+
+const EXPECTED_BODIES = { admission: "an AdmissionReview", conversion: "a ConversionReview" };
+
+/** Runs the steps that all routes share: authorize, read the body, wait for the limiter, call the route, respond. */
+export class RouteRunner {
+  readonly #options: RouteRunnerOptions;
+  readonly #maxRequestBytes: number;
+  readonly #logError: ReturnType<typeof limitErrors>;
+  readonly #budgets: ReturnType<typeof createBudgets>;
+  readonly #connections = new ConnectionPolicy();
+
+  constructor(options: RouteRunnerOptions) {
+    this.#options = options;
+    this.#maxRequestBytes = options.maxRequestBytes ?? DEFAULT_MAX_REQUEST_BYTES;
+    this.#logError = limitErrors(options.log);
+    this.#budgets = createBudgets(this.#maxRequestBytes, () => {
+      options.metrics.badRequests.inc({ status: 503 });
+      this.#logError({}, "closed a connection because in-flight request bodies use too much memory");
+    });
+  }
+
+  async run(ctx: Context, route: Route): Promise<void> {
+    let response: RouteResponse | undefined;
+    try {
+      response = await this.#readAndHandle(ctx, route);
+    } catch (error) {
+      response = this.#toErrorResponse(error);
+    }
+    // Koa has already responded if a middleware didn't await `next()`.
+    if (ctx.res.headersSent) return;
+    if (response === undefined) ctx.status = CLIENT_CLOSED;
+    else this.#respond(ctx, route, response);
+  }
+
+  /** Returns undefined if the client has closed its connection. */
+  async #readAndHandle(ctx: Context, route: Route): Promise<RouteResponse | undefined> {
+    const { req, res } = ctx;
+    const { buffers, limiter } = this.#budgets[route.kind];
+    const received = performance.now();
+    if (!this.#connections.accept(res, buffers)) return undefined;
+    if (req.method !== "POST") {
+      ctx.set("Allow", "POST");
+      throw new BadRequestError(405, `${req.method} is not allowed: send ${EXPECTED_BODIES[route.kind]} with POST`);
+    }
+    this.#options.authorize(req, ctx.path);
+
+    let body = await readBody(ctx, this.#maxRequestBytes, buffers);
+    if (body === undefined) return undefined;
+    // If the client disconnects while the request is queued, free the body right away and skip the route.
+    res.once("close", () => (body = undefined));
+
+    const timeoutMs = parseTimeout(req.url);
+    const deadline = received + timeoutMs;
+    const reservation = { bytes: REQUEST_BYTES + countBytes(body), startBy: received + MAX_WAIT * timeoutMs, deadline };
+    await limiter.acquire(reservation);
+    try {
+      if (body === undefined) return undefined;
+      const reserveMemory = (bytes: number) => limiter.grow(reservation, bytes);
+      return await route.handle({ body, headers: req.headers, deadline, reserveMemory });
+    } finally {
+      limiter.release(reservation);
+    }
+  }
+
+  #toErrorResponse(error: unknown): RouteResponse {
+    const isExpected = error instanceof BadRequestError;
+    const { status, message } = isExpected ? error : { status: 500, message: "internal error" };
+    if (!isExpected) this.#options.log.error({ err: error }, "internal error");
+    if (status === 429) this.#logError({}, "rejected a request because the server is overloaded; add replicas or CPU");
+    countRejection(this.#options, status, message);
+    return { status, body: message };
+  }
+
+  #respond(ctx: Context, route: Route, { status, body }: RouteResponse): void {
+    this.#connections.prepareResponse(ctx.res, body, this.#budgets[route.kind].buffers);
+    if (route.closesConnection || this.#options.isDraining()) ctx.res.shouldKeepAlive = false;
+    ctx.status = status;
+    ctx.set("Content-Type", typeof body === "string" ? "text/plain; charset=utf-8" : "application/json");
+    ctx.body = body;
+  }
+}
+
+/** Counts and logs a request that gets no review. */
+export function countRejection({ log, metrics }: RouteRunnerOptions, status: number, reason: string): void {
+  metrics.badRequests.inc({ status });
+  log.debug({ status, reason }, "request rejected");
+}
+
+/** Default time limit for a review, in milliseconds. Kubernetes has the same default. */
+const DEFAULT_TIMEOUT_MS = 10_000;
+
+/**
+ * Returns the time limit for a review in milliseconds, from the URL of the request. For `?timeout=10s`, the limit is
+ * 9,500 ms, so that the response is not late.
+ */
+export function parseTimeout(url = ""): number {
+  // The API server rounds its remaining time up to whole seconds.
+  const [, seconds] = /[?&]timeout=(\d{1,4})s/.exec(url) ?? [];
+  const timeoutMs = Number(seconds) * 1_000 || DEFAULT_TIMEOUT_MS;
+  return timeoutMs - Math.min(timeoutMs / 10, 500);
+}

@@ -1,0 +1,44 @@
+import type { ServerResponse } from "node:http";
+import type { Socket } from "node:net";
+import type { Buffers } from "./buffers.ts";
+import { createConnectionAging } from "./connection-age.ts";
+
+/** Decides which connections can send a review, and which stay open afterwards. */
+export class ConnectionPolicy {
+  readonly #latestResponses = new WeakMap<Socket, ServerResponse>();
+  readonly #shouldRetire = createConnectionAging();
+
+  /** Starts tracking a request, whose memory counts toward `buffers`. Returns false if its connection is closed. */
+  accept(response: ServerResponse, buffers: Buffers): boolean {
+    const { socket } = response.req;
+    // Disconnect clients that pipeline requests. API servers don't, and `buffers` tracks one request per connection.
+    if (this.#latestResponses.get(socket)?.writableEnded === false) socket.destroy();
+    if (socket.destroyed) return false;
+    this.#latestResponses.set(socket, response);
+    response.once("close", () => buffers.release(socket));
+    return true;
+  }
+
+  /** Counts a response's memory until the client has read it, and turns off keep-alive where necessary. */
+  prepareResponse(response: ServerResponse, body: unknown, buffers: Buffers): void {
+    const { socket, complete } = response.req;
+    const size = estimateSize(body);
+    // Skip a closed connection, whose memory would never be released.
+    if (!socket.destroyed) buffers.take(socket, size);
+    // Close the connection instead of draining a rejected body, which could be arbitrarily large.
+    const hasUnreadBody = !complete;
+    // After a response above the high-water mark, Node.js 24.21 can reset the next request over TLS with HPE_PAUSED.
+    // The margin covers the headers and the JSON syntax, which the estimate leaves out.
+    const isLarge = size > socket.writableHighWaterMark / 2;
+    if (hasUnreadBody || isLarge || this.#shouldRetire(socket)) response.shouldKeepAlive = false;
+  }
+}
+
+/** Returns the length of all texts in a response. Koa serializes the response later, after the user's middleware. */
+function estimateSize(value: unknown): number {
+  if (typeof value === "string" || Buffer.isBuffer(value)) return value.length;
+  if (typeof value !== "object" || value === null) return 0;
+  let size = 0;
+  for (const member of Object.values(value)) size += estimateSize(member);
+  return size;
+}
