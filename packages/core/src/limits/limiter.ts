@@ -2,6 +2,7 @@
 import { setImmediate } from "node:timers";
 import { setImmediate as nextTurn, setTimeout as delay } from "node:timers/promises";
 import { BadRequestError } from "../errors.ts";
+import { Pacer } from "./pacer.ts";
 
 /** How long requests can keep the event loop busy before new ones have to wait, in milliseconds. */
 const SLICE_MS = 20;
@@ -9,11 +10,8 @@ const SLICE_MS = 20;
 /** Maximum number of queued requests that start in one turn of the event loop. */
 const BATCH_SIZE = 64;
 
-/**
- * A handler that does its work after an `await` looks cheap when it starts, so too many of them fit into a slice. Once
- * requests have overrun a slice by `overrunMs`, each one gets a head start over the next for `durationMs`.
- */
-const PACING = { overrunMs: 200, headStartMs: 1, durationMs: 30_000 };
+/** How far requests have to overrun a time slice to turn on pacing, in milliseconds. */
+const OVERRUN_MS = 200;
 
 /** Longest pause after a time slice, in milliseconds. The event loop of a busy application is never idle. */
 const MAX_PAUSE_MS = 100;
@@ -49,9 +47,7 @@ export class Limiter {
   #sliceEnd = getBusyTime() + SLICE_MS;
   #isRenewing = false;
   #yieldUntil = 0;
-  #paceUntil = 0;
-  /** The end of the latest request's head start, or 0 once a request has finished. */
-  #headStartEnd = 0;
+  readonly #pacer = new Pacer();
 
   /**
    * @param budget - memory for all running requests, in bytes
@@ -93,22 +89,23 @@ export class Limiter {
     this.#used -= reservation.bytes;
     const now = performance.now();
     this.#yieldUntil = now + (now - started);
-    this.#headStartEnd = 0;
-    if (getBusyTime() > this.#sliceEnd + PACING.overrunMs) this.#paceUntil = now + PACING.durationMs;
+    const busyTime = getBusyTime();
+    this.#pacer.finished(busyTime);
+    if (busyTime > this.#sliceEnd + OVERRUN_MS) this.#pacer.turnOn(now, busyTime);
   }
 
   #canStart({ bytes }: Reservation): boolean {
     if (this.#used > 0 && this.#used + bytes > this.#budget) return false;
     const now = performance.now();
     if (this.#preferred !== undefined && this.#preferred.#isDraining && now < this.#yieldUntil) return false;
-    return now >= this.#headStartEnd && getBusyTime() < this.#sliceEnd;
+    return this.#pacer.canStart(now) && getBusyTime() < this.#sliceEnd;
   }
 
   #reserve(reservation: Reservation): void {
     const now = performance.now();
     this.#running.set(reservation, now);
     this.#used += reservation.bytes;
-    if (now < this.#paceUntil) this.#headStartEnd = now + PACING.headStartMs;
+    this.#pacer.started(now);
   }
 
   /** As long as nothing is queued, each turn of the event loop gets a new slice, so short reviews never pause. */
