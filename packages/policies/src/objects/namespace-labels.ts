@@ -25,8 +25,9 @@ export default definePlugin({
     on: { "v1/pods": ["CREATE"] },
     async handle({ object, namespace }, { cluster }) {
       for (const [label, value] of (await cluster.get("v1/namespaces", namespace)) ?? []) {
+        const labels = (object.metadata.labels ??= {});
         // A changed label could take the Pod away from its Deployment, which would create another one.
-        (object.metadata.labels ??= {})[label] ??= value;
+        if (!Object.hasOwn(labels, label)) labels[label] = value;
       }
     },
   },

@@ -4,6 +4,11 @@ import { LABEL_NAME, LABELLED_RESOURCE } from "./schemas.ts";
 /** Objects that Kubernetes creates in every namespace, without labels. */
 const OWN = ["ConfigMap kube-root-ca.crt", "ServiceAccount default"];
 
+/** Ignores inherited properties, because `constructor` is a valid label key. */
+function getLabel(labels: Readonly<Record<string, string>> | undefined, key: string): string | undefined {
+  return labels && Object.hasOwn(labels, key) ? labels[key] : undefined;
+}
+
 export default definePlugin({
   name: "required-labels",
   description: "Objects have the required labels, with allowed values",
@@ -52,8 +57,8 @@ export default definePlugin({
       const { object } = request;
       if (OWN.includes(`${object.kind} ${object.metadata.name}`)) return;
       for (const [label, allowed] of Object.entries(config.labels)) {
-        const value = object.metadata.labels?.[label];
-        const isOld = !hasChanged(request, ({ metadata }) => metadata.labels?.[label]);
+        const value = getLabel(object.metadata.labels, label);
+        const isOld = !hasChanged(request, ({ metadata }) => getLabel(metadata.labels, label));
         const isAllowed = allowed.some((pattern) => value && matchesGlob(pattern, value));
         if (isOld || isAllowed || (value === "" && allowed.includes(""))) continue;
         const problem = value ? `${value} is not allowed` : `the label ${label} is missing`;
