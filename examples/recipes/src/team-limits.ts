@@ -24,7 +24,8 @@ export default definePlugin({
       // A team above its limit can still update and delete its claims.
       if (getBytes(object) <= getBytes(oldObject)) return;
       const team = (await cluster.get("v1/namespaces", namespace))?.team ?? "";
-      const limit = config.gibibytes[team];
+      // Without this check, a team named "constructor" would find an inherited function.
+      const limit = Object.hasOwn(config.gibibytes, team) ? config.gibibytes[team] : undefined;
       if (limit === undefined) return;
       let total = getBytes(object);
       for (const other of await cluster.list("v1/namespaces")) {
