@@ -258,7 +258,7 @@ function findProtected(user: User, name: string, guarded: readonly string[], all
 function findAllowedFields(before: NamespaceObject | null, after: NamespaceObject, config: Config): string[] {
   return (["annotations", "labels"] as const).flatMap((map) =>
     Object.entries(config.allowedValues)
-      .filter(([key]) => before?.metadata?.[map]?.[key] === undefined)
+      .filter(([key]) => !Object.hasOwn(before?.metadata?.[map] ?? {}, key))
       .filter(([key, values]) => values.some((value) => value === after.metadata?.[map]?.[key]))
       .map(([key]) => `metadata.${map}[${key}]`),
   );
@@ -329,7 +329,7 @@ function isWithin(fields: FieldTree, all: FieldTree): boolean {
   const entries = Object.entries(fields);
   // An empty object stands for the field itself, and so does the key `.` beside the fields in it.
   if (entries.length === 0) return all["."] !== undefined || Object.keys(all).length === 0;
-  return entries.every(([key, value]) => all[key] !== undefined && isWithin(value, all[key]));
+  return entries.every(([key, value]) => Object.hasOwn(all, key) && isWithin(value, all[key] as FieldTree));
 }
 
 function isSame(before: unknown, after: unknown): boolean {
