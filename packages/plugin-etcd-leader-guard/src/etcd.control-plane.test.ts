@@ -15,6 +15,19 @@ async function ask(etcd: EtcdCluster, config: Partial<ClusterInput>): Promise<st
 
 const healthy = ["healthy", "healthy", "healthy"];
 
+describe("etcd-leader-guard with a member whose name differs from its Pod's", () => {
+  let etcd: EtcdCluster;
+  before(async () => {
+    etcd = await startEtcd({ members: ["constructor"] });
+  });
+  after(() => etcd?.stop());
+
+  it("doesn't mistake the name constructor for another configured member", async () => {
+    const members = { "etcd-0": etcd.members[0]?.endpoint ?? "" };
+    expect(await ask(etcd, { members })).to.deep.equal(["healthy"]);
+  });
+});
+
 describe("etcd-leader-guard with client certificates of etcd", () => {
   let etcd: EtcdCluster;
   before(async () => {

@@ -145,7 +145,7 @@ async function ask(pod: string, connecting: Promise<Etcd3>, { members: configure
     // This list is up to date, because the member has just served a linearizable read.
     const { members } = await client.cluster.memberList({});
     const name = members.find(({ ID }) => ID === id)?.name ?? "";
-    if (name !== pod && configured[name] !== undefined) {
+    if (name !== pod && Object.hasOwn(configured, name)) {
       return { pod, problem: `has the URL of ${name} in the "members" option` };
     }
     return {
