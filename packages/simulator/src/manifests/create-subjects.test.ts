@@ -17,6 +17,14 @@ describe("createSubjects", () => {
     );
   });
 
+  it("keeps stored keys such as constructor in an update", () => {
+    const object = { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "a", namespace: "shop" }, data: {} };
+    const data = Object.fromEntries(Object.getOwnPropertyNames(Object.prototype).map((key) => [key, "kept"]));
+    const options = { objects: [{ object }], given: [{ object: { ...object, data } }], namespace: "shop" };
+    const [subject] = createSubjects(options, createGivenCluster("gatewright", "default"), []);
+    expect(subject?.request.object).to.deep.include({ data });
+  });
+
   it("knows the resource of a version with an unusual name", () => {
     const request = toRequest({ apiVersion: "example.com/v1api20200601", kind: "Widget", metadata: { name: "a" } });
     expect(request?.resource).to.eql({ group: "example.com", version: "v1api20200601", resource: "widgets" });

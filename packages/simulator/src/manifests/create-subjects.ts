@@ -218,7 +218,10 @@ function merge(stored: unknown, applied: unknown, before: unknown): unknown {
   }
   if (!isRecord(stored) || !isRecord(applied)) return applied;
   const old = asObject(before);
-  const kept = Object.entries(stored).filter(([key]) => !(key in old));
-  const changed = Object.entries(applied).map(([key, value]) => [key, merge(stored[key], value, old[key])]);
+  const kept = Object.entries(stored).filter(([key]) => !Object.hasOwn(old, key));
+  const changed = Object.entries(applied).map(([key, value]) => [
+    key,
+    merge(getPath(stored, key), value, getPath(old, key)),
+  ]);
   return Object.fromEntries([...kept, ...changed]);
 }
