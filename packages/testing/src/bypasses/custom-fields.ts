@@ -87,7 +87,7 @@ function hasRequiredFields(schema: unknown, value: unknown): boolean {
   if (!isRecord(value)) return true;
   const required = (getAt(schema, ["required"]) ?? []) as string[];
   return (
-    required.every((key) => key in value || getAt(schema, ["properties", key, "default"]) !== undefined) &&
+    required.every((key) => Object.hasOwn(value, key) || getAt(schema, ["properties", key, "default"]) !== undefined) &&
     Object.entries(value).every(([key, child]) => hasRequiredFields(getAt(schema, ["properties", key]), child))
   );
 }
