@@ -142,7 +142,8 @@ const EXCLUDED: Readonly<Record<string, string>> = {
 function formatConditions(conditions: readonly MatchCondition[]): string[] {
   return conditions.map(({ name, expression }) => {
     const namespaces = name === "gatewright-not-system-namespaces" ? /in \[(.*?)\]/.exec(expression)?.[1] : undefined;
-    const excluded = namespaces === undefined ? EXCLUDED[name] : `namespaces ${namespaces.replaceAll('"', "")}`;
+    const description = Object.hasOwn(EXCLUDED, name) ? EXCLUDED[name] : undefined;
+    const excluded = namespaces === undefined ? description : `namespaces ${namespaces.replaceAll('"', "")}`;
     if (excluded === undefined) return `only if ${expression}`;
     // For `mustReceive`, the condition lets some of these requests through, unless an administrator sends them.
     return `except ${excluded}${expression.includes("authorizer.") ? " (but a plugin must receive some of these)" : ""}`;
