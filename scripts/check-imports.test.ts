@@ -57,7 +57,7 @@ const CASES: [string, string, Record<string, string>][] = [
   ],
   ["an import against the order of core", "core-tls", { "packages/core/src/tls/a.ts": 'import "../http/app.ts";' }],
   ["a folder of core that is not listed", "core-folder-not-listed", { "packages/core/src/new/a.ts": "" }],
-  ["a module of Node in the review", "review-without-node", { "packages/core/src/patch/a.ts": 'import "node:fs";' }],
+  ["a module of Node in the review", "review-without-node", { "packages/core/src/json/a.ts": 'import "node:fs";' }],
   ["a missing file", "not-found", { "tools/cli/src/missing.ts": 'import "./nothing.ts";' }],
   ["a library that is not listed", "not-in-package-json", { "tools/cli/src/library.ts": 'import "library";' }],
   ["a package that is not listed", "not-in-package-json", { "tools/cli/src/server.ts": 'import "server";' }],

@@ -135,7 +135,7 @@ describe("createRedactor()", () => {
       expect(redact(`${option}0123456789abcdef${end}`)).to.equal(`${option}(removed)${end}`);
     }
     expect(redact("--port 2 ssh://git@example.com")).to.equal("--port 2 ssh://git@example.com");
-    // The objects of a request have no prototype.
+    // Not every object can be converted to a string.
     expect(redact([Object.create(null), "a"])).to.deep.equal([{}, "a"]);
     expect(redact({ httpHeaders: [{ name: "Authorization", value: "Basic x" }] })).to.deep.equal({
       httpHeaders: [{ name: "Authorization", value: "(removed)" }],

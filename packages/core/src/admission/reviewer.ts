@@ -121,7 +121,7 @@ function createReviewer(
   async function review(received: AdmissionRequest, options: ReviewOptions = {}): Promise<Outcome> {
     const { timeoutMs = 10_000, digits = new Map(), tooComplex, scheduler = immediateScheduler } = options;
     const scope: ReviewScope = { deadline: performance.now() + timeoutMs, observer, scheduler };
-    const request = options.isFromHttp ? received : clone(received);
+    const request = options.isFromHttp ? received : copyRequest(received);
 
     let matched: readonly LoadedPlugin[] = matchPlugins(request);
     if (matched.length === 0 && reviewTemplate === undefined) return ALLOWED;
@@ -140,6 +140,12 @@ function createReviewer(
   }
 
   return { endpoint, review };
+}
+
+/** Copies a request so that the review doesn't freeze the caller's objects. Fields that are already frozen are shared. */
+function copyRequest(request: AdmissionRequest): AdmissionRequest {
+  const fields = Object.entries(request).map(([key, value]) => [key, Object.isFrozen(value) ? value : clone(value)]);
+  return Object.fromEntries(fields) as AdmissionRequest;
 }
 
 /**

@@ -83,12 +83,12 @@ interface InvolvedObject extends Workload {
 }
 
 /** Kinds of objects with a subresource that has another kind, such as the Eviction of a Pod. */
-const KINDS: Readonly<Record<string, string>> = {
-  pods: "Pod",
-  deployments: "Deployment",
-  replicasets: "ReplicaSet",
-  statefulsets: "StatefulSet",
-};
+const KINDS = new Map([
+  ["pods", "Pod"],
+  ["deployments", "Deployment"],
+  ["replicasets", "ReplicaSet"],
+  ["statefulsets", "StatefulSet"],
+]);
 
 function findInvolvedObject(request: AdmissionRequest): InvolvedObject {
   const { operation, resource, subResource, object, oldObject } = request;
@@ -99,7 +99,7 @@ function findInvolvedObject(request: AdmissionRequest): InvolvedObject {
   const { metadata } = oldObject ?? object ?? {};
   // Admission runs before validation, so a new name can have any length.
   const name = (request.name || metadata?.name || "").slice(0, 253);
-  const kind = subResource === undefined ? request.kind.kind : KINDS[resource.resource];
+  const kind = subResource === undefined ? request.kind.kind : KINDS.get(resource.resource);
   // An object with `generateName` has no name yet.
   if (namespace !== undefined && (name === "" || kind === undefined)) {
     return { apiVersion: "v1", kind: "Namespace", name: namespace, namespace };

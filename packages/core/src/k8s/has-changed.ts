@@ -1,4 +1,5 @@
 import { GatewrightError } from "../errors.ts";
+import { isPlain } from "../json/values.ts";
 
 /**
  * Returns whether a request changes the selected part of its object. Always true for CREATE, DELETE and CONNECT, which
@@ -35,8 +36,7 @@ export function hasChanged<Request extends { readonly object: object | null; rea
 /** Throws for an instance of a class. A `Set` or a promise has no keys, so all of them would be equal. */
 function isContainer(value: unknown): value is object {
   if (typeof value !== "object" || value === null) return false;
-  const prototype: unknown = Object.getPrototypeOf(value);
-  if (Array.isArray(value) || prototype === null || Object.getPrototypeOf(prototype) === null) return true;
+  if (Array.isArray(value) || isPlain(value)) return true;
   const message = `hasChanged() cannot compare an instance of ${value.constructor.name}: return plain objects and lists`;
   throw new GatewrightError("GW_INVALID_ARGUMENT", message);
 }

@@ -61,7 +61,7 @@ for (const [library, schema] of Object.entries(schemas)) {
       const config = (await load(schema, input)) as z.output<typeof schemas.zod>;
       expect(clone(config)).to.deep.equal({ max: 4, rules: [{ image: /^a/g }], labels: { team: "x" } });
       expect([config, config.rules, config.rules[0]].map(Object.isFrozen)).to.deep.equal([true, true, true]);
-      expect(config.labels["constructor"]).to.equal(undefined);
+      expect(Object.getPrototypeOf(config.labels)).to.equal(Object.prototype);
       // A frozen RegExp with the flag g would throw here.
       expect(config.rules[0]?.image.test("ab")).to.equal(true);
       expect(input).to.deep.equal({ rules: [{ image: "^a" }], labels: { team: "x" } });
