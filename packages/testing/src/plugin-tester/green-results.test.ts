@@ -129,7 +129,7 @@ describe("PluginTester with an injector", () => {
     mutator(({ object: { spec } }, context) => {
       if (spec.hostNetwork) return;
       if (spec.containers.some(({ name }: Any) => name === "proxy")) onSecondCall(context);
-      else spec.containers.push(proxy);
+      else spec.containers.push(structuredClone(proxy));
     });
   const suiteFor = (spec: object) => ({
     allows: [creates(pod("a", { hostNetwork: true }))],
