@@ -5,7 +5,8 @@ import { type Handler, loaded, observed, plugin, podRequest, reviewWith } from "
 import { gate } from "../../test/servers.ts";
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { definePlugin } from "../plugin/define-plugin.ts";
-import { isApplied, mutate } from "./mutate.ts";
+import { isApplied } from "./enforcement.ts";
+import { mutate } from "./mutate.ts";
 import type { PluginResult } from "./plugin-result.ts";
 import type { PatchOperation } from "../json/json-patch.ts";
 import type { PluginEntry } from "../webhook/options.ts";

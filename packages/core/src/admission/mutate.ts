@@ -1,13 +1,11 @@
 import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { clone } from "../json/clone.ts";
 import { deepFreeze } from "../json/freeze.ts";
-import { matches } from "../k8s/rule.ts";
 import { freezeMutated } from "../json/freeze-mutated.ts";
 import type { IntegerDigits } from "../json/exact-integers.ts";
 import { createPatch } from "../json/json-patch.ts";
-import type { Phase } from "../webhook/endpoint.ts";
-import { joinHooks, listHooks } from "../webhook/join-hooks.ts";
 import type { LoadedPlugin } from "../webhook/loaded-plugin.ts";
+import { isApplied, separateApplied } from "./enforcement.ts";
 import { toPluginError } from "./plugin-error.ts";
 import type { ReviewScope } from "./review-scope.ts";
 import type { PluginResult } from "./plugin-result.ts";
@@ -44,23 +42,6 @@ export async function mutate(
     }),
   );
   return plugins.map((plugin) => results.get(plugin) as PluginResult);
-}
-
-/**
- * Splits a plugin that is not enforced in two: the hooks with `alwaysApply`, and the others. Returns one plugin if all
- * hooks for the request are of the same kind.
- */
-export function separateApplied(plugin: LoadedPlugin, phase: Phase, request: AdmissionRequest): LoadedPlugin[] {
-  if (isApplied(plugin, phase) || plugin.exception !== undefined) return [plugin];
-  const hooks = listHooks(plugin[phase]).filter(({ rules }) => matches(rules, request));
-  if (!hooks.some(({ alwaysApply }) => alwaysApply)) return [plugin];
-  const groups = Map.groupBy(hooks, ({ alwaysApply }) => alwaysApply);
-  return [...groups.values()].map((same) => ({ ...plugin, [phase]: joinHooks(same) }));
-}
-
-/** Returns whether the changes and the side effects of a plugin's hooks take effect. */
-export function isApplied(plugin: LoadedPlugin, phase: Phase): boolean {
-  return plugin.enforcement === "enforce" || (plugin[phase]?.alwaysApply === true && plugin.exception === undefined);
 }
 
 /** Runs one mutator on its own copy of the object. Returns the changed object, or the given one if the mutator fails. */

@@ -52,7 +52,7 @@ export interface HandlerCall {
   timeOut(abort: () => void): void;
 }
 
-/** The default scheduler, which starts every handler right away. */
+/** Starts every handler right away. Under `serve()`, `WatchedScheduler` replaces it and produces the same results. */
 export const immediateScheduler: HandlerScheduler = {
   schedule(plugin, { uid, namespace, userInfo }, start) {
     const run = (code: () => unknown) => plugin.run(code, { uid, sender: { user: userInfo.username, namespace } });

@@ -45,7 +45,7 @@ export interface ReviewOptions {
   tooComplex?: TooComplex | undefined;
   /**
    * Whether the request was just decoded from HTTP, so that the caller has no other use for it. Such a request is frozen
-   * in place, and any other is copied first.
+   * in place, and starts in the current turn of the event loop. Any other is copied first, and may wait for a new turn.
    * @default false
    */
   isFromHttp?: boolean;
@@ -77,6 +77,7 @@ export function createReviewers(
 ): ReadonlyMap<string, Reviewer> {
   const reviewers = webhooks.flatMap((webhook) =>
     (["mutate", "validate"] as const).flatMap((phase) =>
+      // This is usually one part. Hooks for different versions of a resource need separate endpoints.
       separateHooks(webhook, phase).map((part) => {
         const reviewTemplate = phase === "validate" ? createPodTemplateReviewer(part, webhooks) : undefined;
         const endpoint = toEndpoint(part, phase);
@@ -112,8 +113,8 @@ function createReviewer(
     return matched.map((plugin) => (plugin.enforcement === "enforce" ? { ...plugin, enforcement: "audit" } : plugin));
   }
 
-  /** Returns the plugins that would review the Pod template of a workload, such as a Deployment. */
-  function matchTemplatePlugins(request: AdmissionRequest): LoadedPlugin[] {
+  /** Returns the plugins that would have reviewed a workload's Pod template, if the workload weren't too complex. */
+  function findSkippedTemplatePlugins(request: AdmissionRequest): LoadedPlugin[] {
     if (reviewTemplate === undefined || !matches(workloadRules, request)) return [];
     return plugins.filter(({ podTemplates }) => podTemplates !== "off").map(toTemplatePlugin);
   }
@@ -126,7 +127,7 @@ function createReviewer(
     let matched: readonly LoadedPlugin[] = matchPlugins(request);
     if (matched.length === 0 && reviewTemplate === undefined) return ALLOWED;
     // Otherwise, an oversized workload would bypass the review of its Pod template.
-    if (tooComplex !== undefined) matched = [...matched, ...matchTemplatePlugins(request)];
+    if (tooComplex !== undefined) matched = [...matched, ...findSkippedTemplatePlugins(request)];
     if (hasExceptions) {
       const cronJob = await findCronJob(matched, request, connection);
       matched = applyExceptions(matched, request, Date.now(), cronJob);

@@ -6,7 +6,10 @@ import { decodeReview } from "./decode-review.ts";
 import { formatPluginErrors, toAdmissionResponse, toAdmissionReview } from "./encode-review.ts";
 import type { Route } from "./route-runner.ts";
 
-/** Reviews a decoded request. For a configured webhook, this is `Reviewer.review`, wrapped by `withMetricsAndLog`. */
+/**
+ * Reviews a decoded request. For a configured webhook, this is `review` in `admission/reviewer.ts`, wrapped by
+ * `protectReviewers` and then by `withMetricsAndLog`.
+ */
 export type ReviewHandler = (
   request: AdmissionRequest,
   options: ReviewOptions,

@@ -11,7 +11,8 @@ import { formatDenial } from "../admission/handler-context.ts";
 import type { Outcome } from "../admission/outcome.ts";
 
 /**
- * Returns the response to an admission request as the JSON text of an AdmissionReview.
+ * Returns the response to an admission request as the JSON text of an AdmissionReview. The HTTP route uses
+ * `toAdmissionReview` instead and lets Koa serialize it, so that middleware can still read and change the object.
  *
  * @param apiVersion - the same as in the request
  * @internal

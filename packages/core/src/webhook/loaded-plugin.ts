@@ -18,7 +18,7 @@ export interface LoadedHook {
   readonly hooks?: readonly LoadedHook[];
   readonly rules: readonly Rule[];
   readonly sideEffects: "None" | "NoneOnDryRun";
-  /** Whether the changes of `mutate` apply with each `enforcement`. */
+  /** Whether the hook's patch and side effects also apply in warn and audit mode. */
   readonly alwaysApply: boolean;
   /** Requests that the registration must not exclude. */
   readonly mustReceive: Required<MustReceive>;
