@@ -122,7 +122,7 @@ const actions: Record<string, Action> = {
   lock: () => withLock(() => {}),
   lockAndBlock: () => withLock(backtrack),
   lockInBackground,
-  lockUntilBoth: () => withLock(waitForBoth),
+  lockUntilBoth: () => withLock(() => waitForBoth().then(() => {})),
   blockAfterBoth: () => waitForBoth().then(backtrack),
   blockWithFormatter,
   hang: () => new Promise(() => {}),
