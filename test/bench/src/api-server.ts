@@ -9,8 +9,8 @@ const CALLS = 200;
 
 const variants = [
   { name: "no webhook", script: undefined },
-  { name: "bare node:https", script: "bare-server.ts" },
-  { name: "run-as-nonroot", script: "gatewright-server.ts" },
+  { name: "bare node:https", script: "servers/bare-server.ts" },
+  { name: "run-as-nonroot", script: "servers/gatewright-server.ts" },
 ] as const;
 
 /** Measures dry-run creations of a Pod through a real kube-apiserver, one at a time. Returns a table in Markdown. */

@@ -1,5 +1,5 @@
 import type { Certificate } from "./certificate.ts";
-import type { OtherCheckout } from "./other-checkout.ts";
+import { compileServer, type OtherCheckout } from "./other-checkout.ts";
 import { type Length, sendLoad } from "./load.ts";
 import { benchMemory } from "./memory.ts";
 import { PATH, sizes } from "./reviews.ts";
@@ -16,12 +16,19 @@ interface Variant {
 
 /** Returns the compared servers, with run-as-nonroot from another checkout. */
 export function listVariants(checkout: OtherCheckout | undefined, isQuick: boolean): readonly Variant[] {
-  const bare = { name: "bare node:https", script: "bare-server.ts", extra: "", beside: [] };
+  const bare = { name: "bare node:https", script: "servers/bare-server.ts", extra: "", beside: [] };
   const others =
     checkout === undefined
       ? []
-      : [{ name: `run-as-nonroot at ${checkout.name}`, script: checkout.serverScript, extra: "0", beside: [bare] }];
-  const script = "gatewright-server.ts";
+      : [
+          {
+            name: `run-as-nonroot at ${checkout.name}`,
+            script: compileServer("servers/gatewright-server.ts", checkout.folder),
+            extra: "0",
+            beside: [bare],
+          },
+        ];
+  const script = "servers/gatewright-server.ts";
   const unwatched = { name: "without the watchdog", script, extra: "no-watchdog", beside: [bare] };
   const ours = { name: "run-as-nonroot", script, extra: "0", beside: [bare, unwatched, ...others] };
   const features = [

@@ -1,25 +1,25 @@
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { stripTypeScriptTypes } from "node:module";
 import { homedir } from "node:os";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 export const REPOSITORY = fileURLToPath(new URL("../../..", import.meta.url));
+
+export const CACHE = join(process.env["XDG_CACHE_HOME"] || join(homedir(), ".cache"), "gatewright", "bench");
 
 /** A checkout of another commit, with built packages. */
 export interface OtherCheckout {
   /** The commit as the user wrote it. */
   readonly name: string;
   readonly folder: string;
-  /** Absolute path of the script that starts the server of this commit. */
-  readonly serverScript: string;
 }
 
 /** Builds a commit of this repository in the user's cache, unless an earlier run has built it. */
 export function buildCommit(name: string): OtherCheckout {
   const commit = run(REPOSITORY, "git", "rev-parse", "--verify", `${name}^{commit}`).trim();
-  const cache = process.env["XDG_CACHE_HOME"] || join(homedir(), ".cache");
-  const folder = join(cache, "gatewright", "bench", commit);
+  const folder = join(CACHE, commit);
   const marker = join(folder, ".built");
   if (!existsSync(marker)) {
     console.error(`building ${name} in ${folder}`);
@@ -31,18 +31,26 @@ export function buildCommit(name: string): OtherCheckout {
     run(folder, "npx", "-y", "pnpm@12.21.0", "exec", "tsc", "-b", "tsconfig.build.json");
     writeFileSync(marker, "");
   }
-  return { name, folder, serverScript: findServerScript(folder) };
+  return { name, folder };
 }
 
 function run(cwd: string, command: string, ...args: string[]): string {
   return execFileSync(command, args, { cwd, encoding: "utf8", stdio: ["ignore", "pipe", "inherit"] });
 }
 
-/** @throws Error if the checkout has no benchmark */
-function findServerScript(folder: string): string {
+/**
+ * Compiles one of this commit's server scripts into a checkout, where it imports that checkout's packages, and returns
+ * its path. Types are stripped up front because Node's TypeScript loader would add to startup time and memory.
+ *
+ * @param script - a path relative to this folder. The script must not have relative imports
+ * @throws Error if the checkout has no benchmark
+ */
+export function compileServer(script: string, checkout = REPOSITORY): string {
   // Older commits have the benchmark in the root of the repository.
-  const scripts = ["test/bench", "bench"].map((bench) => join(folder, bench, "src/gatewright-server.ts"));
-  const script = scripts.find((path) => existsSync(path));
-  if (script === undefined) throw new Error(`Cannot find ${scripts.join(" or ")}. Choose a newer commit.`);
-  return script;
+  const bench = ["test/bench", "bench"].map((path) => join(checkout, path)).find((path) => existsSync(path));
+  if (bench === undefined) throw new Error(`Cannot find the benchmark in ${checkout}. Choose a newer commit.`);
+  const target = join(bench, "dist", `${basename(script, ".ts")}.js`);
+  mkdirSync(join(bench, "dist"), { recursive: true });
+  writeFileSync(target, stripTypeScriptTypes(readFileSync(new URL(script, import.meta.url), "utf8")));
+  return target;
 }

@@ -1,9 +1,5 @@
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { stripTypeScriptTypes } from "node:module";
-import { basename, dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
 import type { Certificate } from "./certificate.ts";
-import type { OtherCheckout } from "./other-checkout.ts";
+import { compileServer, type OtherCheckout } from "./other-checkout.ts";
 import { startServer } from "./server-process.ts";
 import { median, spread } from "./statistics.ts";
 
@@ -17,11 +13,13 @@ export async function benchStart(
   log: (line: string) => void,
 ): Promise<string> {
   const variants = [
-    { name: "empty Koa application", script: "koa-server.ts" },
-    { name: "bare node:https", script: "bare-server.ts" },
-    { name: "run-as-nonroot", script: "gatewright-server.ts" },
-    ...(other === undefined ? [] : [{ name: `run-as-nonroot at ${other.name}`, script: other.serverScript }]),
-  ].map(({ name, script }) => ({ name, script: toJavaScript(script), times: [] as number[] }));
+    { name: "empty Koa application", script: "servers/koa-server.ts" },
+    { name: "bare node:https", script: "servers/bare-server.ts" },
+    { name: "run-as-nonroot", script: "servers/gatewright-server.ts" },
+    ...(other === undefined
+      ? []
+      : [{ name: `run-as-nonroot at ${other.name}`, script: "servers/gatewright-server.ts", checkout: other.folder }]),
+  ].map(({ name, script, checkout }) => ({ name, script: compileServer(script, checkout), times: [] as number[] }));
   for (let round = 0; round <= rounds; round++) {
     log(`start: round ${round} of ${rounds}`);
     for (const { name, script, times } of variants) {
@@ -44,17 +42,4 @@ export async function benchStart(
     }),
     "",
   ].join("\n");
-}
-
-/**
- * Writes a script without its types to a folder from which it finds the same packages. Otherwise, each process would
- * load Node's compiler for TypeScript, and the ratios would look better than they are.
- */
-function toJavaScript(script: string): string {
-  const source = fileURLToPath(new URL(script, import.meta.url));
-  const folder = join(dirname(source), "../dist");
-  const target = join(folder, basename(source).replace(/\.ts$/, ".js"));
-  mkdirSync(folder, { recursive: true });
-  writeFileSync(target, stripTypeScriptTypes(readFileSync(source, "utf8")));
-  return target;
 }
