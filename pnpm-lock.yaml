@@ -664,6 +664,9 @@ importers:
       autocannon:
         specifier: 9.0.0
         version: 9.0.0
+      fast-json-patch:
+        specifier: ^3.1.1
+        version: 3.1.1
       koa:
         specifier: ^3.3.0
         version: 3.3.0

@@ -3,6 +3,12 @@ import { createRequire } from "node:module";
 import { promisify } from "node:util";
 import { pinned } from "./server-process.ts";
 
+/** The number of rounds, and the seconds of load in each round. */
+export interface Amount {
+  rounds: number;
+  seconds: number;
+}
+
 /** The duration of a load, or its number of reviews. */
 export type Length = { seconds: number } | { reviews: number };
 
@@ -19,6 +25,10 @@ export async function sendLoad({ url, body, connections = 16, ...length }: Load)
   const cli = createRequire(import.meta.url).resolve("autocannon/autocannon.js");
   const args = [cli, "-j", "-n", "-c", String(connections), "-m", "POST"];
   args.push(...("seconds" in length ? ["-d", String(length.seconds)] : ["-a", String(length.reviews)]));
+  // autocannon only exits when it takes a sample, which is once per second by default.
+  args.push("--sampleInt", "100");
+  // A slow server that shares its core can exceed the default timeout of 10 s.
+  args.push("--timeout", "60");
   args.push("-H", "content-type=application/json", "-b", body);
   const [command, ...rest] = pinned("load", process.execPath, [...args, url]) as [string];
   // The CA of the benchmark's certificate is in no trust store.
@@ -29,7 +39,8 @@ export async function sendLoad({ url, body, connections = 16, ...length }: Load)
     non2xx: number;
     errors: number;
   };
-  if (result.requests.total === 0 || result.non2xx > 0 || result.errors > 0) {
+  if (result.requests.total === 0) throw new Error(`${url}: no responses before the load ended. Increase --seconds.`);
+  if (result.non2xx > 0 || result.errors > 0) {
     throw new Error(`${url}: ${result.non2xx} responses were not 2xx, ${result.errors} calls failed`);
   }
   return result.requests.total;

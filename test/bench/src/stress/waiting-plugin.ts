@@ -1,6 +1,6 @@
 import type { Certificate } from "../certificate.ts";
-import type { Amount } from "../http-benchmark.ts";
-import { sendLoad } from "../load.ts";
+import { checkReview } from "../check-response.ts";
+import { type Amount, sendLoad } from "../load.ts";
 import { review } from "../reviews.ts";
 import { type ServerProcess, startServer } from "../server-process.ts";
 import { median, spread } from "../statistics.ts";
@@ -16,6 +16,7 @@ export async function benchWaitingPlugin(
   const servers: ServerProcess[] = [];
   const measure = async ({ port }: ServerProcess) => {
     const url = `https://127.0.0.1:${port}/validate/pods.gatewright.dev?timeout=10s`;
+    await checkReview(url, review(4), {});
     return (await sendLoad({ url, body: review(4), connections: CONNECTIONS, seconds })) / seconds;
   };
   try {
