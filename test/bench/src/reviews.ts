@@ -38,7 +38,7 @@ export function pod(containers: number, name = "bench"): object {
 }
 
 /** Returns the AdmissionReview for the creation of a Pod, as kube-apiserver 1.36 sends it. */
-export function review(containers: number): string {
+export function review(containers: number, name = "bench"): string {
   const kind = { group: "", version: "v1", kind: "Pod" };
   const resource = { group: "", version: "v1", resource: "pods" };
   return JSON.stringify({
@@ -50,11 +50,11 @@ export function review(containers: number): string {
       resource,
       requestKind: kind,
       requestResource: resource,
-      name: "bench",
+      name,
       namespace: "default",
       operation: "CREATE",
       userInfo: { username: "alice", groups: ["developers", "system:authenticated"] },
-      object: pod(containers),
+      object: pod(containers, name),
       oldObject: null,
       dryRun: false,
       options: { kind: "CreateOptions", apiVersion: "meta.k8s.io/v1" },

@@ -1,5 +1,6 @@
 /**
  * A server that awaits a service for 20 ms in each review. KIND is `gatewright`, or `koa` for a plain Koa application.
+ * In Gatewright, the review of a Pod named `slow` then blocks the event loop for 300 ms.
  * Usage: node waiting-server.ts CERT KEY PORT KIND
  */
 import { readFileSync } from "node:fs";
@@ -10,6 +11,13 @@ import { createServer, definePlugin } from "@gatewright/core";
 import Koa from "koa";
 
 const [cert, key, port, kind] = process.argv.slice(2) as [string, string, string, string];
+
+async function handleReview({ name }: { name?: string | undefined }): Promise<void> {
+  await delay(20);
+  if (name !== "slow") return;
+  const end = performance.now() + 300;
+  while (performance.now() < end);
+}
 
 if (kind === "koa") {
   const app = new Koa().use(async (ctx) => {
@@ -26,7 +34,7 @@ if (kind === "koa") {
     () => console.log("listening"),
   );
 } else {
-  const waits = definePlugin({ name: "waits", validate: { on: { "v1/pods": ["CREATE"] }, handle: () => delay(20) } });
+  const waits = definePlugin({ name: "waits", validate: { on: { "v1/pods": ["CREATE"] }, handle: handleReview } });
   await createServer({
     host: "127.0.0.1",
     port: Number(port),
