@@ -1,16 +1,17 @@
 /**
  * The simplest possible webhook server, with only `node:https`: TLS, HTTP, parsing the review, and a response with a
- * constant patch.
- * Usage: node bare-server.ts CERT KEY PORT
+ * constant patch, or without a patch if SCENARIO is `validate`.
+ * Usage: node bare-server.ts CERT KEY PORT [SCENARIO]
  */
 import { readFileSync } from "node:fs";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { createServer } from "node:https";
 
-const [certFile, keyFile, port] = process.argv.slice(2) as [string, string, string];
+const [certFile, keyFile, port, scenario] = process.argv.slice(2) as [string, string, string, string?];
 const patch = Buffer.from(
   '[{"op":"add","path":"/spec/securityContext","value":{"runAsNonRoot":true,"runAsUser":1234}}]',
 ).toString("base64");
+const mutation = scenario === "validate" ? {} : { patchType: "JSONPatch", patch };
 
 async function handle(request: IncomingMessage, response: ServerResponse): Promise<void> {
   const chunks: Buffer[] = [];
@@ -22,7 +23,7 @@ async function handle(request: IncomingMessage, response: ServerResponse): Promi
   const body = JSON.stringify({
     apiVersion: review.apiVersion,
     kind: "AdmissionReview",
-    response: { uid: review.request.uid, allowed: true, patchType: "JSONPatch", patch },
+    response: { uid: review.request.uid, allowed: true, ...mutation },
   });
   response
     .writeHead(200, {

@@ -1,0 +1,45 @@
+import type { Operation } from "fast-json-patch";
+import type { Certificate } from "../certificate.ts";
+import { compileServer } from "../other-checkout.ts";
+import { type ServerProcess, startServer } from "../server-process.ts";
+import type { Scenario } from "./scenarios.ts";
+
+interface StartOptions extends Certificate {
+  readonly scenario: Scenario;
+  readonly port: number;
+  readonly hashSeed: number;
+}
+
+/** A server to compare. */
+export interface Variant {
+  readonly name: string;
+  readonly warmUpReviews: number;
+  /** Changes that the framework adds to every mutation. */
+  readonly extraChanges?: readonly Operation[];
+  /** Marks the baseline, whose constant response can't deny a Pod. */
+  readonly allowsEverything?: boolean;
+  start(options: StartOptions): Promise<ServerProcess>;
+}
+
+/**
+ * V8 optimizes some functions only after tens of thousands of calls, and until then a server needs up to 50 % more CPU
+ * time. With a fixed duration instead, a slower server would still be compiling.
+ */
+const WARM_UP_REVIEWS = 30_000;
+
+export function bareVariant(): Variant {
+  return { ...nodeVariant("bare node:https", compileServer("servers/bare-server.ts")), allowsEverything: true };
+}
+
+export function gatewrightVariant(name = "Gatewright", options: { checkout?: string; feature?: string } = {}): Variant {
+  return nodeVariant(name, compileServer("servers/gatewright-server.ts", options.checkout), options.feature);
+}
+
+function nodeVariant(name: string, script: string, feature = ""): Variant {
+  return {
+    name,
+    warmUpReviews: WARM_UP_REVIEWS,
+    start: ({ certFile, keyFile, port, scenario, hashSeed }) =>
+      startServer(name, script, [certFile, keyFile, String(port), scenario.id, feature], port, hashSeed),
+  };
+}
