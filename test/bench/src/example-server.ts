@@ -30,7 +30,7 @@ export async function benchExampleServer(
   for (let round = 1; round <= rounds; round++) {
     log(`example server: round ${round} of ${rounds}`);
     for (const { name, args, idle, peaks } of variants) {
-      const server = await startProgram(name, args, PORT, "Press Ctrl-C to stop.", options);
+      const server = await startProgram(name, [process.execPath, ...args], PORT, "Press Ctrl-C to stop.", options);
       try {
         idle.push(server.peakMegabytes());
         const url = `https://127.0.0.1:${PORT}${PATH}`;

@@ -4,6 +4,8 @@ import { createInterface } from "node:readline";
 import type { Readable } from "node:stream";
 import { fileURLToPath } from "node:url";
 
+const STARTUP_TIMEOUT_MS = 120_000;
+
 /** A server under test, in its own process and on its own core. */
 export interface ServerProcess {
   readonly name: string;
@@ -48,20 +50,22 @@ export function startServer(
 ): Promise<ServerProcess> {
   const path = fileURLToPath(new URL(script, import.meta.url));
   const flags = hashSeed === undefined ? [] : [`--hash-seed=${hashSeed}`];
-  return startProgram(name, [...flags, path, ...args], port, "listening");
+  return startProgram(name, [process.execPath, ...flags, path, ...args], port, "listening");
 }
 
-/** Starts Node with these arguments, and waits until it prints the line `readyLine`. */
+/** Starts a program, and waits until it prints the line `readyLine`. */
 export async function startProgram(
   name: string,
-  args: readonly string[],
+  [program, ...args]: readonly [string, ...string[]],
   port: number,
   readyLine: string,
   options: SpawnOptions = {},
 ): Promise<ServerProcess> {
-  const [command, ...rest] = pinned("server", process.execPath, args) as [string];
+  const [command, ...rest] = pinned("server", program, args) as [string];
   const child = spawn(command, rest, { ...options, stdio: ["ignore", "pipe", "inherit"] });
-  await listening(child, name, readyLine);
+  const exited = new Promise<void>((resolve) => child.once("exit", () => resolve()));
+  const timeout = setTimeout(() => child.kill("SIGKILL"), STARTUP_TIMEOUT_MS);
+  await listening(child, name, readyLine).finally(() => clearTimeout(timeout));
   const proc = (file: string) => readFileSync(`/proc/${child.pid}/${file}`, "utf8");
   return {
     name,
@@ -72,11 +76,10 @@ export async function startProgram(
       return (Number(fields[11]) + Number(fields[12])) / 100;
     },
     peakMegabytes: () => Number(/VmHWM:\s+(\d+) kB/.exec(proc("status"))?.[1]) / 1024,
-    stop: () =>
-      new Promise((resolve) => {
-        child.once("exit", () => resolve());
-        child.kill("SIGKILL");
-      }),
+    stop() {
+      child.kill("SIGKILL");
+      return exited;
+    },
   };
 }
 
@@ -87,6 +90,8 @@ function listening(child: ChildProcess, name: string, readyLine: string): Promis
       if (line === readyLine) resolve();
     });
     child.once("error", reject);
-    child.once("exit", (code) => reject(new Error(`${name} ended before it listened (${code})`)));
+    child.once("exit", (code, signal) =>
+      reject(new Error(`${name} exited or timed out during startup (${code ?? signal})`)),
+    );
   });
 }
