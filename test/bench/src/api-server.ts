@@ -32,9 +32,7 @@ export async function benchApiServer(
         log(`API server, ${name}: round ${round} of ${rounds}`);
         const port = 19_463 + index;
         const server =
-          script === undefined
-            ? undefined
-            : await startServer(name, script, [certFile, keyFile, String(port), "0"], port);
+          script === undefined ? undefined : await startServer(name, script, [certFile, keyFile, String(port)], port);
         const registration =
           server === undefined
             ? undefined

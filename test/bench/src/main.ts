@@ -1,14 +1,16 @@
-/** Compares Gatewright with a bare `node:https` server. `npm run bench -- --help` shows the options. */
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+/** Runs the benchmarks. `npm run bench -- --help` shows the options. */
+import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { cpus, tmpdir } from "node:os";
-import { join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { dirname, join, parse, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { benchApiServer } from "./api-server.ts";
 import { makeCertificate } from "./certificate.ts";
 import { benchExampleServer } from "./example-server.ts";
-import { benchDirect, listVariants } from "./http-benchmark.ts";
-import { buildCommit } from "./other-checkout.ts";
+import { benchCpu, benchFeatures } from "./cpu/sections.ts";
+import { installPeers } from "./peers/install.ts";
+import { benchPeers } from "./peers/peers.ts";
+import { benchRecovery } from "./stress/recovery.ts";
+import { buildCommit, REPOSITORY } from "./other-checkout.ts";
 import { benchOverload } from "./stress/overload.ts";
 import { cores } from "./server-process.ts";
 import { soak } from "./stress/soak.ts";
@@ -16,16 +18,38 @@ import { benchStart } from "./start.ts";
 import { benchWaitingPlugin } from "./stress/waiting-plugin.ts";
 import { countPromises } from "./promises.ts";
 
-const help = `npm run bench -- [--against COMMIT] [--rounds N] [--seconds N] [--quick] [--no-api-server] [--out FILE]
+const RESULTS = join(REPOSITORY, "test/bench/RESULTS.md");
 
-Runs our server and a bare one on the same core, with load from another core, and writes the ratios.
-  --against COMMIT  also runs the server of this commit beside the others, such as origin/main;
-                    the build stays in ~/.cache/gatewright/bench
-  --rounds N        rounds that count; after every three, new processes are warmed up (default 6)
-  --seconds N       seconds of load in each round (default 8)
-  --quick           leaves out idle plugins, the inspector, overload and the API server
-  --no-api-server   leaves out what needs a real kube-apiserver
-  --out FILE        where to write (default test/bench/RESULTS.md)
+const SECTIONS = {
+  startup: "startup time",
+  cpu: "CPU time and peak memory of one validator, one mutator and five mutators",
+  peers: "one validator and one mutator, compared with controller-runtime and Pepr",
+  features: "the cost of the watchdog, idle plugins and the inspector",
+  waiting: "throughput of a plugin that awaits 20 ms",
+  recovery: "throughput before and after one slow review",
+  promises: "promises per review",
+  example: "peak memory of the example server",
+  overload: "load shedding and probes under overload",
+  "api-server": "latency through a real kube-apiserver",
+};
+
+type Section = keyof typeof SECTIONS;
+
+const sectionHelp = Object.entries(SECTIONS).map(([name, description]) => `  ${name.padEnd(18)}${description}`);
+
+const help = `npm run bench -- [--against COMMIT] [--peers] [--only SECTIONS] [--rounds N] [--seconds N] [--out FILE]
+
+Runs the servers on one core, with load from another. Builds are cached in ~/.cache/gatewright/bench.
+  --against COMMIT  also measures the packages of this commit, in startup, cpu, recovery and example
+  --peers           adds the peers section, which requires Go, and draws docs/benchmark.svg (or an SVG next to --out)
+  --only SECTIONS   runs only these sections, such as cpu,recovery (default: all except peers)
+  --rounds N        measured rounds; new processes are warmed up after every three (default 6)
+  --seconds N       approximate seconds of load in each round (default 4)
+  --no-warm-up      skips the warm-up before measuring CPU time; only useful for testing the benchmark itself
+  --out FILE        where to write (default test/bench/RESULTS.md, or .cache/benchmark.md with --only or --no-warm-up)
+
+Sections:
+${sectionHelp.join("\n")}
 
 npm run bench -- --soak [--reviews N]
 
@@ -40,10 +64,11 @@ const { values } = parseArgs({
     reviews: { type: "string", default: "1000000" },
     against: { type: "string" },
     rounds: { type: "string", default: "6" },
-    seconds: { type: "string", default: "8" },
-    quick: { type: "boolean", default: false },
-    "api-server": { type: "boolean", default: true },
-    out: { type: "string", default: fileURLToPath(new URL("../RESULTS.md", import.meta.url)) },
+    seconds: { type: "string", default: "4" },
+    peers: { type: "boolean", default: false },
+    only: { type: "string" },
+    "warm-up": { type: "boolean", default: true },
+    out: { type: "string" },
   },
 });
 if (values.help) {
@@ -55,36 +80,78 @@ if (values.help) {
 }
 
 async function bench(rounds: number, seconds: number): Promise<void> {
+  const selected = selectSections();
+  // A failed installation should stop the run before it overwrites any results.
+  if (selected.includes("peers")) installPeers(log);
+  const out = getOutputFile();
   const folder = mkdtempSync(join(tmpdir(), "gatewright-bench-"));
-  const log = (line: string) => console.error(line);
   try {
-    const certificate = makeCertificate(folder);
-    const other = values.against === undefined ? undefined : buildCommit(values.against);
-    const variants = listVariants(other, values.quick);
-    const sections = [
-      await benchStart(other, certificate, rounds * 2, log),
-      await benchDirect(variants, certificate, { rounds, seconds }, log),
-      await benchWaitingPlugin(certificate, { rounds, seconds }, log),
-      await countPromises(certificate),
-      await benchExampleServer(other, folder, Math.ceil(rounds / 3), log),
-    ];
-    if (!values.quick) sections.push(await benchOverload(certificate, log));
-    if (!values.quick && values["api-server"]) sections.push(await benchApiServer(certificate, rounds, log));
-    writeFileSync(values.out, `${heading(rounds)}\n${sections.join("\n")}\n`);
-    log(`written to ${values.out}`);
+    const runners = createRunners(folder, rounds, seconds);
+    mkdirSync(dirname(out), { recursive: true });
+    writeFileSync(out, heading(rounds));
+    // Write each section right away, so that a later failure doesn't lose it.
+    for (const section of selected) appendFileSync(out, `\n${await runners[section]()}`);
+    log(`written to ${out}`);
   } finally {
     rmSync(folder, { recursive: true });
   }
 }
 
+function createRunners(folder: string, rounds: number, seconds: number): Record<Section, () => Promise<string>> {
+  const certificate = makeCertificate(folder);
+  const other = values.against === undefined ? undefined : buildCommit(values.against);
+  const options = { certificate, rounds, seconds, warmUp: values["warm-up"], log };
+  return {
+    startup: () => benchStart(other, certificate, rounds * 2, log),
+    cpu: () => benchCpu(other, options),
+    peers: () => benchPeers(folder, getChartFile(), options),
+    features: () => benchFeatures(options),
+    waiting: () => benchWaitingPlugin(certificate, { rounds, seconds }, log),
+    recovery: () => benchRecovery(other, certificate, log),
+    promises: () => countPromises(certificate),
+    example: () => benchExampleServer(other, folder, Math.ceil(rounds / 3), log),
+    overload: () => benchOverload(certificate, log),
+    "api-server": () => benchApiServer(certificate, rounds, log),
+  };
+}
+
+function selectSections(): Section[] {
+  const all = Object.keys(SECTIONS) as Section[];
+  const names: string[] = values.only?.split(",") ?? all.filter((name) => name !== "peers");
+  if (values.peers) names.push("peers");
+  const unknown = names.find((name) => !Object.hasOwn(SECTIONS, name));
+  if (unknown !== undefined) throw new Error(`Unknown section "${unknown}". Choose from: ${all.join(", ")}.`);
+  return all.filter((name) => names.includes(name));
+}
+
+function getOutputFile(): string {
+  if (values.out !== undefined) return resolve(values.out);
+  // A partial run must not replace the published results.
+  return values.only === undefined && values["warm-up"] ? RESULTS : join(REPOSITORY, ".cache/benchmark.md");
+}
+
+function getChartFile(): string {
+  const out = getOutputFile();
+  const { dir, name } = parse(out);
+  return out === RESULTS ? join(REPOSITORY, "docs/benchmark.svg") : join(dir, `${name}.svg`);
+}
+
+function log(line: string): void {
+  console.error(line);
+}
+
 function heading(rounds: number): string {
   const pinning = cores === undefined ? "not pinned" : "server on core 0, load on core 1";
-  const against = values.against === undefined ? "" : `--against ${values.against} `;
-  const flags = `${against}--rounds ${rounds} --seconds ${values.seconds}${values.quick ? " --quick" : ""}`;
+  const flags = [`--rounds ${rounds}`, `--seconds ${values.seconds}`];
+  if (values.against !== undefined) flags.push(`--against ${values.against}`);
+  if (values.peers) flags.push("--peers");
+  if (values.only !== undefined) flags.push(`--only ${values.only}`);
+  if (!values["warm-up"]) flags.push("--no-warm-up");
   return `# Benchmarks
 
-Generated by \`npm run bench -- ${flags}\` on ${new Date().toISOString().slice(0, 10)}: Node ${process.versions.node},
+Generated by \`npm run bench -- ${flags.join(" ")}\` on ${new Date().toISOString().slice(0, 10)}: Node ${process.versions.node},
 ${cpus().length} cores (${pinning}), load by autocannon. All values are medians of ${rounds} rounds, with the range in
-parentheses. A ratio compares two servers in the same round.
+parentheses. A ratio compares two servers in the same round. Next to CPU times, peak memory is the peak RSS of the same
+processes, with one sample for every three rounds.
 `;
 }

@@ -24,7 +24,7 @@ export async function benchStart(
     log(`start: round ${round} of ${rounds}`);
     for (const { name, script, times } of variants) {
       const started = performance.now();
-      const server = await startServer(name, script, [certFile, keyFile, String(PORT), "0"], PORT);
+      const server = await startServer(name, script, [certFile, keyFile, String(PORT)], PORT);
       // The first round fills the page cache.
       if (round > 0) times.push(performance.now() - started);
       await server.stop();
