@@ -64,7 +64,7 @@ export async function runMutator(
       scope.observer.sharedValueAdded?.(sharedPath);
     }
     if (result.error !== undefined) return { result, object: original };
-    return { result: { ...result, changes: createPatch(original, copy, digits) }, object };
+    return { result: { ...result, changes: createPatch(original, object, digits) }, object };
   } catch (cause) {
     return { result: { ...result, error: result.error ?? toPluginError(plugin, cause) }, object: original };
   }

@@ -55,7 +55,8 @@ export function runHandler(
     }
     end();
     observer.handlerEnded?.(plugin, performance.now() - started, request);
-    return { plugin, ...findings, changes: [], error };
+    const { denials, warnings, annotations } = findings;
+    return { plugin, denials, warnings, annotations, changes: [], error };
   });
 }
 

@@ -12,21 +12,20 @@ import { runHandler } from "./run-handler.ts";
  * Runs the `validate` hooks of all plugins in parallel. The function waits for all hooks, so that the user sees every
  * denial. An error of one hook does not stop the others.
  */
-export async function validate(
+export function validate(
   plugins: readonly LoadedPlugin[],
   received: AdmissionRequest,
   scope: ReviewScope,
 ): Promise<readonly PluginResult[]> {
   const request = deepFreeze(received);
-  return Promise.all(
-    plugins
-      .flatMap((plugin) => separateApplied(plugin, "validate", request))
-      .map((plugin) =>
-        isApplied(plugin, "validate")
-          ? runHandler(plugin, "validate", request, scope)
-          : validateUnenforced(plugin, request, scope),
-      ),
-  );
+  const results: Promise<PluginResult>[] = [];
+  for (const plugin of plugins) {
+    for (const part of separateApplied(plugin, "validate", request)) {
+      if (isApplied(part, "validate")) results.push(runHandler(part, "validate", request, scope));
+      else results.push(validateUnenforced(part, request, scope));
+    }
+  }
+  return Promise.all(results);
 }
 
 /**

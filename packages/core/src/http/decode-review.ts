@@ -221,7 +221,7 @@ function inspectJson(json: unknown) {
       // This runs for every value of every review. Object.values would be slower, and most members are strings.
       for (const key in value) {
         const member = (value as Record<string, unknown>)[key];
-        if (typeof member !== "string" && Object.hasOwn(value, key)) visit(member, level + 1);
+        if (typeof member !== "string" && Object.prototype.hasOwnProperty.call(value, key)) visit(member, level + 1);
       }
     }
   };

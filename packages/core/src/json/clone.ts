@@ -15,24 +15,26 @@ export function clone<T>(value: T): DeepWritable<T>;
 export function clone(value: unknown): unknown {
   if (Array.isArray(value)) return value.map((item) => clone(item));
   if (!isContainer(value) || !isPlain(value)) return value;
-  const copy = hasNumericKey(value) ? copySparse(value) : { ...value };
-  for (const key in copy) {
-    if (isContainer(copy[key]) && Object.hasOwn(copy, key)) copy[key] = clone(copy[key]);
+  const copy = copyShallow(value);
+  for (const key in value) {
+    const member = value[key];
+    if (isContainer(member) && Object.prototype.hasOwnProperty.call(value, key)) copy[key] = clone(member);
   }
   return copy;
 }
 
-/** Checks only the first key, because JavaScript lists numeric keys before all others. */
-function hasNumericKey(object: Container): boolean {
-  for (const key in object) return key.charAt(0) >= "0" && key.charAt(0) <= "9";
-  return false;
-}
-
-/**
- * Makes a shallow copy whose keys come from `JSON.parse`. A spread would allocate 12 KB for each `{"1023":0}`, as if it
- * were an array, so a request of 1 MB could exhaust the heap.
- */
-function copySparse(object: Container): Container {
+export function copyShallow(object: Container): Container {
+  if (!hasNumericKey(object)) return { ...object };
+  // A spread would allocate 12 KB for each `{"1023":0}`, as if it were an array, so a request of 1 MB could exhaust the
+  // heap. `JSON.parse` creates such keys compactly.
   const members = Object.keys(object).map((key) => `${JSON.stringify(key)}:null`);
   return Object.assign(JSON.parse(`{${members.join()}}`) as Container, object);
+}
+
+const [ZERO, NINE] = ["0".charCodeAt(0), "9".charCodeAt(0)];
+
+/** Checks only the first key, because JavaScript lists numeric keys before all others. */
+function hasNumericKey(object: Container): boolean {
+  for (const key in object) return key.charCodeAt(0) >= ZERO && key.charCodeAt(0) <= NINE;
+  return false;
 }

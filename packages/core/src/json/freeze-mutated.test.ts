@@ -28,10 +28,20 @@ describe("freezeMutated", () => {
   it("freezes the whole copy and the added values, but not the original", () => {
     const base = pod();
     const template = Object.freeze({ env: [{ name: "A" }] });
-    const { metadata } = changed(base, (copy) => copy.spec.containers.push(template));
+    const copy = clone(base);
+    copy.spec.containers.push(template);
+    freezeMutated(copy, base);
     expect(template.env).to.be.frozen;
-    expect(metadata.labels).to.be.frozen;
+    expect(copy.metadata.labels).to.be.frozen;
     expect(base.metadata.labels).not.to.be.frozen;
+  });
+
+  it("shares unchanged parts with the original", () => {
+    const base = pod();
+    expect(changed(base, () => {})).to.equal(base);
+    const { metadata, spec } = changed(base, (copy) => copy.spec.containers.pop());
+    expect(metadata).to.equal(base.metadata);
+    expect(spec.containers).to.have.ordered.members([base.spec.containers[0]]);
   });
 
   it("rejects a few objects that would expand into millions", () => {

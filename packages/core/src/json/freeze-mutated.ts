@@ -1,5 +1,6 @@
 import { GatewrightError, toJsonPointer } from "../errors.ts";
-import { type Container, isContainer, isPlain } from "./values.ts";
+import { copyShallow } from "./clone.ts";
+import { type Container, isContainer, isPlain, isRecord } from "./values.ts";
 
 /** A review has a maximum nesting depth of 1,000, and its object starts on the third level. */
 const MAX_DEPTH = 998;
@@ -17,12 +18,11 @@ interface Walk {
   /** Collected separately from `addedEarlier`, because one call can add the same value in several places. */
   readonly added: object[];
   changed: number;
-  hasUndefined: boolean;
   sharedPath: string | undefined;
 }
 
 export interface Mutated<T> {
-  /** The mutator's object, without the properties that it has set to undefined. */
+  /** The result as plain JSON. It shares its unchanged parts with the original, so that fast-json-patch can skip them. */
   readonly object: T;
   /** The JSON Pointer of a value that an earlier call has also added, such as a constant that wasn't cloned. */
   readonly sharedPath: string | undefined;
@@ -35,53 +35,80 @@ export interface Mutated<T> {
  * @throws GatewrightError `GW_PATCH_NOT_JSON`, with the path of the value
  */
 export function freezeMutated<T extends object>(copy: T, original: T): Mutated<T> {
-  const walk: Walk = { path: [], added: [], changed: 0, hasUndefined: false, sharedPath: undefined };
+  const walk: Walk = { path: [], added: [], changed: 0, sharedPath: undefined };
   try {
-    visitContainer(copy as Container, original, walk);
+    const object = visit(copy, original, walk) as T;
+    return { object, sharedPath: walk.sharedPath };
   } finally {
     for (const value of walk.added) addedEarlier.add(value);
   }
-  // If undefined properties stayed, the next mutator's patch could replace a field that doesn't exist.
-  const object = walk.hasUndefined ? (JSON.parse(JSON.stringify(copy)) as T) : copy;
-  return { object, sharedPath: walk.sharedPath };
 }
 
-/** Returns whether `value` contains anything that `original` doesn't. */
-function visitContainer(value: Container, original: unknown, walk: Walk): boolean {
-  const { path } = walk;
-  if (path.length >= MAX_DEPTH) {
-    throw notJson([...path.slice(0, 8), "…"], "a circular reference, or a value nested more than 1,000 levels deep");
+/** Returns `original` if `value` equals it, and otherwise a snapshot of `value`. */
+function visit(value: unknown, original: unknown, walk: Walk): unknown {
+  if (!isContainer(value)) return expectJsonPrimitive(value, walk.path);
+  if (walk.path.length >= MAX_DEPTH) {
+    throw notJson(
+      [...walk.path.slice(0, 8), "…"],
+      "a circular reference, or a value nested more than 1,000 levels deep",
+    );
   }
-  const before = isContainer(original) ? original : undefined;
-  let isChanged = before === undefined;
-  if (Array.isArray(value)) {
-    for (let index = 0; index < value.length; index++) {
-      if (visitMember(index, value[index], before?.[index], walk)) isChanged = true;
-    }
-  } else if (isPlain(value)) {
-    for (const key of Object.keys(value)) {
-      if (value[key] === undefined) walk.hasUndefined = true;
-      else if (visitMember(key, value[key], before?.[key], walk)) isChanged = true;
-    }
-  } else {
-    throw notJson(path, `an instance of ${value.constructor?.name ?? "a class"}`);
-  }
-  if (isChanged) recordChange(value, walk);
+  const result = Array.isArray(value)
+    ? visitArray(value, Array.isArray(original) ? original : [], walk)
+    : visitObject(value, isRecord(original) ? original : {}, walk);
+  if (result !== original) recordChange(value, walk);
   Object.freeze(value);
-  return isChanged;
+  return result;
 }
 
-function visitMember(key: string | number, value: unknown, original: unknown, walk: Walk): boolean {
+function visitArray(array: unknown[], original: unknown[], walk: Walk): unknown[] {
+  let result = array.length === original.length ? original : original.slice(0, array.length);
+  for (let index = 0; index < array.length; index++) {
+    const item = visitMember(index, array[index], original[index], walk);
+    if (item === original[index]) continue;
+    if (result === original) result = original.slice();
+    result[index] = item;
+  }
+  return result;
+}
+
+function visitObject(object: Container, original: Container, walk: Walk): Container {
+  if (!isPlain(object)) throw notJson(walk.path, `an instance of ${object.constructor?.name ?? "a class"}`);
+  // Most objects are unchanged, so nothing is allocated until there is a difference.
+  let changes: Map<string, unknown> | undefined;
+  let size = 0;
+  for (const key in object) {
+    const value = object[key];
+    if (value === undefined || !Object.prototype.hasOwnProperty.call(object, key)) continue;
+    size++;
+    const before = key === "__proto__" && !Object.hasOwn(original, key) ? undefined : original[key];
+    const member = visitMember(key, value, before, walk);
+    if (member !== before) (changes ??= new Map()).set(key, member);
+  }
+  if (changes === undefined && size === countDefined(original)) return original;
+
+  const result = copyShallow(object);
+  for (const key of Object.keys(result)) {
+    if (!key.isWellFormed()) throw notJson([...walk.path, key], "a lone surrogate");
+    if (result[key] === undefined) delete result[key];
+    else result[key] = changes?.has(key) ? changes.get(key) : original[key];
+  }
+  return result;
+}
+
+function visitMember(key: string | number, value: unknown, original: unknown, walk: Walk): unknown {
   // A hole in an array and a method such as `toString` also equal their "original", but aren't part of the request.
-  if (value === original && value !== undefined && typeof value !== "function") return false;
-  const { path } = walk;
-  path.push(key);
-  if (typeof key === "string" && !key.isWellFormed()) throw notJson(path, "a lone surrogate");
-  let isChanged = value !== original;
-  if (isContainer(value)) isChanged = visitContainer(value, original, walk);
-  else assertJsonPrimitive(value, path);
-  path.pop();
-  return isChanged;
+  if (value === original && value !== undefined && typeof value !== "function") return original;
+  walk.path.push(key);
+  const result = visit(value, original, walk);
+  walk.path.pop();
+  return result;
+}
+
+function countDefined(object: Container): number {
+  let count = 0;
+  for (const key in object) if (object[key] !== undefined) count++;
+  return count;
 }
 
 function recordChange(value: Container, walk: Walk): void {
@@ -94,13 +121,10 @@ function recordChange(value: Container, walk: Walk): void {
   else if (addedEarlier.has(value) && Object.keys(value).length > 0) walk.sharedPath = toJsonPointer(...walk.path);
 }
 
-function assertJsonPrimitive(value: unknown, path: Path): void {
-  if (value === null || typeof value === "boolean") return;
-  if (typeof value === "string") {
-    if (!value.isWellFormed()) throw notJson(path, "a string with a lone surrogate");
-  } else if (!Number.isFinite(value)) {
-    throw notJson(path, typeof value === "number" ? String(value) : typeof value);
-  }
+function expectJsonPrimitive(value: unknown, path: Path): unknown {
+  if (typeof value === "string" && !value.isWellFormed()) throw notJson(path, "a string with a lone surrogate");
+  if (value === null || typeof value === "string" || typeof value === "boolean" || Number.isFinite(value)) return value;
+  throw notJson(path, typeof value === "number" ? String(value) : typeof value);
 }
 
 function notJson(path: Path, description: string): GatewrightError {

@@ -6,9 +6,10 @@ export function deepFreeze<T>(value: T): T {
   if (Array.isArray(value)) {
     for (const item of value) deepFreeze(item);
   } else if (isContainer(value) && isPlain(value)) {
-    // This runs for every value of every request, and `for…in` is faster than `Object.values`.
+    // This runs for every value of every request, and V8 optimizes this loop better than `Object.values` or `hasOwn`.
     for (const key in value) {
-      if (isContainer(value[key]) && Object.hasOwn(value, key)) deepFreeze(value[key]);
+      const member = value[key];
+      if (isContainer(member) && Object.prototype.hasOwnProperty.call(value, key)) deepFreeze(member);
     }
   } else {
     return value;

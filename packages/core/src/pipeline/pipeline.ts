@@ -182,7 +182,7 @@ function withCodeRunner(plugin: LoadedPlugin, observer: HandlerObserver): Loaded
 
 function withWatchdog(plugin: LoadedPlugin): LoadedPlugin {
   const watchdog = getWatchdog(plugin.log);
-  return { ...plugin, watchdog, openCluster: (scope) => plugin.openCluster({ ...scope, watchdog }) };
+  return { ...plugin, watchdog, openCluster: (scope) => plugin.openCluster({ watchdog, ...scope }) };
 }
 
 /** Protects reviews from plugins that block the event loop, or that pollute a prototype from a timer or a callback. */

@@ -45,7 +45,14 @@ const selfTestLines = new AsyncLocalStorage<Set<string>>();
  * Returns a logger for plugins. In the self-test, it writes one line for each plugin and level, with `selfTest: true`. A
  * plugin whose service is down would log the same error for each sample object.
  */
-export function limitSelfTestLog(log: Logger, plugin = ""): Logger {
+export function limitSelfTestLog(log: Logger): Logger {
+  return wrapLogger(() => log, "");
+}
+
+/** Calls `create` on first use, because every handler gets a child logger and most never log. */
+function wrapLogger(create: () => Logger, plugin: string): Logger {
+  let created: Logger | undefined;
+  const getLog = () => (created ??= create());
   const method =
     (level: "debug" | "info" | "warn" | "error"): Logger["info"] =>
     (...line: unknown[]) => {
@@ -53,7 +60,7 @@ export function limitSelfTestLog(log: Logger, plugin = ""): Logger {
       const key = `${level} ${plugin}`;
       if (lines?.has(key)) return;
       lines?.add(key);
-      const target = lines === undefined ? log : log.child({ selfTest: true });
+      const target = lines === undefined ? getLog() : getLog().child({ selfTest: true });
       (target[level] as (...given: unknown[]) => void)(...line);
     };
   return {
@@ -61,8 +68,9 @@ export function limitSelfTestLog(log: Logger, plugin = ""): Logger {
     info: method("info"),
     warn: method("warn"),
     error: method("error"),
-    child: (fields) => limitSelfTestLog(log.child(fields), "plugin" in fields ? String(fields.plugin) : plugin),
-    isLevelEnabled: (level) => log.isLevelEnabled?.(level) ?? true,
+    child: ({ ...fields }) =>
+      wrapLogger(() => getLog().child(fields), "plugin" in fields ? String(fields.plugin) : plugin),
+    isLevelEnabled: (level) => getLog().isLevelEnabled?.(level) ?? true,
   };
 }
 

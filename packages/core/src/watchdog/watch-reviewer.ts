@@ -14,7 +14,7 @@ export function watchReviewer({ endpoint, review }: Reviewer): Reviewer {
     review(request, options = {}) {
       // Every HTTP request already has a turn of the event loop to itself.
       const run = options.isFromHttp ? runInThisTurn : isolate;
-      return run((fail) => review(request, { ...options, scheduler: new WatchedScheduler(fail) })).catch(
+      return run((fail) => review(request, { scheduler: new WatchedScheduler(fail), ...options })).catch(
         toTerminatedOutcome,
       );
     },
@@ -34,14 +34,15 @@ function toTerminatedOutcome(cause: unknown): Outcome {
 class WatchedScheduler implements HandlerScheduler {
   #hasAsyncHandler = false;
   #isTerminated = false;
-  /** A plugin's sockets can retain this function, so it must not capture the request. */
-  readonly #onTerminated: OnTerminated;
+  readonly #failReview: OnTerminated;
 
   constructor(failReview: OnTerminated) {
-    this.#onTerminated = (error) => {
-      this.#isTerminated = true;
-      failReview(error);
-    };
+    this.#failReview = failReview;
+  }
+
+  #terminate(error: TerminatedError): void {
+    this.#isTerminated = true;
+    this.#failReview(error);
   }
 
   schedule<T>(plugin: LoadedPlugin, request: AdmissionRequest, start: (call: HandlerCall) => Promise<T>): Promise<T> {
@@ -55,7 +56,8 @@ class WatchedScheduler implements HandlerScheduler {
     let watched: WatchedCall | undefined;
     return {
       run: (handle) => {
-        watched = plugin.watchdog?.watch(sender, this.#onTerminated);
+        // A plugin's sockets can retain the callback, so bind it instead of capturing the request in a closure.
+        watched = plugin.watchdog?.watch(sender, this.#terminate.bind(this));
         let result: unknown;
         try {
           result = plugin.run(handle, { uid, sender, watched });
