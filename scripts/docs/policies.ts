@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path/posix";
-import { parse, stringify } from "yaml";
+import { stringify } from "yaml";
 import { type Policy, readPolicies } from "../../packages/policies/test/policies.ts";
 
 const PACKAGE = "packages/policies";
@@ -29,13 +29,8 @@ function toReadme(policies: readonly Policy[]): string {
   const lists = Object.entries(AREAS).map(([area, title]) => {
     const rows = policies
       .filter((policy) => policy.area === area)
-      .map(({ name, plugin, celText }) => {
-        const mark = name === "pod-security" ? "Native" : celText === undefined ? "No" : "Yes";
-        return `| [${name}](docs/${name}.md) | ${plugin.definition.description} | ${mark} |`;
-      });
-    return [`### ${title}`, "", "| Policy | Description | Runs without a webhook |", "|---|---|---|", ...rows].join(
-      "\n",
-    );
+      .map(({ name, plugin }) => `| [${name}](docs/${name}.md) | ${plugin.definition.description} |`);
+    return [`### ${title}`, "", "| Policy | Description |", "|---|---|", ...rows].join("\n");
   });
   const readme = readFileSync(join(root, "README.md"), "utf8");
   const start = readme.indexOf("\n### ");
@@ -52,8 +47,8 @@ interface Option {
   default?: unknown;
 }
 
-/** Returns the page of a policy: its configuration, an example, and the CEL policy that does the same. */
-function toPage({ name, source, plugin, example, celText }: Policy): string {
+/** Returns the page of a policy: its configuration, an example, and any alternative in Kubernetes. */
+function toPage({ name, source, plugin, example }: Policy): string {
   const { config = {}, namespaceLabels } = example;
   const { config: schema, description } = plugin.definition;
   const { properties = {}, required = [] } = (schema ?? {}) as {
@@ -98,9 +93,7 @@ function toPage({ name, source, plugin, example, celText }: Policy): string {
     ...(changed === undefined
       ? []
       : ["Given this object:", yaml(changed.apply), "The mutated object contains:", yaml(changed.to)]),
-    "## Without a webhook",
-    ...(celText === undefined ? [] : [describeCel(celText, source), fence("yaml", celText)]),
-    ...(example.cel === undefined ? [] : [example.cel.trim()]),
+    ...(example.alternative === undefined ? [] : ["## Without a webhook", example.alternative.trim()]),
     "## Source",
     `You can use [${file}](../${source}) as a starting point for a [custom plugin](../../../docs/guides/validate.md).${describeImports(source)}`,
   ].join("\n\n")}\n`;
@@ -114,14 +107,4 @@ function describeImports(source: string): string {
     return `[${basename(path)}](../${path})`;
   });
   return files.length === 0 ? "" : ` It imports ${files.join(", ")}.`;
-}
-
-function describeCel(text: string, source: string): string {
-  const {
-    patch,
-    include,
-    since = patch === undefined ? "1.30" : "1.36",
-  } = parse(text) as Record<string, string | undefined>;
-  const shared = include === undefined ? "" : `, together with [${include}](../${join(dirname(source), include)})`;
-  return `On Kubernetes ${since} or later, you can set [\`runs: api-server\`](../README.md#running-as-a-validatingadmissionpolicy-cel) to enforce this policy in the API server. It then uses the following CEL${shared}:`;
 }

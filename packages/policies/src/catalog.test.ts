@@ -20,7 +20,6 @@ describe("the catalog of policies", () => {
       const configured = (plugin as (config?: object) => Plugin)(example.config);
       expect(configured.config).to.equal(example.config);
       expect(example.denied ?? example.changed, "an example").to.have.length.above(0);
-      expect(policy.celText ?? example.cel, "a CEL policy, or the reason why there is none").to.be.ok;
     });
   }
 

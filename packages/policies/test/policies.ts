@@ -1,4 +1,4 @@
-import { globSync, readFileSync, existsSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import type { KubernetesObject, Plugin, PluginFactory } from "@gatewright/core";
 import { loadWebhooks, validatesPods } from "@gatewright/core/config";
@@ -8,8 +8,6 @@ import { parse } from "yaml";
 export interface Example {
   /** The policy's configuration. */
   config?: object;
-  /** More configurations, with which the plugin and the API server must also agree. */
-  otherConfigs?: object[];
   /** For the page: facts that users need before they enforce the policy. */
   note?: string;
   /** For the page: settings of the webhook, such as `namespaceSelector`. @default `podTemplates` for Pods */
@@ -27,8 +25,8 @@ export interface Example {
   }[];
   /** Objects that the policy changes. `to` has only the changed fields. */
   changed?: { apply: KubernetesObject; to: object }[];
-  /** For the page: what a CEL policy of the API server does differently, or why it cannot do the same. */
-  cel?: string;
+  /** For the page: a Kubernetes feature that does a similar job without a webhook. */
+  alternative?: string;
 }
 
 /** A policy with the files beside its source. */
@@ -39,8 +37,6 @@ export interface Policy {
   readonly source: string;
   readonly plugin: PluginFactory;
   readonly example: Example;
-  /** The file `<policy>.cel.yaml`, if the API server itself can enforce the policy. */
-  readonly celText: string | undefined;
 }
 
 const root = join(import.meta.dirname, "..");
@@ -51,8 +47,6 @@ export async function readPolicies(): Promise<Policy[]> {
   return Promise.all(
     files.map(async (file) => {
       const source = file.replace(".example.yaml", ".ts");
-      const cel = join(root, file.replace(".example.", ".cel."));
-      const celText = existsSync(cel) ? readFileSync(cel, "utf8") : undefined;
       const { default: plugin } = (await import(join(root, source))) as { default: PluginFactory };
       return {
         name: basename(source, ".ts"),
@@ -60,7 +54,6 @@ export async function readPolicies(): Promise<Policy[]> {
         source,
         plugin,
         example: parse(readFileSync(join(root, file), "utf8")) as Example,
-        celText,
       };
     }),
   );

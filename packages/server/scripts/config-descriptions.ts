@@ -139,8 +139,6 @@ const descriptions: Readonly<Record<string, string>> = {
   "webhooks.*.plugins.*": "A plugin and its settings.",
   "webhooks.*.plugins.*.plugin":
     'A package ("@gatewright/plugin-run-as-nonroot") or a path relative to this file ("./no-host-network.js"). Its default export must be the result of definePlugin().',
-  "webhooks.*.plugins.*.runs":
-    "Where the plugin runs in a cluster. api-server: gatewright manifests writes an admission policy in CEL, which needs no webhook. Most of @gatewright/policies support this.",
   "webhooks.*.plugins.*.enforcement":
     "The plugin's enforcement mode. enforce: denials and mutations take effect. audit: the request is allowed unchanged, and the result goes to the audit log. warn: like audit, but the user also gets a warning. In warn and audit modes, a reconciler's writes are only logged, unless it sets alwaysApply. Default: the webhook's setting.",
   "webhooks.*.plugins.*.podTemplates":

@@ -1,8 +1,6 @@
 export {
   type CodeOptions,
   type Config,
-  type ConfigEntry,
-  type ConfigWebhook,
   defineConfig,
 } from "./loader/define-config.ts";
 export { loadConfigFile, type LoadConfigOptions } from "./loader/load-config-file.ts";

@@ -17,8 +17,6 @@ const signedBy = [{ publicKey: publicKey.export({ type: "spki", format: "pem" })
 const members = Object.fromEntries([1, 2, 3].map((port) => [`etcd-${port}`, `http://127.0.0.1:${port}`]));
 const plugins = [
   { plugin: "@gatewright/policies/no-latest-tag" },
-  // The server reads the CEL of this policy from the sources of its package.
-  { plugin: "@gatewright/policies/no-node-ports", runs: "api-server" },
   { plugin: "@gatewright/plugin-run-as-nonroot" },
   { plugin: "@gatewright/plugin-namespace-tenancy" },
   { plugin: "@gatewright/plugin-namespace-quota", config: { rules: [{ quota: { pods: 50 } }] } },

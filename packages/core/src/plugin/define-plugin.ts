@@ -97,7 +97,7 @@ export interface SetupContext<Config = unknown> {
   /** The plugin's configured `enforcement`. An exception can relax it for individual requests. */
   readonly enforcement: "enforce" | "warn" | "audit";
   /**
-   * The `namespaceSelector` of every webhook that has one, keyed by webhook name. Includes `otherNamespaceSelectors`.
+   * The `namespaceSelector` of every webhook that has one, keyed by webhook name.
    */
   readonly namespaceSelectors: Readonly<Record<string, LabelSelector>>;
 }

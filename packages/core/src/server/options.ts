@@ -44,9 +44,9 @@ export interface ServerOptions {
    */
   conversions?: readonly Conversion[];
   /**
-   * The `namespaceSelector` of webhooks and admission policies outside of this server, by their names. Plugins get them
-   * in `namespaceSelectors`, so that namespace-tenancy also protects their labels.
-   * @default none. A configuration file sets those of its policies with `runs: api-server`
+   * The `namespaceSelector` of webhooks that a CLI command leaves out, as with `--skip`, keyed by webhook name. Plugins
+   * get them in `namespaceSelectors`, so that they behave as they do in the deployed server.
+   * @default none
    * @internal
    */
   otherNamespaceSelectors?: Readonly<Record<string, LabelSelector>>;

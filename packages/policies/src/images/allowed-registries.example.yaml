@@ -1,7 +1,3 @@
-otherConfigs:
-  - { registries: [docker.io] }
-  - { registries: ["registry.example.com:5000/shop", docker.io/bitnami] }
-  - { registries: [docker.io/nginx, quay.io] }
 config:
   registries: [registry.example.com, docker.io/library]
 existing:

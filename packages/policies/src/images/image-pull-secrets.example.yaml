@@ -1,7 +1,5 @@
 config:
   secrets: { registry.example.com: registry-credentials }
-otherConfigs:
-  - { secrets: { docker.io/library: hub, quay.io: hub, registry.example.com: a.b } }
 note: |
   Create the Secret in every namespace that uses the registry. The policy doesn't copy Secrets, because that would
   require permission to write any Secret. If it's missing, `kubectl describe pod` shows a

@@ -1,8 +1,5 @@
 config:
   mirrors: { docker.io: mirror.example.com/docker }
-otherConfigs:
-  - { mirrors: { docker.io/nginx: mirror.example.com/web, docker.io/library: quay.io/hub } }
-  - { mirrors: { docker.io: quay.io/hub, docker.io/library: mirror.example.com, registry.example.com: quay.io/own } }
 note: |
   If you also use [allowed-registries](allowed-registries.md), add the mirror to its list, because it checks the
   rewritten image name. To make the mirror mandatory, allow nothing else. Otherwise, users can avoid the rewrite by

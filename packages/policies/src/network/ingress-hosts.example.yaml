@@ -41,5 +41,3 @@ denied:
       metadata: { name: search }
       spec: { rules: [{ host: "*.example.com", http: *http }] }
     message: "spec.rules: *.example.com belongs to the Ingress web in namespace shop"
-cel: |
-  This policy needs a webhook, because a CEL policy can't read the Ingresses in other namespaces.

@@ -1,8 +1,5 @@
 config:
   classes: [example.com/internal]
-otherConfigs:
-  - { classes: [] }
-  - { classes: ["example.*/*"], allowDefault: true }
 note: |
   The policy doesn't check annotations. With some classes, an annotation can make an internal load balancer public.
 allowed:

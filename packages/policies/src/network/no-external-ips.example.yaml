@@ -1,9 +1,5 @@
 config:
   allowed: [192.0.2.10]
-otherConfigs:
-  - {}
-  - { allowed: [192.0.2.5/24, "2001:db8::/32"] }
-  - { allowed: ["::/0"] }
 note: |
   Users with permission to update `services/status` can intercept traffic in the same way by setting a load balancer
   address. The `edit` and `admin` ClusterRoles don't grant this permission.

@@ -1,5 +1,3 @@
-otherConfigs:
-  - { allowLoadBalancers: false }
 note: |
   A LoadBalancer Service also opens node ports, even if no load balancer is provisioned for it. With
   `externalTrafficPolicy: Local`, it always has a node port for health checks. To restrict these Services, use

@@ -1,7 +1,5 @@
 config:
   labels: [team, cost-center]
-otherConfigs:
-  - { labels: [kubernetes.io/metadata.name, absent] }
 note: |
   Labels are copied when a Pod is created, so relabeling a namespace doesn't affect its existing Pods. Anyone who can
   update `pods` or `pods/status` can remove the labels afterward.

@@ -20,6 +20,3 @@ denied:
     message: "data is protected. To delete it, first remove the label: kubectl label -n shop persistentvolumeclaims/data gatewright.dev/protected-"
   - delete: { apiVersion: v1, kind: Namespace, metadata: { name: shop } }
     message: "shop contains protected objects. First remove the label gatewright.dev/protected from PersistentVolumeClaim data"
-cel: |
-  A CEL policy could protect the labeled objects themselves. However, it can't see what a namespace contains, so users
-  could still delete the namespace and everything in it.

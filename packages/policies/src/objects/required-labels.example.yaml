@@ -1,14 +1,9 @@
-otherConfigs:
-  - { labels: { app: ["ex*", ""] } }
-  - { labels: { team: [s.op, search] }, resources: [apps/v1/deployments, v1/services] }
 config:
   labels: { team: ["*"], stage: [dev, test, prod] }
 note: |
   Status updates can also change labels. The webhook checks `namespaces/status` and `namespaces/finalize`, but skips
   other status updates so that it doesn't delay kubelets and controllers. A user who can update a subresource such as
   `pods/status` can therefore bypass the policy. The `edit` and `admin` ClusterRoles don't grant this permission.
-
-  With `runs: api-server`, the policy checks status updates for all of its resources.
 allowed:
   - apiVersion: v1
     kind: Pod

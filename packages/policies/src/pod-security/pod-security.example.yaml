@@ -25,7 +25,7 @@ denied:
             image: nginx:1.29
             securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }
     message: 'spec.containers[0].securityContext.runAsNonRoot: Pod Security "restricted" requires true, here or in the Pod''s securityContext'
-cel: |
+alternative: |
   Kubernetes' own Pod Security admission enforces the same standards without a webhook. Enable it with a label:
 
   ```sh

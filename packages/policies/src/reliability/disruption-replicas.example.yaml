@@ -56,6 +56,3 @@ denied:
           metadata: { labels: { app: web } }
           spec: { containers: [{ name: web, image: "nginx:1.29" }] }
     message: "spec.replicas: the PodDisruptionBudget web blocks node drains with 1 replica: use 2"
-cel: |
-  This policy needs a webhook, because a `kubectl scale` request doesn't include the Pod labels that a CEL policy would
-  have to check.

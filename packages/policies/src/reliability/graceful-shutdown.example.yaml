@@ -1,7 +1,5 @@
 config:
   sleepSeconds: 10
-otherConfigs:
-  - {}
 note: |
   The policy adds a `preStop` hook with a `sleep` action, which requires Kubernetes 1.30 or later. It also extends the
   termination grace period and annotates the Pod with `gatewright.dev/graceful-shutdown`.

@@ -1,8 +1,5 @@
 config:
   probes: [readinessProbe, livenessProbe]
-otherConfigs:
-  - {}
-  - { probes: [startupProbe], ignoredContainers: ["w*"] }
 note: |
   Many third-party containers, such as `kube-rbac-proxy` and `cert-manager-controller`, have no readiness probe, and
   `istio-proxy` only gets one when the Pod is created. List such containers in `ignoredContainers`.

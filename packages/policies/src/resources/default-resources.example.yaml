@@ -2,12 +2,6 @@ config:
   namespaces:
     "*": { requests: { cpu: 100m, memory: 128Mi }, limits: { memory: 256Mi } }
     batch: { requests: { cpu: "1", memory: 1Gi }, limits: { memory: 1Gi } }
-otherConfigs:
-  - {
-      namespaces:
-        { "*": { limits: { cpu: 50m } }, "case-*": { requests: { cpu: 200m } }, other: { limits: { cpu: "9" } } },
-    }
-  - { namespaces: { other: { requests: { cpu: "1" } } } }
 note: |
   **The default limits also apply when an existing workload replaces its Pods**, and a container that exceeds its memory
   limit is OOM-killed. Compare your limits with `kubectl top pods --containers` first, or set only `requests`.
@@ -48,4 +42,4 @@ changed:
       spec:
         containers:
           - resources: { requests: { cpu: 100m, memory: 1Gi }, limits: { memory: 1Gi } }
-cel: In a single namespace, you can also use a LimitRange.
+alternative: In a single namespace, you can also use a LimitRange.

@@ -1,8 +1,5 @@
 config:
   maxLimitRequestRatio: { memory: 2 }
-otherConfigs:
-  - { maxLimitRequestRatio: { memory: 1.5, cpu: 3 } }
-  - { maxLimitRequestRatio: { memory: 100 } }
 note: |
   If you rely on LimitRange defaults, set `podTemplates: off`. Those defaults are only applied when a Pod is created, so
   they don't appear in a Deployment's Pod template.
@@ -42,8 +39,5 @@ denied:
             image: nginx:1.29
             resources: { requests: { memory: "0" }, limits: { memory: "0" } }
     message: "spec.containers[0].resources.limits.memory: set at most 2 times the request, which is 0"
-cel: |
-  If a Deployment sets Pod-level limits but only container-level requests, the CEL policy denies its Pods rather than
-  the Deployment itself.
-
+alternative: |
   For a single namespace, you can use `maxLimitRequestRatio` in a LimitRange instead, which also covers resized Pods.

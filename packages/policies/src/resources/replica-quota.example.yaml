@@ -1,8 +1,5 @@
 config:
   maxReplicas: 20
-otherConfigs:
-  - { maxReplicas: 1 }
-  - { maxReplicas: 100 }
 note: |
   During a rollout, a Deployment can run `replicas` plus `maxSurge` Pods, so the policy also caps `maxSurge` at
   `maxReplicas` or `100%`. Existing Deployments can keep a higher value, but can't raise it.
@@ -98,5 +95,5 @@ denied:
           metadata: { labels: { app: web } }
           spec: { containers: [{ name: web, image: "nginx:1.29" }] }
     message: "spec.strategy.rollingUpdate.maxSurge: must be at most 20 or 100%"
-cel: |
+alternative: |
   To limit the total number of Pods in a namespace instead, use `count/pods` in a ResourceQuota.

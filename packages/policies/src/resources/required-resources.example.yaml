@@ -1,9 +1,6 @@
 config:
   requests: [cpu, memory]
   limits: [memory]
-otherConfigs:
-  - { requests: [], limits: [cpu] }
-  - { requests: [memory], limits: [] }
 note: |
   Many Helm charts don't set resource requests or limits. Use [default-resources](default-resources.md) to fill them in
   before this policy checks the Pod.

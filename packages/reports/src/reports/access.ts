@@ -72,7 +72,7 @@ export function createResourceCheck(description: Endpoints): (resource: string) 
 export async function getReportAccess(
   name: string,
   webhooks: ServerOptions["webhooks"],
-  inApiServer: ServerOptions["webhooks"],
+  inApiServer: ServerOptions["webhooks"] = {},
 ): Promise<Record<"own" | "cluster" | "leases", PolicyRule[]>> {
   const description = await describeScanned(webhooks);
   const reads =

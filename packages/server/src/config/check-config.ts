@@ -12,24 +12,11 @@ export function withDefaults(value: unknown): unknown {
   return { cluster: { inCluster: true }, registration: {}, ...value, tls: { secret: {} } };
 }
 
-/** Returns false if all plugins of a configuration have `runs: api-server`. @internal */
-export function hasServer({
-  webhooks,
-}: {
-  webhooks?: Record<string, { plugins?: readonly ({ runs?: string } | null)[] } | null> | null;
-}): boolean {
-  const entries = Object.values(webhooks ?? {}).flatMap((webhook) => webhook?.plugins ?? []);
-  return entries.length === 0 || entries.some((entry) => entry?.runs !== "api-server");
-}
-
 /** Finds settings that do not fit together. */
 export function* findContradictions(file: ConfigFile, conversions: readonly unknown[] = []): Generator<LocatedIssue> {
   const { cluster, registration, reports, tls } = file;
   if (conversions.length === 0 && Object.keys(file.webhooks).length === 0) {
     yield createIssue("/webhooks", webhooksSchema.errorMessage);
-  }
-  if (conversions.length > 0 && !hasServer(file)) {
-    yield createIssue("/conversions", "needs a server, but all plugins have runs: api-server: remove runs from one");
   }
   if (cluster === undefined) {
     const message = "needs a cluster: add cluster: {} to the file";

@@ -37,8 +37,8 @@ const inStep: [
   Fits<Files, TlsOptions>,
   Same<keyof Webhook, keyof WebhookOptions>,
   Fits<Omit<Webhook, "plugins" | Selectors>, Omit<WebhookOptions, "plugins" | Selectors>>,
-  Same<keyof Entry, keyof PluginEntry | "config" | "runs">,
-  Fits<Omit<Entry, "plugin" | "config" | "runs">, Omit<PluginEntry, "plugin">>,
+  Same<keyof Entry, keyof PluginEntry | "config">,
+  Fits<Omit<Entry, "plugin" | "config">, Omit<PluginEntry, "plugin">>,
 ] = [true, true, true, true, true, true, true, true, true, true, true];
 
 interface Property {

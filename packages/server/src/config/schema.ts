@@ -133,7 +133,6 @@ const plugin = {
   errorMessage: 'must be a map: plugin: "@gatewright/plugin-run-as-nonroot"',
   properties: {
     plugin: text,
-    runs: { enum: ["server", "api-server"], default: "server" },
     ...pluginSettings,
     config: { type: "object" },
   },

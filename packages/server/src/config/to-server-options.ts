@@ -21,14 +21,8 @@ export function toServerOptions(file: ConfigFile, webhooks: ServerOptions["webho
   const { webhooks: _webhooks, tls, cluster, registration, ...others } = file;
   const { apiVersion: _apiVersion, kind: _kind, deployment: _deployment, ...served } = others;
   const { inspector: _inspector, reports: _reports, tracing: _tracing, conversions: _conversions, ...rest } = served;
-  const selectors = getNamespaceSelectors(file);
-  // The API server runs all plugins of the other webhooks.
-  const otherSelectors = Object.entries(selectors).filter(([name]) => !(name in webhooks));
   return {
     ...rest,
-    ...(otherSelectors.length > 0 && {
-      otherNamespaceSelectors: Object.fromEntries(otherSelectors),
-    }),
     ...(tls === undefined ? {} : { tls: toCertificateOptions({ ...file, tls }, folder) }),
     ...(cluster === undefined ? {} : { cluster: toClusterSource(cluster, folder, file) }),
     ...(registration === undefined ? {} : { registration: toRegistration(file) }),

@@ -3,10 +3,8 @@
  *
  * @packageDocumentation
  */
-export { hasServer } from "../config/check-config.ts";
 export { type Feature, listFeatures } from "../config/features.ts";
 export type { Environment } from "../config/parse-yaml.ts";
 export { type FileRegistration, getNamespaceSelectors } from "../config/to-server-options.ts";
-export { inspectConfigFile, readUncheckedConfig, requireServer } from "../loader/load-config-file.ts";
+export { inspectConfigFile, readUncheckedConfig } from "../loader/load-config-file.ts";
 export { type InspectedConfigFile, type InspectOptions, parseConfig } from "../loader/parse-config.ts";
-export { type FileEntry, joinEntries } from "../plugins/load-plugins.ts";

@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { createServer, definePlugin, describeServer } from "@gatewright/core";
+import { createServer, definePlugin } from "@gatewright/core";
 import noLatestTag from "@gatewright/policies/no-latest-tag";
 import { expect } from "chai";
 import { describe, it } from "mocha";
@@ -35,20 +35,6 @@ describe("defineConfig(config)", () => {
     expect(getKeys({ deployment: {} })).to.have.members(["webhooks", "tls", "cluster", "registration"]);
     expect(getKeys({})).to.have.members(["webhooks"]);
     expect(getKeys({ deployment: {}, tls: { development: {} } })).to.have.members(["webhooks", "tls"]);
-  });
-
-  it("leaves plugins with runs: api-server out of the server", () => {
-    const moved = { plugins: [{ plugin: noLatestTag(), runs: "api-server" as const }] };
-    const config = defineConfig({ webhooks: { ...webhooks, "moved.example.com": moved } });
-    expect(config.webhooks).to.deep.equal(webhooks);
-  });
-
-  it("accepts podTemplates if the only plugin for Pods has runs: api-server", async () => {
-    const nodes = definePlugin({ name: "nodes", validate: { on: { "v1/nodes": ["UPDATE"] }, handle() {} } });
-    const plugins = [{ plugin: noLatestTag(), runs: "api-server" as const }, nodes()];
-    const config = defineConfig({ webhooks: { "a.example.com": { podTemplates: "deny", plugins } } });
-    const { endpoints } = await describeServer(config);
-    expect(endpoints.flatMap((endpoint) => endpoint.plugins)).to.deep.equal(["nodes"]);
   });
 
   it("is imported without commander, yaml and the Kubernetes client", () => {

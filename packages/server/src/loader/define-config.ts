@@ -1,10 +1,4 @@
-import {
-  ConfigurationError,
-  type Plugin,
-  type PluginEntry,
-  type ServerOptions,
-  type WebhookOptions,
-} from "@gatewright/core";
+import { ConfigurationError, type Plugin, type ServerOptions, type WebhookOptions } from "@gatewright/core";
 import {
   createIssue,
   isPlugin,
@@ -12,29 +6,12 @@ import {
   toJsonPointer,
   validateConversions,
   validateSchema,
-  withPlugins,
 } from "@gatewright/core/config";
 import { isRecord } from "@gatewright/core/k8s";
 import { findContradictions, withDefaults } from "../config/check-config.ts";
 import { type ConfigFile, configFileSchema } from "../config/schema.ts";
 import { toServerOptions } from "../config/to-server-options.ts";
 import { withFeaturesAtStart } from "./with-features.ts";
-
-/** A plugin with the operator's settings, such as `enforcement`. */
-export interface ConfigEntry extends PluginEntry {
-  /**
-   * With `api-server`, `gatewright manifests` generates an admission policy for a built-in policy from
-   * `@gatewright/policies`, and the server doesn't run it.
-   * @default "server"
-   */
-  runs?: "server" | "api-server";
-}
-
-/** A webhook in `defineConfig`. */
-export interface ConfigWebhook extends Omit<WebhookOptions, "plugins"> {
-  /** The plugins. Mutators run in this order, and denials are listed in this order. */
-  plugins: readonly (Plugin | ConfigEntry)[];
-}
 
 /** The options that YAML cannot express. */
 export type CodeOptions = Pick<
@@ -45,7 +22,7 @@ export type CodeOptions = Pick<
 /** The same keys as `gatewright.yaml`, but with imported plugins and additional function-valued options. */
 export interface Config extends Omit<ConfigFile, "webhooks" | "log" | "tracing" | "conversions">, CodeOptions {
   /** Webhooks by name: `{ "pods.example.com": { plugins: [noHostNetwork()] } }`. */
-  webhooks: Readonly<Record<string, ConfigWebhook>>;
+  webhooks: Readonly<Record<string, WebhookOptions>>;
 }
 
 /** The argument of `defineConfig`, divided into data and code. */
@@ -79,9 +56,7 @@ const DECLARATION = Symbol.for("gatewright.declaration");
 export function defineConfig(config: Config): Readonly<ServerOptions> {
   const declaration = toDeclaration(config);
   const { file, code } = declaration;
-  const served = selectPlugins(config, (runs) => runs !== "api-server");
-  const all = selectPlugins(config, () => true);
-  const options = withFeaturesAtStart({ ...toServerOptions(file, served, "."), ...code }, file, all);
+  const options = withFeaturesAtStart({ ...toServerOptions(file, config.webhooks, "."), ...code }, file);
   // A changed object or a copy would start another server than the one that the commands see.
   return Object.freeze(Object.defineProperty(options, DECLARATION, { value: declaration }));
 }
@@ -155,21 +130,4 @@ function describeNonPlugin(value: unknown): string {
 
 function withoutUndefined(options: object): object {
   return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
-}
-
-/** Returns the webhooks for `createServer` with the selected plugins. Leaves out webhooks without a plugin. */
-function selectPlugins(
-  { webhooks }: Config,
-  isSelected: (runs: ConfigEntry["runs"]) => boolean,
-): ServerOptions["webhooks"] {
-  const selected: Record<string, WebhookOptions> = {};
-  for (const [name, webhook] of Object.entries(webhooks)) {
-    const plugins = webhook.plugins.flatMap((item): (Plugin | PluginEntry)[] => {
-      if (isPlugin(item)) return isSelected("server") ? [item] : [];
-      const { runs, ...entry } = item;
-      return isSelected(runs) ? [entry] : [];
-    });
-    if (plugins.length > 0) selected[name] = withPlugins(webhook, plugins);
-  }
-  return selected;
 }

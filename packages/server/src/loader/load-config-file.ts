@@ -18,8 +18,7 @@ export interface LoadConfigOptions {
 
 /**
  * Reads a configuration file (YAML, or a module with `defineConfig`), imports its plugins, and returns the options for `createServer`. Plugins and
- * relative paths are resolved from the file's directory. `gatewright.schema.json` describes each key. Plugins with
- * `runs: api-server` run only for `reports`.
+ * relative paths are resolved from the file's directory. `gatewright.schema.json` describes each key.
  *
  * @throws ConfigurationError listing all issues, each with file, line, column and pointer
  * @example
@@ -36,23 +35,9 @@ export async function loadServerOptions(
   options: LoadConfigOptions,
 ): Promise<ServerOptions> {
   const { file, locate } = inspected;
-  const server = requireServer(inspected);
   const { packages, issues } = await importFeatures(file, { file: inspected.path, importPlugin: options.importPlugin });
   if (issues.length > 0) throw new ConfigurationError(issues.map(locate), inspected.path);
-  return withFeatures(server, file, inspected.options.webhooks, packages);
-}
-
-/**
- * Returns the options of the server of a configuration file.
- *
- * @throws ConfigurationError if the API server runs all plugins
- * @internal
- */
-export function requireServer({ server, path, locate }: InspectedConfigFile): ServerOptions {
-  if (server !== undefined) return server;
-  const message =
-    "all plugins have runs: api-server, so there is no server and no webhook: apply the output of gatewright manifests";
-  throw new ConfigurationError([locate({ code: "GW_CONFIG_INVALID", pointer: "/webhooks", message })], path);
+  return withFeatures(inspected.options, file, packages);
 }
 
 /**

@@ -1,14 +1,13 @@
 import { dirname, resolve } from "node:path";
 import { ConfigurationError, type Plugin, type ServerOptions } from "@gatewright/core";
-import { type LocatedIssue, toJsonPointer, validateSchema } from "@gatewright/core/config";
-import { findContradictions, hasServer, withDefaults } from "../config/check-config.ts";
+import { type LocatedIssue, validateSchema } from "@gatewright/core/config";
+import { findContradictions, withDefaults } from "../config/check-config.ts";
 import type { CodeOptions } from "./define-config.ts";
 import { importConfig } from "./import-config.ts";
 import { importConversions } from "../plugins/import-conversions.ts";
 import { importPlugin } from "../plugins/import-plugin.ts";
-import { type FileEntry, joinEntries, type LoadPlugin, loadFileWebhooks } from "../plugins/load-plugins.ts";
+import { type LoadPlugin, loadFileWebhooks } from "../plugins/load-plugins.ts";
 import { type Environment, parseYaml } from "../config/parse-yaml.ts";
-import { findPolicy } from "../plugins/policies.ts";
 import { type ConfigFile, configFileSchema } from "../config/schema.ts";
 import {
   certificateSettings,
@@ -28,11 +27,8 @@ export interface InspectedConfigFile {
   readonly path: string;
   /** The checked content, with only the defaults of `withDefaults`. For a module, plugins have no `config` here. */
   readonly file: ConfigFile;
-  /** The options of `createServer` with all plugins, for commands that review objects themselves. */
+  /** The options of `createServer`, without optional features such as `inspector`. */
   readonly options: ServerOptions;
-  /** The options of the server in a cluster, without the plugins that the API server runs. Undefined if none remains. */
-  readonly server: ServerOptions | undefined;
-  readonly entries: readonly FileEntry[];
   /** How the webhooks are registered, by the server or by another tool. */
   readonly registration: FileRegistration;
   /** The Secret in which the server stores its certificate; undefined for other kinds of certificates. */
@@ -84,17 +80,8 @@ export async function parseConfig(
  */
 export async function inspectModule(named: string, { skip = [] }: InspectOptions = {}): Promise<InspectedConfigFile> {
   const { file, plugins, code } = await importConfig(named);
-  const webhooks: Record<string, object> = {};
-  for (const [name, webhook] of Object.entries(file.webhooks)) {
-    const entries = webhook.plugins.map(async (entry, index) => {
-      const plugin = plugins.get(toJsonPointer("webhooks", name, "plugins", index)) as Plugin;
-      return { ...entry, plugin: (await findPolicy(plugin)) ?? entry.plugin };
-    });
-    webhooks[name] = { ...webhook, plugins: await Promise.all(entries) };
-  }
   const load: LoadPlugin = async (_name, _config, pointer) => plugins.get(pointer) as Plugin;
-  const value = { ...file, webhooks };
-  return inspect(named, { text: undefined, value, load, code, locate: (issue) => issue }, skip);
+  return inspect(named, { text: undefined, value: file, load, code, locate: (issue) => issue }, skip);
 }
 
 /** A configuration from YAML or from a module, before the checks. */
@@ -111,43 +98,22 @@ async function inspect(
   skip: readonly string[],
 ): Promise<InspectedConfigFile> {
   const path = resolve(named);
-  const { entries: listed, issues } = await loadFileWebhooks(value, load, skip);
+  const { webhooks, issues } = await loadFileWebhooks(value, load, skip);
   const found = validateSchema(configFileSchema, value, "").map(explainCodeOption);
   const reported = new Set(found.map(({ pointer }) => pointer));
   found.push(...[...issues, ...codeIssues].filter(({ pointer }) => !reported.has(pointer)));
   const file = value as ConfigFile;
   if (found.length === 0) found.push(...findContradictions(file, code.conversions));
-  if (found.length === 0 && listed.some(({ inApiServer }) => inApiServer)) {
-    const { findApiServerIssues } = await import("../plugins/find-issues.ts");
-    found.push(...(await findApiServerIssues(listed)));
-  }
   if (found.length > 0) throw new ConfigurationError(found.map(locate).toSorted(byPlace), named);
-  const entries = hasServer(file) ? listed : listed.map(includeOwnNamespace);
-  const toOptions = (selected: readonly FileEntry[]) => ({
-    ...toServerOptions(file, joinEntries(selected), dirname(path)),
-    ...code,
-  });
-  const served = entries.filter(({ inApiServer }) => !inApiServer);
   return {
     text,
     path,
     file,
-    options: toOptions(entries),
-    server: served.length === 0 && !code.conversions?.length ? undefined : toOptions(served),
-    entries,
+    options: { ...toServerOptions(file, webhooks, dirname(path)), ...code },
     registration: registrationSettings(file),
     secretName: certificateSettings(file)?.secret.name,
     locate,
   };
-}
-
-/** Without a server, its namespace does not exist. A user could create it to escape the policies. */
-function includeOwnNamespace(entry: FileEntry): FileEntry {
-  const webhooks = Object.entries(entry.alone).map(([name, webhook]) => {
-    const included = new Set(webhook.disableDefaultExclusions).add("own-namespace");
-    return [name, { ...webhook, disableDefaultExclusions: [...included] }] as const;
-  });
-  return { ...entry, alone: Object.fromEntries(webhooks) };
 }
 
 function explainCodeOption(issue: LocatedIssue): LocatedIssue {

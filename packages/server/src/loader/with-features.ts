@@ -30,20 +30,15 @@ export async function importFeatures(
   return { packages: packages as Packages, issues };
 }
 
-/**
- * Adds `reports`, `inspector` and `tracing` of a configuration to the options of its server.
- *
- * @param webhooks - all plugins, including those with `runs: api-server`
- */
+/** Adds `reports`, `inspector` and `tracing` of a configuration to the options of its server. */
 export function withFeatures(
   options: ServerOptions,
   file: ConfigFile,
-  webhooks: ServerOptions["webhooks"],
   { reports, inspector, tracing }: Packages,
 ): ServerOptions {
   let result = options;
   if (reports !== undefined) {
-    const settings = { ...file.reports, registration: registrationSettings(file), webhooks };
+    const settings = { ...file.reports, registration: registrationSettings(file), webhooks: options.webhooks };
     result = { ...result, onStart: (started) => reports.startReports(started, options, settings) };
   }
   if (inspector !== undefined) result = inspector.withInspector(result, file.inspector?.port);
@@ -55,18 +50,14 @@ export function withFeatures(
  * Adds the features like `withFeatures`, but imports their packages when the server starts. `defineConfig` is
  * synchronous, so it cannot wait for an import.
  */
-export function withFeaturesAtStart(
-  options: ServerOptions,
-  file: ConfigFile,
-  webhooks: ServerOptions["webhooks"],
-): ServerOptions {
+export function withFeaturesAtStart(options: ServerOptions, file: ConfigFile): ServerOptions {
   if (listFeatures(file).length === 0) return options;
   let current = options;
   const onStart = async (started: StartedPlugins) => {
     const source = { file: resolve("gatewright.config.ts"), importPlugin: (name: string) => import(name) };
     const { packages, issues } = await importFeatures(file, source);
     if (issues.length > 0) throw new ConfigurationError(issues);
-    current = withFeatures(options, file, webhooks, packages);
+    current = withFeatures(options, file, packages);
     return (await current.onStart?.(started)) ?? (async () => {});
   };
   if (file.inspector === undefined) return { ...options, onStart };

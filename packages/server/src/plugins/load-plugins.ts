@@ -20,22 +20,10 @@ import { isRecord } from "@gatewright/core/k8s";
 import type { ImportProblem } from "./import-plugin.ts";
 import jsonPatch from "fast-json-patch";
 
-/** One item in the list `plugins` of a webhook, with its imported plugin. @internal */
-export interface FileEntry {
-  /** The place in the file, such as `/webhooks/a.example.com/plugins/0`. */
-  readonly pointer: string;
-  /** The value of the key `plugin`. */
-  readonly specifier: string;
-  /** Whether the plugin has `runs: api-server`. */
-  readonly inApiServer: boolean;
-  /** The plugin's webhook, without other plugins. */
-  readonly alone: ServerOptions["webhooks"];
-}
-
 /** The plugins of a configuration file, and the issues that were found in them. */
 export interface FileWebhooks {
-  /** Valid only if there are no issues. */
-  readonly entries: readonly FileEntry[];
+  /** Without the skipped plugins. Valid only if there are no issues. */
+  readonly webhooks: ServerOptions["webhooks"];
   readonly issues: readonly LocatedIssue[];
 }
 
@@ -56,7 +44,7 @@ export async function loadFileWebhooks(
   const { webhooks: listed, cluster } = isRecord(file) ? file : {};
   const issues: LocatedIssue[] = [];
   // The file's schema reports this error.
-  if (!isRecord(listed)) return { entries: [], issues };
+  if (!isRecord(listed)) return { webhooks: {}, issues };
   // The schemas of the plugins' configurations, by the pointer of the plugin.
   const schemas = new Map<string, Plugin["definition"]["config"]>();
   const skipped = new Set<string>();
@@ -67,7 +55,7 @@ export async function loadFileWebhooks(
     return name !== undefined;
   };
   const loadEntry = async (entry: unknown, pointer: string): Promise<unknown> => {
-    const { plugin: specifier, config, runs: _runs, ...settings } = isRecord(entry) ? entry : {};
+    const { plugin: specifier, config, ...settings } = isRecord(entry) ? entry : {};
     // The file's schema reports entries without a plugin.
     if (typeof specifier !== "string" || specifier === "") return undefined;
     // The package of a skipped plugin can be missing on this machine.
@@ -82,7 +70,7 @@ export async function loadFileWebhooks(
     schemas.set(pointer, plugin.definition.config);
     return { ...settings, plugin };
   };
-  const entries: FileEntry[] = [];
+  const selected: Record<string, WebhookOptions> = {};
   const pairs: [string, unknown][] = [];
   for (const [name, webhook] of Object.entries(listed)) {
     if (!isRecord(webhook) || !Array.isArray(webhook["plugins"])) {
@@ -92,13 +80,10 @@ export async function loadFileWebhooks(
     const plugins: unknown[] = [];
     for (const [index, entry] of webhook["plugins"].entries()) {
       const pointer = toJsonPointer("webhooks", name, "plugins", index);
-      const loaded = await loadEntry(entry, pointer);
-      plugins.push(loaded);
-      if (loaded === undefined) continue;
-      const { plugin: specifier, runs } = entry as { plugin: string; runs?: string };
-      const alone = { [name]: withPlugins({ ...webhook, plugins: webhook["plugins"] }, [loaded as PluginEntry]) };
-      entries.push({ pointer, specifier, inApiServer: runs === "api-server", alone });
+      plugins.push(await loadEntry(entry, pointer));
     }
+    const remaining = plugins.filter((plugin) => plugin !== undefined) as PluginEntry[];
+    if (remaining.length > 0) selected[name] = withPlugins({ ...webhook, plugins }, remaining);
     pairs.push([name, { ...webhook, plugins }]);
   }
   const webhooks = Object.fromEntries(pairs) as ServerOptions["webhooks"];
@@ -134,16 +119,7 @@ export async function loadFileWebhooks(
       ),
     );
   }
-  return { entries, issues };
-}
-
-/** Returns the webhooks with the plugins of these entries, in their order. @internal */
-export function joinEntries(entries: readonly FileEntry[]): ServerOptions["webhooks"] {
-  const webhooks: Record<string, WebhookOptions> = {};
-  for (const [name, webhook] of entries.flatMap(({ alone }) => Object.entries(alone))) {
-    webhooks[name] = withPlugins(webhook, [...(webhooks[name]?.plugins ?? []), ...webhook.plugins]);
-  }
-  return webhooks;
+  return { webhooks: selected, issues };
 }
 
 /** An example value from a plugin's JSON Schema, and the configuration key of this value. */

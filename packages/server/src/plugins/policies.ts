@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import type { Plugin, PluginFactory } from "@gatewright/core";
+import type { PluginFactory } from "@gatewright/core";
 import { suggestKey } from "@gatewright/core/config";
 
 const PACKAGE = "@gatewright/policies/";
@@ -20,15 +20,6 @@ export async function readPolicies(): Promise<Map<string, PluginFactory["definit
     return [plugin, factory.definition] as const;
   });
   return new Map(await Promise.all(policies));
-}
-
-/** Returns the name in a configuration file of an imported policy. Returns undefined for other plugins. */
-export async function findPolicy({ name, definition }: Plugin): Promise<string | undefined> {
-  const specifier = PACKAGE + name;
-  if (!listPolicies().includes(specifier)) return undefined;
-  // A user's plugin can have the name of a policy, but the policy's CEL is not its CEL.
-  const { default: factory } = (await import(specifier)) as { default: PluginFactory };
-  return factory.definition === definition ? specifier : undefined;
 }
 
 /**

@@ -78,7 +78,7 @@ async function expectFailure(command: string, message: RegExp): Promise<void> {
  * Installs a CustomResourceDefinition that accepts all fields, from the file `KIND.yaml`.
  * @param otherVersions - versions that are served, but not stored
  */
-async function addDefinition(apiVersion: string, kind: string, scope = "Namespaced", otherVersions: string[] = []) {
+async function addDefinition(apiVersion: string, kind: string, otherVersions: string[] = []) {
   const [group, stored] = apiVersion.split("/");
   const plural = `${kind.toLowerCase()}s`;
   const schema = {
@@ -89,7 +89,7 @@ async function addDefinition(apiVersion: string, kind: string, scope = "Namespac
     apiVersion: "apiextensions.k8s.io/v1",
     kind: "CustomResourceDefinition",
     metadata: { name: `${plural}.${group}` },
-    spec: { group, names: { kind, plural }, scope, versions },
+    spec: { group, names: { kind, plural }, scope: "Namespaced", versions },
   };
   writeFileSync(join(folder, `${kind}.yaml`), stringify(definition));
   await run(`
@@ -433,7 +433,7 @@ describe("Gatewright in a cluster", function () {
       expect(widget?.["spec"]).to.deep.equal({ replicas: 3 });
       return true;
     };
-    await addDefinition("shop.example.com/v1", "Widget", "Namespaced", ["v2"]);
+    await addDefinition("shop.example.com/v1", "Widget", ["v2"]);
     try {
       // Without `gatewright register`, only the server can write the webhook.
       await applyManifests((config) => {
@@ -512,47 +512,6 @@ describe("Gatewright in a cluster", function () {
       kubectl delete namespace monitoring
       kubectl delete -f ServiceMonitor.yaml`);
     await install();
-  });
-
-  step("the API server enforces a policy itself, and reports list older objects", async () => {
-    const create = "kubectl create service nodeport --namespace writes --tcp 80";
-    const listReports = "kubectl get reports.openreports.io --all-namespaces --output yaml";
-    await addDefinition("openreports.io/v1alpha1", "Report");
-    await addDefinition("openreports.io/v1alpha1", "ClusterReport", "Cluster");
-    const getPlugins = (config: typeof configuration) => config.webhooks["pods.example.com"].plugins;
-    await install((config) => {
-      getPlugins(config)[2].enforcement = "audit";
-    });
-    await waitUntil(() => run(`${create} old`), { what: "a Service with a node port" });
-    await install((config) => {
-      config.reports = {};
-      getPlugins(config)[2].runs = "api-server";
-    });
-    const denial = /ValidatingAdmissionPolicy .* denied request/;
-    await waitUntil(() => expectFailure(`${create} new --dry-run=server`, denial).then(() => true), {
-      what: "the denial by the API server",
-    });
-    const reports = await waitUntil(() => run(`${listReports} | grep -C 20 'name: old'`), {
-      what: "the report",
-      timeoutMs: 300_000,
-    });
-    expect(reports).to.include("policy: no-node-ports");
-
-    await applyManifests();
-    // `kubectl apply` does not delete the policy, which is no longer in the manifests.
-    await expectFailure("gatewright register", /the webhooks are registered, but the cluster may differ/);
-    const status = await run("gatewright status").catch(String);
-    const [remove] = /kubectl delete validatingadmissionpolicy.*/.exec(status) ?? [];
-    expect(remove, status).to.be.a("string");
-    await waitUntil(async () => (await run(listReports)).includes("items: []"), {
-      what: "the deletion of the reports",
-      timeoutMs: 300_000,
-    });
-    await run(`
-      ${remove}
-      kubectl delete clusterrolebinding gatewright-reports
-      kubectl delete service old --namespace writes
-      kubectl delete -f Report.yaml -f ClusterReport.yaml`);
   });
 
   step("the emergency commands let requests pass in an outage", async () => {

@@ -50,7 +50,7 @@ deployment: ${deployment}`;
     const files = { "gatewright.config.mjs": toModule(), "pod.json": pod };
     expect((await run(files, "review", "pod.json")).out).to.include("nginx has no version");
     const doctor = await run(files, "doctor", "-c", "gatewright.config.mjs");
-    expect(doctor.out + doctor.err).to.include("runs: api-server: @gatewright/policies/no-latest-tag");
+    expect(doctor.out, doctor.err).to.include("1 webhook");
     const base = await run(files, "manifests", "-o", "kustomize", "--output-dir", "base");
     expect(base.err).to.include("base/deployment.yaml").and.not.include("gatewright.yaml");
     const options = await loadConfigFile(`${await createFolder(files)}/gatewright.config.mjs`);
@@ -64,13 +64,6 @@ deployment: ${deployment}`;
       name: "shop-hook",
       installation: "shop/shop-hook",
     });
-  });
-
-  it("runs a built-in policy in the API server, but not another plugin with its name", async () => {
-    const write = (plugin: string) => runModule(toModule(`{ plugin: ${plugin}, runs: "api-server" }`), "manifests");
-    expect((await write("noLatestTag()")).out).to.include("kind: ValidatingAdmissionPolicy");
-    const namesake = await write("definePlugin({ ...noLatestTag.definition })()");
-    expect(namesake.err).to.include("the API server cannot run no-latest-tag");
   });
 
   for (const command of ["manifests", "serve", "dev", "register", "unregister", "status"]) {

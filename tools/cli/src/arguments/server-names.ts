@@ -16,7 +16,7 @@ export interface ServerNames {
     url?: string;
   } | null;
   tls?: { secret?: { name?: string } | null } | null;
-  webhooks?: Record<string, { plugins?: readonly ({ runs?: string } | null)[] } | null> | null;
+  webhooks?: object | null;
 }
 
 /**

@@ -104,10 +104,10 @@ async function readSnapshot(
   const notes = [...unread, ...found.notes];
   const isPartial = unread.length > 0;
   const { readConfig } = await import("./read-config.ts");
-  const own = config === undefined ? { objects: [], notes: [] } : await readConfig(terminal, config);
+  const own = config === undefined ? [] : await readConfig(terminal, config);
   return {
-    snapshot: { objects: [...objects, ...own.objects], complete: false },
-    notes: [...notes, ...own.notes],
+    snapshot: { objects: [...objects, ...own], complete: false },
+    notes,
     isPartial,
   };
 }

@@ -29,7 +29,7 @@ describe("gatewright doctor, for complete configurations", () => {
   });
 
   it("finds no error and no warning in the webhooks of Gatewright's four plugins", async () => {
-    const { objects } = await readConfig(terminal, "four-plugins.yaml");
+    const objects = await readConfig(terminal, "four-plugins.yaml");
     expect(found(objects)).to.be.empty;
     const stopped = inspectWebhooks({ objects, complete: false })
       .outage.filter(({ works }) => works !== "yes")

@@ -1,7 +1,5 @@
 import { resolve } from "node:path";
-import { createAdmissionPolicies } from "../manifests/objects/admission-policies.ts";
 import { inspectConfigFile } from "@gatewright/server/config";
-import { listMovable } from "@gatewright/server/policies";
 import type { Terminal } from "../terminal/terminal.ts";
 import { manifests } from "../manifests/manifests.ts";
 import { planInstallation } from "../manifests/plan-installation.ts";
@@ -16,33 +14,21 @@ const ANY_IMAGE = "gatewright";
 
 /**
  * Returns the objects that a server with this configuration file would have in a cluster, such as its Deployment and
- * webhook configurations. A note lists the policies that need no webhook.
+ * webhook configurations.
  *
  * @throws ConfigurationError if the file is invalid
  */
-export async function readConfig(
-  terminal: Terminal,
-  path: string,
-): Promise<{ objects: SourceObject[]; notes: string[] }> {
+export async function readConfig(terminal: Terminal, path: string): Promise<SourceObject[]> {
   const inspected = await inspectConfigFile(resolve(terminal.cwd, path), {
     importPlugin: (name) => import(name),
   });
   const installed = inspected.file.deployment === undefined ? [] : await installedObjects(terminal, path);
   // The configurations have no `caBundle`, because the server writes this field itself.
-  const { server } = inspected;
-  const registered = server ? await registeredConfigurations({ ...inspected, options: server }) : [];
-  const { objects: policies } = await createAdmissionPolicies(inspected);
-  const movable = await listMovable(inspected.entries);
-  return {
-    objects: [...registered, ...policies, ...installed].map((object) => ({ object, file: path })),
-    notes:
-      movable.length === 0
-        ? []
-        : [`these policies don't need a webhook if you add runs: api-server: ${movable.join(", ")}`],
-  };
+  const registered = await registeredConfigurations(inspected);
+  return [...registered, ...installed].map((object) => ({ object, file: path }));
 }
 
 async function installedObjects(terminal: Terminal, path: string): Promise<object[]> {
   const { installation } = await planInstallation(terminal, path, ANY_IMAGE);
-  return installation === undefined ? [] : manifests(installation);
+  return manifests(installation);
 }

@@ -16,7 +16,7 @@ export function manifestsCommand(terminal: Terminal): Command {
   const command = new Command("manifests")
     .summary("generate the manifests that install the server")
     .description(
-      "Generates the installation manifests for a configuration file: Namespace, ServiceAccount, RBAC for the plugins, ConfigMap (only for YAML: a module is in the image), Deployment, Service, PodDisruptionBudget and NetworkPolicy. Plugins with `runs: api-server` become admission policies. A header comment lists the intercepted requests and the reason for each RBAC permission. No cluster is needed.",
+      "Generates the installation manifests for a configuration file: Namespace, ServiceAccount, RBAC for the plugins, ConfigMap (only for YAML: a module is in the image), Deployment, Service, PodDisruptionBudget and NetworkPolicy. A header comment lists the intercepted requests and the reason for each RBAC permission. No cluster is needed.",
     )
     .addOption(configOption())
     .option("--image <image>", "the server's image; overrides deployment.image in the configuration file")

@@ -21,8 +21,8 @@ describe("conversions in a YAML file", () => {
   });
   after(() => rm(cwd, { recursive: true }));
 
-  const plan = async (conversions: string, webhooks = "{}") => {
-    const text = `deployment: { image: "example.com/hook:1" }\nwebhooks: ${webhooks}\nconversions: [${conversions}]\n`;
+  const plan = async (conversions: string) => {
+    const text = `deployment: { image: "example.com/hook:1" }\nwebhooks: {}\nconversions: [${conversions}]\n`;
     await writeFile(join(cwd, "gatewright.yaml"), text);
     return (await planInstallation({ cwd }, "gatewright.yaml", undefined)).installation;
   };
@@ -38,29 +38,26 @@ describe("conversions in a YAML file", () => {
   });
 
   it("raises the default memory limit", async () => {
-    expect((await plan("./widgets.mjs"))?.resources.limits).to.deep.equal({ memory: "1Gi" });
+    expect((await plan("./widgets.mjs")).resources.limits).to.deep.equal({ memory: "1Gi" });
   });
 
   it("adds the file to the ConfigMap, and grants permissions only for its CustomResourceDefinition", async () => {
     const installation = await plan("./widgets.mjs");
-    expect(installation?.pluginFiles).to.deep.equal({ "widgets.mjs": CONVERSION });
-    const rules = installation?.clusterRules.filter(({ resources }) => resources.includes("customresourcedefinitions"));
-    expect(rules?.map(({ resourceNames }) => resourceNames)).to.deep.equal([["widgets.example.com"]]);
+    expect(installation.pluginFiles).to.deep.equal({ "widgets.mjs": CONVERSION });
+    const rules = installation.clusterRules.filter(({ resources }) => resources.includes("customresourcedefinitions"));
+    expect(rules.map(({ resourceNames }) => resourceNames)).to.deep.equal([["widgets.example.com"]]);
   });
 
-  const inApiServer =
-    '{ a.example.com: { plugins: [{ plugin: "@gatewright/policies/no-default-namespace", runs: api-server }] } }';
-  const cases: [string, string, RegExp, string?][] = [
+  const cases: [string, string, RegExp][] = [
     ["a missing file", "./none.mjs", /:3:\d+: \/conversions\/0: the file .* does not exist/],
     ["a file without a conversion", "./empty.mjs", /\/conversions\/0: is not a conversion/],
     ["a second conversion of a resource", "./widgets.mjs, ./widgets.mjs", /already has a conversion/],
     ["an import that the Pod does not have", "./yaml.mjs", /\/conversions\/0: imports ".\/empty.mjs"/],
     ["neither a webhook nor a conversion", "", /\/webhooks: must have at least one webhook/],
-    ["a conversion without a server", "./widgets.mjs", /\/conversions: needs a server/, inApiServer],
   ];
-  for (const [title, conversions, message, webhooks] of cases) {
+  for (const [title, conversions, message] of cases) {
     it(`rejects ${title}`, async () => {
-      expect(String(await plan(conversions, webhooks).catch((error: unknown) => error))).to.match(message);
+      expect(String(await plan(conversions).catch((error: unknown) => error))).to.match(message);
     });
   }
 });

@@ -2,8 +2,6 @@ import { formatYaml } from "@gatewright/simulator/manifests";
 import type { Files } from "../files/write-files.ts";
 import type { ManifestObject } from "./objects/metadata.ts";
 
-const NAME_REFERENCES = "name-references.yaml";
-
 /**
  * Formats Kubernetes objects as one YAML text with a document for each object. `heading` becomes a comment at the top.
  */
@@ -37,17 +35,11 @@ export function kustomizeBase(heading: string, objects: readonly ManifestObject[
     const options = { labels, annotations, immutable: true };
     return { name, namespace, files: texts.map(([file]) => file), options };
   });
-  const nameReference = [...new Set(objects.map(({ kind }) => kind))]
-    .filter((kind) => kind.endsWith("AdmissionPolicy"))
-    .map((kind) => ({ kind, fieldSpecs: [{ kind: `${kind}Binding`, path: "spec/policyName" }] }));
-  // Otherwise, an overlay with `namePrefix` renames a policy, and its binding refers to nothing.
-  if (nameReference.length > 0) generated.set(NAME_REFERENCES, formatYaml({ nameReference }));
   const kustomization = {
     apiVersion: "kustomize.config.k8s.io/v1beta1",
     kind: "Kustomization",
     resources: [...files.keys()],
     ...(configMapGenerator.length > 0 && { configMapGenerator }),
-    ...(nameReference.length > 0 && { configurations: [NAME_REFERENCES] }),
   };
   return new Map([
     ["kustomization.yaml", comment(heading) + formatYaml(kustomization)],

@@ -12,31 +12,18 @@ export type Format = "yaml" | "kustomize" | "helm";
  * Returns the files that install a server in a cluster, as plain YAML, a kustomize base or a Helm chart. Plain YAML is
  * one file, `manifests.yaml`.
  *
- * @throws CommandError for a Helm chart with plugin files or admission policies
+ * @throws CommandError for a Helm chart with plugin files
  */
-export async function render(
-  format: Format,
-  { installation, policies, heading }: Omit<Plan, "warnings">,
-): Promise<Files> {
+export async function render(format: Format, { installation, heading }: Omit<Plan, "warnings">): Promise<Files> {
   switch (format) {
-    case "yaml": {
-      const objects = [...policies, ...(installation ? manifests(installation) : [])];
-      return new Map([["manifests.yaml", yamlStream(heading, objects)]]);
-    }
+    case "yaml":
+      return new Map([["manifests.yaml", yamlStream(heading, manifests(installation))]]);
     case "kustomize": {
       // kustomize adds its own hash to the name, which also covers the configuration of an overlay.
-      const server = installation && {
-        ...installation,
-        configMapName: configMapPrefix(installation.name),
-      };
-      return kustomizeBase(heading, [...policies, ...(server ? manifests(server) : [])]);
+      const configMapName = configMapPrefix(installation.name);
+      return kustomizeBase(heading, manifests({ ...installation, configMapName }));
     }
     case "helm": {
-      if (installation === undefined || policies.length > 0) {
-        const message =
-          "a Helm chart cannot have plugins with runs: api-server, because its values cannot change their CEL: use --output yaml or kustomize";
-        throw new CommandError(message, exitCodes.wrongUsage);
-      }
       if (Object.keys(installation.pluginFiles ?? {}).length > 0) {
         const message = "a Helm chart cannot contain plugin files: add each plugin to the image as a package";
         throw new CommandError(message, exitCodes.wrongUsage);

@@ -71,9 +71,6 @@ const holder = definePlugin({
 });
 export default defineConfig({ webhooks: { "pods.example.com": { plugins: [copier(), holder()] } }, deployment: {} });`;
 
-const IN_API_SERVER = `
-webhooks: { a.example.com: { plugins: [{ plugin: "@gatewright/policies/no-latest-tag", runs: api-server }] } }`;
-
 describe("the first comment of the manifests", () => {
   const createFolder = configFolders();
 
@@ -121,13 +118,6 @@ describe("the first comment of the manifests", () => {
       "#     create: subjectaccessreviews cluster-wide",
       "",
     ]);
-  });
-
-  it("shows the requests of admission policies without a server", async () => {
-    const { comment } = await run({ "gatewright.yaml": IN_API_SERVER });
-    expect(comment)
-      .to.match(/ValidatingAdmissionPolicy gatewright.no-latest-tag.a.example.com.*\n# +CREATE.*: v1\/pods/)
-      .and.not.include("Permissions");
   });
 
   for (const [title, files, args] of [

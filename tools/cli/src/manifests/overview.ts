@@ -3,20 +3,13 @@ import { isCustomGroup } from "@gatewright/core/k8s";
 import type { WebhookConfiguration } from "@gatewright/kubernetes";
 import { oneLine } from "../terminal/output.ts";
 import type { Installation, Need } from "./installation.ts";
-import type { ManifestObject } from "./objects/metadata.ts";
 
-/** The settings by which a webhook or an admission policy selects requests. */
+/** The settings by which a webhook selects requests. */
 interface Selection {
   readonly rules: readonly Rule[];
   readonly namespaceSelector: LabelSelector;
   readonly objectSelector: LabelSelector;
   readonly matchConditions?: readonly MatchCondition[];
-}
-
-interface PolicySpec {
-  readonly failurePolicy: string;
-  readonly matchConstraints: Omit<Selection, "rules"> & { readonly resourceRules: readonly Rule[] };
-  readonly matchConditions: readonly MatchCondition[];
 }
 
 interface Server {
@@ -28,30 +21,24 @@ interface Server {
 /**
  * Returns the text with which an administrator reviews an installation: the intercepted requests, and the reason for
  * each permission of the server.
- *
- * @param policies - the admission policies and their bindings
  */
-export function formatOverview(policies: readonly ManifestObject[], server?: Server): string {
+export function formatOverview(server: Server): string {
+  const { name, namespace, needs, registers } = server.installation;
   const requests = [
-    ...formatInterceptors([...(server ? listWebhooks(server) : []), ...listPolicies(policies)]),
-    ...(server?.description.conversions ?? []).flatMap(({ crd, versions }) => [
+    ...formatInterceptors(listWebhooks(server)),
+    ...server.description.conversions.flatMap(({ crd, versions }) => [
       `conversion webhook of ${crd}, between ${versions.join(", ")}`,
       "  all reads and writes that need a conversion, in all namespaces; they fail while the server is down",
     ]),
   ];
   const sections: [title: string, lines: readonly string[]][] = [
     ["Intercepted requests (with failurePolicy Fail, a webhook rejects them while the server is down)", requests],
+    [`Permissions of the ServiceAccount ${namespace}/${name}`, needs.length === 0 ? ["none"] : formatNeeds(needs)],
+    [
+      "Errors from these plugins in a new replica's self-test do not stop a rollout",
+      registers ? formatUntested(server.description) : [],
+    ],
   ];
-  if (server !== undefined) {
-    const { name, namespace, needs, registers } = server.installation;
-    sections.push(
-      [`Permissions of the ServiceAccount ${namespace}/${name}`, needs.length === 0 ? ["none"] : formatNeeds(needs)],
-      [
-        "Errors from these plugins in a new replica's self-test do not stop a rollout",
-        registers ? formatUntested(server.description) : [],
-      ],
-    );
-  }
   return sections
     .filter(([, lines]) => lines.length > 0)
     .map(([title, lines]) => [`${title}:`, ...indent(lines)].map(oneLine).join("\n"))
@@ -71,16 +58,6 @@ function listWebhooks({ configurations, description }: Server): Interceptor[] {
       return [`${type} webhook ${name}, failurePolicy ${failurePolicy}, ${timeoutSeconds} s: ${names}`, webhook];
     }),
   );
-}
-
-function listPolicies(objects: readonly ManifestObject[]): Interceptor[] {
-  return objects
-    .filter(({ kind }) => kind.endsWith("AdmissionPolicy"))
-    .map(({ kind, metadata, spec }) => {
-      const { failurePolicy, matchConstraints, matchConditions } = spec as PolicySpec;
-      const selection = { ...matchConstraints, rules: matchConstraints.resourceRules, matchConditions };
-      return [`${kind} ${metadata.name}, failurePolicy ${failurePolicy}`, selection];
-    });
 }
 
 /** Lists the requests only once for neighbours that select the same requests. */
@@ -132,11 +109,9 @@ const EXCLUDED: Readonly<Record<string, string>> = {
   "gatewright-not-reviews": "token and access reviews",
   "gatewright-not-kubelets": "Pod status, tokens and Events from kubelets",
   "gatewright-not-ended-pods": "Pod deletions by kubelets",
-  "gatewright-not-mirror-pods": "mirror Pods",
   "gatewright-not-itself": "the server's ClusterRoles and their bindings",
   "gatewright-not-own-reports": "the server's reports",
   "gatewright-not-apiserver": "the API server's own writes",
-  "gatewright-new-pod-template": "unchanged Pod templates, ReplicaSets of Deployments, and Jobs of CronJobs",
 };
 
 function formatConditions(conditions: readonly MatchCondition[]): string[] {

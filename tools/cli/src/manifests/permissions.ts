@@ -1,7 +1,8 @@
-import { describeServer, type PolicyRule, type ServerDescription, type WebhookOptions } from "@gatewright/core";
+import { describeServer, type PolicyRule, type ServerDescription } from "@gatewright/core";
+import { withPlugins } from "@gatewright/core/config";
 import { certificateClusterPolicyRules, certificatePolicyRules, registrationPolicyRules } from "@gatewright/kubernetes";
 import { rolloutRolePolicyRules } from "@gatewright/kubernetes/registration";
-import { type InspectedConfigFile, joinEntries } from "@gatewright/server/config";
+import type { InspectedConfigFile } from "@gatewright/server/config";
 import { getEntry, getReportAccess } from "@gatewright/reports/scan";
 import type { Installation, Need } from "./installation.ts";
 
@@ -15,7 +16,7 @@ export async function getAccess(
   description: ServerDescription,
   { name, namespace }: { name: string; namespace: string },
 ): Promise<Access> {
-  const { file, options, entries, registration, secretName } = inspected;
+  const { file, options, registration, secretName } = inspected;
   const leaseNamespace = file.leaderElection?.namespace ?? namespace;
   const toNeeds = (
     reason: string,
@@ -32,8 +33,7 @@ export async function getAccess(
   const add = (reason: string, where: string | undefined, rules: readonly PolicyRule[]) =>
     features.push({ reason, namespace: where, rules });
 
-  const inApiServer = joinEntries(entries.filter((entry) => entry.inApiServer));
-  const reports = file.reports && (await getReportAccess(name, options.webhooks, inApiServer));
+  const reports = file.reports && (await getReportAccess(name, options.webhooks));
   if (secretName !== undefined) {
     add(REASONS.certificate, namespace, certificatePolicyRules({ secret: { name: secretName } }));
     // The rules for the registration include these cluster rules.
@@ -65,9 +65,11 @@ export async function getAccess(
     granted.filter((need) => need.namespace === where).flatMap(({ rules }) => rules);
 
   const ofPlugins: Need[] = [];
-  for (const { alone } of entries.filter((entry) => !entry.inApiServer)) {
-    const own = await describeServer({ webhooks: alone });
-    ofPlugins.push(...toNeeds(`plugin ${Object.values(alone).flatMap(listNames).join()}`, own));
+  for (const [webhookName, webhook] of Object.entries(options.webhooks)) {
+    for (const entry of webhook.plugins.map(getEntry)) {
+      const own = await describeServer({ webhooks: { [webhookName]: withPlugins(webhook, [entry]) } });
+      ofPlugins.push(...toNeeds(`plugin ${entry.plugin.name}`, own));
+    }
   }
   const needs = [
     ...ofPlugins,
@@ -83,8 +85,6 @@ export async function getAccess(
     usesCluster: granted.some(({ rules }) => rules.length > 0),
   };
 }
-
-const listNames = ({ plugins }: WebhookOptions) => plugins.map((entry) => getEntry(entry).plugin.name);
 
 const REASONS = {
   certificate: "tls.secret: the server creates and renews its certificate",

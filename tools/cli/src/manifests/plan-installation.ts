@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
 import { ConfigurationError, describeServer, type ServerDescription } from "@gatewright/core";
-import { createIssue, type LocatedIssue } from "@gatewright/core/config";
+import type { LocatedIssue } from "@gatewright/core/config";
 import { webhookConfigurations } from "@gatewright/kubernetes";
 import {
   findForbiddenExclusions,
@@ -9,7 +9,6 @@ import {
   registrationSettings,
 } from "@gatewright/kubernetes/registration";
 import { asObject } from "@gatewright/simulator/unstructured";
-import { createAdmissionPolicies } from "./objects/admission-policies.ts";
 import { inspectConfigFile, type InspectedConfigFile } from "@gatewright/server/config";
 import { PUBLISHED_IMAGE } from "./published-image.ts";
 import { DEFAULT_NAMESPACE, DEFAULT_PORT } from "../arguments/cluster.ts";
@@ -17,7 +16,6 @@ import { shellQuote } from "../terminal/output.ts";
 import { version } from "../arguments/program.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { DASHBOARD_LABELS, type Installation, type Labelled } from "./installation.ts";
-import type { ManifestObject } from "./objects/metadata.ts";
 import { getConfigMapName } from "./objects/config-map.ts";
 import { egressRules, listProxies } from "./objects/network-policy.ts";
 import { checkDependencies } from "./check-dependencies.ts";
@@ -34,10 +32,7 @@ import {
 
 /** Result of `planInstallation`: the checked settings of an installation, and warnings about the configuration file. */
 export interface Plan {
-  /** Undefined if the API server runs all plugins. */
-  readonly installation: Installation | undefined;
-  /** The admission policies and bindings of the plugins with `runs: api-server`. */
-  readonly policies: readonly ManifestObject[];
+  readonly installation: Installation;
   /** Comment for the top of the output: the source of the objects, which objects are missing, and the overview. */
   readonly heading: string;
   /** One line for each warning, with file, line and column. */
@@ -60,7 +55,6 @@ export async function planInstallation(
   const inspected = await inspectConfigFile(resolve(cwd, config), {
     importPlugin: (name) => import(name),
   });
-  const { objects: policies, warnings: ofPolicies } = await createAdmissionPolicies(inspected);
   const format = (issues: readonly LocatedIssue[]) =>
     issues
       .map(inspected.locate)
@@ -68,34 +62,12 @@ export async function planInstallation(
         ({ line, column, pointer, message }) =>
           `${line === undefined ? config : `${config}:${line}:${column}`}: ${pointer}: warning: ${message}`,
       );
-  const file = shellQuote(basename(config));
-  const heading = [
-    `Created by gatewright manifests -c ${file}. To change the manifests, change that file and run the command again.`,
-    ...(policies.length === 0
-      ? []
-      : [
-          `kubectl apply does not delete the admission policies of removed plugins. To find them, run:\n  gatewright status -c ${file}`,
-        ]),
-  ].join("\n");
-  if (inspected.server === undefined) {
-    if (inspected.file.reports !== undefined) {
-      const message =
-        "needs a server, but all plugins have runs: api-server: remove runs from one plugin, or remove reports and use gatewright review --cluster";
-      throw new ConfigurationError([inspected.locate(createIssue("/reports", message))], config);
-    }
-    return {
-      installation: undefined,
-      policies,
-      heading: `${heading}\n\n${formatOverview(policies)}`,
-      warnings: format(ofPolicies),
-    };
-  }
   const named = image ?? inspected.file.deployment?.image ?? getPublishedImage(inspected);
   const { errors, warnings } = checkInstallation(inspected.file, named);
   if (errors.length > 0 || named === undefined) {
     throw new ConfigurationError(errors.map(inspected.locate), config);
   }
-  const description = await describeServer(inspected.server);
+  const description = await describeServer(inspected.options);
   const installation = await createInstallation(inspected, description, named);
   const forbidden = installation.registers
     ? findForbiddenExclusions(description.endpoints, installation.namespace)
@@ -105,12 +77,11 @@ export async function planInstallation(
   const settings = registrationSettings(inspected.registration, installation);
   const endpoints = [...description.endpoints, reachabilityEndpoint(settings.name)];
   const configurations = webhookConfigurations(endpoints, settings);
-  const overview = formatOverview(policies, { installation, description, configurations });
+  const overview = formatOverview({ installation, description, configurations });
   return {
     installation,
-    policies,
-    heading: `${heading}\n${getHeading(basename(config), installation)}\n\n${overview}`,
-    warnings: format([...warnings, ...checkDependencies(inspected), ...checkPluginConfigs(inspected), ...ofPolicies]),
+    heading: `${getHeading(basename(config), installation)}\n\n${overview}`,
+    warnings: format([...warnings, ...checkDependencies(inspected), ...checkPluginConfigs(inspected)]),
   };
 }
 
@@ -129,6 +100,7 @@ function getHeading(
   file: string,
   { registers, name, namespace, networkPolicy, hostNetwork, env, volumes, configText }: Installation,
 ): string {
+  const source = `Created by gatewright manifests -c ${shellQuote(file)}. To change the manifests, change that file and run the command again.`;
   const registration = registers
     ? "These manifests have no webhook configurations: the server registers its webhooks when all replicas are ready."
     : `These manifests have no webhook configurations. When Deployment ${namespace}/${name} is ready, run:\n  gatewright register -c ${shellQuote(file)}`;
@@ -156,7 +128,7 @@ function getHeading(
     configText === undefined
       ? `\nThe image contains ${file}. Whenever you change that file, build an image with a new tag.`
       : "";
-  return `${registration}${image}${missing}${callers}${exposed}`;
+  return `${source}\n${registration}${image}${missing}${callers}${exposed}`;
 }
 
 /** Defaults for fields of `deployment` in the configuration file. */

@@ -275,21 +275,6 @@ describe("the option reports, with the permissions from gatewright manifests", (
     ).to.deep.equal([["need-team", "fail", "enforce", "web"]]);
   });
 
-  it("lists the denials of a policy with runs: api-server", async () => {
-    const moved = `  moved.example.com:
-    plugins: [{ plugin: "@gatewright/policies/no-latest-tag", runs: api-server, enforcement: audit }]`;
-    await install(`${FILE}${moved}`);
-    await Promise.all(servers.map((server) => server.close()));
-    await startServer();
-    await waitUntil(
-      async () =>
-        (await readReports(OLD)).some(({ results = [] }) =>
-          results.some(({ policy, result }) => policy === "no-latest-tag" && result === "fail"),
-        ),
-      { what: "the result of no-latest-tag" },
-    );
-  });
-
   it("reports other resources while the conversion webhook of one is down, and says so", async () => {
     const schema = { openAPIV3Schema: { type: "object" } };
     const clientConfig = { url: "https://127.0.0.1:1" };

@@ -3,7 +3,6 @@ import { type WebhookConfiguration, webhookConfigurations } from "@gatewright/ku
 import { registrationSettings } from "@gatewright/kubernetes/registration";
 import type { InspectedConfigFile } from "@gatewright/server/config";
 import { DEFAULT_NAMESPACE } from "../arguments/cluster.ts";
-import { selectConditions } from "./objects/admission-policies.ts";
 
 /**
  * Returns the webhook configurations that a server with this configuration file registers, without the field
@@ -15,9 +14,5 @@ export async function registeredConfigurations(config: InspectedConfigFile): Pro
   if (Object.keys(options.webhooks).length === 0) return [];
   const { endpoints } = await describeServer(options);
   const settings = registrationSettings(registration, { namespace: DEFAULT_NAMESPACE });
-  const configurations = webhookConfigurations(endpoints, settings);
-  for (const webhook of configurations.flatMap(({ webhooks }) => webhooks)) {
-    webhook.matchConditions &&= selectConditions(config, webhook.matchConditions);
-  }
-  return configurations;
+  return webhookConfigurations(endpoints, settings);
 }

@@ -1,8 +1,8 @@
-import { resolve } from "node:path";
 import { Command } from "commander";
 import type { WebhookConfiguration } from "@gatewright/kubernetes";
 import { configOption, wholeNumber } from "../arguments/options.ts";
 import { addExamples } from "../arguments/program.ts";
+import { readServerNames } from "../arguments/server-names.ts";
 import { type OutputFormat, outputOption, writeOutput } from "../terminal/output.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Terminal } from "../terminal/terminal.ts";
@@ -22,7 +22,7 @@ export function registerCommand(terminal: Terminal): Command {
   const command = new Command("register")
     .summary("wait for the rollout, register the webhooks, and check that they respond")
     .description(
-      "Waits until all replicas are ready, creates the webhook configurations, and checks that the API server can call the webhooks. It fails if admission policies differ from the file, or if a removed server still runs. The command also undoes `gatewright unregister`. A server with `registration` in its file registers without this command.",
+      "Waits until all replicas are ready, creates the webhook configurations, and checks that the API server can call the webhooks. It fails if webhook configurations or a NetworkPolicy that you removed from the file are still active. The command also undoes `gatewright unregister`. A server with `registration` in its file registers without this command.",
     )
     .addOption(configOption())
     .option(
@@ -45,28 +45,19 @@ export function registerCommand(terminal: Terminal): Command {
 }
 
 async function run(terminal: Terminal, options: Options): Promise<void> {
-  if (options.dryRun === true) return registerWebhooks(terminal, options);
-  const { inspectConfigFile } = await import("@gatewright/server/config");
+  await registerWebhooks(terminal, options);
+  if (options.dryRun === true) return;
   const { compareWithFile } = await import("../status/compare-with-file.ts");
   const { config } = options;
-  const { file, server } = await inspectConfigFile(resolve(terminal.cwd, config), {
-    importPlugin: (name) => import(name),
-  });
-  if (server !== undefined) await registerWebhooks(terminal, options);
+  const file = await readServerNames(terminal, config);
   const { name = "gatewright", namespace = options.namespace } = file.deployment ?? {};
   const rows = await withCluster(terminal, options, (connection) =>
-    compareWithFile(terminal, connection, { name, namespace, config, file }),
+    compareWithFile(connection, { name, namespace, config, file }),
   );
-  const problems = rows
-    .filter(({ status }) => status !== "ok")
-    .map(({ status, details }) => (status === "unknown" ? `cannot compare: ${details}` : details));
+  const problems = rows.map(({ status, details }) => (status === "unknown" ? `cannot compare: ${details}` : details));
   if (problems.length > 0) {
-    const done = server === undefined ? "" : "the webhooks are registered, but ";
-    const message = [`${done}the cluster may differ from ${config}:`, ...problems].join("\n");
+    const message = [`the webhooks are registered, but the cluster may differ from ${config}:`, ...problems].join("\n");
     throw new CommandError(message, exitCodes.rejected);
-  }
-  if (server === undefined) {
-    terminal.stderr.write(`${config} has no webhooks, and its admission policies are installed\n`);
   }
 }
 

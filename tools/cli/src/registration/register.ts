@@ -30,7 +30,7 @@ import {
   writeConfigurations,
   writeConversion,
 } from "@gatewright/kubernetes/registration";
-import { inspectConfigFile, type InspectedConfigFile, requireServer } from "@gatewright/server/config";
+import { inspectConfigFile, type InspectedConfigFile } from "@gatewright/server/config";
 import { readCaFile } from "./read-ca-file.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";
 import type { Print } from "../terminal/progress.ts";
@@ -175,7 +175,7 @@ export async function planRegistration(
   const inspected = await inspectConfigFile(resolve(cwd, config), {
     importPlugin: (name) => import(name),
   });
-  const description = await describeServer(requireServer(inspected));
+  const description = await describeServer(inspected.options);
   const { registration } = inspected;
   const settings = registrationSettings(registration, { namespace });
   const endpoints = [...description.endpoints, reachabilityEndpoint(settings.name)];

@@ -47,16 +47,10 @@ async function run(terminal: Terminal, options: Options, isMissing: boolean): Pr
   const result = await withCluster(terminal, options, async (connection) => {
     if (isMissing && options.name === undefined) await checkOnlyServer(connection);
     const unregistered = await unregister(connection, named, dryRun);
-    const result = {
+    return {
       ...unregistered,
       notes: [...unregistered.notes, ...(await describeConversions(connection, named))],
     };
-    const { listInstalled, toDeleteCommand } = await import("../manifests/installed-policies.ts");
-    // The webhooks are unregistered, so an error here must not fail the command.
-    const policies = await listInstalled(connection, named.installation?.split("/")[1] ?? named.name).catch(() => []);
-    if (policies.length === 0) return result;
-    const note = `the API server still runs the policies with runs: api-server. To stop them, run ${toDeleteCommand(policies)}`;
-    return { ...result, notes: [...result.notes, note] };
   });
   for (const note of result.notes) terminal.stderr.write(`${note}\n`);
   await writeOutput(terminal, options.output, { ...named, ...result }, () => {

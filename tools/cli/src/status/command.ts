@@ -18,7 +18,7 @@ export function statusCommand(terminal: Terminal): Command {
     .summary("show the server's health and any problems")
     .description(
       "Shows the state of a server in a cluster: replicas, registration, certificates and whether each caBundle " +
-        "verifies them, conversions, caches, reports, exceptions that expire soon, admission policies, objects " +
+        "verifies them, conversions, caches, reports, exceptions that expire soon, objects " +
         "that were removed from the file, and the denials and errors of the last hour by plugin. The command is " +
         "read-only and doesn't need a configuration file.",
     )
@@ -33,15 +33,12 @@ async function run(terminal: Terminal, options: StatusOptions): Promise<void> {
   const { readStatus } = await import("./read-status.ts");
   const { connectToPods } = await import("./pod-client.ts");
   const { compareWithFile } = await import("./compare-with-file.ts");
-  const { hasServer } = await import("@gatewright/server/config");
   const server = await selectServer(terminal, options);
   const { config, file } = await readOwnFile(terminal, server);
   const rows = await withCluster(terminal, options, async (connection, showProgress) => {
     showProgress(`reading the status of ${server.namespace}/${server.name}`);
-    const ofServer = hasServer(file ?? {})
-      ? await readStatus(connection, await connectToPods(terminal, options), server)
-      : [];
-    return [...ofServer, ...(await compareWithFile(terminal, connection, { ...server, config, file }))];
+    const ofServer = await readStatus(connection, await connectToPods(terminal, options), server);
+    return [...ofServer, ...(await compareWithFile(connection, { ...server, config, file }))];
   });
   const paint = createColors(terminal);
   await writeOutput(terminal, options.output, rows, () => ({

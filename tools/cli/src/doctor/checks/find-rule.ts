@@ -6,10 +6,7 @@ import { getServer, isValidating } from "../webhooks.ts";
 /** Groups the validating webhooks and the policies by their server. */
 export function groupByServer({ interceptors }: CheckContext): Interceptor[][] {
   // A request bypasses a server only if it matches no webhook of the server.
-  // The policies from one configuration file of Gatewright also complete each other.
-  const getGroup = (interceptor: Interceptor) =>
-    interceptor.annotations["gatewright.dev/policy-of"] ?? getServer(interceptor);
-  return [...Map.groupBy(interceptors.filter(isValidating), getGroup).values()];
+  return [...Map.groupBy(interceptors.filter(isValidating), getServer).values()];
 }
 
 /** Finds the first webhook or policy whose rules match a request. Ignores selectors and match conditions. */

@@ -135,10 +135,6 @@ describe("Helm chart, rendered by helm", () => {
     expect(await rejection(plainInstallation, { config: plugins })).to.include(
       "config has the plugin @gatewright/plugin-namespace-quota, but this chart has only the RBAC rules of @gatewright/plugin-run-as-nonroot",
     );
-    const moved = "webhooks: { a.example.com: { plugins: [{ plugin: a, runs: api-server }] } }";
-    expect(await rejection({ ...plainInstallation, configText: moved }, {})).to.include(
-      "a chart has no admission policies",
-    );
     expect(await rejection(plainInstallation, { config: "a: [" })).to.include("config is not valid YAML");
     const namespaced = {
       ...plainInstallation,

@@ -1,5 +1,4 @@
 import { fileURLToPath } from "node:url";
-import { expect } from "chai";
 import { describe, it } from "mocha";
 import { expectSnapshot } from "../../../test/snapshot.ts";
 import { createTestTerminal } from "../../../test/test-terminal.ts";
@@ -12,9 +11,7 @@ describe("helmChart(heading, installation, version)", () => {
   it("returns the files in snapshots/everything.txt for a configuration with all settings", async () => {
     const terminal = createTestTerminal({ cwd: CONFIGURATIONS });
     const { installation, heading } = await planInstallation(terminal, "everything.yaml", undefined);
-    const text = [...helmChart(heading, installation ?? expect.fail(), "1.2.3")].map(
-      ([path, content]) => `==> ${path}\n${content}`,
-    );
+    const text = [...helmChart(heading, installation, "1.2.3")].map(([path, content]) => `==> ${path}\n${content}`);
     await expectSnapshot(new URL("./snapshots/everything.txt", import.meta.url), text.join(""));
   });
 });

@@ -35,9 +35,6 @@ ${requireNamespace(namespace)}{{- range concat (keys $written) (keys $config) | 
 {{- $names := list -}}
 {{- range .webhooks -}}
 {{- range .plugins -}}
-{{- if eq (toString .runs) "api-server" -}}
-{{- fail (printf "%s has runs: api-server, but a chart has no admission policies: remove runs, or use gatewright manifests -o yaml" .plugin) -}}
-{{- end -}}
 {{- $names = append $names .plugin -}}
 {{- end -}}
 {{- end -}}

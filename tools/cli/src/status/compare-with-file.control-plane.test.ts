@@ -1,0 +1,62 @@
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { useControlPlane } from "@gatewright/test-helpers/shared-control-plane";
+import type { ControlPlane } from "@gatewright/testing/control-plane";
+import { expect } from "chai";
+import { before, describe, it } from "mocha";
+import { configFolders } from "@gatewright/test-helpers/config-folder";
+import { testCa } from "../../test/test-ca.ts";
+import { createTestTerminal } from "../../test/test-terminal.ts";
+import { runGatewright } from "../run-gatewright.ts";
+
+const webhooks = { "a.example.com": { plugins: [{ plugin: "@gatewright/policies/no-node-ports" }] } };
+const DEPLOYMENT = { namespace: "gates", image: "registry.example.com/gatewright:1" };
+
+describe("obsolete objects, with a real API server", () => {
+  const createFolder = configFolders();
+  let plane: ControlPlane;
+  let cwd: string;
+  before(async () => {
+    plane = await useControlPlane(import.meta.filename, { controllerManager: false });
+    cwd = await createFolder({});
+  });
+
+  async function kubectl(command: string, input?: string) {
+    const { exitCode, stderr } = await plane.kubectl(command.split(" "), input ? { input } : {});
+    expect(exitCode, stderr).to.equal(0);
+  }
+  async function run(command: string) {
+    const terminal = createTestTerminal({ cwd });
+    const cluster = command.startsWith("manifests") ? [] : ["--kubeconfig", plane.kubeconfig];
+    const code = await runGatewright([...command.split(" "), ...cluster], terminal);
+    return { code, out: terminal.out(), text: terminal.out() + terminal.err() };
+  }
+  const write = (file: object) => writeFile(join(cwd, "gatewright.yaml"), JSON.stringify(file));
+  async function install(file: object) {
+    await write(file);
+    const { code, out, text } = await run("manifests");
+    expect(code, text).to.equal(0);
+    await kubectl("apply --server-side -f -", out);
+  }
+  /** Expects that a command fails, and runs the commands that it advises. */
+  async function followAdvice(command: string) {
+    const { code, text } = await run(command);
+    expect(code, text).to.equal(1);
+    for (const [, args = ""] of text.matchAll(/: run kubectl (.*)/g)) await kubectl(args.trim());
+    return text;
+  }
+
+  it("lets register fail until everything that was removed from the file is deleted", async () => {
+    const register = "register --no-wait --ca-file test-ca.crt";
+    await writeFile(join(cwd, "test-ca.crt"), await testCa());
+    await install({ deployment: DEPLOYMENT, webhooks });
+    expect((await run(register)).code).to.equal(0);
+
+    const deployment = { ...DEPLOYMENT, networkPolicy: { enabled: false } };
+    await install({ deployment, registration: { name: "renamed" }, webhooks });
+    expect(await followAdvice(register))
+      .to.contain("validatingwebhookconfiguration/gatewright")
+      .and.contain("networkpolicy/gatewright");
+    expect((await run(register)).code).to.equal(0);
+  });
+});
