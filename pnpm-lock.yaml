@@ -278,9 +278,6 @@ importers:
       '@gatewright/plugin-run-as-nonroot':
         specifier: workspace:^
         version: link:../plugin-run-as-nonroot
-      '@gatewright/reports':
-        specifier: workspace:^
-        version: link:../reports
       '@gatewright/server':
         specifier: workspace:^
         version: link:../server
@@ -500,31 +497,6 @@ importers:
         specifier: 2.9.1
         version: 2.9.1
 
-  packages/reports:
-    dependencies:
-      '@gatewright/core':
-        specifier: workspace:*
-        version: link:../core
-      '@gatewright/inspector':
-        specifier: workspace:*
-        version: link:../inspector
-      '@gatewright/kubernetes':
-        specifier: workspace:*
-        version: link:../kubernetes
-      '@gatewright/simulator':
-        specifier: workspace:*
-        version: link:../simulator
-      '@kubernetes/client-node':
-        specifier: ^2.0.1
-        version: 2.0.1(bare-buffer@3.7.1)(supports-color@8.1.1)
-      prom-client:
-        specifier: ^15.1.3
-        version: 15.1.3
-    devDependencies:
-      '@gatewright/testing':
-        specifier: workspace:*
-        version: link:../testing
-
   packages/server:
     dependencies:
       '@gatewright/core':
@@ -564,9 +536,6 @@ importers:
       '@gatewright/plugin-run-as-nonroot':
         specifier: workspace:*
         version: link:../plugin-run-as-nonroot
-      '@gatewright/reports':
-        specifier: workspace:*
-        version: link:../reports
       '@gatewright/testing':
         specifier: workspace:*
         version: link:../testing
@@ -821,9 +790,6 @@ importers:
       '@gatewright/policies':
         specifier: workspace:*
         version: link:../../packages/policies
-      '@gatewright/reports':
-        specifier: workspace:*
-        version: link:../../packages/reports
       '@gatewright/server':
         specifier: workspace:*
         version: link:../../packages/server

@@ -91,25 +91,6 @@ export function getRolloutRoleName(name: string): string {
 }
 
 /**
- * Returns the name of the ClusterRole that owns a server's reports, and of the Lease for writing them.
- *
- * @param name - name of the installation's ClusterRole
- * @internal
- */
-export function getReportsName(name: string): string {
-  return `${name}-reports`;
-}
-
-/**
- * The two APIs for reports in a cluster. Their formats are equal. The first API is the successor of the second.
- * @internal
- */
-export const REPORT_APIS = [
-  { group: "openreports.io", version: "v1alpha1", kind: "Report", resource: "reports" },
-  { group: "wgpolicyk8s.io", version: "v1alpha2", kind: "PolicyReport", resource: "policyreports" },
-] as const;
-
-/**
  * Returns the RBAC rules with which a server updates the roles of its old replicas, in addition to
  * `registrationPolicyRules`: `cluster` for the ClusterRole, and `namespace` for each Role of the installation.
  *

@@ -22,7 +22,7 @@ export {
   setUnregistered,
 } from "./registration/deployment.ts";
 export { findExcludedByName, findForbiddenExclusions, type InstallationRef } from "./configurations/exclusions.ts";
-export { findOwner, findRegistrationOwner, type InstallationNames } from "./registration/find-owner.ts";
+export { findRegistrationOwner, type InstallationNames } from "./registration/find-owner.ts";
 export { getServiceError, getTemplate, type Pod } from "./registration/service.ts";
 export {
   type RegistrationSettings,
@@ -34,7 +34,7 @@ export {
   REACHABILITY_ADVICE,
   reachabilityEndpoint,
 } from "./registration/reachability.ts";
-export { getReportsName, getRolloutRoleName, REPORT_APIS, rolloutRolePolicyRules } from "./rbac.ts";
+export { getRolloutRoleName, rolloutRolePolicyRules } from "./rbac.ts";
 export { RULES_ANNOTATION } from "./registration/rollout-roles.ts";
 export {
   CONFIGURATIONS,

@@ -314,9 +314,9 @@ describe("withTracing", () => {
     expect(receiver.exports).to.deep.equal([]);
   });
 
-  it("traces a server of defineConfig, also with reports", async () => {
+  it("traces a server of defineConfig", async () => {
     const webhooks = toWebhooks([validator("a", asks)]);
-    const { send, log, close } = await listen(defineConfig(withTracing({ webhooks, cluster: {}, reports: {} })));
+    const { send, log, close } = await listen(defineConfig(withTracing({ webhooks, cluster: {} })));
     expect(log.lines.filter(({ message }) => message === "tracing with OpenTelemetry")).to.have.length(1);
     await send();
     await close();

@@ -48,9 +48,6 @@ const descriptions: Readonly<Record<string, string>> = {
   "inspector.port": "Port on the Pod's loopback address.",
   tracing:
     "Exports a span for each review, configured by the `OTEL_*` environment variables. Requires `@gatewright/opentelemetry`, which is included in the image.",
-  reports:
-    "Background scans: the leader periodically reviews existing objects and publishes violations as OpenReports or PolicyReports. Requires `cluster` and `@gatewright/reports`, which is included in the image. Use {} for the defaults. Default: off.",
-  "reports.intervalSeconds": "Delay between scans, in seconds.",
   registration:
     "The server creates its webhook configurations once all replicas are ready, reverts drift, and deletes them on uninstall. Use {} for the defaults. Default: on if deployment is set and tls is not; otherwise off, so use gatewright register.",
   "registration.name":

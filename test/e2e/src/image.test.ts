@@ -71,7 +71,7 @@ describe("the folder /app of the container image", () => {
       .filter((name) => !/^@(?:gatewright|types)\//.test(name));
     const modules = find("@gatewright/*/dist/**/*.js").filter((file) => !file.endsWith("/main.js"));
     expect(modules).to.include.members([
-      "@gatewright/reports/dist/reports/start-reports.js",
+      "@gatewright/opentelemetry/dist/with-tracing.js",
       "@gatewright/inspector/dist/page/files.js",
     ]);
     // @peculiar/x509 needs reflect-metadata first.
@@ -80,7 +80,7 @@ describe("the folder /app of the container image", () => {
     await run(process.execPath, ["--input-type=module", "--eval", script], { cwd: app });
   });
 
-  it("starts with all plugins, reports, tracing and the inspector, by the Dockerfile's ENTRYPOINT", async () => {
+  it("starts with all plugins, tracing and the inspector, by the Dockerfile's ENTRYPOINT", async () => {
     plane = await startControlPlane();
     const [port = 0] = await freePorts(1);
     const config = join(folder, "gatewright.yaml");
@@ -88,7 +88,6 @@ describe("the folder /app of the container image", () => {
       host: "127.0.0.1",
       cluster: {},
       tls: { secret: {} },
-      reports: {},
       tracing: true,
       inspector: { port },
       shutdown: { gracePeriodSeconds: 0 },
@@ -103,7 +102,7 @@ describe("the folder /app of the container image", () => {
     let output = "";
     for (const stream of [child.stdout, child.stderr]) stream.on("data", (chunk: Buffer) => (output += chunk));
 
-    const hasStarted = () => output.includes('"listening"') && /"(?:msg|message)":"[^"]*reports/.test(output);
+    const hasStarted = () => output.includes('"listening"');
     await waitUntil(() => hasStarted() || child.exitCode !== null, { what: "the server", timeoutMs: 120_000 });
     expect(child.exitCode, output).to.equal(null);
     expect(await (await fetch(`http://127.0.0.1:${port}/`)).text()).to.include("<html");

@@ -24,7 +24,7 @@ export interface Outcome {
   readonly changes?: readonly PluginChange[];
   /** Warnings, in plugin order. */
   readonly warnings: readonly string[];
-  /** The `warnings` that came from `warn()`, each with its plugin's name. Used by reports. */
+  /** The `warnings` that came from `warn()`, each with its plugin's name. */
   readonly warnedBy?: readonly PluginWarning[];
   readonly auditAnnotations: ReadonlyMap<string, string>;
   readonly unenforced: readonly UnenforcedResult[];

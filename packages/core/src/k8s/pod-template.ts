@@ -96,7 +96,7 @@ function createPodRequest(
   return createRequest({ uid, operation: "CREATE", resource: "v1/pods", namespace, userInfo, object, oldObject: null });
 }
 
-// Placeholders have the format of the real values. They are constant, so that reports don't change between scans.
+// Placeholders have the format of the real values. They are constant, so that results don't change between runs.
 const TEMPLATE_HASH = "5d4f8c7b96";
 const SCHEDULED_MINUTE = "29000000";
 const MAX_PREFIX_LENGTH = 58;

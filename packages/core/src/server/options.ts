@@ -1,4 +1,3 @@
-import type { Registry } from "prom-client";
 import type { Conversion } from "../conversion/define-conversion.ts";
 import type { LabelSelector } from "../k8s/label-selector.ts";
 import type { ClientCertificateOptions } from "../tls/client-auth.ts";
@@ -9,7 +8,6 @@ import type { AroundHandler } from "../admission/review-scope.ts";
 import type { LeaderElectionOptions } from "../reconcile/leader-election.ts";
 import type { Logger, LogLevel } from "../logger.ts";
 import type { AroundClusterCall } from "../cluster/call-metrics.ts";
-import type { ClusterConnection } from "../cluster/connection.ts";
 import type { ClusterSource } from "../pipeline/open-cluster.ts";
 import type { CertificateProvider } from "../tls/certificate-source.ts";
 import type { RegistrationProvider } from "./registration.ts";
@@ -22,10 +20,6 @@ import type { WebhookOptions } from "../webhook/options.ts";
 export interface StartedPlugins {
   readonly endpoints: readonly WebhookEndpoint[];
   readonly log: Logger;
-  /** The registry of the metrics that the server shows at `/metrics`. */
-  readonly registry: Registry;
-  /** Returns the server's connection to the cluster. Rejects if the server has no `cluster`. */
-  connection(): Promise<ClusterConnection>;
   /** Reviews a request without HTTP, as a call of the API server to this URL path would. */
   review(path: string, request: AdmissionRequest): Promise<Outcome>;
 }

@@ -74,8 +74,6 @@ export async function startWebhooks(
   }
   const running: StartedPlugins = {
     log,
-    registry: metrics.registry,
-    connection: cluster.connection,
     endpoints: [...pipeline.reviewers.values()].map(({ endpoint }) => endpoint),
     async review(path, request) {
       const handler = handlers.get(path);

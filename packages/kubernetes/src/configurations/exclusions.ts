@@ -8,7 +8,7 @@ import {
   type WebhookEndpoint,
 } from "@gatewright/core";
 import type { LocatedIssue, DefaultExclusion } from "@gatewright/core/config";
-import { getReportsName, getRolloutRoleName, RBAC, REPORT_APIS } from "../rbac.ts";
+import { getRolloutRoleName, RBAC } from "../rbac.ts";
 
 /** The names by which match conditions recognize an installation of Gatewright. @internal */
 export interface InstallationRef {
@@ -190,24 +190,14 @@ export function excludingConditions(
     conditions.push({ name: "gatewright-not-ended-pods", expression: NOT_ENDED_PODS });
   }
   conditions.push(...excludingUsers(exempt));
-  const isServer = `request.userInfo.username == ${quoted(`system:serviceaccount:${ownNamespace}:${deployment}`)}`;
   const own = reached(OWN);
   if (own.length > 0) {
     // `request.name` is absent for an object with `generateName`, and CEL fails for absent fields.
     const names = [deployment, getRolloutRoleName(deployment)].map(quoted).join(", ");
-    // Without the option `reports`, this name is free. Other users could choose it to bypass the webhook.
-    const isForReports = `request.name == ${quoted(getReportsName(deployment))} && ${isServer}`;
-    const isOwn = `has(request.name) && (request.name in [${names}] || ${isForReports})`;
+    const isOwn = `has(request.name) && request.name in [${names}]`;
     conditions.push({
       name: "gatewright-not-itself",
       expression: `!(${isOwn} && (${matchAny(own)}))`,
-    });
-  }
-  const reports = reached(REPORT_APIS.map(({ group }) => ({ group, resource: "*" })));
-  if (reports.length > 0) {
-    conditions.push({
-      name: "gatewright-not-own-reports",
-      expression: `!(${isServer} && (${matchAny(reports)}))`,
     });
   }
   // The API server itself writes cluster-scoped objects for namespaced ones, such as the IPAddress of a Service.

@@ -113,7 +113,6 @@ describe("webhookConfigurations(endpoints, options)", () => {
       "gatewright-not-kubelets",
       "gatewright-not-ended-pods",
       "gatewright-not-itself",
-      "gatewright-not-own-reports",
       "gatewright-not-apiserver",
       "mine",
     ]);
@@ -146,7 +145,6 @@ describe("webhookConfigurations(endpoints, options)", () => {
       "gatewright-not-system-namespaces",
       "gatewright-not-certificatesigningrequests",
       "gatewright-not-itself",
-      "gatewright-not-own-reports",
       "gatewright-not-apiserver",
     ]);
     const { matchExpressions } = getWebhook({ disableDefaultExclusions: ["own-namespace"] })?.namespaceSelector ?? {};

@@ -13,29 +13,16 @@ type Connection = Pick<ClusterConnection, "get" | "apply">;
 export type InstallationNames = Pick<RegistrationSettings, "deployment" | "namespace">;
 
 /**
- * Returns the owner for an installation's cluster-scoped objects: its ClusterRole, or the Namespace if there is no
- * ClusterRole. Kubernetes deletes the objects after their owner, even if no replica runs. Also makes the Namespace the
- * owner of the ClusterRole.
+ * Returns the owner of the webhook configurations: the installation's ClusterRole, or its Namespace if there is no
+ * ClusterRole. Kubernetes deletes the configurations after their owner, even if no replica runs.
  *
- * @throws Error if the ClusterRole or the Namespace is being deleted, or if the ClusterRole belongs to an installation
- *   in another Namespace
- * @internal
- */
-export async function findOwner(connection: Connection, names: InstallationNames): Promise<OwnerReference> {
-  const namespace = await getNamespace(connection, names);
-  const role = await connection.get(CLUSTER_ROLES, names.deployment);
-  if (role === undefined) return namespace;
-  checkOwners(role, names);
-  return setOwner(connection, CLUSTER_ROLES, role, namespace);
-}
-
-/**
- * Returns the owner of the webhook configurations, like `findOwner`, but with the ClusterRoleBinding between the
- * Namespace and the ClusterRole. A server without its binding cannot unregister, so Kubernetes must do it. One owner
- * for each object is necessary, because Kubernetes deletes an object only after all of its owners.
+ * Also makes the Namespace own the ClusterRoleBinding, and the binding own the ClusterRole. A server without its binding
+ * cannot unregister, so Kubernetes must do it. Each object has a single owner, because Kubernetes deletes an object
+ * only after all of its owners.
  *
  * @param deployment - the server's Deployment
- * @throws Error like `findOwner`, and if an uninstall has already deleted the ClusterRole or its binding
+ * @throws Error if one of these objects is being deleted or belongs to an installation in another Namespace, or if
+ *   an uninstall has already deleted the ClusterRole or its binding
  * @internal
  */
 export async function findRegistrationOwner(

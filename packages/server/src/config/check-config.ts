@@ -14,7 +14,7 @@ export function withDefaults(value: unknown): unknown {
 
 /** Finds settings that do not fit together. */
 export function* findContradictions(file: ConfigFile, conversions: readonly unknown[] = []): Generator<LocatedIssue> {
-  const { cluster, registration, reports, tls } = file;
+  const { cluster, registration, tls } = file;
   if (conversions.length === 0 && Object.keys(file.webhooks).length === 0) {
     yield createIssue("/webhooks", webhooksSchema.errorMessage);
   }
@@ -22,7 +22,6 @@ export function* findContradictions(file: ConfigFile, conversions: readonly unkn
     const message = "needs a cluster: add cluster: {} to the file";
     if (tls?.secret !== undefined) yield createIssue("/tls/secret", message);
     if (registration !== undefined) yield createIssue("/registration", message);
-    if (reports !== undefined) yield createIssue("/reports", message);
   } else if (cluster.inCluster === true && (cluster.kubeconfig ?? cluster.context) !== undefined) {
     yield createIssue("/cluster/inCluster", "cannot be true if kubeconfig or context is set");
   }

@@ -2,13 +2,12 @@ import type { ConfigFile } from "./schema.ts";
 
 /** A key of the configuration whose code is in a package that the user adds. @internal */
 export interface Feature {
-  readonly key: "reports" | "inspector" | "tracing";
+  readonly key: "inspector" | "tracing";
   readonly packageName: string;
 }
 
 // This package depends on none of them, so that an image contains only the features that its server uses.
 const FEATURES: readonly Feature[] = [
-  { key: "reports", packageName: "@gatewright/reports" },
   { key: "inspector", packageName: "@gatewright/inspector" },
   { key: "tracing", packageName: "@gatewright/opentelemetry" },
 ];

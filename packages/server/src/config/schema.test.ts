@@ -24,7 +24,7 @@ type Webhook = ConfigFile["webhooks"][string];
 type Entry = Webhook["plugins"][number];
 type Files = Omit<NonNullable<ConfigFile["tls"]>, "secret" | "certManager">;
 
-type OnlyInFile = "apiVersion" | "kind" | "deployment" | "inspector" | "tracing" | "reports";
+type OnlyInFile = "apiVersion" | "kind" | "deployment" | "inspector" | "tracing";
 
 /** Compiles only if `createServer` and the configuration file take the same options. */
 const inStep: [

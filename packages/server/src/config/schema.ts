@@ -173,12 +173,6 @@ export const configFileSchema = {
       properties: { port: { type: "integer", minimum: 1, maximum: 65_535, default: 8400 } },
     },
     tracing: { type: "boolean", default: false },
-    reports: {
-      ...optional,
-      properties: {
-        intervalSeconds: { type: "integer", minimum: 1, maximum: 604_800, default: 600 },
-      },
-    },
     deployment,
     conversions: {
       type: "array",

@@ -20,7 +20,7 @@ import type { ConfigFile } from "./schema.ts";
 export function toServerOptions(file: ConfigFile, webhooks: ServerOptions["webhooks"], folder: string): ServerOptions {
   const { webhooks: _webhooks, tls, cluster, registration, ...others } = file;
   const { apiVersion: _apiVersion, kind: _kind, deployment: _deployment, ...served } = others;
-  const { inspector: _inspector, reports: _reports, tracing: _tracing, conversions: _conversions, ...rest } = served;
+  const { inspector: _inspector, tracing: _tracing, conversions: _conversions, ...rest } = served;
   return {
     ...rest,
     ...(tls === undefined ? {} : { tls: toCertificateOptions({ ...file, tls }, folder) }),

@@ -54,7 +54,7 @@ describe("defineConfig(config)", () => {
   for (const [config, message] of [
     [{ webhooks, deployment: { nmae: "a" } }, '/deployment/nmae: unknown key "nmae"'],
     [{ webhooks, middleware: ["a"] }, "/middleware/0: must be a function"],
-    [{ webhooks, reports: {} }, "/reports: needs a cluster"],
+    [{ webhooks, registration: {} }, "/registration: needs a cluster"],
     [withPlugins(factory), "/plugins/0: must be a plugin: call the function"],
     [withPlugins({ plugin: "./a.ts" }), "/plugins/0: must be a plugin: import the plugin"],
     [withPlugins({ plugin: factory(), config: {} }), "/plugins/0/config: is only supported in YAML files"],

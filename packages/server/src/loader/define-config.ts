@@ -11,7 +11,7 @@ import { isRecord } from "@gatewright/core/k8s";
 import { findContradictions, withDefaults } from "../config/check-config.ts";
 import { type ConfigFile, configFileSchema } from "../config/schema.ts";
 import { toServerOptions } from "../config/to-server-options.ts";
-import { withFeaturesAtStart } from "./with-features.ts";
+import { withInspectorAtStart } from "./with-features.ts";
 
 /** The options that YAML cannot express. */
 export type CodeOptions = Pick<
@@ -42,8 +42,7 @@ const DECLARATION = Symbol.for("gatewright.declaration");
  * the result the default export of `gatewright.config.ts` to use it with the `gatewright` CLI.
  *
  * If `deployment` is set and `tls` isn't, the server stores its certificate in a Secret, authenticates with its Pod's
- * service account, and registers its webhooks. `inspector` requires `@gatewright/inspector`, and `reports` requires
- * `@gatewright/reports`.
+ * service account, and registers its webhooks. `inspector` requires `@gatewright/inspector`.
  *
  * @throws ConfigurationError listing all issues, each with a JSON pointer. The server checks the plugins when it
  * starts.
@@ -56,7 +55,7 @@ const DECLARATION = Symbol.for("gatewright.declaration");
 export function defineConfig(config: Config): Readonly<ServerOptions> {
   const declaration = toDeclaration(config);
   const { file, code } = declaration;
-  const options = withFeaturesAtStart({ ...toServerOptions(file, config.webhooks, "."), ...code }, file);
+  const options = withInspectorAtStart({ ...toServerOptions(file, config.webhooks, "."), ...code }, file);
   // A changed object or a copy would start another server than the one that the commands see.
   return Object.freeze(Object.defineProperty(options, DECLARATION, { value: declaration }));
 }

@@ -16,7 +16,7 @@ const limits = pluginModule(
 );
 
 const keys =
-  "known keys: apiVersion, kind, host, port, metrics, log, tls, clientCertificates, leaderElection, events, maxRequestBytes, watchdog, shutdown, cluster, registration, inspector, tracing, reports, deployment, conversions, webhooks [GW_CONFIG_INVALID]";
+  "known keys: apiVersion, kind, host, port, metrics, log, tls, clientCertificates, leaderElection, events, maxRequestBytes, watchdog, shutdown, cluster, registration, inspector, tracing, deployment, conversions, webhooks [GW_CONFIG_INVALID]";
 
 const messages = [
   `2:1: /prt: unknown key "prt" (did you mean "port"?); ${keys}`,

@@ -43,7 +43,7 @@ export interface InspectOptions {
   readonly importPlugin?: ((specifier: string) => Promise<unknown>) | undefined;
   /** Variables for `${NAME:-value}`, if the plugins run on this machine. @default `value`, as in the cluster */
   readonly env?: Environment;
-  /** Plugins to leave out, by their names in the file or in reports. */
+  /** Plugins to leave out, by their specifiers in the file or by their own names. */
   readonly skip?: readonly string[] | undefined;
 }
 

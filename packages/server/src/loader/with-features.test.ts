@@ -4,7 +4,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { createWebhooks, definePlugin } from "@gatewright/core";
-import { createFakeCluster } from "@gatewright/testing";
 import { freePorts } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { describe, it } from "mocha";
@@ -14,8 +13,8 @@ import { defineConfig } from "./define-config.ts";
 const plugin = definePlugin({ name: "recorded", validate: { on: { "v1/pods": ["CREATE"] }, handle() {} } });
 const webhooks = { "a.example.com": { plugins: [plugin()] } };
 
-describe("the keys inspector and reports", () => {
-  it("record the reviews of a server of defineConfig, which still calls its own functions", async () => {
+describe("the inspector option", () => {
+  it("records the reviews of a server of defineConfig, which still calls its own functions", async () => {
     const [port = 0] = await freePorts(1);
     const calls: string[] = [];
     const config = defineConfig({
@@ -35,32 +34,15 @@ describe("the keys inspector and reports", () => {
     }
   });
 
-  it("start the reports with a server of defineConfig", async () => {
-    let metrics = "";
-    const config = defineConfig({
-      webhooks,
-      cluster: {},
-      reports: {},
-      log: "silent",
-      async onStart({ registry }) {
-        metrics = await registry.metrics();
-        return async () => {};
-      },
-    });
-    const server = await createWebhooks({ ...config, cluster: () => createFakeCluster() });
-    await server.close();
-    expect(metrics).to.include("gatewright_reports_failing");
-  });
-
-  it("stop the start with the install commands, if their packages are not installed", async () => {
+  it("fails at startup with the install command if its package is not installed", async () => {
     const folder = await mkdtemp(join(tmpdir(), "gatewright-features-"));
     const plugins = [{ plugin: "@gatewright/policies/no-latest-tag" }];
-    const keys = { cluster: {}, reports: {}, inspector: {} };
+    const keys = { inspector: {} };
     await writeFile(join(folder, "a.yaml"), JSON.stringify({ ...keys, webhooks: { "a.example.com": { plugins } } }));
-    // The workspace has all packages, so the hook searches for these three from the empty folder.
+    // The workspace has all packages, so the hook searches for these two from the empty folder.
     const program = `
       import { registerHooks } from "node:module";
-      const isMissing = (name) => /^@gatewright\\/(inspector|reports|simulator)/.test(name);
+      const isMissing = (name) => /^@gatewright\\/(inspector|simulator)/.test(name);
       registerHooks({ resolve: (name, context, next) => next(name, isMissing(name) ? { ...context, parentURL: import.meta.url } : context) });
       const { defineConfig, loadConfigFile } = await import(${JSON.stringify(import.meta.resolve("@gatewright/server"))});
       const { default: noLatestTag } = await import(${JSON.stringify(import.meta.resolve(plugins[0]!.plugin))});
@@ -71,11 +53,9 @@ describe("the keys inspector and reports", () => {
     const args = ["--input-type=module", "--eval", program];
     const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: folder });
     await rm(folder, { recursive: true });
-    for (const key of ["reports", "inspector"]) {
-      const name = `@gatewright/${key}`;
-      const error = new RegExp(`/${key}: the package "${name}" is not installed .* run npm .* ${name}`, "g");
-      expect(stdout.match(error), stdout).to.have.length(2);
-    }
+    const error =
+      /\/inspector: the package "@gatewright\/inspector" is not installed .* run npm .* @gatewright\/inspector/g;
+    expect(stdout.match(error), stdout).to.have.length(2);
   });
 });
 

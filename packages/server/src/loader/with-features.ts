@@ -3,14 +3,10 @@ import { ConfigurationError, type ServerOptions } from "@gatewright/core";
 import { createIssue, type LocatedIssue, type StartedPlugins } from "@gatewright/core/config";
 import { type Feature, listFeatures } from "../config/features.ts";
 import type { ConfigFile } from "../config/schema.ts";
-import { registrationSettings } from "../config/to-server-options.ts";
 import { importModule, type PluginSource } from "../plugins/import-plugin.ts";
 
 /** The exports of the features' packages, by their keys. A feature that is off has no entry. */
 interface Packages {
-  reports?: {
-    startReports(started: StartedPlugins, options: ServerOptions, reports: object): Promise<() => Promise<void>>;
-  };
   inspector?: { withInspector(options: ServerOptions, port: number | undefined): ServerOptions };
   tracing?: { withTracing(options: ServerOptions): ServerOptions };
 }
@@ -30,28 +26,24 @@ export async function importFeatures(
   return { packages: packages as Packages, issues };
 }
 
-/** Adds `reports`, `inspector` and `tracing` of a configuration to the options of its server. */
+/** Adds `inspector` and `tracing` of a configuration to the options of its server. */
 export function withFeatures(
   options: ServerOptions,
   file: ConfigFile,
-  { reports, inspector, tracing }: Packages,
+  { inspector, tracing }: Packages,
 ): ServerOptions {
   let result = options;
-  if (reports !== undefined) {
-    const settings = { ...file.reports, registration: registrationSettings(file), webhooks: options.webhooks };
-    result = { ...result, onStart: (started) => reports.startReports(started, options, settings) };
-  }
   if (inspector !== undefined) result = inspector.withInspector(result, file.inspector?.port);
   if (tracing !== undefined) result = tracing.withTracing(result);
   return result;
 }
 
 /**
- * Adds the features like `withFeatures`, but imports their packages when the server starts. `defineConfig` is
+ * Adds the inspector like `withFeatures`, but imports its package when the server starts. `defineConfig` is
  * synchronous, so it cannot wait for an import.
  */
-export function withFeaturesAtStart(options: ServerOptions, file: ConfigFile): ServerOptions {
-  if (listFeatures(file).length === 0) return options;
+export function withInspectorAtStart(options: ServerOptions, file: ConfigFile): ServerOptions {
+  if (file.inspector === undefined) return options;
   let current = options;
   const onStart = async (started: StartedPlugins) => {
     const source = { file: resolve("gatewright.config.ts"), importPlugin: (name: string) => import(name) };
@@ -60,7 +52,6 @@ export function withFeaturesAtStart(options: ServerOptions, file: ConfigFile): S
     current = withFeatures(options, file, packages);
     return (await current.onStart?.(started)) ?? (async () => {});
   };
-  if (file.inspector === undefined) return { ...options, onStart };
   return {
     ...options,
     onStart,

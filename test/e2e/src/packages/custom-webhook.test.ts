@@ -33,17 +33,9 @@ describe("examples/custom-webhook, installed from a registry", () => {
     };
     const ours = Object.keys(lock.packages).filter((path) => path.includes("@gatewright/"));
     expect(ours).to.have.members(
-      [
-        "core",
-        "inspector",
-        "kubernetes",
-        "kubernetes-types",
-        "policies",
-        "reports",
-        "server",
-        "simulator",
-        "testing",
-      ].map((name) => `node_modules/@gatewright/${name}`),
+      ["core", "inspector", "kubernetes", "kubernetes-types", "policies", "server", "simulator", "testing"].map(
+        (name) => `node_modules/@gatewright/${name}`,
+      ),
     );
   });
 

@@ -8,7 +8,6 @@ import { runGatewright } from "../run-gatewright.ts";
 
 const CONFIG = `deployment: { image: "registry.example.com/hook:1" }
 inspector: {}
-reports: {}
 tracing: true
 webhooks: { a.example.com: { plugins: [{ plugin: "@gatewright/policies/no-latest-tag" }] } }`;
 
@@ -29,12 +28,12 @@ describe("gatewright manifests, for keys that need a package", () => {
 
   it("warns of each package that is not in the dependencies of the project, with the install command", async () => {
     const warnings = await getWarnings({
-      dependencies: { "@gatewright/server": "*", "@gatewright/reports": "*" },
+      dependencies: { "@gatewright/server": "*" },
       devDependencies: { "@gatewright/inspector": "*" },
     });
     expect(warnings).to.have.length(2);
     expect(warnings[0]).to.match(/yaml:2:\d+: \/inspector: warning: .* run npm .* @gatewright\/inspector$/);
-    expect(warnings[1]).to.match(/yaml:4:\d+: \/tracing: warning: .* run npm .* @gatewright\/opentelemetry$/);
+    expect(warnings[1]).to.match(/yaml:3:\d+: \/tracing: warning: .* run npm .* @gatewright\/opentelemetry$/);
   });
 
   it("does not warn in a project without a custom server", async () => {

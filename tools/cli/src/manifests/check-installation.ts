@@ -5,7 +5,7 @@ import { asObject, asString } from "@gatewright/simulator/unstructured";
 import { isLoopback } from "./loopback.ts";
 import type { ConfigFile } from "@gatewright/server";
 import type { InspectedConfigFile } from "@gatewright/server/config";
-import { getEntry } from "@gatewright/reports/scan";
+import { getEntry } from "../scan/select-webhooks.ts";
 import { DEFAULT_NAMESPACE } from "../arguments/cluster.ts";
 import { type Installation, monitoringKeys } from "./installation.ts";
 import { isImageReference } from "./resources.ts";

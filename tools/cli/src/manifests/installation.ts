@@ -80,8 +80,6 @@ export interface Installation
   readonly needs: readonly Need[];
   /** Permissions in all namespaces, and for cluster-scoped objects. */
   readonly clusterRules: readonly PolicyRule[];
-  /** Permissions for the option `reports`. Their ClusterRole owns the reports. */
-  readonly reportRules?: readonly PolicyRule[];
   /** Permissions in single namespaces. */
   readonly namespacedRules: readonly {
     readonly namespace: string;

@@ -32,7 +32,6 @@ export default defineConfig({
 const PLUGINS = `
 deployment: {}
 events: true
-reports: {}
 webhooks:
   pods.example.com:
     failurePolicy: Ignore
@@ -122,7 +121,7 @@ describe("the first comment of the manifests", () => {
 
   for (const [title, files, args] of [
     ["a custom resource", { "gatewright.config.mjs": WIDGETS }, []],
-    ["several plugins, events and reports", { "gatewright.yaml": PLUGINS }, []],
+    ["several plugins and events", { "gatewright.yaml": PLUGINS }, []],
     ["reads in single namespaces", { "gatewright.config.mjs": LIMITS }, []],
     ["Leases in another namespace", {}, ["-c", EVERYTHING]],
   ] as const) {

@@ -110,7 +110,6 @@ const EXCLUDED: Readonly<Record<string, string>> = {
   "gatewright-not-kubelets": "Pod status, tokens and Events from kubelets",
   "gatewright-not-ended-pods": "Pod deletions by kubelets",
   "gatewright-not-itself": "the server's ClusterRoles and their bindings",
-  "gatewright-not-own-reports": "the server's reports",
   "gatewright-not-apiserver": "the API server's own writes",
 };
 

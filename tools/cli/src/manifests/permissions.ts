@@ -3,10 +3,10 @@ import { withPlugins } from "@gatewright/core/config";
 import { certificateClusterPolicyRules, certificatePolicyRules, registrationPolicyRules } from "@gatewright/kubernetes";
 import { rolloutRolePolicyRules } from "@gatewright/kubernetes/registration";
 import type { InspectedConfigFile } from "@gatewright/server/config";
-import { getEntry, getReportAccess } from "@gatewright/reports/scan";
+import { getEntry } from "../scan/select-webhooks.ts";
 import type { Installation, Need } from "./installation.ts";
 
-type Access = Pick<Installation, "needs" | "clusterRules" | "reportRules" | "namespacedRules" | "usesCluster">;
+type Access = Pick<Installation, "needs" | "clusterRules" | "namespacedRules" | "usesCluster">;
 
 /**
  * Returns the RBAC rules that the server needs for its plugins, its certificate and the registration of its webhooks.
@@ -33,17 +33,12 @@ export async function getAccess(
   const add = (reason: string, where: string | undefined, rules: readonly PolicyRule[]) =>
     features.push({ reason, namespace: where, rules });
 
-  const reports = file.reports && (await getReportAccess(name, options.webhooks));
   if (secretName !== undefined) {
     add(REASONS.certificate, namespace, certificatePolicyRules({ secret: { name: secretName } }));
     // The rules for the registration include these cluster rules.
     if (file.registration === undefined) add(REASONS.certificate, undefined, certificateClusterPolicyRules());
   }
   if (file.events === true) add(REASONS.events, undefined, EVENT_RULES);
-  if (reports !== undefined) {
-    add(REASONS.reports, undefined, reports.cluster);
-    add(REASONS.reports, leaseNamespace, reports.leases);
-  }
   const namespaces = new Set([namespace, leaseNamespace]);
   for (const key of description.namespacedPolicyRules.keys()) namespaces.add(key || namespace);
   if (file.registration !== undefined) {
@@ -71,16 +66,10 @@ export async function getAccess(
       ofPlugins.push(...toNeeds(`plugin ${entry.plugin.name}`, own));
     }
   }
-  const needs = [
-    ...ofPlugins,
-    ...listSharedNeeds(apart(description.policyRules).cluster, ofPlugins),
-    ...features,
-    { reason: REASONS.reports, namespace: undefined, rules: reports?.own ?? [] },
-  ];
+  const needs = [...ofPlugins, ...listSharedNeeds(apart(description.policyRules).cluster, ofPlugins), ...features];
   return {
     needs: needs.filter(({ rules }) => rules.length > 0),
     clusterRules: getRules(undefined),
-    ...(reports && { reportRules: reports.own }),
     namespacedRules: [...namespaces].map((where) => ({ namespace: where, rules: once(getRules(where)) })),
     usesCluster: granted.some(({ rules }) => rules.length > 0),
   };
@@ -89,7 +78,6 @@ export async function getAccess(
 const REASONS = {
   certificate: "tls.secret: the server creates and renews its certificate",
   events: "events: the server writes Events for the objects that it reviews",
-  reports: "reports: the server reviews existing objects, and writes reports",
   registration: "registration: one replica registers the webhooks, reverts drift, and removes them on uninstall",
   conversions: "conversions: the server writes its address and its CA into the CustomResourceDefinition",
   rollout: "rollouts: old replicas keep their permissions in a second role until they exit",

@@ -13,7 +13,7 @@ import { expect } from "chai";
 import { describe, it } from "mocha";
 import { ClassConnection } from "../../../../packages/testing/test/class-connection.ts";
 import { widgets } from "../../test/doctor/cluster.ts";
-import { scanCluster } from "@gatewright/reports/scan";
+import { scanCluster } from "../scan/scan-cluster.ts";
 
 const namespace = (name: string): KubernetesObject => ({
   apiVersion: "v1",

@@ -1,6 +1,6 @@
 import { type ClusterOptions, getServerIdentity, withCluster } from "../arguments/cluster.ts";
 import type { InspectedConfigFile } from "@gatewright/server/config";
-import { scanCluster, type ScanReport, type ScanWarning, type Violation } from "@gatewright/reports/scan";
+import { scanCluster, type ScanReport, type ScanWarning, type Violation } from "../scan/scan-cluster.ts";
 import { registeredConfigurations } from "../manifests/webhook-configurations.ts";
 import { type Output, writeOutputs } from "./output/write-report.ts";
 import { CommandError, exitWith, exitCodes } from "../terminal/errors.ts";

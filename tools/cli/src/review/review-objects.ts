@@ -4,7 +4,7 @@ import { createPipeline } from "@gatewright/core/review";
 import { createRequestReview, indexClusterObjects, parseInterceptors, type RequestReview } from "@gatewright/simulator";
 import { createGivenCluster } from "@gatewright/simulator/cluster";
 import { getNamespaceSelectors, type InspectedConfigFile } from "@gatewright/server/config";
-import { filterPlugins, getEntry } from "@gatewright/reports/scan";
+import { filterPlugins, getEntry } from "../scan/select-webhooks.ts";
 import { getServerIdentity } from "../arguments/cluster.ts";
 import { registeredConfigurations } from "../manifests/webhook-configurations.ts";
 import { CommandError, exitCodes } from "../terminal/errors.ts";

@@ -18,7 +18,7 @@ export function statusCommand(terminal: Terminal): Command {
     .summary("show the server's health and any problems")
     .description(
       "Shows the state of a server in a cluster: replicas, registration, certificates and whether each caBundle " +
-        "verifies them, conversions, caches, reports, exceptions that expire soon, objects " +
+        "verifies them, conversions, caches, exceptions that expire soon, objects " +
         "that were removed from the file, and the denials and errors of the last hour by plugin. The command is " +
         "read-only and doesn't need a configuration file.",
     )

@@ -68,15 +68,6 @@ describe("readStatus(connection, podClient, { name, namespace })", () => {
     ]);
   });
 
-  it("says that the reports are old, or lack a resource", async () => {
-    const get = async () =>
-      'gatewright_reports_failing 1\ngatewright_reports_unlisted{resource="example.com/v1/widgets"} 1\n';
-    expect(await getLines("reports", { ready: true }, { get })).to.deep.equal([
-      "reports: error: the reports are stale because the last scan failed: see the leader's log",
-      "reports: error: the reports are missing example.com/v1/widgets, which the server cannot list: see the leader's log",
-    ]);
-  });
-
   const blocked = JSON.stringify({
     level: 50,
     time: "2026-12-22T04:00:00.000Z",

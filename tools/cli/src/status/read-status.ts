@@ -349,7 +349,7 @@ function parseMetrics(text: string): Sample[] {
   });
 }
 
-/** Returns rows for the certificates, the caches, the reports, and the exceptions that end soon. */
+/** Returns rows for the certificates, the caches, and the exceptions that end soon. */
 function getHealth(samples: readonly Sample[]): StatusRow[] {
   const lowest = (name: string, subject: (labels: Sample["labels"]) => string) => {
     const found = samples.filter(({ metric }) => metric === name);
@@ -365,16 +365,6 @@ function getHealth(samples: readonly Sample[]): StatusRow[] {
     "gatewright_exception_days_left",
     (labels) => `${labels["plugin"]}: ${labels["exception"]}`,
   );
-  const listActive = (name: string) => samples.filter(({ metric, value }) => metric === name && value > 0);
-  const unlisted = new Set(listActive("gatewright_reports_unlisted").map(({ labels }) => labels["resource"]));
-  const reportProblems = [
-    ...(listActive("gatewright_reports_failing").length > 0
-      ? ["the reports are stale because the last scan failed: see the leader's log"]
-      : []),
-    ...[...unlisted].map(
-      (resource) => `the reports are missing ${resource}, which the server cannot list: see the leader's log`,
-    ),
-  ];
   return [
     {
       subject: "certificates",
@@ -386,7 +376,6 @@ function getHealth(samples: readonly Sample[]): StatusRow[] {
       status: stale.length > 0 ? "error" : "ok",
       details: stale.length > 0 ? `not receiving watch events for ${resources.join(", ")}` : "all are up to date",
     },
-    ...reportProblems.map((details): StatusRow => ({ subject: "reports", status: "error", details })),
     ...exceptions
       .filter(([, left]) => left < EXCEPTION_DAYS)
       .map(([which, left]): StatusRow => {

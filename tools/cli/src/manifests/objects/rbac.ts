@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import type { ObjectToWrite } from "@gatewright/core";
-import { getReportsName, getRolloutRoleName, RULES_ANNOTATION } from "@gatewright/kubernetes/registration";
+import { getRolloutRoleName, RULES_ANNOTATION } from "@gatewright/kubernetes/registration";
 import type { Installation } from "../installation.ts";
 import { clusterScoped, type ManifestObject, namespaced } from "./metadata.ts";
 
@@ -22,7 +22,7 @@ export function serviceAccountObject(installation: Installation) {
  * so that a manifest with fewer rules does not remove permissions of old replicas.
  */
 export function rbacObjects(installation: Installation): ManifestObject[] {
-  const { name, namespace, clusterRules, namespacedRules, reportRules, registers } = installation;
+  const { name, namespace, clusterRules, namespacedRules, registers } = installation;
   const subjects = [{ kind: "ServiceAccount", name, namespace }];
   const annotations = rulesAnnotation(installation);
   return [{ namespace: undefined, rules: clusterRules }, ...namespacedRules]
@@ -42,9 +42,6 @@ export function rbacObjects(installation: Installation): ManifestObject[] {
       return [
         ...pair(name, registers ? { annotations } : {}, { rules: scope.rules }),
         ...(registers ? pair(getRolloutRoleName(name), {}, {}) : []),
-        ...(namespace === undefined && reportRules !== undefined
-          ? pair(getReportsName(name), {}, { rules: reportRules })
-          : []),
       ];
     });
 }

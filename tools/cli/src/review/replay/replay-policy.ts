@@ -15,7 +15,7 @@ import { createGivenCluster } from "@gatewright/simulator/cluster";
 import { type RecordedReview, redactPatch } from "@gatewright/inspector";
 import jsonPatch from "fast-json-patch";
 import { getNamespaceSelectors, type InspectedConfigFile } from "@gatewright/server/config";
-import { filterPlugins } from "@gatewright/reports/scan";
+import { filterPlugins } from "../../scan/select-webhooks.ts";
 import { createReceiverCheck } from "../receiver-check.ts";
 import { getServerIdentity } from "../../arguments/cluster.ts";
 import { registeredConfigurations } from "../../manifests/webhook-configurations.ts";

@@ -6,7 +6,7 @@ import { loadWebhooks } from "@gatewright/core/config";
 import { silentLogger } from "@gatewright/core/diagnostics";
 import { redactPatch } from "@gatewright/inspector";
 import { inspectConfigFile, type InspectedConfigFile } from "@gatewright/server/config";
-import { getEntry } from "@gatewright/reports/scan";
+import { getEntry } from "../../scan/select-webhooks.ts";
 import { writeFiles } from "../../files/write-files.ts";
 import type { Output } from "../output/write-report.ts";
 import { readGivenObjects } from "../read-objects.ts";

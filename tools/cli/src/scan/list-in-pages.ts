@@ -1,7 +1,6 @@
 import { type ClusterConnection, ClusterError, type KubernetesObject } from "@gatewright/core";
 import type { ObjectListOptions } from "@gatewright/core/cluster";
 
-// A server handles no reviews while it parses a page.
 const PAGE_SIZE = 100;
 // Time limit for each page. An API server under load can need minutes.
 const TIMEOUT_MS = 300_000;
@@ -13,7 +12,7 @@ const TIMEOUT_MS = 300_000;
 export async function* listInPages(
   connection: Pick<ClusterConnection, "list">,
   resource: string,
-  options: Pick<ObjectListOptions, "namespace" | "name" | "signal">,
+  options: Pick<ObjectListOptions, "namespace">,
 ): AsyncGenerator<KubernetesObject> {
   let token: string | undefined;
   let last = "";

@@ -13,7 +13,7 @@ import type { ClusterObjects } from "@gatewright/simulator";
 
 type Webhooks = Readonly<Record<string, WebhookOptions>>;
 
-/** Returns an item of `plugins` in its long form, `{ plugin, enforcement, … }`. @internal */
+/** Returns an item of `plugins` in its long form, `{ plugin, enforcement, … }`. */
 export const getEntry = (entry: WebhookOptions["plugins"][number]): PluginEntry =>
   "plugin" in entry ? entry : { plugin: entry };
 
@@ -76,7 +76,6 @@ export function getEnforcement(webhooks: Webhooks, endpoint: WebhookEndpoint, pl
 /**
  * Removes the plugins for which `isSelected` returns false, and then the webhooks without plugins. The result has the
  * names of the registered webhooks, because a plugin that selects other versions gets a separate webhook.
- * @internal
  */
 export async function filterPlugins(
   webhooks: Readonly<Record<string, WebhookOptions>>,
@@ -113,7 +112,7 @@ export function creationRules({ endpoints }: Pick<ServerDescription, "endpoints"
 }
 
 /** Returns whether a rule matches the objects of a resource, in some version. */
-export function selectsResource(
+function selectsResource(
   { apiGroups, resources, scope = "*" }: Rule,
   { group, resource, namespaced }: { group: string; resource: string; namespaced: boolean },
 ): boolean {

@@ -18,7 +18,7 @@ import { creationRules, getResources, selectWebhooks } from "./select-webhooks.t
 import { withoutServerFields } from "./server-fields.ts";
 import { type Finding, type Reviews, startReviews } from "./start-reviews.ts";
 
-/** Objects of one workload that a plugin denies for the same reason. @internal */
+/** Objects of one workload that a plugin denies for the same reason. */
 export interface Violation {
   readonly plugin: string;
   /** With `warn` or `audit`, the objects would be denied if this plugin were enforced, and no other changed. */
@@ -32,7 +32,7 @@ export interface Violation {
   readonly objects: string[];
 }
 
-/** Workloads whose new Pods a plugin would change in the same way. @internal */
+/** Workloads whose new Pods a plugin would change in the same way. */
 export interface PodChange {
   readonly plugin: string;
   /** `spec.securityContext.runAsUser: 1234` */
@@ -41,7 +41,7 @@ export interface PodChange {
   readonly workloads: string[];
 }
 
-/** Objects for which a plugin returned the same warning. @internal */
+/** Objects for which a plugin returned the same warning. */
 export interface ScanWarning {
   readonly plugin: string;
   readonly message: string;
@@ -49,21 +49,21 @@ export interface ScanWarning {
   readonly objects: string[];
 }
 
-/** Objects that a plugin could not check for the same reason. @internal */
+/** Objects that a plugin could not check for the same reason. */
 export interface ScanError {
   readonly plugin: string;
   readonly message: string;
   readonly objects: string[];
 }
 
-/** A resource whose objects were not checked, or only some of them. @internal */
+/** A resource whose objects were not checked, or only some of them. */
 export interface UnlistedResource {
   /** `example.com/v1/widgets` */
   readonly resource: string;
   readonly message: string;
 }
 
-/** The results of `scanCluster`, grouped by plugin and message. @internal */
+/** The results of `scanCluster`, grouped by plugin and message. */
 export interface ScanReport {
   /** Number of objects that at least one webhook would receive. */
   readonly checked: number;
@@ -76,7 +76,7 @@ export interface ScanReport {
   readonly unlisted: readonly UnlistedResource[];
 }
 
-/** Selects the plugins that `scanCluster` runs, and the objects that they get. @internal */
+/** Selects the plugins that `scanCluster` runs, and the objects that they get. */
 export interface ScanOptions {
   readonly webhooks: Readonly<Record<string, WebhookOptions>>;
   /** The webhook configurations of `webhooks`. */
@@ -90,10 +90,7 @@ export interface ScanOptions {
   readonly showProgress: (line: string) => void;
   /** For the log lines of plugins. @default none */
   readonly log?: Logger;
-  /** Returns whether to scan a resource, such as `v1/pods`. @default all resources that the plugins review */
-  readonly isSelected?: (resource: string) => boolean;
-  readonly signal?: AbortSignal;
-  /** Starts the watchdog, for a scan outside of a server. @default false */
+  /** Terminates handlers that block the event loop. @default false */
   readonly watchdog?: boolean;
 }
 
@@ -101,11 +98,7 @@ export interface ScanOptions {
  * Receives the results for one object, or undefined if no webhook receives the object. For a workload, they can be the
  * results for a new Pod.
  */
-type OnReview = (
-  object: KubernetesObject,
-  findings: readonly Finding[] | undefined,
-  isPod: boolean,
-) => void | Promise<void>;
+type OnReview = (object: KubernetesObject, findings: readonly Finding[] | undefined, isPod: boolean) => void;
 
 const PODS = "v1/pods";
 
@@ -115,30 +108,19 @@ const WARM_UP_MS = 10_000;
 
 /**
  * Runs the plugins for existing objects of a cluster, as if each object were created again. Writes nothing to the
- * cluster.
+ * cluster, and holds only one page of objects in memory at a time.
  *
  * @throws ClusterError if the namespaces cannot be read
  * @throws Error if the namespace does not exist
- * @internal
  */
 export async function scanCluster(connection: ClusterConnection, options: ScanOptions): Promise<ScanReport> {
   const findings = createFindings();
-  const omitted = await scanObjects(connection, options, findings.add);
-  return { ...findings.report(), ...omitted };
-}
-
-/** Scans like `scanCluster`, but passes each result to `onReview`. Only one page of objects is in memory at a time. */
-export async function scanObjects(
-  connection: ClusterConnection,
-  options: ScanOptions,
-  onReview: OnReview,
-): Promise<Pick<ScanReport, "pluginsWithController" | "unlisted">> {
-  const { webhooks, namespace, signal } = options;
+  const { webhooks, namespace } = options;
   const { selected, pluginsWithController } = await selectWebhooks(webhooks);
   const rules = Object.keys(selected).length === 0 ? [] : creationRules(await describeServer({ webhooks: selected }));
   const list = (resource: string, within?: string) => {
     options.showProgress(`reading ${resource}`);
-    return listInPages(connection, resource, { namespace: within, signal });
+    return listInPages(connection, resource, { namespace: within });
   };
   const unlisted = new Map<string, UnlistedResource>();
   // One resource must not stop the others, for example if its conversion webhook is down.
@@ -146,7 +128,6 @@ export async function scanObjects(
     try {
       yield* list(resource, within);
     } catch (error) {
-      signal?.throwIfAborted();
       unlisted.set(resource, { resource, message: (error as Error).message });
     }
   };
@@ -182,12 +163,12 @@ export async function scanObjects(
       const resources = getResources(rules, clusterObjects, namespace);
       const username = await connection.username();
       await untilReady(reviews, options);
-      await checkObjects({ ...options, reviews, username, resources, read, onReview });
+      await checkObjects({ ...options, reviews, username, resources, read, onReview: findings.add });
     } finally {
       await reviews.close();
     }
   }
-  return { pluginsWithController, unlisted: [...unlisted.values()] };
+  return { ...findings.report(), pluginsWithController, unlisted: [...unlisted.values()] };
 }
 
 async function collectWithoutDetails(objects: AsyncIterable<KubernetesObject>): Promise<KubernetesObject[]> {
@@ -230,13 +211,11 @@ async function checkObjects(options: ObjectsToCheck): Promise<void> {
       object: withoutServerFields(next),
       oldObject: null,
     });
-    await onReview(object, await reviews.review(request), created === PODS);
+    onReview(object, await reviews.review(request), created === PODS);
   };
   const readAll = async function* (resource: string) {
-    if (options.isSelected?.(resource) === false) return;
     let count = 0;
     for await (const object of read(resource, namespace)) {
-      options.signal?.throwIfAborted();
       if (++count % 1000 === 0) showProgress(`checked ${count} ${resource}`);
       if (object.metadata?.deletionTimestamp === undefined) yield object;
     }
@@ -273,7 +252,7 @@ function formatOwner(object: KubernetesObject): string {
 }
 
 /** Returns the workload that an object belongs to, such as a Deployment. Without one, returns the object. */
-export function getOwner(object: KubernetesObject): { apiVersion: string; kind: string; name: string } {
+function getOwner(object: KubernetesObject): { apiVersion: string; kind: string; name: string } {
   const workload = findWorkload({ object: object as unknown as AdmissionObject, oldObject: null });
   const { apiVersion = "", kind, name = "" } = workload ?? { ...object, name: object.metadata?.name };
   return { apiVersion, kind, name };
@@ -300,14 +279,14 @@ function readOnly(connection: ClusterConnection, { server }: ScanOptions): Clust
 }
 
 /** Waits until the plugins have filled their caches. Otherwise, they would call the API server for each object. */
-async function untilReady(reviews: Reviews, { showProgress, signal }: ScanOptions): Promise<void> {
+async function untilReady(reviews: Reviews, { showProgress }: ScanOptions): Promise<void> {
   const startedAt = performance.now();
   for (;;) {
     const unready = await reviews.unready();
     const elapsed = performance.now() - startedAt;
     if (unready.length === 0 || elapsed > READY_TIMEOUT_MS) return;
     showProgress(`waiting for ${elapsed < WARM_UP_MS ? "the plugins to become ready" : unready.join(", ")}`);
-    await delay(50, undefined, { signal });
+    await delay(50);
   }
 }
 

@@ -1,1 +1,0 @@
-export { type ReportOptions, startReports } from "./reports/start-reports.ts";
