@@ -242,9 +242,6 @@ importers:
       valibot:
         specifier: 1.6.0
         version: 1.6.0(typescript@7.0.2)
-      yaml:
-        specifier: 2.9.1
-        version: 2.9.1
       zod:
         specifier: 4.6.7
         version: 4.6.7
@@ -347,12 +344,6 @@ importers:
       '@gatewright/core':
         specifier: workspace:*
         version: link:../core
-      '@peculiar/x509':
-        specifier: 2.2.0
-        version: 2.2.0
-      reflect-metadata:
-        specifier: 0.2.2
-        version: 0.2.2
 
   packages/kubernetes-types: {}
 
@@ -811,9 +802,6 @@ importers:
       koa:
         specifier: ^3.3.0
         version: 3.3.0
-      prom-client:
-        specifier: ^15.1.3
-        version: 15.1.3
       yaml:
         specifier: ^2.9.1
         version: 2.9.1

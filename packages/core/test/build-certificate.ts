@@ -13,7 +13,7 @@ export function der(tag: number, ...parts: (Uint8Array | readonly number[])[]): 
 export const sequence = (...parts: Uint8Array[]): Buffer => der(0x30, ...parts);
 export const string = (tag: number, value: string): Buffer => der(tag, Buffer.from(value));
 
-export function oid(dotted: string): Buffer {
+function oid(dotted: string): Buffer {
   const [first = 0, second = 0, ...rest] = dotted.split(".").map(Number);
   const bytes = [first * 40 + second, ...rest].flatMap((number) => {
     const digits = [number & 0x7f];

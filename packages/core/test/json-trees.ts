@@ -4,7 +4,7 @@ import fc from "fast-check";
 export type Json = null | boolean | number | string | Json[] | { [key: string]: Json };
 
 /** Generates random keys for JSON objects. Some are ordinary, and some often cause errors, such as `__proto__`. */
-export const keys = fc.constantFrom(
+const keys = fc.constantFrom(
   "a",
   "b",
   "name",

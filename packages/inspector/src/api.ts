@@ -30,7 +30,7 @@ export interface InspectorState {
   readonly loading?: string;
 }
 
-/** A recorded request that was changed, for another review. @internal */
+/** A recorded request that was changed, for another review. */
 export interface ReplayRequest {
   /** `id` of the recorded review. */
   readonly id: string;

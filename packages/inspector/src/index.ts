@@ -1,7 +1,6 @@
 export type {
   InspectorEvent,
   InspectorState,
-  ReplayRequest,
   ReplayResult,
   ReviewRequest,
   WebhookMatch,
@@ -15,7 +14,7 @@ export type {
   RecordedReview,
 } from "./recorded-review.ts";
 export { recordReviews } from "./record-reviews.ts";
-export { createRedactor, type Redactor, redactPatch } from "./redact.ts";
+export { type Redactor, redactPatch } from "./redact.ts";
 export { ReviewStore, type StoreListener } from "./review-store.ts";
 export { type Inspector, type InspectorOptions, startInspector } from "./start-inspector.ts";
 export { withInspector } from "./with-inspector.ts";

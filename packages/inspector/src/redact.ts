@@ -50,7 +50,7 @@ export interface Redactor {
   redact<T>(value: T, isSecretObject?: boolean, at?: readonly string[]): T;
 }
 
-/** Creates a `Redactor`, which removes secrets from objects and texts. @internal */
+/** Creates a `Redactor`, which removes secrets from objects and texts. */
 export function createRedactor(): Redactor {
   const secrets = new Set<string>();
   /** Texts that are no secrets. */

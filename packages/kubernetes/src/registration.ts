@@ -21,7 +21,7 @@ export {
   type Rollout,
   setUnregistered,
 } from "./registration/deployment.ts";
-export { findExcludedByName, findForbiddenExclusions, type InstallationRef } from "./configurations/exclusions.ts";
+export { findForbiddenExclusions, type InstallationRef } from "./configurations/exclusions.ts";
 export { findRegistrationOwner, type InstallationNames } from "./registration/find-owner.ts";
 export { getServiceError, getTemplate, type Pod } from "./registration/service.ts";
 export {

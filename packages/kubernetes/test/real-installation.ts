@@ -15,7 +15,7 @@ const RBAC = "rbac.authorization.k8s.io";
 const DEAD = "https://127.0.0.1:9";
 
 /** Test webhooks for an outage: they match all requests, and no server handles them. */
-export const worst: readonly WebhookEndpoint[] = [
+const worst: readonly WebhookEndpoint[] = [
   endpoint("all.example.com", "mutate", { rules: [everything] }),
   endpoint("all.example.com", "validate", { rules: [everything] }),
 ];

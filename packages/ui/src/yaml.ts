@@ -40,7 +40,7 @@ export function parseYaml(text: string): unknown {
 }
 
 /** Returns the parts of a field's path. `metadata.labels["example.com/team"]` has three parts. */
-export function parseField(field: string): string[] {
+function parseField(field: string): string[] {
   return [...field.matchAll(/\[["']?([^\]]*?)["']?\]|[^.[\]]+/g)].map(([part, key]) => key ?? part);
 }
 

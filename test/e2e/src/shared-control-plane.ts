@@ -108,7 +108,7 @@ export async function createNamespace(plane: ControlPlane): Promise<string> {
 }
 
 /** Waits for the namespace's service account, which pods need. The controller manager creates it. */
-export async function untilPodsCanBeCreated(plane: ControlPlane, namespace: string): Promise<void> {
+async function untilPodsCanBeCreated(plane: ControlPlane, namespace: string): Promise<void> {
   const path = `/api/v1/namespaces/${namespace}/serviceaccounts/default`;
   await waitUntil(async () => (await plane.request(path)).status === 200, {
     what: `the service account of ${namespace}`,

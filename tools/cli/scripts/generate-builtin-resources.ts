@@ -42,7 +42,7 @@ export function toServedResources(lists: readonly ApiResourceList[]): ServedReso
 }
 
 /** Returns the text of the generated file, before formatting. */
-export function toSource(gitVersion: string, resources: readonly ServedResource[]): string {
+function toSource(gitVersion: string, resources: readonly ServedResource[]): string {
   return `// Generated from the discovery of kube-apiserver ${gitVersion} by \`npm run generate:resources\`. Do not edit.
 
 export const discoveredResources = ${JSON.stringify(resources)};

@@ -20,7 +20,7 @@ import { typesCommand } from "./types/command.ts";
  * All subcommands of `gatewright`, in the order in which a new user needs them. A subcommand imports its dependencies only when
  * it runs, so that `--help` is fast.
  */
-export const commands: CommandGroups = {
+const commands: CommandGroups = {
   "1. Write and try policies": [policiesCommand, typesCommand, devCommand, reviewCommand, doctorCommand],
   "2. Install the server": [manifestsCommand, registerCommand, serveCommand],
   "3. Operate the server": [statusCommand, inspectCommand, certsCommand, unregisterCommand],

@@ -17,13 +17,12 @@ const templates = {
  * Type of a new project. The first plugin denies objects with `validate`, and changes them with `mutate`. With
  * `package`, the project is an npm package with plugins for other projects. With `policies`, the project has only a
  * configuration file with built-in policies.
- * @internal
  */
 export type Template = keyof typeof templates;
 
 export const templateNames = Object.keys(templates) as Template[];
 
-/** Options of `createProject`: the type of the project, and the resource that its plugin receives. @internal */
+/** Options of `createProject`: the type of the project, and the resource that its plugin receives. */
 export interface ProjectOptions {
   readonly template: Template;
   /** The resource that the plugin receives. */
@@ -37,7 +36,6 @@ export interface ProjectOptions {
  * dependencies.
  *
  * @throws Error if the folder cannot be used, or if webhooks do not get the resource by default. Nothing is written then.
- * @internal
  */
 export function createProject(folder: string, { template, resource, crd }: ProjectOptions): void {
   checkFolder(folder);

@@ -6,7 +6,7 @@ import { stringify } from "yaml";
 import type { Resource } from "./resource.ts";
 import { createSampleFields, type Schema } from "./sample-fields.ts";
 
-/** The parts of a new project that follow from a CustomResourceDefinition. @internal */
+/** The parts of a new project that follow from a CustomResourceDefinition. */
 export interface Crd {
   /** The text of `crd.yaml`. */
   readonly manifest: string;

@@ -1,4 +1,4 @@
-/** A Kubernetes resource, with the names that webhook rules and manifests need. @internal */
+/** A Kubernetes resource, with the names that webhook rules and manifests need. */
 export interface Resource {
   /** `""` is the core group. */
   readonly group: string;

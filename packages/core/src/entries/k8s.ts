@@ -14,9 +14,7 @@ export {
   createPod,
   findNewPodTemplate,
   type PodTemplate,
-  setDefaultRequests,
   setPodOnlyDefaults,
-  workloadRules,
 } from "../k8s/pod-template.ts";
 export { parseQuantity, toQuantity } from "../k8s/quantity.ts";
 export { findResourceIssue, listOperations, type ResourceIssue } from "../k8s/resource-issues.ts";

@@ -18,7 +18,6 @@ export const POD_CREATION: RequestAttributes = {
 /**
  * Webhook rules that match the creation and update of all workloads with a Pod template, such as Deployments.
  * Subresources such as `deployments/scale` do not match.
- * @internal
  */
 export const workloadRules: readonly Rule[] = [
   {
@@ -202,9 +201,8 @@ export function setPodOnlyDefaults(spec: Record<string, unknown>): void {
 /**
  * Sets the missing requests of a Pod, as the API server does in Pods, but not in Pod templates. Those of a container are
  * its limits. Those of the Pod itself are the sum of its containers' requests, or else its limits.
- * @internal
  */
-export function setDefaultRequests(spec: Record<string, unknown>): void {
+function setDefaultRequests(spec: Record<string, unknown>): void {
   for (const { resources } of listContainers(spec)) addRequests(resources);
   // Huge pages always have equal requests and limits.
   const sums = ["cpu", "memory"].map((name) => [name, sumRequests(spec, name)] as const);

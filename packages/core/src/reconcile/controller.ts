@@ -182,7 +182,7 @@ export async function handleObject(
  *
  * @param pluginCall - the beginning of the message: the plugin and its call
  */
-export function leadershipLostError(pluginCall: string): GatewrightError {
+function leadershipLostError(pluginCall: string): GatewrightError {
   const reason = "after this server lost the Lease or was closed; another server may reconcile now";
   return new GatewrightError("GW_RECONCILE_ENDED", `${pluginCall} ${reason}`);
 }
@@ -280,7 +280,7 @@ function keysIn(key: ObjectKey | undefined): string[] {
   return key?.name ? [`${key.namespace ?? ""}/${key.name}`] : [];
 }
 
-export function getObjectKey(key: string): { name: string; namespace: string | undefined } {
+function getObjectKey(key: string): { name: string; namespace: string | undefined } {
   const slash = key.indexOf("/");
   return { name: key.slice(slash + 1), namespace: key.slice(0, slash) || undefined };
 }

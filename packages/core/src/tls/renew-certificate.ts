@@ -69,7 +69,7 @@ function getDates(days: number): { notBefore: Date; notAfter: Date } {
 }
 
 /** Returns the end of a certificate's validity, in milliseconds since 1970. */
-export function getExpiry(cert: string): number {
+function getExpiry(cert: string): number {
   return new X509Certificate(cert).validToDate.getTime();
 }
 

@@ -141,7 +141,7 @@ const FORBIDDEN_MESSAGE =
  * @param apiCall - the call, such as `GET https://…/api/v1/pods`
  * @param message - the message in the API server's Status
  */
-export function toPermissionError(apiCall: string, message: string): ClusterError | undefined {
+function toPermissionError(apiCall: string, message: string): ClusterError | undefined {
   const [found, accountNamespace = "", name = "", verb = "", resource = "", namespace] =
     FORBIDDEN_MESSAGE.exec(message) ?? [];
   if (found === undefined) return undefined;

@@ -227,7 +227,6 @@ function excludingUsers(exempt: WebhookEndpoint["exempt"]): MatchCondition[] {
 
 /**
  * Finds resources in a webhook's rules, such as `nodes`, that Gatewright excludes from the webhook by default.
- * @internal
  */
 export function findExcludedByName(
   rules: readonly Rule[],

@@ -46,7 +46,7 @@ const MOUNTED = "/etc/gatewright/tls";
  * Converts the key `tls` of a configuration file to the option `tls` of `createServer`. Relative paths start in
  * `folder`.
  */
-export function toCertificateOptions(
+function toCertificateOptions(
   file: ConfigFile & Required<Pick<ConfigFile, "tls">>,
   folder: string,
 ): TlsOptions | CertificateProvider {
@@ -117,7 +117,7 @@ type ServiceReference = NonNullable<RegisterWebhooksOptions["service"]>;
 const DEFAULT_NAME = "gatewright";
 
 /** Returns the Kubernetes Service through which the API server calls the webhooks. */
-export function getServiceName({ registration, deployment }: ConfigFile): ServiceReference {
+function getServiceName({ registration, deployment }: ConfigFile): ServiceReference {
   const { name = deployment?.name ?? DEFAULT_NAME, port = 443 } = registration?.service ?? {};
   const namespace = registration?.service?.namespace ?? deployment?.namespace;
   return { name, port, ...(namespace !== undefined && { namespace }) };
@@ -142,7 +142,7 @@ export function registrationSettings(file: ConfigFile): FileRegistration {
 }
 
 /** Returns a function that registers the webhooks of a configuration file at the API server. */
-export function toRegistration(file: ConfigFile): RegistrationProvider {
+function toRegistration(file: ConfigFile): RegistrationProvider {
   return async (context) => {
     const { registerWebhooks } = await import("@gatewright/kubernetes");
     return registerWebhooks(registrationSettings(file))(context);

@@ -52,7 +52,6 @@ export interface InspectOptions {
  *
  * @param named - the file's path in error messages. Plugins are resolved from its folder. The file need not exist.
  * @throws ConfigurationError listing all issues
- * @internal
  */
 export async function parseConfig(
   text: string,

@@ -123,7 +123,7 @@ export async function loadFileWebhooks(
 }
 
 /** An example value from a plugin's JSON Schema, and the configuration key of this value. */
-export interface SchemaExample {
+interface SchemaExample {
   /** The example's key; undefined for an example of the whole configuration. */
   readonly key: string | undefined;
   readonly value: unknown;
@@ -135,7 +135,7 @@ export interface SchemaExample {
  *
  * @param pointer - RFC 6901 pointer to the value in the configuration
  */
-export function schemaExampleAt(schema: unknown, pointer: string): SchemaExample | undefined {
+function schemaExampleAt(schema: unknown, pointer: string): SchemaExample | undefined {
   const segments = pointer.split("/").slice(1);
   let at = schema;
   // The example of the whole configuration does not help with an error in one key.

@@ -41,7 +41,7 @@ export async function readGivenObjects(terminal: Terminal, paths: readonly strin
 }
 
 /** Returns whether a document is a Kubernetes object with a name. For example, a `kustomization.yaml` is not. */
-export function isKubernetesObject(value: unknown): boolean {
+function isKubernetesObject(value: unknown): boolean {
   // Recorded AdmissionReviews can also be reviewed, although an API server does not store them.
   if (getPath(value, "kind") === "AdmissionReview") return true;
   return (

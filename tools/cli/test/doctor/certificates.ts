@@ -3,7 +3,7 @@ import { generateKey, issueCa, issueLeaf } from "@gatewright/core/tls";
 const DAY_MS = 86_400_000;
 
 /** Returns the dates of a certificate that is valid from a year ago until `days` days from now. */
-export function until(days: number) {
+function until(days: number) {
   const now = Date.now();
   return {
     notBefore: new Date(now - 365 * DAY_MS),
@@ -34,16 +34,6 @@ export async function issue({
   };
   const leaf = await issueLeaf(leafKey, { cert: ca, key }, request);
   return { ca, leaf, leafKey };
-}
-
-/** Creates a self-signed server certificate that is not a CA (without CA:TRUE), and its key. */
-export async function issueSelfSigned(hosts: readonly string[]) {
-  const key = await generateKey();
-  const request = { commonName: "webhook", hosts, usage: "serverAuth", ...until(90) } as const;
-  const cert = await issueCa(key, "webhook", until(90));
-  // `named` has the subject and the key of the returned certificate, which is therefore self-signed.
-  const named = await issueLeaf(key, { cert, key }, request);
-  return { cert: await issueLeaf(key, { cert: named, key }, request), key };
 }
 
 export const base64 = (text: string): string => Buffer.from(text).toString("base64");

@@ -16,7 +16,7 @@ interface FieldProps {
 }
 
 /** A form field for one property of a JSON Schema. `config-texts.ts` parses its text. */
-export function Field({ name, schema, isRequired, text, onChange }: FieldProps) {
+function Field({ name, schema, isRequired, text, onChange }: FieldProps) {
   const id = useId();
   const { type, items, description, examples } = schema;
   const choices = type === "boolean" ? [true, false] : schema.enum;

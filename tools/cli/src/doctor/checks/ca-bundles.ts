@@ -9,7 +9,7 @@ const CA_BUNDLE =
 
 const DAY_MS = 86_400_000;
 /** `gatewright doctor` warns about a CA that expires in this number of days or less. */
-export const SOON_DAYS = 30;
+const SOON_DAYS = 30;
 
 export const daysLeft = (certificate: X509Certificate, now: Date): number =>
   Math.floor((certificate.validToDate.getTime() - now.getTime()) / DAY_MS);
