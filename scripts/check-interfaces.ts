@@ -3,7 +3,7 @@
  * intended change, run `npm run update:interfaces` and commit the reports, so that reviewers see the change.
  * Also checks the rules of `docs/stability.md`.
  */
-import { globSync, mkdirSync, readFileSync } from "node:fs";
+import { globSync, mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { CompilerState, Extractor, ExtractorConfig, ExtractorLogLevel } from "@microsoft/api-extractor";
 import { type Entry, listEntries } from "./entries.ts";
@@ -64,6 +64,12 @@ function createConfig({ name, folder, types }: Entry): ExtractorConfig {
 }
 
 const errors: string[] = [];
+for (const file of readdirSync(reportFolder)) {
+  if (!file.endsWith(".api.md") || entries.some(({ name }) => file === `${name}.api.md`)) continue;
+  if (isUpdate) rmSync(join(reportFolder, file));
+  else errors.push(`interfaces/${file} belongs to no entry point: run npm run update:interfaces`);
+}
+
 let compilerState: CompilerState | undefined;
 const reports = entries.map((entry) => {
   const config = createConfig(entry);
