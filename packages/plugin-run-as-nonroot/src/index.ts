@@ -1,11 +1,11 @@
 import { type DeepReadonly, definePlugin } from "@gatewright/core";
 import {
-  getRootPrivileges,
+  formatRootPrivileges,
   isForWindows,
   listContainers,
-  newEphemeralContainers,
+  listNewEphemeralContainers,
   type PodSpec,
-  saysNonRoot,
+  preventsRoot,
 } from "./pod-security.ts";
 import { findViolations } from "./violations.ts";
 
@@ -55,18 +55,18 @@ export default definePlugin({
       if (typeof runAsNonRoot === "boolean") return;
       const containers = [...(spec.initContainers ?? []), ...(spec.containers ?? [])];
       const settings = containers.map(({ securityContext }) => securityContext ?? {});
-      if (settings.length > 0 && settings.every(saysNonRoot)) return;
+      if (settings.length > 0 && settings.every(preventsRoot)) return;
       spec.securityContext ??= {};
       spec.securityContext.runAsNonRoot = runAsUser !== 0;
       if (typeof runAsUser === "number") return;
-      const isOpen = settings.some((own) => typeof own.runAsUser !== "number");
-      // Only tools for debugging a node create pods with `nodeName`, and their users expect root.
-      if (spec.nodeName && isOpen) warn(notRootOnNode(config.skippedNamespaces));
+      const someInheritUid = settings.some((own) => typeof own.runAsUser !== "number");
+      // A new Pod with `nodeName` typically comes from `kubectl debug node`, whose users expect root, so warn them.
+      if (spec.nodeName && someInheritUid) warn(formatNodeDebugWarning(config.skippedNamespaces));
       if (config.runAsUser === null) return;
-      // The uid goes into the Pod, so that containers that are added later inherit it, too.
+      // Set the uid at the Pod level, so that containers added later inherit it too.
       spec.securityContext.runAsUser = config.runAsUser;
       const index = settings.findIndex((own) => own.runAsNonRoot === true && typeof own.runAsUser !== "number");
-      if (index !== -1) warn(replacesImageUser(containers[index]?.name, config.runAsUser));
+      if (index !== -1) warn(formatImageUserWarning(containers[index]?.name, config.runAsUser));
     },
   },
   validate: {
@@ -75,13 +75,13 @@ export default definePlugin({
       if (!spec || isSkipped(spec, namespace, config.skippedNamespaces)) return;
       const pod = spec.securityContext ?? {};
       const podIsNew = oldObject === null;
-      const containers = podIsNew ? listContainers(spec) : newEphemeralContainers(spec, oldObject.spec ?? {});
+      const containers = podIsNew ? listContainers(spec) : listNewEphemeralContainers(spec, oldObject.spec ?? {});
       const violations = findViolations({ pod, containers, podIsNew, strict: config.strict });
       for (const [field, message] of violations) deny(message, { field });
       if (violations.size > 0 || config.runAsUser === null) return;
-      // The mutating webhook cannot warn, because later webhooks can still change the containers.
+      // Warn here instead of in the mutator, because later webhooks can still change the containers.
       for (const { path, own } of containers) {
-        const privileges = getRootPrivileges(own);
+        const privileges = formatRootPrivileges(own);
         const uid = own.runAsUser ?? pod.runAsUser;
         if (privileges === "" || uid !== config.runAsUser) continue;
         const advice = config.strict
@@ -98,13 +98,13 @@ function isSkipped(spec: DeepReadonly<PodSpec>, namespace: string, skippedNamesp
 }
 
 /** Returns a warning for a container with `runAsNonRoot: true`, whose files probably belong to its image's user. */
-function replacesImageUser(container: string | undefined, uid: number): string {
+function formatImageUserWarning(container: string | undefined, uid: number): string {
   const advice = "to keep that user, set spec.securityContext.runAsNonRoot: true";
   return `container "${container}" runs as uid ${uid} instead of the user of its image; ${advice}`;
 }
 
 /** Returns a warning for users of `kubectl debug node`, because the new pod will not run as root. */
-function notRootOnNode([namespace]: readonly string[]): string {
+function formatNodeDebugWarning([namespace]: readonly string[]): string {
   const advice = namespace === undefined ? "" : `. For root, add: --namespace ${namespace}`;
   return `run-as-nonroot does not let this Pod run as root, even if kubectl debug node created it${advice}`;
 }

@@ -11,8 +11,9 @@ type PartialPodSpec = DeepReadonly<Partial<PodSpec>>;
 export interface SecurityContext {
   readonly runAsNonRoot?: boolean | null;
   readonly runAsUser?: number | null;
-  /** Only containers have this field, and the next one. */
+  /** Containers only. */
   readonly capabilities?: { readonly add?: readonly string[] | null } | null;
+  /** Containers only. */
   readonly privileged?: boolean | null;
 }
 
@@ -24,11 +25,11 @@ export interface ContainerWithPath {
   readonly own: SecurityContext;
 }
 
-const LISTS = ["initContainers", "containers", "ephemeralContainers"] as const;
+const CONTAINER_LISTS = ["initContainers", "containers", "ephemeralContainers"] as const;
 
 /** Returns all containers of a pod, including init containers, sidecars and ephemeral containers. */
 export function listContainers(spec: PartialPodSpec): ContainerWithPath[] {
-  return LISTS.flatMap((list) =>
+  return CONTAINER_LISTS.flatMap((list) =>
     (spec[list] ?? []).map(({ name, securityContext }, index) => ({
       path: `spec.${list}[${index}]`,
       name,
@@ -38,12 +39,11 @@ export function listContainers(spec: PartialPodSpec): ContainerWithPath[] {
 }
 
 /** Returns the ephemeral containers that an update adds to a pod. */
-export function newEphemeralContainers(spec: PartialPodSpec, old: PartialPodSpec): ContainerWithPath[] {
-  // Existing ephemeral containers cannot be changed or removed. If the plugin denied them again, users could not debug
-  // the pod.
+export function listNewEphemeralContainers(spec: PartialPodSpec, old: PartialPodSpec): ContainerWithPath[] {
+  // Skip existing ephemeral containers. They can't be removed, so denying them would block all further debugging.
   const before = new Map((old.ephemeralContainers ?? []).map(({ name, securityContext }) => [name, securityContext]));
   return listContainers({ ephemeralContainers: spec.ephemeralContainers ?? [] }).filter(
-    ({ name, own }) => !before.has(name) || !isSame(before.get(name) ?? {}, own),
+    ({ name, own }) => !before.has(name) || !hasSameUserSettings(before.get(name) ?? {}, own),
   );
 }
 
@@ -59,14 +59,14 @@ export function mergeSecurityContext(pod: SecurityContext, own: SecurityContext)
 /**
  * Returns whether a container's own settings prevent it from running as root, either with a uid or with `runAsNonRoot`.
  */
-export function saysNonRoot({ runAsNonRoot, runAsUser }: SecurityContext): boolean {
+export function preventsRoot({ runAsNonRoot, runAsUser }: SecurityContext): boolean {
   return runAsNonRoot === true || (runAsUser ?? 0) > 0;
 }
 
-/** Returns what a container asks for that usually only root can use: `NET_ADMIN, SYS_TIME`. */
-export function getRootPrivileges({ privileged, capabilities }: SecurityContext): string {
+/** Formats the requested privileges that usually only root can use, such as `NET_ADMIN, SYS_TIME`, or returns "". */
+export function formatRootPrivileges({ privileged, capabilities }: SecurityContext): string {
   if (privileged === true) return "privileged";
-  // Pod Security admission allows this capability to all users, too.
+  // Ignore NET_BIND_SERVICE, which Pod Security admission also allows for non-root users.
   return (capabilities?.add ?? []).filter((name) => name !== "NET_BIND_SERVICE").join(", ");
 }
 
@@ -77,13 +77,13 @@ const WINDOWS_BUILD = "node.kubernetes.io/windows-build";
 
 /** Returns whether a pod can run only on Windows nodes, according to its field `os` or the nodes that it selects. */
 export function isForWindows({ os, nodeSelector, affinity }: PartialPodSpec): boolean {
-  // A kubelet on Linux rejects such a pod, so its containers never run as root.
+  // `os` can be trusted, because a Linux kubelet rejects a Pod that claims to be for Windows.
   if (os) return os.name === "windows";
   if (nodeSelector?.[WINDOWS_BUILD] !== undefined) return true;
   if (OS_LABELS.some((label) => nodeSelector?.[label] === "windows")) return true;
   const required = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
   const terms = required?.nodeSelectorTerms ?? [];
-  // A node must match only one of the terms.
+  // The terms are ORed, so each of them has to exclude Linux.
   return terms.length > 0 && terms.every(({ matchExpressions = [] }) => matchExpressions.some(excludesLinux));
 }
 
@@ -102,6 +102,6 @@ function excludesLinux({
   return operator === "In" ? !hasLinux : operator === "NotIn" && hasLinux;
 }
 
-function isSame(a: SecurityContext, b: SecurityContext): boolean {
+function hasSameUserSettings(a: SecurityContext, b: SecurityContext): boolean {
   return a.runAsNonRoot === b.runAsNonRoot && a.runAsUser === b.runAsUser;
 }

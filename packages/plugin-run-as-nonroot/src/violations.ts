@@ -13,11 +13,11 @@ export interface PodToValidate {
 }
 
 const CONFLICT = "runAsNonRoot specified, but runAsUser set to 0 (the root user)";
-/** Says nothing about who has set `runAsNonRoot`, because the stored Pod does not tell. */
+/** Doesn't claim that the plugin set `runAsNonRoot`, because the Pod doesn't show who did. */
 const INHERITED =
   "set to 0 (the root user), but the Pod has runAsNonRoot: true, which run-as-nonroot adds to Pods without this " +
   "field; for root, also set runAsNonRoot: false in this container";
-const POD = "spec.securityContext";
+const POD_CONTEXT_PATH = "spec.securityContext";
 
 /**
  * Returns the reasons to deny a pod. `runAsNonRoot: true` together with uid 0 is always denied. With the option
@@ -26,28 +26,48 @@ const POD = "spec.securityContext";
  * @returns messages by the path of the field. Several containers can inherit the same field from their pod.
  */
 export function findViolations({ pod, containers, podIsNew, strict }: PodToValidate): Map<string, string> {
-  const found = new Map<string, string>();
-  if (podIsNew && isConflict(pod)) found.set(`${POD}.runAsUser`, CONFLICT);
+  const violations = new Map<string, string>();
+  if (podIsNew && isConflict(pod)) violations.set(`${POD_CONTEXT_PATH}.runAsUser`, CONFLICT);
   for (const { path, own } of containers) {
-    const at = `${path}.securityContext`;
-    const holds = mergeSecurityContext(pod, own);
-    // A denial names the container's field if this field is set, or if the pod's field can no longer change.
-    const reject = (key: keyof SecurityContext, isOwn: boolean, message: string) => {
-      const field = `${isOwn || !podIsNew ? at : POD}.${key}`;
-      if (!found.has(field)) found.set(field, message);
-    };
-    const isInherited = isSet(own.runAsUser) && !isSet(own.runAsNonRoot);
-    if (isConflict(holds) && !(strict && isInherited)) {
-      const isOwn = isSet(own.runAsNonRoot) || isSet(own.runAsUser);
-      reject("runAsUser", isOwn, isInherited ? INHERITED : CONFLICT);
-    } else if (strict && holds.runAsUser === 0) {
-      reject("runAsUser", isSet(own.runAsUser), "set to 0 (the root user), which is not allowed");
-    } else if (strict && !isSet(holds.runAsUser) && holds.runAsNonRoot !== true) {
-      const message = "must be true if runAsUser is not set, because the image could run as root";
-      reject("runAsNonRoot", isSet(own.runAsNonRoot), message);
-    }
+    const violation = checkContainer(own, { pod, strict });
+    if (violation === undefined) continue;
+    // Point to the container if it caused the violation, or if the pod's settings can no longer change.
+    const parent = violation.isSetByContainer || !podIsNew ? `${path}.securityContext` : POD_CONTEXT_PATH;
+    const field = `${parent}.${violation.key}`;
+    if (!violations.has(field)) violations.set(field, violation.message);
   }
-  return found;
+  return violations;
+}
+
+interface Violation {
+  readonly key: "runAsUser" | "runAsNonRoot";
+  readonly message: string;
+  /** False if the container only inherits the offending settings. */
+  readonly isSetByContainer: boolean;
+}
+
+function checkContainer(
+  own: SecurityContext,
+  { pod, strict }: Pick<PodToValidate, "pod" | "strict">,
+): Violation | undefined {
+  const effective = mergeSecurityContext(pod, own);
+  const setsUid = isSet(own.runAsUser);
+  const setsNonRoot = isSet(own.runAsNonRoot);
+  if (isConflict(effective)) {
+    const setsOnlyUid = setsUid && !setsNonRoot;
+    if (!setsOnlyUid) return { key: "runAsUser", message: CONFLICT, isSetByContainer: setsNonRoot };
+    // This message explains how to run as root, so strict mode uses the one below instead.
+    if (!strict) return { key: "runAsUser", message: INHERITED, isSetByContainer: true };
+  }
+  if (!strict) return undefined;
+  if (effective.runAsUser === 0) {
+    return { key: "runAsUser", message: "set to 0 (the root user), which is not allowed", isSetByContainer: setsUid };
+  }
+  if (!isSet(effective.runAsUser) && effective.runAsNonRoot !== true) {
+    const message = "must be true if runAsUser is not set, because the image could run as root";
+    return { key: "runAsNonRoot", message, isSetByContainer: setsNonRoot };
+  }
+  return undefined;
 }
 
 function isConflict({ runAsNonRoot, runAsUser }: SecurityContext): boolean {
