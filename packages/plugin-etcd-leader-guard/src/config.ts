@@ -69,23 +69,26 @@ export const CONFIG = {
 
 export type ClusterConfig = ConfigOf<typeof CONFIG>["clusters"][number];
 
-/** Returns whether a Pod belongs to an etcd cluster. Pods that a StatefulSet added later belong to it, too. */
+const NAMESPACE_NAME = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
+const POD_NAME = /^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/;
+
+/** Returns whether a Pod belongs to an etcd cluster. Ignores its ordinal, to cover Pods from a later scale-up. */
 export function hasMember({ members }: ClusterConfig, pod: string): boolean {
-  const getSet = (name: string) => name.replace(/-\d+$/, "-");
-  return Object.keys(members).some((name) => getSet(name) === getSet(pod));
+  const stripOrdinal = (name: string) => name.replace(/-\d+$/, "-");
+  return Object.keys(members).some((name) => stripOrdinal(name) === stripOrdinal(pod));
 }
 
 /** Finds namespaces, members and groups that can never match. */
 export function checkConfig({ clusters, breakGlass }: ConfigOf<typeof CONFIG>): ConfigurationIssue[] {
   const issues: ConfigurationIssue[] = [];
   for (const [index, { namespace, members }] of clusters.entries()) {
-    if (!/^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/.test(namespace)) {
+    if (!NAMESPACE_NAME.test(namespace)) {
       const message = "must be the name of a namespace, without wildcards";
       issues.push({ path: ["clusters", index, "namespace"], message });
     }
     for (const pod of Object.keys(members)) {
       const path = ["clusters", index, "members"];
-      if (!/^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/.test(pod)) {
+      if (!POD_NAME.test(pod)) {
         issues.push({ path, message: `"${pod}" must be the name of a Pod, without wildcards` });
       }
       const earlier = clusters.slice(0, index).find((other) => other.namespace === namespace && hasMember(other, pod));

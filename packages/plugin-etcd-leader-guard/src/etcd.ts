@@ -6,6 +6,14 @@ import { noop } from "cockatiel";
 import type { Etcd3, IKeyValue, IOptions } from "etcd3";
 import type { ClusterConfig } from "./config.ts";
 
+/** The etcd key that records the last allowed deletion. */
+const RECORD_KEY = Buffer.from("/gatewright.dev/etcd-leader-guard/last-deletion");
+/** Lifetime of the record of an allowed deletion. */
+export const RECORD_SECONDS = 30;
+
+/** A call to etcd times out after this long, or after a fifth of the review's time if that is shorter. */
+const MAX_CALL_MS = 2_000;
+
 /** A member that has served a linearizable read, so the cluster has a quorum. The ids are uint64, as decimal strings. */
 export interface ResponsiveMember {
   /** The name of the member's Pod. */
@@ -28,7 +36,7 @@ export interface UnhealthyMember {
   readonly pod: string;
   /** Undefined if the member does not respond at all. */
   readonly id?: string;
-  /** Whether no process listens at the member's URL. A busy member may also not respond in time. */
+  /** Whether nothing is listening at the member's URL, as opposed to a busy member that timed out. */
   readonly isStopped?: boolean;
   readonly alarms?: readonly string[];
   /** The end of a sentence for the user: "is not responding (connect ECONNREFUSED 10.0.0.7:2379)". */
@@ -55,10 +63,10 @@ export async function importEtcd3(): Promise<typeof import("etcd3")> {
 }
 
 /**
- * Asks all members of an etcd cluster at the same time, and passes their responses to `use`. Each call opens new
- * connections and reads the files again, because addresses and certificates can change.
+ * Queries all members of an etcd cluster in parallel, and passes their status to `use`. Each call opens new
+ * connections and rereads the credentials, because addresses and certificates can change.
  *
- * @param deadline - end of the last call to etcd, in milliseconds since the epoch
+ * @param deadline - when all calls to etcd must have finished, in milliseconds since the epoch
  */
 export async function withMembers<T>(
   config: ClusterConfig,
@@ -66,7 +74,7 @@ export async function withMembers<T>(
   use: (members: readonly Member[]) => Promise<T>,
 ): Promise<T> {
   const { Etcd3 } = await importEtcd3();
-  const callMs = Math.min(2_000, (deadline - Date.now()) / 5);
+  const callMs = Math.min(MAX_CALL_MS, (deadline - Date.now()) / 5);
   const clients: Etcd3[] = [];
 
   async function connect(url: string): Promise<Etcd3> {
@@ -91,15 +99,15 @@ export async function withMembers<T>(
     if (config.login) {
       const { username: name, passwordFile } = config.login;
       const password = (await readFile(passwordFile, "utf8")).trim();
-      // The option `auth` of etcd3 would leave a connection open after each login.
+      // Authenticate manually, because etcd3's `auth` option leaks a connection on each login.
       ({ token } = await client.auth.authenticate({ name, password }));
     }
     return client;
   }
 
   try {
-    const asking = Object.entries(config.members).map(([pod, url]) => ask(pod, connect(url), config));
-    return await use(await Promise.all(asking));
+    const queries = Object.entries(config.members).map(([pod, url]) => queryMember(pod, connect(url), config));
+    return await use(await Promise.all(queries));
   } finally {
     for (const client of clients) client.close();
   }
@@ -108,7 +116,7 @@ export async function withMembers<T>(
 async function readOptions({ tls }: ClusterConfig, url: string): Promise<Omit<IOptions, "hosts">> {
   const isSecure = tls !== undefined || url.startsWith("https:");
   return {
-    // By default, etcd3 repeats failed calls.
+    // Disable etcd3's automatic retries.
     faultHandling: { global: noop, host: () => noop },
     grpcOptions: { "grpc.enable_http_proxy": 0, ...(isSecure && (await readTlsOptions(tls, url))) },
   };
@@ -126,12 +134,17 @@ async function readTlsOptions(tls: ClusterConfig["tls"], url: string): Promise<C
     // grpc-js always sends SNI, and Node 26 rejects an IP address there. The placeholder isn't used for verification.
     "grpc.ssl_target_name_override": isIP(name) ? "etcd.invalid" : name,
     ...(tls?.serverName && { "grpc.default_authority": tls.serverName }),
-    // The `credentials` option of etcd3 doesn't accept `checkServerIdentity`.
+    // Create the channel here, because etcd3's `credentials` option doesn't accept `checkServerIdentity`.
     channelFactoryOverride: (address, _, options) => new Channel(address, secure, options),
   };
 }
 
-async function ask(pod: string, connecting: Promise<Etcd3>, { members: configured }: ClusterConfig): Promise<Member> {
+/** Reads a member's status. A failed call results in an `UnhealthyMember` instead of an error. */
+async function queryMember(
+  pod: string,
+  connecting: Promise<Etcd3>,
+  { members: configured }: ClusterConfig,
+): Promise<Member> {
   let id: string | undefined;
   let alarms: string[] = [];
   try {
@@ -141,7 +154,7 @@ async function ask(pod: string, connecting: Promise<Etcd3>, { members: configure
     // An alarm has the form "memberID:123 alarm:NOSPACE".
     alarms = status.errors.flatMap((error) => /alarm:\s*(\w+)/.exec(error)?.[1] ?? []);
     if (status.isLearner) return { pod, id, problem: "is a learner" };
-    const { kvs } = await client.kv.range({ key: RECORD });
+    const { kvs } = await client.kv.range({ key: RECORD_KEY });
     // This list is up to date, because the member has just served a linearizable read.
     const { members } = await client.cluster.memberList({});
     const name = members.find(({ ID }) => ID === id)?.name ?? "";
@@ -163,14 +176,11 @@ async function ask(pod: string, connecting: Promise<Etcd3>, { members: configure
     const reason = describeError(error);
     if (id !== undefined) return { pod, id, alarms, problem: `has no quorum (${reason})` };
     const { GRPCUnavailableError } = await importEtcd3();
+    // A running etcd can also return UNAVAILABLE, and only the "etcdserver" prefix of its errors tells the two apart.
     const isStopped = error instanceof GRPCUnavailableError && !/etcdserver/.test(error.message);
     return { pod, isStopped, problem: `is not responding (${reason})` };
   }
 }
-
-const RECORD = Buffer.from("/gatewright.dev/etcd-leader-guard/last-deletion");
-/** Lifetime of the record of an allowed deletion. */
-export const RECORD_SECONDS = 30;
 
 /** The Pod whose deletion was allowed last. */
 export interface RecordedPod {
@@ -182,30 +192,30 @@ export interface RecordedPod {
 /** Returns the age of the record in seconds, by etcd's clock. */
 export async function getRecordAge({ client, record }: ResponsiveMember): Promise<number> {
   const { TTL } = await client.leaseClient.leaseTimeToLive({ ID: record?.lease ?? "0" });
-  // An expired lease has the TTL -1. After an election, leases start again.
+  // An expired lease has a TTL of -1. An election renews all leases, so clamp the TTL to keep the age non-negative.
   return RECORD_SECONDS - Math.min(Number(TTL), RECORD_SECONDS);
 }
 
 /**
  * Records an allowed deletion in etcd. Returns false if another deletion was recorded meanwhile.
  *
- * @param isRepeated - whether the record is for the same Pod. Then its age does not start again
+ * @param options.keepLease - reuses the lease of the existing record, so that a repeated review doesn't reset its age
  */
 export async function recordDeletion(
   { client, record }: ResponsiveMember,
   { name, uid, creationTimestamp }: RecordedPod,
-  isRepeated: boolean,
+  { keepLease }: { keepLease: boolean },
 ): Promise<boolean> {
   const lease =
-    isRepeated && record !== undefined
+    keepLease && record !== undefined
       ? record.lease
       : (await client.leaseClient.leaseGrant({ TTL: RECORD_SECONDS })).ID;
   const value = Buffer.from(JSON.stringify({ name, uid, creationTimestamp }));
   // A key that does not exist has the revision "0".
   const mod_revision = record?.mod_revision ?? "0";
   const { succeeded } = await client.kv.txn({
-    compare: [{ key: RECORD, target: "Mod", result: "Equal", mod_revision }],
-    success: [{ request_put: { key: RECORD, value, lease } }],
+    compare: [{ key: RECORD_KEY, target: "Mod", result: "Equal", mod_revision }],
+    success: [{ request_put: { key: RECORD_KEY, value, lease } }],
   });
   return succeeded;
 }

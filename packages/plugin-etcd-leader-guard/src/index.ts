@@ -4,13 +4,19 @@ import { importEtcd3, withMembers } from "./etcd.ts";
 import { reviewDeletion, toPod } from "./review-deletion.ts";
 
 /** Controllers that remove the Pods of deleted namespaces and nodes. */
-const CONTROLLERS = [
+const CLEANUP_CONTROLLERS = [
   "system:serviceaccount:kube-system:namespace-controller",
   "system:serviceaccount:kube-system:pod-garbage-collector",
 ];
 
-/** Maximum number of reviews at the same time. Each review connects to all members. */
-const MAX_REVIEWS = 10;
+/** Limits the load on etcd, because each review connects to all members. */
+const MAX_CONCURRENT_REVIEWS = 10;
+
+/** The share of a review's remaining time that is reserved for sending the response. */
+const RESPONSE_TIME_SHARE = 0.1;
+
+/** Values of the break-glass annotation that don't exempt a Pod, including the empty string. */
+const BREAK_GLASS_OFF = /^(false|no|0|)$/i;
 
 /**
  * Denies the deletion and the eviction of an etcd leader's Pod, and of a Pod that the quorum needs. See the package's
@@ -28,55 +34,51 @@ export default definePlugin({
   }),
   connects: ({ clusters }) => clusters.flatMap(({ members }) => Object.values(members)),
   async setup() {
-    // A bundle without etcd3 must fail at its start, and not at the first deletion.
+    // Import etcd3 eagerly, so that a bundle without it fails at startup instead of on the first deletion.
     await importEtcd3();
-    return { reviews: 0 };
+    return { activeReviews: 0 };
   },
   validate: {
-    // An eviction deletes the Pod without a DELETE request.
+    // Also review evictions, which delete the Pod without a DELETE request.
     on: { "v1/pods": ["DELETE"], "v1/pods/eviction": ["CREATE"] },
     sideEffects: "NoneOnDryRun",
     mustReceive: ({ clusters }) => ({ namespaces: clusters.map(({ namespace }) => namespace) }),
     async handle(request, { cluster, config, state, deadline, deny, warn, audit, log }) {
       const { operation, namespace, userInfo, object, oldObject } = request;
-      // An item of a deletecollection has its name only in the object.
+      // In a deletecollection, the request has no name, so take it from the object.
       const name = request.name || (oldObject?.metadata.name ?? "");
       const guarded = config.clusters.find(
         (candidate) => candidate.namespace === namespace && hasMember(candidate, name),
       );
-      if (guarded === undefined || CONTROLLERS.includes(userInfo.username ?? "")) return;
+      if (guarded === undefined || CLEANUP_CONTROLLERS.includes(userInfo.username ?? "")) return;
       // The kubelet's last DELETE must be allowed, or the Pod stays Terminating.
       if (oldObject?.metadata.deletionTimestamp) return;
       const pod = await cluster.get("v1/pods", name, { namespace });
       if (pod === undefined) return;
 
-      const group = userInfo.groups?.find((userGroup) => config.breakGlass.includes(userGroup));
-      // The cache may not have an annotation that was just added.
-      const reason = (oldObject ? toPod(oldObject) : pod).breakGlass;
-      const isReason = !/^(false|no|0|)$/i.test(reason);
-      const exemption = isReason ? reason : group && `group ${group}`;
+      // Prefer the Pod in the request, because the cache may not have an annotation that was just added.
+      const annotation = (oldObject ? toPod(oldObject) : pod).breakGlass;
+      const exemption = findExemption(annotation, userInfo.groups ?? [], config.breakGlass);
       if (exemption) {
         warn(`etcd-leader-guard did not check etcd cluster "${guarded.name}": ${exemption}`);
         audit("break-glass", exemption);
         return;
       }
 
-      const reject = (why: string) =>
-        deny(`etcd cluster "${guarded.name}": pod ${name} ${why}`, {
-          // `kubectl drain` tries again only after 429.
-          ...(operation === "CREATE" && { reason: "TooManyRequests" }),
-        });
-      if (state.reviews === MAX_REVIEWS) {
+      const isEviction = operation === "CREATE";
+      // Deny evictions with 429, the only status that `kubectl drain` retries.
+      const details = isEviction ? { reason: "TooManyRequests" } : {};
+      const reject = (reason: string) => deny(`etcd cluster "${guarded.name}": pod ${name} ${reason}`, details);
+      if (state.activeReviews === MAX_CONCURRENT_REVIEWS) {
         reject("was not checked, because there are too many requests. Try again.");
         return;
       }
-      state.reviews++;
+      state.activeReviews++;
       try {
-        const isDryRun = request.dryRun || (operation === "CREATE" && !!object.deleteOptions?.dryRun?.length);
+        const isDryRun = request.dryRun || (isEviction && Boolean(object.deleteOptions?.dryRun?.length));
         const pods = await cluster.list("v1/pods", { namespace });
-        // The review must end before its deadline.
-        const end = deadline - (deadline - Date.now()) / 10;
-        const { denial, newLeader } = await withMembers(guarded, end, (members) =>
+        const etcdDeadline = deadline - (deadline - Date.now()) * RESPONSE_TIME_SHARE;
+        const { denial, newLeader } = await withMembers(guarded, etcdDeadline, (members) =>
           reviewDeletion({ pod, pods, members, config: guarded, isDryRun }),
         );
         if (denial !== undefined) reject(denial);
@@ -85,8 +87,19 @@ export default definePlugin({
           warn(`etcd cluster "${guarded.name}": the leadership was moved to ${newLeader}`);
         }
       } finally {
-        state.reviews--;
+        state.activeReviews--;
       }
     },
   },
 });
+
+/** Returns why a deletion may skip the check: the Pod's break-glass annotation, or else a group of the user. */
+function findExemption(
+  annotation: string,
+  userGroups: readonly string[],
+  exemptGroups: readonly string[],
+): string | undefined {
+  if (!BREAK_GLASS_OFF.test(annotation)) return annotation;
+  const group = userGroups.find((userGroup) => exemptGroups.includes(userGroup));
+  return group && `group ${group}`;
+}

@@ -11,7 +11,7 @@ import {
   recordDeletion,
 } from "./etcd.ts";
 
-/** Returns what the plugin keeps of a Pod. */
+/** Reduces a Pod to the fields that the plugin caches. */
 export function toPod({ metadata, status }: DeepReadonly<Kinds["v1/pods"]>) {
   const { name = "", namespace, uid = "", creationTimestamp, deletionTimestamp } = metadata;
   return {
@@ -30,7 +30,7 @@ type Pod = ReturnType<typeof toPod>;
 
 export interface Deletion {
   readonly pod: Pod;
-  /** The Pods of the namespace, listed before the members were asked. */
+  /** The Pods of the namespace, listed before the members were queried. */
   readonly pods: readonly Pod[];
   readonly members: readonly Member[];
   readonly config: ClusterConfig;
@@ -42,6 +42,15 @@ export interface Result {
   readonly denial?: string;
   /** The Pod of the new leader, if the leadership was transferred. */
   readonly newLeader?: string;
+}
+
+interface ClusterHealth {
+  readonly responsive: readonly ResponsiveMember[];
+  /** The responsive member with the highest Raft term, which has the most recent view of the cluster. */
+  readonly latest: ResponsiveMember | undefined;
+  /** Why each member doesn't count toward the quorum, by Pod name. Healthy members have no entry. */
+  readonly problems: ReadonlyMap<string, string>;
+  readonly alarms: readonly string[];
 }
 
 /**
@@ -58,32 +67,16 @@ const REPEAT_SECONDS = 5;
  */
 export async function reviewDeletion(deletion: Deletion): Promise<Result> {
   const { pod, pods, members, config, isDryRun } = deletion;
-  const { name, namespace, uid, creationTimestamp } = pod;
+  const { name, uid, creationTimestamp } = pod;
   const target = members.find((member) => member.pod === name);
-  const responsive = members.filter((member) => "term" in member);
-  const [latest] = responsive.toSorted((a, b) => b.term - a.term);
-  const problems = new Map(members.map((member) => [member.pod, findProblem(member, pods, latest)]));
-  const [first] = problems.values();
-  const isSame = members.length > 1 && [...problems.values()].every((problem) => problem === first);
-  // A member without a quorum may not know that an alarm was disarmed.
-  const alarms = [...new Set(latest?.alarms ?? members.flatMap((member) => member.alarms ?? []))];
-  // Every denial that may not end by itself names the override.
-  const override = `To delete it anyway, which can stop etcd: kubectl annotate pod ${name} --namespace ${namespace} '${BREAK_GLASS}=<reason>', then try again.`;
-  const advice = [
-    ...(isSame && first !== undefined
-      ? [`Each member ${first}.`]
-      : [...problems].flatMap(([podName, problem]) => (problem ? [`Pod ${podName} ${problem}.`] : []))),
-    ...(latest && latest.voters.length > members.length
-      ? [`List all ${latest.voters.length} voters in the "members" option, or remove old members from etcd.`]
-      : []),
-    alarms.length > 0
-      ? `etcd has the alarm ${alarms.join(" and ")}, so it rejects writes until you fix the cause and run etcdctl alarm disarm.`
-      : "Wait until the other members are healthy.",
-    override,
-  ].join(" ");
+  const health = assessHealth(members, pods);
+  const { responsive, latest, problems, alarms } = health;
+  // Every denial that may not resolve by itself explains how to override it.
+  const override = formatOverride(pod);
+  const advice = `${formatAdvice(health, members.length)} ${override}`;
   if (latest === undefined) {
-    // The StatefulSet creates the next Pod only after this one is deleted.
-    if (hasEnded(pod, target)) return {};
+    // Allow deleting a terminated Pod, because the StatefulSet can't replace it until then.
+    if (hasTerminated(pod, target)) return {};
     return { denial: `may be needed, because no member is serving reads. ${advice}` };
   }
   if (responsive.some(({ clusterId }) => clusterId !== latest.clusterId)) {
@@ -92,26 +85,26 @@ export async function reviewDeletion(deletion: Deletion): Promise<Result> {
   }
 
   const { leaderId, voters } = latest;
-  const healthy = responsive.filter((member) => problems.get(member.pod) === undefined);
-  const left = healthy.filter(({ id }) => id !== target?.id);
+  const healthy = responsive.filter((member) => !problems.has(member.pod));
+  const remaining = healthy.filter(({ id }) => id !== target?.id);
   const leader = responsive.find(({ id }) => id === leaderId);
-  // A leader may respond to the other members, but not to this server.
-  const isSilentLeader = target?.id === undefined && !members.some(({ id }) => id === leaderId);
-  const isLeader = target?.id === leaderId || isSilentLeader;
-  const role = isSilentLeader ? "possibly the leader" : isLeader ? "the leader" : "a follower";
+  // The leader may be reachable by its peers but not by this server, so treat an unreachable target as leader.
+  const mayBeLeader = target?.id === undefined && !members.some(({ id }) => id === leaderId);
+  const isLeader = target?.id === leaderId || mayBeLeader;
+  const leaderRole = mayBeLeader ? "possibly the leader" : "the leader";
+  const role = isLeader ? leaderRole : "a follower";
   const deny = (reason: string): Result => ({
     denial: `is ${role}; ${healthy.length} of ${voters.length} voters are healthy. ${reason}`,
   });
 
   const quorum = Math.floor(voters.length / 2) + 1;
-  const [next] = left;
-  // Two URLs may lead to the same member.
-  if (next === undefined || new Set(left.map(({ id }) => id)).size < quorum) {
-    const count = `Without it, ${left.length} would be left, and the quorum is ${quorum}.`;
-    return deny(`${count} ${advice}`);
+  const [next] = remaining;
+  // Count distinct ids, because two URLs may lead to the same member.
+  if (next === undefined || new Set(remaining.map(({ id }) => id)).size < quorum) {
+    return deny(`Without it, ${remaining.length} would be left, and the quorum is ${quorum}. ${advice}`);
   }
   if (isLeader && leader === undefined) return deny(advice);
-  // The deletion couldn't be recorded. A dry run writes nothing, so it wouldn't notice that by itself.
+  // An alarm prevents recording the deletion. Check for it here, so that a dry run gets the same denial.
   if (alarms.length > 0) return deny(advice);
   if (isLeader && config.leader === "deny") {
     const command = `etcdctl move-leader ${BigInt(next.id).toString(16)} --endpoints ${config.members[name]}`;
@@ -119,11 +112,12 @@ export async function reviewDeletion(deletion: Deletion): Promise<Result> {
   }
 
   try {
-    const { wait, isRecorded = false } = await checkLastDeletion(next, pods, uid, isLeader);
-    if (wait !== undefined) return deny(wait);
+    const { waitReason, isRecorded = false } = await checkLastDeletion(next, pods, { uid, isLeader });
+    if (waitReason !== undefined) return deny(waitReason);
     if (isDryRun) return {};
-    // Also for a recorded Pod: another replica may be reviewing another Pod at this moment.
-    if (!(await recordDeletion(next, { name, uid, creationTimestamp: creationTimestamp ?? "" }, isRecorded))) {
+    // Write the record even if it already names this Pod, to detect a concurrent review on another replica.
+    const recordedPod = { name, uid, creationTimestamp: creationTimestamp ?? "" };
+    if (!(await recordDeletion(next, recordedPod, { keepLease: isRecorded }))) {
       return deny("Another Pod is being deleted. Try again.");
     }
     if (!isLeader || leader === undefined) return {};
@@ -134,37 +128,72 @@ export async function reviewDeletion(deletion: Deletion): Promise<Result> {
   }
 }
 
+function assessHealth(members: readonly Member[], pods: readonly Pod[]): ClusterHealth {
+  const responsive = members.filter((member) => "term" in member);
+  const [latest] = responsive.toSorted((a, b) => b.term - a.term);
+  const problems = new Map<string, string>();
+  for (const member of members) {
+    const problem = findProblem(member, pods, latest);
+    if (problem !== undefined) problems.set(member.pod, problem);
+  }
+  // Prefer the latest member's alarms, because a member without a quorum may not know that one was disarmed.
+  const alarms = [...new Set(latest?.alarms ?? members.flatMap((member) => member.alarms ?? []))];
+  return { responsive, latest, problems, alarms };
+}
+
+/** Describes what is wrong with the cluster, and what the user can do about it. */
+function formatAdvice({ latest, problems, alarms }: ClusterHealth, memberCount: number): string {
+  const distinctProblems = [...new Set(problems.values())];
+  const allHaveSameProblem = memberCount > 1 && problems.size === memberCount && distinctProblems.length === 1;
+  const sentences = allHaveSameProblem
+    ? [`Each member ${distinctProblems[0]}.`]
+    : [...problems].map(([podName, problem]) => `Pod ${podName} ${problem}.`);
+  if (latest && latest.voters.length > memberCount) {
+    sentences.push(`List all ${latest.voters.length} voters in the "members" option, or remove old members from etcd.`);
+  }
+  sentences.push(
+    alarms.length > 0
+      ? `etcd has the alarm ${alarms.join(" and ")}, so it rejects writes until you fix the cause and run etcdctl alarm disarm.`
+      : "Wait until the other members are healthy.",
+  );
+  return sentences.join(" ");
+}
+
+function formatOverride({ name, namespace }: Pod): string {
+  const command = `kubectl annotate pod ${name} --namespace ${namespace} '${BREAK_GLASS}=<reason>'`;
+  return `To delete it anyway, which can stop etcd: ${command}, then try again.`;
+}
+
 /**
- * Checks the record of the last allowed deletion. Returns a text if the Pod with this `uid` must wait, or whether the
+ * Checks the record of the last allowed deletion. Returns why the Pod with this `uid` must wait, or whether the
  * record is already for this Pod.
  */
 async function checkLastDeletion(
   member: ResponsiveMember,
   pods: readonly Pod[],
-  uid: string,
-  isLeader: boolean,
-): Promise<{ readonly wait?: string; readonly isRecorded?: boolean }> {
+  { uid, isLeader }: { uid: string; isLeader: boolean },
+): Promise<{ readonly waitReason?: string; readonly isRecorded?: boolean }> {
   if (member.record === undefined) return {};
   const recorded = JSON.parse(member.record.value.toString()) as RecordedPod;
   const last = pods.find(({ name }) => name === recorded.name);
-  // As soon as the deletion is visible, the state of the Pod is enough.
+  // Once the cache shows the deletion, the quorum check has accounted for it.
   if (last === undefined || last.deletionTimestamp) return {};
   if (last.uid !== recorded.uid) {
     const isReplaced = Date.parse(last.creationTimestamp ?? "") > Date.parse(recorded.creationTimestamp);
-    return isReplaced ? {} : { wait: "This server's Pod cache is out of date. Try again." };
+    return isReplaced ? {} : { waitReason: "This server's Pod cache is out of date. Try again." };
   }
   const age = await getRecordAge(member);
   if (recorded.uid !== uid) {
     const seconds = VISIBLE_SECONDS - age;
     if (seconds <= 0) return {};
-    return { wait: `Pod ${recorded.name} is being deleted. Try again in ${seconds} s.` };
+    return { waitReason: `Pod ${recorded.name} is being deleted. Try again in ${seconds} s.` };
   }
   if (age < REPEAT_SECONDS) return { isRecorded: true };
-  // The last transfer of the leadership has failed, so the deletion was not allowed.
+  // A recorded Pod that still leads was denied after a failed leadership transfer, so let it retry.
   if (isLeader) return {};
   // Until the record expires, only other Pods can be deleted, so that one rejected eviction does not block them.
   return {
-    wait:
+    waitReason:
       `Its deletion was allowed ${age} s ago, but was then cancelled or rejected, for example by a ` +
       `PodDisruptionBudget. Try again in ${RECORD_SECONDS - age} s.`,
   };
@@ -183,8 +212,8 @@ function findProblem(member: Member, pods: readonly Pod[], latest: ResponsiveMem
   return isLatest ? undefined : "does not know the latest leader";
 }
 
-/** Returns whether a Pod has ended. Its status is not enough, because users may change it. */
-function hasEnded({ phase }: Pod, member: Member | undefined): boolean {
+/** Returns whether a Pod has terminated. Users can forge its status, so its member must also have stopped listening. */
+function hasTerminated({ phase }: Pod, member: Member | undefined): boolean {
   const isReported = phase === "Failed" || phase === "Succeeded";
   return isReported && member !== undefined && "isStopped" in member && member.isStopped === true;
 }

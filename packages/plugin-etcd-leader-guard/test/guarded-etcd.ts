@@ -27,12 +27,12 @@ export function createPods(names: readonly string[], status: object = {}): Clust
 }
 
 /** Returns the configuration for an etcd cluster, whose Pods are in the namespace `etcd`. */
-export function getConfig(etcd: Pick<EtcdCluster, "members">, more: Partial<ClusterInput> = {}) {
+export function getConfig(etcd: Pick<EtcdCluster, "members">, overrides: Partial<ClusterInput> = {}) {
   const members = Object.fromEntries(etcd.members.map(({ name, endpoint }) => [name, endpoint]));
-  return { name: "main", namespace: "etcd", members, leader: "deny", ...more } as const;
+  return { name: "main", namespace: "etcd", members, leader: "deny", ...overrides } as const;
 }
 
-/** A plugin with a configuration for an etcd cluster. Each review runs in its own server. */
+/** Sends requests to the plugin. Each review runs in its own server, like on separate replicas. */
 export interface Guard {
   deletes(pod: string, options?: Parameters<typeof deletes>[1]): ReturnType<typeof admit>;
   evicts(pod: string, options?: Parameters<typeof evicts>[1]): ReturnType<typeof admit>;
