@@ -9,7 +9,7 @@ import {
   matchesGlob,
   parseLabelSelector,
 } from "@gatewright/core";
-import { getCounted } from "./limits.ts";
+import { getCountedResource } from "./limits.ts";
 
 const text = { type: "string", minLength: 1 } as const;
 const names = {
@@ -107,12 +107,23 @@ export const CONFIG = {
 
 export type Config = ConfigOf<typeof CONFIG>;
 
-/** Finds wrong quantities, and settings that can never match. The API server checks the rest of the LimitRanges. */
+export type Rule = Config["rules"][number];
+
+/** These never get a quota, because it could block Pods that the cluster needs. */
+const SYSTEM_NAMESPACES = ["kube-system", "kube-public", "kube-node-lease"];
+
+const WELL_KNOWN_GROUP = /^(system:(masters|authenticated|nodes)|kubeadm:cluster-admins)$/;
+/** A standard limit type, or a qualified name such as `example.com/type`. */
+const LIMIT_TYPE = /^(Container|Pod|PersistentVolumeClaim)$|\//;
+/** A leading or trailing hyphen, or more than 63 characters. The schema checks the character set. */
+const INVALID_NAMESPACE = /^-|-$|^.{64}/;
+
+/** Finds invalid quantities, and settings that can never match. The API server checks the rest of the LimitRanges. */
 export function checkConfig(config: Config): ConfigurationIssue[] {
   const { rules, excludedNamespaces, administrators } = config;
   const issues = checkNames(excludedNamespaces, ["excludedNamespaces"]);
   for (const [index, name] of administrators.entries()) {
-    if (/^(system:(masters|authenticated|nodes)|kubeadm:cluster-admins)$/.test(name)) {
+    if (WELL_KNOWN_GROUP.test(name)) {
       issues.push({ path: ["administrators", index], message: `is a group: write group:${name}` });
     }
   }
@@ -121,24 +132,34 @@ export function checkConfig(config: Config): ConfigurationIssue[] {
       ...findLabelSelectorIssues(match.labelSelector ?? "", ["rules", index, "match", "labelSelector"]),
       ...checkNames(match.names ?? [], ["rules", index, "match", "names"]),
       ...checkReachable(config, index),
+      ...checkQuota(quota, ["rules", index, "quota"]),
+      ...checkLimitRange(limitRange, ["rules", index, "limitRange"]),
     );
-    for (const [limit, value] of Object.entries(quota)) {
-      // The plugin's own LimitRange would count, too.
-      if ([undefined, "limitranges"].includes(getCounted(limit))) {
-        const message = "the quota cannot count this: use names such as pods, requests.cpu or count/jobs.batch";
-        issues.push({ path: ["rules", index, "quota", limit], message });
-      } else {
-        issues.push(...findQuantityIssues({ [limit]: value }, ["rules", index, "quota"]));
-      }
+  }
+  return issues;
+}
+
+function checkQuota(quota: Rule["quota"], path: ConfigurationIssue["path"]): ConfigurationIssue[] {
+  return Object.entries(quota).flatMap(([limit, value]) => {
+    const resource = getCountedResource(limit);
+    // Reject a limit on LimitRanges too, because it would count the plugin's own.
+    if (resource === undefined || resource === "limitranges") {
+      const message = "the quota cannot count this: use names such as pods, requests.cpu or count/jobs.batch";
+      return [{ path: [...path, limit], message }];
     }
-    for (const [limitIndex, limits] of (limitRange?.limits ?? []).entries()) {
-      const path = ["rules", index, "limitRange", "limits", limitIndex];
-      if (!/^(Container|Pod|PersistentVolumeClaim)$|\//.test(limits.type)) {
-        issues.push({ path: [...path, "type"], message: "must be Container, Pod or PersistentVolumeClaim" });
-      }
-      for (const list of ["max", "min", "default", "defaultRequest"] as const) {
-        issues.push(...findQuantityIssues(limits[list] ?? {}, [...path, list]));
-      }
+    return findQuantityIssues({ [limit]: value }, path);
+  });
+}
+
+function checkLimitRange(limitRange: Rule["limitRange"], rangePath: ConfigurationIssue["path"]): ConfigurationIssue[] {
+  const issues: ConfigurationIssue[] = [];
+  for (const [index, limits] of (limitRange?.limits ?? []).entries()) {
+    const path = [...rangePath, "limits", index];
+    if (!LIMIT_TYPE.test(limits.type)) {
+      issues.push({ path: [...path, "type"], message: "must be Container, Pod or PersistentVolumeClaim" });
+    }
+    for (const list of ["max", "min", "default", "defaultRequest"] as const) {
+      issues.push(...findQuantityIssues(limits[list] ?? {}, [...path, list]));
     }
   }
   return issues;
@@ -146,20 +167,23 @@ export function checkConfig(config: Config): ConfigurationIssue[] {
 
 function checkNames(patterns: readonly string[], path: ConfigurationIssue["path"]): ConfigurationIssue[] {
   return patterns.flatMap((name, index) =>
-    /^-|-$|^.{64}/.test(name) ? { path: [...path, index], message: "is not a valid namespace name" } : [],
+    INVALID_NAMESPACE.test(name) ? { path: [...path, index], message: "is not a valid namespace name" } : [],
   );
 }
 
-/** Returns an issue if exclusions or earlier rules take all namespaces of a rule, or of one of its names. */
+/** Splits a label selector into its requirements, at the commas outside of parentheses. */
+function splitRequirements(selector = ""): string[] {
+  return selector
+    .replaceAll(" ", "")
+    .split(/,(?![^(]*\))/)
+    .filter(Boolean);
+}
+
+/** Reports a rule, or one of its names, that is completely shadowed by exclusions or by an earlier rule. */
 function checkReachable({ rules, excludedNamespaces }: Config, index: number): ConfigurationIssue[] {
   const { names, labelSelector } = rules[index]?.match ?? {};
   const path = ["rules", index, "match"];
-  const split = (selector = "") =>
-    selector
-      .replaceAll(" ", "")
-      .split(/,(?![^(]*\))/)
-      .filter(Boolean);
-  const required = split(labelSelector);
+  const required = splitRequirements(labelSelector);
   return (names ?? ["*"]).flatMap((name) => {
     // A pattern that matches the text of another pattern also matches all of its names.
     const covers = (pattern: string) => matchesGlob(pattern, name);
@@ -172,7 +196,7 @@ function checkReachable({ rules, excludedNamespaces }: Config, index: number): C
       .findIndex(
         ({ match }) =>
           (match.names ?? ["*"]).some(covers) &&
-          split(match.labelSelector).every((requirement) => required.includes(requirement)),
+          splitRequirements(match.labelSelector).every((requirement) => required.includes(requirement)),
       );
     if (earlier === -1) return [];
     return { path, message: `${problem}, because /rules/${earlier} matches first: move this rule before it` };
@@ -198,14 +222,11 @@ export function getRequiredLimits({ rules }: Config): string[] {
   });
 }
 
-/** A quota could stop Pods that the cluster needs. */
-const SYSTEM_NAMESPACES = ["kube-system", "kube-public", "kube-node-lease"];
-
 /** Returns the rule for a namespace: the first one that matches. */
 export function findRule(
   { metadata }: DeepReadonly<Partial<Pick<KubernetesObject, "metadata">>>,
   { rules, excludedNamespaces }: Config,
-): Config["rules"][number] | undefined {
+): Rule | undefined {
   const { name = "", labels } = metadata ?? {};
   const matchesName = (pattern: string) => matchesGlob(pattern, name);
   if ([...SYSTEM_NAMESPACES, ...excludedNamespaces].some(matchesName)) return undefined;

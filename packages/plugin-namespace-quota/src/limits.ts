@@ -1,14 +1,17 @@
 /** Name of the ResourceQuota and the LimitRange in each namespace. */
-export const NAME = "gatewright-quota";
+export const MANAGED_NAME = "gatewright-quota";
 
 /** Objects that exist in each namespace, by resource. They do not count against a user's limit. */
 export const BUILT_IN: ReadonlyMap<string, string> = new Map([
   ["configmaps", "kube-root-ca.crt"],
   ["serviceaccounts", "default"],
-  ["resourcequotas", NAME],
+  ["resourcequotas", MANAGED_NAME],
 ]);
 
-/** The limits of a ResourceQuota, and the resource that each one counts. Kubernetes ignores other limits. */
+/**
+ * Maps the limits of a ResourceQuota to the resource that they count, where `$1` is the pattern's first group.
+ * Kubernetes ignores other limits.
+ */
 const COUNTED: readonly (readonly [limit: RegExp, resource: string])[] = [
   [/^(configmaps|pods|replicationcontrollers|resourcequotas|secrets|services)$/, "$1"],
   [/^count\/(configmaps|endpoints|limitranges|persistentvolumeclaims|pods|podtemplates)$/, "$1"],
@@ -25,13 +28,15 @@ const COUNTED: readonly (readonly [limit: RegExp, resource: string])[] = [
   [/^\S+\.deviceclass\.resource\.k8s\.io\/devices$/, "resourceclaims.resource.k8s.io"],
 ];
 
-/** Returns the resource that a limit counts, such as `pods` for `requests.cpu`. Returns undefined for a wrong limit. */
-export function getCounted(limit: string): string | undefined {
-  const [pattern, resource = ""] = COUNTED.find(([pattern]) => pattern.test(limit)) ?? [];
-  return pattern && limit.replace(pattern, resource);
+/** Returns the resource that a limit counts, such as `pods` for `requests.cpu`, or undefined for an unknown limit. */
+export function getCountedResource(limit: string): string | undefined {
+  for (const [pattern, resource] of COUNTED) {
+    if (pattern.test(limit)) return limit.replace(pattern, resource);
+  }
+  return undefined;
 }
 
 /** Returns whether a limit also counts an object that exists in each namespace. */
 export function countsBuiltIn(limit: string): boolean {
-  return BUILT_IN.has(getCounted(limit) ?? "");
+  return BUILT_IN.has(getCountedResource(limit) ?? "");
 }

@@ -1,22 +1,17 @@
-import {
-  type AdmissionRequest,
-  type DeepReadonly,
-  hasChanged,
-  type Operation,
-  SYSTEM_CONTROLLERS,
-} from "@gatewright/core";
+import { type AdmissionRequest, type DeepReadonly, hasChanged, SYSTEM_CONTROLLERS } from "@gatewright/core";
 import { type Config, findRule } from "./config.ts";
-import { BUILT_IN, countsBuiltIn, getCounted, NAME } from "./limits.ts";
+import { BUILT_IN, countsBuiltIn, getCountedResource, MANAGED_NAME } from "./limits.ts";
 import type { Namespace, QuotaCluster, ResourceQuota } from "./reads.ts";
 
 type Request = DeepReadonly<Omit<AdmissionRequest, "options">>;
 
-/** Milliseconds after which all API servers know a new object. */
+/** How long to allow for a new object to reach the caches of all API servers. */
 export const SETTLE_MS = 2_000;
 /** Milliseconds after which writes in a namespace no longer wait for its first count. */
 const MAX_WAIT_MS = 600_000;
 
-const MANAGED = ["resourcequotas", "limitranges"];
+/** The resources that the plugin manages in each namespace. */
+export const MANAGED = ["resourcequotas", "limitranges"];
 const NAMESPACE_CONTROLLER = "system:serviceaccount:kube-system:namespace-controller";
 
 /** Describes a change that only administrators can make. Returns undefined for all other requests. */
@@ -33,22 +28,23 @@ export function getProtectedChange(
     return isSame ? undefined : "change labels that select another quota";
   }
   const { username = "" } = userInfo;
-  const isNamespaceEnding = namespace?.isEnding === true || username === NAMESPACE_CONTROLLER;
-  // Kubernetes counts the objects, and deletes them with their namespace. Any other deletion by a controller comes from
-  // the garbage collector, which deletes what users choose by owner references.
-  const isController = SYSTEM_CONTROLLERS.includes(username) && (operation !== "DELETE" || isNamespaceEnding);
-  // A new namespace may not be in the cache yet.
+  const isNamespaceTerminating = namespace?.isTerminating === true || username === NAMESPACE_CONTROLLER;
+  // Controllers may update usage, and delete objects along with their namespace. Don't trust their other deletions,
+  // because users can direct the garbage collector with owner references.
+  const isTrustedController =
+    SYSTEM_CONTROLLERS.includes(username) && (operation !== "DELETE" || isNamespaceTerminating);
+  // Assume that a namespace has a rule if it's too new to be in the cache.
   const hasRule = namespace === undefined || namespace.rule !== undefined;
-  if (hasRule && MANAGED.includes(resource) && !isController) {
-    if (name === NAME) return `change ${resource} ${NAME}`;
+  if (hasRule && MANAGED.includes(resource) && !isTrustedController) {
+    if (name === MANAGED_NAME) return `change ${resource} ${MANAGED_NAME}`;
     // Such a quota could prevent the creation of the managed objects.
     const limits = resource === "resourcequotas" ? Object.keys(getSpec(object)?.hard ?? {}) : [];
-    if (limits.some((limit) => MANAGED.includes(getCounted(limit) ?? ""))) {
+    if (limits.some((limit) => MANAGED.includes(getCountedResource(limit) ?? ""))) {
       return "limit the number of ResourceQuotas and LimitRanges";
     }
   }
   const isBuiltIn = operation === "DELETE" && BUILT_IN.get(resource) === name;
-  if (!isBuiltIn || isNamespaceEnding || !isCounted(resource, namespace)) return undefined;
+  if (!isBuiltIn || isNamespaceTerminating || !isCounted(resource, namespace)) return undefined;
   // Without this object, the quota would have space for one more object of the user.
   return `delete ${resource} ${name}`;
 }
@@ -63,26 +59,26 @@ export async function mustWaitForCount(
   const { operation, object } = request;
   const resource = getResource(request);
   if (namespace === undefined || operation === "DELETE") return false;
-  const { isEnding, name, createdAt } = namespace;
+  const { isTerminating, name, createdAt } = namespace;
   if (operation === "UPDATE") {
-    // Kubernetes deletes the quota before objects with finalizers, which could still grow.
-    return isEnding && hasChanged(request, getSpec) && isCounted(resource, namespace);
+    // Block spec changes during termination, because objects with finalizers outlive the quota and could still grow.
+    return isTerminating && hasChanged(request, getSpec) && isCounted(resource, namespace);
   }
-  // The API server creates nothing in an ending namespace, so the cache still has an earlier one of the same name.
-  if (isEnding) return true;
+  // The API server creates nothing in a terminating namespace, so this one was recreated and the cache is stale.
+  if (isTerminating) return true;
   if (!isCounted(resource, namespace)) return false;
   if (BUILT_IN.get(resource) === object?.metadata?.name) return false;
-  // In existing namespaces, writes continue while the API server counts the objects for the first time.
+  // Only new namespaces wait, so that the first count doesn't interrupt writes in existing ones.
   const now = Date.now();
   if (createdAt < Math.max(startedAt, now - MAX_WAIT_MS)) return false;
-  const quota = await cluster.get("v1/resourcequotas", NAME, { namespace: name });
-  if (quota?.status?.used === undefined || missesBuiltIn(quota)) return true;
+  const quota = await cluster.get("v1/resourcequotas", MANAGED_NAME, { namespace: name });
+  if (quota?.status?.used === undefined || hasUncountedBuiltIn(quota)) return true;
   // A quota that is older than its namespace belonged to an earlier one of the same name.
   return quota.createdAt < createdAt || quota.createdAt > now - SETTLE_MS;
 }
 
 /** Returns whether the API server has not counted an object that exists in each namespace. */
-export function missesBuiltIn({ status }: ResourceQuota): boolean {
+export function hasUncountedBuiltIn({ status }: ResourceQuota): boolean {
   return Object.entries(status?.used ?? {}).some(([limit, used]) => used === "0" && countsBuiltIn(limit));
 }
 
@@ -96,40 +92,5 @@ function getResource({ resource: { group, resource } }: Request): string {
 
 function isCounted(resource: string, namespace: Namespace | undefined): boolean {
   const { quota = {} } = namespace?.rule ?? {};
-  return Object.keys(quota).some((limit) => getCounted(limit) === resource);
-}
-
-/** Updates of existing objects that can raise the count, for example of `services.nodeports`. */
-const GROWTH = new Map([
-  ["pods", "pods/resize"],
-  ["services", "services"],
-  ["persistentvolumeclaims", "persistentvolumeclaims"],
-]);
-
-/** Returns the requests that the plugin reviews, without those that it always allows. */
-export function getReviewed({ rules }: Config): Record<string, Operation[]> {
-  const limits = rules.flatMap(({ quota }) => Object.keys(quota));
-  const created = limits.map((limit) => getCounted(limit) ?? "");
-  // Limits such as `pods` and `count/pods` only count objects.
-  const growing = created.filter((resource, index) => !limits[index]?.endsWith(resource));
-  const updated = growing.flatMap((resource) => GROWTH.get(resource) ?? []);
-  if (rules.some(({ match }) => match.labelSelector !== undefined)) {
-    updated.push("namespaces", "namespaces/status", "namespaces/finalize");
-  }
-  const on: Record<string, Operation[]> = {};
-  const add = (operation: Operation, resources: readonly string[]): void => {
-    for (const resource of new Set([...MANAGED, ...resources])) {
-      // `jobs.batch` is the resource `jobs` of the API group `batch`.
-      const [name = "", ...group] = resource.split(".");
-      const key = group.length > 0 ? `${group.join(".")}/*/${name}` : `v1/${name}`;
-      (on[key] ??= []).push(operation);
-    }
-  };
-  add("CREATE", created);
-  add("UPDATE", ["resourcequotas/status", ...updated]);
-  add(
-    "DELETE",
-    created.filter((resource) => BUILT_IN.has(resource)),
-  );
-  return on;
+  return Object.keys(quota).some((limit) => getCountedResource(limit) === resource);
 }

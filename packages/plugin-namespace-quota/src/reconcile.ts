@@ -1,0 +1,117 @@
+import { setTimeout } from "node:timers/promises";
+import { type ClusterError, parseQuantity, type ReconcileContext, type ReconcileResult } from "@gatewright/core";
+import type { Config, Rule } from "./config.ts";
+import { countsBuiltIn, MANAGED_NAME } from "./limits.ts";
+import type { Kept, Namespace, QuotaCluster } from "./reads.ts";
+import { getSpec, hasUncountedBuiltIn, SETTLE_MS } from "./review.ts";
+
+const LABELS = { "app.kubernetes.io/managed-by": "gatewright" };
+const KINDS = { "v1/resourcequotas": "ResourceQuota", "v1/limitranges": "LimitRange" } as const;
+
+/** A quota with a wrong count is recreated only while its namespace is younger than this. */
+const REPAIR_MS = 60_000;
+
+/** Number of quotas awaiting their first count above which those of existing namespaces are throttled. */
+const MAX_UNCOUNTED_QUOTAS = 10;
+const THROTTLE_MS = 500;
+
+export interface State {
+  /** In milliseconds since the epoch, rounded down to whole seconds like a `creationTimestamp`. */
+  readonly startedAt: number;
+  /** Maps the JSON of a desired spec to the form that the API server stores, for example with `1k` for `1000`. */
+  readonly storedSpecs: Map<string, string>;
+}
+
+type Context = ReconcileContext<Config, State, Kept>;
+
+/** Makes the ResourceQuota and the LimitRange of a namespace match its rule. */
+export async function reconcileNamespace(
+  { object: namespace }: { object: Namespace | undefined },
+  context: Context,
+): Promise<ReconcileResult | undefined> {
+  const { cluster } = context;
+  if (namespace === undefined || namespace.isTerminating) return undefined;
+  // Wait for Kubernetes to create objects such as kube-root-ca.crt, so that the first count includes them.
+  const age = Date.now() - namespace.createdAt;
+  if (age < SETTLE_MS) return { requeueAfterSeconds: (SETTLE_MS - age) / 1_000 };
+
+  const isServerNamespace = (await cluster.username()).startsWith(`system:serviceaccount:${namespace.name}:`);
+  const rule = isServerNamespace ? undefined : namespace.rule;
+  const quotaSpec = toQuotaSpec(rule?.quota ?? {});
+  await syncObject("v1/resourcequotas", quotaSpec, namespace, context);
+  await syncObject("v1/limitranges", rule?.limitRange, namespace, context);
+  return quotaSpec && repairCount(namespace.name, age, cluster);
+}
+
+/** Returns the spec of a ResourceQuota, with room for the built-in objects, or undefined if there are no limits. */
+function toQuotaSpec(quota: Rule["quota"]): object | undefined {
+  const limits = Object.entries(quota).map(([limit, value]) => {
+    const total = countsBuiltIn(limit) ? (parseQuantity(value) ?? 0) + 1 : value;
+    return [limit, String(total)];
+  });
+  return limits.length > 0 ? { hard: Object.fromEntries(limits) } : undefined;
+}
+
+/** Creates or updates a managed object. Without a `spec`, deletes the object if this plugin wrote it. */
+async function syncObject(
+  resource: keyof typeof KINDS,
+  spec: object | undefined,
+  { name: namespace, createdAt }: Namespace,
+  { cluster, state, signal }: Context,
+): Promise<void> {
+  const [existing] = await cluster.list(resource, { namespace });
+  if (spec === undefined) {
+    if (existing?.isOwn) await cluster.delete(resource, MANAGED_NAME, { namespace });
+    return;
+  }
+  const metadata = { name: MANAGED_NAME, namespace, labels: LABELS };
+  const desired = { apiVersion: "v1", kind: KINDS[resource], metadata, spec };
+  if (existing) {
+    const key = JSON.stringify(spec);
+    // Also update to remove owner references, or the garbage collector would keep trying to delete the object.
+    if (!existing.hasOwner && JSON.stringify(existing.spec) === state.storedSpecs.get(key)) return;
+    const stored = await cluster.update<string>(resource, desired);
+    state.storedSpecs.set(key, JSON.stringify(getSpec(stored)));
+    return;
+  }
+  if (createdAt < state.startedAt) await throttleBackfill(cluster, signal);
+  await cluster.create<string>(resource, desired).catch((error: ClusterError) => {
+    // Ignore a conflict: the object triggers another reconcile when it reaches the cache.
+    if (error.status !== 409) throw error;
+  });
+}
+
+/**
+ * Delays the quota of an existing namespace while many others await their first count. kube-controller-manager counts
+ * about 20 quotas per second in creation order, so a backlog would hold up new namespaces.
+ */
+async function throttleBackfill(cluster: QuotaCluster, signal: AbortSignal): Promise<void> {
+  const quotas = await cluster.list("v1/resourcequotas");
+  const uncounted = quotas.filter(({ isOwn, status }) => isOwn && status?.hard === undefined);
+  if (uncounted.length > MAX_UNCOUNTED_QUOTAS) await setTimeout(THROTTLE_MS, undefined, { signal });
+}
+
+/** Works around two Kubernetes bugs that leave a quota's usage wrong for up to five minutes. */
+async function repairCount(
+  namespace: string,
+  age: number,
+  cluster: QuotaCluster,
+): Promise<ReconcileResult | undefined> {
+  const [quota] = await cluster.list("v1/resourcequotas", { namespace });
+  const { hard = {}, used = {} } = quota?.status ?? {};
+  // Set missing usage to 0, or the API server rejects custom resources whose CRD was installed after the quota.
+  const unknown = Object.keys(hard).filter((limit) => !Object.hasOwn(used, limit));
+  if (unknown.length > 0) {
+    await cluster.apply("v1/resourcequotas/status", {
+      apiVersion: "v1",
+      kind: "ResourceQuota",
+      metadata: { name: MANAGED_NAME, namespace },
+      status: { used: Object.fromEntries(unknown.map((limit) => [limit, "0"])) },
+    });
+  }
+  // The controller misses objects that are created while it counts. Delete the quota, so that a new one is recounted.
+  if (quota === undefined || !hasUncountedBuiltIn(quota) || age > REPAIR_MS) return undefined;
+  if (quota.createdAt > Date.now() - SETTLE_MS) return { requeueAfterSeconds: 1 };
+  await cluster.delete("v1/resourcequotas", MANAGED_NAME, { namespace });
+  return undefined;
+}

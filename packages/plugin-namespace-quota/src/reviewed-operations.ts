@@ -1,0 +1,40 @@
+import type { Operation } from "@gatewright/core";
+import type { Config } from "./config.ts";
+import { BUILT_IN, getCountedResource } from "./limits.ts";
+import { MANAGED } from "./review.ts";
+
+/** For each counted resource, the (sub)resource whose updates can raise usage, for example of `services.nodeports`. */
+const RESIZED_THROUGH = new Map([
+  ["pods", "pods/resize"],
+  ["services", "services"],
+  ["persistentvolumeclaims", "persistentvolumeclaims"],
+]);
+
+/** Returns the validator's `on`, narrowed to the requests that these rules could deny. */
+export function getReviewedOperations({ rules }: Config): Record<string, Operation[]> {
+  const limits = rules.flatMap(({ quota }) => Object.keys(quota));
+  const created = limits.map((limit) => getCountedResource(limit) ?? "");
+  const deleted = created.filter((resource) => BUILT_IN.has(resource));
+  const updated = limits.flatMap((limit) => {
+    const resource = getCountedResource(limit) ?? "";
+    // Limits such as `pods` and `count/pods` only count objects, so an update can't exceed them.
+    if (limit.endsWith(resource)) return [];
+    return RESIZED_THROUGH.get(resource) ?? [];
+  });
+  if (rules.some(({ match }) => match.labelSelector !== undefined)) {
+    updated.push("namespaces", "namespaces/status", "namespaces/finalize");
+  }
+  const on: Record<string, Operation[]> = {};
+  const add = (operation: Operation, resources: readonly string[]): void => {
+    for (const resource of new Set([...MANAGED, ...resources])) {
+      // `jobs.batch` is the resource `jobs` of the API group `batch`.
+      const [name = "", ...group] = resource.split(".");
+      const key = group.length > 0 ? `${group.join(".")}/*/${name}` : `v1/${name}`;
+      (on[key] ??= []).push(operation);
+    }
+  };
+  add("CREATE", created);
+  add("UPDATE", ["resourcequotas/status", ...updated]);
+  add("DELETE", deleted);
+  return on;
+}
