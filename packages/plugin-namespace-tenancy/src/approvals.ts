@@ -1,22 +1,27 @@
+/**
+ * Anybody who can patch a Namespace can forge its owners while the webhook isn't enforced. So the webhook records
+ * each change that it allows as an approval: a Role in the server's namespace. An approval is pending until the
+ * reconciler sees that the API server has stored the change.
+ */
 import type { Cluster, DeepReadonly } from "@gatewright/core";
 import type { Context, Problem, Write } from "./messages.ts";
 import { CREATOR, getOwnership, MEMBERS, type NamespaceObject, type Ownership, OWNERS, PREFIX } from "./ownership.ts";
 import { APPROVAL_LABEL, APPROVAL_RULE, type Kept, ROLE_BINDINGS, ROLES } from "./reads.ts";
 import { hasRoleBindings } from "./role-bindings.ts";
 import type { Sender } from "./state.ts";
-import { getHash, isNamed, quoteName } from "./users.ts";
+import { getHash, isListed, quoteName } from "./users.ts";
 
-export const KEYS = [OWNERS, MEMBERS, CREATOR] as const;
+export const TENANT_ANNOTATIONS = [OWNERS, MEMBERS, CREATOR] as const;
 
 /** The annotations of a namespace with its owners, members and creator. A missing one is empty. */
-export type Tenants = Readonly<Record<(typeof KEYS)[number], string>>;
+export type Tenants = Readonly<Record<(typeof TENANT_ANNOTATIONS)[number], string>>;
 
 export type Approval = DeepReadonly<NonNullable<Kept[typeof ROLES]>>;
 
-/** Maximum numbers of approvals for writes that are not stored. Users can cause such writes, and each takes memory. */
+/** Limits on pending approvals, which take memory and which users can pile up with writes that fail. */
 const MAX_PENDING = { perUser: 100, total: 2_000 };
 
-/** Number of such approvals that each owner of a namespace can have despite these limits, which others can fill. */
+/** Pending approvals that each owner can have regardless of those limits, so that other users can't lock them out. */
 const RESERVED_PER_OWNER = 3;
 
 /** Maximum length of a creator, in characters. The server accepts no review with a longer username. */
@@ -26,14 +31,14 @@ const MAX_CREATOR_LENGTH = 4_096;
 const MAX_METADATA_LENGTH = 63;
 
 export function getTenants({ metadata }: NamespaceObject): Tenants {
-  return Object.fromEntries(KEYS.map((key) => [key, metadata?.annotations?.[key] ?? ""])) as Tenants;
+  return Object.fromEntries(TENANT_ANNOTATIONS.map((key) => [key, metadata?.annotations?.[key] ?? ""])) as Tenants;
 }
 
 export const NOBODY = getTenants({ metadata: {} });
 
-export const isSameTenants = (a: Tenants, b: Tenants) => KEYS.every((key) => a[key] === b[key]);
+export const isSameTenants = (a: Tenants, b: Tenants) => TENANT_ANNOTATIONS.every((key) => a[key] === b[key]);
 
-/** Returns the name of the Role that approves the present annotations of a namespace. */
+/** Returns the name of the Role that approves the current annotations of a namespace. */
 export function getApprovalName(namespace: NamespaceObject): string {
   const content = JSON.stringify([namespace.metadata?.uid, getTenants(namespace)]);
   return `gatewright-approval-${getHash(content)}`;
@@ -74,7 +79,7 @@ function toRole(cluster: Cluster<Kept>, namespace: NamespaceObject, version: str
       namespace: cluster.namespace,
       labels: { [APPROVAL_LABEL]: name },
       annotations: {
-        // The server restores only stored annotations. Others can come from forged reviews, and would fill etcd.
+        // Omit the annotations until they're stored and may need restoring, so that forged reviews can't fill etcd.
         ...(sender === undefined
           ? getTenants(namespace)
           : { [`${PREFIX}user-hash`]: sender.userHash, [`${PREFIX}owner-hash`]: sender.ownerHash }),
@@ -101,7 +106,7 @@ export async function findApproved(
   // `gatewright review` needs no approvals for a Namespace that is only in a file.
   if (!creationTimestamp) return tenants;
   const getApproval = () => cluster.get(ROLES, getApprovalName(namespace), { namespace: cluster.namespace });
-  // A cache miss asks the API server. This must not happen for each write in a namespace that never had owners.
+  // Skip the lookup if there are no tenants. Otherwise, each write in such a namespace would cause an API call.
   const isEmpty = isSameTenants(tenants, NOBODY);
   if (!isEmpty && (await getApproval())) return tenants;
   const [last] = (await listApprovals(cluster))
@@ -109,9 +114,9 @@ export async function findApproved(
     .sort((a, b) => b.version - a.version);
   if (last !== undefined) return isEmpty && (await getApproval()) ? tenants : last.tenants;
   if (isEmpty) return tenants;
-  // Users can still write the RoleBindings, and an approval would outlast the administrator's check of them.
+  // Don't trust the RoleBindings while users can still write them: the approval would outlast an administrator's check.
   if (!state.isEnforced) return undefined;
-  // The approvals are deleted with the server's namespace, but the RoleBindings stay.
+  // Fall back to the RoleBindings, which survive when the approvals are deleted with the server's namespace.
   const bindings = await cluster.list(ROLE_BINDINGS, { namespace: name });
   return hasRoleBindings(getOwnership(namespace), bindings, config) ? tenants : undefined;
 }
@@ -132,17 +137,20 @@ export async function readOwnership(
 export async function approve(write: Write, context: Context): Promise<Problem[]> {
   const { object, oldObject, userInfo, dryRun } = write;
   const { cluster, config, state } = context;
-  // The API server sets this time before it calls validating webhooks. A Namespace in a file has none.
+  // Skip Namespaces from files. The API server sets this timestamp before it calls validating webhooks.
   if (!object?.metadata?.creationTimestamp) return [];
-  const [before, after] = [oldObject ? getTenants(oldObject) : NOBODY, getTenants(object)];
+  const before = oldObject ? getTenants(oldObject) : NOBODY;
+  const after = getTenants(object);
   if (isSameTenants(before, after)) return [];
-  const found = oldObject ? await findApproved(oldObject, context) : NOBODY;
-  const approved = found ?? NOBODY;
+  const lastApproved = oldObject ? await findApproved(oldObject, context) : NOBODY;
+  const approved = lastApproved ?? NOBODY;
   if (isSameTenants(approved, after)) return [];
   const prefix = `cannot set the owners and members of namespace ${quoteName(object.metadata.name)}`;
   // A change of the members must not approve forged owners, and forged owners must not approve others.
-  const isForgedOwner = found === undefined && !isNamed(userInfo, config.administrators);
-  const forged = KEYS.find((key) => before[key] !== approved[key] && (isForgedOwner || after[key] === before[key]));
+  const isForgedOwner = lastApproved === undefined && !isListed(userInfo, config.administrators);
+  const forged = TENANT_ANNOTATIONS.find(
+    (key) => before[key] !== approved[key] && (isForgedOwner || after[key] === before[key]),
+  );
   if (forged !== undefined) {
     const message = `${prefix}: annotation ${forged} was changed without a review. Try again when the server has restored it`;
     return [{ message }];
@@ -153,13 +161,13 @@ export async function approve(write: Write, context: Context): Promise<Problem[]
   if (dryRun) return [];
   const { name = "", uid = "" } = object.metadata;
   const version = oldObject?.metadata?.resourceVersion ?? "0";
-  // Only forged reviews have such values. The reconciler could not find and delete an approval without a name.
+  // Reject values that only a forged review can have. The reconciler could never delete an approval without a name.
   if (name === "" || [name, uid, version].some((value) => value.length > MAX_METADATA_LENGTH)) {
     return [{ message: `${prefix}: its name, uid or resourceVersion is not valid`, code: 422 }];
   }
   const sender = await getSender(write, context);
   const pending = (await listApprovals(cluster)).filter(({ isStored }) => !isStored);
-  const isTrusted = isNamed(userInfo, [...config.administrators, ...config.provisioners]);
+  const isTrusted = isListed(userInfo, [...config.administrators, ...config.provisioners]);
   if (isAtLimit(sender, [...pending, ...state.runningApprovals], isTrusted)) {
     const message = `${prefix}: too many earlier changes were not stored. Try again in two minutes`;
     return [{ message }];
@@ -179,15 +187,15 @@ async function getSender({ userInfo: user, object, oldObject }: Write, context: 
   const stored = oldObject ? await context.cluster.get("v1/namespaces", object?.metadata?.name) : undefined;
   if (stored === undefined || stored.metadata.uid !== object?.metadata?.uid) return { userHash, ownerHash: "" };
   const ownership = await readOwnership(stored, context);
-  const owners = ownership.state === "owned" ? ownership.owners.filter((name) => isNamed(user, [name])) : [];
-  // The users of a group share its reserve. Administrators and provisioners share the one without a name.
+  const owners = ownership.state === "owned" ? ownership.owners.filter((name) => isListed(user, [name])) : [];
+  // The users of a group share its reserved approvals. Administrators and provisioners share those of the owner "".
   const owner = owners.find((name) => name === user.username) ?? owners[0] ?? "";
   return { userHash, ownerHash: getHash(`${stored.metadata.uid}/${owner}`) };
 }
 
 function isAtLimit({ userHash, ownerHash }: Sender, pending: readonly Sender[], isTrusted: boolean): boolean {
-  const ofOwner = pending.filter((other) => other.ownerHash === ownerHash);
-  if (ownerHash !== "" && ofOwner.length < RESERVED_PER_OWNER) return false;
-  const ofUser = pending.filter((other) => other.userHash === userHash);
-  return pending.length >= MAX_PENDING.total || (!isTrusted && ofUser.length >= MAX_PENDING.perUser);
+  const pendingForOwner = pending.filter((other) => other.ownerHash === ownerHash);
+  if (ownerHash !== "" && pendingForOwner.length < RESERVED_PER_OWNER) return false;
+  const pendingForUser = pending.filter((other) => other.userHash === userHash);
+  return pending.length >= MAX_PENDING.total || (!isTrusted && pendingForUser.length >= MAX_PENDING.perUser);
 }

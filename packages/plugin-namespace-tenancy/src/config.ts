@@ -111,7 +111,7 @@ export const CONFIG = {
 
 export type Config = ConfigOf<typeof CONFIG>;
 
-const LISTS = ["administrators", "provisioners", "controllers"] as const;
+const USER_LISTS = ["administrators", "provisioners", "controllers"] as const;
 
 /** Finds names in the configuration that no user, namespace, ClusterRole, label or annotation can have. */
 export function checkConfig(config: Config): ConfigurationIssue[] {
@@ -119,9 +119,9 @@ export function checkConfig(config: Config): ConfigurationIssue[] {
   const check = (path: ConfigurationIssue["path"], name: string, noun: string, problem: string | undefined) => {
     if (problem !== undefined) issues.push({ path, message: `"${name}" is not a valid ${noun}: ${problem}` });
   };
-  for (const list of LISTS) {
+  for (const list of USER_LISTS) {
     for (const [index, name] of config[list].entries()) {
-      check([list, index], name, "user", findProblem(name, list === "controllers"));
+      check([list, index], name, "user", findUserProblem(name, { allowGroups: list !== "controllers" }));
     }
   }
   for (const [index, name] of config.reservedNames.entries()) {
@@ -136,7 +136,7 @@ export function checkConfig(config: Config): ConfigurationIssue[] {
     check(["allowedValues", key], key, "label or annotation", problem);
   }
   const checkRole = (path: ConfigurationIssue["path"], name: string) => {
-    const problem = /[/%*]|^\.\.?$|^\s|\s$/.test(name) ? "write only its exact name" : undefined;
+    const problem = INVALID_ROLE_NAME.test(name) ? "write only its exact name" : undefined;
     check(["clusterRoles", ...path], name, "ClusterRole", problem);
   };
   const { owners, members, grantable } = config.clusterRoles;
@@ -148,43 +148,49 @@ export function checkConfig(config: Config): ConfigurationIssue[] {
 
 const SUBDOMAIN = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
 const NAMESPACE = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
+const INVALID_ROLE_NAME = /[/%*]|^\.\.?$|^\s|\s$/;
+/** A well-known key prefix that lacks its trailing slash. */
+const BARE_PREFIX = /^[^/]*\b(kubernetes\.io|k8s\.io|gatewright\.dev)$/;
 
 function findKeyProblem(key: string): string | undefined {
-  if (/^[^/]*\b(kubernetes\.io|k8s\.io|gatewright\.dev)$/.test(key)) return "end a prefix with /";
+  if (BARE_PREFIX.test(key)) return "end a prefix with /";
   const [, prefix, name = ""] = /^(?:([^/]*)\/)?(.*)$/s.exec(key) ?? [];
-  // The prefix of an annotation can have capital letters.
-  const isPrefix = prefix === undefined || (prefix.length <= 253 && SUBDOMAIN.test(prefix.toLowerCase()));
-  const isName = /^([a-z0-9]([-\w.]{0,61}[a-z0-9])?)?$/i.test(name);
-  return isPrefix && isName
+  // Ignore case, because the prefix of an annotation can have capital letters.
+  const isValidPrefix = prefix === undefined || (prefix.length <= 253 && SUBDOMAIN.test(prefix.toLowerCase()));
+  const isValidName = /^([a-z0-9]([-\w.]{0,61}[a-z0-9])?)?$/i.test(name);
+  return isValidPrefix && isValidName
     ? undefined
     : "write a key without a value, such as example.com/plan, or a prefix such as example.com/";
 }
 
-const ACCOUNT = "system:serviceaccount:";
-const ACCOUNTS = "group:system:serviceaccounts:";
+const ACCOUNT_PREFIX = "system:serviceaccount:";
+const ACCOUNT_GROUP_PREFIX = "group:system:serviceaccounts:";
 
 /** Groups of Kubernetes and kubeadm. */
-const GROUP =
+const WELL_KNOWN_GROUP =
   /^(system:serviceaccounts|(system:(masters|nodes|(un)?authenticated|bootstrappers|monitoring)|kubeadm:cluster-admins)$)/;
 
-function findProblem(name: string, isExact: boolean): string | undefined {
+/** Common misspellings of a service account, such as `ci/deployer` and `serviceaccount:ci:deployer`. */
+const MISSPELLED_ACCOUNT = /^[\w-]+\/|^(system:)?serviceaccount:[^:]+:/i;
+
+function findUserProblem(name: string, { allowGroups }: { allowGroups: boolean }): string | undefined {
   if (name.includes("*")) return "patterns are not supported";
   if (/^(group:)?\s|\s$/.test(name)) return "remove the whitespace";
-  if (GROUP.test(name)) return "this is a group: write group:<name>";
+  if (WELL_KNOWN_GROUP.test(name)) return "this is a group: write group:<name>";
   if (name.startsWith("group:")) {
-    if (isExact) return "list the users of the group";
-    if (name.startsWith(`group:${ACCOUNT}`)) {
-      return `write one service account without group:, or all of a namespace as ${ACCOUNTS}<namespace>`;
+    if (!allowGroups) return "list the users of the group";
+    if (name.startsWith(`group:${ACCOUNT_PREFIX}`)) {
+      return `write one service account without group:, or all of a namespace as ${ACCOUNT_GROUP_PREFIX}<namespace>`;
     }
-    if (name.startsWith(ACCOUNTS) && !NAMESPACE.test(name.slice(ACCOUNTS.length))) {
-      return `write the service accounts of a namespace as ${ACCOUNTS}<namespace>`;
+    if (name.startsWith(ACCOUNT_GROUP_PREFIX) && !NAMESPACE.test(name.slice(ACCOUNT_GROUP_PREFIX.length))) {
+      return `write the service accounts of a namespace as ${ACCOUNT_GROUP_PREFIX}<namespace>`;
     }
     return name === "group:" ? "write a group as group:<name>" : undefined;
   }
   if (/^groups?:/i.test(name)) return "write a group as group:<name>";
-  const [namespace = "", ...rest] = name.slice(ACCOUNT.length).split(":");
-  const isWrong = name.startsWith(ACCOUNT)
+  const [namespace = "", ...rest] = name.slice(ACCOUNT_PREFIX.length).split(":");
+  const isInvalid = name.startsWith(ACCOUNT_PREFIX)
     ? !NAMESPACE.test(namespace) || !SUBDOMAIN.test(rest.join(":"))
-    : /^[\w-]+\/|^(system:)?serviceaccount:[^:]+:/i.test(name);
-  return isWrong ? `write a service account as ${ACCOUNT}<namespace>:<name>` : undefined;
+    : MISSPELLED_ACCOUNT.test(name);
+  return isInvalid ? `write a service account as ${ACCOUNT_PREFIX}<namespace>:<name>` : undefined;
 }

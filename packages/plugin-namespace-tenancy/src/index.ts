@@ -1,12 +1,13 @@
 import { definePlugin, SYSTEM_CONTROLLERS } from "@gatewright/core";
 import { checkConfig, CONFIG, type Config } from "./config.ts";
+import { keepOwners, setOwner } from "./mutate-namespace.ts";
 import { APPROVAL_RULE, reads, ROLE_BINDINGS, ROLES } from "./reads.ts";
 import { reconcileNamespace } from "./reconcile-namespace.ts";
 import { reviewContent } from "./review-content.ts";
-import { keepOwners, reviewNamespace, setOwner } from "./review-namespace.ts";
+import { reviewNamespace } from "./review-namespace.ts";
 import { createState } from "./state.ts";
 
-/** Without these exemptions, Services would keep dead Pods while no replica responds. */
+/** Exempts controllers, so that Services don't keep routing to dead Pods during a webhook outage. */
 const getExemptUsernames = ({ controllers }: Config) => [...SYSTEM_CONTROLLERS, ...controllers];
 
 /**
@@ -52,7 +53,7 @@ export default definePlugin({
       },
       mustReceive: { resources: ["namespaces"] },
       sideEffects: "NoneOnDryRun",
-      // Without approvals, namespaces would lose their owners when the plugin is enforced.
+      // Record approvals in warn and audit mode too, or namespaces would lose their owners once it's enforced.
       alwaysApply: true,
       handle: reviewNamespace,
     },
@@ -70,9 +71,9 @@ export default definePlugin({
     resource: "v1/namespaces",
     watches: {
       [ROLE_BINDINGS]: ({ namespace }) => ({ name: namespace }),
-      [ROLES]: ({ object }) => ({ name: object.of }),
+      [ROLES]: ({ object }) => ({ name: object.targetNamespace }),
     },
-    // Otherwise, a user who often changes his namespaces would delay the RoleBindings of others.
+    // Reconcile concurrently, so that one user's frequent changes don't delay the RoleBindings of others.
     maxConcurrentReconciles: 10,
     alwaysApply: true,
     handle: reconcileNamespace,

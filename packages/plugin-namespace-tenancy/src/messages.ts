@@ -24,7 +24,7 @@ export async function denyUnlessSelf(
   { cluster, deny }: Context,
 ): Promise<void> {
   if (problems.length === 0) return;
-  // Without the server's name, no request is exempt.
+  // If the server's username is unavailable, exempt nobody.
   const self = await cluster.username().catch(() => "");
   if (self !== "" && username === self) return;
   for (const problem of problems) deny(problem.message, problem);
@@ -46,7 +46,7 @@ export function onlyOwners(user: User, { name, owners }: OwnedNamespace, what: s
   };
 }
 
-export function isClosed(namespace: string, why: string): Problem {
+export function namespaceClosed(namespace: string, why: string): Problem {
   return {
     message: `namespace ${quoteName(namespace)} is closed to all but administrators: ${why}`,
   };

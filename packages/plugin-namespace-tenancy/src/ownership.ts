@@ -1,7 +1,7 @@
 import type { DeepReadonly, KubernetesObject, ReconcileContext } from "@gatewright/core";
 import type { Config } from "./config.ts";
 import type { State } from "./state.ts";
-import { isAccountOf, isNamed, quoteName, type User } from "./users.ts";
+import { isAccountOf, isListed, quoteName, type User } from "./users.ts";
 
 /** Prefix of the annotations that store the owners and members of a namespace. */
 export const PREFIX = "tenancy.gatewright.dev/";
@@ -11,6 +11,8 @@ export const OWNERS = `${PREFIX}owners` as const;
 export const MEMBERS = `${PREFIX}members` as const;
 /** Annotation of a Namespace with the user who created it. */
 export const CREATOR = `${PREFIX}creator` as const;
+/** Annotation with the user who requested an OpenShift project, whose namespace a service account then creates. */
+export const REQUESTER = "openshift.io/requester";
 
 export interface OwnedNamespace {
   readonly state: "owned";
@@ -29,14 +31,15 @@ export type NamespaceObject = DeepReadonly<Pick<KubernetesObject, "metadata">>;
 
 export function getOwnership({ metadata }: NamespaceObject): Ownership {
   const { name = "", annotations } = metadata ?? {};
-  const [owners, members] = [annotations?.[OWNERS], annotations?.[MEMBERS]];
-  // The server removes owners by an empty value, because server-side apply cannot delete annotations of others.
+  const owners = annotations?.[OWNERS];
+  const members = annotations?.[MEMBERS];
+  // Treat empty as absent: the server blanks these, because server-side apply can't delete another manager's keys.
   if (!owners && !members) return { state: "unowned" };
   try {
-    const owned = { name, owners: parse(OWNERS, owners), members: parse(MEMBERS, members || "[]") };
+    const owned = { name, owners: parseNames(OWNERS, owners), members: parseNames(MEMBERS, members || "[]") };
     if (owned.owners.length === 0) return { state: "closed", why: "it belongs to nobody" };
     // Members can create Pods with any service account of the namespace, and would become owners.
-    if (owned.owners.some((owner) => isAccountsOf(owner, name))) {
+    if (owned.owners.some((owner) => isAccountOrGroupOf(owner, name))) {
       throw new Error(`annotation ${OWNERS} is invalid: service accounts of the namespace cannot own it`);
     }
     return { state: "owned", ...owned };
@@ -47,41 +50,42 @@ export function getOwnership({ metadata }: NamespaceObject): Ownership {
 
 /** Maximum length of the annotation with owners, and of the one with members, in characters. */
 const MAX_LENGTH = 8_192;
+const MAX_NAMES = 100;
 
-function parse(annotation: string, text: string | undefined): readonly string[] {
-  const wrong = (problem: string) => new Error(`annotation ${annotation} is invalid: ${problem}`);
-  if (text === undefined) throw wrong("it is missing");
+function parseNames(annotation: string, text: string | undefined): readonly string[] {
+  const invalid = (problem: string) => new Error(`annotation ${annotation} is invalid: ${problem}`);
+  if (text === undefined) throw invalid("it is missing");
   let names: unknown;
   try {
     names = JSON.parse(text);
   } catch {
-    throw wrong('it is not valid JSON, such as ["alice","group:developers"]');
+    throw invalid('it is not valid JSON, such as ["alice","group:developers"]');
   }
   if (!Array.isArray(names) || !names.every((name) => typeof name === "string" && name !== "")) {
-    throw wrong('it must be a list of names, such as ["alice","group:developers"]');
+    throw invalid('it must be a list of names, such as ["alice","group:developers"]');
   }
   // RBAC does not accept such names in a RoleBinding.
-  const odd = names.find((name) => name === "group:" || /[\u007f-\u009f\p{Cn}\p{Cs}]/u.test(name));
-  if (odd !== undefined) throw wrong(`${quoteName(odd)} is not a valid user or group`);
-  if (names.length > 100) {
-    throw wrong(`it has ${names.length} names, but at most 100 are allowed`);
+  const invalidName = names.find((name) => name === "group:" || /[\u007f-\u009f\p{Cn}\p{Cs}]/u.test(name));
+  if (invalidName !== undefined) throw invalid(`${quoteName(invalidName)} is not a valid user or group`);
+  if (names.length > MAX_NAMES) {
+    throw invalid(`it has ${names.length} names, but at most ${MAX_NAMES} are allowed`);
   }
-  // Each server keeps the names of all namespaces in its memory, and users can create many.
+  // Limit the size, because every replica caches these annotations for all namespaces.
   if (text.length > MAX_LENGTH) {
-    throw wrong(`it has ${text.length} characters, but at most ${MAX_LENGTH} are allowed`);
+    throw invalid(`it has ${text.length} characters, but at most ${MAX_LENGTH} are allowed`);
   }
   return names as string[];
 }
 
 /** Returns whether a name is a service account of a namespace, or the group of all of them. */
-export function isAccountsOf(name: string, namespace: string): boolean {
+export function isAccountOrGroupOf(name: string, namespace: string): boolean {
   return isAccountOf(name, namespace) || name === `group:system:serviceaccounts:${namespace}`;
 }
 
 /** Returns the relation of a user to a namespace. The namespace's service accounts are members. */
 export function getRole(user: User, { name, owners, members }: OwnedNamespace): "owner" | "member" | "stranger" {
-  if (isNamed(user, owners)) return "owner";
-  return isNamed(user, members) || isAccountOf(user.username ?? "", name) ? "member" : "stranger";
+  if (isListed(user, owners)) return "owner";
+  return isListed(user, members) || isAccountOf(user.username ?? "", name) ? "member" : "stranger";
 }
 
 /**
@@ -99,12 +103,12 @@ export async function isReserved(
     // OpenShift rejects project requests for these names, and gives some of these namespaces extra privileges.
     /^(kube|kubernetes|openshift)(-|$)/.test(name) ||
     name === cluster.namespace ||
-    trusted.some((user) => isAccountsOf(user, name)) ||
+    trusted.some((user) => isAccountOrGroupOf(user, name)) ||
     reservedNames.some((pattern) =>
       pattern.endsWith("*") ? name.startsWith(pattern.slice(0, -1)) : name === pattern,
     ) ||
     isAccountOf(await cluster.username().catch(() => ""), name) ||
-    // The API server does not send changes of such a Namespace, so every user who may patch it can write its owners.
+    // The webhook doesn't see changes to an excluded Namespace, so anybody who can patch it could forge its owners.
     state.excluded.includes(name)
   );
 }

@@ -11,19 +11,19 @@ export const MANAGED_NAMES: readonly string[] = Object.values(MANAGED);
 /** Label of the Roles that approve the owners and members of a namespace. Its value is the name of this namespace. */
 export const APPROVAL_LABEL = `${PREFIX}approves`;
 
-/** The rule of these Roles. It allows no request, but the API server lets only users who have it write such a Role. */
+/** Marks a Role as an approval. It grants nothing, but RBAC lets only users who hold it write a Role with it. */
 export const APPROVAL_RULE = {
   apiGroups: ["tenancy.gatewright.dev"],
   resources: ["owners"],
   verbs: ["approve"],
 } as const;
 
-/** What the plugin keeps of each object. Users can fill all other annotations and labels with a megabyte. */
+/** The cached fields of each object. Other annotations and labels are dropped, because users can make them huge. */
 export const reads = {
   "v1/namespaces": ({ metadata, status }: DeepReadonly<Kinds["v1/namespaces"]>) => {
     const { name = "", uid = "", resourceVersion = "", creationTimestamp = "", annotations } = metadata;
-    const own = Object.entries(annotations ?? {}).filter(([key]) =>
-      [OWNERS, MEMBERS, CREATOR].some((own) => own === key),
+    const tenancyAnnotations = Object.entries(annotations ?? {}).filter(
+      ([key]) => key === OWNERS || key === MEMBERS || key === CREATOR,
     );
     return {
       metadata: {
@@ -31,14 +31,14 @@ export const reads = {
         uid,
         resourceVersion,
         creationTimestamp,
-        annotations: Object.fromEntries(own),
+        annotations: Object.fromEntries(tenancyAnnotations),
       },
-      isEnding: metadata.deletionTimestamp !== undefined,
+      isTerminating: metadata.deletionTimestamp !== undefined,
       remainingFinalizers:
         status?.conditions?.find(({ type }) => type === "NamespaceFinalizersRemaining")?.message ?? "",
     };
   },
-  // Only Gatewright and administrators can write RoleBindings with these names. Those of users can be very large.
+  // Cache only the managed RoleBindings, which users can't write. Others can be very large.
   [ROLE_BINDINGS]: {
     names: MANAGED_NAMES,
     keep(binding: DeepReadonly<Kinds[typeof ROLE_BINDINGS]>) {
@@ -49,7 +49,7 @@ export const reads = {
         finalizers,
         roleRef,
         subjects,
-        // Without the permissions of the role, the server can remove finalizers only if all other fields stay the same.
+        // Keep the whole object: without the role's permissions, the server may change nothing but the finalizers.
         terminating: deletionTimestamp === undefined ? undefined : binding,
       };
     },
@@ -70,7 +70,7 @@ export const reads = {
         name: metadata.name ?? "",
         // Without the uid, server-side apply would create a deleted approval again.
         preconditions: { uid: metadata.uid ?? "", resourceVersion: metadata.resourceVersion ?? "" },
-        of: metadata.labels?.[APPROVAL_LABEL] ?? "",
+        targetNamespace: metadata.labels?.[APPROVAL_LABEL] ?? "",
         uid: read(`${PREFIX}uid`),
         // These are empty after the write is stored.
         userHash: read(`${PREFIX}user-hash`),

@@ -5,7 +5,7 @@ import {
   getApprovalName,
   getTenants,
   isSameTenants,
-  KEYS,
+  TENANT_ANNOTATIONS,
   listApprovals,
   markStored,
   NOBODY,
@@ -17,7 +17,7 @@ import { type Kept, ROLES } from "./reads.ts";
 import { reconcileRoleBindings } from "./role-bindings.ts";
 import type { State } from "./state.ts";
 
-/** Seconds after which the approval of a write that was not stored is deleted. API servers end a request after 60. */
+/** How long a pending approval is kept. This is twice the API server's request timeout. */
 const PENDING_SECONDS = 120;
 
 type Context = ReconcileContext<Config, State, Kept>;
@@ -30,18 +30,18 @@ export async function reconcileNamespace(
 ): Promise<{ requeueAfterSeconds: number } | undefined> {
   const { cluster } = context;
   const namespace = await cluster.get("v1/namespaces", name);
-  const approvals = (await listApprovals(cluster)).filter((approval) => approval.of === name);
+  const approvals = (await listApprovals(cluster)).filter((approval) => approval.targetNamespace === name);
   if (namespace === undefined) return deleteOutdated(approvals, undefined, context);
   const approved = (await findApproved(namespace, context)) ?? NOBODY;
   const isApproved = isSameTenants(approved, getTenants(namespace));
-  // Only the approvals stay up to date. Otherwise, they would fill their limits, and removed members could use old ones.
+  // In warn and audit mode, maintain only the approvals. Old ones would use up the limits and readmit removed members.
   if (!context.state.isEnforced) {
-    return isApproved ? confirm(namespace, approvals, context) : deletePending(approvals, namespace, context);
+    return isApproved ? confirmApproval(namespace, approvals, context) : deletePending(approvals, namespace, context);
   }
-  // The approval is marked first, so that the server can restore all owners and members who had access.
+  // Write the RoleBindings last, so that everybody who gets access has a stored approval to restore from.
   try {
     return isApproved
-      ? await confirm(namespace, approvals, context)
+      ? await confirmApproval(namespace, approvals, context)
       : await restore(namespace, approved, approvals, context);
   } finally {
     await reconcileRoleBindings(namespace, approved, context);
@@ -55,7 +55,7 @@ export async function reconcileNamespace(
  * Either cache can be behind, and a change back to earlier annotations reuses the name of their approval. So each write
  * has a precondition, and other approvals are deleted only after it has succeeded.
  */
-async function confirm(namespace: Namespace, approvals: readonly Approval[], context: Context) {
+async function confirmApproval(namespace: Namespace, approvals: readonly Approval[], context: Context) {
   const { cluster } = context;
   const { uid, resourceVersion } = namespace.metadata;
   const hasTenants = !isSameTenants(getTenants(namespace), NOBODY);
@@ -87,16 +87,16 @@ const isExpired = ({ isStored, time }: Approval) => !isStored && time < Date.now
 
 /** Deletes approvals that no write can use any more. Otherwise, a removed member could write old annotations again. */
 async function deleteOutdated(approvals: readonly Approval[], namespace: Namespace | undefined, context: Context) {
-  let isPending = false;
+  let hasRemaining = false;
   for (const approval of approvals) {
     const { uid, version, isStored } = approval;
     const isOlder = version < Number(namespace?.metadata.resourceVersion ?? Infinity);
-    // The API server reviews a write again if the Namespace has changed since the review.
+    // A pending approval for an older version is obsolete, because the API server reviews a conflicting write again.
     const isReplaced = isOlder && (isStored || uid === namespace?.metadata.uid);
     if (isReplaced || isExpired(approval)) await deleteApproval(approval, context);
-    else isPending = true;
+    else hasRemaining = true;
   }
-  return isPending ? { requeueAfterSeconds: PENDING_SECONDS } : undefined;
+  return hasRemaining ? { requeueAfterSeconds: PENDING_SECONDS } : undefined;
 }
 
 async function deleteApproval({ name, preconditions }: Approval, { cluster }: Context): Promise<undefined> {
@@ -104,13 +104,13 @@ async function deleteApproval({ name, preconditions }: Approval, { cluster }: Co
   await cluster.delete(ROLES, name, { namespace: cluster.namespace, resourceVersion }).catch(ignoreOutdated);
 }
 
-/** Deletes the outdated approvals of a namespace with forged annotations. The server needs the stored one to restore them. */
+/** Deletes outdated pending approvals, but keeps the stored ones, from which forged annotations are restored. */
 function deletePending(approvals: readonly Approval[], namespace: Namespace, context: Context) {
   const pending = approvals.filter(({ isStored }) => !isStored);
   return deleteOutdated(pending, namespace, context);
 }
 
-/** Ignores that an object was changed or deleted meanwhile, because this starts the next call. */
+/** Ignores the error for a concurrently changed or deleted object, because that change triggers another reconcile. */
 function ignoreOutdated(error: { status?: number }): undefined {
   if (error.status !== 404 && error.status !== 409) throw error;
 }
@@ -119,7 +119,7 @@ function ignoreOutdated(error: { status?: number }): undefined {
 async function restore(namespace: Namespace, approved: Tenants, approvals: readonly Approval[], context: Context) {
   const { cluster, log } = context;
   const { name, uid, resourceVersion, annotations: before } = namespace.metadata;
-  const keys = KEYS.filter((key) => approved[key] !== "" || before[key] !== undefined);
+  const keys = TENANT_ANNOTATIONS.filter((key) => approved[key] !== "" || before[key] !== undefined);
   const annotations = Object.fromEntries(keys.map((key) => [key, approved[key]]));
   await deletePending(approvals, namespace, context);
   try {
@@ -141,7 +141,7 @@ async function restore(namespace: Namespace, approved: Tenants, approvals: reado
       "restored the owners, members and creator of a namespace, because they were changed without a review",
     );
   } else if (before[OWNERS]) {
-    const command = getCommand(namespace);
+    const command = formatReassignCommand(namespace);
     const hint = command === undefined ? "" : ". If they are correct, run the command";
     log.warn(
       { namespace: name, command },
@@ -152,11 +152,11 @@ async function restore(namespace: Namespace, approved: Tenants, approvals: reado
 }
 
 /** Returns the command that adds the former owners of a namespace again. */
-function getCommand(namespace: NamespaceObject): string | undefined {
+function formatReassignCommand(namespace: NamespaceObject): string | undefined {
   const ownership = getOwnership(namespace);
   if (ownership.state !== "owned") return undefined;
   const escape = (unit: string) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`;
-  // Users chose these names, which could otherwise end the quotes or look like another name.
+  // Escape the user-supplied names, which could otherwise break out of the quotes or imitate another name.
   const owners = JSON.stringify(ownership.owners).replace(/[^\x20-\x7e]|'/g, escape);
   return `kubectl annotate namespace ${ownership.name} --overwrite '${OWNERS}=${owners}'`;
 }

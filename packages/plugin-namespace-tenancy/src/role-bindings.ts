@@ -1,4 +1,4 @@
-import type { DeepReadonly, Kinds, ReconcileContext } from "@gatewright/core";
+import type { ClusterError, DeepReadonly, Kinds, ReconcileContext } from "@gatewright/core";
 import type { Config } from "./config.ts";
 import { getOwnership, isReserved, type Ownership, PREFIX } from "./ownership.ts";
 import { type Kept, MANAGED, ROLE_BINDINGS } from "./reads.ts";
@@ -12,12 +12,22 @@ type Subject = NonNullable<RoleBinding["subjects"]>[number];
 /** Keeps the RoleBindings of a terminating namespace while other finalizers may need its owners and members. */
 const FINALIZER = `${PREFIX}access`;
 
+/** Statuses with which the API server may reject a change to an oversized RoleBinding. */
+const OVERSIZED_STATUSES = [403, 413, 422, 500];
+
 type Namespace = DeepReadonly<Kept["v1/namespaces"]>;
 type KeptBinding = DeepReadonly<Kept[typeof ROLE_BINDINGS]>;
 type Context = ReconcileContext<Config, State, Kept>;
 
+interface DesiredBinding {
+  readonly who: keyof typeof MANAGED;
+  /** The users and groups that get access. */
+  readonly names: readonly string[];
+  readonly needsFinalizer: boolean;
+}
+
 /**
- * Writes the RoleBindings of a namespace, so that its owners and members have access. No webhook receives reads.
+ * Writes the RoleBindings that give owners and members access to a namespace. This covers reads, which no webhook sees.
  *
  * @param annotations - the approved annotations of the namespace
  */
@@ -26,79 +36,104 @@ export async function reconcileRoleBindings(
   annotations: Readonly<Record<string, string>>,
   context: Context,
 ): Promise<void> {
-  const { cluster, config, log } = context;
-  const { isEnding } = namespace;
+  const { cluster, log } = context;
   const { name } = namespace.metadata;
   const ownership = getOwnership({ metadata: { name, annotations } });
   const isOwned = ownership.state === "owned" && !(await isReserved(name, context));
   if (ownership.state === "closed") log.warn(`namespace ${name} is closed: ${ownership.why}`);
-  const found = await cluster.list(ROLE_BINDINGS, { namespace: name });
-  const held = found.filter(({ finalizers }) => finalizers.includes(FINALIZER));
-  const write = async (who: keyof typeof MANAGED): Promise<void> => {
-    const before = found.find((binding) => binding.name === MANAGED[who]);
+  const bindings = await cluster.list(ROLE_BINDINGS, { namespace: name });
+  const finalizerCount = bindings.filter(({ finalizers }) => finalizers.includes(FINALIZER)).length;
+  const mustKeepAccess = namespace.isTerminating && mayNeedTenants(namespace, finalizerCount);
+  const reconcile = (who: keyof typeof MANAGED) => {
+    const existing = bindings.find((binding) => binding.name === MANAGED[who]);
     const names = isOwned ? ownership[who] : [];
-    const isRole = before !== undefined && isManaged(before, who, config);
-    const isSame = hasSubjects(before, names);
-    const isHeld = isEnding && names.length > 0 && mayNeedTenants(namespace, held.length);
-    const wasHeld = before !== undefined && held.includes(before);
-    // A deleted RoleBinding gives access until its last finalizer is gone, and users could add finalizers.
-    const finalizers = before?.finalizers.filter((finalizer) => finalizer === FINALIZER && isHeld && isRole);
-    if (before?.terminating !== undefined && finalizers?.length !== before.finalizers.length) {
-      const metadata = { ...before.terminating.metadata, finalizers };
-      await cluster.update(ROLE_BINDINGS, { ...before.terminating, metadata });
+    const needsFinalizer = mustKeepAccess && names.length > 0;
+    return reconcileBinding(namespace, existing, { who, names, needsFinalizer }, context);
+  };
+  // Finish both even if one fails, so that removed users still lose the other RoleBinding.
+  const results = await Promise.allSettled([reconcile("members"), reconcile("owners")]);
+  const failed = results.find((result) => result.status === "rejected");
+  if (failed !== undefined) throw failed.reason;
+}
+
+async function reconcileBinding(
+  namespace: Namespace,
+  existing: KeptBinding | undefined,
+  desired: DesiredBinding,
+  context: Context,
+): Promise<void> {
+  const { cluster, config } = context;
+  const { who, names, needsFinalizer } = desired;
+  const hasCorrectRole = existing !== undefined && isManaged(existing, who, config);
+  if (existing?.terminating !== undefined) {
+    // Remove unneeded finalizers, even those of users, because a deleted RoleBinding grants access until it's gone.
+    const keepsFinalizer = needsFinalizer && hasCorrectRole;
+    const finalizers = existing.finalizers.filter((finalizer) => keepsFinalizer && finalizer === FINALIZER);
+    if (finalizers.length !== existing.finalizers.length) {
+      const metadata = { ...existing.terminating.metadata, finalizers };
+      await cluster.update(ROLE_BINDINGS, { ...existing.terminating, metadata });
       return;
     }
-    if (isRole && isSame && isHeld === wasHeld) return;
-    // In a terminating namespace, the API server creates nothing.
-    if (isEnding && !isRole) return;
-    // The roleRef of a RoleBinding cannot change.
-    if (!isEnding && before !== undefined && (names.length === 0 || !isRole)) {
-      await cluster.delete(ROLE_BINDINGS, MANAGED[who], { namespace: name });
-      // The deletion starts the next call, which removes the finalizers.
-      if (before.finalizers.length > 0) return;
-    }
-    if (!isEnding && names.length === 0) return;
-    const labels = { "app.kubernetes.io/managed-by": "gatewright" };
-    const written = cluster.apply(ROLE_BINDINGS, {
+  }
+  const hasFinalizer = existing?.finalizers.includes(FINALIZER) ?? false;
+  if (hasCorrectRole && hasSubjects(existing, names) && hasFinalizer === needsFinalizer) return;
+  if (namespace.isTerminating) {
+    // Only update in place, because the API server creates nothing in a terminating namespace.
+    if (hasCorrectRole) await applyBinding(namespace, existing, desired, context);
+    return;
+  }
+  // Delete a RoleBinding that is no longer needed, or that has to be recreated because its roleRef is immutable.
+  if (existing !== undefined && (names.length === 0 || !hasCorrectRole)) {
+    await cluster.delete(ROLE_BINDINGS, MANAGED[who], { namespace: namespace.metadata.name });
+    // The deletion triggers another reconcile, which removes the finalizers.
+    if (existing.finalizers.length > 0) return;
+  }
+  if (names.length > 0) await applyBinding(namespace, existing, desired, context);
+}
+
+async function applyBinding(
+  namespace: Namespace,
+  existing: KeptBinding | undefined,
+  { who, names, needsFinalizer }: DesiredBinding,
+  { cluster, config, log }: Context,
+): Promise<void> {
+  const { name } = namespace.metadata;
+  try {
+    await cluster.apply(ROLE_BINDINGS, {
       apiVersion: `${API_GROUP}/v1`,
       kind: "RoleBinding",
       metadata: {
         name: MANAGED[who],
         namespace: name,
-        labels,
-        finalizers: isHeld ? [FINALIZER] : [],
+        labels: { "app.kubernetes.io/managed-by": "gatewright" },
+        finalizers: needsFinalizer ? [FINALIZER] : [],
       },
       roleRef: { apiGroup: API_GROUP, kind: "ClusterRole", name: config.clusterRoles[who] },
       subjects: names.map(toSubject),
     });
-    await written.catch(async (error: { status?: number }) => {
-      // Users could make a RoleBinding too large for a change, to keep their access. The next call creates a new one.
-      const hasRemoved = before?.subjects.some((subject) => !names.includes(toName(subject)));
-      if (hasRemoved && !isEnding && [403, 413, 422, 500].includes(error.status ?? 0)) {
-        await cluster.delete(ROLE_BINDINGS, MANAGED[who], { namespace: name });
-      }
-      throw error;
-    });
-    log.info({ roleBinding: MANAGED[who], subjects: names.length }, "wrote a RoleBinding");
-  };
-  // If the API server rejects one of them, the other must still lose removed users.
-  const results = await Promise.allSettled([write("members"), write("owners")]);
-  const failed = results.find((result) => result.status === "rejected");
-  if (failed !== undefined) throw failed.reason;
+  } catch (error) {
+    // Users could keep their access by making the RoleBinding too large to change. Delete it, so that it's recreated.
+    const revokesAccess = existing?.subjects.some((subject) => !names.includes(toName(subject)));
+    if (revokesAccess && !namespace.isTerminating && OVERSIZED_STATUSES.includes((error as ClusterError).status)) {
+      await cluster.delete(ROLE_BINDINGS, MANAGED[who], { namespace: name });
+    }
+    throw error;
+  }
+  log.info({ roleBinding: MANAGED[who], subjects: names.length }, "wrote a RoleBinding");
 }
 
 /**
- * Returns whether objects in a terminating namespace may still have finalizers of others.
+ * Returns whether a terminating namespace may still contain objects with finalizers, besides the managed RoleBindings.
  *
- * @param held - number of RoleBindings with the finalizer of this plugin
+ * @param finalizerCount - number of RoleBindings with the finalizer of this plugin
  */
-function mayNeedTenants({ remainingFinalizers }: Namespace, held: number): boolean {
+function mayNeedTenants({ remainingFinalizers }: Namespace, finalizerCount: number): boolean {
   // The namespace controller writes: "Some content in the namespace has finalizers remaining: example.com/held in 1
   // resource instances, …". Before it has deleted the RoleBindings, their finalizer is not in this list.
   const matches = [...remainingFinalizers.matchAll(/(\S+) in (\d+) resource instances/g)];
   const [, finalizer, count] = matches[0] ?? [];
-  // Members can create other objects with the finalizer of this plugin.
-  return matches.length !== 1 || finalizer !== FINALIZER || Number(count) > held;
+  // Compare the count too, because members can put this plugin's finalizer on other objects.
+  return matches.length !== 1 || finalizer !== FINALIZER || Number(count) > finalizerCount;
 }
 
 function hasSubjects(binding: KeptBinding | undefined, names: readonly string[]): boolean {
@@ -112,7 +147,7 @@ function hasSubjects(binding: KeptBinding | undefined, names: readonly string[])
 export function hasRoleBindings(ownership: Ownership, bindings: readonly KeptBinding[], config: Config): boolean {
   if (ownership.state !== "owned") return false;
   return (["owners", "members"] as const).every((who) => {
-    // A finalizer can keep a forged RoleBinding that an administrator has deleted.
+    // Skip deleted RoleBindings, because a finalizer can keep a forged one around after an administrator deletes it.
     const found = bindings.find((binding) => isManaged(binding, who, config) && !binding.terminating);
     return hasSubjects(found, ownership[who]);
   });
@@ -120,9 +155,8 @@ export function hasRoleBindings(ownership: Ownership, bindings: readonly KeptBin
 
 /** Returns whether a RoleBinding gives the owners or members of a namespace their ClusterRole. */
 function isManaged({ name, roleRef }: KeptBinding, who: keyof typeof MANAGED, { clusterRoles }: Config): boolean {
-  // Everybody can create a RoleBinding for a role without permissions, such as an empty Role with the same name.
-  const isRole = roleRef.kind === "ClusterRole" && roleRef.name === clusterRoles[who];
-  return name === MANAGED[who] && isRole;
+  // Check the kind too, because anybody can bind an empty Role with the same name.
+  return name === MANAGED[who] && roleRef.kind === "ClusterRole" && roleRef.name === clusterRoles[who];
 }
 
 function toSubject(name: string): Subject {
@@ -135,6 +169,6 @@ function toSubject(name: string): Subject {
 export function toName({ kind, name, namespace }: Subject): string {
   if (kind === "Group") return `group:${name}`;
   if (kind === "ServiceAccount") return `system:serviceaccount:${namespace}:${name}`;
-  // No annotation can name such a user.
+  // Add a prefix, so that a user named `group:x` isn't mistaken for that group.
   return name.startsWith("group:") ? `user:${name}` : name;
 }

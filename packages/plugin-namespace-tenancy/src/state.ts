@@ -9,14 +9,14 @@ export interface Sender {
 
 /** Data that the webhooks and the reconciler of the plugin share. */
 export interface State {
-  /** With false, the plugin writes only approvals. */
+  /** False in warn and audit mode, where the reconciler writes only approvals. */
   readonly isEnforced: boolean;
   /** Namespaces that the `namespaceSelector` of this webhook excludes by their names. */
   readonly excluded: readonly string[];
-  /** Labels by which the server's webhooks select namespaces. Tenants could bypass the webhooks with them. */
+  /** Labels in the webhooks' `namespaceSelector`s. They're protected, because changing one could bypass a webhook. */
   readonly selectedLabels: readonly string[];
   /** Namespaces that this replica has allowed recently, by name. The cache may not have them yet. */
-  readonly recent: Map<string, { readonly creatorHash: string; readonly at: number }>;
+  readonly reservations: Map<string, { readonly creatorHash: string; readonly time: number }>;
   /** Approvals that this replica is writing. The cache does not have them yet. */
   readonly runningApprovals: Set<Sender>;
 }
@@ -47,7 +47,7 @@ export function createState({ webhook, enforcement, namespaceSelectors }: SetupC
     isEnforced: enforcement === "enforce",
     excluded,
     selectedLabels,
-    recent: new Map(),
+    reservations: new Map(),
     runningApprovals: new Set(),
   };
 }

@@ -4,11 +4,19 @@ import type { Config } from "./config.ts";
 
 export type User = DeepReadonly<UserInfo>;
 
+const MAX_QUOTED_LENGTH = 100;
+const MAX_LISTED_NAMES = 5;
+
 /** Returns whether a list names a user, or one of the user's groups as `group:<name>`. */
-export function isNamed({ username, groups = [] }: User, names: readonly string[]): boolean {
+export function isListed({ username, groups = [] }: User, names: readonly string[]): boolean {
   return names.some((name) =>
     name.startsWith("group:") ? groups.includes(name.slice("group:".length)) : name === username,
   );
+}
+
+/** Returns whether a user can be listed as an owner, which requires a name that doesn't look like a group. */
+export function canOwn({ username = "" }: User): boolean {
+  return username !== "" && !username.startsWith("group:");
 }
 
 export function isAccountOf(username: string, namespace: string): boolean {
@@ -26,7 +34,7 @@ export function isKubelet({ username = "", groups = [] }: User): boolean {
   return username.startsWith("system:node:") && groups.includes("system:nodes");
 }
 
-/** Returns a hash of 64 characters, which the plugin keeps instead of a text from a review. */
+/** Hashes text from a request, so that the plugin stores a fixed 64 characters instead of arbitrary input. */
 export function getHash(text: string): string {
   return createHash("sha256").update(text).digest("hex");
 }
@@ -36,17 +44,17 @@ export function getHash(text: string): string {
  * the message, or look like another name.
  */
 export function quoteName(name = ""): string {
-  const quoted = JSON.stringify(name.slice(0, 100)).replace(
+  const quoted = JSON.stringify(name.slice(0, MAX_QUOTED_LENGTH)).replace(
     /[^\x20-\x7e]/g,
     (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`,
   );
-  return name.length > 100 ? `${quoted}... (${name.length} characters)` : quoted;
+  return name.length > MAX_QUOTED_LENGTH ? `${quoted}... (${name.length} characters)` : quoted;
 }
 
 /** Formats up to five names for a message: `alice, group:developers and 2 more`. */
 export function formatNames(names: readonly string[]): string {
-  const more = names.length - 5;
-  const texts = names.slice(0, 5).map((name) => (isPlain(name) ? name : quoteName(name)));
+  const more = names.length - MAX_LISTED_NAMES;
+  const texts = names.slice(0, MAX_LISTED_NAMES).map((name) => (isPlain(name) ? name : quoteName(name)));
   return texts.join(", ") + (more > 0 ? ` and ${more} more` : "");
 }
 

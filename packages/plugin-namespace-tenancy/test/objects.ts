@@ -10,8 +10,12 @@ export function createCluster(...objects: readonly KubernetesObject[]): ClusterC
   return createFakeCluster({ objects: [namespace("kube-system"), ...objects] });
 }
 
-export function namespace(name: string, annotations: Record<string, string> = {}, more: Record<string, unknown> = {}) {
-  return { apiVersion: "v1", kind: "Namespace", metadata: { name, annotations, ...more } };
+export function namespace(
+  name: string,
+  annotations: Record<string, string> = {},
+  metadata: Record<string, unknown> = {},
+) {
+  return { apiVersion: "v1", kind: "Namespace", metadata: { name, annotations, ...metadata } };
 }
 
 /** Returns annotations for the owners and members of a namespace, such as `alice` and `group:developers`. */
@@ -22,17 +26,17 @@ export function belongsTo(owners: string[], members: string[] = []): Record<stri
   };
 }
 
-export function configMap(within: string, name = "settings") {
-  return { apiVersion: "v1", kind: "ConfigMap", metadata: { name, namespace: within } };
+export function configMap(namespaceName: string, name = "settings") {
+  return { apiVersion: "v1", kind: "ConfigMap", metadata: { name, namespace: namespaceName } };
 }
 
-export function pod(within: string) {
-  return { apiVersion: "v1", kind: "Pod", metadata: { name: "web", namespace: within }, spec: {} };
+export function pod(namespaceName: string) {
+  return { apiVersion: "v1", kind: "Pod", metadata: { name: "web", namespace: namespaceName }, spec: {} };
 }
 
 /** Creates a RoleBinding. Each subject is a user, `group:<name>` or `account:<namespace>/<name>`. */
 export function roleBinding(
-  within: string,
+  namespaceName: string,
   subjects: string[],
   { name = "granted", kind = "ClusterRole", role = "view" } = {},
 ) {
@@ -40,14 +44,14 @@ export function roleBinding(
   return {
     apiVersion: `${apiGroup}/v1`,
     kind: "RoleBinding",
-    metadata: { name, namespace: within },
+    metadata: { name, namespace: namespaceName },
     roleRef: { apiGroup, kind, name: role },
     subjects: subjects.map((text) => {
       const [, type, rest = ""] = /^(group|account):(.*)$/.exec(text) ?? [];
       if (type === undefined) return { apiGroup, kind: "User", name: text };
       if (type === "group") return { apiGroup, kind: "Group", name: rest };
-      const [of, account = ""] = rest.split("/");
-      return { kind: "ServiceAccount", namespace: of, name: account };
+      const [accountNamespace, account = ""] = rest.split("/");
+      return { kind: "ServiceAccount", namespace: accountNamespace, name: account };
     }),
   };
 }

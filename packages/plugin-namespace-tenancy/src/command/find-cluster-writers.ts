@@ -10,13 +10,13 @@ import { toName } from "../role-bindings.ts";
 
 type ClusterRole = DeepReadonly<Kinds["rbac.authorization.k8s.io/v1/clusterroles"]>;
 type ClusterRoleBinding = DeepReadonly<Kinds["rbac.authorization.k8s.io/v1/clusterrolebindings"]>;
-type Namespace = DeepReadonly<Pick<KubernetesObject, "metadata">>;
+type ObjectWithMetadata = DeepReadonly<Pick<KubernetesObject, "metadata">>;
 
 export interface ClusterObjects {
   readonly clusterRoles: readonly Pick<ClusterRole, "metadata" | "rules">[];
   readonly clusterRoleBindings: readonly Partial<ClusterRoleBinding>[];
-  readonly namespaces: readonly Namespace[];
-  readonly serviceAccounts: readonly Namespace[];
+  readonly namespaces: readonly ObjectWithMetadata[];
+  readonly serviceAccounts: readonly ObjectWithMetadata[];
 }
 
 /** User or group that can write in all namespaces of a cluster, and the reason for this. */
@@ -35,7 +35,7 @@ export interface ClusterWriters {
   readonly controllers: readonly ClusterWriter[];
 }
 
-interface Found {
+interface WriteAccess {
   readonly name: string;
   readonly writes: Set<string>;
   readonly bindings: string[];
@@ -44,6 +44,7 @@ interface Found {
 const EVERYTHING = "everything";
 const ACCOUNTS = "group:system:serviceaccounts";
 const EVERYBODY = ["system:anonymous", "group:system:authenticated", "group:system:unauthenticated", ACCOUNTS];
+const MAX_LISTED_NAMES = 5;
 
 /**
  * Finds the users and groups that can write in all namespaces because of ClusterRoleBindings. Sorts them into
@@ -55,7 +56,7 @@ export function findClusterWriters(objects: ClusterObjects): ClusterWriters {
   const administrators = found.filter(({ name, writes }) => writes.has(EVERYTHING) && !isController(name));
   const controllers = found.filter(({ name }) => isController(name));
   const trusted = new Set([...administrators, ...controllers].map(({ name }) => name));
-  const toWriters = (list: Found[]) =>
+  const toWriters = (list: WriteAccess[]) =>
     list
       .toSorted((a, b) => (a.name < b.name ? -1 : 1))
       .map(({ name, writes, bindings }): ClusterWriter => {
@@ -67,10 +68,10 @@ export function findClusterWriters(objects: ClusterObjects): ClusterWriters {
   return { administrators: toWriters(administrators), controllers: toWriters(controllers) };
 }
 
-function findWriters({ clusterRoles, clusterRoleBindings, serviceAccounts }: ClusterObjects): Found[] {
+function findWriters({ clusterRoles, clusterRoleBindings, serviceAccounts }: ClusterObjects): WriteAccess[] {
   const roles = new Map(clusterRoles.map((role) => [role.metadata.name, role]));
   const accounts = new Set(serviceAccounts.map(({ metadata }) => `${metadata?.namespace}:${metadata?.name}`));
-  const found = new Map<string, Found>();
+  const found = new Map<string, WriteAccess>();
   for (const { metadata, roleRef, subjects } of clusterRoleBindings) {
     // The server's own account needs no configuration.
     if (metadata?.labels?.["app.kubernetes.io/managed-by"] === "gatewright") continue;
@@ -78,9 +79,9 @@ function findWriters({ clusterRoles, clusterRoleBindings, serviceAccounts }: Clu
     if (writes.length === 0) continue;
     for (const subject of subjects ?? []) {
       const name = toName(subject);
-      const account = getAccount(name);
-      // A missing account must not be in the configuration: a tenant could create the account and get its permissions.
-      if (account !== undefined && !accounts.has(account.join(":"))) continue;
+      const account = parseServiceAccount(name);
+      // Skip a missing service account, because a tenant could create it and gain its permissions.
+      if (account !== undefined && !accounts.has(`${account.namespace}:${account.name}`)) continue;
       if (SYSTEM_CONTROLLERS.includes(name)) continue;
       const writer = found.get(name) ?? { name, writes: new Set(), bindings: [] };
       found.set(name, writer);
@@ -93,10 +94,10 @@ function findWriters({ clusterRoles, clusterRoleBindings, serviceAccounts }: Clu
 
 const WRITE_VERBS = ["*", "create", "update", "patch", "delete", "deletecollection"];
 
-/** Resources that are no sign of a controller in the namespaces of users. */
+/** Write access to these resources doesn't indicate a controller that works in tenants' namespaces. */
 const IGNORED: ReadonlySet<string> = new Set([
   ...builtinResources.filter(({ namespaced }) => !namespaced).map(({ resource }) => resource),
-  // These resources have only alpha or old beta versions.
+  // Cluster-scoped resources that have only alpha or old beta versions.
   "clustertrustbundles",
   "storageversionmigrations",
   "storageversions",
@@ -121,32 +122,36 @@ function findWrites(rules: NonNullable<ClusterRole["rules"]>): string[] {
 }
 
 /** Returns the namespace and the name of a service account, or undefined for other users and groups. */
-function getAccount(name: string): [namespace: string, name: string] | undefined {
+function parseServiceAccount(name: string): { namespace: string; name: string } | undefined {
   const [, namespace = "", account = ""] = /^system:serviceaccount:([^:]+):([^:]+)$/.exec(name) ?? [];
-  return account === "" ? undefined : [namespace, account];
+  return account === "" ? undefined : { namespace, name: account };
 }
 
 /** Returns whether a user is probably a controller, and not a person. Some clouds run controllers as `system:` users. */
 const isController = (name: string) => name.startsWith("system:") && name !== "system:anonymous";
 
-function findProblem(name: string, trusted: ReadonlySet<string>, namespaces: readonly Namespace[]): string | undefined {
+function findProblem(
+  name: string,
+  trusted: ReadonlySet<string>,
+  namespaces: readonly ObjectWithMetadata[],
+): string | undefined {
   if (EVERYBODY.includes(name)) return "it includes all users: delete the ClusterRoleBinding";
   if (name.startsWith(`${ACCOUNTS}:`)) {
     return "it includes all service accounts of a namespace: add only the accounts that need these permissions to controllers";
   }
-  const stranger = findStranger(name, trusted, namespaces, new Set());
-  return stranger && `${stranger} can use it, and could then write in all namespaces`;
+  const untrustedUser = findUntrustedUser(name, trusted, namespaces, new Set());
+  return untrustedUser && `${untrustedUser} can use it, and could then write in all namespaces`;
 }
 
 /** Finds a user who normally cannot write in all namespaces, but could do so with the given service account. */
-function findStranger(
+function findUntrustedUser(
   name: string,
   trusted: ReadonlySet<string>,
-  namespaces: readonly Namespace[],
+  namespaces: readonly ObjectWithMetadata[],
   seen: Set<string>,
 ): string | undefined {
   if (!trusted.has(name)) return name;
-  const [home] = getAccount(name) ?? [];
+  const home = parseServiceAccount(name)?.namespace;
   const namespace = namespaces.find(({ metadata }) => metadata?.name === home);
   if (namespace === undefined || seen.has(name)) return undefined;
   seen.add(name);
@@ -154,14 +159,14 @@ function findStranger(
   const ownership = getOwnership(namespace);
   const tenants = ownership.state === "owned" ? [...ownership.owners, ...ownership.members] : [];
   for (const tenant of tenants) {
-    const stranger = findStranger(tenant, trusted, namespaces, seen);
-    if (stranger !== undefined) return stranger;
+    const untrustedUser = findUntrustedUser(tenant, trusted, namespaces, seen);
+    if (untrustedUser !== undefined) return untrustedUser;
   }
   return undefined;
 }
 
 function formatList(names: readonly string[]): string {
-  const more = names.length - 5;
-  const texts = names.toSorted().slice(0, 5);
+  const more = names.length - MAX_LISTED_NAMES;
+  const texts = names.toSorted().slice(0, MAX_LISTED_NAMES);
   return texts.join(", ") + (more > 0 ? ` and ${more} more` : "");
 }

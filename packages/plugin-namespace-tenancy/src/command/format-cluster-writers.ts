@@ -16,9 +16,14 @@ export function formatClusterWriters({ administrators, controllers }: ClusterWri
 function formatList(key: string, writers: readonly ClusterWriter[]): string {
   const isEmpty = writers.every(({ problem }) => problem !== undefined);
   const lines = writers.map(({ name, reason, problem }) => {
-    // A JSON string is a YAML string. In a comment, a line break would end the comment.
-    const line = `- ${JSON.stringify(name)} # ${reason.replaceAll(/[^ -~]/g, "?")}`;
-    return problem === undefined ? `  ${line}\n` : `  # ${line}, but ${problem.replaceAll(/[^ -~]/g, "?")}\n`;
+    // JSON strings are valid YAML, so this quotes any name safely.
+    const line = `- ${JSON.stringify(name)} # ${sanitizeComment(reason)}`;
+    return problem === undefined ? `  ${line}\n` : `  # ${line}, but ${sanitizeComment(problem)}\n`;
   });
   return `${key}:${isEmpty ? " []" : ""}\n${lines.join("")}`;
+}
+
+/** Replaces everything but printable ASCII, so that a line break can't end the comment. */
+function sanitizeComment(text: string): string {
+  return text.replaceAll(/[^ -~]/g, "?");
 }

@@ -13,7 +13,7 @@ without an owner. The command reads the cluster's objects from standard input:
     npx --no -- @gatewright/plugin-namespace-tenancy
 `;
 
-/** Parses a list of kubectl. Returns undefined if the text is no such list, or if a kind is missing. */
+/** Parses the output of `kubectl get -o json`. Returns undefined if it isn't a list, or if a kind is missing. */
 function parseObjects(json: string): ClusterObjects | undefined {
   try {
     const { items } = JSON.parse(json) as { items: KubernetesObject[] };
@@ -24,7 +24,7 @@ function parseObjects(json: string): ClusterObjects | undefined {
       namespaces: kinds["Namespace"],
       serviceAccounts: kinds["ServiceAccount"],
     };
-    // If the user may not list a kind, kubectl still prints the others. The result would look complete.
+    // Require every kind, because kubectl still prints the others if the user isn't allowed to list one.
     return Object.values(objects).includes(undefined) ? undefined : (objects as ClusterObjects);
   } catch {
     return undefined;

@@ -1,0 +1,51 @@
+import type { KubernetesObject, ReviewContext } from "@gatewright/core";
+import type { Config } from "./config.ts";
+import { CREATOR, MEMBERS, type NamespaceObject, OWNERS, REQUESTER } from "./ownership.ts";
+import type { State } from "./state.ts";
+import { canOwn, isController, isListed, quoteName, type User } from "./users.ts";
+
+/** Makes the creator of a new namespace its owner. Administrators and controllers do not become owners. */
+export function setOwner(
+  { object, userInfo: user }: { object: KubernetesObject; userInfo: User },
+  { config, warn }: Pick<ReviewContext<Config, State>, "config" | "warn">,
+): void {
+  const { username = "" } = user;
+  const { name, annotations } = (object.metadata ??= {});
+  if (isListed(user, config.administrators)) {
+    if (annotations?.[OWNERS] !== undefined) return;
+    const what = name === undefined ? "this namespace" : `namespace ${quoteName(name)}`;
+    warn(
+      `${what} has no owner, because an administrator created it; to add an owner: kubectl annotate namespace ${name ?? "<name>"} '${OWNERS}=["<user>"]'`,
+    );
+    return;
+  }
+  if (!canOwn(user)) return;
+  const isProvisioner = isListed(user, config.provisioners);
+  const requester = isProvisioner ? annotations?.[REQUESTER] : undefined;
+  const owner = requester ?? (isController(user, config) ? undefined : username);
+  if (!owner && !isProvisioner) return;
+  object.metadata.annotations = {
+    ...(owner !== undefined && { [OWNERS]: JSON.stringify([owner]) }),
+    [CREATOR]: username,
+    ...annotations,
+  };
+}
+
+/** Restores the plugin's annotations if an update omits them, as `kubectl replace` and Terraform do. */
+export function keepOwners(
+  { object, oldObject, userInfo }: { object: KubernetesObject; oldObject: NamespaceObject; userInfo: User },
+  { config, warn }: Pick<ReviewContext<Config, State>, "config" | "warn">,
+): void {
+  if (isListed(userInfo, config.administrators)) return;
+  const before = oldObject.metadata?.annotations ?? {};
+  const annotations = { ...object.metadata?.annotations };
+  // If the update keeps the owners, omitting the members is a deliberate removal.
+  const keys = annotations[OWNERS] === undefined ? [OWNERS, MEMBERS, CREATOR] : [CREATOR];
+  const omitted = keys.filter((key) => annotations[key] === undefined && before[key] !== undefined);
+  if (omitted.length === 0) return;
+  for (const key of omitted) annotations[key] = before[key] ?? "";
+  (object.metadata ??= {}).annotations = annotations;
+  if (!omitted.includes(OWNERS) || before[OWNERS] === "") return;
+  const name = quoteName(oldObject.metadata?.name);
+  warn(`namespace ${name} keeps its owners and members, although the update omits their annotations`);
+}

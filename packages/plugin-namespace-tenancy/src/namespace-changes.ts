@@ -1,0 +1,99 @@
+import type { DeepReadonly, KubernetesObject } from "@gatewright/core";
+import type { Config } from "./config.ts";
+import { type NamespaceObject, PREFIX } from "./ownership.ts";
+
+const FIELD_MANAGER = "gatewright-namespace-tenancy";
+
+/** Annotations that only describe an OpenShift project, and that the prefix `openshift.io/` doesn't protect. */
+const DESCRIPTIONS = ["openshift.io/display-name", "openshift.io/description"];
+
+type Namespace = DeepReadonly<KubernetesObject> | null;
+
+/** Paths of changed fields, such as `metadata.labels[plan]`. */
+export interface NamespaceChanges {
+  /** The labels and annotations of this plugin. */
+  readonly tenancyFields: readonly string[];
+  /** Other fields that tenants cannot set. */
+  readonly protectedFields: readonly string[];
+}
+
+/** Returns the changed fields of a Namespace that only some users can change. */
+export function findChanges(before: Namespace, after: Namespace, protectedKeys: readonly string[]): NamespaceChanges {
+  const tenancyFields: string[] = [];
+  const protectedFields: string[] = [];
+  if (after === null) return { tenancyFields, protectedFields };
+  for (const map of ["annotations", "labels"] as const) {
+    const oldValues = before?.metadata?.[map];
+    const newValues = after.metadata?.[map];
+    for (const key of new Set([...Object.keys(oldValues ?? {}), ...Object.keys(newValues ?? {})])) {
+      if (oldValues?.[key] === newValues?.[key]) continue;
+      if (key.startsWith(PREFIX)) tenancyFields.push(`metadata.${map}[${key}]`);
+      else if (isProtectedKey(key, protectedKeys)) protectedFields.push(`metadata.${map}[${key}]`);
+    }
+  }
+  for (const field of ["ownerReferences", "finalizers"] as const) {
+    if (!isSame(before?.metadata?.[field], after.metadata?.[field])) {
+      protectedFields.push(`metadata.${field}`);
+    }
+  }
+  if (addsManagedFields(before, after)) protectedFields.push("metadata.managedFields");
+  if (changesSpecFinalizers(before, after)) protectedFields.push("spec.finalizers");
+  return { tenancyFields, protectedFields };
+}
+
+/**
+ * Returns the labels and annotations that a write adds with one of their `allowedValues`. A validating webhook can't tell
+ * whether the user or a mutating webhook added them.
+ */
+export function findAllowedFields(before: NamespaceObject | null, after: NamespaceObject, config: Config): string[] {
+  return (["annotations", "labels"] as const).flatMap((map) =>
+    Object.entries(config.allowedValues)
+      .filter(([key]) => !Object.hasOwn(before?.metadata?.[map] ?? {}, key))
+      .filter(([key, values]) => values.some((value) => value === after.metadata?.[map]?.[key]))
+      .map(([key]) => `metadata.${map}[${key}]`),
+  );
+}
+
+function isProtectedKey(key: string, protectedKeys: readonly string[]): boolean {
+  return protectedKeys.some((protectedKey) =>
+    protectedKey.endsWith("/") ? key.startsWith(protectedKey) && !DESCRIPTIONS.includes(key) : key === protectedKey,
+  );
+}
+
+function changesSpecFinalizers(before: Namespace, after: NonNullable<Namespace>): boolean {
+  if (before !== null) return !isSame(before.spec, after.spec);
+  const finalizers = (after.spec as { finalizers?: string[] } | undefined)?.finalizers ?? [];
+  // Ignore the finalizer that the API server adds to every new Namespace.
+  return finalizers.some((finalizer) => finalizer !== "kubernetes");
+}
+
+/**
+ * Returns whether a write assigns more fields to this plugin, whose next server-side apply would then remove them.
+ * Unassigning is allowed, because the API server does so whenever a user changes a field.
+ */
+function addsManagedFields(before: Namespace, after: Namespace): boolean {
+  const oldEntries = getOwnFields(before);
+  return getOwnFields(after).some((entry) => !oldEntries.some((oldEntry) => isSubset(entry, oldEntry)));
+}
+
+interface FieldTree {
+  readonly [key: string]: FieldTree;
+}
+
+/** Returns the fields that `managedFields` assigns to this plugin, one tree for each entry. */
+function getOwnFields(namespace: Namespace): FieldTree[] {
+  return (namespace?.metadata?.managedFields ?? [])
+    .filter(({ manager }) => manager === FIELD_MANAGER)
+    .map(({ fieldsV1 }) => (fieldsV1 ?? {}) as FieldTree);
+}
+
+function isSubset(fields: FieldTree, all: FieldTree): boolean {
+  const entries = Object.entries(fields);
+  // An empty object stands for the field itself, and so does the key `.` beside the fields in it.
+  if (entries.length === 0) return all["."] !== undefined || Object.keys(all).length === 0;
+  return entries.every(([key, value]) => Object.hasOwn(all, key) && isSubset(value, all[key] as FieldTree));
+}
+
+function isSame(before: unknown, after: unknown): boolean {
+  return JSON.stringify(before ?? []) === JSON.stringify(after ?? []);
+}
