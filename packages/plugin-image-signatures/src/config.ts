@@ -3,7 +3,7 @@ import type { ConfigurationIssue, ConfigOf } from "@gatewright/core";
 import { expandPrefix, getName, type Image, isBelow, normalizeHost } from "./images.ts";
 import { findSignerIssue, type Signer } from "./signers.ts";
 
-// A name without a dot needs a port such as 5000, so that the image `redis:8` does not pass for a registry.
+// Require a typical registry port on a host without a dot, so that the image `redis:8` isn't mistaken for a registry.
 const HOST = "(([a-z\\d-]+(\\.[a-z\\d-]+)+|localhost)(:\\d{1,5})?|[a-z\\d-]+:(80|443|\\d{4,5}))";
 const PREFIX = `${HOST}(/[a-z\\d]([a-z\\d._-]*[a-z\\d])?)*`;
 const PREFIX_MESSAGE = "must be a registry, or a path in it, such as docker.io/library";
@@ -81,7 +81,7 @@ export const schema = {
 /** The plugin's configuration with its defaults. */
 export type Config = ConfigOf<typeof schema>;
 
-/** Finds settings that can never match, and identities that match strangers. */
+/** Finds settings that can never match, and patterns that match untrusted identities. */
 export function checkConfig(config: Config): ConfigurationIssue[] {
   const { rules, allowUnsigned, plainHttp, trustedRoot } = config;
   const issues: ConfigurationIssue[] = [];
@@ -91,17 +91,17 @@ export function checkConfig(config: Config): ConfigurationIssue[] {
   };
   const seen = new Set<string>();
   for (const [index, { images, signedBy }] of rules.entries()) {
-    for (const [at, prefix] of images.entries()) {
-      const path = ["rules", index, "images", at];
+    for (const [position, prefix] of images.entries()) {
+      const path = ["rules", index, "images", position];
       checkSpelling(path, prefix);
-      if (expandPrefix(prefix).some((name) => seen.has(name)) || images.indexOf(prefix) < at) {
+      if (expandPrefix(prefix).some((name) => seen.has(name)) || images.indexOf(prefix) < position) {
         issues.push({ path, message: "is listed twice" });
       }
     }
     for (const name of images.flatMap(expandPrefix)) seen.add(name);
-    for (const [at, signer] of signedBy.entries()) {
+    for (const [position, signer] of signedBy.entries()) {
       const message = findSignerIssue(signer);
-      if (message !== undefined) issues.push({ path: ["rules", index, "signedBy", at], message });
+      if (message !== undefined) issues.push({ path: ["rules", index, "signedBy", position], message });
     }
   }
   for (const [index, prefix] of allowUnsigned.entries()) {
@@ -124,9 +124,9 @@ export function checkConfig(config: Config): ConfigurationIssue[] {
 }
 
 /**
- * Finds rules whose images get a name with other signers, or with none, from a mirror. Validators see only that name.
+ * Finds rules that a mirror would bypass. Validators see only the rewritten image name, so it needs the same signers.
  *
- * @param mirrors - the option of the policy `registry-mirror`
+ * @param mirrors - the `mirrors` option of the `registry-mirror` policy
  */
 export function checkMirrors(config: Config, mirrors: Readonly<Record<string, string>>): ConfigurationIssue[] {
   const sources = Object.entries(mirrors)
@@ -138,6 +138,7 @@ export function checkMirrors(config: Config, mirrors: Readonly<Record<string, st
     const signers = findSignersOfName(config, name);
     const source = sources.find(({ prefix }) => isBelow(name, prefix));
     if (signers === undefined || source === undefined) continue;
+    // registry-mirror doesn't rewrite images that are already in a mirror.
     if (Object.values(mirrors).some((mirror) => isBelow(name, mirror))) continue;
     const renamed = source.mirror.replace(/^[^/]+/, normalizeHost) + name.slice(source.prefix.length);
     if (isDeepStrictEqual(findSignersOfName(config, renamed), signers)) continue;

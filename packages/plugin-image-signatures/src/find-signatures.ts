@@ -8,8 +8,10 @@ const PREDICATE = "dev.sigstore.bundle.predicateType";
 /** Limit for the signatures of one image in each format. A bundle costs two requests. */
 const MAX_SIGNATURES = 1_000;
 const MAX_FIELD_LENGTH = 16 * 1024;
+/** Statuses that some registries return instead of 404 if they lack the referrers API. */
+const UNSUPPORTED_STATUSES = [400, 405, 406, 501];
 
-/** The needed fields of an entry in an index or a manifest. Parsed JSON can be 20 times as large as its text. */
+/** An index or manifest entry. Other fields are dropped, because parsed JSON can be 20 times its text's size. */
 interface Descriptor {
   readonly digest: string;
   readonly mediaType: string;
@@ -18,64 +20,82 @@ interface Descriptor {
   readonly logEntry: string;
 }
 
+/** Reads from a repository, and defers errors so that a failed request can't hide a valid signature elsewhere. */
+class SignatureReader {
+  readonly #repository: Repository;
+  #failure: RegistryError | undefined;
+  #accessDenied: AccessDeniedError | undefined;
+
+  constructor(repository: Repository) {
+    this.#repository = repository;
+  }
+
+  /** Returns the entries of an index or a manifest, or undefined if it's missing or unreadable. */
+  async list(path: string, key: "manifests" | "layers"): Promise<Descriptor[] | undefined> {
+    const text = await this.#repository.get(path).catch((error: RegistryError) => {
+      if (error instanceof AccessDeniedError) this.#accessDenied ??= error;
+      else if (!UNSUPPORTED_STATUSES.includes(error.status ?? 0)) this.#failure ??= error;
+      return undefined;
+    });
+    return text && listDescriptors(text, key);
+  }
+
+  /** Returns the content at a path, or undefined if it's missing, unreadable or too large for a signature. */
+  read(path: string): Promise<Buffer | undefined> {
+    return this.#repository.get(path, MAX_SIGNATURE_BYTES).catch((error: RegistryError) => {
+      if (!(error instanceof TooLargeError)) this.#failure ??= error;
+      return undefined;
+    });
+  }
+
+  async throwDeferredError(digest: string): Promise<void> {
+    if (this.#failure !== undefined) throw this.#failure;
+    // If the image itself is readable, denied access only means that a list doesn't exist.
+    if (this.#accessDenied !== undefined && !(await this.#repository.canRead(digest))) throw this.#accessDenied;
+  }
+}
+
 /** Yields a parser for each unverified signature of a digest: first bundles, then cosign's older format. */
 export async function* findSignatures(repository: Repository, digest: string): AsyncGenerator<() => Signature> {
   const tag = digest.replace(":", "-");
-  // No failed request may hide a valid signature in another place, so errors count only at the end.
-  let failure: RegistryError | undefined;
-  let rejection: AccessDeniedError | undefined;
-  const list = (path: string, key: "manifests" | "layers") =>
-    repository.get(path).then(
-      (text) => text && listDescriptors(text, key),
-      (error: RegistryError) => {
-        if (error instanceof AccessDeniedError) rejection ??= error;
-        // Some registries without the referrers API respond with these codes.
-        else if (![400, 405, 406, 501].includes(error.status ?? 0)) failure ??= error;
-        return undefined;
-      },
-    );
-  const read = (path: string) =>
-    repository.get(path, MAX_SIGNATURE_BYTES).catch((error: RegistryError) => {
-      if (!(error instanceof TooLargeError)) failure ??= error;
-      return undefined;
-    });
-  // A registry without the referrers API has the same list under a tag.
-  const referrers = (await list(`referrers/${digest}`, "manifests")) ?? (await list(`manifests/${tag}`, "manifests"));
+  const reader = new SignatureReader(repository);
+  // Fall back to the tag under which registries without the referrers API store the same list.
+  const referrers =
+    (await reader.list(`referrers/${digest}`, "manifests")) ?? (await reader.list(`manifests/${tag}`, "manifests"));
   for (const referrer of referrers ?? []) {
-    const [layer] = listDescriptors(await read(`manifests/${referrer.digest}`), "layers");
+    const [layer] = listDescriptors(await reader.read(`manifests/${referrer.digest}`), "layers");
     if (!layer?.mediaType.startsWith(BUNDLE)) continue;
-    const text = await read(`blobs/${layer.digest}`);
+    const text = await reader.read(`blobs/${layer.digest}`);
     if (text !== undefined) yield () => ({ bundle: JSON.parse(text.toString()) });
   }
-  // The signatures of one image usually have the same payload.
+  // Reuse the previous download, because the signatures of an image usually share their payload.
   let last: { digest: string; payload: Buffer | undefined } | undefined;
-  for (const layer of (await list(`manifests/${tag}.sig`, "layers")) ?? []) {
+  for (const layer of (await reader.list(`manifests/${tag}.sig`, "layers")) ?? []) {
     if (last?.payload === undefined || last.digest !== layer.digest) {
-      last = { digest: layer.digest, payload: await read(`blobs/${layer.digest}`) };
+      last = { digest: layer.digest, payload: await reader.read(`blobs/${layer.digest}`) };
     }
     const { payload } = last;
     if (payload !== undefined) yield () => convertOldSignature(layer, payload);
   }
-  if (failure !== undefined) throw failure;
-  // If the image itself is readable, the rejection only means that a list does not exist.
-  if (rejection !== undefined && !(await repository.canRead(digest))) throw rejection;
+  await reader.throwDeferredError(digest);
 }
 
 /** Returns the entries of an index or a manifest that can be signatures, the newest first. */
 function listDescriptors(text: Buffer | undefined, key: "manifests" | "layers"): Descriptor[] {
   const list = parseJson<Record<string, unknown>>(text)?.[key];
-  const keep = (value: unknown) => (typeof value === "string" && value.length <= MAX_FIELD_LENGTH ? value : "");
+  const toBoundedString = (value: unknown) =>
+    typeof value === "string" && value.length <= MAX_FIELD_LENGTH ? value : "";
   return (Array.isArray(list) ? list : [])
-    .filter((descriptor) => DIGEST.test(keep(descriptor?.digest)))
+    .filter((descriptor) => DIGEST.test(toBoundedString(descriptor?.digest)))
     .filter((descriptor) => (descriptor.annotations?.[PREDICATE] ?? SIGNATURE_PREDICATE) === SIGNATURE_PREDICATE)
     .slice(-MAX_SIGNATURES)
     .reverse()
     .map(({ digest, mediaType, annotations }) => ({
       digest,
-      mediaType: keep(mediaType),
-      signature: keep(annotations?.["dev.cosignproject.cosign/signature"]),
-      certificate: keep(annotations?.["dev.sigstore.cosign/certificate"]),
-      logEntry: keep(annotations?.["dev.sigstore.cosign/bundle"]),
+      mediaType: toBoundedString(mediaType),
+      signature: toBoundedString(annotations?.["dev.cosignproject.cosign/signature"]),
+      certificate: toBoundedString(annotations?.["dev.sigstore.cosign/certificate"]),
+      logEntry: toBoundedString(annotations?.["dev.sigstore.cosign/bundle"]),
     }));
 }
 

@@ -18,12 +18,15 @@ import { LookupQueue, waitForTurn } from "./scheduling.ts";
 import type { Signer } from "./signers.ts";
 import { verifySignature } from "./verify-signature.ts";
 
-/** A lookup can take longer than a review, so that the next attempt finds its result. */
+/** Timeout of a lookup. It may outlast its review, so that a retry finds the result in the cache. */
 const LOOKUP_MS = 30_000;
 /** How long a review waits to learn whether a known tag has moved. */
 const KNOWN_TAG_MS = 2_000;
-/** Each login can cost two requests to the registry. */
+/** Limits the logins tried per lookup, because each can cost two requests to the registry. */
 const MAX_LOGINS = 10;
+/** Limits on the verification errors that a denial quotes. */
+const MAX_REASONS = 3;
+const MAX_REASON_LENGTH = 300;
 
 /** The registry responded, and has no signature from a trusted signer. */
 export class UnsignedError extends Error {}
@@ -37,11 +40,11 @@ export interface Subject {
   /** The time until which the review can wait for the registry, as in `Date.now()`. */
   readonly deadline: number;
   readonly findLogins: () => Promise<readonly Login[]>;
-  /** The review's results for encoded signatures, because many containers can have the same one. */
+  /** Memoizes verifications within the review, because many containers can share a signature. */
   readonly verifications: Map<string, Promise<string | undefined>>;
 }
 
-/** The question of a verification. A lookup outlives its review, so it must not refer to the Pod. */
+/** What a signature is verified against. Omits the Pod, so that a lookup that outlives its review doesn't retain it. */
 interface Claim extends Pick<Subject, "namespace" | "image" | "signers" | "deadline"> {
   readonly digest: string;
 }
@@ -54,7 +57,7 @@ export interface SignedImage {
   readonly staleBecause?: string;
 }
 
-/** Finds and verifies the signatures of images. Asks the registry only about tags and unknown digests. */
+/** Finds and verifies the signatures of images. Contacts the registry only for tags and unknown digests. */
 export class ImageChecker {
   readonly #config: Config;
   readonly #known: KnownImages;
@@ -109,7 +112,7 @@ export class ImageChecker {
         if (verified !== undefined) return this.#record(claim, verified);
       }
       if (reasons.size === 0) throw new UnsignedError("has no signature");
-      const details = [...reasons].slice(0, 3).join("; ");
+      const details = [...reasons].slice(0, MAX_REASONS).join("; ");
       throw new UnsignedError(`has no signature from a trusted signer (${details})`);
     });
     return { digest, signature };
@@ -149,45 +152,45 @@ export class ImageChecker {
       try {
         return encodeSignature(verifySignature(read(), digest, signer, this.#getRoot()));
       } catch (error) {
-        // These errors can quote the registry's response.
+        // Hide the messages of these errors, which can quote the registry's response.
         const isMalformed = error instanceof SyntaxError || error instanceof TypeError;
-        reasons?.add(isMalformed ? "malformed signature" : (error as Error).message.slice(0, 300));
+        reasons?.add(isMalformed ? "malformed signature" : (error as Error).message.slice(0, MAX_REASON_LENGTH));
       }
     }
     return undefined;
   }
 
-  /** Asks the registry, and waits until the deadline. Reviews with the same question and logins share one lookup. */
+  /** Queries the registry within the deadline. Reviews with the same reference and logins share one lookup. */
   async #lookUp(
     { namespace, image, deadline, findLogins }: Subject,
-    question: string,
-    ask: (repository: Repository) => Promise<string>,
+    reference: string,
+    query: (repository: Repository) => Promise<string>,
   ): Promise<string> {
-    const all = await findLogins().catch((cause: unknown) => {
+    const podLogins = await findLogins().catch((cause: unknown) => {
       throw new RegistryError("the Pod's pull secrets are unreadable", { cause });
     });
-    const logins = all
+    const logins = podLogins
       .filter(({ prefix }) => expandPrefix(prefix).some((path) => isBelow(getName(image), path)))
       .map(({ auth }) => auth)
       .slice(0, MAX_LOGINS);
-    const key = hash([namespace, question, logins]);
+    const key = hash([namespace, reference, logins]);
     let result = this.#lookups.get(key);
     if (result === undefined) {
-      // Node can collect a signal of AbortSignal.timeout() that only AbortSignal.any() refers to.
+      // Use a timer, because Node can garbage-collect an AbortSignal.timeout() that only AbortSignal.any() refers to.
       const timeout = new AbortController();
-      const limit = setTimeout(() => timeout.abort(), LOOKUP_MS);
+      const abortTimer = setTimeout(() => timeout.abort(), LOOKUP_MS);
       const signal = AbortSignal.any([this.#closed, timeout.signal]);
       const url = getRegistryUrl(this.#config, image.host);
       const connection = { signal, dispatcher: this.#dispatcher };
       const repository = new Repository(url, image.path, logins, connection);
       result = this.#queue
-        .run(namespace, deadline, () => ask(repository))
+        .run(namespace, deadline, () => query(repository))
         .catch((cause: unknown) => {
           if (cause instanceof RegistryError || cause instanceof UnsignedError) throw cause;
           throw new RegistryError(`${image.host} sent a malformed response`, { cause });
         })
         .finally(() => {
-          clearTimeout(limit);
+          clearTimeout(abortTimer);
           this.#lookups.delete(key);
         });
       this.#lookups.set(key, result);

@@ -15,23 +15,28 @@ export interface Image {
 /** The only form of digest that cosign signs. */
 export const DIGEST = /^sha256:[a-f\d]{64}$/;
 
-/** Returns one spelling for all names of a registry. */
+const MAX_REFERENCE_LENGTH = 1_000;
+/** The id of an image on a node, or a prefix of it. */
+const IMAGE_ID = /^sha256:|^[a-f\d]+$/;
+const DOCKER_HUB_ALIAS = /^(index|registry-1|registry)\.docker\.io$|^registry\.hub\.docker\.com$/;
+/** The path becomes part of URLs, so this excludes `..` segments, `?` and `%`. */
+const PATH_AND_TAG = /^([a-z\d][a-z\d._-]*(?:\/[a-z\d][a-z\d._-]*)*)(?::(\w[\w.-]*))?$/;
+
+/** Returns the canonical name of a registry, such as `quay.io` for `Quay.io.:0443`. */
 export function normalizeHost(host: string): string {
-  const spelled = host
+  const normalized = host
     .toLowerCase()
     .replace(/:0+/, ":")
     .replace(/\.(?=:|$)/, "");
-  // Without its port, `registry:443` would be a user of Docker Hub.
-  if (!/\.|^localhost:/.test(spelled)) return spelled;
-  return spelled
-    .replace(/:(443|80)$/, "")
-    .replace(/^(index|registry-1|registry)\.docker\.io$|^registry\.hub\.docker\.com$/, "docker.io");
+  // Keep the port of a host like `registry:443`, which would otherwise be parsed as a Docker Hub user.
+  if (!/\.|^localhost:/.test(normalized)) return normalized;
+  return normalized.replace(/:(443|80)$/, "").replace(DOCKER_HUB_ALIAS, "docker.io");
 }
 
 /** Parses an image reference as the container runtime does. Returns undefined if the reference is invalid. */
 export function parseImage(reference: string): Image | undefined {
-  // The runtime accepts each prefix of the id of any image on the node, which can be from any registry.
-  if (reference.length > 1_000 || /^sha256:|^[a-f\d]+$/.test(reference)) return undefined;
+  // Reject image ids, which the runtime resolves to any image on the node, whatever its registry.
+  if (reference.length > MAX_REFERENCE_LENGTH || IMAGE_ID.test(reference)) return undefined;
   const [name = "", digest, ...rest] = reference.split("@");
   if (rest.length > 0 || (digest !== undefined && !DIGEST.test(digest))) return undefined;
   // Like splitDockerDomain in github.com/distribution/reference/normalize.go.
@@ -39,8 +44,7 @@ export function parseImage(reference: string): Image | undefined {
   const hasHost = parts.length > 1 && /^localhost$|[.:A-Z]/.test(parts[0] ?? "");
   const host = hasHost ? normalizeHost(parts.shift() ?? "") : "docker.io";
   if (host === "docker.io" && parts.length === 1) parts.unshift("library");
-  // The path becomes a part of URLs, so it must not contain `..`, `?` or `%`.
-  const [, path, tag] = /^([a-z\d][a-z\d._-]*(?:\/[a-z\d][a-z\d._-]*)*)(?::(\w[\w.-]*))?$/.exec(parts.join("/")) ?? [];
+  const [, path, tag] = PATH_AND_TAG.exec(parts.join("/")) ?? [];
   return path === undefined ? undefined : { host, path, tag, digest };
 }
 
@@ -87,7 +91,7 @@ export function listImages({ spec }: Pod): ImageField[] {
   return [...containers, ...volumes].filter(({ reference }) => reference !== "");
 }
 
-/** Lists the images that a request sets, so that Pods from before the plugin can still get other changes. */
+/** Lists the images that a request adds or changes, so that Pods that predate the plugin can still be updated. */
 export function listNewImages(pod: Pod, oldPod: Pod | null): ImageField[] {
   const old = new Map((oldPod ? listImages(oldPod) : []).map((image) => [image.field, image.reference]));
   return listImages(pod).filter(({ field, reference }) => old.get(field) !== reference);

@@ -27,18 +27,18 @@ import { openTrustedRoot, TUF_MIRROR } from "./trusted-root.ts";
 
 /** The time that a review needs for its response after it stops waiting for a registry. */
 const RESPONSE_MS = 500;
-/** Each image can cost some milliseconds of CPU time, and a Pod can have thousands of containers. */
+/** Limits the CPU time per review: an image can take several milliseconds, and a Pod can have thousands. */
 const MAX_IMAGES = 64;
-const TOO_MANY = new UnsignedError(`exceeds the limit of ${MAX_IMAGES} checked images in a Pod`);
+const TOO_MANY_IMAGES = new UnsignedError(`exceeds the limit of ${MAX_IMAGES} checked images in a Pod`);
 /** Istio replaces this image when a Pod is created. */
-const PLACEHOLDER = "auto";
+const ISTIO_PLACEHOLDER = "auto";
 
 const on = { "v1/pods": ["CREATE", "UPDATE"], "v1/pods/ephemeralcontainers": ["UPDATE"] } as const;
 
-/** The known images by configuration, because the watch of Pods begins before `setup`. */
+/** Keyed by configuration instead of kept in the state, because the Pod watch starts before `setup`. */
 const knownImages = new WeakMap<Config, KnownImages>();
 
-function getKnownImages(config: Config): KnownImages {
+function ensureKnownImages(config: Config): KnownImages {
   const known = knownImages.get(config) ?? new KnownImages();
   knownImages.set(config, known);
   return known;
@@ -60,8 +60,9 @@ export default definePlugin({
       .filter(({ name }) => name === "registry-mirror")
       .flatMap((other) => checkMirrors(config, (other.config as { mirrors: Record<string, string> }).mirrors)),
   reads: (config) => ({
-    // The server's cache would hold a signature once for each Pod, and lose it before a StatefulSet replaces the Pod.
-    "v1/pods": (pod: Pod) => getKnownImages(config).learn(pod),
+    // Feed KnownImages instead of the server's cache, which would store a signature once per Pod, and lose it before a
+    // StatefulSet replaces the Pod.
+    "v1/pods": (pod: Pod) => ensureKnownImages(config).learn(pod),
     ...(config.pullSecrets && readPullSecrets(listRegistries(config))),
   }),
   connects: (config) => [
@@ -71,7 +72,7 @@ export default definePlugin({
   async setup({ config, log }): Promise<State> {
     const closing = new AbortController();
     const getRoot = await openTrustedRoot(config, log, closing.signal);
-    const checker = new ImageChecker(config, getKnownImages(config), getRoot, closing.signal);
+    const checker = new ImageChecker(config, ensureKnownImages(config), getRoot, closing.signal);
     return { checker, closing };
   },
   close: ({ closing }) => closing.abort(),
@@ -80,12 +81,12 @@ export default definePlugin({
     async handle(request, context) {
       const images = await checkImages(request, context, { skipsPlaceholder: true });
       for (const { field, reference, set, image, result } of images) {
-        // The validator denies unsigned images, because a later mutator can still replace them.
         if (result instanceof RegistryError) denyUnchecked(context, { field, reference }, result);
+        // Leave unsigned images to the validator, because a later mutator can still replace them.
         if (result === undefined || result instanceof Error) continue;
         const { digest, signature, staleBecause } = result;
         if (staleBecause) context.warn(`${field}: using the last known digest: ${staleBecause}`);
-        // The tag stays, so that a restarted server learns the tag's digest.
+        // Keep the tag, so that a restarted server can learn its digest from the Pod.
         if (!image?.digest) set(`${reference}${image?.tag ? "" : ":latest"}@${digest}`);
         // The subresource `ephemeralcontainers` cannot change annotations.
         if (request.subResource) continue;
@@ -98,7 +99,7 @@ export default definePlugin({
     on,
     async handle(request, context) {
       const { config, deny } = context;
-      // The review of a Pod template is a dry run. A Pod that still has the placeholder would run an image of that name.
+      // Allow the placeholder only in Pod templates. A Pod that still has it would run an image of that name.
       const skipsPlaceholder = isFromPodTemplate(request);
       const images = await checkImages(request, context, { skipsPlaceholder });
       for (const { field, reference, image, result } of images) {
@@ -112,7 +113,7 @@ export default definePlugin({
         } else if (result instanceof UnsignedError) {
           deny(`${reference} ${result.message}`, { field });
         } else if (image.digest === undefined && !request.dryRun) {
-          // With `enforcement: warn`, the mutator adds no digest, and each request is a dry run.
+          // Dry runs are exempt because of `enforcement: warn`, where every request is one and no digest is added.
           deny(`${reference} needs a digest, because a tag can move after the check`, { field });
         }
       }
@@ -131,7 +132,7 @@ interface CheckedImage extends ImageField {
   /** Undefined if the reference is invalid. */
   readonly image: Image | undefined;
   /** Undefined if no rule matches the image. */
-  result: SignedImage | UnsignedError | RegistryError | undefined;
+  readonly result: SignedImage | UnsignedError | RegistryError | undefined;
 }
 
 /** Checks all images that a request sets, in parallel. */
@@ -141,6 +142,7 @@ async function checkImages(
   { skipsPlaceholder }: { skipsPlaceholder: boolean },
 ): Promise<CheckedImage[]> {
   const { namespace, object: pod, oldObject } = request;
+  // Read the pull secrets lazily, and at most once per review.
   let logins: Promise<Login[]> | undefined = config.pullSecrets ? undefined : Promise.resolve([]);
   const verifications: Subject["verifications"] = new Map();
   const check = async (image: Image, signers: readonly Signer[]) => {
@@ -159,24 +161,23 @@ async function checkImages(
       throw error;
     }
   };
-  const checks: Promise<unknown>[] = [];
   const fields = listNewImages(pod, oldObject).filter(
-    ({ reference }) => !skipsPlaceholder || reference !== PLACEHOLDER,
+    ({ reference }) => !skipsPlaceholder || reference !== ISTIO_PLACEHOLDER,
   );
-  const images = fields.map((field) => {
-    const image = parseImage(field.reference);
-    const checked: CheckedImage = { ...field, image, result: undefined };
-    const signers = image && findSigners(config, image);
-    if (image === undefined || signers === undefined) return checked;
-    if (checks.length === MAX_IMAGES) checked.result = TOO_MANY;
-    else checks.push(check(image, signers).then((result) => (checked.result = result)));
-    return checked;
-  });
-  await Promise.all(checks);
-  return images;
+  let checkCount = 0;
+  return Promise.all(
+    fields.map(async (field) => {
+      const image = parseImage(field.reference);
+      const signers = image && findSigners(config, image);
+      if (image === undefined || signers === undefined) return { ...field, image, result: undefined };
+      checkCount++;
+      const result = checkCount > MAX_IMAGES ? TOO_MANY_IMAGES : await check(image, signers);
+      return { ...field, image, result };
+    }),
+  );
 }
 
-/** Denies instead of throwing: users can cause these errors, and must not choose the webhook's `failurePolicy`. */
+/** Denies instead of throwing, because users can provoke these errors to trigger the webhook's `failurePolicy`. */
 function denyUnchecked(
   { deny }: Context,
   { field, reference }: Omit<ImageField, "set">,

@@ -1,6 +1,6 @@
 /**
- * Each Pod has the signatures of its images in annotations, so all replicas learn them from Kubernetes, also after a
- * restart. An annotation counts only after its verification: a Pod that was never reviewed proves nothing.
+ * Pods carry the signatures of their images in annotations, so every replica can learn them from Kubernetes, even after
+ * a restart. An annotation is trusted only once it's verified, because its Pod may never have been reviewed.
  */
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 import { LRUCache } from "lru-cache";
@@ -8,8 +8,8 @@ import { type Image, listImages, type Pod, parseImage } from "./images.ts";
 import { MAX_SIGNATURE_BYTES, type Signature } from "./rebuild-signature.ts";
 
 const MAX_ANNOTATION_LENGTH = 16 * 1024;
-const MAX_BYTES = 32 * 1024 * 1024;
-const ENTRY_BYTES = 200;
+const MAX_CACHE_BYTES = 32 * 1024 * 1024;
+const ENTRY_OVERHEAD_BYTES = 200;
 
 /** The encoded signature of a digest, or the digest of a tag. */
 interface Entry {
@@ -20,11 +20,11 @@ interface Entry {
   readonly isVerified?: boolean;
 }
 
-/** Tags and signatures by namespace, so that no tenant gets a result of another tenant's pull secret. */
+/** Caches tags and signatures per namespace, so that no tenant sees results fetched with another's pull secret. */
 export class KnownImages {
   readonly #entries = new LRUCache<string, Entry>({
-    maxSize: MAX_BYTES,
-    sizeCalculation: ({ value }, key) => key.length + value.length + ENTRY_BYTES,
+    maxSize: MAX_CACHE_BYTES,
+    sizeCalculation: ({ value }, key) => key.length + value.length + ENTRY_OVERHEAD_BYTES,
   });
 
   get(namespace: string, key: string): Entry | undefined {

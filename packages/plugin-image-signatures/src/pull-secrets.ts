@@ -2,9 +2,9 @@ import { type Cluster, type DeepReadonly, type Kinds, matchesGlob } from "@gatew
 import { normalizeHost, type Pod } from "./images.ts";
 import { parseJson } from "./registry.ts";
 
-/** Each review parses the Pod's pull secrets, and a Secret can have 1 MiB. */
+/** Larger pull secrets are ignored, because reviews parse them and a Secret can hold 1 MiB. */
 const MAX_SECRET_LENGTH = 64 * 1024;
-/** Each pull secret costs a call to the API server, and a Pod can name thousands. */
+/** Further pull secrets are ignored, because each costs an API call and a Pod can list thousands. */
 const MAX_SECRETS = 16;
 
 type Auths = Record<string, { auth?: unknown; username?: unknown; password?: unknown } | null>;
@@ -15,7 +15,7 @@ export interface Login {
   readonly auth: string;
 }
 
-/** What the plugin keeps of Secrets and service accounts. */
+/** What the plugin extracts from Secrets and service accounts. */
 export interface PullSecrets {
   "v1/secrets": Login[] | undefined;
   "v1/serviceaccounts": string[];
@@ -26,24 +26,25 @@ export function keepLogins(
   { type, data }: DeepReadonly<Kinds["v1/secrets"]>,
   registries: readonly string[],
 ): Login[] | undefined {
-  const isOld = type === "kubernetes.io/dockercfg";
-  if (!isOld && type !== "kubernetes.io/dockerconfigjson") return undefined;
-  const encoded = data?.[isOld ? ".dockercfg" : ".dockerconfigjson"] ?? "";
+  const isLegacyFormat = type === "kubernetes.io/dockercfg";
+  if (!isLegacyFormat && type !== "kubernetes.io/dockerconfigjson") return undefined;
+  const encoded = data?.[isLegacyFormat ? ".dockercfg" : ".dockerconfigjson"] ?? "";
   if (encoded.length > MAX_SECRET_LENGTH) return [];
   const text = Buffer.from(encoded, "base64");
-  const auths = isOld ? parseJson<Auths>(text) : parseJson<{ auths?: Auths }>(text)?.auths;
+  const auths = isLegacyFormat ? parseJson<Auths>(text) : parseJson<{ auths?: Auths }>(text)?.auths;
   if (typeof auths !== "object" || auths === null) return [];
   return Object.entries(auths).flatMap(([key, entry]) => {
     const auth = readAuth(entry);
     if (!auth) return [];
-    // Like the keyring in kubernetes/pkg/credentialprovider: `https://index.docker.io/v1/` is a registry.
+    // Drop the scheme and API version, as in `https://index.docker.io/v1/`, like kubernetes/pkg/credentialprovider.
     const [host = "", ...path] = key.replace(/^https?:\/\//, "").split("/");
-    const below = path.filter((part, index) => part && !(index === 0 && /^v[12]$/.test(part)));
+    const repositoryPath = path.filter((part, index) => part && !(index === 0 && /^v[12]$/.test(part)));
     const labels = normalizeHost(host).split(".");
+    // Compare the number of DNS labels first, so that a `*` can't match across dots.
     const matching = registries
       .filter((registry) => registry.split(".").length === labels.length)
       .filter((registry) => matchesGlob(labels.join("."), registry));
-    return matching.map((registry) => ({ prefix: [registry, ...below].join("/"), auth }));
+    return matching.map((registry) => ({ prefix: [registry, ...repositoryPath].join("/"), auth }));
   });
 }
 
@@ -63,7 +64,7 @@ export function keepSecretNames({
 
 /** Returns the logins that the kubelet has for the images of a Pod. */
 export async function findLogins(cluster: Cluster<PullSecrets>, namespace: string, { spec }: Pod): Promise<Login[]> {
-  // The API server copies the service account's pull secrets into Pods, but not into Pod templates.
+  // Fall back to the service account, whose pull secrets the API server copies into Pods but not into Pod templates.
   const account = spec.serviceAccountName || "default";
   const names = spec.imagePullSecrets?.length
     ? keepSecretNames(spec)

@@ -1,9 +1,10 @@
 /**
- * Anybody can write a signature into a Pod or a repository, and Sigstore's parsers need seconds for some short inputs.
- * So they get a copy in which each field has a checked type and size.
+ * Sanitizes untrusted signatures. Anybody can write one into a Pod or a repository, and some short inputs keep
+ * Sigstore's parsers busy for seconds, so the parsers only get a copy in which each field's type and size are checked.
  */
 import { createHash, X509Certificate } from "node:crypto";
 import type { SerializedBundle } from "@sigstore/bundle";
+import { assertBoundedDer } from "./der.ts";
 
 /** The start of the media types of all versions of Sigstore's bundles. */
 export const BUNDLE = "application/vnd.dev.sigstore.bundle";
@@ -20,10 +21,18 @@ const HASHES = new Map([
 const MAX_PROOFS = 4;
 /** Limit for the JSON of a signature. Larger bundles are attestations, such as lists of packages. */
 export const MAX_SIGNATURE_BYTES = 32 * 1024;
-/** The parser visits about 300 elements in a certificate of GitHub Actions, and over 1,000 with rare names. */
-const MAX_DER_ELEMENTS = 4_000;
-/** Limit for all visited OIDs together. Nested OIDs could make the guard itself read the same bytes thousands of times. */
-const MAX_OID_BYTES = 16 * 1024;
+/** Limits for the decoded size of binary fields. */
+const MAX_BYTES = {
+  payload: 8_192,
+  signature: 1_024,
+  certificate: 4_096,
+  timestamp: 8_192,
+  logId: 64,
+  logEntryBody: 12_288,
+  hash: 32,
+};
+/** Limits for the length of text fields and lists. */
+const MAX_LENGTH = { payloadType: 100, kindVersion: 20, checkpoint: 4_096, proofHashes: 64 };
 
 /** A signature with everything that its verification needs. Nothing in it is trusted. */
 export interface Signature {
@@ -36,24 +45,24 @@ export interface Signature {
 type Material = SerializedBundle["verificationMaterial"];
 
 /** Copies the fields that a verification checks. Throws if one of them is malformed or too large. */
-export function rebuildSignature(signature: Signature, isKeyless: boolean): Signature {
+export function rebuildSignature(signature: Signature, { isKeyless }: { isKeyless: boolean }): Signature {
   const { mediaType, dsseEnvelope, messageSignature, verificationMaterial } = signature.bundle as SerializedBundle;
   if (!MEDIA_TYPES.includes(mediaType)) throw new Error("unknown bundle version");
-  // A key needs no log. Certificates are removed, because the verifier would not check their time.
+  // Key-based signatures need no transparency log. Drop their certificates, whose validity period wouldn't be checked.
   const material = isKeyless
     ? { mediaType, verificationMaterial: rebuildKeylessMaterial(verificationMaterial) }
     : { mediaType: BUNDLE_V03, verificationMaterial: { publicKey: { hint: "key" } } };
   if (dsseEnvelope) {
     const envelope = {
-      payloadType: copyText(dsseEnvelope.payloadType, 100),
-      payload: copyBytes(dsseEnvelope.payload, 8_192),
+      payloadType: copyText(dsseEnvelope.payloadType, MAX_LENGTH.payloadType),
+      payload: copyBytes(dsseEnvelope.payload, MAX_BYTES.payload),
       signatures: copyList(dsseEnvelope.signatures, 1, ({ sig }) => ({
-        sig: copyBytes(sig, 1_024),
+        sig: copyBytes(sig, MAX_BYTES.signature),
       })),
     };
     return { bundle: { ...material, dsseEnvelope: envelope } };
   }
-  const payload = copyBytes(signature.payload, 8_192);
+  const payload = copyBytes(signature.payload, MAX_BYTES.payload);
   const hash = (name: string) => createHash(name).update(payload, "base64").digest("base64");
   const claimed = messageSignature?.messageDigest;
   if (claimed && claimed.digest !== hash(HASHES.get(claimed.algorithm) ?? "sha256")) {
@@ -61,7 +70,7 @@ export function rebuildSignature(signature: Signature, isKeyless: boolean): Sign
   }
   const message = {
     messageDigest: { algorithm: "SHA2_256", digest: hash("sha256") },
-    signature: copyBytes(messageSignature?.signature, 1_024),
+    signature: copyBytes(messageSignature?.signature, MAX_BYTES.signature),
   };
   return { payload, bundle: { ...material, messageSignature: message } };
 }
@@ -70,7 +79,7 @@ export function rebuildSignature(signature: Signature, isKeyless: boolean): Sign
 export function shrinkSignature(signature: Signature): Signature {
   const bundle = signature.bundle as SerializedBundle;
   const { certificate, x509CertificateChain, tlogEntries } = bundle.verificationMaterial;
-  // Rekor 2 promises nothing, so its bundles need the inclusion proof and a timestamp.
+  // Rekor 2 issues no inclusion promises, so its bundles have to keep the inclusion proof and the timestamp.
   const entry = tlogEntries.find(({ inclusionPromise }) => inclusionPromise);
   if (entry === undefined) return signature;
   const verificationMaterial = {
@@ -88,15 +97,15 @@ function rebuildKeylessMaterial(material: Material): object {
   const rfc3161Timestamps = copyList(
     material.timestampVerificationData?.rfc3161Timestamps,
     MAX_PROOFS,
-    ({ signedTimestamp }) => ({ signedTimestamp: copyDer(signedTimestamp, 8_192) }),
+    ({ signedTimestamp }) => ({ signedTimestamp: copyDer(signedTimestamp, MAX_BYTES.timestamp) }),
   );
   return { ...certificates, tlogEntries, timestampVerificationData: { rfc3161Timestamps } };
 }
 
 function rebuildCertificates({ certificate, x509CertificateChain }: Material): object {
-  if (certificate) return { certificate: { rawBytes: copyDer(certificate.rawBytes, 4_096) } };
+  if (certificate) return { certificate: { rawBytes: copyDer(certificate.rawBytes, MAX_BYTES.certificate) } };
   const certificates = copyList(x509CertificateChain?.certificates, MAX_PROOFS, ({ rawBytes }) => ({
-    rawBytes: copyDer(rawBytes, 4_096),
+    rawBytes: copyDer(rawBytes, MAX_BYTES.certificate),
   }));
   for (const { rawBytes } of certificates.slice(1)) {
     const parsed = new X509Certificate(Buffer.from(rawBytes, "base64"));
@@ -109,22 +118,22 @@ function rebuildLogEntry(entry: Material["tlogEntries"][number]): object {
   const { inclusionPromise: promise, inclusionProof: proof } = entry;
   return {
     logIndex: copyNumber(entry.logIndex),
-    logId: { keyId: copyBytes(entry.logId.keyId, 64) },
+    logId: { keyId: copyBytes(entry.logId.keyId, MAX_BYTES.logId) },
     kindVersion: {
-      kind: copyText(entry.kindVersion?.kind, 20),
-      version: copyText(entry.kindVersion?.version, 20),
+      kind: copyText(entry.kindVersion?.kind, MAX_LENGTH.kindVersion),
+      version: copyText(entry.kindVersion?.version, MAX_LENGTH.kindVersion),
     },
-    canonicalizedBody: copyBytes(entry.canonicalizedBody, 12_288),
+    canonicalizedBody: copyBytes(entry.canonicalizedBody, MAX_BYTES.logEntryBody),
     integratedTime: copyNumber(entry.integratedTime),
     inclusionPromise: promise && {
-      signedEntryTimestamp: copyBytes(promise.signedEntryTimestamp, 1_024),
+      signedEntryTimestamp: copyBytes(promise.signedEntryTimestamp, MAX_BYTES.signature),
     },
     inclusionProof: proof && {
       logIndex: copyNumber(proof.logIndex),
       treeSize: copyNumber(proof.treeSize),
-      rootHash: copyBytes(proof.rootHash ?? "", 32),
-      hashes: copyList(proof.hashes, 64, (hash) => copyBytes(hash, 32)),
-      checkpoint: { envelope: copyText(proof.checkpoint.envelope, 4_096) },
+      rootHash: copyBytes(proof.rootHash ?? "", MAX_BYTES.hash),
+      hashes: copyList(proof.hashes, MAX_LENGTH.proofHashes, (hash) => copyBytes(hash, MAX_BYTES.hash)),
+      checkpoint: { envelope: copyText(proof.checkpoint.envelope, MAX_LENGTH.checkpoint) },
     },
   };
 }
@@ -138,7 +147,7 @@ function copyList<Item, Copy>(
   return (list ?? []).map(copy);
 }
 
-/** Throws for other types, because `Buffer.from({ length: 1e9 })` would fill a gigabyte. */
+/** Accepts only a string within the limit. Given an object, `Buffer.from({ length: 1e9 })` would allocate 1 GB. */
 export function copyText(value: unknown, maxLength: number): string {
   if (typeof value === "string" && value.length <= maxLength) return value;
   throw new TypeError("a field is missing or too large");
@@ -152,34 +161,8 @@ function copyBytes(base64: unknown, maxBytes: number): string {
   return Buffer.from(copyText(base64, Math.ceil(maxBytes / 3) * 4), "base64").toString("base64");
 }
 
-/**
- * Visits each element that the ASN.1 parser of `@sigstore/core` can visit. That parser needs quadratic time for a long
- * number in an OID, and exponential time for octet strings whose children exceed their parents.
- */
 function copyDer(base64: unknown, maxBytes: number): string {
   const copy = copyBytes(base64, maxBytes);
-  const der = Buffer.from(copy, "base64");
-  let count = 0;
-  let oidBytes = 0;
-  const visit = (from: number, to: number): boolean => {
-    let at = from;
-    while (at < to) {
-      const [tag = 0, first = 0] = der.subarray(at, at + 2);
-      const start = at + 2 + (first < 0x80 ? 0 : first - 0x80);
-      const length = der.subarray(at + 2, start).reduce((sum, byte) => sum * 256 + byte, 0);
-      at = start + (first < 0x80 ? first : length);
-      if (at > der.length) return false;
-      const oid = (tag & 0xdf) === 6 ? der.toString("latin1", start, at) : "";
-      oidBytes += oid.length;
-      if (++count > MAX_DER_ELEMENTS || oidBytes > MAX_OID_BYTES || /[\x80-\xff]{40}/.test(oid)) {
-        throw new Error("a certificate or timestamp is too complex");
-      }
-      // An octet string can contain anything, so the parser continues after an error in it.
-      if (tag === 4) visit(start, at);
-      else if (tag & 0x20 && !visit(start, at)) return false;
-    }
-    return at === to;
-  };
-  visit(0, der.length);
+  assertBoundedDer(Buffer.from(copy, "base64"));
   return copy;
 }

@@ -12,8 +12,8 @@ import { DIGEST } from "./images.ts";
 
 /** The size of a manifest that the OCI distribution specification asks clients to support. */
 const MAX_RESPONSE_BYTES = 4 * 1024 * 1024;
-/** A request without a response must leave time for the other places of signatures. */
-const SILENCE_MS = 8_000;
+/** Aborts a stalled request early enough to look for signatures in the remaining locations. */
+const IDLE_TIMEOUT_MS = 8_000;
 
 const MANIFEST_TYPES = [
   "application/vnd.oci.image.index.v1+json",
@@ -28,7 +28,7 @@ export class RegistryError extends Error {
   status?: number;
 }
 
-/** The response has more bytes than the client reads. */
+/** The response exceeds the client's size limit. */
 export class TooLargeError extends RegistryError {}
 
 /** The registry rejected all logins. Some registries also do this for a tag that does not exist. */
@@ -43,8 +43,8 @@ export function createDispatcher(): Dispatcher {
   return new EnvHttpProxyAgent({
     httpProxy: readProxy("HTTP_PROXY"),
     httpsProxy: readProxy("HTTPS_PROXY"),
-    headersTimeout: SILENCE_MS,
-    bodyTimeout: SILENCE_MS,
+    headersTimeout: IDLE_TIMEOUT_MS,
+    bodyTimeout: IDLE_TIMEOUT_MS,
     clientFactory: createProxyPool,
   });
 }
@@ -61,14 +61,15 @@ interface Connection {
   readonly dispatcher: Dispatcher;
 }
 
-/** A client for one repository of a registry, by the OCI distribution specification. */
+/** An OCI distribution client for one repository of a registry. */
 export class Repository {
   readonly #base: URL;
   readonly #path: string;
+  /** The logins that haven't been tried yet. `undefined` stands for anonymous access. */
   readonly #logins: (string | undefined)[];
   readonly #connection: Connection;
   #challenge = "";
-  /** The headers of the logins so far. The first one had the last success. */
+  /** The `authorization` headers obtained so far, starting with the one that succeeded last. */
   #authorizations: (string | undefined)[] = [undefined];
 
   /** @param logins - values of `user:password` in base64, which the client tries in this order */
@@ -81,7 +82,7 @@ export class Repository {
 
   /** Returns the digest of a tag. For an image with several platforms, this is the digest of the index. */
   async resolve(tag: string): Promise<string> {
-    // Docker Hub does not count HEAD requests as pulls.
+    // Try HEAD first, which Docker Hub doesn't count as a pull.
     const response = await this.#request("HEAD", `manifests/${tag}`);
     const digest = response?.headers.get("docker-content-digest") ?? "";
     if (DIGEST.test(digest)) return digest;
@@ -102,6 +103,7 @@ export class Repository {
     return response && readBody(response, maxBytes);
   }
 
+  /** Sends a request with each known authorization, and then each untried login. Returns undefined for a 404. */
   async #request(method: string, path: string): Promise<Response | undefined> {
     const url = new URL(path, this.#base);
     for (let attempt = 0; ; attempt++) {
@@ -113,6 +115,7 @@ export class Repository {
         ...this.#connection,
       });
       if (response.ok || response.status === 404) {
+        // Try this authorization first next time.
         this.#authorizations.unshift(...this.#authorizations.splice(attempt, 1));
       }
       if (response.ok) return response;
@@ -120,7 +123,7 @@ export class Repository {
       const { status, headers } = response;
       if (status === 404) return undefined;
       const { host, origin } = new URL(response.url);
-      // The target of a redirect must not choose who gets the password.
+      // Ignore a challenge from another origin, so that the target of a redirect can't choose who gets the password.
       if (![401, 403].includes(status) || origin !== url.origin) {
         throw Object.assign(new RegistryError(`${host} responded with status ${status}`), {
           status,

@@ -1,7 +1,7 @@
 import { setImmediate } from "node:timers/promises";
 import { RegistryError } from "./registry.ts";
 
-/** A running lookup holds up to 4 MiB. */
+/** Bounds memory use, because a running lookup holds up to 4 MiB. */
 const MAX_RUNNING = 32;
 const MAX_RUNNING_PER_NAMESPACE = 8;
 
@@ -10,7 +10,7 @@ interface Lookup {
   readonly start: () => void;
 }
 
-/** Limits the lookups that run at the same time. */
+/** Limits the number of concurrent lookups, in total and per namespace. */
 export class LookupQueue {
   readonly #running = new Set<Lookup>();
   readonly #waiting = new Set<Lookup>();
@@ -51,7 +51,7 @@ export class LookupQueue {
 
 const lastTurns = new Map<string, Promise<void>>();
 
-/** Resolves for one caller of each namespace in each iteration of the event loop, so other reviews run in between. */
+/** Yields to the event loop. Resumes one caller per namespace and iteration, so that other reviews run in between. */
 export async function waitForTurn(namespace: string): Promise<void> {
   const turn = Promise.resolve(lastTurns.get(namespace)).then(() => setImmediate());
   lastTurns.set(namespace, turn);

@@ -9,15 +9,25 @@ export interface Signer {
   readonly sourceRepository?: string;
 }
 
-/** The ref of a pull request in GitHub or GitLab. Its code has passed no review. */
+/** Matches the ref of a GitHub or GitLab pull request, which is untrusted by default because its code is unreviewed. */
 export const PULL_REQUEST = /(^|@)refs\/(pull|merge-requests)\//;
 
 const GITHUB_ISSUER = "https://token.actions.githubusercontent.com";
-/** The host and the owner have no `*`, because anybody can register an organization that matches `example*`. */
+/** Requires a literal host and owner, because anybody can register an organization that matches `example*`. */
 const OWNED_URL = /^\w+:\/\/[^*/@]+\/[^*/@]+\//;
 const OWNED_EMAIL = /^[^@/:]+@([a-z\d-]+\.)+[a-z]{2,}$/;
+/** Domains in which anybody can get an address. */
 const PUBLIC_EMAIL =
   /@((gmail|googlemail|outlook|hotmail|live|yahoo|icloud|users\.noreply\.github|(developer|appspot|cloudbuild)\.gserviceaccount)\.com|proton\.me)$/;
+/** Whitespace, or syntax that suggests a regular expression instead of a glob. */
+const UNSUPPORTED_SYNTAX = /[\s\\^|]|\$$|\.\+|(^|[/@])\.\*/;
+const ISSUER_URL = /^https?:\/\/[^\s*\\]+$/;
+/** A GitHub URL with a wildcard in its path, or with the full path and ref of a workflow. */
+const GITHUB_WORKFLOW = /^https:\/\/github\.com\/([^@*]*\*[^@]*(@.+)?|[^@]+\/\.github\/workflows\/[^@]+@.+)$/;
+/** A ref such as `@main`, instead of `@refs/heads/main`, a commit or a wildcard. */
+const SHORT_REF = /^[^@]*@(?!refs\/|[a-f\d]{40}$)[^*]*$/;
+/** A URL without a ref, a trailing slash or `.git`. */
+const REPOSITORY_URL = /^https?:\/\/[^@/]+\/[^@]+(?<!\/|\.git)$/;
 
 /** Returns why a signer can never match, or matches untrusted identities. Returns undefined for a valid signer. */
 export function findSignerIssue(signer: Signer): string | undefined {
@@ -29,7 +39,7 @@ export function findSignerIssue(signer: Signer): string | undefined {
     return "needs either publicKey, or issuer and identity";
   }
   for (const pattern of [identity, sourceRepository ?? ""]) {
-    if (/[\s\\^|]|\$$|\.\+|(^|[/@])\.\*/.test(pattern)) {
+    if (UNSUPPORTED_SYNTAX.test(pattern)) {
       return `${JSON.stringify(pattern)} never matches. Spaces and regular expressions are not supported: * matches any text`;
     }
     const isOwned = OWNED_URL.test(pattern) || (OWNED_EMAIL.test(pattern) && !PUBLIC_EMAIL.test(pattern));
@@ -37,15 +47,13 @@ export function findSignerIssue(signer: Signer): string | undefined {
       return `${pattern} matches untrusted identities. Use * as in https://github.com/example/*@refs/heads/main or *@example.com`;
     }
   }
-  if (!/^https?:\/\/[^\s*\\]+$/.test(issuer) || issuer === `${GITHUB_ISSUER}/`) {
+  if (!ISSUER_URL.test(issuer) || issuer === `${GITHUB_ISSUER}/`) {
     return `issuer must be the exact URL, such as ${GITHUB_ISSUER}`;
   }
-  const workflow = /^https:\/\/github\.com\/([^@*]*\*[^@]*(@.+)?|[^@]+\/\.github\/workflows\/[^@]+@.+)$/;
-  const hasShortRef = /^[^@]*@(?!refs\/|[a-f\d]{40}$)[^*]*$/.test(identity);
-  if (issuer === GITHUB_ISSUER && (!workflow.test(identity) || hasShortRef)) {
+  if (issuer === GITHUB_ISSUER && (!GITHUB_WORKFLOW.test(identity) || SHORT_REF.test(identity))) {
     return "identity must be a workflow, such as https://github.com/example/shop/.github/workflows/release.yml@refs/heads/main";
   }
-  if (sourceRepository !== undefined && !/^https?:\/\/[^@/]+\/[^@]+(?<!\/|\.git)$/.test(sourceRepository)) {
+  if (sourceRepository !== undefined && !REPOSITORY_URL.test(sourceRepository)) {
     return "sourceRepository must be a URL such as https://github.com/example/shop";
   }
   return undefined;
@@ -69,7 +77,7 @@ function findKeyIssue(publicKey: string): string | undefined {
 /** Compares both sides of the first `@` separately, because a branch can have the name `x@refs/heads/main`. */
 export function matchesIdentity(pattern: string, identity: string): boolean {
   if (PULL_REQUEST.test(identity) && !PULL_REQUEST.test(pattern)) return false;
-  // A URL can end like an email address.
+  // Don't let an email pattern match a URL that ends like an email address.
   if (pattern.includes("://") !== identity.includes("://")) return false;
   if (!pattern.includes("@")) return matchesGlob(pattern, identity);
   const parts = identity.split(/@(.*)/s, 2);

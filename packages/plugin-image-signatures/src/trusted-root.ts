@@ -12,9 +12,10 @@ import { type Config, needsPublicRoot } from "./config.ts";
 export const TUF_MIRROR = "https://tuf-repo-cdn.sigstore.dev";
 
 const REFRESH_MS = 3_600_000;
-const START_MS = 3_000;
+/** How long startup waits for the first refresh before it continues with the packaged root. */
+const STARTUP_WAIT_MS = 3_000;
 
-/** Returns the public trusted root that `@sigstore/tuf` had at its release. */
+/** Returns the snapshot of the public trusted root that ships with `@sigstore/tuf`. */
 export function readPackagedRoot(): TrustMaterial {
   return parseRoot(Buffer.from(seeds[TUF_MIRROR].targets["trusted_root.json"], "base64"));
 }
@@ -41,7 +42,7 @@ export async function openTrustedRoot(config: Config, log: Logger, signal: Abort
   };
   const timer = setInterval(() => void refresh(), REFRESH_MS);
   signal.addEventListener("abort", () => clearInterval(timer));
-  await Promise.race([refresh(), delay(START_MS, undefined, { ref: false })]);
+  await Promise.race([refresh(), delay(STARTUP_WAIT_MS, undefined, { ref: false })]);
   return () => root;
 }
 

@@ -2,6 +2,7 @@ import { createPublicKey, type KeyObject, verify } from "node:crypto";
 import { matchesGlob } from "@gatewright/core";
 import { bundleFromJSON } from "@sigstore/bundle";
 import { type TrustMaterial, toSignedEntity, Verifier } from "@sigstore/verify";
+import { readDerString } from "./der.ts";
 import { rebuildSignature, type Signature, shrinkSignature } from "./rebuild-signature.ts";
 import { matchesIdentity, PULL_REQUEST, type Signer } from "./signers.ts";
 
@@ -12,30 +13,28 @@ export const SIGNATURE_PREDICATE = "https://sigstore.dev/cosign/sign/v1";
 const SOURCE_REPOSITORY_URI = "1.3.6.1.4.1.57264.1.12";
 const SOURCE_REPOSITORY_REF = "1.3.6.1.4.1.57264.1.14";
 
-/** A signature does not name its hash. cosign chooses it by the key, or by the settings of a KMS. */
+/** All of these are tried, because a signature doesn't name its hash. cosign picks one based on the key or the KMS. */
 const HASHES = ["sha256", "sha384", "sha512", "sha224"];
 
 type Content = ReturnType<typeof bundleFromJSON>["content"];
+type CertificateIdentity = ReturnType<Verifier["verify"]>["identity"];
 
 /**
- * Verifies without the network that a signer signed a digest.
+ * Verifies offline that a signer signed a digest.
  *
  * @returns the parts of the signature that the verification needed
  * @throws Error with the reason, if the signer did not sign the digest
  */
-export function verifySignature(
-  signature: Signature,
-  digest: string,
-  { publicKey, issuer, identity = "", sourceRepository }: Signer,
-  root: TrustMaterial,
-): Signature {
-  const needed = rebuildSignature(signature, publicKey === undefined);
-  const bundle = bundleFromJSON(needed.bundle);
-  const payload = Buffer.from(needed.payload ?? "", "base64");
+export function verifySignature(signature: Signature, digest: string, signer: Signer, root: TrustMaterial): Signature {
+  const { publicKey } = signer;
+  const sanitized = rebuildSignature(signature, { isKeyless: publicKey === undefined });
+  const bundle = bundleFromJSON(sanitized.bundle);
+  const payload = Buffer.from(sanitized.payload ?? "", "base64");
   if (!listSignedDigests(bundle.content, payload).includes(digest)) {
     throw new Error("an attestation, or a signature of another image");
   }
   const entity = toSignedEntity(bundle, payload);
+  // Override the library's check, which would try only its default hash.
   const verifyWithDefaultHash = entity.signature.verifySignature.bind(entity.signature);
   entity.signature.verifySignature = (key: KeyObject) => {
     if (!["ec", "rsa"].includes(key.asymmetricKeyType ?? "")) return verifyWithDefaultHash(key);
@@ -46,10 +45,21 @@ export function verifySignature(
     const key = { publicKey: createPublicKey(publicKey), validFor: () => true };
     const thresholds = { tlogThreshold: 0, ctlogThreshold: 0, timestampThreshold: 0 };
     new Verifier({ ...root, publicKey: () => key }, thresholds).verify(entity);
-    return needed;
+    return sanitized;
   }
-  // The library's own policy would treat the identity as a regular expression without anchors.
-  const { subjectAlternativeName = "", extensions, oids } = new Verifier(root).verify(entity).identity ?? {};
+  assertTrustedIdentity(new Verifier(root).verify(entity).identity, signer);
+  return shrinkSignature(sanitized);
+}
+
+/**
+ * Throws unless a verified certificate belongs to a keyless signer. This replaces the library's policy check, which
+ * treats the identity as an unanchored regular expression.
+ */
+function assertTrustedIdentity(
+  certificate: CertificateIdentity,
+  { issuer, identity = "", sourceRepository }: Signer,
+): void {
+  const { subjectAlternativeName = "", extensions, oids } = certificate ?? {};
   if (extensions?.issuer !== issuer || !matchesIdentity(identity, subjectAlternativeName)) {
     throw new Error(`signed by ${subjectAlternativeName} of ${extensions?.issuer}`);
   }
@@ -57,7 +67,7 @@ export function verifySignature(
     const der = oids?.find(({ oid }) => oid?.id.join(".") === id)?.value;
     return der === undefined ? "" : readDerString(der);
   };
-  // A pull request can call a reusable workflow of the main branch.
+  // Check the caller's ref too, because a pull request can call a reusable workflow on the main branch.
   const ref = readExtension(SOURCE_REPOSITORY_REF);
   if (PULL_REQUEST.test(ref) && !PULL_REQUEST.test(identity)) {
     throw new Error(`signed for the pull request ${ref}`);
@@ -70,7 +80,6 @@ export function verifySignature(
   if (!isTrusted) {
     throw new Error(`signed for the repository ${source || "(none)"}; see sourceRepository`);
   }
-  return shrinkSignature(needed);
 }
 
 /** Returns the bytes that a signature covers. Source: secure-systems-lab/dsse/protocol.md */
@@ -79,12 +88,6 @@ function getSignedBytes(content: Content, message: Buffer): Buffer {
   const { payloadType, payload } = content.dsseEnvelope;
   const header = `DSSEv1 ${payloadType.length} ${payloadType} ${payload.length} `;
   return Buffer.concat([Buffer.from(header), payload]);
-}
-
-/** Returns the text of a DER string, which follows its tag and its length. */
-function readDerString(der: Buffer): string {
-  const length = der[1] ?? 0;
-  return der.toString("utf8", 2 + (length < 0x80 ? 0 : length - 0x80));
 }
 
 /**

@@ -1,10 +1,14 @@
-/** Fulcio, its certificate log and Rekor from Sigstore's package of mocks. cosign signs with them as with real ones. */
+/** Mocks of Fulcio, its certificate log and Rekor, which the real cosign can sign with. */
 import { createHash, generateKeyPairSync, type KeyObject } from "node:crypto";
 import { writeFile } from "node:fs/promises";
+import type { IncomingMessage, ServerResponse } from "node:http";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { fulcioHandler, initializeCA, initializeCTLog, initializeTLog } from "@sigstore/mock";
 import { listen, type TestRegistry } from "./registry.ts";
+
+type CertificateAuthority = Awaited<ReturnType<typeof initializeCA>>;
+type TransparencyLog = Awaited<ReturnType<typeof initializeTLog>>;
 
 const createKeys = () => generateKeyPairSync("ec", { namedCurve: "P-256" });
 const sha256 = (data: string | Buffer) => createHash("sha256").update(data).digest();
@@ -16,37 +20,13 @@ export async function startSigstore(registry: TestRegistry, name: string) {
   const ca = await initializeCA(createKeys(), await initializeCTLog(ctKeys));
   const server = await listen((request, response) => {
     void text(request)
-      .then(async (body) => {
-        const json = JSON.parse(body);
-        if (request.url?.includes("/log/")) {
-          const entries = await rekor.log(canonicalize(json));
-          const [etag = ""] = Object.keys(entries);
-          const headers = { "content-type": "application/json", etag, location: `/${etag}` };
-          response.writeHead(201, headers).end(JSON.stringify(entries));
-          return;
-        }
-        // The mock expects the token in the body, and has only version 2 of Fulcio's API. The older format uses 1.
-        const credentials = { oidcIdentityToken: request.headers.authorization?.split(" ")[1] };
-        const { publicKeyRequest = { publicKey: { content: atob(json.publicKey.content) } } } = json;
-        const issued = await fulcioHandler(ca).fn(JSON.stringify({ credentials, publicKeyRequest }));
-        const { chain } = JSON.parse(issued.response as string).signedCertificateEmbeddedSct;
-        if (json.publicKey) response.writeHead(201).end(chain.certificates.join(""));
-        else response.end(issued.response);
-      })
+      .then((body) =>
+        request.url?.includes("/log/") ? serveRekor(rekor, body, response) : serveFulcio(ca, request, body, response),
+      )
       .catch((error) => response.writeHead(400).end(String(error)));
   });
   const url = `http://${server.host}`;
   const rekor = await initializeTLog(url, rekorKeys);
-  const toLog = (key: KeyObject) => {
-    const der = key.export({ type: "spki", format: "der" });
-    const rawBytes = der.toString("base64");
-    return {
-      baseUrl: url,
-      hashAlgorithm: "SHA2_256",
-      logId: { keyId: sha256(der).toString("base64") },
-      publicKey: { rawBytes, keyDetails: "PKIX_ECDSA_P256_SHA_256", validFor },
-    };
-  };
   const certificates = [{ rawBytes: Buffer.from(ca.rootCertificate.buffer).toString("base64") }];
   const trustedRoot = join(registry.folder, `${name}-root.json`);
   await writeFile(
@@ -54,8 +34,8 @@ export async function startSigstore(registry: TestRegistry, name: string) {
     JSON.stringify({
       mediaType: "application/vnd.dev.sigstore.trustedroot+json;version=0.1",
       certificateAuthorities: [{ uri: url, certChain: { certificates }, validFor }],
-      tlogs: [toLog(rekorKeys.publicKey)],
-      ctlogs: [toLog(ctKeys.publicKey)],
+      tlogs: [toTrustedLog(url, rekorKeys.publicKey)],
+      ctlogs: [toTrustedLog(url, ctKeys.publicKey)],
     }),
   );
   const signingConfig = join(registry.folder, `${name}-signing.json`);
@@ -90,6 +70,44 @@ export async function startSigstore(registry: TestRegistry, name: string) {
         `${registry.direct}/${image}`,
       );
     },
+  };
+}
+
+async function serveRekor(rekor: TransparencyLog, body: string, response: ServerResponse): Promise<void> {
+  const entries = await rekor.log(canonicalize(JSON.parse(body)));
+  const [etag = ""] = Object.keys(entries);
+  const headers = { "content-type": "application/json", etag, location: `/${etag}` };
+  response.writeHead(201, headers).end(JSON.stringify(entries));
+}
+
+/**
+ * Adapts cosign's requests to the mock, which expects the token in the body and implements only version 2 of Fulcio's
+ * API. cosign's older format uses version 1.
+ */
+async function serveFulcio(
+  ca: CertificateAuthority,
+  request: IncomingMessage,
+  body: string,
+  response: ServerResponse,
+): Promise<void> {
+  const json = JSON.parse(body);
+  const credentials = { oidcIdentityToken: request.headers.authorization?.split(" ")[1] };
+  const { publicKeyRequest = { publicKey: { content: atob(json.publicKey.content) } } } = json;
+  const issued = await fulcioHandler(ca).fn(JSON.stringify({ credentials, publicKeyRequest }));
+  const { chain } = JSON.parse(issued.response as string).signedCertificateEmbeddedSct;
+  if (json.publicKey) response.writeHead(201).end(chain.certificates.join(""));
+  else response.end(issued.response);
+}
+
+/** Returns the entry for a log in a trusted root. */
+function toTrustedLog(url: string, key: KeyObject) {
+  const der = key.export({ type: "spki", format: "der" });
+  const rawBytes = der.toString("base64");
+  return {
+    baseUrl: url,
+    hashAlgorithm: "SHA2_256",
+    logId: { keyId: sha256(der).toString("base64") },
+    publicKey: { rawBytes, keyDetails: "PKIX_ECDSA_P256_SHA_256", validFor },
   };
 }
 
