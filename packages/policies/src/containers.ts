@@ -1,7 +1,7 @@
 import type { DeepReadonly, Kinds } from "@gatewright/core";
 
 type Pod = DeepReadonly<Kinds["v1/pods"]>;
-/** A container, an init container or an ephemeral container. The last ones have no `resources` and no probes. */
+/** A regular, init or ephemeral container. Ephemeral containers have no `resources` or probes. */
 export type Container = NonNullable<Pod["spec"]["containers"]>[number];
 
 /** A container with its path in the Pod, such as `spec.initContainers[0]`. */

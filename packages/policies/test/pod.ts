@@ -1,4 +1,4 @@
-/** Returns a Pod with one container, which has these fields, and with other fields in its `spec`. */
+/** Returns a Pod with one container. The arguments are merged into the container and the `spec`. */
 export function pod(container: object = {}, spec: object = {}, annotations?: object) {
   return {
     apiVersion: "v1",

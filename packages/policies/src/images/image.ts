@@ -18,14 +18,16 @@ interface PodRequest {
 }
 
 /** Istio replaces this image when a Pod is created. */
-const PLACEHOLDER = "auto";
+const ISTIO_PLACEHOLDER = "auto";
 
-/** Lists the new images for a mutator. Istio can run later, so its placeholder must stay. */
+const DOCKER_HUB_ALIAS = /^((index|registry-1|registry)\.docker\.io|registry\.hub\.docker\.com)$/;
+
+/** Lists the new images for a mutator. Skips Istio's placeholder, because Istio's webhook may run later. */
 export function listImagesToMutate(request: PodRequest): PodImage[] {
-  return listNewImages(request).filter(({ image }) => image !== PLACEHOLDER);
+  return listNewImages(request).filter(({ image }) => image !== ISTIO_PLACEHOLDER);
 }
 
-/** Lists the new images for a validator. A Pod that still has Istio's placeholder would run an image of that name. */
+/** Lists the new images for a validator. Skips Istio's placeholder only in templates, because a Pod would run it. */
 export function listImagesToValidate(request: PodRequest): PodImage[] {
   return isFromPodTemplate(request) ? listImagesToMutate(request) : listNewImages(request);
 }
@@ -38,7 +40,7 @@ function listNewImages(request: PodRequest): PodImage[] {
   const old = request.oldObject === null ? [] : listImages(request.oldObject);
   const oldImages = new Map(old.map(({ field, image }) => [field, image]));
   return listImages(request.object).filter(
-    // The API server rejects a container without an image.
+    // Leave a missing image to the API server's own validation.
     ({ field, image }) => image !== "" && oldImages.get(field) !== image,
   );
 }
@@ -49,7 +51,6 @@ function listImages(pod: Pod): PodImage[] {
     field: `${path}.image`,
     setImage: (image: string) => void Object.assign(container, { image }),
   }));
-  // A volume can contain the files of an image.
   const volumes = (pod.spec.volumes ?? []).flatMap(({ image: source }, index) => {
     if (source?.reference === undefined) return [];
     return {
@@ -72,7 +73,7 @@ export interface ImageReference {
 
 /** Parses an image reference, and adds `docker.io` and `library` where the container runtime does. */
 export function parseImage(image: string): ImageReference {
-  // The id of an image on the node, or the start of an id. Such an image can be from any registry.
+  // Don't assign a registry to an image id or its prefix, which can refer to any image on the node.
   if (image.startsWith("sha256:")) return { repository: image, tag: undefined, digest: image };
   if (/^[a-f\d]+$/.test(image)) return { repository: image, tag: undefined, digest: undefined };
   // Like splitDockerDomain in github.com/distribution/reference/normalize.go.
@@ -85,26 +86,24 @@ export function parseImage(image: string): ImageReference {
   return { repository: `${registry}/${repository}`, tag, digest };
 }
 
-/** Returns one spelling for all names of a registry, such as `quay.io` for `Quay.io.:443`. */
+/** Returns the canonical name of a registry, such as `quay.io` for `Quay.io.:443`. */
 function normalizeHost(host: string): string {
   const [, name, port = "443"] = /^([\w-]+(?:\.[\w-]+)+)\.?(?::0*([1-9]\d*))?$/.exec(host) ?? [];
   if (name === undefined) return host;
-  return `${name.toLowerCase()}${port === "443" ? "" : `:${port}`}`.replace(
-    /^((index|registry-1|registry)\.docker\.io|registry\.hub\.docker\.com)$/,
-    "docker.io",
-  );
+  const portSuffix = port === "443" ? "" : `:${port}`;
+  return `${name.toLowerCase()}${portSuffix}`.replace(DOCKER_HUB_ALIAS, "docker.io");
 }
 
-// `parseImage` never returns these spellings, so a setting with one of them would never match.
-const OTHER_SPELLING =
+// The schema rejects these spellings, which would never match because `parseImage` normalizes them.
+const NON_CANONICAL_HOST =
   "((index|registry-1|registry)[.]docker[.]io|registry[.]hub[.]docker[.]com|[^/]*[.][^/]*:(443|0\\d*))(/|$)";
-// A name without a dot needs a port such as 5000, so that the image `redis:8` does not pass for a registry.
+// Require a typical registry port on a host without a dot, so that the image `redis:8` isn't mistaken for a registry.
 const HOST = "(([a-z\\d-]+([.][a-z\\d-]+)+|localhost)(:\\d{1,5})?|[a-z\\d-]+:(80|443|\\d{4,5}))";
 
 /** The JSON Schema of a registry in a policy's configuration. */
 export const REGISTRY = {
   type: "string",
-  pattern: `^(?!${OTHER_SPELLING})${HOST}(/[a-z\\d]([a-z\\d._-]*[a-z\\d])?)*$`,
+  pattern: `^(?!${NON_CANONICAL_HOST})${HOST}(/[a-z\\d]([a-z\\d._-]*[a-z\\d])?)*$`,
   errorMessage:
     "must be a registry, or a path in it, such as docker.io/library. Write docker.io for Docker Hub, and no tag or port 443",
 } as const;

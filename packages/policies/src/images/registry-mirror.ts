@@ -34,8 +34,10 @@ export default definePlugin({
         const reference = parseImage(image);
         const { repository, tag, digest } = reference;
         const isIn = (registry: string) => isBelow(reference, registry);
+        // Stay idempotent: skip images that already point to a mirror.
         if (Object.values(mirrors).some(isIn)) continue;
         const exact = [repository, getShortName(reference)].find((name) => Object.hasOwn(mirrors, name));
+        // The matching paths are prefixes of each other, so the longest one sorts last.
         const registry = exact ?? Object.keys(mirrors).filter(isIn).toSorted().at(-1);
         if (registry === undefined) continue;
         const path = exact ? "" : repository.slice(registry.length);

@@ -5,7 +5,7 @@ type Ingress = DeepReadonly<Kinds["networking.k8s.io/v1/ingresses"]>;
 /** Lists the host of each rule. A rule without a host has an empty one. */
 export function listHosts(ingress: Ingress | null): string[] {
   if (ingress === null) return [];
-  // Without rules, the default backend gets the requests for all hosts.
+  // Treat an Ingress without rules like a rule without a host, because its default backend receives all traffic.
   const { rules = [{}] } = ingress.spec ?? {};
   return rules.map(({ host = "" }) => host);
 }
@@ -15,7 +15,7 @@ export function listHosts(ingress: Ingress | null): string[] {
  * `*.example.com` includes `a.example.com`, but not `a.b.example.com`.
  */
 export function createOverlapFinder(hosts: readonly string[]): (others: readonly string[]) => string | undefined {
-  // Comparing each host with each other one would block the server for thousands of hosts.
+  // Index the hosts, because comparing thousands of them pairwise would block the event loop.
   const toWildcard = (host: string) => host.replace(/^[^.]+/, "*");
   const all = new Set(hosts);
   const byWildcard = new Map(hosts.map((host) => [toWildcard(host), host]));

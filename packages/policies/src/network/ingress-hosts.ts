@@ -3,7 +3,7 @@ import { createOverlapFinder, listHosts } from "./hosts.ts";
 
 const INGRESSES = "networking.k8s.io/v1/ingresses";
 
-/** Each review compares the hosts of all Ingresses, so millions of rules would block the server. */
+/** Limits the size of an Ingress, because each review scans the hosts of all Ingresses on the event loop. */
 const MAX_RULES = 1_000;
 
 export default definePlugin({
@@ -45,9 +45,9 @@ export default definePlugin({
       if (listHosts(object).length > Math.max(MAX_RULES, oldHosts.length)) {
         return deny(`must have at most ${MAX_RULES} rules: use several Ingresses`, { field });
       }
-      const isOwned = (host: string) => !config.sharedHosts.some((pattern) => matchesGlob(pattern, host));
+      const isExclusive = (host: string) => !config.sharedHosts.some((pattern) => matchesGlob(pattern, host));
       const old = new Set(oldHosts);
-      const hosts = listHosts(object).filter((host) => !old.has(host) && isOwned(host));
+      const hosts = listHosts(object).filter((host) => !old.has(host) && isExclusive(host));
       if (hosts.length === 0) return;
       if (hosts.includes("")) {
         return deny("set a host, otherwise the Ingress receives traffic for all hosts", { field });
@@ -55,7 +55,7 @@ export default definePlugin({
       const findOverlap = createOverlapFinder(hosts);
       for (const { name, namespace: owner, hosts: others } of await cluster.list(INGRESSES)) {
         if (owner === namespace) continue;
-        const host = findOverlap(others.filter(isOwned));
+        const host = findOverlap(others.filter(isExclusive));
         if (host === undefined) continue;
         return deny(`${host} belongs to the Ingress ${name} in namespace ${owner}`, { field });
       }

@@ -30,11 +30,12 @@ export default definePlugin({
     on: { "v1/services": ["CREATE", "UPDATE"] },
     handle(request, { config, deny }) {
       const { object } = request;
-      // A load balancer's class is immutable.
+      // The class is immutable, so check it only when a Service becomes a load balancer.
       if (object.spec?.type !== "LoadBalancer" || !hasChanged(request, ({ spec }) => spec?.type)) return;
       const { loadBalancerClass: name } = object.spec;
-      const isAllowed = config.classes.some((pattern) => matchesGlob(pattern, name ?? ""));
-      if (name === undefined ? config.allowDefault : isAllowed) return;
+      const isAllowed =
+        name === undefined ? config.allowDefault : config.classes.some((pattern) => matchesGlob(pattern, name ?? ""));
+      if (isAllowed) return;
       const allowed = config.classes.join(", ") || "another type of Service";
       deny(`${name ?? "a Service without a class"} is not allowed: use ${allowed}`, {
         field: "spec.loadBalancerClass",

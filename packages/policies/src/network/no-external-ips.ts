@@ -1,18 +1,20 @@
 import { BlockList, isIP } from "node:net";
 import { type ConfigurationIssue, definePlugin } from "@gatewright/core";
 
+const ADDRESS_BITS = { ipv4: 32, ipv6: 128 };
+
 const getFamily = (address: string) => (isIP(address) === 6 ? "ipv6" : "ipv4");
 
-/** Returns lists that compare the values of IP addresses, and not their texts. Invalid ranges are errors. */
-function createLists(ranges: readonly string[]) {
-  // In a common list, the range ::/0 would contain all IPv4 addresses.
+/** Parses addresses and CIDR ranges into allowlists, and reports the invalid ones as issues. */
+function parseRanges(ranges: readonly string[]) {
+  // Keep the families apart, because in a shared list, ::/0 would also match all IPv4 addresses.
   const lists = { ipv4: new BlockList(), ipv6: new BlockList() };
   const issues: ConfigurationIssue[] = [];
   for (const [index, range] of ranges.entries()) {
-    const [, address = "", length] = /^([^/]+)(?:[/](\d+))?$/.exec(range) ?? [];
+    const [, address = "", prefixLength] = /^([^/]+)(?:[/](\d+))?$/.exec(range) ?? [];
     const family = getFamily(address);
     try {
-      lists[family].addSubnet(address, Number(length ?? { ipv4: 32, ipv6: 128 }[family]), family);
+      lists[family].addSubnet(address, Number(prefixLength ?? ADDRESS_BITS[family]), family);
     } catch {
       issues.push({ path: ["allowed", index], message: "must be an IP address, or a range: 192.0.2.0/24" });
     }
@@ -35,14 +37,15 @@ export default definePlugin({
       },
     },
   },
-  checkConfig: ({ allowed }) => createLists(allowed).issues,
-  setup: ({ config }) => createLists(config.allowed).lists,
+  checkConfig: ({ allowed }) => parseRanges(allowed).issues,
+  setup: ({ config }) => parseRanges(config.allowed).lists,
   validate: {
     on: { "v1/services": ["CREATE", "UPDATE"] },
-    handle({ object, oldObject }, { state, deny }) {
+    handle({ object, oldObject }, { state: allowlists, deny }) {
       const old = oldObject?.spec?.externalIPs ?? [];
       for (const [index, ip] of (object.spec?.externalIPs ?? []).entries()) {
-        if (old.includes(ip) || state[getFamily(ip)].check(ip, getFamily(ip))) continue;
+        const family = getFamily(ip);
+        if (old.includes(ip) || allowlists[family].check(ip, family)) continue;
         deny(`${ip} is not allowed: use a Service of type LoadBalancer, or an Ingress`, {
           field: `spec.externalIPs[${index}]`,
         });

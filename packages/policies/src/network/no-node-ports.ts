@@ -2,7 +2,7 @@ import { type DeepReadonly, definePlugin, hasChanged, type Kinds } from "@gatewr
 
 type Service = DeepReadonly<Kinds["v1/services"]>;
 
-function hasNodePorts({ spec }: Service, allowLoadBalancers: boolean): boolean {
+function hasForbiddenNodePorts({ spec }: Service, allowLoadBalancers: boolean): boolean {
   if (spec?.type !== "LoadBalancer") return spec?.type === "NodePort";
   const isAllocated = spec.allocateLoadBalancerNodePorts !== false;
   return !allowLoadBalancers && (isAllocated || (spec.ports ?? []).some(({ nodePort }) => nodePort));
@@ -26,8 +26,8 @@ export default definePlugin({
     on: { "v1/services": ["CREATE", "UPDATE"] },
     handle(request, { config: { allowLoadBalancers }, deny }) {
       const { object } = request;
-      if (!hasNodePorts(object, allowLoadBalancers)) return;
-      if (!hasChanged(request, (service) => hasNodePorts(service, allowLoadBalancers))) return;
+      if (!hasForbiddenNodePorts(object, allowLoadBalancers)) return;
+      if (!hasChanged(request, (service) => hasForbiddenNodePorts(service, allowLoadBalancers))) return;
       if (object.spec?.type === "NodePort") {
         deny("NodePort is not allowed: use ClusterIP with an Ingress", { field: "spec.type" });
       } else {

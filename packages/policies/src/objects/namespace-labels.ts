@@ -26,7 +26,7 @@ export default definePlugin({
     async handle({ object, namespace }, { cluster }) {
       for (const [label, value] of (await cluster.get("v1/namespaces", namespace)) ?? []) {
         const labels = (object.metadata.labels ??= {});
-        // A changed label could take the Pod away from its Deployment, which would create another one.
+        // Never overwrite a label: that could orphan the Pod from its Deployment, which would then create another.
         if (!Object.hasOwn(labels, label)) labels[label] = value;
       }
     },

@@ -1,15 +1,15 @@
 import { definePlugin } from "@gatewright/core";
 
-const KUBERNETES =
+const SYSTEM_USER =
   /^system:(?:apiserver|kube-controller-manager|kube-scheduler|node:.+|serviceaccount:kube-system:.+)$/;
 
 /**
- * Controllers write the events of cluster-scoped objects into this namespace. Older controllers in the namespace still
- * need Leases. The API server does not store the reviews.
+ * These stay allowed: controllers write the Events of cluster-scoped objects to the default namespace, controllers that
+ * already run there need Leases, and access reviews are never stored.
  */
-const IGNORED = ["events", "leases", "localsubjectaccessreviews"];
+const EXEMPT_RESOURCES = ["events", "leases", "localsubjectaccessreviews"];
 
-/** The Secret that Helm creates for an upgrade or a rollback. The one of the installation ends with `.v1`. */
+/** Matches the Secret of a Helm upgrade or rollback, but not that of a new installation, which ends with `.v1`. */
 const HELM_UPGRADE = /^sh[.]helm[.]release[.]v1[.].+[.]v([2-9]|[1-9][0-9]+)$/;
 
 export default definePlugin({
@@ -19,9 +19,9 @@ export default definePlugin({
     on: { "*/*/*": ["CREATE"] },
     scope: "Namespaced",
     handle({ namespace, object, resource, userInfo }, { deny }) {
-      if (namespace !== "default" || KUBERNETES.test(userInfo.username ?? "")) return;
-      if (IGNORED.includes(resource.resource)) return;
-      // Objects that predate the policy still need their Pods, certificates and the like.
+      if (namespace !== "default" || SYSTEM_USER.test(userInfo.username ?? "")) return;
+      if (EXEMPT_RESOURCES.includes(resource.resource)) return;
+      // Allow dependents, because objects that predate the policy still need their Pods, certificates and the like.
       if (object.metadata.ownerReferences?.length) return;
       if (object.kind === "Secret" && HELM_UPGRADE.test(object.metadata.name ?? "")) return;
       deny("objects are not allowed in the default namespace: set another metadata.namespace, or use --namespace");

@@ -3,13 +3,25 @@ import { LABELLED_RESOURCE } from "./schemas.ts";
 
 const LABEL = "gatewright.dev/protected";
 /** Values of the label that do not protect an object. */
-const NO = ["false", "no", "off", "disabled"]
-  .flatMap((word) => [word, `${word[0]?.toUpperCase()}${word.slice(1)}`, word.toUpperCase()])
-  .concat("0");
-const labelSelector = `${LABEL},${LABEL} notin (${NO.join()})`;
+const OFF_VALUES = [
+  "false",
+  "False",
+  "FALSE",
+  "no",
+  "No",
+  "NO",
+  "off",
+  "Off",
+  "OFF",
+  "disabled",
+  "Disabled",
+  "DISABLED",
+  "0",
+];
+const labelSelector = `${LABEL},${LABEL} notin (${OFF_VALUES.join()})`;
 const keep = ({ kind, metadata }: DeepReadonly<KubernetesObject>) => ({
   namespace: metadata.namespace,
-  text: `${kind} ${metadata.name}`,
+  displayName: `${kind} ${metadata.name}`,
 });
 
 export default definePlugin({
@@ -39,16 +51,16 @@ export default definePlugin({
       Object.fromEntries([...resources, "v1/namespaces"].map((resource) => [resource, ["DELETE"] as const])),
     async handle({ oldObject, resource }, { config, cluster, deny }) {
       const { name, namespace, labels } = oldObject.metadata;
-      if (!NO.includes(labels?.[LABEL] ?? "no")) {
-        const option = namespace === undefined ? "" : ` -n ${namespace}`;
-        const command = `kubectl label${option} ${resource.resource}/${name} ${LABEL}-`;
+      if (!OFF_VALUES.includes(labels?.[LABEL] ?? "no")) {
+        const namespaceFlag = namespace === undefined ? "" : ` -n ${namespace}`;
+        const command = `kubectl label${namespaceFlag} ${resource.resource}/${name} ${LABEL}-`;
         deny(`${name} is protected. To delete it, first remove the label: ${command}`);
       }
       if (oldObject.kind !== "Namespace") return;
       const lists = await Promise.all(config.resources.map((key) => cluster.list(key)));
       const found = lists.flat().filter((object) => object.namespace === name);
       if (found.length === 0) return;
-      const names = found.map(({ text }) => text).join(", ");
+      const names = found.map(({ displayName }) => displayName).join(", ");
       deny(`${name} contains protected objects. First remove the label ${LABEL} from ${names}`);
     },
   },

@@ -2,7 +2,7 @@ import { definePlugin, hasChanged, matchesGlob } from "@gatewright/core";
 import { LABEL_NAME, LABELLED_RESOURCE } from "./schemas.ts";
 
 /** Objects that Kubernetes creates in every namespace, without labels. */
-const OWN = ["ConfigMap kube-root-ca.crt", "ServiceAccount default"];
+const BUILT_IN_OBJECTS = ["ConfigMap kube-root-ca.crt", "ServiceAccount default"];
 
 /** Ignores inherited properties, because `constructor` is a valid label key. */
 function getLabel(labels: Readonly<Record<string, string>> | undefined, key: string): string | undefined {
@@ -45,22 +45,23 @@ export default definePlugin({
   validate: {
     on: ({ resources }): Record<string, readonly ("CREATE" | "UPDATE")[]> => ({
       ...Object.fromEntries(resources.map((resource) => [resource, ["CREATE", "UPDATE"]])),
-      // The status of other resources can also change labels, but kubelets and controllers must not wait for a webhook.
+      // Any status update can change labels, but review only Namespaces, so that kubelets and controllers don't wait.
       ...(resources.includes("v1/namespaces") && {
         "v1/namespaces/status": ["UPDATE"],
         "v1/namespaces/finalize": ["UPDATE"],
       }),
     }),
-    // An outage must not stop the deletion of namespaces.
+    // Exempt the namespace controller, so that a webhook outage doesn't block the deletion of namespaces.
     exemptUsernames: ["system:serviceaccount:kube-system:namespace-controller"],
     handle(request, { config, deny }) {
       const { object } = request;
-      if (OWN.includes(`${object.kind} ${object.metadata.name}`)) return;
+      if (BUILT_IN_OBJECTS.includes(`${object.kind} ${object.metadata.name}`)) return;
       for (const [label, allowed] of Object.entries(config.labels)) {
         const value = getLabel(object.metadata.labels, label);
-        const isOld = !hasChanged(request, ({ metadata }) => getLabel(metadata.labels, label));
-        const isAllowed = allowed.some((pattern) => value && matchesGlob(pattern, value));
-        if (isOld || isAllowed || (value === "" && allowed.includes(""))) continue;
+        if (!hasChanged(request, ({ metadata }) => getLabel(metadata.labels, label))) continue;
+        // An empty value has to be listed explicitly, so `*` doesn't match it.
+        if (value === "" && allowed.includes("")) continue;
+        if (value && allowed.some((pattern) => matchesGlob(pattern, value))) continue;
         const problem = value ? `${value} is not allowed` : `the label ${label} is missing`;
         const values = allowed.includes("*") ? "any value" : allowed.join(" or ");
         deny(`${problem}: set ${values}`, { field: `metadata.labels["${label}"]` });

@@ -1,4 +1,4 @@
-/** The JSON Schema of the name of a label, by the rules of Kubernetes. */
+/** The JSON Schema of a Kubernetes label key. */
 export const LABEL_NAME = {
   type: "string",
   pattern:
@@ -6,7 +6,7 @@ export const LABEL_NAME = {
   errorMessage: "must be a label key",
 } as const;
 
-/** The JSON Schema of a resource whose objects have labels. An update of its `status` can also change them. */
+/** The JSON Schema of a single resource, such as `apps/v1/deployments`, without wildcards or a subresource. */
 export const LABELLED_RESOURCE = {
   type: "string",
   pattern: "^(v1/[^*/]+|(?!v1/)[^*/]+/[^*/]+/[^*/]+)$",

@@ -9,7 +9,7 @@ export interface Violation {
   readonly message: string;
 }
 
-/** The user gets at most 100 denials. More of them would only block the server, for example for 200,000 capabilities. */
+/** Caps the violations per control. Users see at most 100 denials, and thousands would block the event loop. */
 export const MAX_VIOLATIONS = 100;
 
 /**
@@ -22,10 +22,10 @@ export type Control = (pod: Pod, version: number) => readonly Violation[];
 /** Returns the `securityContext` of the Pod, and then those of all containers, with their paths. */
 export function listSecurityContexts(pod: Pod) {
   return [
-    { path: "spec.securityContext", own: pod.spec.securityContext ?? {} },
+    { path: "spec.securityContext", context: pod.spec.securityContext ?? {} },
     ...listContainers(pod).map(({ path, container }) => ({
       path: `${path}.securityContext`,
-      own: container.securityContext ?? {},
+      context: container.securityContext ?? {},
     })),
   ];
 }
@@ -35,7 +35,7 @@ export function forbid(field: string, value: unknown): Violation[] {
   return value ? [{ field, message: "does not allow this field" }] : [];
 }
 
-/** Returns a violation if a field is set to another value than these. */
+/** Returns a violation if a field is set to a value that isn't allowed. */
 export function allowOnly(field: string, value: string | undefined, allowed: readonly string[]): Violation[] {
   if (!value || allowed.includes(value)) return [];
   return [{ field, message: `does not allow ${value}, only ${allowed.join(", ")}` }];
@@ -51,10 +51,10 @@ export function requireInContext(
   field: string,
   values: string,
 ): Violation[] {
-  const [own, ...containers] = listSecurityContexts(pod);
-  if (own?.own[key] !== undefined) return [];
+  const [podLevel, ...containers] = listSecurityContexts(pod);
+  if (podLevel?.context[key] !== undefined) return [];
   return containers
-    .filter(({ own }) => own[key] === undefined)
+    .filter(({ context }) => context[key] === undefined)
     .map(({ path }) => ({
       field: `${path}.${field}`,
       message: `requires ${values}, here or in the Pod's securityContext`,
@@ -66,7 +66,7 @@ export function isForWindows({ spec }: Pod, version: number): boolean {
   return version >= 25 && spec.os?.name === "windows";
 }
 
-/** Returns whether root in the Pod's containers is another user on the node, and the standard takes this into account. */
+/** Returns whether a Pod runs in a user namespace, for which the standard relaxes some controls since v1.35. */
 export function hasUserNamespace({ spec }: Pod, version: number): boolean {
   return version >= 35 && spec.hostUsers === false;
 }

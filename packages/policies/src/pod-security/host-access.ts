@@ -9,7 +9,7 @@ export const hostPorts: Control = (pod) =>
     (container.ports ?? []).flatMap(({ hostPort }, index) => forbid(`${path}.ports[${index}].hostPort`, hostPort)),
   );
 
-/** With another host than the Pod, the kubelet would send requests from the node's network. */
+/** Forbids `host` in probes and hooks, which would make the kubelet send requests to it from the node's network. */
 export const probeHosts: Control = (pod) =>
   listContainers(pod).flatMap(({ path, container }) => {
     const { livenessProbe, readinessProbe, startupProbe, lifecycle } = container;
@@ -27,14 +27,14 @@ export const probeHosts: Control = (pod) =>
   });
 
 export const hostProcesses: Control = (pod) =>
-  listSecurityContexts(pod).flatMap(({ path, own }) =>
-    forbid(`${path}.windowsOptions.hostProcess`, own.windowsOptions?.hostProcess),
+  listSecurityContexts(pod).flatMap(({ path, context }) =>
+    forbid(`${path}.windowsOptions.hostProcess`, context.windowsOptions?.hostProcess),
   );
 
 export const hostPathVolumes: Control = ({ spec }) =>
   (spec.volumes ?? []).flatMap(({ hostPath }, index) => forbid(`spec.volumes[${index}].hostPath`, hostPath));
 
-const VOLUMES = [
+const ALLOWED_VOLUME_TYPES = [
   "configMap",
   "csi",
   "downwardAPI",
@@ -50,5 +50,5 @@ export const volumeTypes: Control = ({ spec }) =>
   (spec.volumes ?? []).flatMap((volume, index) =>
     Object.keys(volume)
       .filter((key) => key !== "name")
-      .flatMap((type) => allowOnly(`spec.volumes[${index}].${type}`, type, VOLUMES)),
+      .flatMap((type) => allowOnly(`spec.volumes[${index}].${type}`, type, ALLOWED_VOLUME_TYPES)),
   );

@@ -15,8 +15,8 @@ const SECCOMP = "seccomp.security.alpha.kubernetes.io/pod";
 const CONTAINER_SECCOMP = "container.seccomp.security.alpha.kubernetes.io/";
 
 export const appArmorProfiles: Control = (pod) => [
-  ...listSecurityContexts(pod).flatMap(({ path, own }) =>
-    allowOnly(`${path}.appArmorProfile.type`, own.appArmorProfile?.type, PROFILES),
+  ...listSecurityContexts(pod).flatMap(({ path, context }) =>
+    allowOnly(`${path}.appArmorProfile.type`, context.appArmorProfile?.type, PROFILES),
   ),
   ...Object.entries(pod.metadata?.annotations ?? {})
     .filter(([key]) => key.startsWith(APP_ARMOR))
@@ -25,10 +25,11 @@ export const appArmorProfiles: Control = (pod) => [
 
 export const seccompProfiles: Control = (pod, version) => {
   if (version >= 19) {
-    return listSecurityContexts(pod).flatMap(({ path, own }) =>
-      allowOnly(`${path}.seccompProfile.type`, own.seccompProfile?.type, PROFILES),
+    return listSecurityContexts(pod).flatMap(({ path, context }) =>
+      allowOnly(`${path}.seccompProfile.type`, context.seccompProfile?.type, PROFILES),
     );
   }
+  // Before v1.19, seccomp profiles were set in annotations.
   const containers = listContainers(pod).map(({ container }) => CONTAINER_SECCOMP + container.name);
   return [SECCOMP, ...containers].flatMap((key) =>
     allowProfile(key, pod.metadata?.annotations?.[key], ["runtime/default", "docker/default"]),
@@ -48,7 +49,7 @@ function allowProfile(key: string, profile: string | undefined, allowed: readonl
 export const seLinuxOptions: Control = (pod, version) => {
   const types = ["container_t", "container_init_t", "container_kvm_t"];
   if (version >= 31) types.push("container_engine_t");
-  return listSecurityContexts(pod).flatMap(({ path, own: { seLinuxOptions: options } }) => [
+  return listSecurityContexts(pod).flatMap(({ path, context: { seLinuxOptions: options } }) => [
     ...allowOnly(`${path}.seLinuxOptions.type`, options?.type, types),
     ...forbid(`${path}.seLinuxOptions.user`, options?.user),
     ...forbid(`${path}.seLinuxOptions.role`, options?.role),

@@ -31,7 +31,7 @@ export default definePlugin({
   validate: {
     on: { "v1/pods": ["CREATE", "UPDATE"], "v1/pods/ephemeralcontainers": ["UPDATE"] },
     handle(request, { config: { level, version }, deny }) {
-      // Like Pod Security Admission of the API server, so that older Pods can still get labels and lose finalizers.
+      // Like Pod Security admission, skip updates that keep the images, so that existing Pods' metadata can change.
       if (!hasChanged(request, getImages)) return;
       for (const { field, message } of findViolations(request.object, level, version)) {
         deny(`Pod Security "${level}" ${message}`, { field });

@@ -27,7 +27,7 @@ export const privilegeEscalation: Control = (pod, version) =>
         }));
 
 /** The capabilities that container runtimes add by default, without `NET_RAW`. */
-const DEFAULTS = [
+const DEFAULT_CAPABILITIES = [
   "AUDIT_WRITE",
   "CHOWN",
   "DAC_OVERRIDE",
@@ -43,15 +43,15 @@ const DEFAULTS = [
   "SYS_CHROOT",
 ];
 
-export const addedCapabilities: Control = (pod) => allowCapabilities(pod, DEFAULTS);
+export const addedCapabilities: Control = (pod) => allowCapabilities(pod, DEFAULT_CAPABILITIES);
 
 export const capabilities: Control = (pod, version) => {
   if (isForWindows(pod, version)) return [];
-  const keeping = listContainers(pod).filter(
+  const withoutDropAll = listContainers(pod).filter(
     ({ container }) => !container.securityContext?.capabilities?.drop?.includes("ALL"),
   );
   return [
-    ...keeping.map(({ path }) => ({
+    ...withoutDropAll.map(({ path }) => ({
       field: `${path}.securityContext.capabilities.drop`,
       message: "requires ALL",
     })),
@@ -62,18 +62,21 @@ export const capabilities: Control = (pod, version) => {
 function allowCapabilities(pod: Pod, allowed: readonly string[]) {
   return listContainers(pod).flatMap(({ path, container }) => {
     const names = container.securityContext?.capabilities?.add ?? [];
-    return [...names.entries()]
-      .filter(([, name]) => !allowed.includes(name))
-      .slice(0, MAX_VIOLATIONS)
-      .flatMap(([index, name]) =>
-        allowOnly(`${path}.securityContext.capabilities.add[${index}]`, name || '""', allowed),
-      );
+    return (
+      [...names.entries()]
+        .filter(([, name]) => !allowed.includes(name))
+        .slice(0, MAX_VIOLATIONS)
+        // Quote an empty name, which `allowOnly` would otherwise treat as unset.
+        .flatMap(([index, name]) =>
+          allowOnly(`${path}.securityContext.capabilities.add[${index}]`, name || '""', allowed),
+        )
+    );
   });
 }
 
 export const runAsNonRoot: Control = (pod, version) => {
   if (hasUserNamespace(pod, version)) return [];
-  const asRoot = listSecurityContexts(pod).filter(({ own }) => own.runAsNonRoot === false);
+  const asRoot = listSecurityContexts(pod).filter(({ context }) => context.runAsNonRoot === false);
   return [
     ...asRoot.map(({ path }) => ({ field: `${path}.runAsNonRoot`, message: "requires true" })),
     ...requireInContext(pod, "runAsNonRoot", "runAsNonRoot", "true"),
@@ -84,5 +87,5 @@ export const runAsUser: Control = (pod, version) =>
   hasUserNamespace(pod, version)
     ? []
     : listSecurityContexts(pod)
-        .filter(({ own }) => own.runAsUser === 0)
+        .filter(({ context }) => context.runAsUser === 0)
         .map(({ path }) => ({ field: `${path}.runAsUser`, message: "does not allow 0 (root)" }));

@@ -57,6 +57,6 @@ export function findViolations(pod: Pod, level: "baseline" | "restricted", versi
   const violations = controls
     .filter(([since]) => minor >= since)
     .flatMap(([, control]) => control(pod, minor).slice(0, MAX_VIOLATIONS));
-  // Two controls can deny the same field. The message of `restricted` has the fewer values to choose from.
+  // Keep the last violation per field, so that the stricter message of `restricted` replaces that of `baseline`.
   return [...new Map(violations.map((violation) => [violation.field, violation])).values()];
 }

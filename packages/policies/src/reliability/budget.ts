@@ -25,8 +25,10 @@ type Budget = ReturnType<typeof toBudget>;
 type Workload = ReturnType<typeof toWorkload>;
 type Kept = KeptOf<typeof reads>;
 
-/** Comparing a selector of 1 MB with thousands of workloads would block the server. Longer selectors are ignored. */
+/** Longer selectors are ignored, because matching 1 MB against thousands of workloads would block the event loop. */
 const MAX_SELECTOR_LENGTH = 10_000;
+
+const NEW_WORKLOAD_MS = 60_000;
 
 export async function listWorkloads(cluster: Cluster<Kept>, namespace?: string): Promise<Workload[]> {
   const lists = await Promise.all(WORKLOADS.map((resource) => cluster.list(resource, { namespace })));
@@ -47,7 +49,7 @@ function createSelector(budget: Budget | null): (workload: Workload | undefined)
  * @param workloads - all workloads of the namespace. Several can share a budget, such as the Deployments blue and green
  * @param removed - the number of Pods that are healthy in the budget's status, but will be deleted
  */
-export function createProtection(
+export function createEvictionBlockCheck(
   budget: Budget | null,
   workloads: readonly Workload[],
   removed = 0,
@@ -81,18 +83,18 @@ export async function findBlockingBudget(
 ): Promise<Budget | undefined> {
   const { name, namespace } = scaled ?? {};
   const budgets = await cluster.list(BUDGETS, { namespace });
-  // Kubernetes evicts no Pod with several budgets, so the number of replicas matters only for one.
+  // Check only the first match. Kubernetes never evicts a Pod with several budgets, whatever the replica count.
   const budget = budgets.find((candidate) => createSelector(candidate)(scaled));
   if (budget === undefined || scaled === undefined) return undefined;
   const others = (await listWorkloads(cluster, namespace)).filter(
     (workload) => workload.kind !== scaled.kind || workload.name !== name,
   );
   const after = { ...scaled, replicas: 1 };
-  const isBlocked = createProtection(budget, [...others, after], replicasBefore - 1);
+  const isBlocked = createEvictionBlockCheck(budget, [...others, after], replicasBefore - 1);
   return isBlocked(scaled) ? budget : undefined;
 }
 
-/** Returns whether a HorizontalPodAutoscaler of the same Helm release or kustomization can still follow. */
+/** Returns whether a workload is so new that an autoscaler from the same Helm release or kustomization may follow. */
 export function isNew({ creationTimestamp: created }: Workload): boolean {
-  return !created || Date.now() - Date.parse(created) < 60_000;
+  return !created || Date.now() - Date.parse(created) < NEW_WORKLOAD_MS;
 }

@@ -1,7 +1,7 @@
 import { definePlugin } from "@gatewright/core";
 import {
   BUDGETS,
-  createProtection,
+  createEvictionBlockCheck,
   findBlockingBudget,
   getAdvice,
   isNew,
@@ -31,7 +31,7 @@ export default definePlugin({
         const budget = await findBlockingBudget(cluster, workload, oldObject?.spec?.replicas);
         if (budget === undefined) return;
         const text = `the PodDisruptionBudget ${budget.name} blocks node drains with 1 replica: ${getAdvice(budget)}`;
-        // Autoscalers start workloads with one replica.
+        // Only warn about a workload that is new or scales up from zero, because autoscalers start with one replica.
         if (oldObject?.spec?.replicas) deny(text, { field: "spec.replicas" });
         else warn(`${name}: ${text}`);
       },
@@ -40,10 +40,10 @@ export default definePlugin({
       on: { [BUDGETS]: ["CREATE", "UPDATE"] },
       async handle({ object, oldObject, namespace }, { cluster, deny, warn }) {
         const workloads = await listWorkloads(cluster, namespace);
-        const protects = createProtection(toBudget(object), workloads);
-        const protectedBefore = createProtection(oldObject && toBudget(oldObject), workloads);
+        const isBlocked = createEvictionBlockCheck(toBudget(object), workloads);
+        const wasBlocked = createEvictionBlockCheck(oldObject && toBudget(oldObject), workloads);
         for (const workload of workloads.filter(({ replicas }) => replicas === 1)) {
-          if (protectedBefore(workload) || !protects(workload)) continue;
+          if (wasBlocked(workload) || !isBlocked(workload)) continue;
           const name = `${workload.kind} ${workload.name}`;
           const text = `this budget blocks node drains while ${name} has 1 replica: ${getAdvice(toBudget(object))}`;
           if (isNew(workload)) warn(text);

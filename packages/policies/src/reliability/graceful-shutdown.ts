@@ -2,15 +2,16 @@ import { definePlugin } from "@gatewright/core";
 import { type Container, listContainers } from "../containers.ts";
 
 /** Marks a Pod whose grace period has already been extended. Its containers may define identical hooks themselves. */
-const DONE = "gatewright.dev/graceful-shutdown";
+const EXTENDED_ANNOTATION = "gatewright.dev/graceful-shutdown";
 
-const SECONDS: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3_600 };
+const DEFAULT_GRACE_PERIOD_SECONDS = 30;
+const SECONDS_PER_UNIT: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3_600 };
 
-/** Returns for how many seconds the preStop hook of a container sleeps, also with commands such as `sleep 1m`. */
-function getSleep({ lifecycle }: Container): number {
+/** Returns how long a container's preStop hook sleeps, either natively or with commands such as `sleep 1m`. */
+function getSleepSeconds({ lifecycle }: Container): number {
   const { sleep, exec } = lifecycle?.preStop ?? {};
   const sleeps = (exec?.command?.join(" ") ?? "").matchAll(/\bsleep +(\d+)([smh]?)/g);
-  const seconds = [...sleeps].map(([, time, unit]) => Number(time) * (SECONDS[unit || "s"] ?? 1));
+  const seconds = [...sleeps].map(([, time, unit]) => Number(time) * (SECONDS_PER_UNIT[unit || "s"] ?? 1));
   return sleep?.seconds ?? seconds.reduce((sum, duration) => sum + duration, 0);
 }
 
@@ -33,20 +34,20 @@ export default definePlugin({
   mutate: {
     on: { "v1/pods": ["CREATE"] },
     handle({ object: { metadata, spec } }, { config: { sleepSeconds: seconds } }) {
-      // Job Pods, identified by their restart policy, don't serve traffic. Some Pods must terminate immediately.
+      // Skip Job Pods, which don't serve traffic, and Pods that must terminate immediately.
       if (spec.restartPolicy !== "Always" || spec.terminationGracePeriodSeconds === 0) return;
-      const longest = listContainers({ spec }).reduce(
-        (most, { container }) => Math.max(most, getSleep(container)),
-        spec.terminationGracePeriodSeconds ?? 30,
+      const shutdownSeconds = listContainers({ spec }).reduce(
+        (max, { container }) => Math.max(max, getSleepSeconds(container)),
+        spec.terminationGracePeriodSeconds ?? DEFAULT_GRACE_PERIOD_SECONDS,
       );
-      const without = (spec.containers ?? []).filter((container) => !container.lifecycle?.preStop);
-      for (const container of without) {
+      const withoutHook = (spec.containers ?? []).filter((container) => !container.lifecycle?.preStop);
+      for (const container of withoutHook) {
         container.lifecycle = { ...container.lifecycle, preStop: { sleep: { seconds } } };
       }
-      // The API server can call mutators a second time, for example after another one added a sidecar.
-      if (without.length === 0 || metadata.annotations?.[DONE] !== undefined) return;
-      (metadata.annotations ??= {})[DONE] = `${seconds}s`;
-      spec.terminationGracePeriodSeconds = longest + seconds;
+      // Extend the grace period only once, even if the mutator is reinvoked after another one adds a sidecar.
+      if (withoutHook.length === 0 || metadata.annotations?.[EXTENDED_ANNOTATION] !== undefined) return;
+      (metadata.annotations ??= {})[EXTENDED_ANNOTATION] = `${seconds}s`;
+      spec.terminationGracePeriodSeconds = shutdownSeconds + seconds;
     },
   },
 });

@@ -1,6 +1,6 @@
 import { definePlugin } from "@gatewright/core";
 
-// Setting any constraint disables the scheduler's default constraints, which also spread Pods across nodes.
+// Include the hostname, because setting any constraint disables the scheduler's default spreading across nodes.
 const TOPOLOGY_KEYS = ["topology.kubernetes.io/zone", "kubernetes.io/hostname"];
 
 export default definePlugin({
@@ -9,9 +9,9 @@ export default definePlugin({
   mutate: {
     on: { "v1/pods": ["CREATE"] },
     handle({ object: { metadata, spec } }) {
-      // Job Pods, identified by their restart policy, often exchange a lot of data with each other.
+      // Skip Job Pods, identified by their restart policy, because they often exchange a lot of data with each other.
       if (spec.restartPolicy !== "Always" || spec.topologySpreadConstraints?.length) return;
-      // StatefulSets and many operators add labels with the Pod's index and name.
+      // Leave out per-Pod labels, such as the index and name that StatefulSets and many operators add.
       const shared = Object.entries(metadata.labels ?? {}).filter(
         ([label, value]) => label !== "apps.kubernetes.io/pod-index" && value !== metadata.name,
       );

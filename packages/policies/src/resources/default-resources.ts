@@ -25,21 +25,21 @@ export default definePlugin({
     },
   },
   checkConfig({ namespaces }) {
-    const amounts = Object.values(namespaces).flatMap(({ requests, limits }) =>
+    const resourceNames = Object.values(namespaces).flatMap(({ requests, limits }) =>
       Object.keys({ ...requests, ...limits }),
     );
-    if (amounts.length === 0) return [{ path: ["namespaces"], message: "must have a request or a limit" }];
+    if (resourceNames.length === 0) return [{ path: ["namespaces"], message: "must have a request or a limit" }];
     return findQuantityIssues(namespaces, ["namespaces"]);
   },
   mutate: {
     on: { "v1/pods": ["CREATE"] },
     handle({ object: { spec }, namespace }, { config: { namespaces } }) {
-      // These Pods set Pod-level resources.
+      // Skip Pods that set Pod-level resources.
       if (spec.resources !== undefined) return;
       const patterns = Object.keys(namespaces).filter((pattern) => matchesGlob(pattern, namespace));
-      // Later values replace earlier ones: `b*` those of `*`, and the exact name those of all patterns.
-      const lists = [...patterns.toSorted(), namespace].map((key) => namespaces[key]);
-      const { requests = {}, limits = {} } = Object.assign({}, ...lists) as (typeof namespaces)[""];
+      // Merge so that `b*` overrides `*`, and the exact name overrides all patterns.
+      const defaults = [...patterns.toSorted(), namespace].map((key) => namespaces[key]);
+      const { requests = {}, limits = {} } = Object.assign({}, ...defaults) as (typeof namespaces)[string];
       for (const container of [...(spec.initContainers ?? []), ...(spec.containers ?? [])]) {
         const resources = (container.resources ??= {});
         for (const [name, request] of Object.entries(requests)) {
@@ -47,8 +47,9 @@ export default definePlugin({
         }
         for (const [name, limit] of Object.entries(limits)) {
           const request = resources.requests?.[name] ?? limit;
-          const isHigher = Number(parseQuantity(request)) > Number(parseQuantity(limit));
-          (resources.limits ??= {})[name] ??= isHigher ? request : limit;
+          // Raise the default limit to the request, because the API server rejects a limit below it.
+          const exceedsLimit = Number(parseQuantity(request)) > Number(parseQuantity(limit));
+          (resources.limits ??= {})[name] ??= exceedsLimit ? request : limit;
         }
       }
     },

@@ -22,6 +22,7 @@ export default definePlugin({
   validate: {
     on: { "v1/pods": ["CREATE"], "v1/pods/resize": ["UPDATE"] },
     handle({ object, oldObject }, { config: { maxLimitRequestRatio }, deny }) {
+      // On a resize, tolerate the violations that the Pod already had.
       const exceeded = oldObject === null ? [] : listExceeded(oldObject, maxLimitRequestRatio);
       const old = new Set(exceeded.map(({ field }) => field));
       for (const { field, message } of listExceeded(object, maxLimitRequestRatio)) {
@@ -33,13 +34,15 @@ export default definePlugin({
 
 function listExceeded({ spec }: DeepReadonly<Kinds["v1/pods"]>, ratios: Record<string, number>) {
   return Object.entries(ratios).flatMap(([name, ratio]) => {
-    // A Pod can also have limits for all its containers together.
-    const isForPod = spec.resources?.limits?.[name] !== undefined;
-    const all = isForPod ? [{ path: "spec", container: spec }] : listContainers({ spec });
-    return all.flatMap(({ path, container: { resources } }) => {
-      const [limit, request] = [resources?.limits?.[name], resources?.requests?.[name]];
+    // If the Pod has a Pod-level limit, check that instead of its containers.
+    const hasPodLimit = spec.resources?.limits?.[name] !== undefined;
+    const targets = hasPodLimit ? [{ path: "spec", container: spec }] : listContainers({ spec });
+    return targets.flatMap(({ path, container: { resources } }) => {
+      const limit = resources?.limits?.[name];
+      const request = resources?.requests?.[name];
+      // A missing or zero limit or request makes the ratio infinite.
       const actual = (parseQuantity(limit) || Infinity) / (parseQuantity(request) ?? 0);
-      // Numbers such as 0.9 / 0.3 are not exact.
+      // Round away floating-point errors before comparing.
       if (Number(actual.toFixed(3)) <= ratio) return [];
       const message = `set at most ${ratio} times the request, which is ${request ?? "missing"}`;
       return [{ field: `${path}.resources.limits.${name}`, message }];

@@ -1,7 +1,7 @@
 import { type DeepReadonly, definePlugin, type Kinds, type KubernetesObject } from "@gatewright/core";
 
-/** These controllers follow Deployments and autoscalers, which can be older than the policy. */
-const controllers = [
+/** These are exempt because they act on behalf of Deployments and autoscalers, which may predate the policy. */
+const SCALING_CONTROLLERS = [
   "system:serviceaccount:kube-system:deployment-controller",
   "system:serviceaccount:kube-system:horizontal-pod-autoscaler",
   "system:kube-controller-manager",
@@ -39,7 +39,7 @@ export default definePlugin({
       "*/*/*/scale": ["UPDATE"],
       "autoscaling/*/horizontalpodautoscalers": ["CREATE", "UPDATE"],
     },
-    exemptUsernames: controllers,
+    exemptUsernames: SCALING_CONTROLLERS,
     handle({ object, oldObject }, { config: { maxReplicas }, deny }) {
       const key = object?.kind === "HorizontalPodAutoscaler" ? "maxReplicas" : "replicas";
       const getReplicas = (workload: DeepReadonly<KubernetesObject> | null) =>
@@ -48,8 +48,10 @@ export default definePlugin({
       if (replicas > maxReplicas && replicas > getReplicas(oldObject)) {
         deny(`must be at most ${maxReplicas}`, { field: `spec.${key}` });
       }
-      // The exempt controller adds the surge. Its limit ignores `replicas`, because a Scale has no `maxSurge`.
-      const [surge, old] = [getSurge(object), getSurge(oldObject)];
+      // Limit `maxSurge` too, because an exempt controller adds those Pods. It's checked separately from `replicas`,
+      // because a Scale doesn't include it.
+      const surge = getSurge(object);
+      const old = getSurge(oldObject);
       if (surge.value <= (surge.isPercent ? 100 : maxReplicas)) return;
       if (surge.isPercent === old.isPercent && surge.value <= old.value) return;
       deny(`must be at most ${maxReplicas} or 100%`, {

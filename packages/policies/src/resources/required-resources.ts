@@ -42,7 +42,7 @@ function listMissing(pod: DeepReadonly<Kinds["v1/pods"]>, config: Config): strin
   return (["requests", "limits"] as const).flatMap((kind) =>
     config[kind].flatMap((name) => {
       const has = ({ resources }: Pick<Container, "resources">) => (parseQuantity(resources?.[kind]?.[name]) ?? 0) > 0;
-      // A Pod can also have resources for all its containers together.
+      // A Pod-level value covers all containers.
       if (has(pod.spec)) return [];
       const missing = listContainers(pod).filter(({ container }) => !has(container));
       return missing.map(({ path }) => `${path}.resources.${kind}.${name}`);
