@@ -2,7 +2,7 @@ import { definePlugin } from "@gatewright/core";
 
 const ANNOTATION = "example.com/database";
 const TYPE = "example.com/postgresql";
-/** The keys of the Secret, by the variables that PostgreSQL's clients read. */
+/** Maps the environment variables of PostgreSQL clients to the keys of the Secret. */
 const KEYS = { PGHOST: "host", PGPORT: "port", PGDATABASE: "database", PGUSER: "username", PGPASSWORD: "password" };
 
 export default definePlugin({
@@ -27,10 +27,10 @@ export default definePlugin({
         return deny(`service account ${account} needs the Secret "${secret}" of type ${TYPE}`);
       }
       for (const container of [...(spec.initContainers ?? []), ...(spec.containers ?? [])]) {
-        // A container that sets its own host would send the password to a different database.
+        // Skip a container with its own connection settings, which could send the password to a different database.
         if (container.env?.some(({ name }) => Object.hasOwn(KEYS, name))) continue;
         const env = variables.map(([name, key]) => ({ name, valueFrom: { secretKeyRef: { name: secret, key } } }));
-        // A variable can refer only to earlier ones, as in `$(PGHOST)`.
+        // Prepend the variables, so that the container's own can refer to them, as in `$(PGHOST)`.
         container.env = [...env, ...(container.env ?? [])];
       }
     },

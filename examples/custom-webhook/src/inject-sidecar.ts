@@ -1,7 +1,7 @@
 import { clone, definePlugin } from "@gatewright/core";
 
 /** A Pod with this annotation set to "true" gets the sidecar. */
-const WANTED = "sidecar.example.com/inject";
+const INJECT = "sidecar.example.com/inject";
 
 /** The annotation with the name of the injected container. */
 const INJECTED = "sidecar.example.com/injected";
@@ -36,10 +36,10 @@ export default definePlugin({
     on: { "v1/pods": ["CREATE"] },
     handle({ object: { metadata, spec } }, { config: { container, volume }, warn }) {
       const annotations = metadata?.annotations;
-      if (!spec || annotations?.[WANTED] !== "true") return;
+      if (!spec || annotations?.[INJECT] !== "true") return;
 
-      // Checks the containers and not the annotation, which any user can write.
       // Stay idempotent: the sidecar already exists on reinvocation, or in a copy of an existing Pod.
+      // Check the containers instead of the annotation, which any user can write.
       const all = [...(spec.initContainers ?? []), ...(spec.containers ?? [])];
       if (all.some(({ name }) => name === container.name)) {
         if (annotations[INJECTED] !== container.name) {
@@ -48,8 +48,8 @@ export default definePlugin({
         return;
       }
 
-      // In `containers`, a sidecar would keep Jobs from completing.
-      // The configuration is read-only, so the Pod needs a copy.
+      // Use a native sidecar, because a regular container would keep Jobs from completing.
+      // Clone it, because the configuration is read-only.
       (spec.initContainers ??= []).unshift({ ...clone(container), restartPolicy: "Always" });
       if (volume && !spec.volumes?.some(({ name }) => name === volume.name)) {
         (spec.volumes ??= []).push(clone(volume));

@@ -1,13 +1,13 @@
 import { serve } from "@gatewright/core";
 import config from "../gatewright.config.ts";
 
-// The same webhooks and middleware without a cluster, with a development certificate.
+// Serves the same webhooks and middleware without a cluster, using a development certificate.
 const server = await serve({
   webhooks: config.webhooks,
   middleware: config.middleware ?? [],
   host: "127.0.0.1",
   port: Number(process.env["PORT"] ?? 8443),
-  // Ctrl-C ends the server immediately.
+  // Skip the grace period, so that Ctrl-C stops the server immediately.
   shutdown: { gracePeriodSeconds: 0 },
 });
 

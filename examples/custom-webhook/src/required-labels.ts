@@ -21,8 +21,8 @@ const on = {
 } as const;
 
 /**
- * Adds or requires the six recommended labels on Deployments and Services. Controllers that write a status can still
- * change labels and annotations, so that they never wait for the webhook.
+ * Adds or requires the six recommended labels on Deployments and Services. Status updates can also change labels, but
+ * aren't reviewed, so that controllers never wait for the webhook.
  */
 export default definePlugin({
   name: "required-labels",
@@ -40,8 +40,8 @@ export default definePlugin({
   mutate: {
     on,
     handle({ object }, { config }) {
-      if (config.missing === "deny" || isLeftAlone(object)) return;
-      // Only the mutator skips an object that is being deleted. With a finalizer, a user can still change such an object.
+      if (config.missing === "deny" || hasOptedOut(object)) return;
+      // Don't add labels to a terminating object. The validator still checks it, because a finalizer keeps it editable.
       if (object.metadata.deletionTimestamp) return;
       object.metadata.labels ??= {};
       // An empty label is a user error, which the validator reports.
@@ -51,7 +51,7 @@ export default definePlugin({
   validate: {
     on,
     handle(request, { deny }) {
-      if (isLeftAlone(request.object)) return;
+      if (hasOptedOut(request.object)) return;
       // Controllers must be able to update objects that existed before this plugin.
       // Removing the annotation counts too, because that would otherwise leave a checked object without labels.
       if (!hasChanged(request, ({ metadata }) => [metadata.labels ?? {}, metadata.annotations?.[ANNOTATION]])) return;
@@ -66,6 +66,6 @@ export default definePlugin({
   },
 });
 
-function isLeftAlone({ metadata }: DeepReadonly<KubernetesObject>): boolean {
+function hasOptedOut({ metadata }: DeepReadonly<KubernetesObject>): boolean {
   return metadata.annotations?.[ANNOTATION] === "false";
 }

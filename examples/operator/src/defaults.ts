@@ -5,7 +5,7 @@ const WEEK_HOURS = 7 * 24;
 export default definePlugin({
   name: "backup-defaults",
   mutate: {
-    // The API server converts requests in v1 for the webhook.
+    // This also covers v1, which the API server converts to v2 for the webhook.
     on: { "backup.example.com/v2/backupplans": ["CREATE", "UPDATE"] },
     handle({ object: { spec } }) {
       const everyHours = spec?.schedule?.everyHours;

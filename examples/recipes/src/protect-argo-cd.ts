@@ -34,7 +34,7 @@ export default definePlugin({
       if (userInfo.groups?.includes("on-call")) return;
       const { name, annotations } = oldObject.metadata;
       const id = annotations?.[TRACKING_ID];
-      // A copied object keeps the original's tracking ID, and Argo CD ignores it.
+      // Like Argo CD, ignore a copied object that still has the original's tracking ID.
       if (!id?.endsWith(`/${oldObject.kind}:${namespace}/${name}`)) return;
       if (!hasChanged(request, getContent)) return;
       deny(`the Argo CD application ${id.split(":")[0]} manages ${name}: change it in Git`);

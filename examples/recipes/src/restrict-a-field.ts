@@ -20,10 +20,10 @@ export default definePlugin({
       },
     },
     {
-      // The autoscaler's controller is exempt above, and scales for anyone who can create an autoscaler.
+      // Restrict autoscalers too, because their exempt controller scales for anyone who can create one.
       on: { "autoscaling/v2/horizontalpodautoscalers": ["CREATE", "UPDATE"] },
       handle(request, { config, deny }) {
-        // The controller also accepts the kind in lower case.
+        // Ignore case, because the controller also accepts the kind in lower case.
         const kinds = [request.object, request.oldObject].map((object) => object?.spec?.scaleTargetRef?.kind);
         if (!kinds.some((kind) => kind?.toLowerCase() === "deployment")) return;
         if (!hasChanged(request, ({ spec }) => spec)) return;

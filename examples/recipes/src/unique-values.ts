@@ -2,10 +2,10 @@ import { type DeepReadonly, definePlugin, type Kinds } from "@gatewright/core";
 
 const ANNOTATIONS = ["hostname", "internal-hostname"].map((key) => `external-dns.alpha.kubernetes.io/${key}`);
 
-/** Returns the hosts in one spelling: for DNS, `Shop.example.com.` is `shop.example.com`. */
+/** Returns the normalized hosts of a Service, such as `shop.example.com` for `Shop.example.com.`. */
 function getHosts(service: DeepReadonly<Kinds["v1/services"]> | null) {
   const list = ANNOTATIONS.map((key) => service?.metadata.annotations?.[key] ?? "").join(",");
-  // ExternalDNS also removes spaces inside a hostname.
+  // Like ExternalDNS, remove whitespace even inside a hostname.
   const hosts = list.replace(/\p{White_Space}/gu, "").split(",");
   return hosts.map((host) => host.replace(/\.$/, "").toLowerCase()).filter(Boolean);
 }

@@ -21,7 +21,7 @@ export default definePlugin({
   checkConfig({ fromHour, untilHour }) {
     return fromHour < untilHour ? [] : [{ path: ["untilHour"], message: "must be greater than fromHour" }];
   },
-  // An unknown time zone fails at startup.
+  // Create the formatter here, so that an unknown time zone fails at startup.
   setup: ({ config: { timeZone } }) => new Intl.DateTimeFormat("en-US", { ...FORMAT, timeZone }),
   validate: {
     on: { "apps/v1/deployments": ["CREATE", "UPDATE"] },

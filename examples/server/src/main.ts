@@ -7,7 +7,7 @@ import namespaceTenancy from "@gatewright/plugin-namespace-tenancy";
 import runAsNonRoot from "@gatewright/plugin-run-as-nonroot";
 import { startDemo } from "./demo/demo.ts";
 
-// Starts an API server and etcd. In your copy, replace each `demo.…` by your own value.
+// Starts an API server and etcd. In your copy, replace each `demo.…` with your own value.
 const demo = await startDemo();
 
 const webhooks: Record<string, WebhookOptions> = {
@@ -24,7 +24,7 @@ if (demo.cluster) {
   };
   const rules = [
     { match: { names: ["team-*"] }, quota: { configmaps: 1, pods: 10 } },
-    // Without a rule for all other namespaces, users could avoid the quota by another name.
+    // Add a catch-all rule, so that users can't avoid the quota by choosing another name.
     { quota: { configmaps: 100, pods: 500 } },
   ];
   webhooks["quota.gatewright.dev"] = { plugins: [namespaceQuota({ rules })] };

@@ -23,9 +23,9 @@ export interface Arguments {
 }
 
 /**
- * Returns the arguments and the variable `PORT`. For `--help`, prints the help and ends the process.
+ * Parses the command line and the `PORT` environment variable. For `--help`, prints the help and exits.
  *
- * @throws Error with one line for the user
+ * @throws Error with a one-line message for the user
  */
 export function parseArguments(): Arguments {
   const { values } = parseArgs({

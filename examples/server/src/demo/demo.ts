@@ -15,7 +15,7 @@ import { sendSamples } from "./samples.ts";
 import { formatPath, quote } from "./shell.ts";
 import { takeTour } from "./tour.ts";
 
-/** The surroundings of the example server. */
+/** The environment that the example server runs in. */
 export interface Demo {
   /** Options of `connectCluster`. Undefined without a cluster. */
   readonly cluster: Arguments["cluster"];
@@ -27,13 +27,13 @@ export interface Demo {
   /** The names by which callers reach the server. */
   readonly certificateHosts: string[];
   readonly inspectorPort: number;
-  /** Shows the plugins at work. Ends the process if the server has not started. */
+  /** Demonstrates the plugins. Exits if the server failed to start. */
   show(server: Server | undefined): Promise<void>;
 }
 
 const LOCAL_HOSTS = ["localhost", "127.0.0.1", "::1"];
 
-/** Starts what the arguments of `npm start` ask for. After an error, prints its message and ends the process. */
+/** Starts the demo that the arguments of `npm start` select. On an error, prints its message and exits. */
 export async function startDemo(): Promise<Demo> {
   try {
     const args = parseArguments();
@@ -48,7 +48,7 @@ export async function startDemo(): Promise<Demo> {
   }
 }
 
-/** Starts an API server, and an etcd cluster for the guard. Their processes end with this process. */
+/** Starts an API server, and an etcd cluster for the guard. Both stop when this process exits. */
 async function startWithTour({ port }: Arguments): Promise<Demo> {
   const binaries = await findControlPlane({ log: console.log });
   console.log("Starting an API server, and an etcd cluster with three members");
@@ -91,7 +91,7 @@ async function startWithSamples({ port, cluster, host }: Arguments): Promise<Dem
   const [inspectorPort = 0] = await freePorts(1);
   return {
     cluster,
-    // The API server of the user's cluster calls from another machine.
+    // Listen on all interfaces for the user's cluster, whose API server connects from another machine.
     host: cluster ? "0.0.0.0" : "127.0.0.1",
     port,
     certificateHosts: cluster ? [...LOCAL_HOSTS, host] : LOCAL_HOSTS,
@@ -111,7 +111,7 @@ async function startWithSamples({ port, cluster, host }: Arguments): Promise<Dem
   };
 }
 
-/** Writes the webhook configurations into a file. The user decides whether the cluster gets them. */
+/** Writes the webhook configurations to a file, and prints the commands that apply and remove them. */
 async function showRegistration({ endpoints, port, caFile = "" }: Server, host: string): Promise<void> {
   const items = webhookConfigurations(endpoints, {
     name: "gatewright-example",

@@ -13,12 +13,14 @@ import {
 
 const NAMES = ["etcd-0", "etcd-1", "etcd-2"];
 const TIMEOUT_MS = 120_000;
+const POLL_INTERVAL_MS = 500;
+const STOP_TIMEOUT_MS = 5_000;
 
 const STATEFUL_SET = {
   metadata: { name: "etcd" },
   spec: {
     replicas: NAMES.length,
-    // A member is healthy only together with another one.
+    // Create all Pods at once, because no member becomes ready without a quorum.
     podManagementPolicy: "Parallel",
     selector: { matchLabels: { app: "etcd" } },
     template: {
@@ -40,7 +42,7 @@ export interface EtcdMember {
 export interface EtcdPods {
   /** The client URLs, by the names of the Pods. */
   readonly members: Record<string, string>;
-  /** Asks all members for their state. */
+  /** Queries the status of all members. */
   listMembers(): Promise<EtcdMember[]>;
 }
 
@@ -89,21 +91,14 @@ export async function startEtcdPods(plane: ControlPlane, binary: string): Promis
 
   return {
     members: Object.fromEntries(members.map(({ name, clientUrl }) => [name, clientUrl])),
-    listMembers: () =>
-      Promise.all(
-        members.map(async ({ name, clientUrl }) => {
-          const response = await fetch(`${clientUrl}/v3/maintenance/status`, {
-            method: "POST",
-            body: "{}",
-          });
-          const { leader, header } = (await response.json()) as {
-            leader?: string;
-            header: { member_id: string };
-          };
-          return { name, clientUrl, id: header.member_id, isLeader: leader === header.member_id };
-        }),
-      ),
+    listMembers: () => Promise.all(members.map(({ name, clientUrl }) => queryMember(name, clientUrl))),
   };
+}
+
+async function queryMember(name: string, clientUrl: string): Promise<EtcdMember> {
+  const response = await fetch(`${clientUrl}/v3/maintenance/status`, { method: "POST", body: "{}" });
+  const { leader, header } = (await response.json()) as { leader?: string; header: { member_id: string } };
+  return { name, clientUrl, id: header.member_id, isLeader: leader === header.member_id };
 }
 
 /**
@@ -129,10 +124,10 @@ async function followPod(plane: ControlPlane, name: string, start: () => Promise
   let child = await startPod(uid);
   const follow = async () => {
     for (;;) {
-      await delay(500);
+      await delay(POLL_INTERVAL_MS);
       const current = await getUid();
       if (current === uid) continue;
-      await child?.stop(5_000);
+      await child?.stop(STOP_TIMEOUT_MS);
       uid = current;
       child = await startPod(uid);
     }

@@ -1,14 +1,14 @@
 import { relative, resolve } from "node:path";
 
-/** The folder in which the user has typed `npm start`. npm runs a script in the folder of its package. */
+/** The directory in which the user ran `npm start`. npm changes the working directory to that of the package. */
 export const userFolder = process.env["INIT_CWD"] || process.cwd();
 
-/** Returns a word for a shell, with quotes if it needs them. */
+/** Quotes a shell argument if necessary. */
 export function quote(word: string): string {
   return /^[\w./:=-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 }
 
-/** Returns a path for a shell in the user's folder. */
+/** Formats a path as a shell argument, relative to the user's directory if it's inside it. */
 export function formatPath(path: string): string {
   const fromUser = relative(userFolder, path);
   return quote(fromUser.startsWith("..") ? resolve(path) : fromUser);

@@ -1,4 +1,4 @@
-/** Runs kubectl commands that meet each reference plugin, and prints their output. */
+/** Runs kubectl commands that exercise each reference plugin, and prints their output. */
 import { styleText } from "node:util";
 import { type ControlPlane, waitUntil } from "@gatewright/testing/control-plane";
 import type { EtcdPods } from "./etcd-pods.ts";
@@ -7,7 +7,7 @@ import { quote } from "./shell.ts";
 const INDENT = 19;
 const WIDTH = 120;
 
-/** The words of kubectl and the API server before the reason for a denial. */
+/** The boilerplate that kubectl and the API server put before the reason for a denial. */
 const DENIAL = /^.*? (?:denied the request|is forbidden): /;
 
 export async function takeTour(plane: ControlPlane, etcd: EtcdPods): Promise<void> {
@@ -28,7 +28,7 @@ export async function takeTour(plane: ControlPlane, etcd: EtcdPods): Promise<voi
     }
   };
 
-  // So only the plugins deny what alice and bob do.
+  // Grant alice and bob all RBAC permissions, so that every denial comes from a plugin.
   await plane.kubectl(["create", "clusterrole", "developer", "--verb=*", "--resource=*.*"]);
   const users = ["--user=alice", "--user=bob"];
   await plane.kubectl(["create", "clusterrolebinding", "developers", "--clusterrole=developer", ...users]);
