@@ -23,10 +23,10 @@ function pod(annotations: object | undefined, spec: object = { containers: [app]
 PluginTester.run(injectSidecar, {
   config: { container: sidecar, volume },
   allows: [
-    { name: "no annotation", request: creates(pod(undefined)) },
-    { name: "not wanted", request: creates(pod({ "sidecar.example.com/inject": "false" })) },
+    { name: "a Pod without the annotation", request: creates(pod(undefined)) },
+    { name: "a Pod that opts out", request: creates(pod({ "sidecar.example.com/inject": "false" })) },
     {
-      name: "injected before",
+      name: "a Pod that already has the sidecar",
       request: creates(pod(injected, { initContainers: [nativeSidecar], containers: [app], volumes: [volume] })),
     },
     {
@@ -42,33 +42,33 @@ PluginTester.run(injectSidecar, {
   ],
   patches: [
     {
-      name: "container, volume and annotation",
+      name: "a Pod with the sidecar, its volume and the annotation",
       request: creates(pod(wanted)),
       object: pod(injected, { initContainers: [nativeSidecar], containers: [app], volumes: [volume] }),
     },
     {
-      name: "before other init containers, and after other volumes",
+      name: "a Pod by prepending the sidecar and appending the volume",
       request: creates(pod(wanted, { initContainers: [migrate], containers: [app], volumes: [data] })),
       object: pod(injected, { initContainers: [nativeSidecar, migrate], containers: [app], volumes: [data, volume] }),
     },
     {
-      name: "a volume of that name is there",
+      name: "a Pod without replacing its volume of the same name",
       request: creates(pod(wanted, { containers: [app], volumes: [own] })),
       object: pod(injected, { initContainers: [nativeSidecar], containers: [app], volumes: [own] }),
     },
     {
-      name: "marked, but the container is not there",
+      name: "a Pod that is marked as injected but lacks the sidecar",
       request: creates(pod(injected)),
       object: pod(injected, { initContainers: [nativeSidecar], containers: [app], volumes: [volume] }),
     },
     {
-      name: "no volume",
+      name: "a Pod without adding a volume if none is configured",
       config: { container: sidecar },
       request: creates(pod(wanted)),
       object: pod(injected, { initContainers: [nativeSidecar], containers: [app] }),
     },
     {
-      name: "containers: null",
+      name: "a Pod whose containers are null",
       request: creates(pod(wanted, { containers: null })),
       object: pod(injected, { initContainers: [nativeSidecar], containers: null, volumes: [volume] }),
     },

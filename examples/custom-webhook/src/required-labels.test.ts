@@ -34,14 +34,14 @@ PluginTester.run(requiredLabels, {
   allows: [
     creates(deployment({ labels: complete })),
     updates(service({}), service({ labels: complete })),
-    { name: "opted out", request: creates(deployment({ annotations: off })) },
+    { name: "an object that opts out", request: creates(deployment({ annotations: off })) },
     {
-      name: "opted out, deny",
+      name: "an object that opts out, with missing: deny",
       request: creates(service({ annotations: off })),
       config: { missing: "deny" },
     },
     {
-      name: "a finalizer is removed from what is being deleted",
+      name: "the removal of a finalizer from a terminating object",
       request: updates(
         deployment({ deletionTimestamp: "2026-01-01T00:00:00Z", finalizers: ["x.example.com/y"] }),
         deployment({ deletionTimestamp: "2026-01-01T00:00:00Z" }),
@@ -50,12 +50,12 @@ PluginTester.run(requiredLabels, {
   ],
   patches: [
     {
-      name: "all are missing",
+      name: "an object without labels",
       request: creates(service({})),
       object: service({ labels: placeholders }),
     },
     {
-      name: "one is missing",
+      name: "an object that lacks one label",
       request: updates(deployment({ labels: complete }), deployment({ labels: five })),
       patch: [
         {
@@ -66,26 +66,26 @@ PluginTester.run(requiredLabels, {
       ],
     },
     {
-      name: "labels: null",
+      name: "an object whose labels are null",
       request: creates(deployment({ labels: null })),
       object: deployment({ labels: placeholders }),
     },
     {
-      name: "another value of the annotation",
+      name: "an object whose annotation doesn't opt out",
       request: creates(service({ annotations: on })),
       object: service({ annotations: on, labels: placeholders }),
     },
   ],
   denies: [
     {
-      name: "one is missing, deny",
+      name: "an object that lacks one label, with missing: deny",
       request: creates(deployment({ labels: five })),
       config: { missing: "deny" },
       message: "the label is required",
       field: "metadata.labels[app.kubernetes.io/part-of]",
     },
     {
-      name: "all are missing, deny",
+      name: "the removal of all labels, with missing: deny",
       request: updates(service({ labels: complete }), service({})),
       config: { missing: "deny" },
       messages: Object.keys(complete).map((label) => ({
@@ -94,7 +94,7 @@ PluginTester.run(requiredLabels, {
       })),
     },
     {
-      name: "one is empty",
+      name: "an object with an empty label",
       request: creates(service({ labels: { ...complete, "app.kubernetes.io/version": "" } })),
       message: "the label must not be empty",
       field: "metadata.labels[app.kubernetes.io/version]",

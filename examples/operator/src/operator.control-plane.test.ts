@@ -55,13 +55,13 @@ describe("the operator's webhooks on a real API server", () => {
     expect(body.metadata).not.to.have.property("annotations");
   });
 
-  it("keeps all digits of the status", async () => {
+  it("preserves the precision of 64-bit integers in the status", async () => {
     await create("v2", "large", { claimName: "a", schedule: { everyHours: 1 } });
     await patch(`${path("v2")}/large/status`, '{"status":{"copiedBytes":9007199254740993}}');
     expect((await plane.request(`${path("v2")}/large`)).text).to.contain('"copiedBytes":9007199254740993');
   });
 
-  it("denies an unknown time zone, and another claim in v1", async () => {
+  it("denies an unknown time zone, and a change of claimName in v1", async () => {
     const unknown = await create("v2", "mars", { claimName: "a", schedule: { everyHours: 1, timeZone: "Mars" } });
     expect(unknown.body).to.include({ reason: "Invalid" });
     expect(unknown.body.message).to.contain("must be a time zone");

@@ -19,7 +19,7 @@ const crdFile = new URL("../crd.yaml", import.meta.url);
 
 PluginTester.run(defaults, {
   crdFile,
-  allows: [{ name: "a plan with its own number", request: creates(plan({ keep: 3 })) }],
+  allows: [{ name: "a plan that already sets keep", request: creates(plan({ keep: 3 })) }],
   patches: [
     { name: "daily backups", request: creates(plan()), object: plan({ keep: 7 }) },
     {
@@ -44,7 +44,7 @@ PluginTester.run(validation, {
       field: "spec.schedule.timeZone",
     },
     {
-      name: "another claim",
+      name: "a change of claimName",
       request: updates(plan(), plan({ claimName: "users" })),
       message: /cannot be changed/,
       field: "spec.claimName",
@@ -66,7 +66,8 @@ describe("the conversion of BackupPlans", () => {
     deepEqual(convertObject(conversion, v1, "v2").spec, plan({ keep: 3 }).spec);
   });
 
-  it("loses nothing", () => assertRoundTrip(conversion, [v1, { ...inZone("Europe/Oslo"), status }]));
+  it("preserves all fields in a round trip", () =>
+    assertRoundTrip(conversion, [v1, { ...inZone("Europe/Oslo"), status }]));
 });
 
 describe("kinds.ts", () => {

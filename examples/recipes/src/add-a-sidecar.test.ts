@@ -23,7 +23,7 @@ PluginTester.run(plugin, {
   ],
   patches: [
     {
-      name: "the sidecar shares the resources of a Pod that sets them",
+      name: "a Pod with Pod-level resources, without adding requests",
       request: creates(pod("true", { resources: { requests: { memory: "100Mi" } } })),
       object: ({ spec }) => assert.equal(spec.initContainers[0].resources?.requests, undefined),
     },
@@ -32,7 +32,7 @@ PluginTester.run(plugin, {
       object: ({ spec }) => assert.equal(spec.initContainers[0].image, image),
     },
     {
-      name: "the sidecar starts before other init containers",
+      name: "a Pod so that the sidecar starts before other init containers",
       request: creates(pod("true", { initContainers: [{ name: "migrate", image: "flyway" }] })),
       object({ spec }) {
         assert.equal(spec.initContainers[0].name, "log-shipper");

@@ -26,12 +26,12 @@ PluginTester.run(plugin, {
     creates(good),
     { name: "an image that the Pod already has", request: updates(bad, bad) },
     {
-      name: "a response without a number",
+      name: "an image whose scan has no result, with a warning",
       request: creates(pod("nginx:busy")),
       warnings: ["nginx:busy was not scanned"],
     },
     {
-      name: "a scanner that is down",
+      name: "an image while the scanner is down, with a warning",
       request: creates(bad),
       config: { url: "http://127.0.0.1:2" },
       warnings: ["nginx:old was not scanned"],

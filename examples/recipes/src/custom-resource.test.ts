@@ -20,6 +20,6 @@ PluginTester.run(plugin, {
   denies: [
     { name: "no replicas", request: creates(production()), message, field: "spec.replicas" },
     { name: "fewer replicas", request: updates(production(3), production(2)), message },
-    { name: "a new tier", request: updates(database("test", 1), production(1)), message },
+    { name: "a move to production with one replica", request: updates(database("test", 1), production(1)), message },
   ],
 });

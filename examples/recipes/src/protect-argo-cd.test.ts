@@ -19,11 +19,14 @@ PluginTester.run(plugin, {
   allows: [
     { name: "an emergency", request: updates(stored, changed, { groups: ["on-call"] }) },
     {
-      name: "Argo CD",
+      name: "a change by Argo CD",
       request: updates(stored, changed, { serviceAccount: "argocd:argocd-application-controller" }),
     },
     { name: "a finalizer", request: updates(stored, configMap("EUR", { finalizers: ["a.b/c"] })) },
-    { name: "a copy", request: deletes(configMap("EUR", { name: "copy" })) },
+    {
+      name: "the deletion of a copy with the original's tracking ID",
+      request: deletes(configMap("EUR", { name: "copy" })),
+    },
   ],
   denies: [
     { request: updates(stored, changed), message },

@@ -19,7 +19,7 @@ PluginTester.run(plugin, {
   cluster: () => createFakeCluster({ objects: [web] }),
   allows: [
     creates(search),
-    { name: "the owner itself", request: creates(web) },
+    { name: "the Service that already owns the host", request: creates(web) },
     { name: "a duplicate that is older than the plugin", request: updates(duplicate, duplicate) },
   ],
   denies: [

@@ -72,7 +72,7 @@ describe("recipes on a real API server", () => {
     });
   }
 
-  it("call-a-service checks each way into a Pod, and warns if the scanner hangs", async () => {
+  it("call-a-service checks new, updated and ephemeral containers, and warns if the scanner hangs", async () => {
     await using scanner = createHttpServer(({ url = "" }, response) => {
       if (url.endsWith("slow")) return;
       response.end(JSON.stringify({ critical: url.endsWith("old") ? 2 : 0 }));
@@ -197,7 +197,7 @@ describe("recipes on a real API server", () => {
     }
   });
 
-  it("protect-argo-cd allows Argo CD, but no administrator", async () => {
+  it("protect-argo-cd allows changes by Argo CD, but not by an administrator", async () => {
     await install("protect-argo-cd");
     const label = "label configmap settings --namespace=shop";
     await kubectl(`${label} a=1 ${AS_ARGO_CD}`, { user: "admin" });

@@ -11,14 +11,14 @@ import { parseAllDocuments } from "yaml";
 const pathOf = (path: string) => fileURLToPath(new URL(`../../../${path}`, import.meta.url));
 const importPlugin = (name: string) => import(name);
 
-describe("configurations with etcd-leader-guard", () => {
-  it("load from examples/server/etcd/gatewright.yaml", async () => {
+describe("the example configuration for etcd-leader-guard", () => {
+  it("loads from examples/server/etcd/gatewright.yaml", async () => {
     const file = pathOf("examples/server/etcd/gatewright.yaml");
     const { webhooks } = await loadConfigFile(file, { importPlugin });
     expect(webhooks).to.have.keys("etcd.gatewright.dev");
   });
 
-  it("give no object of the etcd example the name of an ordinary installation", async () => {
+  it("generates object names that don't collide with a default installation", async () => {
     let text = "";
     const terminal = { ...processTerminal(), stdout: { write: (more: string) => (text += more) } };
     const file = pathOf("examples/server/etcd/gatewright.yaml");
@@ -30,7 +30,7 @@ describe("configurations with etcd-leader-guard", () => {
     expect(names.filter((name) => !String(name).includes("etcd"))).to.deep.equal([]);
   });
 
-  it("load from the README of the plugin", async () => {
+  it("loads from the README of the plugin", async () => {
     const readme = await readFile(pathOf("packages/plugin-etcd-leader-guard/README.md"), "utf8");
     const blocks = [...readme.matchAll(/```yaml\n(.*?)```/gs)].map(([, block = ""]) => block);
     const configs = blocks.filter((block) => /^webhooks:/m.test(block));

@@ -28,7 +28,7 @@ describe("etcd-leader-guard with a member whose name differs from its Pod's", ()
   });
 });
 
-describe("etcd-leader-guard with client certificates of etcd", () => {
+describe("etcd-leader-guard with etcd client certificates", () => {
   let etcd: EtcdCluster;
   before(async () => {
     etcd = await startEtcd({ members: 3, tls: "mutual", auth: true });
@@ -67,7 +67,7 @@ describe("etcd-leader-guard with client certificates of etcd", () => {
   });
 });
 
-describe("etcd-leader-guard with a password of etcd", () => {
+describe("etcd-leader-guard with etcd password authentication", () => {
   let etcd: EtcdCluster;
   before(async () => {
     etcd = await startEtcd({ members: 3, auth: true });

@@ -118,7 +118,7 @@ describe("etcd-leader-guard with three members", () => {
   });
 
   for (const alarm of ["NOSPACE", "CORRUPT"]) {
-    it(`names the alarm ${alarm} and the override, in a dry run and in the real request`, async () => {
+    it(`reports a ${alarm} alarm and suggests the break-glass annotation, even in a dry run`, async () => {
       const [leader, follower] = await getRoles();
       const setAlarm = (action: string) => etcd.call("/v3/maintenance/alarm", { action, alarm, memberID: leader.id });
       const guard = openGuard(etcd, pods, { leader: "transfer" });
@@ -166,7 +166,7 @@ describe("etcd-leader-guard with three members", () => {
     expect((await etcd.leader()).name).not.to.equal(leader.name);
   });
 
-  it("allows only the deletion of Pods that have ended while etcd has no quorum", async () => {
+  it("allows only the deletion of terminated Pods while etcd has no quorum", async () => {
     const [leader, follower, otherFollower] = await getRoles();
     await follower.stop();
     await otherFollower.stop();

@@ -29,7 +29,7 @@ const deletionTimestamp = "2026-01-02T03:04:05Z";
 const unreachable =
   /^etcd cluster "main": pod etcd-\d+ may be needed, because no member is serving reads\. Pod etcd-0 is not responding \(.*ECONNREFUSED 127\.0\.0\.1:1\)\. .*To delete it anyway, which can stop etcd: kubectl annotate pod etcd-\d+ --namespace etcd 'etcd-leader-guard/;
 
-PluginTester.run("etcd-leader-guard without a response from etcd", guard, {
+PluginTester.run("etcd-leader-guard when etcd is unreachable", guard, {
   cluster: () => createFakeCluster({ objects: [...namespaces, ...pods] }),
   allows: [
     {
@@ -59,7 +59,7 @@ PluginTester.run("etcd-leader-guard without a response from etcd", guard, {
       }),
       config,
     },
-    { name: "a Pod that has ended", request: deletes(createPod("etcd-1")), config },
+    { name: "the deletion of a terminated Pod", request: deletes(createPod("etcd-1")), config },
     {
       name: "the eviction of a Pod with the break-glass annotation",
       request: evicts(createPod("etcd-2")),

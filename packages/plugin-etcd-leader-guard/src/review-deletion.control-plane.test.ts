@@ -14,7 +14,7 @@ describe("etcd-leader-guard with added members", () => {
   }
   const messageOf = async (review: ReturnType<Guard["deletes"]>) => (await review).status?.message;
 
-  it("counts members that have not started for the quorum, but not learners", async () => {
+  it("counts unstarted members toward the quorum size, but not learners", async () => {
     await using etcd = await startEtcd({ members: 3 });
     const { name: learner } = await etcd.addMember({ learner: true });
     const leader = await etcd.leader();

@@ -86,14 +86,14 @@ describe("reviewDeletion({ pod, pods, members, config, isDryRun })", () => {
     expect(await getDenial("etcd-1", members, false)).to.include("Another Pod is being deleted.");
   });
 
-  it("names the override if etcd rejects the record", async () => {
+  it("suggests the break-glass annotation if recording the deletion fails", async () => {
     const kv = { txn: () => Promise.reject(new Error("etcdserver: permission denied")) };
     expect(await getDenial("etcd-1", withRecord("etcd-1", 0, {}, { kv }), false)).to.match(
       /permission denied\. .*kubectl annotate pod etcd-1 /,
     );
   });
 
-  it("names the override if the leadership stays with the Pod", async () => {
+  it("suggests the break-glass annotation if the leadership transfer fails", async () => {
     const kv = { txn: async () => ({ succeeded: true }) };
     const maintenance = { moveLeader: async () => ({}), status: async () => ({ leader: "etcd-0" }) };
     expect(await getDenial("etcd-0", withRecord("etcd-0", 0, {}, { kv, maintenance }), false)).to.match(

@@ -65,7 +65,7 @@ describe("verifySignature", () => {
     });
   }
 
-  it("does not take the URLs in a certificate for nested elements", () => {
+  it("does not mistake the URLs in a certificate for nested elements", () => {
     const url = wrap(4, Buffer.from("https://github.com/example/shop/.github/workflows/ci.yml"));
     const certificate = Buffer.concat([url, url, url, wrap(3, Buffer.alloc(256))]);
     const verificationMaterial = {
@@ -97,7 +97,7 @@ describe("verifySignature", () => {
     );
   });
 
-  it("returns no field that the signature does not cover", () => {
+  it("strips fields that the signature does not cover", () => {
     const padded = {
       mediaType,
       padding: 1,
@@ -184,7 +184,7 @@ describe("ImageChecker", () => {
     expect(decodeSignature(signature).bundle).to.deep.include({ dsseEnvelope });
   });
 
-  it("runs at most 32 lookups, and gives up a waiting one at its deadline", async () => {
+  it("runs at most 32 lookups, and rejects a queued one at its deadline", async () => {
     const { seen, check } = await start();
     for (let index = 0; index < 40; index++) {
       check("slow:1", { namespace: `busy-${index}` }).catch(String);

@@ -82,7 +82,7 @@ describe("image-signatures with cosign and a registry", () => {
       expect(await review("bundle")).to.equal(`${web}:bundle@${digests.bundle}`);
     });
 
-    it("denies an unsigned digest, also behind the tag of a signed image", async () => {
+    it("denies an unsigned digest, even if it's combined with the tag of a signed image", async () => {
       expect(await review("unsigned")).to.match(/has no signature$/);
       expect(await review(`bundle@${digests.unsigned}`)).to.match(/has no signature$/);
       expect(await review("missing")).to.include("has no such image");
@@ -124,7 +124,7 @@ describe("image-signatures with cosign and a registry", () => {
     });
 
     for (const isBundle of [true, false]) {
-      it(`checks the issuer, identity and trusted root without a key (${isBundle ? "bundle" : "old"})`, async () => {
+      it(`checks the issuer, identity and trusted root of a keyless signature (${isBundle ? "bundle" : "old"})`, async () => {
         const [own, other] = [await startSigstore(registry, "own"), await startSigstore(registry, "other")];
         const digest = await registry.push("shop/web:keyless");
         const reused = `reused-${isBundle}`;
@@ -293,9 +293,9 @@ describe("image-signatures with cosign and a registry", () => {
     }
   });
 
-  describe("a bad registry", () => {
+  describe("with a faulty registry", () => {
     for (const status of [401, 403, 500]) {
-      it(`does not hide a signature if it returns ${status} for other lists`, async () => {
+      it(`still finds a signature if other locations return ${status}`, async () => {
         registry.intercept = ({ url = "" }, response) =>
           /referrers|sha256-\w+$/.test(url) && response.writeHead(status).end();
         expect(await review("old")).to.equal(`${web}:old@${digests.old}`);
@@ -307,12 +307,12 @@ describe("image-signatures with cosign and a registry", () => {
       });
     }
 
-    it("is named in the denial if it is gone", async () => {
+    it("names an unreachable registry in the denial", async () => {
       stopRegistry();
       expect(await review("bundle")).to.include(`${registry.host} did not respond (`);
     });
 
-    it("is named in the denial before the webhook's timeout if it is slow", async () => {
+    it("denies with 503 before the webhook times out if the registry hangs", async () => {
       registry.intercept = () => true;
       const webhooks = { "images.example.com": { timeoutSeconds: 2, plugins: [createPlugin()] } };
       const { status } = await admit(webhooks, creates(toPod(`${web}:bundle`)));
@@ -320,13 +320,13 @@ describe("image-signatures with cosign and a registry", () => {
       expect(status?.message).to.include(`${registry.host} did not respond in time`);
     });
 
-    it("cannot cause an error of the plugin with a malformed response", async () => {
+    it("treats a malformed response as a missing signature", async () => {
       registry.intercept = ({ method }, response) =>
         method === "GET" && response.end('{"manifests":[{"digest":{"toString":1}}]}');
       expect(await review("bundle")).to.match(/has no signature$/);
     });
 
-    it("cannot send an endless response", async () => {
+    it("stops reading a response at the size limit", async () => {
       registry.intercept = ({ method }, response) => {
         const write = () => response.write(Buffer.alloc(100_000));
         return method === "GET" && [response.on("drain", write), write()];
@@ -397,11 +397,11 @@ describe("image-signatures with cosign and a registry", () => {
       }
     });
 
-    it("allows other changes of a Pod from before the plugin", async () => {
+    it("allows labeling a Pod that predates the plugin", async () => {
       expect((await kubectl("label -n shop pod older a=b")).stderr).to.equal("");
     });
 
-    it("asks the registry only about the tag of a known digest, and notices that the tag moves", async () => {
+    it("only resolves the tag if its digest is cached, and detects a moved tag", async () => {
       await crane("tag", "web:old", "moving");
       await kubectl(`create deployment -n shop moving --image ${web}:moving`);
       registry.requests.length = 0;
@@ -411,7 +411,7 @@ describe("image-signatures with cosign and a registry", () => {
       expect(await create("shop", toPod(`${web}:moving`))).to.include("has no signature");
     });
 
-    it("replaces a deleted Pod after a restart without the registry, but only in its namespace", async () => {
+    it("admits a replacement Pod after a restart while the registry is down, but only in the same namespace", async () => {
       const image = `${web}:old@${digests.old}`;
       await create("shop", toPod(`${web}:old`, {}, { name: "database" }));
       stopRegistry();

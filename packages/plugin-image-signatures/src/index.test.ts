@@ -27,7 +27,7 @@ const toPod = (image: string) => ({
 });
 
 describe("image-signatures without a registry", () => {
-  it("finds the rule for each spelling of an image, and for no neighbor", () => {
+  it("finds the rule for each spelling of an image, but not for similar names", () => {
     const config = toConfig({ images: ["docker.io/library/nginx", "example.com/shop"], signedBy });
     const hasRule = (name: string) => findSigners(config, parseImage(name)!) !== undefined;
     const inside = [
@@ -82,7 +82,7 @@ describe("image-signatures without a registry", () => {
     }
   });
 
-  it("rejects a mirror that takes images out of their rule, in any webhook", async () => {
+  it("rejects a mirror that would bypass a rule, in any webhook", async () => {
     const start = (images: string[], mirrors: Record<string, string>) => {
       const signatures = imageSignatures({ rules: [{ images, signedBy }], allowUnsigned: ["*"] });
       const webhooks = {
@@ -233,7 +233,7 @@ describe("image-signatures without a registry", () => {
     expect(keep({ "a.test": { username: { toString: 1 } } })).to.deep.equal([]);
   });
 
-  it("has Sigstore's public trusted root without the network", () => {
+  it("loads Sigstore's public trusted root offline", () => {
     expect(readPackagedRoot().certificateAuthorities[0]?.uri).to.include("fulcio");
   });
 });

@@ -192,8 +192,8 @@ PluginTester.run("namespace-quota", plugin, {
   ],
 });
 
-describe("namespace-quota: the ResourceQuota and the LimitRange of a namespace", () => {
-  it("are created, restored after a change, and deleted if no rule matches the namespace", async () => {
+describe("namespace-quota: reconciler", () => {
+  it("creates the ResourceQuota and LimitRange, reverts drift, and deletes them if no rule matches", async () => {
     const cluster = createFakeCluster({ objects: [old] });
     const limitRange = { limits: [{ type: "Container", default: { cpu: "1" } }] };
     const run = (config: object = {}) =>
@@ -217,7 +217,7 @@ describe("namespace-quota: the ResourceQuota and the LimitRange of a namespace",
     expect(await getSpecs()).to.deep.equal([undefined, undefined]);
   });
 
-  it("lose owner references that a user added while the webhook wasn't registered", async () => {
+  it("removes owner references that a user added while the webhook wasn't registered", async () => {
     const limitRange = { limits: [{ type: "Container", default: { cpu: "1" } }] };
     const ownerReferences = [{ apiVersion: "v1", kind: "ConfigMap", name: "trigger", uid: "1" }];
     const metadata = { name: "gatewright-quota", namespace: "old", ownerReferences };
@@ -243,7 +243,7 @@ describe("namespace-quota: the ResourceQuota and the LimitRange of a namespace",
     }
   });
 
-  it("are not created in system namespaces and in the server's namespace", async () => {
+  it("skips system namespaces and the server's namespace", async () => {
     const names = ["kube-system", "kube-public", "kube-node-lease", "hooks", "shop"];
     const objects = names.map((name) => namespace(name, { creationTimestamp: "2026-01-01T00:00:00Z" }));
     const cluster = createFakeCluster({ objects, username: "system:serviceaccount:hooks:server" });
@@ -257,7 +257,7 @@ describe("namespace-quota: the ResourceQuota and the LimitRange of a namespace",
     }
   });
 
-  it("leave space for the objects that exist in each namespace", async () => {
+  it("raises the limits to make room for built-in objects", async () => {
     const cluster = createFakeCluster({ objects: [old] });
     const limits = { "count/serviceaccounts": 0, resourcequotas: 0, secrets: 0 };
     await reconcile(plugin({ rules: [{ quota: limits }] }), { cluster });

@@ -7,7 +7,7 @@ import { belongsTo, createCluster, CREATOR, namespace } from "../test/objects.ts
 import namespaceTenancy from "./index.ts";
 import { ROLES } from "./reads.ts";
 
-describe("approvals for forged reviews", () => {
+describe("namespace-tenancy: approvals for forged reviews", () => {
   let cluster: ClusterConnection;
   let pipeline: Pipeline;
   beforeEach(async () => {
@@ -44,20 +44,20 @@ describe("approvals for forged reviews", () => {
     ["a resourceVersion of 250 KB", () => forge(alice, {}, stored)],
     ["no name, because the server would never delete the approval", () => forge(alice, { name: "" })],
   ] as const) {
-    it(`are rejected with ${what}`, async () => {
+    it(`denies a review with ${what}`, async () => {
       expect(await send()).to.equal("deny");
       expect(await listRoles()).to.deep.equal([]);
     });
   }
 
-  it("have less than 1 KB with the longest owners, members and creator", async () => {
+  it("keeps a pending approval under 1 KB with the longest owners, members and creator", async () => {
     const names = ["名".repeat(8_000)];
     expect(await forge({ ...belongsTo(names, names), [CREATOR]: "名".repeat(4_096) })).to.equal("allow");
     const [role] = await listRoles();
     expect(Buffer.byteLength(JSON.stringify(role))).to.be.below(1_000);
   });
 
-  it("are at most 2,000 and three for each real owner, even if the reviews arrive at the same time", async () => {
+  it("limits the number of pending approvals, even for concurrent reviews", async () => {
     await Promise.all(Array.from({ length: 2_100 }, (_, index) => forge({ ...alice, [CREATOR]: `user-${index}` })));
     expect(await listRoles()).to.have.length(2_000);
     // The cache gets the Roles in the next turn of the event loop.

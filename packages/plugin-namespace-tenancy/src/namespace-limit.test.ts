@@ -40,7 +40,7 @@ describe("maxNamespacesPerOwner", () => {
     expect((await create(replica, "team-bob", { user: "bob" })).allowed).to.equal(true);
   });
 
-  it("does not keep names that are too long for a namespace", async () => {
+  it("does not count names that are too long for a namespace", async () => {
     const replica = await start();
     for (const letter of "abc") await create(replica, letter.repeat(64));
     expect((await create(replica, "d")).allowed).to.equal(true);

@@ -153,7 +153,7 @@ describe("the reconciler of namespace-tenancy with lagging watches", () => {
   it("keeps all owners removed if the cache doesn't show the earlier approval as stored", () =>
     expectLastApproved([change("alice"), change(), ...deliver(ROLES, 2), ...deliver(NAMESPACES, 2)]));
 
-  it("ends with the last approved change after any delays and restarts", async () => {
+  it("converges on the last approved change after any delays and restarts", async () => {
     const step = fc.oneof<fc.WeightedArbitrary<Step>[]>(
       {
         weight: 4,

@@ -28,7 +28,7 @@ PluginTester.run("namespace-tenancy: reserved names", namespaceTenancy, {
       object: () => {},
     })),
     {
-      name: "the name of any namespace if the server is no service account",
+      name: "the name of any namespace if the server is not a service account",
       cluster: () => clusterAs("gatewright"),
       request: creates(namespace("gatewright-home")),
       object: () => {},

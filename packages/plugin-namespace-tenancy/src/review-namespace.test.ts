@@ -69,7 +69,7 @@ describe("namespace-tenancy: namespaceSelectors of the server's webhooks", () =>
     return allowed ? "allowed" : status?.message;
   };
 
-  it("contain labels that only administrators can change", async () => {
+  it("lets only administrators change the labels that a selector uses", async () => {
     const guarded = withLabels({ guarded: "true" });
     expect(await review(updates(guarded, withLabels({})))).to.include("labels[guarded]");
     expect(await review(creates(withLabels({ unsafe: "true" })))).to.include("labels[unsafe]");
@@ -79,7 +79,7 @@ describe("namespace-tenancy: namespaceSelectors of the server's webhooks", () =>
     expect(await review(creates(withLabels({ plan: "small" })))).to.equal("allowed");
   });
 
-  it("reserve the names of excluded namespaces", async () => {
+  it("reserves the names of excluded namespaces", async () => {
     const request = creates(withLabels({}, "calico"));
     // The API server does not send this request, which is why the plugin must not trust the owners of such a namespace.
     expect(await review(request)).to.equal("allowed");
@@ -182,7 +182,7 @@ PluginTester.run("namespace-tenancy: new namespaces", namespaceTenancy, {
       message: /members is invalid: it has 8196 characters, but at most 8192 are allowed/,
     },
     {
-      name: "a namespace for another owner by a controller that is no provisioner",
+      name: "a namespace for another owner by a controller that is not a provisioner",
       request: creates(namespace("team-a", belongsTo(["bob"])), { user: "system:kube-controller-manager" }),
       message: /may not create namespace "team-a" for other owners/,
     },
@@ -402,7 +402,7 @@ PluginTester.run("namespace-tenancy: existing namespaces", namespaceTenancy, {
       message: /may not change metadata.managedFields/,
     },
     {
-      name: "a larger field in the plugin's managed fields",
+      name: "widening one of the plugin's managed fields to its parent",
       request: updates(withManaged({ "f:annotations": { "f:a": {} } }), withManaged({ "f:annotations": {} })),
       message: /may not change metadata.managedFields/,
     },

@@ -19,7 +19,7 @@ import { type RoleBinding, toName } from "./role-bindings.ts";
 const fieldManager = "test";
 const NAMESPACES = "v1/namespaces";
 
-describe("RoleBindings and approvals of namespace-tenancy", () => {
+describe("namespace-tenancy: RoleBindings and approvals", () => {
   let cluster: ClusterConnection;
   beforeEach(() => {
     cluster = createCluster();
@@ -92,7 +92,7 @@ describe("RoleBindings and approvals of namespace-tenancy", () => {
   const approvals = async () => (await cluster.list(ROLES)).items;
   const ofAlice = { "gatewright-owners": "admin: alice" };
 
-  it("give owners and members their ClusterRoles, and follow the annotations", async () => {
+  it("keeps the RoleBindings in sync with the owners, members and configured ClusterRoles", async () => {
     await own("team-a", ["alice", "group:d"], ["bob"]);
     await create(ROLE_BINDINGS, roleBinding("team-a", ["zoe"]));
     await run();
@@ -116,7 +116,7 @@ describe("RoleBindings and approvals of namespace-tenancy", () => {
     expect(await approvals()).to.deep.equal([]);
   });
 
-  it("are restored after changes by other clients, and otherwise not written again", async () => {
+  it("reverts drift in the RoleBindings, and writes nothing if there is none", async () => {
     await own("team-a", ["alice"], ["bob"]);
     await run();
     const versions = async () =>
@@ -134,7 +134,7 @@ describe("RoleBindings and approvals of namespace-tenancy", () => {
     expect(await bindings()).to.deep.equal(expected);
   });
 
-  it("restore changed, removed and former annotations that no webhook has reviewed", async () => {
+  it("restores annotations that were changed, removed or rolled back without a review", async () => {
     await own("team-a", ["alice"], ["eve"]);
     await run();
     await change(belongsTo(["alice"]));
@@ -149,7 +149,7 @@ describe("RoleBindings and approvals of namespace-tenancy", () => {
     }
   });
 
-  it("remove owners that no webhook has reviewed, and log a command for valid ones", async () => {
+  it("removes unreviewed owners, and logs a command to reassign valid ones", async () => {
     await create(NAMESPACES, namespace("team-a", { ...belongsTo(["eve"]), [CREATOR]: "eve" }));
     await create(NAMESPACES, namespace("wrong", { [OWNERS]: "eve" }));
     const planted = { name: "gatewright-owners", kind: "Role", role: "admin" };
@@ -164,7 +164,7 @@ describe("RoleBindings and approvals of namespace-tenancy", () => {
     expect(find("wrong")).to.have.property("command", undefined);
   });
 
-  it("do not approve forged annotations by a later change", async () => {
+  it("denies a change that would approve forged annotations", async () => {
     await create(NAMESPACES, namespace("shared", belongsTo(["eve"])));
     await own("team-a", ["alice"]);
     await run().then(() => forge(belongsTo(["eve"]), "shared"));
@@ -179,7 +179,7 @@ describe("RoleBindings and approvals of namespace-tenancy", () => {
     expect(await approvals()).to.have.length(1);
   });
 
-  it("do not follow an approved write that was not stored, and forget it later", async () => {
+  it("grants no access for a pending approval, and deletes it when it expires", async () => {
     await create(NAMESPACES, namespace("team-a"));
     await review("root", belongsTo(["eve"]), "team-a", true);
     expect(await approvals()).to.deep.equal([]);
@@ -194,7 +194,7 @@ describe("RoleBindings and approvals of namespace-tenancy", () => {
     expect(await approvals()).to.deep.equal([]);
   });
 
-  it("limit the approvals of writes that are not stored, for each user", async () => {
+  it("limits the number of pending approvals per user", async () => {
     const plugins = [namespaceTenancy()];
     const webhooks = { "plugins.gatewright.dev": { plugins } };
     const pipeline = await createPipeline({ webhooks, cluster, reconcile: false });
@@ -208,7 +208,7 @@ describe("RoleBindings and approvals of namespace-tenancy", () => {
     }
   });
 
-  it("ignore a Role without the rule that users cannot write", async () => {
+  it("ignores a Role that lacks the approval rule", async () => {
     await own("team-a", ["eve"]);
     const [approval] = (await approvals()) as [KubernetesObject];
     const withoutRule = { ...approval, rules: [] };
@@ -217,7 +217,7 @@ describe("RoleBindings and approvals of namespace-tenancy", () => {
     expect(await bindings()).to.deep.equal({});
   });
 
-  it("approve annotations that agree with the RoleBindings, after all approvals were deleted", async () => {
+  it("approves annotations that match the RoleBindings, after all approvals were deleted", async () => {
     await own("team-a", ["alice"], ["bob"]);
     await run();
     const [{ metadata }] = (await approvals()) as [KubernetesObject];
@@ -228,7 +228,7 @@ describe("RoleBindings and approvals of namespace-tenancy", () => {
     expect(await annotations()).to.include({ [OWNERS]: '["alice"]', [MEMBERS]: '["bob"]' });
   });
 
-  it("are written although the API server rejects the restored annotations of their namespace", async () => {
+  it("writes the RoleBindings even if restoring the annotations fails", async () => {
     await own("full", ["alice"]);
     await run();
     await forge(belongsTo(["eve"]), "full");
@@ -244,7 +244,7 @@ describe("RoleBindings and approvals of namespace-tenancy", () => {
     expect(await bindings("full")).to.deep.equal(ofAlice);
   });
 
-  it("give access only after the approval is marked as stored", async () => {
+  it("grants access only after the approval is marked as stored", async () => {
     await own("team-a", ["alice"]);
     const { apply } = cluster;
     const events: string[] = [];
@@ -256,7 +256,7 @@ describe("RoleBindings and approvals of namespace-tenancy", () => {
     expect(events.slice(0, 3)).to.deep.equal(["start Role", "end Role", "start RoleBinding"]);
   });
 
-  it("of removed members are deleted even if the API server rejects the RoleBinding of the owners", async () => {
+  it("revokes the access of removed members even if writing the owners' RoleBinding fails", async () => {
     await own("team-a", ["alice"], ["bob"]);
     await run();
     await change(belongsTo(["carol"]));
@@ -269,7 +269,7 @@ describe("RoleBindings and approvals of namespace-tenancy", () => {
     expect(await bindings()).to.deep.equal(ofAlice);
   });
 
-  it("give nobody access to a reserved namespace", async () => {
+  it("grants nobody access to a reserved namespace", async () => {
     await own("kube-public", ["eve"]);
     await run();
     expect(await bindings("kube-public")).to.deep.equal({});

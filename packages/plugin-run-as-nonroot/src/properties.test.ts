@@ -103,7 +103,7 @@ describe("run-as-nonroot, for any Pod", () => {
   const test = (name: string, check: (pod: PodSecurity) => Promise<void>) =>
     it(name, () => fc.assert(fc.asyncProperty(pods, check)));
 
-  test("gives the same response in a second review, without another change", async (pod) => {
+  test("is idempotent", async (pod) => {
     for (const webhooks of [lenient, strict]) {
       const first = await create(webhooks, pod);
       const second = await create(webhooks, first.spec);
@@ -190,7 +190,7 @@ describe("run-as-nonroot, for any Pod", () => {
     });
   }
 
-  test("admits no container with strict that could start as root", async (pod) => {
+  test("admits no container that could start as root in strict mode", async (pod) => {
     const { spec, denials } = await create(strict, pod);
     const started = all(spec).map((container) => startsAs(spec, container, 0));
     if (denials.length === 0) expect(started).not.to.include(0);

@@ -30,7 +30,7 @@ function open({ plugin, example }: Policy) {
 
 describe("examples of the policies", () => {
   for (const policy of policies) {
-    it(`${policy.name} gives the responses in the documentation`, async () => {
+    it(`returns the documented responses for ${policy.name}`, async () => {
       const review = open(policy);
       const { allowed = [], denied = [], changed = [] } = policy.example;
       for (const object of allowed) {

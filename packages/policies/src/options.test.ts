@@ -15,7 +15,7 @@ import requiredResources from "./resources/required-resources.ts";
 const labels = { team: ["*"] };
 const limits = { memory: "1Gi" };
 
-describe("an option of a policy that can never match", () => {
+describe("validation of policy options", () => {
   for (const [plugin, reason] of [
     [namespaceLabels({ labels: ["team-"] }), "label key"],
     [namespaceLabels({ labels: ["a".repeat(64)] }), "label key"],
@@ -33,7 +33,7 @@ describe("an option of a policy that can never match", () => {
     [loadBalancerClasses({ classes: ["internal, external"] }), "class name"],
     [imagePullSecrets({ secrets: { "example.com": "shop/key" } }), "name of a Secret"],
   ] as const) {
-    it(`is rejected by ${plugin.name}: ${JSON.stringify(plugin.config)}`, async () => {
+    it(`rejects ${JSON.stringify(plugin.config)} for ${plugin.name}`, async () => {
       const webhooks = { "a.example.com": { plugins: [plugin] } };
       const message = await admit(webhooks, creates(pod({}))).then(
         () => "accepted",

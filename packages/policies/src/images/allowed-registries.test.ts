@@ -12,14 +12,14 @@ PluginTester.run(plugin, {
   allows: [
     creates(allowed),
     {
-      name: "an official image that the setting names without library",
+      name: "an official image that is configured without the library/ prefix",
       config: { registries: ["docker.io/nginx"] },
       request: creates(pod({ image: "nginx:1.29" })),
     },
   ],
   denies: [
     {
-      name: "the start of the id of an image on the node",
+      name: "an image id prefix",
       request: creates(pod({ image: "ba2a85c9cd9a" })),
       field,
       message: /^ba2a85c9cd9a is not allowed/,
@@ -72,7 +72,7 @@ PluginTester.run(plugin, {
 });
 
 describe("allowed-registries with Istio's image auto", () => {
-  it("denies a Pod that would run it, also in a dry run", async () => {
+  it("denies a Pod that still has the placeholder, even in a dry run", async () => {
     const webhooks = { "a.example.com": { plugins: [plugin({ registries: ["quay.io"] })] } };
     const request = creates(pod({ image: "auto" }));
     expect((await admit(webhooks, request)).status?.message).to.contain("docker.io/library/auto is not allowed");

@@ -8,13 +8,13 @@ PluginTester.run(plugin, {
   allows: [
     creates(pod({ image: "registry.example.com:5000/web:1.2" })),
     {
-      name: "a digest, which counts more than the tag",
+      name: "the latest tag if the image is pinned by digest",
       request: creates(pod({ image: `nginx:latest@sha256:${"0".repeat(64)}` })),
     },
   ],
   denies: [
     {
-      name: "the tag latest",
+      name: "the latest tag",
       request: creates(pod({ image: "nginx:latest" })),
       field,
       message: "nginx:latest has no version: use a tag other than latest, or a digest",

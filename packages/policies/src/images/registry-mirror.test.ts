@@ -16,7 +16,7 @@ PluginTester.run(plugin, {
     { name: "an image of the mirror", request: creates(mirrored) },
     creates(pod({ image: "quay.io/web" })),
     {
-      name: "a new label of an older Pod, without a restart of its containers",
+      name: "a label update on an existing Pod, without rewriting its image",
       request: updates(pod(), { ...pod(), metadata: { name: "web", labels: { team: "a" } } }),
     },
   ],
@@ -27,13 +27,13 @@ PluginTester.run(plugin, {
       object: mirrored,
     },
     {
-      name: "an official image that the setting names without library",
+      name: "an official image that is configured without the library/ prefix",
       config: { mirrors: { "docker.io/busybox": "a.io/box", "docker.io/library": "a.io/all" } },
       request: creates(pod({ image: "busybox:1" })),
       object: pod({ image: "a.io/box:1" }),
     },
     {
-      name: "an image with a digest, in the longest path that matches",
+      name: "an image with a digest, using the longest matching path",
       request: creates(pod({ image: "bitnami/redis@sha256:0" })),
       object: pod({ image: "mirror.example.com/bitnami/redis@sha256:0" }),
     },

@@ -24,11 +24,11 @@ PluginTester.run(plugin, {
       request: creates(ingress("shop", "a.shop.example.com")),
     },
     {
-      name: "a host with more labels",
+      name: "a host two levels below another namespace's wildcard",
       request: creates(ingress("search", "a.b.shop.example.com")),
     },
     {
-      name: "an Ingress without a host, where each has its own load balancer",
+      name: "an Ingress without a host if sharedHosts includes the empty host",
       config: { sharedHosts: [""] },
       request: creates(ingress("search", undefined)),
     },
@@ -38,7 +38,7 @@ PluginTester.run(plugin, {
       request: creates(ingress("search", "shop.example.com")),
     },
     {
-      name: "an update of an older Ingress",
+      name: "an update of an Ingress that already had a conflicting host",
       request: updates(
         ingress("search", "shop.example.com"),
         ingress("search", "shop.example.com", "search.example.com"),

@@ -22,7 +22,7 @@ PluginTester.run(plugin, {
       request: creates(loadBalancer("example.com/external")),
     },
     {
-      name: "an update of an older Service",
+      name: "an update of a Service that predates the policy",
       request: updates(loadBalancer("a.com/b"), loadBalancer("a.com/b")),
     },
   ],

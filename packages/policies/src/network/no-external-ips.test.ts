@@ -17,7 +17,7 @@ PluginTester.run(plugin, {
   ],
   denies: [
     {
-      name: "a new address of an older Service",
+      name: "a new address on a Service that predates the policy",
       request: updates(old, service({ externalIPs: ["8.8.8.8", "1.1.1.1"] })),
       field: "spec.externalIPs[1]",
       message: /^1\.1\.1\.1 is not allowed/,

@@ -18,7 +18,7 @@ PluginTester.run(plugin, {
       request: creates(service({ type: "LoadBalancer", allocateLoadBalancerNodePorts: false })),
     },
     {
-      name: "an update of an older Service",
+      name: "an update of a Service that predates the policy",
       request: updates(nodePort, service({ type: "NodePort", selector: { app: "web" } })),
     },
   ],

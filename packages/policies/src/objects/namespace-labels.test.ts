@@ -17,7 +17,7 @@ PluginTester.run(plugin, {
   allows: [{ name: "a namespace without labels", request: creates(pod(), { namespace: "lab" }) }],
   patches: [
     {
-      name: "a Pod with a team of its own",
+      name: "a Pod with the missing labels, without overwriting its own",
       request: creates({ ...pod(), metadata: { name: "web", labels: { team: "search" } } }, { namespace: "shop" }),
       patch: [{ op: "add", path: "/metadata/labels/cost-center", value: "4711" }],
     },

@@ -25,7 +25,7 @@ PluginTester.run(plugin, {
     { request: creates(lease, { serviceAccount: "default:web" }), webhook: { disableDefaultExclusions: ["leases"] } },
     { request: creates(review, { user: "alice" }), webhook: { disableDefaultExclusions: ["reviews"] } },
     {
-      name: "a Pod of an older ReplicaSet",
+      name: "a Pod that is owned by a ReplicaSet",
       request: creates({ ...pod(), metadata: { name: "web", ownerReferences: [owner] } }),
     },
   ],

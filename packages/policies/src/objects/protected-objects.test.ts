@@ -33,7 +33,7 @@ PluginTester.run(plugin, {
       name: `an object whose label has the value ${value}`,
       request: deletes(object),
     })),
-    { name: "a namespace with such objects", request: deletes(namespace("lab")) },
+    { name: "a namespace whose objects have protection turned off", request: deletes(namespace("lab")) },
   ],
   denies: [
     {

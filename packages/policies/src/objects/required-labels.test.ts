@@ -15,7 +15,10 @@ PluginTester.run(plugin, {
   allows: [
     creates(complete),
     creates(withLabels({ "example.com/team": "shop", stage: "x-1" })),
-    { name: "a new label of an older Pod", request: updates(pod(), withLabels({ app: "web" })) },
+    {
+      name: "an unrelated label on a Pod that predates the policy",
+      request: updates(pod(), withLabels({ app: "web" })),
+    },
     {
       name: "a ConfigMap that Kubernetes creates in each namespace",
       config: { labels: { team: ["*"] }, resources: ["v1/configmaps"] },
@@ -49,7 +52,6 @@ PluginTester.run(plugin, {
       message: "the label example.com/team is missing: set any value",
     },
   ],
-  // The policy's page tells users about this.
   rejectsConfig: [
     { config: { labels: { team: "shop" } }, message: /must be/, pointer: "/labels/team" },
     {

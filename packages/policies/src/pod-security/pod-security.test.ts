@@ -52,7 +52,7 @@ PluginTester.run("pod-security: baseline", podSecurity, {
       message: /^Pod Security "baseline" does not allow SYS_ADMIN, only AUDIT_WRITE, CHOWN, /,
     },
     {
-      name: "a sidecar",
+      name: "a privileged sidecar",
       request: creates(
         pod(
           {},
@@ -143,7 +143,7 @@ PluginTester.run("pod-security: restricted", podSecurity, {
       message: 'Pod Security "restricted" does not allow CHOWN, only NET_BIND_SERVICE',
     },
     {
-      name: "a volume of the node",
+      name: "a hostPath volume",
       request: creates(pod({ securityContext: safe }, { volumes: [{ name: "logs", hostPath: { path: "/var" } }] })),
       field: "spec.volumes[0].hostPath",
       message: /does not allow hostPath, only configMap, csi,/,

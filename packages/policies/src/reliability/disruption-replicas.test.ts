@@ -65,7 +65,7 @@ PluginTester.run(plugin, {
       warnings: [`cache: ${message.replace("web", "cache")}`],
     },
     {
-      name: "a start after a scale to zero, with a warning",
+      name: "scaling up from zero, with a warning",
       request: updates(scale("web", 0), scale("web", 1), ofDeployments),
       warnings: [`web: ${message}`],
     },
@@ -84,7 +84,7 @@ PluginTester.run(plugin, {
       name: "a budget that also selects the Pods of an operator",
     },
     {
-      name: "an update of an older Deployment",
+      name: "an update of a Deployment that already had one replica",
       request: updates(workload("web", 1), workload("web", 1)),
     },
   ],

@@ -16,7 +16,7 @@ PluginTester.run(plugin, {
     { name: "a container with a preStop of its own", request: creates(pod(own, spec)) },
     { name: "the Pod of a Job", request: creates(pod({}, { restartPolicy: "Never" })) },
     {
-      name: "a Pod that ends at once",
+      name: "a Pod with a grace period of 0",
       request: creates(pod({}, { ...spec, terminationGracePeriodSeconds: 0 })),
     },
   ],
@@ -35,7 +35,7 @@ PluginTester.run(plugin, {
       ),
     },
     {
-      name: "a container beside one that sleeps for the same time by itself",
+      name: "a Pod in which another container already has an identical hook",
       request: creates(pod({}, { ...spec, containers: [{ ...own, lifecycle: sleep(5) }, sidecar] })),
       object: pod({}, { ...spec, terminationGracePeriodSeconds: 65, containers }, annotations),
     },

@@ -39,12 +39,12 @@ PluginTester.run(plugin, {
       ),
     },
     {
-      name: "the defaults of a namespace",
+      name: "a Pod with its namespace's defaults",
       request: creates(pod(), { namespace: "batch" }),
       object: pod({ resources: { requests: { memory: "1Gi" }, limits: { memory: "1Gi" } } }),
     },
     {
-      name: "the defaults of the most exact name of a namespace",
+      name: "a Pod with the defaults of the most specific namespace pattern",
       config: {
         namespaces: {
           "team-a": { requests: { cpu: "2" } },

@@ -28,7 +28,7 @@ PluginTester.run(plugin, {
       name: `a maxSurge of ${surge}`,
       request: creates(surging(surge)),
     })),
-    { name: "an older maxSurge", request: updates(surging(50), surging(50)) },
+    { name: "an unchanged maxSurge above the limit", request: updates(surging(50), surging(50)) },
     { name: "a lowered maxSurge", request: updates(surging("300%"), surging("200%")) },
     {
       name: "an autoscaler that is older than the policy",
