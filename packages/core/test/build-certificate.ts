@@ -1,6 +1,26 @@
-// Builds certificates of all kinds, also those that no library creates.
+// Builds certificates of all kinds from raw DER, including invalid ones that libraries refuse to create.
 import { createPublicKey, generateKeyPairSync, type KeyObject, randomBytes, sign, X509Certificate } from "node:crypto";
 import { isIPv4 } from "node:net";
+
+const TAG = {
+  boolean: 0x01,
+  integer: 0x02,
+  bitString: 0x03,
+  octetString: 0x04,
+  null: 0x05,
+  oid: 0x06,
+  utf8String: 0x0c,
+  generalizedTime: 0x18,
+  sequence: 0x30,
+  set: 0x31,
+  // The context-specific tags of RFC 5280.
+  email: 0x81,
+  dnsName: 0x82,
+  uri: 0x86,
+  ipAddress: 0x87,
+  version: 0xa0,
+  extensions: 0xa3,
+};
 
 /** Returns the DER encoding of an ASN.1 value: its tag, its length, and its content. */
 export function der(tag: number, ...parts: (Uint8Array | readonly number[])[]): Buffer {
@@ -10,7 +30,7 @@ export function der(tag: number, ...parts: (Uint8Array | readonly number[])[]): 
   const size = length < 0x80 ? [length] : long;
   return Buffer.concat([Buffer.from([tag, ...size]), content]);
 }
-export const sequence = (...parts: Uint8Array[]): Buffer => der(0x30, ...parts);
+export const sequence = (...parts: Uint8Array[]): Buffer => der(TAG.sequence, ...parts);
 export const string = (tag: number, value: string): Buffer => der(tag, Buffer.from(value));
 
 function oid(dotted: string): Buffer {
@@ -20,13 +40,14 @@ function oid(dotted: string): Buffer {
     for (let left = number >> 7; left > 0; left >>= 7) digits.unshift((left & 0x7f) | 0x80);
     return digits;
   });
-  return der(0x06, bytes);
+  return der(TAG.oid, bytes);
 }
 
 /** Returns the DER of a certificate subject that has only a Common Name. */
-export const commonName = (value: string): Buffer => sequence(der(0x31, sequence(oid("2.5.4.3"), string(0x0c, value))));
+export const commonName = (value: string): Buffer =>
+  sequence(der(TAG.set, sequence(oid("2.5.4.3"), string(TAG.utf8String, value))));
 
-const NULL = der(0x05);
+const NULL = der(TAG.null);
 const rsa = (id: number): Buffer => sequence(oid(`1.2.840.113549.1.1.${id}`), NULL);
 const ecdsa = (id: string): Buffer => sequence(oid(`1.2.840.10045.4.${id}`));
 
@@ -43,7 +64,7 @@ const SIGNATURES = {
 export type Signature = keyof typeof SIGNATURES;
 
 const ec = (namedCurve: string) => () => generateKeyPairSync("ec", { namedCurve });
-/** Created on first use, because an RSA key takes long. */
+/** Created on first use, because generating an RSA key is slow. */
 let rsaKey: { privateKey: KeyObject } | undefined;
 const KEYS = {
   "P-256": ec("prime256v1"),
@@ -80,33 +101,33 @@ export function build(spec: CertificateSpec, issuer?: Pick<BuiltCertificate, "ke
   const { key: type = "P-256", subject = commonName("webhook"), version = 3 } = spec;
   const key = typeof type === "string" ? KEYS[type]().privateKey : type;
   const signer = issuer?.key ?? key;
-  const [hash, algorithm] = SIGNATURES[spec.signature ?? usualSignature(signer)];
+  const [hash, algorithm] = SIGNATURES[spec.signature ?? getDefaultSignature(signer)];
   const time = (days: number): Buffer => {
     const date = new Date(Date.now() + days * 86_400_000).toISOString();
-    return string(0x18, `${date.slice(0, 19).replace(/\D/g, "")}Z`);
+    return string(TAG.generalizedTime, `${date.slice(0, 19).replace(/\D/g, "")}Z`);
   };
   const tbs = sequence(
-    ...(version === 1 ? [] : [der(0xa0, der(0x02, [version - 1]))]),
-    der(0x02, [1, ...randomBytes(4)]),
+    ...(version === 1 ? [] : [der(TAG.version, der(TAG.integer, [version - 1]))]),
+    der(TAG.integer, [1, ...randomBytes(4)]),
     algorithm,
     issuer?.subject ?? subject,
     sequence(...(spec.days ?? [-1, 90]).map(time)),
     subject,
     createPublicKey(key).export({ type: "spki", format: "der" }),
-    ...(spec.extensions?.length ? [der(0xa3, sequence(...spec.extensions))] : []),
+    ...(spec.extensions?.length ? [der(TAG.extensions, sequence(...spec.extensions))] : []),
   );
   const signature = sign(hash, tbs, signer);
-  const certificate = sequence(tbs, algorithm, der(0x03, [0], signature));
+  const certificate = sequence(tbs, algorithm, der(TAG.bitString, [0], signature));
   return { der: certificate, pem: new X509Certificate(certificate).toString(), key, subject };
 }
 
-function usualSignature({ asymmetricKeyType }: KeyObject): Signature {
+function getDefaultSignature({ asymmetricKeyType }: KeyObject): Signature {
   if (asymmetricKeyType === "ed25519") return "Ed25519";
   return asymmetricKeyType === "rsa" ? "RSA SHA-256" : "ECDSA SHA-256";
 }
 
 export function extension(id: string, value: Uint8Array, isCritical = false): Buffer {
-  return sequence(oid(id), ...(isCritical ? [der(0x01, [0xff])] : []), der(0x04, value));
+  return sequence(oid(id), ...(isCritical ? [der(TAG.boolean, [0xff])] : []), der(TAG.octetString, value));
 }
 
 /**
@@ -118,16 +139,16 @@ export function altNames(...names: (string | Buffer)[]): Buffer {
 }
 
 export const basicConstraints = (isCa: boolean): Buffer =>
-  extension("2.5.29.19", sequence(...(isCa ? [der(0x01, [0xff])] : [])), true);
+  extension("2.5.29.19", sequence(...(isCa ? [der(TAG.boolean, [0xff])] : [])), true);
 
 /** Returns the certificate extension keyUsage. In `bits`, `0x04` is keyCertSign, and `0x80` is digitalSignature. */
-export const keyUsage = (bits: number): Buffer => extension("2.5.29.15", der(0x03, [0, bits]), true);
+export const keyUsage = (bits: number): Buffer => extension("2.5.29.15", der(TAG.bitString, [0, bits]), true);
 
 export const extendedKeyUsage = (...ids: string[]): Buffer => extension("2.5.29.37", sequence(...ids.map(oid)));
 
 function generalName(name: string | Buffer): Buffer {
   if (typeof name !== "string") return name;
-  if (isIPv4(name)) return der(0x87, name.split(".").map(Number));
-  if (name.includes("://")) return string(0x86, name);
-  return string(name.includes("@") ? 0x81 : 0x82, name);
+  if (isIPv4(name)) return der(TAG.ipAddress, name.split(".").map(Number));
+  if (name.includes("://")) return string(TAG.uri, name);
+  return string(name.includes("@") ? TAG.email : TAG.dnsName, name);
 }

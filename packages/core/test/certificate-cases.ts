@@ -45,19 +45,21 @@ interface WebhookSpec {
 }
 
 const HOST = "hook.shop.svc";
-const named = altNames(HOST);
-const isCa = basicConstraints(true);
-const [SERVER, CLIENT, ANY] = ["1.3.6.1.5.5.7.3.1", "1.3.6.1.5.5.7.3.2", "2.5.29.37.0"];
+const hostAltName = altNames(HOST);
+const caConstraint = basicConstraints(true);
+const SERVER_AUTH_OID = "1.3.6.1.5.5.7.3.1";
+const CLIENT_AUTH_OID = "1.3.6.1.5.5.7.3.2";
+const ANY_USAGE_OID = "2.5.29.37.0";
 
 function webhook(spec: WebhookSpec = {}): Webhook {
   const { root = {}, intermediates = [], leaf = {}, host = HOST } = spec;
   const { serves = (all) => all.slice(1).reverse(), trusts = (all) => all.slice(0, 1) } = spec;
-  const all = [build({ subject: commonName("root"), extensions: [isCa], ...root })];
+  const all = [build({ subject: commonName("root"), extensions: [caConstraint], ...root })];
   intermediates.forEach((intermediate, index) => {
     const subject = commonName(`CA ${index + 1}`);
-    all.push(build({ subject, extensions: [isCa], ...intermediate }, all.at(-1)));
+    all.push(build({ subject, extensions: [caConstraint], ...intermediate }, all.at(-1)));
   });
-  all.push(build({ extensions: [named], ...leaf }, all.at(-1)));
+  all.push(build({ extensions: [hostAltName], ...leaf }, all.at(-1)));
   const caBundle = trusts(all).map(({ pem }) => pem);
   return { chain: serves(all), caBundle: (spec.rewrite ?? String)(caBundle.join("")), host };
 }
@@ -67,14 +69,14 @@ function webhook(spec: WebhookSpec = {}): Webhook {
  * not trust this certificate.
  */
 function selfSigned(spec: CertificateSpec = {}, trusts: "itself" | "another" = "itself"): Webhook {
-  const certificate = build({ extensions: [named], ...spec });
-  const other = trusts === "itself" ? certificate : build({ extensions: [named], ...spec });
+  const certificate = build({ extensions: [hostAltName], ...spec });
+  const other = trusts === "itself" ? certificate : build({ extensions: [hostAltName], ...spec });
   return { chain: [certificate], caBundle: other.pem, host: HOST };
 }
 
-const leafWith = (...extensions: Buffer[]) => webhook({ leaf: { extensions: [named, ...extensions] } });
-const rootWith = (...extensions: Buffer[]) => webhook({ root: { extensions: [isCa, ...extensions] } });
-const isFor = (name: string | Buffer, host = HOST) => webhook({ leaf: { extensions: [altNames(name)] }, host });
+const leafWith = (...extensions: Buffer[]) => webhook({ leaf: { extensions: [hostAltName, ...extensions] } });
+const rootWith = (...extensions: Buffer[]) => webhook({ root: { extensions: [caConstraint, ...extensions] } });
+const leafFor = (name: string | Buffer, host = HOST) => webhook({ leaf: { extensions: [altNames(name)] }, host });
 
 const signedWith = (signature: Signature, key: KeyType): Record<string, () => Webhook> => ({
   [`signature with ${signature}`]: () => webhook({ root: { key }, leaf: { signature } }),
@@ -90,23 +92,24 @@ export const cases: Readonly<Record<string, () => Webhook>> = {
   "only a Common Name": () => webhook({ leaf: { subject: commonName(HOST), extensions: [] } }),
   "the host as Common Name, with another alternative name": () =>
     webhook({ leaf: { subject: commonName(HOST), extensions: [altNames("a.shop.svc")] } }),
-  "no subject": () => webhook({ leaf: { subject: sequence(), extensions: [named] } }),
-  "another name": () => isFor("hook.other.svc"),
-  "name in upper case": () => isFor("HOOK.Shop.svc"),
-  wildcard: () => isFor("*.shop.svc"),
-  "wildcard for two labels": () => isFor("*.svc"),
-  "IP address": () => isFor("10.0.0.1", "10.0.0.1"),
-  "IP address as a DNS name": () => isFor(string(0x82, "10.0.0.1"), "10.0.0.1"),
-  "IPv6 address": () => isFor(der(0x87, [0xfd], Array(14).fill(0), [1]), "fd00::1"),
+  "no subject": () => webhook({ leaf: { subject: sequence(), extensions: [hostAltName] } }),
+  "another name": () => leafFor("hook.other.svc"),
+  "name in upper case": () => leafFor("HOOK.Shop.svc"),
+  wildcard: () => leafFor("*.shop.svc"),
+  "wildcard for two labels": () => leafFor("*.svc"),
+  "IP address": () => leafFor("10.0.0.1", "10.0.0.1"),
+  "IP address as a DNS name": () => leafFor(string(0x82, "10.0.0.1"), "10.0.0.1"),
+  "IPv6 address": () => leafFor(der(0x87, [0xfd], Array(14).fill(0), [1]), "fd00::1"),
   "SPIFFE ID beside the name": () =>
     webhook({ leaf: { extensions: [altNames(HOST, "spiffe://cluster.local/ns/shop/sa/hook")] } }),
 
   // Usage.
-  "certificate for servers": () => leafWith(extendedKeyUsage(SERVER)),
-  "certificate for clients": () => leafWith(extendedKeyUsage(CLIENT)),
-  "certificate for any usage": () => leafWith(extendedKeyUsage(ANY)),
-  "CA for clients": () => rootWith(extendedKeyUsage(CLIENT)),
-  "intermediate CA for clients": () => webhook({ intermediates: [{ extensions: [isCa, extendedKeyUsage(CLIENT)] }] }),
+  "certificate for servers": () => leafWith(extendedKeyUsage(SERVER_AUTH_OID)),
+  "certificate for clients": () => leafWith(extendedKeyUsage(CLIENT_AUTH_OID)),
+  "certificate for any usage": () => leafWith(extendedKeyUsage(ANY_USAGE_OID)),
+  "CA for clients": () => rootWith(extendedKeyUsage(CLIENT_AUTH_OID)),
+  "intermediate CA for clients": () =>
+    webhook({ intermediates: [{ extensions: [caConstraint, extendedKeyUsage(CLIENT_AUTH_OID)] }] }),
 
   // Signatures and keys.
   ...signedWith("RSA SHA-1", "RSA 2048"),
@@ -126,8 +129,8 @@ export const cases: Readonly<Record<string, () => Webhook>> = {
 
   // Self-signed certificates, and certificates that are trusted directly.
   "self-signed": () => selfSigned(),
-  "self-signed, CA:FALSE": () => selfSigned({ extensions: [named, basicConstraints(false)] }),
-  "self-signed, CA:TRUE": () => selfSigned({ extensions: [named, isCa] }),
+  "self-signed, CA:FALSE": () => selfSigned({ extensions: [hostAltName, basicConstraints(false)] }),
+  "self-signed, CA:TRUE": () => selfSigned({ extensions: [hostAltName, caConstraint] }),
   "self-signed with SHA-1": () => selfSigned({ key: "RSA 2048", signature: "RSA SHA-1" }),
   "self-signed, with another certificate of this name in caBundle": () => selfSigned({}, "another"),
   "caBundle with the certificate instead of its CA": () => webhook({ trusts: (all) => all.slice(-1) }),
@@ -152,7 +155,7 @@ export const cases: Readonly<Record<string, () => Webhook>> = {
     }),
   "served with the root": () => webhook({ serves: (all) => all.toReversed() }),
   "served with an unknown root": () =>
-    webhook({ serves: (all) => all.toReversed(), trusts: () => [build({ extensions: [isCa] })] }),
+    webhook({ serves: (all) => all.toReversed(), trusts: () => [build({ extensions: [caConstraint] })] }),
   "CA without a subject": () => webhook({ root: { subject: sequence() } }),
   "another CA with the same name": () => ({ ...webhook(), caBundle: webhook().caBundle }),
   "caBundle with two CAs of the same name": () => {
@@ -160,16 +163,16 @@ export const cases: Readonly<Record<string, () => Webhook>> = {
     return { ...testCase, caBundle: webhook().caBundle + testCase.caBundle };
   },
   "expired CA that was renewed with the same key": () => {
-    const old = build({ subject: commonName("root"), extensions: [isCa], days: [-9, -1] });
-    const root = build({ subject: old.subject, extensions: [isCa], key: old.key });
-    const leaf = build({ extensions: [named] }, old);
+    const old = build({ subject: commonName("root"), extensions: [caConstraint], days: [-9, -1] });
+    const root = build({ subject: old.subject, extensions: [caConstraint], key: old.key });
+    const leaf = build({ extensions: [hostAltName] }, old);
     return { chain: [leaf], caBundle: old.pem + root.pem, host: HOST };
   },
   "two CAs that signed each other, and no root": () => {
     const [a, b] = [build({ subject: commonName("a") }), build({ subject: commonName("b") })];
-    const byB = build({ subject: a.subject, key: a.key, extensions: [isCa] }, b);
-    const byA = build({ subject: b.subject, key: b.key, extensions: [isCa] }, a);
-    const leaf = build({ extensions: [named] }, a);
+    const byB = build({ subject: a.subject, key: a.key, extensions: [caConstraint] }, b);
+    const byA = build({ subject: b.subject, key: b.key, extensions: [caConstraint] }, a);
+    const leaf = build({ extensions: [hostAltName] }, a);
     return { chain: [leaf, byB, byA], caBundle: webhook().caBundle, host: HOST };
   },
   "wrong authority key identifier": () => leafWith(extension("2.5.29.35", sequence(der(0x80, [1])))),

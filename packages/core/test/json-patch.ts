@@ -8,18 +8,18 @@ import { put } from "./json-trees.ts";
  * applied.
  */
 export function applyPatch<T>(document: T, patch: readonly PatchOperation[]): T {
-  const holder: { root: unknown } = { root: structuredClone(document) };
-  for (const operation of patch) applyOne(holder, operation);
-  return holder.root as T;
+  const copy = structuredClone(document);
+  for (const operation of patch) applyOperation(copy, operation);
+  return copy;
 }
 
-function applyOne(holder: { root: unknown }, operation: PatchOperation): void {
+function applyOperation(document: unknown, operation: PatchOperation): void {
   const { op, path } = operation;
-  if (path !== "" && !path.startsWith("/")) throw new Error(`no pointer: ${path}`);
+  if (path !== "" && !path.startsWith("/")) throw new Error(`invalid JSON Pointer: ${path}`);
   const keys = path.split("/").slice(1).map(unescape);
   const last = keys.pop();
   if (last === undefined) throw new Error("the whole document is replaced");
-  let parent: unknown = holder.root;
+  let parent = document;
   for (const key of keys) parent = getMember(parent, key, path);
   if (Array.isArray(parent)) {
     const index = getIndex(last, path);
@@ -30,7 +30,7 @@ function applyOne(holder: { root: unknown }, operation: PatchOperation): void {
     return;
   }
   if (typeof parent !== "object" || parent === null) throw new Error(`no parent: ${op} ${path}`);
-  if (op !== "add" && !Object.hasOwn(parent, last)) throw new Error(`nothing there: ${op} ${path}`);
+  if (op !== "add" && !Object.hasOwn(parent, last)) throw new Error(`no such member: ${op} ${path}`);
   if (op === "remove") Reflect.deleteProperty(parent, last);
   else put(parent, last, structuredClone(operation.value));
 }
@@ -48,7 +48,7 @@ function getMember(parent: unknown, key: string, path: string): unknown {
 }
 
 function getIndex(key: string, path: string): number {
-  if (!/^(?:0|[1-9]\d*)$/.test(key)) throw new Error(`no index: ${path}`);
+  if (!/^(?:0|[1-9]\d*)$/.test(key)) throw new Error(`invalid array index: ${path}`);
   return Number(key);
 }
 

@@ -47,9 +47,9 @@ export function objects<T>(leaves: fc.Arbitrary<T>): fc.Arbitrary<{ [key: string
       tie("object"),
     ),
     object: fc.array(fc.tuple(keys, tie("value")), { maxLength: 5 }).map((entries) => {
-      const made = {};
-      for (const [key, value] of entries) put(made, key, value);
-      return made;
+      const result = {};
+      for (const [key, value] of entries) put(result, key, value);
+      return result;
     }),
   }));
   return object as fc.Arbitrary<{ [key: string]: T | object }>;
@@ -64,9 +64,9 @@ export interface Edit {
   value: unknown;
 }
 
-export type EditKind = (typeof everyKind)[number];
+export type EditKind = (typeof EDIT_KINDS)[number];
 
-const everyKind = [
+const EDIT_KINDS = [
   "set",
   "replace",
   "delete",
@@ -87,7 +87,7 @@ const everyKind = [
 ] as const;
 
 /** Generates lists of random changes for a JSON object. New values in the object come from `values`. */
-export function edits(values: fc.Arbitrary<unknown>, kinds: readonly EditKind[] = everyKind): fc.Arbitrary<Edit[]> {
+export function edits(values: fc.Arbitrary<unknown>, kinds: readonly EditKind[] = EDIT_KINDS): fc.Arbitrary<Edit[]> {
   return fc.array(
     fc.record({
       kind: fc.constantFrom(...kinds),
@@ -110,33 +110,33 @@ export function edit(root: object, script: readonly Edit[]): void {
 function editOnce(root: object, { kind, at, from, key, value }: Edit): void {
   const places = containersIn(root);
   const { container } = places[at % places.length] as Place;
-  const fresh: unknown = structuredClone(value);
-  const old = Object.keys(container);
-  const oldKey = old[from % Math.max(old.length, 1)];
-  if (Array.isArray(container)) editArray(container, kind, from, fresh);
-  else if (kind === "set" || kind === "push") put(container, key, fresh);
+  const newValue: unknown = structuredClone(value);
+  const oldKeys = Object.keys(container);
+  const oldKey = oldKeys[from % Math.max(oldKeys.length, 1)];
+  if (Array.isArray(container)) editArray(container, kind, from, newValue);
+  else if (kind === "set" || kind === "push") put(container, key, newValue);
   else if (oldKey === undefined) return;
-  else if (kind === "replace") put(container, oldKey, fresh);
+  else if (kind === "replace") put(container, oldKey, newValue);
   else if (kind === "delete" || kind === "pop") Reflect.deleteProperty(container, oldKey);
-  else if (kind === "assign") Object.assign(container, { extra: fresh });
+  else if (kind === "assign") Object.assign(container, { extra: newValue });
   else if (kind === "copyMember") put(container, key, container[oldKey]);
   if (kind === "move") moveInto(places, container, from, key);
   if (kind === "swap") swap(container, at, from);
-  if (kind === "spread") spread(places, at, key, fresh);
+  if (kind === "spread") spread(places, at, key, newValue);
 }
 
-function editArray(list: unknown[], kind: EditKind, from: number, fresh: unknown): void {
+function editArray(list: unknown[], kind: EditKind, from: number, newValue: unknown): void {
   const index = from % (list.length + 1);
-  if (kind === "push" || kind === "set") list.push(fresh);
-  if (kind === "unshift" || kind === "assign") list.unshift(fresh);
+  if (kind === "push" || kind === "set") list.push(newValue);
+  if (kind === "unshift" || kind === "assign") list.unshift(newValue);
   if (kind === "pop") list.pop();
   if (kind === "shift") list.shift();
-  if (kind === "splice") list.splice(index, from % 3, fresh);
+  if (kind === "splice") list.splice(index, from % 3, newValue);
   if (kind === "delete") list.splice(index, 1);
   if (kind === "reverse") list.reverse();
   if (kind === "sort") list.sort((a, b) => rank(a) - rank(b));
   if (kind === "truncate") list.length = index;
-  if (kind === "replace" && list.length > 0) list[from % list.length] = fresh;
+  if (kind === "replace" && list.length > 0) list[from % list.length] = newValue;
   if (kind === "copyMember" && list.length > 0) list.push(list[from % list.length]);
   if (kind === "map") {
     const mapped = list.map((item) =>
@@ -148,27 +148,24 @@ function editArray(list: unknown[], kind: EditKind, from: number, fresh: unknown
 
 function rank(value: unknown): number {
   // All numbers have the same rank, so that exact and rounded numbers are sorted in the same way.
-  return Array.isArray(value) ? value.length : typeof value === "object" ? 1 : 0;
+  if (Array.isArray(value)) return value.length;
+  return typeof value === "object" ? 1 : 0;
 }
 
 /** Adds an existing object of a JSON tree to `container`, so that the object is in two places. */
 function moveInto(places: Place[], container: Container, from: number, key: string): void {
-  const here = places.filter((place) => place.container === container);
-  // An object that contains `container` would cause a circular reference.
-  const others = places.filter(
-    ({ container: other, within }) =>
-      !holds(other, container) && within !== undefined && !here.some((p) => p.container === other),
-  );
+  // Leave out `container` and its ancestors, which would create a circular reference.
+  const others = places.filter((place) => place.parent !== undefined && !contains(place.container, container));
   const other = others[from % Math.max(others.length, 1)];
   if (other === undefined) return;
   if (Array.isArray(container)) container.push(other.container);
   else put(container, key, other.container);
 }
 
-function holds(part: unknown, container: Container): boolean {
+function contains(part: unknown, container: Container): boolean {
   if (part === container) return true;
   if (typeof part !== "object" || part === null) return false;
-  return Object.values(part).some((member) => holds(member, container));
+  return Object.values(part).some((member) => contains(member, container));
 }
 
 function swap(container: Container, a: number, b: number): void {
@@ -182,27 +179,27 @@ function swap(container: Container, a: number, b: number): void {
 }
 
 /** Replaces a nested object by a changed copy, as in `spec.x = { ...spec.x, key: value }`. */
-function spread(places: Place[], at: number, key: string, fresh: unknown): void {
-  const { container, within, name } = places[at % places.length] as Place;
-  if (within === undefined || name === undefined || Array.isArray(container)) return;
+function spread(places: Place[], at: number, key: string, newValue: unknown): void {
+  const { container, parent, name } = places[at % places.length] as Place;
+  if (parent === undefined || name === undefined || Array.isArray(container)) return;
   const next = { ...container };
-  put(next, key, fresh);
-  put(within, name, next);
+  put(next, key, newValue);
+  put(parent, name, next);
 }
 
 interface Place {
   container: Container;
-  within: Container | undefined;
+  parent: Container | undefined;
   name: string | undefined;
 }
 
 function containersIn(root: object): Place[] {
-  const found: Place[] = [{ container: root as Container, within: undefined, name: undefined }];
+  const found: Place[] = [{ container: root as Container, parent: undefined, name: undefined }];
   for (const { container } of found) {
     if (found.length > 500) break;
     for (const [name, member] of Object.entries(container)) {
       if (typeof member === "object" && member !== null) {
-        found.push({ container: member as Container, within: container, name });
+        found.push({ container: member as Container, parent: container, name });
       }
     }
   }

@@ -13,12 +13,12 @@ export interface RecordingLogger extends Logger {
 }
 
 /** Creates a logger for tests. `lines` contains all lines of this logger and of its child loggers. */
-export function createRecordingLogger(lines: Line[] = [], always: object = {}): RecordingLogger {
+export function createRecordingLogger(lines: Line[] = [], bindings: object = {}): RecordingLogger {
   const method =
     (level: Line["level"]) =>
     (...[fields, message]: [object, string] | [string]): void => {
-      const given = typeof fields === "string" ? { message: fields } : { ...fields, message };
-      lines.push({ ...always, ...given, level } as Line);
+      const entry = typeof fields === "string" ? { message: fields } : { ...fields, message };
+      lines.push({ ...bindings, ...entry, level } as Line);
     };
   return {
     lines,
@@ -27,6 +27,6 @@ export function createRecordingLogger(lines: Line[] = [], always: object = {}): 
     info: method("info"),
     warn: method("warn"),
     error: method("error"),
-    child: (fields) => createRecordingLogger(lines, { ...always, ...fields }),
+    child: (fields) => createRecordingLogger(lines, { ...bindings, ...fields }),
   };
 }

@@ -15,23 +15,23 @@ const COMMENT = new RegExp(`^# (?:HELP (${NAME}) .+|TYPE (${NAME}) (counter|gaug
 export function parseExposition(text: string): Exposition {
   const samples = new Map<string, number>();
   const types = new Map<string, string>();
-  if (!text.endsWith("\n")) throw new Error("the last line does not end");
+  if (!text.endsWith("\n")) throw new Error("missing newline at the end");
   for (const line of text.split("\n")) {
     if (line === "") continue;
     if (line.startsWith("#")) {
-      const [, , typed, type] = COMMENT.exec(line) ?? [];
-      if (!COMMENT.test(line)) throw new Error(`no comment: ${line}`);
-      if (typed === undefined || type === undefined) continue;
-      if (types.has(typed)) throw new Error(`a second family: ${line}`);
-      types.set(typed, type);
+      const [, , familyName, type] = COMMENT.exec(line) ?? [];
+      if (!COMMENT.test(line)) throw new Error(`invalid comment: ${line}`);
+      if (familyName === undefined || type === undefined) continue;
+      if (types.has(familyName)) throw new Error(`duplicate metric family: ${line}`);
+      types.set(familyName, type);
       continue;
     }
     const [, name = "", labels = "", value = ""] = SAMPLE.exec(line) ?? [];
     const family = types.has(name) ? name : name.replace(/_(?:bucket|sum|count)$/, "");
-    if (name === "" || !types.has(family)) throw new Error(`no sample: ${line}`);
+    if (name === "" || !types.has(family)) throw new Error(`invalid sample: ${line}`);
     const key = labels === "" ? name : `${name}{${labels}}`;
-    if (samples.has(key)) throw new Error(`a second sample: ${line}`);
-    if (value !== "+Inf" && Number.isNaN(Number(value))) throw new Error(`no number: ${line}`);
+    if (samples.has(key)) throw new Error(`duplicate sample: ${line}`);
+    if (value !== "+Inf" && Number.isNaN(Number(value))) throw new Error(`invalid value: ${line}`);
     samples.set(key, Number(value));
   }
   return samples;

@@ -20,11 +20,11 @@ export const namespace = (name: string, labels: Record<string, string> = {}): Ku
   kind: "Namespace",
   metadata: { name, labels },
 });
-export const configMap = (of: string, name: string, team = of) =>
+export const configMap = (namespaceName: string, name: string, team = namespaceName) =>
   ({
     apiVersion: "v1",
     kind: "ConfigMap",
-    metadata: { name, namespace: of, labels: { team } },
+    metadata: { name, namespace: namespaceName, labels: { team } },
   }) as const;
 
 /** Keeps the labels of an object. Ignores objects with the label `ignored`, and throws for the label `broken`. */
@@ -72,9 +72,9 @@ export async function reconciling(
 /** Returns a `reconcile` handler for tests that records the name of each object that it gets. */
 export function noting() {
   const seen: string[] = [];
-  const handle: AnyReconcileHook["handle"] = ({ name, namespace: of, object }) => {
-    const what = of === undefined ? name : `${of}/${name}`;
-    seen.push(object === undefined ? `${what} is gone` : what);
+  const handle: AnyReconcileHook["handle"] = ({ name, namespace: namespaceName, object }) => {
+    const key = namespaceName === undefined ? name : `${namespaceName}/${name}`;
+    seen.push(object === undefined ? `${key} is gone` : key);
   };
   return { seen, handle, since: () => seen.splice(0) };
 }

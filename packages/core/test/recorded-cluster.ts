@@ -15,7 +15,7 @@ export interface RecordedCluster extends ClusterConnection {
 }
 
 export function createRecordedCluster(): RecordedCluster {
-  const called = async <T>(call: string, options: object = {}, respond?: () => T): Promise<T> => {
+  const record = async <T>(call: string, options: object = {}, respond?: () => T): Promise<T> => {
     cluster.calls.push(call);
     cluster.last = options;
     if (cluster.failing !== undefined) throw cluster.failing;
@@ -24,32 +24,32 @@ export function createRecordedCluster(): RecordedCluster {
   const cluster: RecordedCluster = {
     url: "https://recorded.invalid",
     namespace: "gatewright-system",
-    username: (options) => called("username", options, () => "gatewright"),
-    listResources: (version, options) => called(`resources ${version}`, options, () => []),
+    username: (options) => record("username", options, () => "gatewright"),
+    listResources: (version, options) => record(`resources ${version}`, options, () => []),
     calls: [],
     last: {},
     objects: {},
     failing: undefined,
     get: (resource, name, options) =>
-      called(`get ${resource} ${name}`, options, () => structuredClone(cluster.objects[name])),
+      record(`get ${resource} ${name}`, options, () => structuredClone(cluster.objects[name])),
     list: (resource, options) =>
-      called(`list ${resource}`, options, () => ({
+      record(`list ${resource}`, options, () => ({
         items: Object.values(structuredClone(cluster.objects)),
         resourceVersion: "10",
       })),
-    watch: (resource, options) => called(`watch ${resource}`, options, () => silence(options.signal)),
-    create: (resource, object, options) => called(`create ${resource}`, options, () => structuredClone(object)),
-    update: (resource, object, options) => called(`update ${resource}`, options, () => structuredClone(object)),
-    apply: (resource, object, options) => called(`apply ${resource}`, options, () => structuredClone(object)),
-    delete: (resource, name, options) => called(`delete ${resource} ${name}`, options),
-    close: () => called("close"),
+    watch: (resource, options) => record(`watch ${resource}`, options, () => emptyWatch(options.signal)),
+    create: (resource, object, options) => record(`create ${resource}`, options, () => structuredClone(object)),
+    update: (resource, object, options) => record(`update ${resource}`, options, () => structuredClone(object)),
+    apply: (resource, object, options) => record(`apply ${resource}`, options, () => structuredClone(object)),
+    delete: (resource, name, options) => record(`delete ${resource} ${name}`, options),
+    close: () => record("close"),
   };
   return cluster;
 }
 
 /** Returns a watch without events, which ends when the signal aborts. */
 // oxlint-disable-next-line require-yield
-async function* silence(signal: AbortSignal): AsyncIterable<never> {
+async function* emptyWatch(signal: AbortSignal): AsyncIterable<never> {
   await new Promise((resolve) => signal.addEventListener("abort", resolve));
   throw signal.reason;
 }

@@ -32,12 +32,10 @@ function start(
   optional: boolean,
   selection: ObjectSelection,
 ) {
-  const [clock, cluster, store, log] = [
-    createFakeClock(),
-    createScriptedCluster(),
-    createStore(),
-    createRecordingLogger(),
-  ];
+  const clock = createFakeClock();
+  const cluster = createScriptedCluster();
+  const store = createStore();
+  const log = createRecordingLogger();
   cluster.listed = { items: [namespace("a", "7")], resourceVersion: "10" };
   prepare(cluster);
   const options = { connection: cluster, resource: "v1/namespaces", store, log, clock };

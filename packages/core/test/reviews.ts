@@ -11,8 +11,8 @@ import type { Phase } from "../src/webhook/endpoint.ts";
 import { loadWebhooks } from "../src/webhook/load-webhooks.ts";
 import type { PluginEntry, WebhookOptions } from "../src/webhook/options.ts";
 
-/** Returns an admission request in which the user `alice` creates a pod. `facts` replaces fields of the request. */
-export function podRequest(facts: Partial<AdmissionRequest> = {}): AdmissionRequest {
+/** Returns an admission request in which the user `alice` creates a pod. `overrides` replaces fields of the request. */
+export function podRequest(overrides: Partial<AdmissionRequest> = {}): AdmissionRequest {
   return {
     uid: "705ab4f5-6393-11e8-b7cc-42010a800002",
     kind: { group: "", version: "v1", kind: "Pod" },
@@ -32,7 +32,7 @@ export function podRequest(facts: Partial<AdmissionRequest> = {}): AdmissionRequ
     oldObject: null,
     dryRun: false,
     options: { apiVersion: "meta.k8s.io/v1", kind: "CreateOptions" },
-    ...facts,
+    ...overrides,
   };
 }
 
@@ -47,12 +47,12 @@ const workloads = {
 };
 
 /**
- * Returns an admission request that creates a workload, such as a Deployment, with the name `web`. `facts` replaces
+ * Returns an admission request that creates a workload, such as a Deployment, with the name `web`. `overrides` replaces
  * fields of the request.
  */
 export function createWorkloadRequest(
   kind: keyof typeof workloads,
-  facts: Partial<AdmissionRequest> = {},
+  overrides: Partial<AdmissionRequest> = {},
 ): AdmissionRequest {
   const [group = "", resource = ""] = workloads[kind].split("/");
   const template = {
@@ -68,7 +68,7 @@ export function createWorkloadRequest(
       metadata: { name: "web" },
       spec: kind === "CronJob" ? { jobTemplate: { spec: { template } } } : { template },
     },
-    ...facts,
+    ...overrides,
   });
 }
 
@@ -129,14 +129,14 @@ export function plugin(name: string, { mutate, validate, sideEffects = "None", .
 export async function reviewWith(
   phase: Phase,
   webhook: WebhookOptions | WebhookOptions["plugins"],
-  facts: Partial<AdmissionRequest> = {},
+  overrides: Partial<AdmissionRequest> = {},
   context?: Parameters<Reviewer["review"]>[1],
 ): Promise<Outcome> {
   const options = "plugins" in webhook ? webhook : { plugins: webhook };
   const pipeline = await createPipeline({ webhooks: { "pods.example.com": options } });
   const reviewer = pipeline.reviewers.get(`/${phase}/pods.example.com`);
   if (reviewer === undefined) throw new Error(`no plugin for ${phase}`);
-  const outcome = await reviewer.review(podRequest(facts), context);
+  const outcome = await reviewer.review(podRequest(overrides), context);
   await pipeline.close();
   return outcome;
 }
@@ -144,7 +144,9 @@ export async function reviewWith(
 /** Events that `observer` has recorded in a test, such as a plugin's calls after the end of its handler. */
 export interface Observed {
   readonly observer: HandlerObserver;
+  /** The names of the plugins whose handlers have ended. */
   readonly steps: string[];
+  /** Calls after the end of a review, such as `my-plugin deny`. */
   readonly late: string[];
 }
 
@@ -158,7 +160,7 @@ export function observed(): Observed {
   return { observer, steps, late };
 }
 
-/** Loads plugins in a test, in the same way as a server does at its start. */
+/** Loads plugins in a test, in the same way as a server does at startup. */
 export async function loaded(
   plugins: readonly (Plugin | PluginEntry)[],
   log: Logger = silentLogger,

@@ -47,9 +47,9 @@ export const expired = () => new ClusterError("too old", { status: 410, reason: 
 
 export function createScriptedCluster(): ScriptedCluster {
   const watches: ScriptedWatch[] = [];
-  const respond = async <T>(given: ScriptedResponse<T>, signal: AbortSignal | undefined): Promise<T> => {
-    if (given instanceof Error) throw given;
-    if (given !== "hang") return given;
+  const respond = async <T>(response: ScriptedResponse<T>, signal: AbortSignal | undefined): Promise<T> => {
+    if (response instanceof Error) throw response;
+    if (response !== "hang") return response;
     return new Promise<T>((_resolve, reject) => {
       signal?.addEventListener("abort", () => reject(signal.reason as Error));
     });

@@ -103,7 +103,7 @@ export function servers(): (
     });
     open.push(server);
     const ca = trusted === undefined ? await readFile(server.caFile as string) : Buffer.from(trusted);
-    const call = (path: string, given: Call = {}) => send(server.port, ca, path, given);
+    const call = (path: string, callOptions: Call = {}) => send(server.port, ca, path, callOptions);
     return {
       server,
       log,
@@ -187,10 +187,10 @@ export async function readAll(socket: TLSSocket): Promise<string> {
 }
 
 /** Waits until a condition is true, for at most a minute. */
-export async function until(what: string, isSo: () => boolean | Promise<boolean>): Promise<void> {
+export async function until(what: string, condition: () => boolean | Promise<boolean>): Promise<void> {
   const deadline = Date.now() + 60_000;
-  while (!(await isSo())) {
-    if (Date.now() > deadline) throw new Error(`waited in vain until ${what}`);
+  while (!(await condition())) {
+    if (Date.now() > deadline) throw new Error(`timed out waiting until ${what}`);
     await delay(5);
   }
 }

@@ -1,4 +1,4 @@
-// Certificates and folders for the tests in this folder.
+// A certificate authority and temporary folders for tests that need TLS.
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -6,10 +6,10 @@ import { afterEach } from "mocha";
 import type { CertificatePem } from "../src/tls/certificate.ts";
 import { generateKey, issueCa, issueLeaf, type LeafRequest } from "../src/tls/issue-certificate.ts";
 
-const day = 24 * 60 * 60 * 1000;
+const DAY_MS = 24 * 60 * 60 * 1000;
 
 export function daysFromNow(days: number): Date {
-  return new Date(Date.now() + days * day);
+  return new Date(Date.now() + days * DAY_MS);
 }
 
 export interface Authority {
@@ -47,13 +47,13 @@ export async function createAuthority(name = "Test CA"): Promise<Authority> {
  * `temporaryFolders` in a `describe`.
  */
 export function temporaryFolders(): () => Promise<string> {
-  const made: string[] = [];
+  const created: string[] = [];
   afterEach(async () => {
-    for (const folder of made.splice(0)) await rm(folder, { recursive: true, force: true });
+    for (const folder of created.splice(0)) await rm(folder, { recursive: true, force: true });
   });
   return async () => {
     const folder = await mkdtemp(join(tmpdir(), "gatewright-tls-"));
-    made.push(folder);
+    created.push(folder);
     return folder;
   };
 }

@@ -20,7 +20,7 @@ declare module "@gatewright/kubernetes-types" {
 export const GROUP = "conversion.example.com";
 export const CRD_NAME = `widgets.${GROUP}`;
 
-function map<From, To>(value: From | undefined, convert: (value: From) => To): To | undefined {
+function mapDefined<From, To>(value: From | undefined, convert: (value: From) => To): To | undefined {
   return value === undefined ? undefined : convert(value);
 }
 
@@ -29,8 +29,14 @@ export const widgets = defineConversion({
   hub: "v2",
   versions: {
     v1alpha1: {
-      toHub: ({ spec, ...widget }) => ({ ...widget, spec: spec && { scale: { replicas: map(spec.count, Number) } } }),
-      fromHub: ({ spec, ...widget }) => ({ ...widget, spec: spec && { count: map(spec.scale?.replicas, String) } }),
+      toHub: ({ spec, ...widget }) => ({
+        ...widget,
+        spec: spec && { scale: { replicas: mapDefined(spec.count, Number) } },
+      }),
+      fromHub: ({ spec, ...widget }) => ({
+        ...widget,
+        spec: spec && { count: mapDefined(spec.scale?.replicas, String) },
+      }),
     },
     v1: {
       toHub: ({ spec, ...widget }) => ({ ...widget, spec: spec && { scale: { replicas: spec.size } } }),

@@ -27,70 +27,108 @@ interface MetricOptions {
 }
 
 export function createPluginMetrics(registry: Registry, owner: Owner): PluginMetrics {
-  const declare = <M extends Metric>(
-    Type: new (options: MetricOptions) => M,
-    { name, help, labelNames = [], ...more }: MetricDeclaration<string>,
-  ): M => {
-    // The server's own metrics do not use this prefix.
-    const fullName = `gatewright_plugin_${owner.name.replaceAll("-", "_")}_${name}`;
-    const known = registry.getSingleMetric(fullName);
-    // Several webhooks can have the same plugin.
-    if (known instanceof Type && (known as unknown as { help: string }).help === help) return known;
-    try {
-      const names = ["webhook", ...labelNames];
-      return new Type({ name: fullName, help, labelNames: names, registers: [registry], ...more });
-    } catch (error) {
-      const message = `metric "${name}" of plugin "${owner.name}": ${(error as Error).message}`;
-      throw new GatewrightError("GW_BAD_METRIC", message);
-    }
-  };
-  /** Returns a function that wraps methods of a metric: adds the label `webhook`, and limits the number of series. */
-  const createLimit = (metric: string) => {
-    const series = new Map<string, object>();
-    let isLogged = false;
-    return (call: (labels: object, value?: number) => void, isRemoval = false) =>
-      (...args: unknown[]): void => {
-        const [labels, value] = typeof args[0] === "object" ? args : [{}, args[0]];
-        const key = JSON.stringify(Object.entries(labels ?? {}).toSorted(([a], [b]) => (a < b ? -1 : 1)));
-        if (isRemoval) {
-          series.delete(key);
-        } else if (!series.has(key)) {
-          if (series.size >= MAX_SERIES || key.length > MAX_LABELS_LENGTH) {
-            const message =
-              "the metric has too many series or its labels are too long, so new series are dropped; use labels with few, short values";
-            if (!isLogged) owner.log.warn({ metric }, message);
-            isLogged = true;
-            return;
-          }
-          // In V8, a part of a string keeps the whole string in memory. A copy does not.
-          series.set(key, structuredClone({ ...(labels as object) }));
-        }
-        call({ webhook: owner.webhook, ...(series.get(key) ?? (labels as object)) }, value as number | undefined);
-      };
-  };
   return {
     counter(declaration) {
-      const metric = declare(Counter, declaration);
-      const inc = createLimit(declaration.name)((labels, value) => metric.inc(labels, value));
-      // Prometheus gets a 0 before the first event.
+      const metric = ensureMetric(registry, owner, Counter, declaration);
+      const series = new SeriesLimiter(owner, declaration.name);
+      const inc = series.wrapUpdate((labels, value) => metric.inc(labels, value));
+      // Start at 0, so that Prometheus sees the series before the first event.
       if ((declaration.labelNames ?? []).length === 0) inc(0);
       return { inc };
     },
     gauge(declaration) {
-      const metric = declare(Gauge, declaration);
-      const limit = createLimit(declaration.name);
+      const metric = ensureMetric(registry, owner, Gauge, declaration);
+      const series = new SeriesLimiter(owner, declaration.name);
       return {
-        set: limit((labels, value) => metric.set(labels, value as number)),
-        inc: limit((labels, value) => metric.inc(labels, value)),
-        dec: limit((labels, value) => metric.dec(labels, value)),
-        remove: limit((labels) => metric.remove(labels), true),
+        set: series.wrapUpdate((labels, value) => metric.set(labels, value as number)),
+        inc: series.wrapUpdate((labels, value) => metric.inc(labels, value)),
+        dec: series.wrapUpdate((labels, value) => metric.dec(labels, value)),
+        remove: series.wrapRemove((labels) => metric.remove(labels)),
       };
     },
     histogram(declaration) {
-      const metric = declare(Histogram, declaration);
-      return {
-        observe: createLimit(declaration.name)((labels, value) => metric.observe(labels, value as number)),
-      };
+      const metric = ensureMetric(registry, owner, Histogram, declaration);
+      const series = new SeriesLimiter(owner, declaration.name);
+      return { observe: series.wrapUpdate((labels, value) => metric.observe(labels, value as number)) };
     },
   };
+}
+
+/** Registers a metric, or returns the existing one if the plugin has already declared it, as in another webhook. */
+function ensureMetric<M extends Metric>(
+  registry: Registry,
+  owner: Owner,
+  Type: new (options: MetricOptions) => M,
+  { name, help, labelNames = [], ...options }: MetricDeclaration<string>,
+): M {
+  // The prefix avoids collisions with the server's own metrics.
+  const fullName = `gatewright_plugin_${owner.name.replaceAll("-", "_")}_${name}`;
+  const existing = registry.getSingleMetric(fullName);
+  if (existing instanceof Type && (existing as unknown as { help: string }).help === help) return existing;
+  try {
+    return new Type({
+      name: fullName,
+      help,
+      labelNames: ["webhook", ...labelNames],
+      registers: [registry],
+      ...options,
+    });
+  } catch (error) {
+    const message = `metric "${name}" of plugin "${owner.name}": ${(error as Error).message}`;
+    throw new GatewrightError("GW_BAD_METRIC", message);
+  }
+}
+
+/** Wraps the methods of one metric, to limit its cardinality and to add the `webhook` label. */
+class SeriesLimiter {
+  readonly #owner: Owner;
+  readonly #metricName: string;
+  readonly #labelsByKey = new Map<string, object>();
+  #hasWarned = false;
+
+  constructor(owner: Owner, metricName: string) {
+    this.#owner = owner;
+    this.#metricName = metricName;
+  }
+
+  /** Returns a method that takes either `(labels, value)` or just `(value)`. */
+  wrapUpdate(update: (labels: object, value?: number) => void): (...args: unknown[]) => void {
+    return (...args) => {
+      const [labels, value] = typeof args[0] === "object" ? args : [{}, args[0]];
+      const tracked = this.#track(labels as object | null);
+      if (tracked === undefined) this.#warnOnce();
+      else update({ webhook: this.#owner.webhook, ...tracked }, value as number | undefined);
+    };
+  }
+
+  wrapRemove(remove: (labels: object) => void): (...args: unknown[]) => void {
+    return (...args) => {
+      const labels = typeof args[0] === "object" ? args[0] : {};
+      this.#labelsByKey.delete(toSeriesKey(labels));
+      remove({ webhook: this.#owner.webhook, ...labels });
+    };
+  }
+
+  /** Returns the stored labels of a series, or undefined if the series is new and would exceed a limit. */
+  #track(labels: object | null): object | undefined {
+    const key = toSeriesKey(labels);
+    if (!this.#labelsByKey.has(key) && this.#labelsByKey.size < MAX_SERIES && key.length <= MAX_LABELS_LENGTH) {
+      // Copy the values, because in V8 a substring keeps the whole original string in memory.
+      this.#labelsByKey.set(key, structuredClone({ ...labels }));
+    }
+    return this.#labelsByKey.get(key);
+  }
+
+  #warnOnce(): void {
+    if (this.#hasWarned) return;
+    this.#owner.log.warn(
+      { metric: this.#metricName },
+      "the metric has too many series or its labels are too long, so new series are dropped; use labels with few, short values",
+    );
+    this.#hasWarned = true;
+  }
+}
+
+function toSeriesKey(labels: object | null): string {
+  return JSON.stringify(Object.entries(labels ?? {}).toSorted(([a], [b]) => (a < b ? -1 : 1)));
 }

@@ -2,7 +2,7 @@ import { inspect } from "node:util";
 import type { Registry } from "prom-client";
 import { startCaches } from "../cluster/cache.ts";
 import { type AroundClusterCall, countCalls } from "../cluster/call-metrics.ts";
-import { type Clock, systemClock } from "../cluster/clock.ts";
+import { systemClock } from "../cluster/clock.ts";
 import type { ClusterAccess } from "../cluster/cluster.ts";
 import type { ClusterConnection } from "../cluster/connection.ts";
 import { type ClusterBackend, createScopedCluster } from "../cluster/scoped-cluster.ts";
@@ -26,6 +26,12 @@ export interface OpenCluster {
   /** Returns the resources in a plugin's `reads` whose stale cache makes the server unready. */
   staleReads(access: ClusterAccess): string[];
   close(): Promise<void>;
+}
+
+interface OpenClusterOptions {
+  readonly log: Logger;
+  readonly registry: Registry;
+  readonly aroundCall: AroundClusterCall | undefined;
 }
 
 const NO_CLUSTER: OpenCluster = {
@@ -62,14 +68,12 @@ export function findMissingCluster(webhooks: readonly LoadedWebhook[]): LocatedI
 export async function openCluster(
   webhooks: readonly LoadedWebhook[],
   source: ClusterSource | undefined,
-  log: Logger,
-  registry: Registry,
-  clock: Clock = systemClock,
-  aroundCall?: AroundClusterCall,
+  { log, registry, aroundCall }: OpenClusterOptions,
 ): Promise<OpenCluster> {
-  const missing = findMissingCluster(webhooks);
+  const issuesWithoutCluster = findMissingCluster(webhooks);
+  const needsCluster = issuesWithoutCluster.length > 0;
   const plugins = webhooks.flatMap((webhook) => webhook.plugins);
-  if (missing.length > 0 && source === undefined) throw new ConfigurationError(missing);
+  if (needsCluster && source === undefined) throw new ConfigurationError(issuesWithoutCluster);
   if (source === undefined) return NO_CLUSTER;
   const shared = shareConnection(source);
   let counted: ClusterConnection | undefined;
@@ -77,13 +81,13 @@ export async function openCluster(
     const opened = await shared.connection();
     return (counted ??= countCalls(opened, registry, aroundCall));
   };
-  // Plugins do not declare `can`, so its first call connects.
-  if (missing.length === 0 && !plugins.some(readsJobs)) {
+  // Connect lazily if nothing declares a need for the cluster, because a plugin may still call `can`.
+  if (!needsCluster && !plugins.some(readsJobs)) {
     return { ...NO_CLUSTER, connectPlugin: (plugin) => ({ ...plugin, connect: open }), close: shared.close };
   }
   const connection = await open();
   const reads = plugins.flatMap(({ access }) => [...access.reads.values()]);
-  const caches = startCaches({ connection, reads, log, clock, registry });
+  const caches = startCaches({ connection, reads, log, clock: systemClock, registry });
   const backend = { connection, getCaches: caches.of, username: createUsername(connection) };
   return {
     backend,
@@ -145,7 +149,7 @@ export function shareConnection(source: ClusterSource | undefined): LazyConnecti
     },
     async close() {
       if (typeof source !== "function") return;
-      // The callers of `connection` have already received this error.
+      // Ignore a failure to connect, which the callers of `connection` have already seen.
       const connection = await connecting?.catch(() => undefined);
       await connection?.close();
     },

@@ -101,7 +101,7 @@ export interface PipelineOptions {
    */
   convertedResources?: readonly string[] | undefined;
   /**
-   * Starts the watchdog, as the option of `createServer` does. If it runs already, the pipeline uses it in any case.
+   * Starts the watchdog, as the option of `createServer` does. One that is already running is always used.
    * @default false
    * @internal
    */
@@ -129,7 +129,11 @@ export async function createPipeline(options: PipelineOptions): Promise<Pipeline
   const { log = silentLogger, observer = {}, registry = new Registry(), convertedResources = [] } = options;
   const loaded = await loadWebhooks(options.webhooks, log, convertedResources.length > 0);
   const attributed = mapPlugins(loaded, (plugin) => withCodeRunner(plugin, observer));
-  const cluster = await openCluster(attributed, options.cluster, log, registry, undefined, options.aroundClusterCall);
+  const cluster = await openCluster(attributed, options.cluster, {
+    log,
+    registry,
+    aroundCall: options.aroundClusterCall,
+  });
   const connected = mapPlugins(attributed, cluster.connectPlugin);
   const started = await setUp(connected, registry, options).catch(async (error: unknown) => {
     await cluster.close();
@@ -147,7 +151,7 @@ export async function createPipeline(options: PipelineOptions): Promise<Pipeline
     await cluster.close();
     stopWatchdog?.();
   };
-  const isConverted = (key: string) => convertedResources.includes(key.replace(/\/[^/]+\//, "/"));
+  const isConverted = (key: string) => convertedResources.includes(removeVersion(key));
   let closing: Promise<void> | undefined;
   return {
     reviewers: protectReviewers(createReviewers(webhooks, observer, cluster.backend?.connection), plugins, log),
@@ -164,6 +168,11 @@ export async function createPipeline(options: PipelineOptions): Promise<Pipeline
     stopReconciling: reconciling.close,
     close: () => (closing ??= close()),
   };
+}
+
+/** Turns `example.com/v1/widgets` into `example.com/widgets`. */
+function removeVersion(resourceKey: string): string {
+  return resourceKey.replace(/\/[^/]+\//, "/");
 }
 
 function mapPlugins(webhooks: readonly LoadedWebhook[], map: (plugin: LoadedPlugin) => LoadedPlugin): LoadedWebhook[] {
@@ -206,7 +215,9 @@ function protectReviewers(
   return new Map([...reviewers].map(([path, reviewer]) => [path, protect(reviewer)]));
 }
 
-/** Adds a metric with the days until the exceptions of all plugins end. Expired exceptions are left out. */
+const DAY_MS = 86_400_000;
+
+/** Adds a gauge with the days until each exception expires. Expired exceptions are left out. */
 function addExceptionMetrics(registry: Registry, plugins: readonly LoadedPlugin[]): void {
   new Gauge({
     name: "gatewright_exception_days_left",
@@ -216,9 +227,9 @@ function addExceptionMetrics(registry: Registry, plugins: readonly LoadedPlugin[
     collect() {
       this.reset();
       for (const { webhook, name: plugin, exceptions } of plugins) {
-        // Of equal exceptions, the last one to end applies. It is the first one in the list.
+        // Go backwards, so that among exceptions with the same labels, the first one wins. It expires last.
         for (const { namespace, name, endsAt } of exceptions.toReversed()) {
-          const days = (endsAt - Date.now()) / 86_400_000;
+          const days = (endsAt - Date.now()) / DAY_MS;
           const labels = { webhook, plugin, exception: `${namespace}/${name}` };
           if (days > 0) this.set(labels, days);
         }
@@ -235,7 +246,7 @@ function assertSupportedNode(): void {
   throw new GatewrightError("GW_NODE_TOO_OLD", message);
 }
 
-/** Calls `setup` of one plugin after the other. Returns copies of the webhooks whose plugins have their `state`. */
+/** Calls each plugin's `setup` in turn. Returns copies of the webhooks whose plugins have their `state`. */
 async function setUp(
   webhooks: readonly LoadedWebhook[],
   registry: Registry,
@@ -267,7 +278,7 @@ async function setUpPlugin(
   namespaceSelectors: Readonly<Record<string, LabelSelector>>,
 ): Promise<LoadedPlugin> {
   const { name, config, log, definition, webhook } = plugin;
-  const slow = setTimeout(
+  const slowWarningTimer = setTimeout(
     () => log.warn("setup() is still running after 10 s; startup is blocked until it finishes"),
     10_000,
   );
@@ -280,21 +291,24 @@ async function setUpPlugin(
     const message = `plugin "${name}" failed in setup(): ${describeError(cause)}`;
     throw new GatewrightError("GW_PLUGIN_SETUP", message, { cause });
   } finally {
-    clearTimeout(slow);
+    clearTimeout(slowWarningTimer);
   }
 }
 
-// `gatewright manifests` adds the same time to `terminationGracePeriodSeconds`.
-/** Time limit for the `close` function of one plugin, in milliseconds. */
-const CLOSE_MS = 10_000;
+/** Timeout for each plugin's `close`. `gatewright manifests` adds the same time to `terminationGracePeriodSeconds`. */
+const CLOSE_TIMEOUT_MS = 10_000;
 
 async function closeAll(plugins: readonly LoadedPlugin[]): Promise<void> {
   for (const plugin of plugins.toReversed()) {
     const { definition, state, run } = plugin;
-    const tooLate = Promise.withResolvers<never>();
-    const timer = setTimeout(tooLate.reject, CLOSE_MS, new Error(`timed out after ${CLOSE_MS} ms`)).unref();
+    const timeout = Promise.withResolvers<never>();
+    const timer = setTimeout(
+      timeout.reject,
+      CLOSE_TIMEOUT_MS,
+      new Error(`timed out after ${CLOSE_TIMEOUT_MS} ms`),
+    ).unref();
     try {
-      await Promise.race([run(() => definition.close?.(state)), tooLate.promise]);
+      await Promise.race([run(() => definition.close?.(state)), timeout.promise]);
     } catch (error) {
       plugin.log.error({ cause: formatCause(error) }, "close() failed");
     } finally {

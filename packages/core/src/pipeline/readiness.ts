@@ -4,9 +4,8 @@ import { limitErrors, type Logger } from "../logger.ts";
 import { formatCause } from "../runtime/format-cause.ts";
 import type { LoadedPlugin } from "../webhook/loaded-plugin.ts";
 
-// The limit is shorter than the default timeout of a readiness probe, which is one second.
-/** Time limit for the `ready` function of a plugin, in milliseconds. */
-const READY_WAIT_MS = 900;
+/** Timeout for a plugin's `ready`. It's just below the default timeout of a readiness probe, which is one second. */
+const READY_TIMEOUT_MS = 900;
 
 /**
  * Creates a function that lists the plugins that are not ready. A plugin is not ready if its `ready` function returns
@@ -19,7 +18,7 @@ export function createReadiness(
   plugins: readonly LoadedPlugin[],
   staleReads: (access: ClusterAccess) => string[],
 ): () => Promise<string[]> {
-  // Until a plugin has responded, its `ready` function is not called again.
+  // Probes share a pending call, so that calls to a hanging `ready` don't pile up.
   const pendingChecks = new Map<LoadedPlugin, Promise<boolean>>();
   const loggers = new Map<Logger, ReturnType<typeof limitErrors>>();
   const callReady = async ({ definition, state, log, run }: LoadedPlugin): Promise<boolean> => {
@@ -39,7 +38,7 @@ export function createReadiness(
       result = callReady(plugin).finally(() => pendingChecks.delete(plugin));
       pendingChecks.set(plugin, result);
     }
-    return Promise.race([result, delay(READY_WAIT_MS, false, { ref: false })]);
+    return Promise.race([result, delay(READY_TIMEOUT_MS, false, { ref: false })]);
   };
   return async () => {
     const results = await Promise.all(plugins.map(isReady));

@@ -11,22 +11,22 @@ export function createLogger(level: LogLevel = "info"): Logger {
   if (level === "silent") return silentLogger;
   const serializers = {
     err: (error: unknown) =>
-      // Plugins also log other values under this name.
-      error instanceof Error ? removeConstants(pino.stdSerializers.err(error)) : error,
+      // Pass anything else through, because plugins can log any value as `err`.
+      error instanceof Error ? removeDomConstants(pino.stdSerializers.err(error)) : error,
   };
   const options = { level, base: null, timestamp: pino.stdTimeFunctions.isoTime, serializers };
-  // Lines are written together, because each write costs a tenth of a small review's CPU time.
+  // Buffer the lines, because each write costs a tenth of a small review's CPU time.
   const buffering = { minLength: 4_096, periodicFlush: 100 };
   if (!process.stdout.isTTY) return pino(options, pino.destination({ dest: 1, ...buffering }));
   return pino(options, { write: (line) => void process.stdout.write(formatLine(line)) });
 }
 
 /** Removes the 25 constants that pino logs for a DOMException, such as a timeout of `fetch`. */
-function removeConstants<T extends Record<string, unknown> & { aggregateErrors?: T[] }>(error: T) {
+function removeDomConstants<T extends Record<string, unknown> & { aggregateErrors?: T[] }>(error: T) {
   if ("ABORT_ERR" in error) {
     for (const key of ["code", ...Object.keys(DOMException)]) delete error[key];
   }
-  error.aggregateErrors?.forEach(removeConstants);
+  error.aggregateErrors?.forEach(removeDomConstants);
   return error;
 }
 
@@ -40,14 +40,15 @@ const LEVEL_NAMES: Readonly<Record<number, string>> = {
 /** Converts a JSON log line to readable text: time, level, message, fields, and the stack trace of an error. */
 export function formatLine(json: string): string {
   const { time, level, msg = "", err, ...fields } = JSON.parse(json) as Record<string, unknown>;
-  const texts = Object.entries(fields).map(([key, value]) => {
+  const formattedFields = Object.entries(fields).map(([key, value]) => {
     const isWord = typeof value === "string" && /^[\w./:@-]+$/.test(value);
     return `${key}=${isWord ? value : JSON.stringify(value)}`;
   });
   const { stack = "" } = (err ?? {}) as { stack?: string };
-  const line = [msg, ...texts].join(" ").replaceAll("\\n    at ", "\n    at ");
+  // Restore the line breaks of stack traces in fields, which `JSON.stringify` has escaped.
+  const line = [msg, ...formattedFields].join(" ").replaceAll("\\n    at ", "\n    at ");
   const lines = stack === "" ? line : `${line}\n${stack}`;
   const clock = new Date(time as string).toTimeString().slice(0, 8);
-  // Text from users must not control the terminal.
+  // Strip control characters other than newlines, so that user input can't inject terminal escape sequences.
   return `${clock} ${LEVEL_NAMES[level as number]} ${lines.replace(/[^\P{Cc}\n]/gu, "")}\n`;
 }

@@ -13,7 +13,7 @@ import { getPlain, servers, WEBHOOK } from "../../test/servers.ts";
 import type { Registration, RegistrationContext } from "./registration.ts";
 import { createServer } from "./create-server.ts";
 import { type Certificate, verifyCertificate } from "../tls/certificate.ts";
-import { verificationError } from "../tls/certificate-health.ts";
+import { findVerificationError } from "../tls/certificate-health.ts";
 import type { CertificateSource } from "../tls/certificate-source.ts";
 import { createAuthority, daysFromNow, catchError } from "../../test/test-authority.ts";
 
@@ -22,17 +22,17 @@ const deny = plugin("deny", { validate: (_request, context) => context.deny("no"
 
 /** Creates a registration that records its calls. */
 function scripted(registration: Partial<Registration> = {}) {
-  const said: string[] = [];
+  const calls: string[] = [];
   let context: RegistrationContext | undefined;
   return {
-    said,
+    calls,
     context: () => context as RegistrationContext,
     async open(given: RegistrationContext): Promise<Registration> {
       context = given;
-      said.push("opened");
+      calls.push("opened");
       return {
         removed: () => new Set([RETIRED]),
-        close: async () => void said.push("closed"),
+        close: async () => void calls.push("closed"),
         ...registration,
       };
     },
@@ -54,7 +54,7 @@ describe("createServer({ registration, tls }): Promise<Server>", () => {
     expect(certificate.caBundle?.()).to.equal(await readFile(server.caFile as string, "utf8"));
     expect(await unready()).to.deep.equal([]);
     await server.close();
-    expect(registration.said).to.deep.equal(["opened", "closed"]);
+    expect(registration.calls).to.deep.equal(["opened", "closed"]);
   });
 
   it("is not ready before the registration has read the registered webhooks", async () => {
@@ -203,7 +203,7 @@ describe("createServer({ registration, tls }): Promise<Server>", () => {
     const authority = await createAuthority();
     const why = async (from: number, to: number) => {
       const dates = { notBefore: daysFromNow(from), notAfter: daysFromNow(to) };
-      return verificationError(sourceOf(verifyCertificate(await authority.issue(dates))));
+      return findVerificationError(sourceOf(verifyCertificate(await authority.issue(dates))));
     };
     expect(await why(-9, -1)).to.match(/^the certificate expired on \d{4}-/);
     expect(await why(1, 9)).to.match(/^the certificate is not valid before \d{4}-/);

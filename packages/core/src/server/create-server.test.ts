@@ -102,11 +102,11 @@ describe("createServer(options): Promise<Server>", () => {
     const tls = { development: { folder: await certificateFolder() } };
     const before = countListeners();
     for (const taken of [{ port }, { metrics: { port, host: "127.0.0.1" } }]) {
-      const life: string[] = [];
+      const events: string[] = [];
       const testPlugin = plugin("one", {
         validate() {},
-        setup: () => life.push("set up"),
-        close: () => life.push("closed"),
+        setup: () => events.push("set up"),
+        close: () => events.push("closed"),
       });
       const error = await getRejection({
         tls,
@@ -114,20 +114,20 @@ describe("createServer(options): Promise<Server>", () => {
         ...taken,
       });
       expect(error.code).to.equal("GW_LISTEN");
-      expect(life).to.deep.equal(["set up", "closed"]);
+      expect(events).to.deep.equal(["set up", "closed"]);
       await until("the listeners are closed", () => countListeners() === before);
     }
     other.close();
   });
 
   it("closes the plugins if there is no certificate", async () => {
-    const life: string[] = [];
-    const testPlugin = plugin("one", { validate() {}, close: () => life.push("closed") });
+    const events: string[] = [];
+    const testPlugin = plugin("one", { validate() {}, close: () => events.push("closed") });
     const error = await getRejection({
       webhooks: { [WEBHOOK]: { plugins: [testPlugin] } },
       tls: { files: { cert: "/no/such/tls.crt", key: "/no/such/tls.key" } },
     });
     expect(error.code).to.equal("GW_CERTIFICATE");
-    expect(life).to.deep.equal(["closed"]);
+    expect(events).to.deep.equal(["closed"]);
   });
 });

@@ -1,24 +1,26 @@
-import { createServer as createHttpsServer } from "node:https";
-import { limitConnections, listen } from "../http/listen.ts";
-import { closeNow, createShutdown } from "./shutdown.ts";
+import type { IncomingMessage } from "node:http";
+import type { Server as HttpsServer } from "node:https";
+import { listen } from "../http/listen.ts";
+import { closeNow, createShutdown, type Shutdown } from "./shutdown.ts";
 import type { ConversionEndpoint } from "../conversion/endpoint.ts";
 import { BadRequestError } from "../errors.ts";
 import type { Logger } from "../logger.ts";
 import type { PolicyRule } from "../k8s/resource.ts";
-import type { Registration } from "./registration.ts";
+import type { Registration, RegistrationContext } from "./registration.ts";
 import type { ServerOptions } from "./options.ts";
 import { addCertificateMetrics } from "../tls/certificate-health.ts";
-import type { Certificate } from "../tls/certificate.ts";
-import { clientIsAuthorized, applyCertificate, tlsOptions } from "../tls/client-auth.ts";
+import type { CertificateSource } from "../tls/certificate-source.ts";
+import { isClientAuthorized, tlsOptions } from "../tls/client-auth.ts";
 import { openCertificates } from "../tls/open-certificate.ts";
-import { findTrustError } from "../tls/verify-chain.ts";
+import { ServedCertificate } from "../tls/served-certificate.ts";
 import type { WebhookEndpoint } from "../webhook/endpoint.ts";
 import { createAdmissionRoute } from "../http/admission-route.ts";
-import { createHttpHandler } from "../http/http-handler.ts";
+import { createHttpHandler, type HttpHandler } from "../http/http-handler.ts";
 import { createRemovedWebhookHandlers } from "../http/metrics-and-log.ts";
+import { createHttpsServer } from "./https-server.ts";
 import { createReadinessCheck } from "./readiness.ts";
-import { createSelfTest } from "./self-test.ts";
-import { openMetrics, startWebhooks } from "./start-webhooks.ts";
+import { SelfTest } from "./self-test.ts";
+import { startMetricsServer, type StartedWebhooks, startWebhooks } from "./start-webhooks.ts";
 
 /** A running webhook server, returned by `createServer`. */
 export interface Server {
@@ -45,14 +47,6 @@ export interface Server {
   close(): Promise<void>;
 }
 
-// Time after which the server closes an idle connection. kube-apiserver closes idle connections after 90 s (client-go's
-// transport). If the server closed a connection first, a new call could fail. Node's default is 5 s.
-const KEEP_ALIVE_MS = 100_000;
-
-// Maximum number of open connections. One client gets half of them. An API server opens at most 600: one for each
-// request in flight.
-const MAX_CONNECTIONS = 2_000;
-
 /**
  * Starts the plugins and an HTTPS server that handles admission requests. Resolves once the server is listening, which
  * can be before `/readyz` succeeds.
@@ -67,155 +61,181 @@ export function createServer(options: ServerOptions): Promise<Server> {
 
 /** Implements `createServer`. The readiness probe fails once `hasCrashed` returns true. */
 export async function startServer(options: ServerOptions, hasCrashed: () => boolean): Promise<Server> {
-  const { port = 8443, host, tls = {}, clientCertificates } = options;
   const started = Promise.withResolvers<void>();
   const webhooks = await startWebhooks(options, started.promise);
-  const { log, metrics, cluster, pipeline, endpoints } = webhooks;
-  const onCertificateError = (err: unknown): void => {
-    metrics.certificateReloadFailures.inc();
-    log.error({ err }, "cannot load the certificate; keeping the current one");
-  };
-  // Functions that close the parts of the server. They are called in reverse order, after an error below or at the end.
-  const opened: (() => Promise<void>)[] = [webhooks.close];
+  const lifecycle = new ServerLifecycle(options, webhooks, hasCrashed);
   try {
-    const { source, caFile } = await openCertificates(tls, {
-      connection: cluster.connection,
-      log,
-      onError: onCertificateError,
-      onReload: ({ notAfter, fingerprint256 }) => log.info({ notAfter, fingerprint256 }, "certificate reloaded"),
-    });
-    opened.push(() => source.close());
-    addCertificateMetrics(metrics.registry, source);
-
-    // The registration starts last, because the API server must be able to call the server.
-    let registration: Registration | undefined;
-    /** Fingerprint of the certificate for new connections. */
-    let served = "";
-    // Reconciling ends while the server still responds, because one of the server's own webhooks can review changes to
-    // the server's Leases.
-    const drain = createShutdown(options.shutdown, async () => {
-      await Promise.all([pipeline.stopReconciling(), registration?.close()]);
-    });
-    const selfTest = createSelfTest(pipeline.reviewers, log);
-    let url = "";
-    const getRemovedHandler = createRemovedWebhookHandlers(metrics, log);
-    const handler = createHttpHandler({
-      log,
-      metrics,
-      middleware: options.middleware,
-      maxRequestBytes: options.maxRequestBytes,
-      routes: webhooks.routes,
-      findFallback(path) {
-        const review =
-          selfTest.findHandler(path) ?? (registration?.removed().has(path) ? getRemovedHandler(path) : undefined);
-        return review && createAdmissionRoute(review);
-      },
-      isDraining: drain.isDraining,
-      deadlocked: pipeline.deadlocked,
-      authorize({ socket }, path) {
-        if (clientIsAuthorized(socket, clientCertificates)) return;
-        // Only this server knows the paths of its self-test.
-        if (selfTest.findHandler(path) !== undefined) return;
-        // API servers have no credentials for conversions: `newWebhookConverterFactory` in apiextensions-apiserver reads
-        // no kubeconfig. A conversion has no side effects, and reads only its request.
-        if (webhooks.routes.get(path)?.kind === "conversion") return;
-        throw new BadRequestError(403, "send a client certificate that the server accepts");
-      },
-      notReady: createReadinessCheck({
-        hasCrashed,
-        plugins: webhooks.unready,
-        certificate: () => ({ source, served }),
-        registration: () => (options.registration === undefined ? "none" : registration),
-        selfTest: () => selfTest.run(url),
-      }),
-    });
-    const scrapes = await openMetrics(webhooks, options.metrics);
-    opened.push(scrapes.close);
-
-    const https = createHttpsServer(
-      {
-        ...tlsOptions(source.current(), clientCertificates),
-        keepAliveTimeout: KEEP_ALIVE_MS,
-        // Longer than keepAliveTimeout, or Node closes a connection on which a request has just begun.
-        headersTimeout: KEEP_ALIVE_MS + 5_000,
-        requestTimeout: 120_000,
-        // API servers open many connections at the same time, and a busy server needs seconds for them.
-        handshakeTimeout: 30_000,
-      },
-      (request, response) => handler.nodeHandler(request, response),
-    );
-    // Closes connections of clients that do not read their response.
-    https.timeout = 120_000;
-    limitConnections(https, MAX_CONNECTIONS);
-    drain.watch(https);
-    https.on("tlsClientError", (err) => {
-      metrics.tlsHandshakeFailures.inc();
-      log.debug({ err }, "TLS handshake failed");
-    });
-    served = source.current().fingerprint256;
-    let caBundle = source.caBundle?.();
-    const useCertificate = async (changed: Certificate): Promise<void> => {
-      const isNewCa = findTrustError(changed.cert, { caBundle }) !== undefined;
-      // Until API servers trust the new CA, they would reject the certificate.
-      if (isNewCa && (await registration?.trusted?.()) === false) return;
-      if (changed !== source.current()) return;
-      caBundle = source.caBundle?.();
-      applyCertificate(https, changed, clientCertificates);
-      served = changed.fingerprint256;
-    };
-    source.onChange((changed) => void useCertificate(changed).catch(onCertificateError));
-
-    const boundPort = await listen(https, { port, host });
-    url = `https://${formatHost(host)}:${boundPort}`;
-    https.on("error", (err) => log.error({ err }, "cannot accept a connection"));
-    let isStarted = false;
-    // A server that could not start has no clients, and needs no grace period.
-    opened.push(() => (isStarted ? drain.close(https) : closeNow(https)));
-    registration = await options.registration?.({
-      connection: cluster.connection,
-      endpoints,
-      conversions: webhooks.conversions,
-      port: boundPort,
-      certificate: source,
-      log,
-      registry: metrics.registry,
-      unready: webhooks.unready,
-      roleNamespaces: [options.leaderElection?.namespace ?? [], ...pipeline.namespacedPolicyRules.keys()]
-        .flat()
-        .filter((namespace) => namespace !== ""),
-      optionalResources: pipeline.optionalResources,
-    });
-    isStarted = true;
-    started.resolve();
-    let closing: Promise<void> | undefined;
-    return {
-      port: boundPort,
-      url,
-      caFile,
-      endpoints,
-      conversions: webhooks.conversions,
-      log,
-      metricsPort: scrapes.port,
-      policyRules: pipeline.policyRules,
-      namespacedPolicyRules: pipeline.namespacedPolicyRules,
-      close() {
-        if (closing === undefined) closing = closeInReverse(opened, log);
-        else void drain.close(https);
-        return closing;
-      },
-    };
+    return await lifecycle.start(started.resolve);
   } catch (error) {
-    await closeInReverse(opened, log);
+    await lifecycle.close();
     throw error;
   }
 }
 
-async function closeInReverse(opened: readonly (() => Promise<void>)[], log: Logger): Promise<void> {
-  for (const close of opened.toReversed()) {
-    try {
-      await close();
-    } catch (err) {
-      log.error({ err }, "a shutdown step failed; continuing to shut down");
+/** Starts the certificate source, the listeners and the registration for running plugins, and closes all of them. */
+class ServerLifecycle {
+  readonly #options: ServerOptions;
+  readonly #webhooks: StartedWebhooks;
+  readonly #hasCrashed: () => boolean;
+  readonly #shutdown: Shutdown;
+  /** One function for each part that has been started. They run in reverse order. */
+  readonly #cleanups: (() => Promise<void>)[];
+  #registration: Registration | undefined;
+  #url = "";
+  #isStarted = false;
+  #closing: Promise<void> | undefined;
+
+  constructor(options: ServerOptions, webhooks: StartedWebhooks, hasCrashed: () => boolean) {
+    this.#options = options;
+    this.#webhooks = webhooks;
+    this.#hasCrashed = hasCrashed;
+    this.#cleanups = [webhooks.close];
+    // Release the Leases while we're still serving, because one of our own webhooks may review that change.
+    this.#shutdown = createShutdown(options.shutdown, async () => {
+      await Promise.all([webhooks.pipeline.stopReconciling(), this.#registration?.close()]);
+    });
+  }
+
+  async start(onStarted: () => void): Promise<Server> {
+    const { log, pipeline, endpoints, conversions } = this.#webhooks;
+    const { certificate, caFile } = await this.#openCertificate();
+    const handler = this.#createHandler(certificate);
+    const metricsServer = await startMetricsServer(this.#webhooks, this.#options.metrics);
+    this.#cleanups.push(metricsServer.close);
+    const port = await this.#listen(this.#createHttpsServer(certificate, handler));
+    // Register last, because the API server must be able to call us by then.
+    this.#registration = await this.#options.registration?.(this.#getRegistrationContext(port, certificate.source));
+    this.#isStarted = true;
+    onStarted();
+    return {
+      port,
+      url: this.#url,
+      caFile,
+      endpoints,
+      conversions,
+      log,
+      metricsPort: metricsServer.port,
+      policyRules: pipeline.policyRules,
+      namespacedPolicyRules: pipeline.namespacedPolicyRules,
+      close: () => this.close(),
+    };
+  }
+
+  close(): Promise<void> {
+    if (this.#closing === undefined) this.#closing = this.#runCleanups();
+    else this.#shutdown.skipGracePeriod();
+    return this.#closing;
+  }
+
+  async #openCertificate(): Promise<{ certificate: ServedCertificate; caFile: string | undefined }> {
+    const { log, metrics, cluster } = this.#webhooks;
+    const { tls = {}, clientCertificates } = this.#options;
+    const onError = (err: unknown): void => {
+      metrics.certificateReloadFailures.inc();
+      log.error({ err }, "cannot load the certificate; keeping the current one");
+    };
+    const { source, caFile } = await openCertificates(tls, {
+      connection: cluster.connection,
+      log,
+      onError,
+      onReload: ({ notAfter, fingerprint256 }) => log.info({ notAfter, fingerprint256 }, "certificate reloaded"),
+    });
+    this.#cleanups.push(() => source.close());
+    addCertificateMetrics(metrics.registry, source);
+    const waitUntilTrusted = () => this.#registration?.trusted?.();
+    return { certificate: new ServedCertificate(source, { clientCertificates, waitUntilTrusted, onError }), caFile };
+  }
+
+  #createHandler(certificate: ServedCertificate): HttpHandler {
+    const { log, metrics, pipeline, routes, unready } = this.#webhooks;
+    const selfTest = new SelfTest(pipeline.reviewers, log);
+    const getRemovedHandler = createRemovedWebhookHandlers(metrics, log);
+    return createHttpHandler({
+      log,
+      metrics,
+      middleware: this.#options.middleware,
+      maxRequestBytes: this.#options.maxRequestBytes,
+      routes,
+      findFallback: (path) => {
+        const selfTestHandler = selfTest.findHandler(path);
+        if (selfTestHandler !== undefined) return createAdmissionRoute(selfTestHandler);
+        return this.#registration?.removed().has(path) ? createAdmissionRoute(getRemovedHandler(path)) : undefined;
+      },
+      isDraining: this.#shutdown.isDraining,
+      deadlocked: pipeline.deadlocked,
+      authorize: this.#createAuthorizer(selfTest),
+      notReady: createReadinessCheck({
+        certificate,
+        registersWebhooks: this.#options.registration !== undefined,
+        getRegistration: () => this.#registration,
+        hasCrashed: this.#hasCrashed,
+        listUnreadyPlugins: unready,
+        runSelfTest: () => selfTest.run(this.#url),
+      }),
+    });
+  }
+
+  #createAuthorizer(selfTest: SelfTest): (request: IncomingMessage, path: string) => void {
+    const { clientCertificates } = this.#options;
+    return ({ socket }, path) => {
+      if (isClientAuthorized(socket, clientCertificates)) return;
+      // The self-test needs no certificate, because its paths are secret.
+      if (selfTest.findHandler(path) !== undefined) return;
+      // Exempt conversions, for which API servers have no credentials (`newWebhookConverterFactory` in
+      // apiextensions-apiserver). That's safe, because a conversion has no side effects and only reads its request.
+      if (this.#webhooks.routes.get(path)?.kind === "conversion") return;
+      throw new BadRequestError(403, "send a client certificate that the server accepts");
+    };
+  }
+
+  #createHttpsServer(certificate: ServedCertificate, { nodeHandler }: HttpHandler): HttpsServer {
+    const { log, metrics } = this.#webhooks;
+    const tls = tlsOptions(certificate.source.current(), this.#options.clientCertificates);
+    const https = createHttpsServer(tls, nodeHandler);
+    this.#shutdown.watch(https);
+    https.on("tlsClientError", (err) => {
+      metrics.tlsHandshakeFailures.inc();
+      log.debug({ err }, "TLS handshake failed");
+    });
+    certificate.attach(https);
+    return https;
+  }
+
+  async #listen(https: HttpsServer): Promise<number> {
+    const { port = 8443, host } = this.#options;
+    const boundPort = await listen(https, { port, host });
+    this.#url = `https://${formatHost(host)}:${boundPort}`;
+    https.on("error", (err) => this.#webhooks.log.error({ err }, "cannot accept a connection"));
+    // Skip the grace period after a failed startup, because there are no clients yet.
+    this.#cleanups.push(() => (this.#isStarted ? this.#shutdown.close(https) : closeNow(https)));
+    return boundPort;
+  }
+
+  #getRegistrationContext(port: number, certificate: CertificateSource): RegistrationContext {
+    const { log, metrics, cluster, pipeline, endpoints, conversions, unready } = this.#webhooks;
+    const namespaces = [this.#options.leaderElection?.namespace ?? "", ...pipeline.namespacedPolicyRules.keys()];
+    return {
+      connection: cluster.connection,
+      endpoints,
+      conversions,
+      port,
+      certificate,
+      log,
+      registry: metrics.registry,
+      unready,
+      // Leave out the empty name, which stands for the server's own namespace.
+      roleNamespaces: namespaces.filter((namespace) => namespace !== ""),
+      optionalResources: pipeline.optionalResources,
+    };
+  }
+
+  async #runCleanups(): Promise<void> {
+    for (const cleanUp of this.#cleanups.toReversed()) {
+      try {
+        await cleanUp();
+      } catch (err) {
+        this.#webhooks.log.error({ err }, "a shutdown step failed; continuing to shut down");
+      }
     }
   }
 }

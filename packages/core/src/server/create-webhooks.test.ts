@@ -146,17 +146,17 @@ describe("createWebhooks(options): Promise<Webhooks>", () => {
   });
 
   it("calls onStart after the plugins' setup(), and the returned function before their close()", async () => {
-    const life: string[] = [];
-    const testPlugin = plugin("one", { validate() {}, close: () => life.push("plugin closed") });
+    const events: string[] = [];
+    const testPlugin = plugin("one", { validate() {}, close: () => events.push("plugin closed") });
     const webhooks = await open([testPlugin], {
       async onStart({ endpoints }) {
-        life.push(...endpoints.map(({ path }) => path));
-        return async () => void life.push("stopped");
+        events.push(...endpoints.map(({ path }) => path));
+        return async () => void events.push("stopped");
       },
     });
-    expect(life).to.deep.equal([PATH]);
+    expect(events).to.deep.equal([PATH]);
     await webhooks.close();
-    expect(life).to.deep.equal([PATH, "stopped", "plugin closed"]);
+    expect(events).to.deep.equal([PATH, "stopped", "plugin closed"]);
   });
 
   it("responds below the path where Express mounts the webhooks", async () => {

@@ -6,7 +6,7 @@ import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import type { PolicyRule } from "../k8s/resource.ts";
 import type { WebhookEndpoint } from "../webhook/endpoint.ts";
 import type { ServerOptions } from "./options.ts";
-import { openMetrics, startWebhooks } from "./start-webhooks.ts";
+import { startMetricsServer, startWebhooks } from "./start-webhooks.ts";
 
 const SERVER_OPTIONS = ["port", "host", "tls", "clientCertificates", "registration", "shutdown", "middleware"] as const;
 
@@ -48,7 +48,7 @@ export interface Webhooks extends HttpHandler {
  * app.use(webhooks.koaMiddleware);
  */
 export async function createWebhooks(options: CreateWebhooksOptions): Promise<Webhooks> {
-  // An ignored `clientCertificates` would suggest a protection that does not exist.
+  // Reject these options instead of ignoring them, so that nobody relies on `clientCertificates` for protection.
   const message = "is only an option of createServer(); configure the application's own server";
   const issues = SERVER_OPTIONS.filter((key) => key in options).map((key) => createIssue(`/${key}`, message));
   if ("watchdog" in options) {
@@ -78,7 +78,7 @@ export async function createDedicatedWebhooks(
       if (isClosed) throw new BadRequestError(503, "the webhooks are closed");
     },
   });
-  const scrapes = await openMetrics(webhooks, options.metrics).catch(async (error: unknown) => {
+  const metricsServer = await startMetricsServer(webhooks, options.metrics).catch(async (error: unknown) => {
     await webhooks.close();
     throw error;
   });
@@ -88,12 +88,12 @@ export async function createDedicatedWebhooks(
     conversions: webhooks.conversions,
     policyRules: pipeline.policyRules,
     namespacedPolicyRules: pipeline.namespacedPolicyRules,
-    metricsPort: scrapes.port,
+    metricsPort: metricsServer.port,
     review: webhooks.review,
     notReady: async () => (isClosed ? ["shutting down"] : unready()),
     async close() {
       isClosed = true;
-      await scrapes.close();
+      await metricsServer.close();
       await webhooks.close();
     },
   };

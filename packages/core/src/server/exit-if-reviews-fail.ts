@@ -25,8 +25,8 @@ const SAMPLE = JSON.stringify({
 });
 
 /**
- * Reviews a sample without plugins, and ends the process if that fails. Something has then damaged JavaScript's built-in
- * objects. Failed requests are no such proof, because clients can choose them.
+ * Reviews a fixed sample without plugins, and exits if that fails, which means that a JavaScript built-in is corrupted.
+ * We can't rely on failures of real requests for this, because a client could provoke those.
  */
 export function exitIfReviewsFail(): void {
   try {

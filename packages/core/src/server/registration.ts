@@ -35,7 +35,7 @@ export interface RegistrationContext {
   unready(): Promise<string[]>;
 }
 
-/** Object that manages the registration of the server's webhooks in the cluster while the server runs. @internal */
+/** Manages the registration of the server's webhooks in the cluster while the server runs. @internal */
 export interface Registration {
   /**
    * Returns paths of webhooks from an earlier configuration that the API server can still call. The server allows their
@@ -45,13 +45,13 @@ export interface Registration {
   /** Returns why the API server should not call this server yet; empty if it can. */
   unready?(): string[];
   /**
-   * Returns whether this server has a new version, and old replicas continue until it is ready. The server then tests
-   * itself first.
+   * Returns whether this server is part of a rollout, in which the old replicas keep serving until it's ready. If so,
+   * the server runs its self-test first.
    */
   isRollingOut?(): Promise<boolean>;
   /**
-   * Resolves to true when API servers trust the newest certificate, by the `caBundle` of the registered webhooks. The
-   * server then uses this certificate. Resolves to false if the registration ends first.
+   * Resolves to true once API servers trust the newest certificate through the registered `caBundle`, so that the
+   * server can switch to it. Resolves to false if the registration is closed first.
    */
   trusted?(): Promise<boolean>;
   /**

@@ -17,32 +17,28 @@ export interface UntestedPlugin {
 
 /** Returns the sample requests with the namespace and the labels that the selectors of a webhook need. */
 export function listSamples(options: Readonly<RegistrationOptions>): AdmissionRequest[] {
-  const ofNamespace = listRequirements(options.namespaceSelector);
-  const ofObject = listRequirements(options.objectSelector);
+  const namespaceRequirements = listRequirements(options.namespaceSelector);
+  const objectRequirements = listRequirements(options.objectSelector);
   return sampleRequests.map((request) => {
     const isNamespace = request.resource.resource === "namespaces";
-    const namespaceLabels = chooseLabels(ofNamespace, { [NAME_LABEL]: request.namespace ?? "" });
+    const namespaceLabels = chooseLabels(namespaceRequirements, { [NAME_LABEL]: request.namespace ?? "" });
     const namespace = request.namespace && (namespaceLabels[NAME_LABEL] ?? "default");
     const adapt = (object: AdmissionObject | null): AdmissionObject | null => {
       if (object === null) return null;
-      const own = { ...object.metadata?.labels, ...(isNamespace && namespaceLabels) };
-      const place = namespace && (isNamespace ? { name: namespace } : { namespace });
-      const metadata = { ...object.metadata, ...place, labels: chooseLabels(ofObject, own) };
+      const labels = { ...object.metadata?.labels, ...(isNamespace && namespaceLabels) };
+      const location = namespace && (isNamespace ? { name: namespace } : { namespace });
+      const metadata = { ...object.metadata, ...location, labels: chooseLabels(objectRequirements, labels) };
       return { ...object, metadata };
     };
-    return {
-      ...request,
-      ...(namespace && { namespace }),
-      ...(namespace && isNamespace && { name: namespace }),
-      object: adapt(request.object),
-      oldObject: adapt(request.oldObject),
-    };
+    const adapted = { ...request, object: adapt(request.object), oldObject: adapt(request.oldObject) };
+    if (!namespace) return adapted;
+    return isNamespace ? { ...adapted, namespace, name: namespace } : { ...adapted, namespace };
   });
 }
 
 /**
- * Returns the setting by which the API server possibly sends no requests like the samples. A plugin can rely on this
- * setting, so its errors in the self-test must not stop a rollout.
+ * Names a webhook setting that the samples may not satisfy. Plugins can rely on never receiving such requests, so their
+ * errors in the self-test must not stop a rollout.
  */
 export function findUnmetSetting(options: Readonly<RegistrationOptions>): string | undefined {
   const needsLabel = listRequirements(options.namespaceSelector).some(
@@ -53,23 +49,37 @@ export function findUnmetSetting(options: Readonly<RegistrationOptions>): string
   return condition && `the match condition ${condition.name}`;
 }
 
-/** Returns false for conditions about users and names, and for those that only exclude objects. */
+const CEL_STRING_LITERALS = /"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'/g;
+
+/**
+ * Guesses whether a CEL condition may require something that the samples lack. Conditions on users, names and dry runs
+ * don't, and neither do those that only exclude objects.
+ */
 function canRequireContent({ expression }: MatchCondition): boolean {
   const code = expression
-    .replaceAll(/"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'/g, "''")
+    .replaceAll(CEL_STRING_LITERALS, "''")
     .replaceAll(/\bobject\.metadata\.(?:name|namespace)\b/g, "name");
-  if (/\brequest\.(?!userInfo|name|dryRun)/.test(code)) return true;
-  const onlyExcludes = /^\s*!/.test(code) && !/&&\s*(?![\s!])/.test(code.replace(/^\s*!\(.*\)\s*$/s, ""));
-  return /\b(?:object|oldObject)\b/.test(code) && !onlyExcludes;
+  const readsOtherRequestFields = /\brequest\.(?!userInfo|name|dryRun)/.test(code);
+  const readsObject = /\b(?:object|oldObject)\b/.test(code);
+  return readsOtherRequestFields || (readsObject && !isExclusion(code));
 }
 
-/** Returns the enforced plugins that can fail for each request of a hook, and still pass the self-test. */
+/** Recognizes expressions such as `!(a && b)`, `!a && !b` and `!a || b`. */
+function isExclusion(code: string): boolean {
+  const isNegatedGroup = /^\s*!\(.*\)\s*$/s.test(code);
+  const startsWithNegation = /^\s*!/.test(code);
+  const hasPositiveOperand = /&&\s*(?![\s!])/.test(code);
+  return isNegatedGroup || (startsWithNegation && !hasPositiveOperand);
+}
+
+/** Returns the enforced plugins that would pass the self-test even if one of their hooks always failed. */
 export function listUntested(webhook: LoadedWebhook): UntestedPlugin[] {
   const samples = listSamples(webhook.registration);
   const setting = findUnmetSetting(webhook.registration);
   return webhook.plugins.flatMap((plugin) => {
     const hooks = [...listHooks(plugin.mutate), ...listHooks(plugin.validate)];
     if (plugin.enforcement !== "enforce" || hooks.length === 0) return [];
+    // `applyExceptions` returns the same plugin if no exception applies.
     const enforced = samples.filter((request) => applyExceptions([plugin], request, Date.now())[0] === plugin);
     const resources = hooks
       .filter(({ rules }) => !enforced.some((request) => matches(rules, request)))

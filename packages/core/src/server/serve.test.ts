@@ -43,19 +43,19 @@ async function child(options: string, plugin = "", before = "", after = ""): Pro
     });
     console.log(server === undefined ? "not started" : "started");
     ${after}`;
-  const process_ = spawn(process.execPath, ["--input-type=module", "-e", script], {
+  const subprocess = spawn(process.execPath, ["--input-type=module", "-e", script], {
     stdio: ["ignore", "pipe", "pipe"],
   });
   const texts = { out: "", err: "" };
-  process_.stdout.on("data", (chunk: Buffer) => (texts.out += chunk.toString()));
-  process_.stderr.on("data", (chunk: Buffer) => (texts.err += chunk.toString()));
-  const ended = once(process_, "close").then(([code, signal]) => (code ?? signal) as number | string);
-  const made = { process: process_, out: () => texts.out, err: () => texts.err, ended };
+  subprocess.stdout.on("data", (chunk: Buffer) => (texts.out += chunk.toString()));
+  subprocess.stderr.on("data", (chunk: Buffer) => (texts.err += chunk.toString()));
+  const ended = once(subprocess, "close").then(([code, signal]) => (code ?? signal) as number | string);
+  const made = { process: subprocess, out: () => texts.out, err: () => texts.err, ended };
   started.push(made);
   return made;
 }
 
-const isStarted = ({ out }: Child) => until("the server has started", () => out().includes("started\n"));
+const waitUntilStarted = ({ out }: Child) => until("the server has started", () => out().includes("started\n"));
 
 /** Calls `/readyz` of a server, which calls the plugin's `ready`. */
 async function callReadyz({ out }: Child): Promise<number> {
@@ -75,7 +75,7 @@ describe("serve(options): Promise<Server | undefined>", () => {
 
   it("ends the grace period on a second signal", async () => {
     const server = await child("shutdown: { gracePeriodSeconds: 3600 }");
-    await isStarted(server);
+    await waitUntilStarted(server);
     server.process.kill("SIGINT");
     await until("the server is closing", () => server.out().includes("closing"));
     expect(server.out()).not.to.include("plugin closed");
@@ -98,7 +98,7 @@ describe("serve(options): Promise<Server | undefined>", () => {
       },`;
     const imports = 'import { connect } from "node:net";';
     const server = await child("shutdown: { gracePeriodSeconds: 0 }, metrics: { port: 0 }", faultyCode, imports);
-    await isStarted(server);
+    await waitUntilStarted(server);
     await callReadyz(server);
     const lines = () =>
       server
@@ -153,7 +153,7 @@ describe("serve(options): Promise<Server | undefined>", () => {
         return true;
       },`,
     );
-    await isStarted(server);
+    await waitUntilStarted(server);
     await callReadyz(server);
     await until("the plugin has looked", () => server.out().includes("built-ins:"));
     expect(server.out()).to.include("built-ins: true false\n");
@@ -172,7 +172,7 @@ describe("serve(options): Promise<Server | undefined>", () => {
 
   it("exits with 0 and logs a warning if a plugin has left a timer open", async () => {
     const server = await child("shutdown: { gracePeriodSeconds: 0 }", "setup() { setInterval(() => {}, 3_600_000); },");
-    await isStarted(server);
+    await waitUntilStarted(server);
     server.process.kill("SIGTERM");
     expect(await server.ended).to.equal(0);
     expect(server.out()).to.match(/"open":\["Timeout"\],"msg":"the process cannot exit/);

@@ -6,7 +6,7 @@ import type { ServerOptions } from "./options.ts";
 import { createLogger } from "./create-logger.ts";
 import { type Server, startServer } from "./create-server.ts";
 
-/** Maximum time between the shutdown of the server and the end of the process, in milliseconds. */
+/** How long the process gets to exit by itself after the server has closed. */
 const EXIT_DELAY_MS = 1_000;
 
 const SIGNALS = ["SIGTERM", "SIGINT"] as const;
@@ -19,8 +19,8 @@ const SIGNALS = ["SIGTERM", "SIGINT"] as const;
  * @returns undefined if the server cannot start. The reason is then printed, and the exit code is 1.
  */
 export async function serve(options: ServerOptions): Promise<Server | undefined> {
-  // As process 1 of a container, Node would ignore a signal without a listener, and the server would start. Elsewhere,
-  // Ctrl-C has no listener yet, so that it also ends a plugin that blocks the process.
+  // Handle signals during startup, because PID 1 of a container ignores those without a listener. Elsewhere, leave
+  // SIGINT alone, so that Ctrl-C still works if a plugin blocks the event loop.
   const signals = process.pid === 1 ? SIGNALS : (["SIGTERM"] as const);
   for (const name of signals) process.on(name, abortStartup);
   const { log: logOption = "info" } = options;
@@ -53,15 +53,15 @@ export async function serve(options: ServerOptions): Promise<Server | undefined>
   const { url, endpoints } = server;
   const seconds = options.shutdown?.gracePeriodSeconds ?? DEFAULT_GRACE_SECONDS;
   for (const name of SIGNALS) {
-    // Before the listeners of plugins, because a listener that throws an error stops the next ones.
+    // Run before any listeners of plugins, because one that throws would keep ours from running.
     process.prependListener(name, (signal) => {
       log.info({ signal }, `closing in ${seconds} s; send a second signal to close immediately`);
       close();
     });
   }
-  // This line comes last, because a process that waits for it can send a signal immediately.
-  const order = Object.fromEntries(endpoints.map(({ path, plugins }) => [path, plugins]));
-  log.info({ url, plugins: order }, "listening");
+  // Log this last, because a parent process that waits for the line may send a signal immediately.
+  const pluginsByPath = Object.fromEntries(endpoints.map(({ path, plugins }) => [path, plugins]));
+  log.info({ url, plugins: pluginsByPath }, "listening");
   return server;
 }
 

@@ -18,8 +18,8 @@ describe("server.close()", () => {
   const start = servers();
 
   it("responds in the grace period, stays ready, and closes connections", async () => {
-    const life: string[] = [];
-    const testPlugin = plugin("one", { validate() {}, close: () => life.push("plugin closed") });
+    const events: string[] = [];
+    const testPlugin = plugin("one", { validate() {}, close: () => events.push("plugin closed") });
     const shutdown = { gracePeriodSeconds: HOUR };
     const server = await start([testPlugin], { shutdown });
     const agent = new Agent({ keepAlive: true });
@@ -27,7 +27,7 @@ describe("server.close()", () => {
       const ready = await server.call("/readyz", { agent });
       expect(ready).to.include({ status: 200 });
       expect(ready.headers["connection"]).to.equal("keep-alive");
-      const closed = server.server.close().then(() => life.push("server closed"));
+      const closed = server.server.close().then(() => events.push("server closed"));
       // If no other replica is ready, kube-proxy sends requests to terminating pods, but only to those that are ready.
       const closing = await server.call("/readyz", { agent });
       expect(closing).to.include({ status: 200 });
@@ -42,10 +42,10 @@ describe("server.close()", () => {
       expect(review.status).to.equal(200);
       expect(review.headers["connection"]).to.equal("close");
       expect(await server.call("/healthz")).to.include({ status: 200 });
-      expect(life).to.deep.equal([]);
+      expect(events).to.deep.equal([]);
       await server.server.close();
       await closed;
-      expect(life).to.deep.equal(["plugin closed", "server closed"]);
+      expect(events).to.deep.equal(["plugin closed", "server closed"]);
     } finally {
       agent.destroy();
     }
@@ -54,17 +54,17 @@ describe("server.close()", () => {
   it("finishes open reviews before it closes the plugins, in reverse order", async () => {
     const held = gate();
     const entered = gate();
-    const life: string[] = [];
-    const lived = (name: string) =>
+    const events: string[] = [];
+    const recordingPlugin = (name: string) =>
       plugin(name, {
         validate: async () => {
           entered.open();
           await held.passed;
-          life.push(`${name} reviewed`);
+          events.push(`${name} reviewed`);
         },
-        close: () => life.push(`${name} closed`),
+        close: () => events.push(`${name} closed`),
       });
-    const server = await start([lived("a"), lived("b")]);
+    const server = await start([recordingPlugin("a"), recordingPlugin("b")]);
     const review = server.review(PATH, createReview());
     await entered.passed;
     const closed = server.server.close();
@@ -74,11 +74,11 @@ describe("server.close()", () => {
         () => true,
       ),
     );
-    expect(life).to.deep.equal([]);
+    expect(events).to.deep.equal([]);
     held.open();
     expect((await review).allowed).to.equal(true);
     await closed;
-    expect(life).to.deep.equal(["a reviewed", "b reviewed", "b closed", "a closed"]);
+    expect(events).to.deep.equal(["a reviewed", "b reviewed", "b closed", "a closed"]);
   });
 
   it("closes connections whose reviews take longer than drainSeconds", async () => {

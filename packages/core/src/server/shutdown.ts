@@ -15,70 +15,65 @@ export interface Shutdown {
   /** Returns whether `close()` was called. Responses then close their connection. */
   isDraining(): boolean;
   /**
-   * Handles calls until the end of the grace period, then stops accepting connections and waits for open requests. A
-   * second call ends the grace period. Both promises resolve when the last connection is closed.
+   * Keeps serving until the grace period is over, and then stops accepting connections and drains in-flight requests.
+   * Resolves when the last connection has closed.
    */
   close(server: Server): Promise<void>;
+  /** Makes a pending `close()` stop accepting connections right away. */
+  skipGracePeriod(): void;
 }
 
 /**
  * Creates an object that shuts a server down without interrupting requests in progress.
  *
- * @param whileServing - the server handles requests until this function has ended, and at least for the grace period
+ * @param whileServing - runs when the grace period begins, and extends it until it settles
  */
 export function createShutdown(
   { gracePeriodSeconds = DEFAULT_GRACE_SECONDS, drainSeconds = 30 }: NonNullable<ServerOptions["shutdown"]> = {},
   whileServing: () => Promise<void> = async () => {},
 ): Shutdown {
-  // TCP connections and TLS connections. During a TLS handshake, a connection is only in the first set.
-  const connections = new Set<Socket>();
-  const sessions = new Set<Socket>();
+  // During its TLS handshake, a connection is only in the first set.
+  const tcpSockets = new Set<Socket>();
+  const tlsSockets = new Set<Socket>();
+  const skipped = Promise.withResolvers<void>();
   let closing: Promise<void> | undefined;
-  let endGrace = (): void => {};
 
-  async function run(server: Server): Promise<void> {
-    const grace = Promise.withResolvers<void>();
-    const timer = setTimeout(grace.resolve, gracePeriodSeconds * 1000);
-    const cut = Promise.withResolvers<void>();
-    endGrace = () => {
-      clearTimeout(timer);
-      cut.resolve();
-    };
-    // An error of `whileServing` must not keep the server open.
-    await Promise.race([Promise.allSettled([grace.promise, whileServing()]), cut.promise]);
+  async function shutDown(server: Server): Promise<void> {
+    const gracePeriod = Promise.withResolvers<void>();
+    const timer = setTimeout(gracePeriod.resolve, gracePeriodSeconds * 1000);
+    // Use `allSettled`, so that the server still closes if `whileServing` fails.
+    await Promise.race([Promise.allSettled([gracePeriod.promise, whileServing()]), skipped.promise]);
+    clearTimeout(timer);
     await stopAccepting(server);
   }
 
   function stopAccepting(server: Server): Promise<void> {
     return new Promise((resolve) => {
       // Neither a plugin that never responds nor an unfinished handshake may keep the process running.
-      const timer = setTimeout(() => destroy(connections), drainSeconds * 1000);
+      const timer = setTimeout(() => destroy(tcpSockets), drainSeconds * 1000);
       // This also closes idle connections. The others close after their response, which has `Connection: close`.
       server.close(() => {
         clearTimeout(timer);
         resolve();
       });
-      // Node does not count a connection without any data as idle. API servers have such connections: Go opens a second
-      // one if the first is slow to open, and may not use both.
-      destroy([...sessions, ...connections].filter(({ bytesRead }) => bytesRead === 0));
+      // Also close connections that were never used, which Node doesn't count as idle. API servers leave them behind,
+      // because Go dials a second connection if the first is slow to open.
+      destroy([...tlsSockets, ...tcpSockets].filter(({ bytesRead }) => bytesRead === 0));
     });
   }
 
   return {
     watch(server) {
-      server.on("connection", (socket: Socket) => keep(connections, socket));
-      server.on("secureConnection", (socket) => keep(sessions, socket));
+      server.on("connection", (socket: Socket) => trackUntilClosed(tcpSockets, socket));
+      server.on("secureConnection", (socket) => trackUntilClosed(tlsSockets, socket));
     },
     isDraining: () => closing !== undefined,
-    close(server) {
-      if (closing === undefined) closing = run(server);
-      else endGrace();
-      return closing;
-    },
+    close: (server) => (closing ??= shutDown(server)),
+    skipGracePeriod: skipped.resolve,
   };
 }
 
-function keep(open: Set<Socket>, socket: Socket): void {
+function trackUntilClosed(open: Set<Socket>, socket: Socket): void {
   open.add(socket);
   socket.once("close", () => open.delete(socket));
 }

@@ -13,7 +13,7 @@ import { createPipeline, type Pipeline } from "../pipeline/pipeline.ts";
 import { createLogger } from "./create-logger.ts";
 import { exitIfReviewsFail } from "./exit-if-reviews-fail.ts";
 import type { ServerOptions, StartedPlugins } from "./options.ts";
-import { limitSelfTestLog } from "./self-test.ts";
+import { limitSelfTestLog } from "./self-test-log.ts";
 import { closeNow } from "./shutdown.ts";
 import { validateOptions } from "./validate-options.ts";
 
@@ -32,18 +32,17 @@ export interface StartedWebhooks extends StartedPlugins {
 }
 
 /**
- * Starts the plugins of all webhooks, and creates the table from URL paths to the functions that review.
+ * Starts the plugins of all webhooks, and creates their routes.
  *
- * @param started - resolves when the server handles requests; only then may plugins get Leases
+ * @param started - resolves when the server handles requests; only then may plugins acquire Leases
  */
 export async function startWebhooks(
   options: ServerOptions,
   started: Promise<void> = Promise.resolve(),
 ): Promise<StartedWebhooks> {
   validateOptions(options);
-  const { log: logOption = "info", webhooks, leaderElection, aroundReview } = options;
+  const { log: logOption = "info", webhooks, conversions = [], leaderElection, aroundReview } = options;
   const log = typeof logOption === "string" ? createLogger(logOption) : logOption;
-  const { conversions = [] } = options;
   const metrics = createMetrics();
   const cluster = shareConnection(options.cluster);
   const pipeline = await createPipeline({
@@ -53,14 +52,14 @@ export async function startWebhooks(
     leaderElection,
     started,
     log: limitSelfTestLog(log),
-    // The pipeline does not close a connection that the user created.
+    // Pass the user's own connection as it is, because the pipeline closes one that it gets from a function.
     cluster: typeof options.cluster === "function" ? cluster.connection : options.cluster,
     observer: { ...createHandlerObserver(metrics), aroundHandler: options.aroundHandler },
     aroundClusterCall: options.aroundClusterCall,
     registry: metrics.registry,
     watchdog: options.watchdog,
   });
-  const check = options.watchdog ? setInterval(exitIfReviewsFail, 1_000).unref() : undefined;
+  const sanityCheckTimer = options.watchdog ? setInterval(exitIfReviewsFail, 1_000).unref() : undefined;
   const around = options.events ? recordDenials(cluster.connection, log, aroundReview) : aroundReview;
   const handlers = new Map<string, ReviewHandler>();
   const routes = new Map([
@@ -82,7 +81,7 @@ export async function startWebhooks(
     },
   };
   const closePlugins = async (): Promise<void> => {
-    clearInterval(check);
+    clearInterval(sanityCheckTimer);
     await pipeline.close();
     await cluster.close();
   };
@@ -109,13 +108,13 @@ export async function startWebhooks(
 }
 
 /** Starts the HTTP server for `/metrics`, if the options have one. */
-export async function openMetrics(
+export async function startMetricsServer(
   { log, metrics }: StartedWebhooks,
   address: ServerOptions["metrics"],
 ): Promise<{ port: number | undefined; close(): Promise<void> }> {
   if (address === undefined) return { port: undefined, close: async () => {} };
   const onError = (err: unknown) => log.error({ err }, "cannot create the response for /metrics");
-  const scrapes = await listenForScrapes(metrics.registry, address, onError);
-  const { port } = scrapes.address() as AddressInfo;
-  return { port, close: () => closeNow(scrapes) };
+  const server = await listenForScrapes(metrics.registry, address, onError);
+  const { port } = server.address() as AddressInfo;
+  return { port, close: () => closeNow(server) };
 }

@@ -87,7 +87,7 @@ const optionsSchema = {
   ...closed,
   properties: {
     ...serverSchemas,
-    // `loadWebhooks` checks the webhooks.
+    // Accept anything for these three, which are validated separately.
     webhooks: {},
     conversions: {},
     cluster: {},
@@ -114,11 +114,12 @@ function getSchemaFor(options: Record<string, unknown>): object {
  * Checks the options of `createServer`, except the webhooks and their plugins.
  *
  * @throws ConfigurationError listing all issues
- * @throws GatewrightError `GW_CERTIFICATE` if the CA of client certificates is damaged
+ * @throws GatewrightError `GW_CERTIFICATE` if the CA of client certificates is malformed
  */
 export function validateOptions(options: ServerOptions): void {
   const { log, cluster, tls, clientCertificates } = options;
   const isLogger = isRecord(log) && typeof log["child"] === "function";
+  // Hide a certificate provider and a logger from the schema, which only describes the JSON forms of these options.
   const data = {
     ...options,
     ...(typeof tls === "function" && { tls: undefined }),

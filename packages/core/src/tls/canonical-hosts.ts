@@ -4,7 +4,7 @@ import { GatewrightError } from "../errors.ts";
 const LABEL = "[a-z\\d_](?:[a-z\\d_-]{0,61}[a-z\\d_])?";
 /**
  * Matches a DNS name (RFC 1123), such as `example.com` or `*.example.com`. Underscores are allowed, because names of
- * containers can have them. The last label is not a number, so `10.0.0.256` is a wrong address and not a name.
+ * containers can have them. The last label is not a number, so `10.0.0.256` is rejected as an invalid address.
  */
 const DNS_NAME = new RegExp(`^(?=.{1,253}$)(?:\\*\\.)?(?:${LABEL}\\.)*(?!\\d+$)${LABEL}$`, "i");
 
@@ -17,7 +17,7 @@ const DNS_NAME = new RegExp(`^(?=.{1,253}$)(?:\\*\\.)?(?:${LABEL}\\.)*(?!\\d+$)$
 export function toCanonicalHosts(hosts: readonly string[]): string[] {
   if (hosts.length === 0) throw invalid("hosts is empty: add at least one host");
   return hosts.map((host) => {
-    // A zone (`fe80::1%eth0`) is valid only on one machine, and cannot be in a certificate.
+    // Reject an IPv6 zone (`fe80::1%eth0`), which is local to one machine and can't appear in a certificate.
     if ((isIP(host) > 0 && !host.includes("%")) || DNS_NAME.test(host)) return canonicalHost(host);
     throw invalid(`${JSON.stringify(host)} is not a DNS name or an IP address`);
   });

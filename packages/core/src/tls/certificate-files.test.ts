@@ -12,11 +12,11 @@ import {
   temporaryFolders,
 } from "../../test/test-authority.ts";
 import { until } from "../../test/servers.ts";
-import { filesIn, followers, polls, write } from "../../test/test-followers.ts";
+import { createPemFiles, certificateWatchers, waitForPolls, write } from "../../test/certificate-watchers.ts";
 
 describe("watchCertificateFiles(files, options)", () => {
   const folder = temporaryFolders();
-  const follow = followers();
+  const watch = certificateWatchers();
   let authority: Authority;
   let a: CertificatePem;
   let b: CertificatePem;
@@ -28,7 +28,7 @@ describe("watchCertificateFiles(files, options)", () => {
 
   describe("at start", () => {
     it("throws an error with the file that is missing, damaged or does not match the others", async () => {
-      const files = await filesIn(await folder(), { cert: a.cert, key: b.key });
+      const files = await createPemFiles(await folder(), { cert: a.cert, key: b.key });
       const missing = { ...files, key: `${files.key}.none` };
       const missingCa = { ...files, key: files.key, ca: `${files.cert}.ca` };
       for (const [bad, message] of [
@@ -45,10 +45,10 @@ describe("watchCertificateFiles(files, options)", () => {
 
     it("uses an expired certificate, and reports the date once", async () => {
       const expired = await authority.issue({ notAfter: daysFromNow(-0.5) });
-      const files = await filesIn(await folder(), expired);
-      const { source, errors } = await follow(files);
+      const files = await createPemFiles(await folder(), expired);
+      const { source, errors } = await watch(files);
       expect(source.current().cert).to.equal(expired.cert);
-      await polls();
+      await waitForPolls();
       expect(errors).to.have.length(1);
       expect(errors[0]).to.include(`${files.cert}: the certificate expired on 20`);
       await write(files, b);
@@ -58,8 +58,8 @@ describe("watchCertificateFiles(files, options)", () => {
 
   describe("after changes of the files", () => {
     it("loads new files after their folder was deleted", async () => {
-      const files = await filesIn(await folder(), a);
-      const { source, errors, untilServed } = await follow(files);
+      const files = await createPemFiles(await folder(), a);
+      const { source, errors, untilServed } = await watch(files);
       await rm(dirname(files.cert), { recursive: true });
       await until("the missing file is reported", () => errors.length > 0);
       expect(errors[0]).to.include(`${files.cert} cannot be read: ENOENT`);
@@ -71,11 +71,11 @@ describe("watchCertificateFiles(files, options)", () => {
   });
 
   it("keeps the old certificate while the new files do not match, and reports one error", async () => {
-    const files = await filesIn(await folder(), a);
-    const { source, errors, reloads, untilServed } = await follow(files);
+    const files = await createPemFiles(await folder(), a);
+    const { source, errors, reloads, untilServed } = await watch(files);
     await replace(files.cert, b.cert);
     await until("the mismatch is reported", () => errors.length > 0);
-    await polls();
+    await waitForPolls();
     const mismatch = `${files.key} is not the key of the certificate in ${files.cert}`;
     expect(errors).to.deep.equal([mismatch]);
     expect(source.current().cert).to.equal(a.cert);
@@ -85,8 +85,8 @@ describe("watchCertificateFiles(files, options)", () => {
   });
 
   it("does not replace a valid certificate by one that API servers reject", async () => {
-    const files = await filesIn(await folder(), a);
-    const { source, errors } = await follow(files);
+    const files = await createPemFiles(await folder(), a);
+    const { source, errors } = await watch(files);
     await write(files, await authority.issue({ notAfter: daysFromNow(-0.5) }));
     await until("the expired certificate is reported", () => errors.some((message) => message.includes("expired on")));
     await write(files, await authority.issue({ notBefore: daysFromNow(1) }));
@@ -99,8 +99,8 @@ describe("watchCertificateFiles(files, options)", () => {
   });
 
   it("calls listeners until they are removed", async () => {
-    const files = await filesIn(await folder(), a);
-    const { source, untilServed } = await follow(files);
+    const files = await createPemFiles(await folder(), a);
+    const { source, untilServed } = await watch(files);
     const notified: string[] = [];
     const remove = source.onChange((certificate) => notified.push(certificate.cert));
     await write(files, b);

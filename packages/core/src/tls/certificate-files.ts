@@ -1,7 +1,12 @@
 import { readFile } from "node:fs/promises";
-import { GatewrightError } from "../errors.ts";
 import type { CertificateSource } from "./certificate-source.ts";
-import { type Certificate, type CertificatePem, reason, verifyCertificate } from "./certificate.ts";
+import {
+  type Certificate,
+  type CertificatePem,
+  certificateError,
+  toOneLineMessage,
+  verifyCertificate,
+} from "./certificate.ts";
 import { findTrustError } from "./verify-chain.ts";
 
 /** Paths to a TLS certificate's PEM files, such as those in a mounted `kubernetes.io/tls` Secret. */
@@ -28,7 +33,7 @@ export interface CertificateFilesOptions {
   onReload?: (certificate: Certificate) => void;
   /**
    * Called if the files cannot be used, and the server continues with the old certificate. Each error is reported once,
-   * after two checks have found it. Also called at the start for a certificate that API servers reject.
+   * after two checks have found it. Also called at startup for a certificate that API servers reject.
    * @default a process warning
    */
   onError?: (error: Error) => void;
@@ -38,7 +43,7 @@ export interface CertificateFilesOptions {
  * Reads a TLS certificate from files, and reads it again when the files change. If the new files are not valid, the old
  * certificate stays in use. A certificate that API servers reject does not replace one that they trust.
  *
- * @throws GatewrightError `GW_CERTIFICATE` if the files cannot be used at the start. The message names the file.
+ * @throws GatewrightError `GW_CERTIFICATE` if the files cannot be used at startup. The message names the file.
  */
 export async function watchCertificateFiles(
   files: CertificateFiles,
@@ -47,9 +52,8 @@ export async function watchCertificateFiles(
   const { pollIntervalMs = 2_000, onReload, onError = process.emitWarning } = options;
   const listeners = new Set<(certificate: Certificate) => void>();
   let current = verifyCertificate(await readPem(files), files);
-  /** Message of the error that the last check has found. */
-  let found: string | undefined;
-  let reported: string | undefined;
+  let previousError: string | undefined;
+  let reportedError: string | undefined;
 
   async function check(): Promise<void> {
     try {
@@ -61,15 +65,16 @@ export async function watchCertificateFiles(
         for (const listener of listeners) listener(next);
         onReload?.(next);
       }
-      found = reported = undefined;
+      previousError = undefined;
+      reportedError = undefined;
     } catch (error) {
       const { message } = error as Error;
-      // The first error can come from files that another process is just writing.
-      if (message === found && message !== reported) {
-        reported = message;
+      // Only report an error that persists for two polls, because another process may be halfway through the files.
+      if (message === previousError && message !== reportedError) {
+        reportedError = message;
         onError(error as Error);
       }
-      found = message;
+      previousError = message;
     }
   }
 
@@ -111,7 +116,7 @@ async function read(path: string): Promise<string> {
   try {
     return await readFile(path, "utf8");
   } catch (error) {
-    throw certificateError(`${path} cannot be read: ${reason(error)}`);
+    throw certificateError(`${path} cannot be read: ${toOneLineMessage(error)}`);
   }
 }
 
@@ -125,8 +130,4 @@ function rejectUntrusted(next: Certificate, name: string, current?: Certificate)
 
 function isSamePem(a: CertificatePem, b: CertificatePem): boolean {
   return a.cert === b.cert && a.key === b.key && a.ca === b.ca;
-}
-
-function certificateError(message: string): GatewrightError {
-  return new GatewrightError("GW_CERTIFICATE", message);
 }

@@ -9,7 +9,7 @@ const DAY_MS = 86_400_000;
  * Returns the reason why no API server can verify the server's TLS certificate. Returns undefined if an API server can
  * verify it.
  */
-export function verificationError(source: CertificateSource): string | undefined {
+export function findVerificationError(source: CertificateSource): string | undefined {
   return findTrustError(source.current().cert, { caBundle: source.caBundle?.() })?.message;
 }
 
@@ -36,16 +36,19 @@ export function addCertificateMetrics(registry: Registry, source: CertificateSou
       const daysUntil = (until: Date) => (until.getTime() - Date.now()) / DAY_MS;
       this.reset();
       this.set({ certificate: "leaf" }, daysUntil(source.current().notAfter));
-      for (const until of caEnds(source)) this.set({ certificate: "ca" }, daysUntil(until));
+      const caExpiry = findCaExpiry(source);
+      if (caExpiry !== undefined) this.set({ certificate: "ca" }, daysUntil(caExpiry));
     },
   });
 }
 
-function caEnds(source: CertificateSource): Date[] {
+/** Returns the earliest expiry among the CAs in the bundle that verify the current certificate. */
+function findCaExpiry(source: CertificateSource): Date | undefined {
   const { cert } = source.current();
-  const [first] = readCertificates(source.caBundle?.() ?? "")
-    .certificates.filter((ca) => !findTrustError(cert, { caBundle: ca.toString(), at: null }))
+  const { certificates } = readCertificates(source.caBundle?.() ?? "");
+  return certificates
+    .filter((ca) => !findTrustError(cert, { caBundle: ca.toString(), at: null }))
     .map(({ validToDate }) => validToDate)
-    .sort((a, b) => Number(a) - Number(b));
-  return first === undefined ? [] : [first];
+    .sort((a, b) => Number(a) - Number(b))
+    .at(0);
 }

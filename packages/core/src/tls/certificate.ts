@@ -44,14 +44,14 @@ export function verifyCertificate(pem: CertificatePem, names: FileNames = {}): C
     const hint = rest.some((other) => other.checkPrivateKey(key))
       ? `${certName} has the certificates in the wrong order: the certificate of ${keyName} must be first, then its issuers`
       : `${keyName} is not the key of the certificate in ${certName}`;
-    throw failure(hint);
+    throw certificateError(hint);
   }
   if (pem.ca !== undefined) parseChain(pem.ca, names.ca ?? "the CA");
   try {
-    // OpenSSL has more rules, such as a minimum key size. With an empty `ca`, it does not load the public CAs.
+    // Let OpenSSL apply its own rules, such as a minimum key size. The empty `ca` avoids loading the public CAs.
     createSecureContext({ cert: pem.cert, key: pem.key, ca: [] });
   } catch (cause) {
-    throw failure(`OpenSSL rejected ${certName}: ${reason(cause)}`, cause);
+    throw certificateError(`OpenSSL rejected ${certName}: ${toOneLineMessage(cause)}`, cause);
   }
   return {
     ...pem,
@@ -65,13 +65,13 @@ export function verifyCertificate(pem: CertificatePem, names: FileNames = {}): C
 /**
  * Returns all certificates in a PEM text, in the same order.
  *
- * @throws GatewrightError `GW_CERTIFICATE` if the text has no certificate, or a damaged or incomplete one.
+ * @throws GatewrightError `GW_CERTIFICATE` if the text has no certificate, or a malformed or incomplete one.
  */
 export function parseChain(pem: string, name: string): [X509Certificate, ...X509Certificate[]] {
   const { certificates, damaged } = readCertificates(pem);
-  // Another process can still be writing the file.
-  if (damaged > 0) throw failure(`${name} contains a malformed or incomplete certificate`);
-  if (certificates.length === 0) throw failure(`${name} has no PEM certificate`);
+  // Don't settle for the readable part of a chain, because another process may still be writing the file.
+  if (damaged > 0) throw certificateError(`${name} contains a malformed or incomplete certificate`);
+  if (certificates.length === 0) throw certificateError(`${name} has no PEM certificate`);
   return certificates as [X509Certificate, ...X509Certificate[]];
 }
 
@@ -96,13 +96,13 @@ export function readCertificates(pem: string): {
 /**
  * Parses a private key in any PEM format that Node.js supports.
  *
- * @throws GatewrightError `GW_CERTIFICATE` if the key is missing, encrypted or damaged.
+ * @throws GatewrightError `GW_CERTIFICATE` if the key is missing, encrypted or malformed.
  */
 export function parseKey(pem: string, name: string): KeyObject {
   try {
     return createPrivateKey(pem);
   } catch (cause) {
-    throw failure(`${name} must be a PEM private key without a passphrase`, cause);
+    throw certificateError(`${name} must be a PEM private key without a passphrase`, cause);
   }
 }
 
@@ -120,10 +120,10 @@ export function parseSubjectAltNames(text: string | undefined): string[] {
 }
 
 /** Returns the message of an error without line breaks. */
-export function reason(cause: unknown): string {
+export function toOneLineMessage(cause: unknown): string {
   return (cause instanceof Error ? cause.message : String(cause)).replace(/\s+/g, " ");
 }
 
-function failure(message: string, cause?: unknown): GatewrightError {
+export function certificateError(message: string, cause?: unknown): GatewrightError {
   return new GatewrightError("GW_CERTIFICATE", message, cause === undefined ? {} : { cause });
 }

@@ -2,11 +2,11 @@ import { connect as connectPlain } from "node:net";
 import { expect } from "chai";
 import { before, describe, it } from "mocha";
 import { type CertificatePem, verifyCertificate } from "./certificate.ts";
-import { applyCertificate, clientIsAuthorized } from "./client-auth.ts";
+import { applyCertificate, isClientAuthorized } from "./client-auth.ts";
 import { type Authority, createAuthority, daysFromNow } from "../../test/test-authority.ts";
-import { get, serve, type TestServer } from "../../test/test-server.ts";
+import { get, serve, type TestServer } from "../../test/tls-server.ts";
 
-describe("clientIsAuthorized(socket, clients)", () => {
+describe("isClientAuthorized(socket, clients)", () => {
   let servers: Authority;
   let clients: Authority;
   let strangers: Authority;
@@ -84,8 +84,8 @@ describe("clientIsAuthorized(socket, clients)", () => {
 
   it("rejects sockets without TLS if client certificates are required", () => {
     const socket = connectPlain({ port: 1, host: "127.0.0.1" }).on("error", () => {});
-    expect(clientIsAuthorized(socket, { ca: clients.cert })).to.equal(false);
-    expect(clientIsAuthorized(socket, undefined)).to.equal(true);
+    expect(isClientAuthorized(socket, { ca: clients.cert })).to.equal(false);
+    expect(isClientAuthorized(socket, undefined)).to.equal(true);
     socket.destroy();
   });
 });

@@ -28,26 +28,30 @@ export interface ClientCertificateOptions {
  * Returns whether a client may call the webhooks, by its TLS certificate. Do not call this function for health probes,
  * because the kubelet sends no certificate.
  */
-export function clientIsAuthorized(socket: Socket, clients: ClientCertificateOptions | undefined): boolean {
+export function isClientAuthorized(socket: Socket, clients: ClientCertificateOptions | undefined): boolean {
   if (clients === undefined) return true;
   if (!(socket instanceof TLSSocket) || !socket.authorized) return false;
   if (clients.names === undefined) return true;
   // After the client has closed the connection, Node returns an empty object or null, which its type does not show.
   const peer = socket.getPeerCertificate() as Partial<PeerCertificate> | null;
-  const found = [...[peer?.subject?.CN ?? []].flat(), ...parseSubjectAltNames(peer?.subjectaltname)];
-  return found.some((name) => clients.names?.includes(name));
+  const commonNames = [peer?.subject?.CN ?? []].flat();
+  const peerNames = [...commonNames, ...parseSubjectAltNames(peer?.subjectaltname)];
+  return peerNames.some((name) => clients.names?.includes(name));
 }
 
-type Pair = Pick<Certificate, "cert" | "key">;
+type CertificateAndKey = Pick<Certificate, "cert" | "key">;
 
 /** Returns the TLS options for an HTTPS server that API servers call. @internal */
-export function tlsOptions(certificate: Pair, clients: ClientCertificateOptions | undefined): NodeTlsOptions {
+export function tlsOptions(
+  certificate: CertificateAndKey,
+  clients: ClientCertificateOptions | undefined,
+): NodeTlsOptions {
   return {
     ...contextOptions(certificate, clients),
     // API servers call a Service only over HTTP/1.1, and HTTP/2 would complicate the shutdown.
     ALPNProtocols: ["http/1.1"],
     requestCert: clients !== undefined,
-    // Health probes have no certificate. `clientIsAuthorized` checks the certificate for each call of a webhook.
+    // Let probes connect without a certificate. `isClientAuthorized` checks each webhook request instead.
     rejectUnauthorized: false,
   };
 }
@@ -59,14 +63,17 @@ export function tlsOptions(certificate: Pair, clients: ClientCertificateOptions 
  */
 export function applyCertificate(
   server: { setSecureContext(options: SecureContextOptions): void },
-  certificate: Pair,
+  certificate: CertificateAndKey,
   clients: ClientCertificateOptions | undefined,
 ): void {
   // All options are set each time, because Node resets missing options to their defaults, including `ca`.
   server.setSecureContext(contextOptions(certificate, clients));
 }
 
-function contextOptions({ cert, key }: Pair, clients: ClientCertificateOptions | undefined): SecureContextOptions {
+function contextOptions(
+  { cert, key }: CertificateAndKey,
+  clients: ClientCertificateOptions | undefined,
+): SecureContextOptions {
   return {
     cert,
     key,

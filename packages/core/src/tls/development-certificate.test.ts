@@ -9,7 +9,7 @@ import { verifyCertificate } from "./certificate.ts";
 import { type DevelopmentCertificate, developmentCertificate } from "./development-certificate.ts";
 import { createCa, createCertificate, readSigningCa } from "./renew-certificate.ts";
 import { catchError, createAuthority, temporaryFolders } from "../../test/test-authority.ts";
-import { expectServed, keptFiles } from "../../test/test-server.ts";
+import { expectServed, readPemFiles } from "../../test/tls-server.ts";
 
 const hasOpenssl = spawnSync("openssl", ["version"]).status === 0;
 const isWindows = process.platform === "win32";
@@ -70,10 +70,10 @@ describe("developmentCertificate(options)", () => {
   it("uses an existing certificate while it is valid", async () => {
     const folder = await newFolder();
     const first = await developmentCertificate({ folder });
-    const before = await keptFiles(folder);
+    const before = await readPemFiles(folder);
     const hosts = ["LOCALHOST", "0:0:0:0:0:0:0:1"];
     expect(await developmentCertificate({ folder, hosts })).to.deep.equal(first);
-    expect(await keptFiles(folder)).to.deep.equal(before);
+    expect(await readPemFiles(folder)).to.deep.equal(before);
   });
 
   it("uses a valid certificate of another CA, even without the CA's key", async () => {
@@ -88,12 +88,12 @@ describe("developmentCertificate(options)", () => {
   it("renews the certificate 30 days before it expires, and keeps the CA", async () => {
     const folder = await newFolder();
     await developmentCertificate({ folder });
-    const ca = readSigningCa(await keptFiles(folder));
+    const ca = readSigningCa(await readPemFiles(folder));
     if (ca === undefined) throw new Error("the folder has no CA");
     const old = await createCertificate(ca, HOSTS, 29);
     await write(folder, old);
     await expectServed(await developmentCertificate({ folder }));
-    const renewed = await keptFiles(folder);
+    const renewed = await readPemFiles(folder);
     expect(renewed["tls.crt"]).not.to.equal(old["tls.crt"]);
     expect(renewed["ca.crt"]).to.equal(old["ca.crt"]);
   });

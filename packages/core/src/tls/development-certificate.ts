@@ -4,12 +4,12 @@ import { setTimeout as delay } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import { GatewrightError } from "../errors.ts";
 import { toCanonicalHosts } from "./canonical-hosts.ts";
-import { reason } from "./certificate.ts";
+import { toOneLineMessage } from "./certificate.ts";
 import { type CertificateData, readSigningCa, renewCertificate } from "./renew-certificate.ts";
 
 /** The folder and the host names of a development certificate. @internal */
 export interface DevelopmentCertificateOptions {
-  /** Folder for the files. If it is missing, it is created only for its owner, with a `.gitignore`. */
+  /** Folder for the files. If it is missing, it is created with mode 0700 and a `.gitignore`. */
   folder: string;
   /**
    * DNS names and IP addresses in the certificate.
@@ -42,29 +42,38 @@ export async function developmentCertificate({
 }: DevelopmentCertificateOptions): Promise<DevelopmentCertificate> {
   const names = toCanonicalHosts(hosts);
   try {
-    let isReady = false;
-    while (!isReady) isReady = await renewFiles(folder, names);
+    await ensureValidFiles(folder, names);
   } catch (cause) {
     if (cause instanceof GatewrightError) throw cause;
-    const message = `cannot create the development certificate in ${folder}: ${reason(cause)}`;
+    const message = `cannot create the development certificate in ${folder}: ${toOneLineMessage(cause)}`;
     throw new GatewrightError("GW_CERTIFICATE", message, { cause });
   }
-  const [, caFile = "", keyFile = "", certFile = ""] = FILES.map((name) => join(folder, name));
-  return { certFile, keyFile, caFile };
+  return { certFile: join(folder, "tls.crt"), keyFile: join(folder, "tls.key"), caFile: join(folder, "ca.crt") };
 }
 
-/** Returns true if the certificate can be used. Otherwise, replaces the certificate. */
-async function renewFiles(folder: string, hosts: readonly string[]): Promise<boolean> {
-  const found = await readFiles(folder);
-  const renewed = await renewCertificate(found, hosts);
-  if (renewed === found) return true;
+async function ensureValidFiles(folder: string, hosts: readonly string[]): Promise<void> {
+  // Check again after each attempt, because another process may have written a certificate for other hosts.
+  while (true) {
+    const existing = await readFiles(folder);
+    const renewed = await renewCertificate(existing, hosts);
+    if (renewed === existing) return;
+    await replaceFiles(folder, existing, renewed, hosts);
+  }
+}
+
+async function replaceFiles(
+  folder: string,
+  existing: CertificateData,
+  renewed: CertificateData,
+  hosts: readonly string[],
+): Promise<void> {
   const created = await mkdir(folder, { recursive: true, mode: 0o700 });
-  // In an existing folder, a `.gitignore` would hide the user's own files.
+  // Only add a `.gitignore` to a new folder. In an existing one, it would hide the user's own files.
   if (created !== undefined) await writeFile(join(folder, ".gitignore"), "*\n");
   await withLock(join(folder, "lock"), async () => {
-    // Another process can have replaced the certificate since then.
-    if (!isDeepStrictEqual(await readFiles(folder), found)) return;
-    if (Object.keys(found).length > 0 && readSigningCa(found) === undefined) {
+    // Don't overwrite files that another process has changed since we read them.
+    if (!isDeepStrictEqual(await readFiles(folder), existing)) return;
+    if (Object.keys(existing).length > 0 && readSigningCa(existing) === undefined) {
       const message = `the certificate in ${folder} is malformed, expires soon or is not valid for ${hosts.join(", ")}, and its ca.crt and ca.key cannot renew it: delete ${FILES.join(", ")}, or set tls.files to use your own certificate`;
       throw new GatewrightError("GW_CERTIFICATE", message);
     }
@@ -73,7 +82,6 @@ async function renewFiles(folder: string, hosts: readonly string[]): Promise<boo
       await writeFile(join(folder, name), renewed[name] ?? "", { mode });
     }
   });
-  return false;
 }
 
 async function readFiles(folder: string): Promise<CertificateData> {
@@ -90,14 +98,16 @@ async function readFiles(folder: string): Promise<CertificateData> {
 
 /** Calls `run` while no other process holds the lock, which is an empty folder. */
 async function withLock(lock: string, run: () => Promise<void>): Promise<void> {
-  // After the timeout, the process that created the lock has probably crashed.
-  for (const start = Date.now(); Date.now() - start < LOCK_TIMEOUT_MS; await delay(20)) {
+  // Take over the lock after the timeout, because its owner has probably crashed.
+  const deadline = Date.now() + LOCK_TIMEOUT_MS;
+  while (Date.now() < deadline) {
     try {
       await mkdir(lock);
       break;
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== "EEXIST") throw error;
     }
+    await delay(20);
   }
   try {
     await run();

@@ -29,7 +29,7 @@ export async function generateKey(): Promise<KeyObject> {
  * @internal
  */
 export async function issueCa(key: KeyObject, name: string, dates: ValidityPeriod): Promise<string> {
-  const { x509, privateKey, publicKey } = await signer(key);
+  const { x509, privateKey, publicKey } = await loadSigner(key);
   const { keyCertSign, cRLSign } = x509.KeyUsageFlags;
   // The digest distinguishes the CAs of several folders in a trust store.
   const subject = [{ CN: [`${name} ${keyDigest(key).slice(0, 8)}`] }];
@@ -41,7 +41,7 @@ export async function issueCa(key: KeyObject, name: string, dates: ValidityPerio
     signingKey: privateKey,
     signingAlgorithm: { name: "ECDSA", hash: "SHA-256" },
     extensions: [
-      // RFC 5280, section 4.2, defines these extensions.
+      // CA:TRUE with a path length of 0. The first two extensions are marked as critical (RFC 5280, section 4.2).
       new x509.BasicConstraintsExtension(true, 0, true),
       new x509.KeyUsagesExtension(keyCertSign | cRLSign, true),
       await x509.SubjectKeyIdentifierExtension.create(publicKey),
@@ -68,8 +68,8 @@ export async function issueLeaf(
   ca: SigningCa,
   { commonName, hosts, usage, notBefore, notAfter }: LeafRequest,
 ): Promise<string> {
-  const { x509, publicKey } = await signer(key);
-  const { privateKey: signingKey, publicKey: caPublicKey } = await signer(ca.key);
+  const { x509, publicKey } = await loadSigner(key);
+  const { privateKey: signingKey, publicKey: caPublicKey } = await loadSigner(ca.key);
   const names = hosts.map((value) => ({ type: isIP(value) ? "ip" : "dns", value }) as const);
   const certificate = await x509.X509CertificateGenerator.create({
     notBefore,
@@ -92,10 +92,10 @@ export async function issueLeaf(
 }
 
 /** Loads the certificate library, and converts a private key to its format. */
-async function signer(key: KeyObject) {
+async function loadSigner(key: KeyObject) {
   const algorithm = { name: "ECDSA", namedCurve: "P-256" };
   return {
-    // Loaded on first use, because this takes longer than the rest of the server's start.
+    // Loaded on first use, because this takes longer than the rest of startup.
     x509: await import("reflect-metadata").then(() => import("@peculiar/x509")),
     privateKey: key.toCryptoKey(algorithm, false, ["sign"]),
     publicKey: createPublicKey(key).toCryptoKey(algorithm, true, ["verify"]),

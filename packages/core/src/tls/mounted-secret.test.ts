@@ -5,11 +5,11 @@ import { before, describe, it } from "mocha";
 import type { CertificatePem } from "./certificate.ts";
 import { createAuthority, temporaryFolders } from "../../test/test-authority.ts";
 import { until } from "../../test/servers.ts";
-import { followers } from "../../test/test-followers.ts";
+import { certificateWatchers } from "../../test/certificate-watchers.ts";
 
 describe("watchCertificateFiles(files, options), with a mounted Secret", () => {
   const folder = temporaryFolders();
-  const follow = followers();
+  const watch = certificateWatchers();
   let pairs: CertificatePem[];
   /** Private key that belongs to none of the certificates. */
   let foreign: string;
@@ -23,7 +23,7 @@ describe("watchCertificateFiles(files, options), with a mounted Secret", () => {
   it("keeps the last valid certificate while the files do not match, are damaged or missing", async () => {
     const [a, b] = pairs as [CertificatePem, CertificatePem];
     const mounted = await mountSecret(await folder(), a);
-    const { source, errors, untilServed } = await follow(mounted.files);
+    const { source, errors, untilServed } = await watch(mounted.files);
     for (const [change, message] of [
       [() => mounted.swap({ cert: b.cert, key: foreign }), "is not the key of the certificate"],
       [

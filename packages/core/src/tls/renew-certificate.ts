@@ -11,10 +11,10 @@ import { findTrustError } from "./verify-chain.ts";
  */
 export type CertificateData = Readonly<Record<string, string>>;
 
-/** Clocks can differ by an hour, so certificates are valid from an hour before their creation. @internal */
+/** Certificates are backdated by this much, to allow for clock skew. @internal */
 export const CLOCK_SKEW_MS = 3_600_000;
 const DAY_MS = 86_400_000;
-const RENEW_MS = 30 * DAY_MS;
+const RENEW_BEFORE_MS = 30 * DAY_MS;
 
 /** Returns the server's certificate, or undefined if a client that trusts `ca.crt` would reject it. @internal */
 export function readCertificate(data: CertificateData): Certificate | undefined {
@@ -41,20 +41,20 @@ export function readSigningCa(data: CertificateData): SigningCa | undefined {
   }
 }
 
-/** Creates a CA, which is valid for ten years by default, as the CAs of kubeadm. @internal */
+/** Creates a CA, which is valid for ten years by default, like those of kubeadm. @internal */
 export async function createCa(days = 3650): Promise<SigningCa> {
   const key = await generateKey();
-  return { cert: await issueCa(key, "Gatewright CA", getDates(days)), key };
+  return { cert: await issueCa(key, "Gatewright CA", getValidityPeriod(days)), key };
 }
 
 /** Creates a server certificate, which is not valid for longer than its CA. @internal */
 export async function createCertificate(ca: SigningCa, hosts: readonly string[], days = 90): Promise<CertificateData> {
-  const { notBefore, notAfter } = getDates(days);
+  const { notBefore, notAfter } = getValidityPeriod(days);
   const key = await generateKey();
   const cert = await issueLeaf(key, ca, {
     notBefore,
     notAfter: new Date(Math.min(notAfter.getTime(), getExpiry(ca.cert))),
-    // The names of Services can be longer than a Common Name (64 characters), and API servers ignore it.
+    // Use a fixed name, because API servers ignore it and a Service's DNS name can exceed its 64 characters.
     commonName: "gatewright",
     hosts: [...new Set(hosts)],
     usage: "serverAuth",
@@ -63,7 +63,7 @@ export async function createCertificate(ca: SigningCa, hosts: readonly string[],
   return { "tls.crt": cert, "tls.key": toPem(key), "ca.crt": ca.cert, "ca.key": toPem(ca.key) };
 }
 
-function getDates(days: number): { notBefore: Date; notAfter: Date } {
+function getValidityPeriod(days: number): { notBefore: Date; notAfter: Date } {
   const now = Date.now();
   return { notBefore: new Date(now - CLOCK_SKEW_MS), notAfter: new Date(now + days * DAY_MS) };
 }
@@ -93,9 +93,9 @@ export async function renewCertificate(data: CertificateData, hosts: readonly st
   const names = (certificate?.subjectAltNames ?? []).map(canonicalHost);
   if (certificate !== undefined && hosts.every((host) => names.includes(host))) {
     const expiry = certificate.notAfter.getTime();
-    // A certificate that ends with its CA cannot be extended.
-    const isLast = ca !== undefined && getExpiry(ca.cert) <= expiry;
-    if (isLast || expiry - Date.now() > RENEW_MS) return data;
+    // Don't renew a certificate that expires with its CA, because a new one wouldn't last any longer.
+    const expiresWithCa = ca !== undefined && getExpiry(ca.cert) <= expiry;
+    if (expiresWithCa || expiry - Date.now() > RENEW_BEFORE_MS) return data;
   }
   // The new certificate keeps all hosts. Otherwise, old and new replicas would replace each other's certificate.
   const issued = await createCertificate(ca ?? (await createCa()), [...hosts, ...names]);

@@ -4,7 +4,7 @@ import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import { type CertificatePem, verifyCertificate } from "./certificate.ts";
 import { type Authority, createAuthority, catchError } from "../../test/test-authority.ts";
-import { get, serve, type TestServer } from "../../test/test-server.ts";
+import { get, serve, type TestServer } from "../../test/tls-server.ts";
 import { applyCertificate } from "./client-auth.ts";
 
 describe("tlsOptions(certificate, clients)", () => {

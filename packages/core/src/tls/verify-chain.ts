@@ -28,14 +28,16 @@ export interface TrustError {
   readonly message: string;
 }
 
-const SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
-const ANY_USAGE = "2.5.29.37.0";
-/** The algorithms RSA with SHA-1 and ECDSA with SHA-1, as a certificate contains them. */
+const SERVER_AUTH_OID = "1.3.6.1.5.5.7.3.1";
+const ANY_USAGE_OID = "2.5.29.37.0";
+/** The start of a certificate's DER-encoded `version` field, which X.509 version 1 omits. */
+const VERSION_FIELD = Buffer.from([0xa0, 0x03, 0x02, 0x01]);
+/** The DER-encoded OIDs of sha1WithRSAEncryption and ecdsa-with-SHA1. */
 const SHA1_SIGNATURES = ["06092a864886f70d010105", "06072a8648ce3d0401"].map((hex) => Buffer.from(hex, "hex"));
 
 /**
  * Returns the reason why an API server does not trust the certificate of a webhook server. Returns undefined if the API
- * server trusts it. Checks the rules of Go's crypto/x509 that certificates break in practice, and not all its rules.
+ * server trusts it. Only checks those rules of Go's crypto/x509 that certificates break in practice.
  *
  * @param chain - PEM as it is served: the certificate, then the CAs between it and a trusted one
  * @internal
@@ -54,8 +56,9 @@ export function findTrustError(
 
 /** Returns whether a certificate belongs to a CA that can sign other certificates. @internal */
 export function canIssue({ ca, raw }: X509Certificate): boolean {
-  // Old CAs have X.509 version 1, which has no CA:TRUE. Only later versions begin with their number.
-  return ca || !raw.subarray(0, 16).includes(Buffer.from([0xa0, 3, 2, 1]));
+  // Also accept X.509 version 1, which predates the CA:TRUE extension.
+  const isVersion1 = !raw.subarray(0, 16).includes(VERSION_FIELD);
+  return ca || isVersion1;
 }
 
 function checkCertificate(
@@ -71,7 +74,7 @@ function checkCertificate(
     return trustError(message, "dates");
   }
   // Without an extendedKeyUsage, a certificate is valid for all purposes.
-  const isForServers = usages?.some((usage) => usage === SERVER_AUTH || usage === ANY_USAGE);
+  const isForServers = usages?.some((usage) => usage === SERVER_AUTH_OID || usage === ANY_USAGE_OID);
   if (isForServers !== false) return undefined;
   return trustError(`${title} has an extendedKeyUsage without serverAuth: add it`);
 }
@@ -92,7 +95,7 @@ function checkIssuers(
   const errors: TrustError[] = [];
   /** Certificates of the chain, with their names in messages. */
   const chain = new Map([[leaf, "the certificate"]]);
-  // The loop also visits the CAs that it adds.
+  // This is a breadth-first search: iterating over a Map also visits the issuers that are added along the way.
   for (const [child, title] of chain) {
     if (roots.some(({ raw }) => raw.equals(child.raw))) return undefined;
     for (const issuer of [...roots, ...served]) {

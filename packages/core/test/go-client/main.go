@@ -11,7 +11,7 @@ import (
 )
 
 type server struct {
-	// DER, as the next; JSON has it in base64.
+	// Chain and Key are DER, which is base64-encoded in JSON.
 	Chain [][]byte
 	Key   []byte
 	// PEM of the caBundle.

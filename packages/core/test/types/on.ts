@@ -159,7 +159,7 @@ definePlugin({
   },
 });
 
-// Requests that the API server never sends are no members of the union. For example, there is no DELETE of an Eviction.
+// Requests that the API server never sends aren't members of the union. For example, there is no DELETE of an Eviction.
 definePlugin({
   name: "evictions",
   validate: {
@@ -298,7 +298,7 @@ definePlugin({
   ],
 });
 
-// Keys that are no literals compile, too. They accept any object.
+// Keys that aren't literals compile, too. They accept any object.
 definePlugin({
   name: "computed",
   config: {

@@ -14,7 +14,7 @@ definePlugin({
     async handle({ namespace }, { cluster, deny }) {
       const found = await cluster.get("v1/namespaces", namespace);
       const frozen: boolean | undefined = found?.frozen;
-      // Objects for which the function returns undefined are in no list.
+      // Objects for which the function returns undefined are left out of lists.
       const nodes: readonly string[] = await cluster.list("v1/pods");
       if (frozen) deny(nodes.join());
       // @ts-expect-error: the plugin does not keep this field
@@ -66,7 +66,7 @@ definePlugin({
 definePlugin({
   name: "issues",
   reads: {
-    // @ts-expect-error: a path is no function
+    // @ts-expect-error: a list of paths isn't a function
     "v1/pods": ["spec"],
     // @ts-expect-error: misspelt
     "v1/namespaces": ({ metadata }) => metadata.lables,

@@ -18,10 +18,10 @@ export interface WatchedSource {
 }
 
 /**
- * Returns a function that watches certificate files in a test. The watch ends after the test. Call `followers` in a
+ * Returns a function that watches certificate files in a test. The watch ends after the test. Call this in a
  * `describe`.
  */
-export function followers(): (files: CertificateFiles) => Promise<WatchedSource> {
+export function certificateWatchers(): (files: CertificateFiles) => Promise<WatchedSource> {
   const open: CertificateSource[] = [];
   afterEach(async () => {
     for (const source of open.splice(0)) await source.close();
@@ -55,14 +55,14 @@ export async function write(files: CertificateFiles, pem: CertificatePem): Promi
 }
 
 /** Writes a certificate and its private key into a folder. The files have the same names as in a Kubernetes Secret. */
-export async function filesIn(folder: string, pem: CertificatePem): Promise<CertificateFiles> {
+export async function createPemFiles(folder: string, pem: CertificatePem): Promise<CertificateFiles> {
   const files = { cert: join(folder, "tls.crt"), key: join(folder, "tls.key") };
   await write(files, pem);
   return files;
 }
 
-/** Waits until a certificate source of `followers` has checked its files several times. */
-export async function polls(): Promise<void> {
+/** Waits until a certificate source of `certificateWatchers` has checked its files several times. */
+export async function waitForPolls(): Promise<void> {
   let ticks = 0;
   const ticking = setInterval(() => ticks++, 10);
   await until("polls have passed", () => ticks >= 6);

@@ -1,4 +1,4 @@
-// Small webhook server for the tests in this folder. It uses real sockets and the options under test.
+// A minimal HTTPS server and client for the tests in src/tls.
 import { readFile } from "node:fs/promises";
 import type { ClientRequestArgs, IncomingMessage } from "node:http";
 import { Agent, type AgentOptions, createServer, request, type Server } from "node:https";
@@ -7,7 +7,7 @@ import { join } from "node:path";
 import type { TLSSocket } from "node:tls";
 import { expect } from "chai";
 import { verifyCertificate, type CertificatePem } from "../src/tls/certificate.ts";
-import { type ClientCertificateOptions, clientIsAuthorized, tlsOptions } from "../src/tls/client-auth.ts";
+import { type ClientCertificateOptions, isClientAuthorized, tlsOptions } from "../src/tls/client-auth.ts";
 import type { DevelopmentCertificate } from "../src/tls/development-certificate.ts";
 
 export interface TestServer {
@@ -24,7 +24,7 @@ export interface TestServer {
 export async function serve(pem: CertificatePem, clients?: ClientCertificateOptions): Promise<TestServer> {
   const certificate = verifyCertificate(pem);
   const server = createServer(tlsOptions(certificate, clients), (incoming, response) => {
-    const allowed = incoming.url === "/healthz" || clientIsAuthorized(incoming.socket, clients);
+    const allowed = incoming.url === "/healthz" || isClientAuthorized(incoming.socket, clients);
     response.writeHead(allowed ? 200 : 403).end();
   });
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
@@ -76,7 +76,7 @@ export async function get(
 }
 
 /** Returns the certificates and private keys in the folder of a development certificate, by file name. */
-export async function keptFiles(folder: string): Promise<Record<string, string>> {
+export async function readPemFiles(folder: string): Promise<Record<string, string>> {
   const names = ["ca.crt", "ca.key", "tls.crt", "tls.key"];
   const files = names.map(async (name) => [name, await readFile(join(folder, name), "utf8")]);
   return Object.fromEntries(await Promise.all(files));

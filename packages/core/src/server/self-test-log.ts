@@ -1,0 +1,38 @@
+import { AsyncLocalStorage } from "node:async_hooks";
+import type { Logger } from "../logger.ts";
+
+/** Set during a review of the self-test. Holds a key for each level at which a plugin has already logged. */
+export const selfTestLogKeys = new AsyncLocalStorage<Set<string>>();
+
+/**
+ * Returns a logger for plugins. During the self-test, it writes only one line per plugin and level, marked with
+ * `selfTest: true`. Otherwise, a plugin whose backend is down would log the same error for every sample.
+ */
+export function limitSelfTestLog(log: Logger): Logger {
+  return wrapLogger(() => log, "");
+}
+
+/** Calls `create` on first use, because every handler gets a child logger and most never log. */
+function wrapLogger(create: () => Logger, plugin: string): Logger {
+  let created: Logger | undefined;
+  const getLog = () => (created ??= create());
+  const method =
+    (level: "debug" | "info" | "warn" | "error"): Logger["info"] =>
+    (...line: unknown[]) => {
+      const loggedKeys = selfTestLogKeys.getStore();
+      const key = `${level} ${plugin}`;
+      if (loggedKeys?.has(key)) return;
+      loggedKeys?.add(key);
+      const target = loggedKeys === undefined ? getLog() : getLog().child({ selfTest: true });
+      (target[level] as (...args: unknown[]) => void)(...line);
+    };
+  return {
+    debug: method("debug"),
+    info: method("info"),
+    warn: method("warn"),
+    error: method("error"),
+    child: ({ ...fields }) =>
+      wrapLogger(() => getLog().child(fields), "plugin" in fields ? String(fields.plugin) : plugin),
+    isLevelEnabled: (level) => getLog().isLevelEnabled?.(level) ?? true,
+  };
+}
