@@ -1,5 +1,5 @@
 /**
- * The review of admission requests without a server. It needs no Node, so it also runs in browsers. Bundlers use this
+ * Reviews admission requests without a server or any Node.js APIs, so that it runs in browsers. Bundlers use this
  * entry instead of the main one, so that plugins work unchanged.
  */
 export { createReviewers, type Reviewer, type ReviewOptions } from "./admission/reviewer.ts";

@@ -124,16 +124,17 @@ export class ConfigurationError extends GatewrightError {
 
   /** @internal */
   constructor(issues: readonly LocatedIssue[], file?: string) {
-    super(issues[0]?.code ?? "GW_CONFIG_INVALID", issues.map((issue) => line(issue, file)).join("\n"));
+    super(issues[0]?.code ?? "GW_CONFIG_INVALID", issues.map((issue) => formatIssue(issue, file)).join("\n"));
     this.name = "ConfigurationError";
     this.issues = issues;
     this.file = file;
   }
 }
 
-function line({ code, pointer, message, line: row, column }: LocatedIssue, file?: string): string {
-  const place = [file, row, column].filter((part) => part !== undefined).join(":");
-  return `${place === "" ? "" : `${place}: `}${pointer === "" ? "" : `${pointer}: `}${message} [${code}]`;
+/** Returns a line such as `gw.yaml:2:1: /port: must be a number [GW_CONFIG_INVALID]`. */
+function formatIssue({ code, pointer, message, line, column }: LocatedIssue, file?: string): string {
+  const position = [file, line, column].filter((part) => part !== undefined).join(":");
+  return [position, pointer, `${message} [${code}]`].filter((part) => part !== "").join(": ");
 }
 
 /** Returns the JSON Pointer (RFC 6901) for a list of keys: `/webhooks/0` for `webhooks` and `0`. @internal */

@@ -19,7 +19,6 @@ export interface Logger {
 /** The minimum level to log. `debug` also logs every allowed request, and `silent` disables logging. */
 export type LogLevel = "debug" | "info" | "warn" | "error" | "silent";
 
-/** Maximum number of lines in a minute from a function of `limitErrors`. */
 const ERRORS_PER_MINUTE = 10;
 
 /** Returns a function that logs at most `ERRORS_PER_MINUTE` errors in a minute, and drops the others. */

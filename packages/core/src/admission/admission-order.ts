@@ -44,7 +44,7 @@ export async function callMutatingWebhooks<
   const upToDate = new Set<Webhook>();
   const outOfDate = new Set<Webhook>();
   let hasChanged = false;
-  const change = (object: AdmissionObject) => {
+  const recordChange = (object: AdmissionObject) => {
     mutated = { ...mutated, object };
     hasChanged = true;
     for (const earlier of upToDate) outOfDate.add(earlier);
@@ -54,10 +54,10 @@ export async function callMutatingWebhooks<
     if (isReinvocation) {
       if (!hasChanged || mutated.object === null) break;
       const object = steps.rerunAdmissionPlugins?.(mutated.object) ?? mutated.object;
-      if (!isEqualData(object, mutated.object)) change(object);
+      if (!isEqualData(object, mutated.object)) recordChange(object);
     }
     for (const webhook of webhooks) {
-      // In the second round, a match condition can also fail for a webhook that is not called again.
+      // Match even the webhooks that won't be reinvoked, because a failing match condition still rejects the request.
       const match = steps.match(webhook, mutated);
       if (match === "rejected") return { mutated, isRejected: true };
       if (match === "skipped" || (isReinvocation && !outOfDate.has(webhook))) continue;
@@ -67,7 +67,7 @@ export async function callMutatingWebhooks<
       const { object: before } = mutated;
       if (object !== null && before !== null && object !== before) {
         const isChanged = steps.isChanged?.(before, object) ?? !isEqualData(before, object);
-        if (isChanged) change(steps.applyDefaults?.(object) ?? object);
+        if (isChanged) recordChange(steps.applyDefaults?.(object) ?? object);
       }
       if (webhook.reinvocationPolicy !== "Never") upToDate.add(webhook);
     }

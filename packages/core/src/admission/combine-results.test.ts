@@ -38,8 +38,8 @@ describe("combineResults(results): Outcome", () => {
           const messages = Array.from({ length: denials }, (_, n) => ({
             message: `${index}.${n}`,
           }));
-          const said = { denials: messages, changes: patched ? [operation] : [] };
-          return result(`p${index}`, said, { broken, enforcement });
+          const findings = { denials: messages, changes: patched ? [operation] : [] };
+          return result(`p${index}`, findings, { broken, enforcement });
         });
         const enforced = results.filter(({ plugin }) => plugin.enforcement === "enforce");
         const outcome = combineResults(results);
@@ -51,20 +51,20 @@ describe("combineResults(results): Outcome", () => {
         expect(outcome.errors).to.deep.equal(errors);
         const patch = kind === "allow" ? enforced.flatMap(({ changes }) => changes) : [];
         expect(outcome.patch).to.deep.equal(patch);
-        const told = results
+        const unenforcedCounts = results
           .filter(({ plugin }) => plugin.enforcement !== "enforce")
           .map(
             (pluginResult) => pluginResult.denials.length + pluginResult.changes.length + (pluginResult.error ? 1 : 0),
           );
-        expect(outcome.unenforced).to.have.length(told.reduce((sum, n) => sum + n, 0));
+        expect(outcome.unenforced).to.have.length(unenforcedCounts.reduce((sum, n) => sum + n, 0));
       }),
     );
   });
 
   it("returns the annotations of all plugins, and warnings except those of plugins in audit", () => {
-    const said = { warnings: ["careful"], annotations: new Map([["team", "a"]]) };
+    const findings = { warnings: ["careful"], annotations: new Map([["team", "a"]]) };
     const outcome = combine(
-      result("a", said, { enforcement: "audit" }),
+      result("a", findings, { enforcement: "audit" }),
       result("b", { warnings: ["and"] }),
       result("c", { warnings: ["so"] }, { enforcement: "warn" }),
     );

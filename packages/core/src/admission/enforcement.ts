@@ -17,7 +17,7 @@ export function separateApplied(plugin: LoadedPlugin, phase: Phase, request: Adm
   const hooks = listHooks(plugin[phase]).filter(({ rules }) => matches(rules, request));
   if (!hooks.some(({ alwaysApply }) => alwaysApply)) return [plugin];
   const groups = Map.groupBy(hooks, ({ alwaysApply }) => alwaysApply);
-  return [...groups.values()].map((same) => ({ ...plugin, [phase]: joinHooks(same) }));
+  return [...groups.values()].map((group) => ({ ...plugin, [phase]: joinHooks(group) }));
 }
 
 /** Returns whether the changes and the side effects of a plugin's hooks take effect. */

@@ -2,10 +2,9 @@ import { expect } from "chai";
 import { describe, it } from "mocha";
 import { podRequest } from "../../test/reviews.ts";
 import { createRecordingLogger } from "../../test/log-recorder.ts";
-import { createContext } from "./handler-context.ts";
+import { createContext, formatDenial } from "./handler-context.ts";
 import { GatewrightError } from "../errors.ts";
 import type { LoadedHook, LoadedPlugin } from "../webhook/loaded-plugin.ts";
-import { formatDenial } from "./handler-context.ts";
 
 const hook = { sideEffects: "None" } as LoadedHook;
 
@@ -14,8 +13,8 @@ function open() {
   const late: string[] = [];
   const config = Object.freeze({ a: 1 });
   const openCluster = () => ({});
-  const facts = { name: "one", config, state: { s: 1 }, log, openCluster };
-  const plugin = facts as unknown as LoadedPlugin;
+  const fields = { name: "one", config, state: { s: 1 }, log, openCluster };
+  const plugin = fields as unknown as LoadedPlugin;
   const until = performance.now() + 5_000;
   const created = createContext(plugin, hook, podRequest({ uid: "u1" }), until, {
     callAfterEnd: (_plugin, method) => void late.push(method),

@@ -1,7 +1,7 @@
 import { reviewAccess, toAccessReviewSpec } from "../cluster/access-review.ts";
 import { CALL_MS, detach } from "../cluster/scoped-cluster.ts";
 import { GatewrightError } from "../errors.ts";
-import type { AdmissionRequest } from "../k8s/admission-review.ts";
+import type { AdmissionRequest, UserInfo } from "../k8s/admission-review.ts";
 import type { DenialDetails, ReviewContext } from "../plugin/define-plugin.ts";
 import type { LoadedHook, LoadedPlugin } from "../webhook/loaded-plugin.ts";
 import type { HandlerObserver } from "./review-scope.ts";
@@ -17,16 +17,18 @@ export interface Denial extends DenialDetails {
  * @internal
  */
 export function formatDenial({ message, field }: Pick<Denial, "message" | "field">): string {
-  return field === undefined || namesField(message, field) ? message : `${field}: ${message}`;
+  return field === undefined || mentionsField(message, field) ? message : `${field}: ${message}`;
 }
 
 /** Returns whether a message has the whole path of a field. A single word, such as `spec`, counts only at the start. */
-function namesField(message: string, field: string): boolean {
+function mentionsField(message: string, field: string): boolean {
   const isWord = /^\w+$/.test(field);
   const parts = message.split(field);
   return parts.slice(1, isWord ? 2 : undefined).some((after, index) => {
     const before = parts[index] ?? "";
-    return (isWord ? before === "" : !/[\w.-]$/.test(before)) && !/^[\w-]/.test(after);
+    const startsAtBoundary = isWord ? before === "" : !/[\w.-]$/.test(before);
+    const endsAtBoundary = !/^[\w-]/.test(after);
+    return startsAtBoundary && endsAtBoundary;
   });
 }
 
@@ -38,7 +40,7 @@ const ANNOTATION_KEY = /^[A-Za-z0-9](?:[A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?$/;
 const MAX_RESULTS = 100;
 
 /** Maximum length of the text in a plugin's denial, warning or audit annotation, in characters. */
-const MAX_MESSAGE = 4_096;
+const MAX_MESSAGE_LENGTH = 4_096;
 
 /** Largest value that Kubernetes accepts for `retryAfterSeconds`, which is a 32-bit integer. */
 const MAX_INT32 = 2 ** 31 - 1;
@@ -59,7 +61,7 @@ export interface HandlerContext {
 /**
  * Creates the `ReviewContext` of a handler.
  *
- * @param until - end of the plugin's time, on the clock of `performance.now()`
+ * @param until - when the handler times out, on the clock of `performance.now()`
  */
 export function createContext(
   plugin: LoadedPlugin,
@@ -79,17 +81,14 @@ export function createContext(
     firstMisuse ??= error;
     return error;
   };
-  const expect = (isValid: boolean, message: string): void => {
+  const assertArgument = (isValid: boolean, message: string): void => {
     if (!isValid) throw recordMisuse(new GatewrightError("GW_INVALID_ARGUMENT", message));
   };
   const assertActive = (method: string): void => {
     if (!hasEnded) return;
     const { aborted: hasTimedOut } = abort.signal;
     observer.callAfterEnd?.(plugin, method, request, hasTimedOut);
-    const advice = hasTimedOut
-      ? "after its review had timed out: pass context.signal to slow calls"
-      : "after its review had finished: await all promises";
-    throw new GatewrightError("GW_CONTEXT_ENDED", `plugin "${plugin.name}" called ${method}() ${advice}`);
+    throw createEndedError(plugin, method, hasTimedOut);
   };
   // Rounded down, because a deadline that is less than a millisecond early does no harm.
   const deadline = Math.floor(Date.now() + until - performance.now());
@@ -108,48 +107,30 @@ export function createContext(
     deadline,
     can(action) {
       assertActive("can");
-      // As with `cluster`, invalid input throws instead of rejecting, so that a missing `await` does not hide it.
-      const spec = toAccessReviewSpec(action, userInfo);
-      const { connect } = plugin;
-      if (connect === undefined) {
-        const message = `plugin "${plugin.name}" needs a cluster for can(): add cluster: {} to the configuration file`;
-        throw new GatewrightError("GW_CLUSTER_CONFIG", message);
-      }
-      const options = { signal: abort.signal, timeoutMs: CALL_MS, plugin: plugin.name };
-      return detach(plugin, async () => reviewAccess(await connect(), spec, options));
+      return checkAccess(plugin, action, userInfo, abort.signal);
     },
     deny(message, details) {
       assertActive("deny");
-      expect(typeof message === "string" && message !== "", "a denial needs a message");
+      assertArgument(typeof message === "string" && message !== "", "a denial needs a message");
       const issue = details === undefined ? undefined : findIssue(details);
-      expect(issue === undefined, `${issue}`);
-      const { field, ...others } = details ?? {};
-      const shortField = field && { field: shorten(field) };
-      const denial = { ...others, message: shorten(message), ...shortField };
-      if (denials.length <= MAX_RESULTS) {
-        // Without the reason, many `Invalid` denials would get another status than a few.
-        const rest = { message: "and more", ...(denial.reason && { reason: denial.reason }) };
-        denials.push(denials.length < MAX_RESULTS ? denial : rest);
-      }
+      assertArgument(issue === undefined, `${issue}`);
+      addDenial(denials, message, details);
     },
     warn(message) {
       assertActive("warn");
-      expect(typeof message === "string", "warn() needs a string");
-      if (warnings.length <= MAX_RESULTS) {
-        warnings.push(warnings.length < MAX_RESULTS ? shorten(message) : "and more");
-      }
+      assertArgument(typeof message === "string", "warn() needs a string");
+      if (warnings.length < MAX_RESULTS) warnings.push(shorten(message));
+      else if (warnings.length === MAX_RESULTS) warnings.push("and more");
     },
     audit(key, value) {
       assertActive("audit");
-      expect(
+      assertArgument(
         typeof key === "string" && ANNOTATION_KEY.test(key),
         `audit key "${key}" is not valid: use at most 63 of [A-Za-z0-9_.-], with a letter or digit at ` +
           "both ends (the API server adds the webhook's name)",
       );
-      expect(typeof value === "string", `audit value of "${key}" must be a string`);
-      if (annotations.has(key) || annotations.size < MAX_RESULTS) {
-        annotations.set(key, shorten(value));
-      }
+      assertArgument(typeof value === "string", `audit value of "${key}" must be a string`);
+      if (annotations.has(key) || annotations.size < MAX_RESULTS) annotations.set(key, shorten(value));
     },
   };
   return {
@@ -165,8 +146,42 @@ export function createContext(
   };
 }
 
+function createEndedError({ name }: LoadedPlugin, method: string, hasTimedOut: boolean): Error {
+  const advice = hasTimedOut
+    ? "after its review had timed out: pass context.signal to slow calls"
+    : "after its review had finished: await all promises";
+  return new GatewrightError("GW_CONTEXT_ENDED", `plugin "${name}" called ${method}() ${advice}`);
+}
+
+/** Implements `can`. Invalid input throws instead of rejecting, so that a missing `await` doesn't hide it. */
+function checkAccess(
+  plugin: LoadedPlugin,
+  action: Parameters<ReviewContext["can"]>[0],
+  userInfo: UserInfo,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const spec = toAccessReviewSpec(action, userInfo);
+  const { connect } = plugin;
+  if (connect === undefined) {
+    const message = `plugin "${plugin.name}" needs a cluster for can(): add cluster: {} to the configuration file`;
+    throw new GatewrightError("GW_CLUSTER_CONFIG", message);
+  }
+  const options = { signal, timeoutMs: CALL_MS, plugin: plugin.name };
+  return detach(plugin, async () => reviewAccess(await connect(), spec, options));
+}
+
+/** Records a denial. All denials beyond `MAX_RESULTS` are represented by a single placeholder. */
+function addDenial(denials: Denial[], message: string, { field, ...details }: DenialDetails = {}): void {
+  if (denials.length < MAX_RESULTS) {
+    denials.push({ ...details, message: shorten(message), ...(field && { field: shorten(field) }) });
+  } else if (denials.length === MAX_RESULTS) {
+    // Keep the reason, because a response is only `Invalid` if all of its denials are.
+    denials.push({ message: "and more", ...(details.reason && { reason: details.reason }) });
+  }
+}
+
 function shorten(message: string): string {
-  return message.length > MAX_MESSAGE ? `${message.slice(0, MAX_MESSAGE - 1)}…` : message;
+  return message.length > MAX_MESSAGE_LENGTH ? `${message.slice(0, MAX_MESSAGE_LENGTH - 1)}…` : message;
 }
 
 /**
@@ -184,15 +199,15 @@ function findIssue(details: DenialDetails | null): string | undefined {
     }
   }
   const { code = 403, retryAfterSeconds = 0 } = details;
-  if (!isInteger(code, 400, 599)) {
+  if (!isIntegerBetween(code, 400, 599)) {
     return `the code of a denial must be from 400 to 599, not ${code}`;
   }
-  if (!isInteger(retryAfterSeconds, 0, MAX_INT32)) {
+  if (!isIntegerBetween(retryAfterSeconds, 0, MAX_INT32)) {
     return `retryAfterSeconds of a denial must be a whole number of seconds, not ${retryAfterSeconds}`;
   }
   return undefined;
 }
 
-function isInteger(value: number, min: number, max: number): boolean {
+function isIntegerBetween(value: number, min: number, max: number): boolean {
   return Number.isInteger(value) && value >= min && value <= max;
 }

@@ -20,10 +20,10 @@ interface Mutation {
 
 async function run(
   handlers: Record<string, Handler>,
-  facts: Partial<AdmissionRequest> = {},
+  overrides: Partial<AdmissionRequest> = {},
   policy: Omit<PluginEntry, "plugin"> = {},
 ): Promise<Mutation> {
-  const request = podRequest(facts);
+  const request = podRequest(overrides);
   const before = structuredClone(request);
   const entries = Object.entries(handlers).map(([name, handle]) => ({
     ...policy,

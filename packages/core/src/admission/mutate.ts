@@ -32,7 +32,7 @@ export async function mutate(
     request = { ...request, object };
   }
   if (results.size === plugins.length) return [...results.values()];
-  // The others run last and in parallel, so that they take no time from enforced plugins.
+  // Run the remaining hooks last and in parallel, so that they don't use up the time of enforced plugins.
   const dryRun = { ...request, dryRun: true };
   const others = plugins.filter((plugin) => !results.has(plugin));
   await Promise.all(

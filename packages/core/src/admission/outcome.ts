@@ -84,21 +84,21 @@ export function combineResults(results: readonly PluginResult[]): Outcome {
     }
     if (enforcement === "enforce") {
       for (const denial of result.denials) denials.push({ ...denial, plugin: name });
-      // In the review of a Pod template, several validators can have the same error, which comes from one mutator.
+      // Skip duplicates: in the review of a Pod template, one mutator's error is reported for every validator.
       if (error !== undefined && !errors.includes(error)) errors.push(error);
     } else {
-      // Users are not told of changes that take effect, such as a namespace's owner.
+      // Don't report "would change" for an `alwaysApply` hook, whose changes do take effect.
       const report = reportUnenforced(isApplied(plugin, "mutate") ? { ...result, changes: [] } : result);
       warnings.push(...report.warnings);
       unenforced.push(...report.unenforced);
     }
   }
   if (unenforced.length > 0) {
-    for (const [plugin, own] of Map.groupBy(unenforced, (finding) => finding.plugin)) {
-      annotate(auditAnnotations, plugin, plugin, own.map(({ message }) => message).join("; "));
+    for (const [plugin, findings] of Map.groupBy(unenforced, (finding) => finding.plugin)) {
+      annotate(auditAnnotations, plugin, plugin, findings.map(({ message }) => message).join("; "));
     }
   }
-  const kind = denials.length > 0 ? "deny" : errors.length > 0 ? "error" : "allow";
+  const kind = getKind(denials, errors);
   return {
     kind,
     denials,
@@ -113,20 +113,24 @@ export function combineResults(results: readonly PluginResult[]): Outcome {
   };
 }
 
-// The prefix that Kubernetes adds does not count (apimachinery/pkg/util/validation/validation.go).
-/** Maximum length of an audit annotation's key, in characters. */
-const MAX_KEY = 63;
+function getKind(denials: readonly PluginDenial[], errors: readonly PluginError[]): Outcome["kind"] {
+  if (denials.length > 0) return "deny";
+  return errors.length > 0 ? "error" : "allow";
+}
+
+/** For an audit annotation's key, without the API server's prefix (apimachinery/pkg/util/validation/validation.go). */
+const MAX_KEY_LENGTH = 63;
 
 /**
  * Adds an audit annotation. If the key already has another value, the plugin's name is added to the new key, because
  * kube-apiserver would drop one of two equal keys.
  */
 function annotate(annotations: Map<string, string>, plugin: string, key: string, value: string): void {
-  let free = key;
-  for (let n = 1; (annotations.get(free) ?? value) !== value; n++) {
+  let uniqueKey = key;
+  for (let n = 1; annotations.has(uniqueKey) && annotations.get(uniqueKey) !== value; n++) {
     const suffix = n === 1 ? "" : `.${n}`;
-    const named = `${plugin}.${key}`.slice(0, MAX_KEY - suffix.length);
-    free = `${named.replace(/[^A-Za-z0-9]+$/, "")}${suffix}`;
+    const prefixed = `${plugin}.${key}`.slice(0, MAX_KEY_LENGTH - suffix.length);
+    uniqueKey = `${prefixed.replace(/[^A-Za-z0-9]+$/, "")}${suffix}`;
   }
-  annotations.set(free, value);
+  annotations.set(uniqueKey, value);
 }

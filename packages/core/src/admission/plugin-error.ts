@@ -30,16 +30,17 @@ const REVIEW_CODES: ReadonlySet<string> = new Set<ErrorCode>([
 export function toPluginError(
   { name }: LoadedPlugin,
   cause: unknown,
-  otherwise: ErrorCode = "GW_PLUGIN_ERROR",
+  fallbackCode: ErrorCode = "GW_PLUGIN_ERROR",
   phase?: Phase,
 ): PluginError {
-  const isOurs = cause instanceof GatewrightError && REVIEW_CODES.has(cause.code);
-  if (isOurs) return { plugin: name, code: cause.code, cause };
-  return { plugin: name, code: otherwise, cause: explain(cause, phase) };
+  const hasReviewCode = cause instanceof GatewrightError && REVIEW_CODES.has(cause.code);
+  if (hasReviewCode) return { plugin: name, code: cause.code, cause };
+  return { plugin: name, code: fallbackCode, cause: explainFrozenWrite(cause, phase) };
 }
 
 /** Matches V8's errors for changes of a frozen object. */
-const FROZEN = /^Cannot (?:assign to read only property|(?:add|define) property .* is not extensible|delete property)/;
+const FROZEN_WRITE_MESSAGE =
+  /^Cannot (?:assign to read only property|(?:add|define) property .* is not extensible|delete property)/;
 
 const FROZEN_ADVICE = {
   validate:
@@ -50,8 +51,8 @@ const FROZEN_ADVICE = {
 };
 
 /** Adds advice to the TypeError from a write to frozen data. V8 gives these errors no code, only a message. */
-function explain(cause: unknown, phase: Phase | undefined): unknown {
-  if (!(cause instanceof Error) || !FROZEN.test(cause.message)) return cause;
+function explainFrozenWrite(cause: unknown, phase: Phase | undefined): unknown {
+  if (!(cause instanceof Error) || !FROZEN_WRITE_MESSAGE.test(cause.message)) return cause;
   const { message, stack = "" } = cause;
   const explained = new TypeError(`${message}; ${FROZEN_ADVICE[phase ?? "uncaught"]}`);
   explained.stack = stack.replace(message, () => explained.message);

@@ -7,7 +7,7 @@ import type { Phase } from "../webhook/endpoint.ts";
  * value has no effect.
  */
 export function assertNoResult(returned: unknown, request: AdmissionRequest, phase: Phase): void {
-  // A mutator can be an arrow function that returns the assigned value: `({ object }) => (object.a = 1)`.
+  // Tolerate most values from a mutator, which may return one by accident: `({ object }) => (object.a = 1)`.
   const isDecision =
     phase === "mutate" ? returned === false || (isRecord(returned) && "allowed" in returned) : returned !== undefined;
   if (isDecision) {

@@ -21,21 +21,21 @@ export function createPodTemplateReviewer(
   webhook: LoadedWebhook,
   webhooks: readonly LoadedWebhook[],
 ): PodTemplateReviewer | undefined {
-  const reviewing = webhook.plugins.filter(({ podTemplates }) => podTemplates !== "off");
-  if (reviewing.length === 0) return undefined;
+  const templatePlugins = webhook.plugins.filter(({ podTemplates }) => podTemplates !== "off");
+  if (templatePlugins.length === 0) return undefined;
   const mutating = webhooks.filter(({ plugins }) => plugins.some(mutatesNewPods));
-  const readsLabels = mutating.some((other) => needsLabels(other, webhook));
+  const needsNamespaceLabels = mutating.some((other) => needsLabels(other, webhook));
   return async (workload, scope) => {
     const template = findNewPodTemplate(workload);
-    if (template === undefined || !selects(webhook, template.request)) return [];
+    if (template === undefined || !matchesObjectSelector(webhook, template.request)) return [];
     const { path, request } = template;
     const { namespace = "" } = request;
-    const validators = applyExceptions(reviewing, request, Date.now());
-    const labels = readsLabels ? await readLabels(reviewing, namespace) : undefined;
+    const validators = applyExceptions(templatePlugins, request, Date.now());
+    const labels = needsNamespaceLabels ? await readNamespaceLabels(templatePlugins, namespace) : undefined;
     const receivesPods = (other: LoadedWebhook) => getsPods(other, webhook, namespace, labels);
     const called = mutating.filter((other) => receivesPods(other) !== "no");
     const { results, affectedBy } = await reviewPod(called, validators, request, scope);
-    // The real Pods can differ from this one, and they are reviewed in any case.
+    // Only warn if the result depends on a webhook that may not receive the real Pods. Those are reviewed anyway.
     const isUncertain = [...affectedBy].some((other) => receivesPods(other) === "maybe");
     return results.map((result) => toTemplateResult(isUncertain ? toUnenforced(result) : result, path));
   };
@@ -53,12 +53,12 @@ async function reviewPod(
   scope: ReviewScope,
 ): Promise<{ results: readonly PluginResult[]; affectedBy: ReadonlySet<LoadedWebhook> }> {
   const affectedBy = new Set<LoadedWebhook>();
-  let failure: PluginResult[] = [];
+  let rejectionResults: PluginResult[] = [];
   const { mutated, isRejected } = await callMutatingWebhooks(
     webhooks.map((webhook) => ({ webhook, reinvocationPolicy: webhook.registration.reinvocationPolicy })),
     request,
     {
-      match: ({ webhook }, current) => (selects(webhook, current) ? webhook : "skipped"),
+      match: ({ webhook }, current) => (matchesObjectSelector(webhook, current) ? webhook : "skipped"),
       async call(webhook: LoadedWebhook, current) {
         const mutators = applyExceptions(webhook.plugins.filter(mutatesNewPods), request, Date.now())
           .flatMap((plugin) => separateApplied(plugin, "mutate", request))
@@ -69,9 +69,10 @@ async function reviewPod(
           const hasFailed = result.denials.length > 0 || result.error !== undefined;
           if (hasFailed && mutator.enforcement === "enforce") {
             affectedBy.add(webhook);
-            const own = validators.filter(({ definition }) => definition === mutator.definition);
-            const concerned = result.denials.length > 0 ? own : validators;
-            failure = concerned.map((plugin) => ({ ...result, plugin, changes: [] }));
+            // A denial is only reported for the same plugin's validator, but an error is reported for all of them.
+            const samePlugin = validators.filter(({ definition }) => definition === mutator.definition);
+            const affected = result.denials.length > 0 ? samePlugin : validators;
+            rejectionResults = affected.map((plugin) => ({ ...result, plugin, changes: [] }));
             return "rejected";
           }
           if (result.changes.length > 0) affectedBy.add(webhook);
@@ -83,12 +84,12 @@ async function reviewPod(
     },
   );
   // After a denial or an error of a mutator, the validators do not run, because they would get an incomplete Pod.
-  const results = isRejected ? failure : await validate(validators, mutated, scope);
+  const results = isRejected ? rejectionResults : await validate(validators, mutated, scope);
   return { results, affectedBy };
 }
 
 /** Returns the labels of a namespace; undefined if the server has no cluster, or cannot read the Namespace. */
-async function readLabels(
+async function readNamespaceLabels(
   [plugin]: readonly LoadedPlugin[],
   namespace: string,
 ): Promise<Readonly<Record<string, string>> | undefined> {
@@ -110,16 +111,15 @@ function toUnenforced(result: PluginResult): PluginResult {
   return plugin.enforcement === "enforce" ? { ...result, plugin: { ...plugin, enforcement: "warn" } } : result;
 }
 
-/** Returns whether the `objectSelector` of a webhook matches the labels of a Pod. */
-function selects({ registration }: LoadedWebhook, { object }: AdmissionRequest): boolean {
-  // These labels can differ from the labels of the Pod's Deployment.
+/** Returns whether the `objectSelector` of a webhook matches the labels of a Pod, as opposed to its workload. */
+function matchesObjectSelector({ registration }: LoadedWebhook, { object }: AdmissionRequest): boolean {
   return matchesLabelSelector(registration.objectSelector ?? {}, object?.metadata?.labels);
 }
 
 /** Returns a plugin with the enforcement that it has for workloads. With `podTemplates: warn`, denials are warnings. */
 export function toTemplatePlugin(plugin: LoadedPlugin): LoadedPlugin {
-  const isLimited = plugin.podTemplates === "warn" && plugin.enforcement === "enforce";
-  return isLimited ? { ...plugin, enforcement: "warn", deniesPods: true } : plugin;
+  const onlyWarns = plugin.podTemplates === "warn" && plugin.enforcement === "enforce";
+  return onlyWarns ? { ...plugin, enforcement: "warn", deniesPods: true } : plugin;
 }
 
 /**
@@ -127,18 +127,18 @@ export function toTemplatePlugin(plugin: LoadedPlugin): LoadedPlugin {
  * `spec.hostNetwork` becomes `spec.template.spec.hostNetwork`.
  */
 function toTemplateResult(result: PluginResult, path: string): PluginResult {
-  const locate = (text: string) => (/^(?:metadata|spec)(?![\w-])/.test(text) ? `${path}.${text}` : text);
+  const addTemplatePath = (text: string) => (/^(?:metadata|spec)(?![\w-])/.test(text) ? `${path}.${text}` : text);
   return {
     ...result,
     plugin: toTemplatePlugin(result.plugin),
     denials: result.denials
-      // A denial with `retryAfterSeconds` is not about the template, and the controller will try again.
+      // Drop temporary denials, which aren't about the template. The controller retries if a real Pod gets one.
       .filter(({ retryAfterSeconds }) => retryAfterSeconds === undefined)
       .map(({ message, field, ...others }) => ({
         ...others,
-        message: locate(message),
-        ...(field !== undefined && { field: locate(field) }),
+        message: addTemplatePath(message),
+        ...(field !== undefined && { field: addTemplatePath(field) }),
       })),
-    warnings: result.warnings.map(locate),
+    warnings: result.warnings.map(addTemplatePath),
   };
 }

@@ -96,7 +96,7 @@ function createReviewer(
   connection: ClusterConnection | undefined,
 ): Reviewer {
   const { phase } = endpoint;
-  // The rules of a plugin are frozen, and V8 reads frozen lists several times slower than these copies.
+  // Copy the rules, because they are frozen, and V8 reads frozen arrays several times slower.
   const allRules = plugins.flatMap((plugin) =>
     structuredClone(plugin[phase]?.rules ?? []).map((rule) => ({ plugin, rule })),
   );
@@ -126,7 +126,7 @@ function createReviewer(
 
     let matched: readonly LoadedPlugin[] = matchPlugins(request);
     if (matched.length === 0 && reviewTemplate === undefined) return ALLOWED;
-    // Otherwise, an oversized workload would bypass the review of its Pod template.
+    // Include the plugins for Pod templates, or an oversized workload would bypass them.
     if (tooComplex !== undefined) matched = [...matched, ...findSkippedTemplatePlugins(request)];
     if (hasExceptions) {
       const cronJob = await findCronJob(matched, request, connection);
@@ -150,16 +150,20 @@ function copyRequest(request: AdmissionRequest): AdmissionRequest {
 }
 
 /**
- * Returns the result for objects that the plugins cannot review: a denial, or a warning if the request must stay possible.
- * It has the name and the enforcement of the first plugin. An error instead of a denial would allow the request if the
- * webhook's `failurePolicy` is `Ignore`.
+ * Denies a request whose objects are too complex to review, or only warns if it just removes finalizers. The denial is
+ * attributed to the first enforced plugin, if there is one. An error would fail open with `failurePolicy: Ignore`.
  */
 function handleTooComplex(plugins: readonly LoadedPlugin[], { reason, onlyRemovesFinalizers }: TooComplex): Outcome {
   const plugin = plugins.find(({ enforcement }) => enforcement === "enforce") ?? plugins[0];
   if (plugin === undefined) return ALLOWED;
   const message = `the object is too complex to review: ${reason}`;
-  // With `warn`, the request is allowed, the user gets a warning, and the server logs the result.
   const enforcement = onlyRemovesFinalizers && plugin.enforcement === "enforce" ? "warn" : plugin.enforcement;
-  const result = { plugin: { ...plugin, enforcement }, denials: [{ message }], changes: [] };
-  return combineResults([{ ...result, warnings: [], annotations: new Map() }]);
+  const result = {
+    plugin: { ...plugin, enforcement },
+    denials: [{ message }],
+    changes: [],
+    warnings: [],
+    annotations: new Map(),
+  };
+  return combineResults([result]);
 }

@@ -13,13 +13,13 @@ const LONG = 60_000;
 async function run(handle: Handler, timeoutMs = LONG, ownSeconds?: number) {
   const watch = observed();
   const testPlugin = plugin("one", { validate: handle });
-  const [step] = await loaded([
+  const [loadedPlugin] = await loaded([
     ownSeconds === undefined ? testPlugin : { plugin: testPlugin, timeoutSeconds: ownSeconds },
   ]);
-  if (step === undefined) throw new Error("not loaded");
+  if (loadedPlugin === undefined) throw new Error("not loaded");
   const request = podRequest();
   const deadline = performance.now() + timeoutMs;
-  const result = runHandler(step, "validate", request, {
+  const result = runHandler(loadedPlugin, "validate", request, {
     deadline,
     observer: watch.observer,
     scheduler: immediateScheduler,
@@ -158,8 +158,8 @@ describe("runHandler(plugin, phase, request, scope)", () => {
 
 describe("toPluginError(plugin, cause)", () => {
   it("has the code only of errors that a review can cause", async () => {
-    const [step] = await loaded([plugin("one", { validate() {} })]);
-    const codeOf = (cause: unknown) => toPluginError(step as never, cause).code;
+    const [loadedPlugin] = await loaded([plugin("one", { validate() {} })]);
+    const codeOf = (cause: unknown) => toPluginError(loadedPlugin as never, cause).code;
     expect(codeOf(new GatewrightError("GW_CONTEXT_ENDED", ""))).to.equal("GW_CONTEXT_ENDED");
     for (const cause of [new GatewrightError("GW_LISTEN", ""), { code: "GW_CONTEXT_ENDED" }, null]) {
       expect(codeOf(cause)).to.equal("GW_PLUGIN_ERROR");

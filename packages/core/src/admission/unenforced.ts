@@ -41,23 +41,18 @@ export function reportUnenforced(result: PluginResult): {
     message: string,
     { forUser = message, ...details }: Partial<UnenforcedResult> & { forUser?: string } = {},
   ): void => {
-    const applied = exception && { until: exception.until, reason: exception.reason };
-    unenforced.push({
-      plugin: name,
-      enforcement,
-      kind,
-      message,
-      ...details,
-      ...(applied && { exception: applied }),
-    });
+    const entry: UnenforcedResult = { plugin: name, enforcement, kind, message, ...details };
+    if (exception !== undefined) entry.exception = { until: exception.until, reason: exception.reason };
+    unenforced.push(entry);
     if (enforcement === "warn") warnings.push(`${prefix} ${forUser}`);
   };
-  // With `warn`, the user gets the plugin's own warnings as they are.
   if (enforcement === "audit") {
     for (const warning of result.warnings) add("warning", `would warn: ${warning}`);
-  } else warnings.push(...result.warnings);
+  } else {
+    warnings.push(...result.warnings);
+  }
   for (const denial of denials) {
-    // The client would try again, so the plugin has not decided yet.
+    // Skip temporary denials, which only ask the client to retry.
     if (denial.retryAfterSeconds !== undefined) continue;
     const { field, code } = denial;
     const verb = deniesPods ? "will deny the Pods" : "would deny";
@@ -67,7 +62,7 @@ export function reportUnenforced(result: PluginResult): {
     });
   }
   if (changes.length > 0) {
-    const forUser = `would change: ${describePatch(changes, true)}`;
+    const forUser = `would change: ${describePatch(changes, /* withValues */ true)}`;
     add("change", `would change: ${describePatch(changes)}`, { forUser });
   }
   if (error !== undefined) {

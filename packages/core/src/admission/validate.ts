@@ -40,7 +40,7 @@ async function validateUnenforced(
   const dryRun = { ...request, dryRun: true };
   if (plugin.mutate !== undefined && matches(plugin.mutate.rules, request)) {
     const { result, object } = await runMutator(plugin, dryRun, scope);
-    // After such a result, an enforced validator would not run. The mutating phase has reported the result.
+    // Skip the validator, as enforcement would, and don't repeat what the mutating phase has already reported.
     if (result.error !== undefined || result.denials.length > 0) {
       return { ...result, denials: [], warnings: [], changes: [], error: undefined };
     }

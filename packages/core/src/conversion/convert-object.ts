@@ -1,7 +1,6 @@
-import { isRecord } from "../json/values.ts";
+import { isPlain, isRecord } from "../json/values.ts";
 import { toFrozenData } from "../json/freeze.ts";
 import type { KubernetesObject } from "../k8s/object.ts";
-import { isPlain } from "../json/values.ts";
 import type { Conversion, ObjectInVersion, VersionConverter, VersionOf } from "./define-conversion.ts";
 
 /**
@@ -20,36 +19,37 @@ export function convertObject(conversion: Conversion, object: KubernetesObject, 
   const { resource, hub, versions } = conversion;
   const [group] = resource.split("/");
   const known = [hub, ...Object.keys(versions)];
-  const findVersion = (apiVersion: string): string => {
+  const resolveVersion = (apiVersion: string): string => {
     const found = known.find((name) => `${group}/${name}` === apiVersion);
     if (found !== undefined) return found;
     throw new Error(`the conversion of ${resource} does not know ${apiVersion}; it knows ${known.join(", ")}`);
   };
-  const [from, to] = [findVersion(object.apiVersion), findVersion(`${group}/${version}`)];
+  const from = resolveVersion(object.apiVersion);
+  const to = resolveVersion(`${group}/${version}`);
   if (from === to) return object;
-  const step = (input: KubernetesObject, name: string, method: keyof VersionConverter, target: string) => {
+  const runConverter = (input: KubernetesObject, name: string, method: keyof VersionConverter, target: string) => {
     try {
-      return complete(versions[name]?.[method](toFrozenData(input)), input, `${group}/${target}`);
+      return toConvertedObject(versions[name]?.[method](toFrozenData(input)), input, `${group}/${target}`);
     } catch (cause) {
       const reason = cause instanceof Error ? cause.message : "it threw a value that is not an Error";
       throw new Error(`${name}.${method} failed: ${reason}`, { cause });
     }
   };
-  // For a server-side apply, the API server can remove `metadata`, or send null as its labels or annotations.
+  // Normalize `metadata`, which can be missing or have null labels and annotations during a server-side apply.
   const metadata = Object.fromEntries(Object.entries(object.metadata ?? {}).filter(([, value]) => value !== null));
   const source = { ...object, metadata };
-  const inHub = from === hub ? source : step(source, from, "toHub", hub);
-  return to === hub ? inHub : step(inHub, to, "fromHub", to);
+  const inHub = from === hub ? source : runConverter(source, from, "toHub", hub);
+  return to === hub ? inHub : runConverter(inHub, to, "fromHub", to);
 }
 
 /**
- * Returns a copy of a function's result, with the fields that the API server checks.
+ * Validates and copies a converter's result, and restores the kind and the metadata that a conversion can't change.
  *
  * Source: `restoreObjectMeta` in apiextensions-apiserver/pkg/apiserver/conversion/webhook_converter.go
  */
-function complete(result: unknown, input: KubernetesObject, apiVersion: string): KubernetesObject {
+function toConvertedObject(result: unknown, input: KubernetesObject, apiVersion: string): KubernetesObject {
   if (result instanceof Promise) {
-    // Otherwise, its rejection would end the process.
+    // Prevent an unhandled rejection, which would crash the process.
     result.catch(() => {});
     throw new TypeError("it returned a promise, but a conversion must be synchronous");
   }
@@ -60,8 +60,8 @@ function complete(result: unknown, input: KubernetesObject, apiVersion: string):
     const replacement = isRecord(returned) ? returned[key] : undefined;
     if (replacement === undefined || replacement === null) continue;
     const entries = Object.entries(replacement).filter(([, value]) => value !== undefined);
-    const [wrong] = entries.find(([, value]) => typeof value !== "string") ?? [];
-    if (wrong !== undefined) throw new TypeError(`metadata.${key}["${wrong}"] is not a string`);
+    const [invalidKey] = entries.find(([, value]) => typeof value !== "string") ?? [];
+    if (invalidKey !== undefined) throw new TypeError(`metadata.${key}["${invalidKey}"] is not a string`);
     if (entries.length === 0) delete metadata[key];
     else metadata[key] = Object.fromEntries(entries);
   }
@@ -70,10 +70,11 @@ function complete(result: unknown, input: KubernetesObject, apiVersion: string):
 
 /** Rejects the values that `JSON.stringify` would silently lose. */
 function expectJson(key: string, value: unknown): unknown {
-  const isLost =
-    typeof value === "number"
-      ? !Number.isFinite(value)
-      : typeof value === "function" || typeof value === "symbol" || (isRecord(value) && !isPlain(value));
-  if (!isLost) return value;
-  throw new TypeError(`the value of "${key}" is not JSON${typeof value === "number" ? `: ${value}` : ""}`);
+  if (typeof value === "number" && !Number.isFinite(value)) {
+    throw new TypeError(`the value of "${key}" is not JSON: ${value}`);
+  }
+  if (typeof value === "function" || typeof value === "symbol" || (isRecord(value) && !isPlain(value))) {
+    throw new TypeError(`the value of "${key}" is not JSON`);
+  }
+  return value;
 }

@@ -47,8 +47,9 @@ export function validateConversions(conversions: readonly Conversion[] | undefin
     const add = (message: string, ...path: string[]) =>
       issues.push(createIssue(toJsonPointer("conversions", index, ...path), message));
     const [group = ""] = resource.split("/");
-    if (!isCustomGroup(group))
+    if (!isCustomGroup(group)) {
       add(`${group} is built in, and API servers convert its resources themselves`, "resource");
+    }
     if (Object.hasOwn(versions, hub)) add("is the hub, which needs no functions: remove it", "versions", hub);
     if (conversions.findIndex((other) => other.resource === resource) < index) {
       add(`${resource} already has a conversion: list all versions in one conversion`, "resource");

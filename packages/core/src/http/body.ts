@@ -9,7 +9,7 @@ import type { Buffers } from "../limits/buffers.ts";
 export const DEFAULT_MAX_REQUEST_BYTES = 20 * 1024 * 1024;
 
 /** Memory that Node needs for each chunk of a body in addition to its content, in bytes. */
-const CHUNK_BYTES = 1_024;
+const CHUNK_OVERHEAD_BYTES = 1_024;
 
 /**
  * Reads the chunks of a request body. Returns undefined if the client closes the connection first.
@@ -42,9 +42,9 @@ export function readBody(ctx: Context, maxBytes: number, buffers: Buffers): Prom
       received += chunk.length;
       if (received > maxBytes) return reject(tooLarge());
       chunks.push(chunk);
-      buffers.take(socket, chunk.length + CHUNK_BYTES);
+      buffers.take(socket, chunk.length + CHUNK_OVERHEAD_BYTES);
     });
-    // The listeners stay until the end of the review, and must not keep the chunks.
+    // Empty the array, or these listeners would keep the chunks in memory until the review has finished.
     request.on("end", () => resolve(chunks.splice(0)));
     request.on("close", () => resolve(undefined));
   });

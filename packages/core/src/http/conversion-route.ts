@@ -15,7 +15,7 @@ import { type DecodedConversionReview, decodeConversionReview } from "./decode-r
 import { createDurationHistogram, type Metrics } from "./metrics.ts";
 import type { Route } from "./route-runner.ts";
 
-/** Time after which a long list lets other requests run, in milliseconds. */
+/** How long a batch of conversions runs before it yields to the event loop. */
 const TURN_MS = 10;
 
 /** Maximum length of a failure's message, because it contains names from the request. */
@@ -58,7 +58,7 @@ export function createConversionRoutes(
           const version = await convertAll(conversion, decoded, deadline, runBatch);
           response = { uid, result: { status: "Success" }, convertedObjects: objects };
           endTimer({ result: "success" });
-          // Only an object proves that the version is known, and clients must not choose labels.
+          // Skip empty lists, whose version isn't validated, so that clients can't create arbitrary label values.
           if (objects.length > 0) converted.inc({ crd, version }, objects.length);
           log.debug(fields, "converted");
         } catch (error) {
@@ -100,9 +100,10 @@ async function convertAll(
       objects[index++] = result;
     } while (index < objects.length && performance.now() < turnEnd);
   };
-  // A ConversionReview names no user. Lists across namespaces share a key, so that one tenant's writes can't block them.
-  const [namespace, other] = new Set(objects.map(getNamespace));
-  const sender = { namespace: other === undefined ? namespace : "*" };
+  // Key the circuit breaker by namespace, because a ConversionReview has no user. Lists across namespaces get their own
+  // key, so that one tenant's writes can't block them.
+  const [firstNamespace, secondNamespace] = new Set(objects.map(getNamespace));
+  const sender = { namespace: secondNamespace === undefined ? firstNamespace : "*" };
   while (index < objects.length) {
     if (performance.now() > deadline) throw new Error(`timed out after ${index} of ${objects.length} objects`);
     try {
@@ -111,13 +112,13 @@ async function convertAll(
       const object = formatObject((objects[index] ?? objects.at(-1)) as KubernetesObject);
       throw new Error(`cannot convert ${object} to ${version}: ${(error as Error).message}`, { cause: error });
     }
-    // A timer lets the event loop go idle, which the limiter of reviews waits for.
+    // Yield with a timer, because the admission limiter waits for the event loop to go idle.
     if (index < objects.length) await delay(1);
   }
   return version;
 }
 
-/** Returns at most 63 characters, because a forged request can have any value. */
+/** Truncates the namespace to the longest valid name, because a forged request can contain anything. */
 function getNamespace({ metadata }: KubernetesObject): string {
   return typeof metadata?.namespace === "string" ? metadata.namespace.slice(0, 63) : "";
 }
@@ -130,14 +131,15 @@ function createBatchRunner(conversion: Conversion, log: Logger): BatchRunner {
   const watchdog = getWatchdog(log);
   return async (sender, convertBatch) => {
     // Only the user's functions are watched, because our copies of a large object take longer than they do.
-    const start = (watched?: WatchedCall) => convertBatch(wrap(conversion, (code) => run(code, { sender, watched })));
+    const start = (watched?: WatchedCall) =>
+      convertBatch(wrapConverters(conversion, (code) => run(code, { sender, watched })));
     if (watchdog === undefined) start();
     else await watchdog.isolate((onTerminated) => start(watchdog.watch(sender, onTerminated)));
   };
 }
 
 /** Returns a conversion whose functions run inside of `around`. */
-function wrap(conversion: Conversion, around: <T>(code: () => T) => T): Conversion {
+function wrapConverters(conversion: Conversion, around: <T>(code: () => T) => T): Conversion {
   const versions = Object.entries(conversion.versions).map(([name, converter]): [string, VersionConverter] => [
     name,
     {

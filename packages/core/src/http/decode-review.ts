@@ -28,19 +28,22 @@ export const MAX_VALUES = 2 ** 18;
  */
 const MAX_UPDATE_VALUES = 3 * MAX_VALUES;
 
-/** Maximum number of JSON values in a review. API servers send an object of 3 MiB and an old one of 1.5 MiB: `{},{},…` */
+/**
+ * Maximum number of JSON values in any body. It covers the most that an API server can send: an object of 3 MiB and an
+ * old one of 1.5 MiB, both filled with `{},{},…`.
+ */
 const MAX_SENT_VALUES = 3.25 * 2 ** 20;
 
 /** Maximum number of integers in a review that JavaScript rounds. */
 const MAX_LARGE_INTEGERS = 2 ** 18;
 
-/** Maximum number of levels in a review, because plugins can use recursive functions. API servers accept 10,000. */
+/** Maximum nesting depth of a review, so that plugins can safely use recursion. API servers accept 10,000. */
 export const MAX_LEVELS = 1_000;
 
 /** Maximum length of a uid, a namespace or a username, because the server and its plugins keep them after a review. */
 const MAX_NAME_LENGTH = 4_096;
 
-/** Memory of an object or list and its copy, in bytes, by measurement. */
+/** Measured memory overhead of one parsed object or array, including a mutator's copy. */
 const CONTAINER_BYTES = 400;
 
 /**
@@ -50,7 +53,7 @@ const CONTAINER_BYTES = 400;
  * @internal
  */
 export function decodeReview(body: readonly Buffer[]): DecodedReview {
-  const { review, digits, memory, values, isDeep, hasTooMany } = parseBody(body);
+  const { review, digits, memory, values, isTooDeep, hasTooManyLargeIntegers } = parseBody(body);
   const { apiVersion, kind, request } = isRecord(review) ? review : {};
   if (kind !== "AdmissionReview") throw badRequest("the body is not an AdmissionReview");
   if (apiVersion !== "admission.k8s.io/v1" && apiVersion !== "admission.k8s.io/v1beta1") {
@@ -67,14 +70,10 @@ export function decodeReview(body: readonly Buffer[]): DecodedReview {
   }
   const decoded: DecodedReview = { apiVersion, request, digits, memory };
   const maxValues = request.operation === "UPDATE" ? MAX_UPDATE_VALUES : MAX_VALUES;
-  const problem = isDeep
-    ? `${MAX_LEVELS} levels`
-    : values > maxValues
-      ? `${maxValues} values`
-      : hasTooMany
-        ? `${MAX_LARGE_INTEGERS} large integers`
-        : undefined;
-  return problem === undefined ? decoded : withoutObjects(decoded, problem);
+  if (isTooDeep) return withoutObjects(decoded, `${MAX_LEVELS} levels`);
+  if (values > maxValues) return withoutObjects(decoded, `${maxValues} values`);
+  if (hasTooManyLargeIntegers) return withoutObjects(decoded, `${MAX_LARGE_INTEGERS} large integers`);
+  return decoded;
 }
 
 export interface DecodedConversionReview extends Pick<DecodedReview, "digits" | "memory"> {
@@ -85,8 +84,8 @@ export interface DecodedConversionReview extends Pick<DecodedReview, "digits" | 
 }
 
 /**
- * Maximum number of JSON values in each object of a ConversionReview. A stored object must not exceed it, because it would
- * fail each list. API servers send at most 2 MiB to etcd, and three bytes have at most two values: `{},`
+ * Maximum number of JSON values in each object of a ConversionReview. It must cover any stored object, or one object
+ * could break every list. API servers store at most 2 MiB, and the densest JSON (`{},`) has two values in three bytes.
  */
 const MAX_CONVERTED_VALUES = 1.5 * 2 ** 20;
 
@@ -96,20 +95,22 @@ const MAX_CONVERTED_VALUES = 1.5 * 2 ** 20;
  * @throws BadRequestError with status 400, or 413 for too many values
  */
 export function decodeConversionReview(body: readonly Buffer[]): DecodedConversionReview {
-  const { review, digits, memory, values, isDeep, hasTooMany } = parseBody(body);
+  const { review, digits, memory, values, isTooDeep, hasTooManyLargeIntegers } = parseBody(body);
   const { apiVersion, kind, request } = isRecord(review) ? review : {};
   if (kind !== "ConversionReview") throw badRequest("the body is not a ConversionReview");
   if (apiVersion !== "apiextensions.k8s.io/v1" && apiVersion !== "apiextensions.k8s.io/v1beta1") {
     throw badRequest("apiVersion must be apiextensions.k8s.io/v1 or apiextensions.k8s.io/v1beta1");
   }
-  if (hasTooMany) throw new BadRequestError(413, `the body has more than ${MAX_LARGE_INTEGERS} large integers`);
+  if (hasTooManyLargeIntegers) {
+    throw new BadRequestError(413, `the body has more than ${MAX_LARGE_INTEGERS} large integers`);
+  }
   const { uid, desiredAPIVersion, objects } = isRecord(request) ? request : {};
   if (typeof uid !== "string" || typeof desiredAPIVersion !== "string") {
     throw badRequest("the ConversionReview has no request");
   }
   expectName("uid", uid);
   expectName("desiredAPIVersion", desiredAPIVersion);
-  if (!Array.isArray(objects) || !objects.every(isObject)) {
+  if (!Array.isArray(objects) || !objects.every(isKubernetesObject)) {
     throw badRequest("objects must be a list of objects with apiVersion and kind");
   }
   return {
@@ -118,7 +119,7 @@ export function decodeConversionReview(body: readonly Buffer[]): DecodedConversi
     digits,
     memory,
     findExceededLimit(object) {
-      if (isDeep && inspectJson(object).isDeep) return `${MAX_LEVELS} levels`;
+      if (isTooDeep && inspectJson(object).isTooDeep) return `${MAX_LEVELS} levels`;
       const isLarge =
         values > MAX_CONVERTED_VALUES && countValues(Buffer.from(JSON.stringify(object))) > MAX_CONVERTED_VALUES;
       return isLarge ? `${MAX_CONVERTED_VALUES} values` : undefined;
@@ -126,31 +127,31 @@ export function decodeConversionReview(body: readonly Buffer[]): DecodedConversi
   };
 }
 
-function isObject(value: unknown): value is KubernetesObject {
+function isKubernetesObject(value: unknown): value is KubernetesObject {
   if (!isRecord(value) || !isRecord(value["metadata"] ?? {})) return false;
   return typeof value["apiVersion"] === "string" && typeof value["kind"] === "string";
 }
 
-/** Parses a body, and measures it. If it `hasTooMany` large integers, they are rounded. */
+/** Parses a body and measures its complexity. Large integers keep their exact digits, unless there are too many. */
 function parseBody(body: readonly Buffer[]) {
   const bytes = countBytes(body);
-  // Smaller bodies can't exceed any limit on values.
+  // Only count the values of a body that is large enough to exceed a limit.
   const large = bytes > MAX_VALUES ? Buffer.concat(body) : undefined;
   const values = large === undefined ? 0 : countValues(large);
-  // Parsed JSON can take 20 times as much memory as its text.
+  // Reject before parsing, because parsed JSON can take 20 times as much memory as its text.
   if (values > MAX_SENT_VALUES) throw new BadRequestError(413, "the body has too many values");
   const text = large?.toString() ?? decodeUtf8(body);
   let review = parse(text, JSON.parse);
-  const { isDeep, largeIntegers, containers } = inspectJson(review);
+  const { isTooDeep, largeIntegers, containers } = inspectJson(review);
   let digits: IntegerDigits = new Map();
-  const hasTooMany = largeIntegers > MAX_LARGE_INTEGERS;
-  if (largeIntegers > 0 && !hasTooMany) {
-    // Releases the first result, which can take 100 MB.
+  const hasTooManyLargeIntegers = largeIntegers > MAX_LARGE_INTEGERS;
+  if (largeIntegers > 0 && !hasTooManyLargeIntegers) {
+    // Drop the first result before parsing again, because it can take 100 MB.
     review = undefined;
     ({ value: review, digits } = parse(text, parseJson));
   }
   const memory = 3 * bytes + CONTAINER_BYTES * containers;
-  return { review, digits, memory, values, isDeep, hasTooMany };
+  return { review, digits, memory, values, isTooDeep, hasTooManyLargeIntegers };
 }
 
 const utf8 = new TextDecoder("utf-8", { ignoreBOM: true });
@@ -167,7 +168,7 @@ function withoutObjects(decoded: DecodedReview, limit: string): DecodedReview {
   const { operation, object, oldObject } = request;
   request.object = null;
   request.oldObject = null;
-  // Plugins can protect an object from deletion by its labels.
+  // Still review a deletion with just the metadata, so that plugins can protect objects by their labels.
   if (operation === "DELETE") return { ...decoded, request: withMetadata(request, oldObject) };
   const onlyRemovesFinalizers = operation === "UPDATE" && removesOnlyFinalizers(object, oldObject);
   return { ...decoded, tooComplex: { reason: `it has more than ${limit}`, onlyRemovesFinalizers } };
@@ -184,20 +185,21 @@ function parse<T>(text: string, parser: (text: string) => T): T {
   try {
     return parser(text);
   } catch {
-    // V8's message quotes the body, which may be a Secret.
+    // Discard V8's message, because it quotes the body, which may be a Secret.
     throw badRequest("the body is not JSON");
   }
 }
 
-const [QUOTE, BACKSLASH, COMMA, COLON, LIST, OBJECT] = new TextEncoder().encode('"\\,:[{');
+const [QUOTE, BACKSLASH, COMMA, COLON, OPEN_BRACKET, OPEN_BRACE] = new TextEncoder().encode('"\\,:[{');
 
 /** Counts the values of a JSON text without parsing it. Objects, lists and members of objects count twice. */
 function countValues(json: Buffer): number {
   let values = 0;
   for (let at = 0; at < json.length; at++) {
     const byte = json[at];
-    if (byte === COMMA || byte === COLON || byte === LIST || byte === OBJECT) values++;
+    if (byte === COMMA || byte === COLON || byte === OPEN_BRACKET || byte === OPEN_BRACE) values++;
     if (byte !== QUOTE) continue;
+    // Skip to the end of the string.
     for (at++; at < json.length && json[at] !== QUOTE; at++) if (json[at] === BACKSLASH) at++;
   }
   return values;
@@ -208,13 +210,13 @@ function countValues(json: Buffer): number {
  * `MAX_LEVELS`.
  */
 function inspectJson(json: unknown) {
-  const found = { isDeep: false, largeIntegers: 0, containers: 0 };
+  const found = { isTooDeep: false, largeIntegers: 0, containers: 0 };
   const visit = (value: unknown, level: number): void => {
     if (isLargeInteger(value)) found.largeIntegers++;
     if (typeof value !== "object" || value === null) return;
     found.containers++;
     if (level > MAX_LEVELS) {
-      found.isDeep = true;
+      found.isTooDeep = true;
     } else if (Array.isArray(value)) {
       for (const item of value) visit(item, level + 1);
     } else {
@@ -234,7 +236,7 @@ function isRequest(value: unknown): value is AdmissionRequest {
   return ["kind", "resource", "userInfo"].every((field) => isRecord(value[field]));
 }
 
-/** Adds the metadata of a deleted object to its request, without `managedFields`, which can also have many levels. */
+/** Adds the metadata of a deleted object to its request, without `managedFields`, which can be deeply nested too. */
 function withMetadata(request: AdmissionRequest, deleted: AdmissionRequest["oldObject"]): AdmissionRequest {
   const { apiVersion = "", kind = "", metadata: { managedFields: _, ...metadata } = {} } = deleted ?? {};
   return { ...request, oldObject: { apiVersion, kind, metadata } };
@@ -243,7 +245,7 @@ function withMetadata(request: AdmissionRequest, deleted: AdmissionRequest["oldO
 /** Returns whether an update only removes finalizers, which must stay possible for each stored object. */
 function removesOnlyFinalizers(object: AdmissionObject | null, oldObject: AdmissionObject | null): boolean {
   const split = (stored: AdmissionObject | null) => {
-    // The API server changes the other two fields with each update.
+    // Ignore `managedFields` and `resourceVersion`, which the API server changes with each update.
     const {
       finalizers = [],
       managedFields: _,

@@ -19,8 +19,8 @@ describe("recordDenials(connect, log, around): AroundReview", () => {
     const request = podRequest({ namespace: "shop", object: { metadata: { ownerReferences } } });
     const denials = [{ plugin: "tags", message: "no tag" }];
     const outcome: Outcome = { ...ALLOWED, kind: "deny", denials };
-    for (const facts of [{ dryRun: true }, {}, {}]) {
-      const review = { endpoint: {} as never, headers: {}, request: { ...request, ...facts } };
+    for (const overrides of [{ dryRun: true }, {}, {}]) {
+      const review = { endpoint: {} as never, headers: {}, request: { ...request, ...overrides } };
       expect(await record(review, async () => outcome)).to.equal(outcome);
     }
     await settled();
@@ -32,7 +32,7 @@ describe("recordDenials(connect, log, around): AroundReview", () => {
   });
 
   it("selects the denied object as kubectl describe and kubectl events --for do", async () => {
-    const getInvolved = async (facts: Partial<AdmissionRequest>): Promise<object> => {
+    const getInvolved = async (overrides: Partial<AdmissionRequest>): Promise<object> => {
       const events: { involvedObject: object }[] = [];
       const cluster = {
         ...createRecordedCluster(),
@@ -42,7 +42,7 @@ describe("recordDenials(connect, log, around): AroundReview", () => {
       } as never;
       const record = recordDenials(async () => cluster, silentLogger);
       const denials = [{ plugin: "tags", message: "no tag" }];
-      const request = { ...podRequest({ namespace: "shop" }), ...facts };
+      const request = { ...podRequest({ namespace: "shop" }), ...overrides };
       const review = { endpoint: {} as never, headers: {}, request };
       await record(review, async () => ({ ...ALLOWED, kind: "deny", denials }));
       await settled();
@@ -116,12 +116,12 @@ describe("recordDenials(connect, log, around): AroundReview", () => {
     const record = recordDenials(async () => ({ ...createRecordedCluster(), apply }) as never, silentLogger);
     const long = "x".repeat(250_000);
     const { kind, resource } = podRequest();
-    for (const facts of [
+    for (const overrides of [
       { kind: { ...kind, kind: long } },
       { resource: { ...resource, version: long } },
       { operation: "UPDATE", oldObject: { metadata: { uid: long } } } as const,
     ]) {
-      const review = { endpoint: {} as never, headers: {}, request: { ...podRequest(), ...facts } };
+      const review = { endpoint: {} as never, headers: {}, request: { ...podRequest(), ...overrides } };
       await record(review, async () => ({ ...ALLOWED, kind: "deny", denials: [{ plugin: "tags", message: "no" }] }));
     }
     await settled();

@@ -11,6 +11,8 @@ const MAX_EVENTS = 100;
 const WINDOW_MS = 600_000;
 /** Maximum length of the reference to a denied object as JSON. Only forged reviews have longer ones. */
 const MAX_REFERENCE_LENGTH = 2_048;
+const MAX_MESSAGE_LENGTH = 1_024;
+const MAX_NAME_LENGTH = 253;
 
 /**
  * Wraps reviews, and writes a Kubernetes Event about each denied request. The Event belongs to the denied object, or to
@@ -26,7 +28,7 @@ export function recordDenials(
   return async (review, next) => {
     const outcome = await around(review, next);
     const { request } = review;
-    // The client tries again after a denial with `retryAfterSeconds`.
+    // Ignore temporary denials, which the client retries.
     const denial = outcome.denials.find(({ retryAfterSeconds }) => retryAfterSeconds === undefined);
     if (denial === undefined || request.dryRun) return outcome;
     const event = createEvent(request, denial);
@@ -36,11 +38,11 @@ export function recordDenials(
     for (const [writtenKey, at] of written) if (at < now - WINDOW_MS) written.delete(writtenKey);
     if (written.has(key) || written.size >= MAX_EVENTS) return outcome;
     written.set(key, now);
-    // The user need not wait for the Event.
+    // Write the Event in the background, so that it doesn't delay the response.
     void connect()
       .then(async (cluster) => {
-        const found = { ...event, involvedObject: await addUid(event.involvedObject, cluster) };
-        await cluster.apply("v1/events", found, { fieldManager: "gatewright-events" });
+        const eventWithUid = { ...event, involvedObject: await addUid(event.involvedObject, cluster) };
+        await cluster.apply("v1/events", eventWithUid, { fieldManager: "gatewright-events" });
       })
       .catch((err: unknown) => log.warn({ err, event: key }, "cannot write an Event"));
     return outcome;
@@ -55,6 +57,7 @@ function createEvent(request: AdmissionRequest, { plugin, message }: PluginDenia
   const { username = "" } = userInfo;
   const id = JSON.stringify([involved, plugin, username, operation, resource.resource]);
   const time = new Date().toISOString().replace(/\.\d+Z$/, "Z");
+  const action = `${operation} of ${resource.resource} ${JSON.stringify(name)} by ${JSON.stringify(username)}`;
   return {
     apiVersion: "v1",
     kind: "Event",
@@ -69,11 +72,7 @@ function createEvent(request: AdmissionRequest, { plugin, message }: PluginDenia
     count: 1,
     firstTimestamp: time,
     lastTimestamp: time,
-    message:
-      `${plugin} denied ${operation} of ${resource.resource} ${JSON.stringify(name)} by ${JSON.stringify(username)}: ${message}`.slice(
-        0,
-        1_024,
-      ),
+    message: `${plugin} denied ${action}: ${message}`.slice(0, MAX_MESSAGE_LENGTH),
     source: { component: "gatewright" },
   };
 }
@@ -82,8 +81,8 @@ interface InvolvedObject extends Workload {
   readonly namespace?: string;
 }
 
-/** Kinds of objects with a subresource that has another kind, such as the Eviction of a Pod. */
-const KINDS = new Map([
+/** The kind of a subresource's parent, by resource. The request only has the subresource's kind, such as Eviction. */
+const PARENT_KINDS = new Map([
   ["pods", "Pod"],
   ["deployments", "Deployment"],
   ["replicasets", "ReplicaSet"],
@@ -97,10 +96,10 @@ function findInvolvedObject(request: AdmissionRequest): InvolvedObject {
   const workload = operation === "CREATE" ? findWorkload(request) : undefined;
   if (workload !== undefined) return { ...workload, ...namespaceOption };
   const { metadata } = oldObject ?? object ?? {};
-  // Admission runs before validation, so a new name can have any length.
-  const name = (request.name || metadata?.name || "").slice(0, 253);
-  const kind = subResource === undefined ? request.kind.kind : KINDS.get(resource.resource);
-  // An object with `generateName` has no name yet.
+  // Truncate the name, which the API server may not have validated yet.
+  const name = (request.name || metadata?.name || "").slice(0, MAX_NAME_LENGTH);
+  const kind = subResource === undefined ? request.kind.kind : PARENT_KINDS.get(resource.resource);
+  // Fall back to the Namespace if we can't identify the object, such as one that only has a `generateName`.
   if (namespace !== undefined && (name === "" || kind === undefined)) {
     return { apiVersion: "v1", kind: "Namespace", name: namespace, namespace };
   }
@@ -115,7 +114,7 @@ function findInvolvedObject(request: AdmissionRequest): InvolvedObject {
   };
 }
 
-const RESOURCES: Readonly<Record<string, string>> = {
+const RESOURCES_BY_KIND: Readonly<Record<string, string>> = {
   "v1/Pod": "v1/pods",
   "apps/v1/Deployment": "apps/v1/deployments",
   "batch/v1/CronJob": "batch/v1/cronjobs",
@@ -124,9 +123,9 @@ const RESOURCES: Readonly<Record<string, string>> = {
 /** Adds the uid of an existing object, because `kubectl describe` shows only Events with this uid. */
 async function addUid(involved: InvolvedObject, cluster: Pick<ClusterConnection, "get">): Promise<InvolvedObject> {
   const { apiVersion, kind, name, namespace } = involved;
-  const resource = RESOURCES[`${apiVersion}/${kind}`];
+  const resource = RESOURCES_BY_KIND[`${apiVersion}/${kind}`];
   if (involved.uid !== undefined || resource === undefined || namespace === undefined) return involved;
-  // `kubectl events --for` also shows Events without a uid.
+  // Ignore a failed lookup, because `kubectl events --for` still shows an Event without a uid.
   const found = await cluster.get(resource, name, { namespace }).catch(() => undefined);
   const uid = found?.metadata?.uid;
   return uid === undefined ? involved : { ...involved, uid };

@@ -101,7 +101,7 @@ describe("toAdmissionResponse(request, outcome): AdmissionResponse", () => {
     const ownerReferences = [{ kind: "StatefulSet", name: "db", controller: true }];
     const created = podRequest({ namespace: "shop", object: { metadata: { ownerReferences } } });
     const outcome = denied({ plugin: "a", message: "runs as root" });
-    const messageOf = (facts: object) => toAdmissionResponse({ ...created, ...facts }, outcome).status?.message;
+    const messageOf = (overrides: object) => toAdmissionResponse({ ...created, ...overrides }, outcome).status?.message;
     expect(messageOf({})).to.equal("runs as root (from StatefulSet shop/db)");
     // The message names no workload, because a user who updates a Pod knows its workload.
     expect(messageOf({ operation: "UPDATE" })).to.equal("runs as root");
@@ -112,9 +112,9 @@ describe("toAdmissionResponse(request, outcome): AdmissionResponse", () => {
       ["constructor", "a"],
       ["team", "b"],
     ]);
-    const said = { warnings: ["one\ntwo"], auditAnnotations };
+    const findings = { warnings: ["one\ntwo"], auditAnnotations };
     for (const outcome of [ALLOWED, denied({ plugin: "a", message: "no" })]) {
-      expect(toAdmissionResponse(request, { ...outcome, ...said })).to.deep.include({
+      expect(toAdmissionResponse(request, { ...outcome, ...findings })).to.deep.include({
         warnings: ["one", "two"],
         auditAnnotations: { constructor: "a", team: "b" },
       });

@@ -9,6 +9,7 @@ import type {
 import { formatWorkload } from "../k8s/workload.ts";
 import { formatDenial } from "../admission/handler-context.ts";
 import type { Outcome } from "../admission/outcome.ts";
+import { truncateWarnings } from "./warnings.ts";
 
 /**
  * Returns the response to an admission request as the JSON text of an AdmissionReview. The HTTP route uses
@@ -91,19 +92,19 @@ function getStatus(request: AdmissionRequest, { denials }: Outcome, workload: st
   const [first] = denials;
   const causes: StatusCause[] = [];
   let text = "";
-  let wait: number | undefined;
+  let longestRetrySeconds: number | undefined;
   for (const denial of denials) {
     const { message, field, reason = "Forbidden", retryAfterSeconds } = denial;
     causes.push(field === undefined ? { reason, message } : { reason, message, field });
     text = text === "" ? formatDenial(denial) : `${text}; ${formatDenial(denial)}`;
-    if (retryAfterSeconds !== undefined) wait = Math.max(wait ?? 0, retryAfterSeconds);
+    if (retryAfterSeconds !== undefined) longestRetrySeconds = Math.max(longestRetrySeconds ?? 0, retryAfterSeconds);
   }
   let reason = first?.reason ?? "Forbidden";
-  // For `Invalid`, kubectl omits the name of the webhook, which users need for all other denials.
+  // Avoid `Invalid` for mixed denials, because kubectl would omit the webhook's name, which the others need.
   if (reason === "Invalid" && causes.some((cause) => cause.reason !== "Invalid")) reason = "Forbidden";
   const subject = reason === "Invalid" ? getSubject(request) : undefined;
   if (subject !== undefined) {
-    // kubectl prints each cause as `field: message`, even without a field.
+    // Give every cause a field, because kubectl prints `field: message` even if it's empty.
     for (const cause of causes) cause.field ||= "object";
     // Source: `NewInvalid` in apimachinery/pkg/api/errors/errors.go
     const { group, kind, name } = subject;
@@ -114,59 +115,17 @@ function getStatus(request: AdmissionRequest, { denials }: Outcome, workload: st
     message: workload === undefined ? text : `${text} (from ${workload})`,
     reason,
     code: first?.code ?? STATUS_CODES.get(reason) ?? 403,
-    details: { ...subject, causes, ...(wait !== undefined && { retryAfterSeconds: wait }) },
+    details: {
+      ...subject,
+      causes,
+      ...(longestRetrySeconds !== undefined && { retryAfterSeconds: longestRetrySeconds }),
+    },
   };
 }
 
 function getSubject({ kind: { group, kind }, name, object, oldObject }: AdmissionRequest) {
   const metadata = (object ?? oldObject)?.metadata;
-  // The API server generates a name only after the mutating webhooks.
+  // Fall back to `generateName`, because the API server generates the name only after the mutating webhooks.
   const names = [name, metadata?.name, metadata?.generateName];
   return { ...(group && { group }), kind, name: names.find((text) => typeof text === "string" && text !== "") ?? "" };
-}
-
-// Limits of kube-apiserver, in characters: for all warnings together, and for each warning if the total is too long.
-// kube-apiserver then drops further warnings (apiserver/pkg/endpoints/filters/warning.go). It also drops a warning with
-// a control character (apimachinery/pkg/util/net/http.go, NewWarningHeader).
-const TOTAL = 4_096;
-const EACH = 256;
-const ROOM_FOR_THE_COUNT = 32;
-
-/**
- * Splits the warnings for a user into lines, and shortens them to 4,096 characters in total. kube-apiserver does not
- * accept more.
- */
-export function truncateWarnings(warnings: readonly string[]): string[] {
-  const lines = warnings.flatMap((warning) => warning.split(/\r\n|[\n\r\u0085\u2028\u2029]/));
-  const printable = lines.map((line) => escape(line).trim()).filter((line) => line !== "");
-  const unique = [...new Set(printable)];
-  if (unique.reduce((sum, line) => sum + length(line), 0) <= TOTAL) return unique;
-  return asManyAsFit(unique.map(shorten));
-}
-
-function asManyAsFit(lines: string[]): string[] {
-  const ends: number[] = [];
-  let end = 0;
-  for (const line of lines) ends.push((end += length(line)));
-  if (end <= TOTAL) return lines;
-  const fittingCount = ends.filter((reached) => reached <= TOTAL - ROOM_FOR_THE_COUNT).length;
-  return [...lines.slice(0, fittingCount), `and ${lines.length - fittingCount} more warnings`];
-}
-
-function escape(text: string): string {
-  return text.toWellFormed().replace(/\p{Cc}/gu, (character) => (character === "\t" ? " " : `\\u${hex(character)}`));
-}
-
-function hex(character: string): string {
-  return character.charCodeAt(0).toString(16).padStart(4, "0");
-}
-
-function length(text: string): number {
-  // The API server counts Unicode code points, and not UTF-16 units.
-  return [...text].length;
-}
-
-function shorten(text: string): string {
-  const runes = [...text];
-  return runes.length <= EACH ? text : `${runes.slice(0, EACH - 1).join("")}…`;
 }

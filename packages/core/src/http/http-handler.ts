@@ -44,14 +44,14 @@ export function createHttpHandler(options: HttpHandlerOptions): HttpHandler {
   const probes = createProbeRouter(options);
   const app = new Koa();
   app.on("error", (error: Error & { expose?: boolean }, { req }: Context) => {
-    // Koa also reports rejected requests, and clients that closed their connection.
+    // Don't log client errors and disconnects, which Koa also reports here.
     if (error.expose !== true && error !== req.socket.errored) log.error({ err: error }, "internal error");
   });
   app.use(async ({ res }, next) => {
     try {
       await next();
     } finally {
-      // The shutdown can begin while a middleware waits.
+      // Check this last, because shutdown can begin while a middleware is waiting.
       if (isDraining()) res.shouldKeepAlive = false;
     }
   });
@@ -64,7 +64,7 @@ export function createHttpHandler(options: HttpHandlerOptions): HttpHandler {
   app.use(async (ctx, next) => {
     await next();
     if (ctx.status !== 404) return;
-    // Otherwise, Koa would return 200, because there is a body.
+    // Set the status explicitly, or Koa would change its default 404 to 200 when we set the body.
     ctx.status = 404;
     ctx.body = `there is no webhook at ${ctx.path}`;
     countRejection(options, 404, ctx.body as string);
@@ -85,9 +85,13 @@ function createProbeRouter({ notReady, deadlocked, log }: HttpHandlerOptions): R
   return new Router()
     .get("/healthz", (ctx) => {
       const plugins = deadlocked();
-      ctx.status = plugins.length === 0 ? 200 : 503;
-      ctx.body = plugins.length === 0 ? "ok" : `deadlocked: ${plugins.map((name) => `plugin ${name}`).join(", ")}`;
-      if (plugins.length === 0) return;
+      if (plugins.length === 0) {
+        ctx.status = 200;
+        ctx.body = "ok";
+        return;
+      }
+      ctx.status = 503;
+      ctx.body = `deadlocked: ${plugins.map((name) => `plugin ${name}`).join(", ")}`;
       logError(
         { plugins },
         "failing the liveness probe, because reviews keep timing out since a handler was terminated",

@@ -6,13 +6,13 @@ import { GatewrightError } from "../errors.ts";
  * Makes a server listen on the given address and port. Port 0 selects a free port. Returns the port on which the server
  * listens.
  *
- * @param otherPort - how to choose another port, for the error message
+ * @param portHint - how to choose another port, for the error message
  * @throws GatewrightError `GW_LISTEN` if the address cannot be used.
  */
 export async function listen(
   server: Server,
   { port, host }: { port: number; host?: string | undefined },
-  otherPort = "PORT=9443 npm start, gatewright serve --port 9443, or the port option",
+  portHint = "PORT=9443 npm start, gatewright serve --port 9443, or the port option",
 ): Promise<number> {
   try {
     server.listen({ port, ...(host === undefined ? {} : { host }) });
@@ -20,8 +20,7 @@ export async function listen(
     return (server.address() as AddressInfo).port;
   } catch (cause) {
     const { code, message } = cause as NodeJS.ErrnoException;
-    const advice =
-      code === "EADDRINUSE" ? `; stop the process that is using it, or use another port: ${otherPort}` : "";
+    const advice = code === "EADDRINUSE" ? `; stop the process that is using it, or use another port: ${portHint}` : "";
     throw new GatewrightError("GW_LISTEN", `cannot listen: ${message}${advice}`, { cause });
   }
 }

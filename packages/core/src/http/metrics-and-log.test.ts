@@ -15,19 +15,19 @@ import type { PluginEntry } from "../webhook/options.ts";
 const NAME = "pods.example.com";
 const UID = podRequest().uid;
 
-interface Reviewed {
-  handler: (facts?: Partial<AdmissionRequest>, timeoutMs?: number) => Promise<Outcome>;
+interface Fixture {
+  handler: (fields?: Partial<AdmissionRequest>, timeoutMs?: number) => Promise<Outcome>;
   lines: Line[];
   /** Returns the lines at level `info` and above. */
   written: () => Line[];
   metrics: () => Promise<string>;
 }
 
-async function reviewed(
+async function setUp(
   phase: Phase,
   handlers: Record<string, Handler>,
   { around, ...policy }: Omit<PluginEntry, "plugin"> & { around?: AroundReview } = {},
-): Promise<Reviewed> {
+): Promise<Fixture> {
   const log = createRecordingLogger();
   const metrics = createMetrics();
   const plugins = Object.entries(handlers).map(([name, handle]) => ({
@@ -40,25 +40,25 @@ async function reviewed(
   if (reviewer === undefined) throw new Error("no reviewer");
   const reviewHandler = withMetricsAndLog(reviewer, metrics, log, around);
   return {
-    handler: (facts, timeoutMs = 60_000) => reviewHandler(podRequest(facts), { timeoutMs }),
+    handler: (fields, timeoutMs = 60_000) => reviewHandler(podRequest(fields), { timeoutMs }),
     lines: log.lines,
     written: log.written,
     metrics: () => metrics.registry.metrics(),
   };
 }
 
-const always = { webhook: NAME, uid: UID, user: "alice", operation: "CREATE", resource: "v1/pods" };
+const commonFields = { webhook: NAME, uid: UID, user: "alice", operation: "CREATE", resource: "v1/pods" };
 const broken = (): never => {
   throw new Error("password=hunter2");
 };
 
 describe("withMetricsAndLog(reviewer, metrics, log, around): ReviewHandler", () => {
   it("logs an allowed request at the level debug", async () => {
-    const { handler: reviewHandler, lines, written } = await reviewed("mutate", { a: () => {} });
+    const { handler: reviewHandler, lines, written } = await setUp("mutate", { a: () => {} });
     await reviewHandler();
     expect(written()).to.deep.equal([]);
     expect(lines).to.have.length(1);
-    expect(lines[0]).to.include({ ...always, phase: "mutate", level: "debug", message: "allowed" });
+    expect(lines[0]).to.include({ ...commonFields, phase: "mutate", level: "debug", message: "allowed" });
   });
 
   it("logs a change at the level debug, with plugins and paths, but without values", async () => {
@@ -66,7 +66,7 @@ describe("withMetricsAndLog(reviewer, metrics, log, around): ReviewHandler", () 
       handler: reviewHandler,
       lines,
       written,
-    } = await reviewed("mutate", {
+    } = await setUp("mutate", {
       a: ({ object }) => void (object.metadata.labels["x"] = "secret"),
       b: () => {},
       c: ({ object }) => void (object.metadata.labels["y"] = "secret"),
@@ -75,7 +75,7 @@ describe("withMetricsAndLog(reviewer, metrics, log, around): ReviewHandler", () 
     expect(written()).to.deep.equal([]);
     expect(lines).to.have.length(1);
     const changes = "add /metadata/labels/x; add /metadata/labels/y";
-    const line = { ...always, level: "debug", plugin: "a,c", changes, message: "changed" };
+    const line = { ...commonFields, level: "debug", plugin: "a,c", changes, message: "changed" };
     expect(lines[0]).to.include(line);
     expect(JSON.stringify(lines)).not.to.include("secret");
   });
@@ -84,7 +84,7 @@ describe("withMetricsAndLog(reviewer, metrics, log, around): ReviewHandler", () 
     const now = performance.now.bind(performance);
     let passed = 0;
     mock.method(performance, "now", () => now() + passed);
-    const { handler: reviewHandler, written } = await reviewed("validate", {
+    const { handler: reviewHandler, written } = await setUp("validate", {
       fast: () => {},
       slow: async () => {
         await Promise.resolve();
@@ -94,13 +94,13 @@ describe("withMetricsAndLog(reviewer, metrics, log, around): ReviewHandler", () 
     await reviewHandler();
     mock.restoreAll();
     expect(written()).to.have.length(1);
-    const line = { ...always, level: "warn", plugin: "slow", message: "slow plugin" };
+    const line = { ...commonFields, level: "warn", plugin: "slow", message: "slow plugin" };
     expect(written()[0]).to.include(line);
     expect(written()[0]?.["ms"]).to.be.at.least(500);
   });
 
   it("logs a denial in one line, with its user, object and plugins", async () => {
-    const { handler: reviewHandler, written } = await reviewed("validate", {
+    const { handler: reviewHandler, written } = await setUp("validate", {
       a: (_r, { deny }) => deny("no", { field: "spec.x" }),
       b: (_r, { deny }) => {
         deny("nor that");
@@ -111,8 +111,8 @@ describe("withMetricsAndLog(reviewer, metrics, log, around): ReviewHandler", () 
     await reviewHandler({ dryRun: true, namespace: "team-a", name: "web" });
     expect(written()).to.have.length(1);
     const [line] = written();
-    const facts = { namespace: "team-a", name: "web", dryRun: true, plugin: "a,b,c" };
-    expect(line).to.include({ ...always, ...facts, level: "info", message: "denied" });
+    const fields = { namespace: "team-a", name: "web", dryRun: true, plugin: "a,b,c" };
+    expect(line).to.include({ ...commonFields, ...fields, level: "info", message: "denied" });
     expect(line?.["ms"]).to.be.a("number");
     expect(line?.["denials"]).to.deep.equal([
       { plugin: "a", message: "no", field: "spec.x" },
@@ -128,7 +128,7 @@ describe("withMetricsAndLog(reviewer, metrics, log, around): ReviewHandler", () 
   };
   for (const [what, [cause, shown]] of Object.entries(causes)) {
     it(`logs the cause of a plugin's error in one line if the plugin throws ${what}`, async () => {
-      const { handler: reviewHandler, written } = await reviewed("validate", {
+      const { handler: reviewHandler, written } = await setUp("validate", {
         a: () => {
           throw cause;
         },
@@ -136,14 +136,14 @@ describe("withMetricsAndLog(reviewer, metrics, log, around): ReviewHandler", () 
       expect((await reviewHandler()).kind).to.equal("error");
       expect(written()).to.have.length(1);
       const [line] = written();
-      expect(line).to.include({ ...always, plugin: "a", level: "error", message: "plugin error" });
+      expect(line).to.include({ ...commonFields, plugin: "a", level: "error", message: "plugin error" });
       expect(line?.["errors"]).to.have.nested.property("[0].code", "GW_PLUGIN_ERROR");
       expect(line?.["errors"]).to.have.nested.property("[0].cause").that.matches(shown);
     });
   }
 
   it("shortens long names in the log", async () => {
-    const { handler: reviewHandler, written } = await reviewed("validate", {
+    const { handler: reviewHandler, written } = await setUp("validate", {
       a: ({ name }) => {
         throw new Error(String(name));
       },
@@ -155,7 +155,7 @@ describe("withMetricsAndLog(reviewer, metrics, log, around): ReviewHandler", () 
   });
 
   it("logs generateName for an object without a name yet", async () => {
-    const { handler: reviewHandler, written } = await reviewed("validate", { a: broken });
+    const { handler: reviewHandler, written } = await setUp("validate", { a: broken });
     await reviewHandler({ name: "", object: { metadata: { generateName: "web-" } } });
     await reviewHandler({ name: "", oldObject: { metadata: { name: "old" } } });
     await reviewHandler({ name: "", object: { metadata: "not an object" as never } });
@@ -167,7 +167,7 @@ describe("withMetricsAndLog(reviewer, metrics, log, around): ReviewHandler", () 
       handler: reviewHandler,
       written,
       metrics,
-    } = await reviewed(
+    } = await setUp(
       "mutate",
       {
         a: ({ object }, { deny }) => {
@@ -182,15 +182,15 @@ describe("withMetricsAndLog(reviewer, metrics, log, around): ReviewHandler", () 
     expect(written()).to.have.length(1);
     const [line] = written();
     expect(line).to.include({
-      ...always,
+      ...commonFields,
       plugin: "a,b",
       level: "info",
       message: "allowed, not enforced",
     });
-    const told = line?.["unenforced"] as { kind: string; message: string; cause?: string }[];
-    expect(told.map(({ kind }) => kind)).to.deep.equal(["denial", "change", "error"]);
-    expect(told[1]?.message).to.equal("would change: add /metadata/labels/x");
-    expect(told[2]?.cause).to.include("hunter2");
+    const unenforced = line?.["unenforced"] as { kind: string; message: string; cause?: string }[];
+    expect(unenforced.map(({ kind }) => kind)).to.deep.equal(["denial", "change", "error"]);
+    expect(unenforced[1]?.message).to.equal("would change: add /metadata/labels/x");
+    expect(unenforced[2]?.cause).to.include("hunter2");
     const counted = await metrics();
     expect(counted).to.match(/handler_errors_total\{.*plugin="b",code="GW_PLUGIN_ERROR"\} 1/);
     expect(counted).to.match(/unenforced_total\{.*plugin="a",kind="change",enforcement="audit"\} 1/);
@@ -202,7 +202,7 @@ describe("withMetricsAndLog(reviewer, metrics, log, around): ReviewHandler", () 
       handler: reviewHandler,
       written,
       metrics,
-    } = await reviewed("validate", { a: (_request, { deny }) => deny("no") }, { exceptions });
+    } = await setUp("validate", { a: (_request, { deny }) => deny("no") }, { exceptions });
     const ownerReferences = [{ kind: "StatefulSet", name: "db", controller: true }];
     await reviewHandler({ namespace: "legacy-shop", object: { metadata: { ownerReferences } } });
     const [line] = written();
@@ -215,7 +215,7 @@ describe("withMetricsAndLog(reviewer, metrics, log, around): ReviewHandler", () 
 
   it("counts an error of aroundReview, and throws the error", async () => {
     const around = (): never => broken();
-    const { handler: reviewHandler, metrics } = await reviewed("validate", { a: () => {} }, { around });
+    const { handler: reviewHandler, metrics } = await setUp("validate", { a: () => {} }, { around });
     const error = await reviewHandler().catch((thrown: unknown) => thrown);
     expect(error).to.have.property("message", "password=hunter2");
     expect(await metrics()).to.match(/review_duration_seconds_count\{.*result="error"\} 1/);
@@ -226,7 +226,7 @@ describe("createHandlerObserver(metrics): StepObserver", () => {
   it("logs and counts calls of deny() after the review", async () => {
     let deny = (_message: string): void => {};
     const late: Handler = (_request, context) => void ({ deny } = context);
-    const { handler: reviewHandler, written, metrics } = await reviewed("validate", { late });
+    const { handler: reviewHandler, written, metrics } = await setUp("validate", { late });
     await reviewHandler();
     expect(() => deny("no")).to.throw(/after its review had finished/);
     const [line] = written();
@@ -243,7 +243,7 @@ describe("createHandlerObserver(metrics): StepObserver", () => {
       setImmediate(ended.resolve);
       warn("not scanned");
     };
-    const { handler: reviewHandler, written } = await reviewed("validate", { slow });
+    const { handler: reviewHandler, written } = await setUp("validate", { slow });
     await reviewHandler({}, 20);
     await ended.promise;
     const line = written().find(({ code }) => code === "GW_CONTEXT_ENDED");

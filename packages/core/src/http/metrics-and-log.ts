@@ -44,15 +44,15 @@ export function withMetricsAndLog(
   around: AroundReview | undefined,
 ): ReviewHandler {
   const { name: webhook, phase } = endpoint;
-  const count = (result: Outcome["kind"] | "change", milliseconds: number): void => {
+  const observeDuration = (result: Outcome["kind"] | "change", milliseconds: number): void => {
     metrics.reviewDuration.observe({ webhook, phase, result }, milliseconds / 1_000);
   };
-  // Prometheus gets a 0 before the first review.
+  // Start at 0, so that Prometheus sees each series before the first review.
   for (const result of ["allow", "change", "deny", "error"]) {
     metrics.reviewDuration.zero({ webhook, phase, result });
   }
   for (const plugin of endpoint.plugins) metrics.handlerDuration.zero({ webhook, plugin });
-  const lines = log.child({ webhook, phase });
+  const reviewLog = log.child({ webhook, phase });
   return async (request, options, headers = {}) => {
     const started = performance.now();
     let outcome: Outcome;
@@ -63,11 +63,11 @@ export function withMetricsAndLog(
           : await around({ endpoint, request, headers }, () => review(request, options));
     } catch (error) {
       // The error comes from `around`, because `review` never rejects.
-      count("error", performance.now() - started);
+      observeDuration("error", performance.now() - started);
       throw error;
     }
     const milliseconds = performance.now() - started;
-    count(outcome.patch.length > 0 ? "change" : outcome.kind, milliseconds);
+    observeDuration(outcome.patch.length > 0 ? "change" : outcome.kind, milliseconds);
     const errors = [...outcome.errors];
     for (const { plugin, kind, enforcement, error, exception } of outcome.unenforced) {
       const reason = exception === undefined ? enforcement : "exception";
@@ -76,7 +76,7 @@ export function withMetricsAndLog(
     }
     for (const { plugin, code } of errors) metrics.handlerErrors.inc({ webhook, plugin, code });
     if (log.isLevelEnabled?.(getLevel(outcome)) ?? true) {
-      logOutcome(lines, request, outcome, milliseconds);
+      logOutcome(reviewLog, request, outcome, milliseconds);
     }
     return outcome;
   };
@@ -134,7 +134,7 @@ export function createHandlerObserver(metrics: Metrics): HandlerObserver {
     },
     createErrorHandler: (plugin) => (error, uid) => {
       const { code, cause } = toPluginError(plugin, error, "GW_PLUGIN_UNCAUGHT");
-      // A call such as `deny()` after the end of the review was already reported.
+      // Skip late calls such as `deny()`, which `callAfterEnd` has already reported.
       if (code === "GW_CONTEXT_ENDED") return;
       report(
         plugin,
@@ -207,7 +207,7 @@ function toErrorFields({ plugin, code, cause }: PluginError): {
   return { plugin, code, cause: formatCause(cause) };
 }
 
+/** Truncates a value from the request, so that a client can't flood the log. */
 function shorten<T>(text: T, length = 1_024): T | string {
-  // Clients can send long texts.
   return typeof text === "string" && text.length > length ? `${text.slice(0, length)}…` : text;
 }

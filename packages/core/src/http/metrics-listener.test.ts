@@ -22,16 +22,16 @@ describe("listenForScrapes(registry, address, onError): Promise<Server>", () => 
   });
 
   it("returns 500 and logs the error if the metrics cannot be written", async () => {
-    const told: unknown[] = [];
+    const reported: unknown[] = [];
     const error = new Error("broken");
     const broken = Object.assign(new Registry(), { metrics: () => Promise.reject(error) });
     const address = { port: 0, host: "127.0.0.1" };
-    const server = await listenForScrapes(broken, address, (thrown) => told.push(thrown));
+    const server = await listenForScrapes(broken, address, (thrown) => reported.push(thrown));
     try {
       const { port } = server.address() as AddressInfo;
       const response = await getPlain(`http://127.0.0.1:${port}/metrics`);
       expect(response).to.include({ status: 500, body: "internal error" });
-      expect(told).to.deep.equal([error]);
+      expect(reported).to.deep.equal([error]);
     } finally {
       await closeNow(server);
     }

@@ -2,6 +2,8 @@ import { createServer, type Server } from "node:http";
 import { limitConnections, listen } from "./listen.ts";
 import type { Registry } from "prom-client";
 
+const MAX_CONNECTIONS = 100;
+
 /** Starts an HTTP server that handles `GET /metrics` for Prometheus. This server has its own port, and uses no TLS. */
 export async function listenForScrapes(
   registry: Registry,
@@ -26,9 +28,9 @@ export async function listenForScrapes(
       },
     );
   });
-  limitConnections(server, 100);
+  limitConnections(server, MAX_CONNECTIONS);
   await listen(server, address, "the metrics.port option");
-  // Without this listener, a connection that cannot be accepted would end the process.
+  // Without this listener, a connection that cannot be accepted would crash the process.
   server.on("error", onError);
   return server;
 }

@@ -46,10 +46,10 @@ export interface RouteRunnerOptions {
 const CLIENT_CLOSED = 499;
 
 /** Fraction of its timeout that a request can spend in the limiter's queue. The rest is for the plugins. */
-const MAX_WAIT = 0.75;
+const MAX_QUEUE_FRACTION = 0.75;
 
 /** Memory that a request needs regardless of its size, in bytes. */
-const REQUEST_BYTES = 50_000;
+const REQUEST_OVERHEAD_BYTES = 50_000;
 
 const EXPECTED_BODIES = { admission: "an AdmissionReview", conversion: "a ConversionReview" };
 
@@ -103,7 +103,11 @@ export class RouteRunner {
 
     const timeoutMs = parseTimeout(req.url);
     const deadline = received + timeoutMs;
-    const reservation = { bytes: REQUEST_BYTES + countBytes(body), startBy: received + MAX_WAIT * timeoutMs, deadline };
+    const reservation = {
+      bytes: REQUEST_OVERHEAD_BYTES + countBytes(body),
+      startBy: received + MAX_QUEUE_FRACTION * timeoutMs,
+      deadline,
+    };
     await limiter.acquire(reservation);
     try {
       if (body === undefined) return undefined;
@@ -146,7 +150,7 @@ const DEFAULT_TIMEOUT_MS = 10_000;
  * 9,500 ms, so that the response is not late.
  */
 export function parseTimeout(url = ""): number {
-  // The API server rounds its remaining time up to whole seconds.
+  // Only match whole seconds, to which the API server rounds up its remaining time.
   const [, seconds] = /[?&]timeout=(\d{1,4})s/.exec(url) ?? [];
   const timeoutMs = Number(seconds) * 1_000 || DEFAULT_TIMEOUT_MS;
   return timeoutMs - Math.min(timeoutMs / 10, 500);

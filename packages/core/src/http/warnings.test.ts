@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import fc from "fast-check";
 import { describe, it } from "mocha";
-import { truncateWarnings } from "./encode-review.ts";
+import { truncateWarnings } from "./warnings.ts";
 
 /**
  * Returns the warnings that kube-apiserver shows: `AddWarning` of apiserver/pkg/endpoints/filters/warning.go, and

@@ -31,7 +31,8 @@ export function copyShallow(object: Container): Container {
   return Object.assign(JSON.parse(`{${members.join()}}`) as Container, object);
 }
 
-const [ZERO, NINE] = ["0".charCodeAt(0), "9".charCodeAt(0)];
+const ZERO = "0".charCodeAt(0);
+const NINE = "9".charCodeAt(0);
 
 /** Checks only the first key, because JavaScript lists numeric keys before all others. */
 function hasNumericKey(object: Container): boolean {

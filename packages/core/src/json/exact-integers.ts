@@ -5,10 +5,10 @@
  */
 export type IntegerDigits = ReadonlyMap<number, string>;
 
-// TypeScript 7.0 does not know `JSON.rawJSON`. Every supported Node has it.
+// Cast, because TypeScript 7.0 has no types for `JSON.rawJSON`, although every supported Node.js version has it.
 const { rawJSON } = JSON as unknown as { rawJSON(text: string): object };
 
-/** Returns whether JavaScript possibly rounds a number that `JSON.parse` returned, because it is a large integer. */
+/** Returns whether a value is an integer so large that `JSON.parse` may have rounded it. */
 export function isLargeInteger(value: unknown): value is number {
   return Number.isInteger(value) && !Number.isSafeInteger(value);
 }
@@ -24,17 +24,17 @@ const STRINGS_AND_INTEGERS = /"(?:[^"\\]+|\\.)*"|(?<![\d.])-?\d{16,19}(?![\d.eE]
  */
 export function parseJson(text: string): { value: unknown; digits: IntegerDigits } {
   const integers = new Set<string>();
-  // A list of all matches could take hundreds of megabytes.
+  // Use `replace` only to iterate, because an array of all matches could take hundreds of megabytes.
   text.replace(STRINGS_AND_INTEGERS, (token) => {
     if (!token.startsWith('"')) integers.add(token);
     return "";
   });
   const numbers = new Map<string, number>();
   let last = -Infinity;
-  // Different integers become different numbers in the same order, so that plugins can compare and sort them.
+  // Map distinct integers to distinct doubles in the same order, so that plugins can compare and sort them.
   for (const integer of BigInt64Array.from([...integers].map(BigInt)).sort()) {
     const number = Number(integer);
-    // The next larger number that JavaScript has, or the number after that.
+    // If rounding collides with the previous integer, move up by one or two representable doubles.
     last = number > last ? number : last + Math.abs(last) * Number.EPSILON;
     numbers.set(String(integer), last);
   }
@@ -55,9 +55,9 @@ export function restoreDigits(value: unknown, digits: IntegerDigits): void {
       restoreDigits(member, digits);
       continue;
     }
-    // From here on, JSON.stringify and Go write an exponent. The digits of 1e308 would take 60 times as many bytes.
+    // Keep the exponent that JSON.stringify and Go use from 1e21 on. The digits of 1e308 would be 60 times as long.
     if (Math.abs(member) >= 1e21) continue;
-    // JSON.stringify rounds: it writes 2 ** 55, which is 36028797018963968, as 36028797018963970.
+    // Use BigInt for computed values, because JSON.stringify writes 2 ** 55 (36028797018963968) as 36028797018963970.
     const exact = rawJSON(digits.get(member) ?? BigInt(member).toString());
     Object.defineProperty(value, key, { value: exact });
   }

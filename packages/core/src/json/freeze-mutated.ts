@@ -97,7 +97,7 @@ function visitObject(object: Container, original: Container, walk: Walk): Contai
 }
 
 function visitMember(key: string | number, value: unknown, original: unknown, walk: Walk): unknown {
-  // A hole in an array and a method such as `toString` also equal their "original", but aren't part of the request.
+  // Skip unchanged values, except for array holes and inherited methods, which only appear to be in the original.
   if (value === original && value !== undefined && typeof value !== "function") return original;
   walk.path.push(key);
   const result = visit(value, original, walk);
@@ -112,7 +112,7 @@ function countDefined(object: Container): number {
 }
 
 function recordChange(value: Container, walk: Walk): void {
-  // A few objects that refer to each other repeatedly would expand into a patch with millions of values.
+  // Cap the changes, because a few objects that refer to each other repeatedly can expand into millions of values.
   if (++walk.changed > MAX_CHANGED) {
     throw notJson(walk.path.slice(0, 1), `more than ${MAX_CHANGED} changed objects and lists`);
   }

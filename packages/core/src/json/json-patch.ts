@@ -14,19 +14,21 @@ export function createPatch(before: object, after: object, digits: IntegerDigits
 /** Maximum number of changes in the text that `describePatch` returns. */
 const MAX_LISTED_CHANGES = 20;
 
+const MAX_VALUE_LENGTH = 120;
+
 /**
  * Returns the changes of a JSON Patch as text, such as `add /spec/securityContext`. The option `withValues` adds the
  * new values. Never log these values, because they can be secret.
  */
 export function describePatch(patch: readonly PatchOperation[], withValues = false): string {
-  const named = patch.slice(0, MAX_LISTED_CHANGES).map((operation) => {
+  const descriptions = patch.slice(0, MAX_LISTED_CHANGES).map((operation) => {
     const change = `${operation.op} ${operation.path}`;
     return operation.op === "remove" || !withValues ? change : `${change} ${shorten(JSON.stringify(operation.value))}`;
   });
-  const more = patch.length - named.length;
-  return [...named, ...(more > 0 ? [`and ${more} more`] : [])].join("; ");
+  if (patch.length > MAX_LISTED_CHANGES) descriptions.push(`and ${patch.length - MAX_LISTED_CHANGES} more`);
+  return descriptions.join("; ");
 }
 
 function shorten(text: string): string {
-  return text.length > 120 ? `${text.slice(0, 119)}…` : text;
+  return text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH - 1)}…` : text;
 }

@@ -23,16 +23,16 @@ export function isPlain(value: object): boolean {
  */
 export function isEqualData(left: unknown, right: unknown): boolean {
   const pairs: [unknown, unknown][] = [[left, right]];
-  // The loop also visits the pairs that it adds.
+  // `pairs` is a work queue: the loop also visits the entries that are pushed below.
   for (const [a, b] of pairs) {
     if (a === b) continue;
     if (!(isRecord(a) && isRecord(b)) && !(Array.isArray(a) && Array.isArray(b))) return false;
-    const [own, others] = [a, b] as [Container, Container];
-    const keys = Object.keys(own);
-    if (keys.length !== Object.keys(others).length) return false;
+    const [first, second] = [a, b] as [Container, Container];
+    const keys = Object.keys(first);
+    if (keys.length !== Object.keys(second).length) return false;
     for (const key of keys) {
-      if (!Object.hasOwn(others, key)) return false;
-      pairs.push([own[key], others[key]]);
+      if (!Object.hasOwn(second, key)) return false;
+      pairs.push([first[key], second[key]]);
     }
   }
   return true;

@@ -14,18 +14,18 @@ describe("Buffers", () => {
       connect(port, "127.0.0.1").on("error", () => {});
       await once(server, "connection");
     }
-    const [first, second, three] = accepted as [Socket, Socket, Socket];
+    const [first, second, third] = accepted as [Socket, Socket, Socket];
     let closed = 0;
     const buffers = new Buffers(10, () => closed++);
     buffers.take(first, 2);
     buffers.take(second, 3);
     buffers.take(second, 3);
-    buffers.take(three, 3);
+    buffers.take(third, 3);
     expect(accepted.map(({ destroyed }) => destroyed)).to.deep.equal([false, true, false]);
     expect(closed).to.equal(1);
     buffers.release(first);
-    buffers.take(three, 7);
-    expect(three.destroyed).to.equal(false);
+    buffers.take(third, 7);
+    expect(third.destroyed).to.equal(false);
     for (const socket of accepted) socket.destroy();
     server.close();
   });

@@ -1,13 +1,12 @@
 import type { Socket } from "node:net";
 
 /**
- * Memory for the bodies and responses of all requests. If there is not enough, the connection that uses the most memory
- * is closed. Otherwise, a few clients that send or read slowly could fill the server's memory.
+ * Limits the memory of buffered request and response bodies, so that a few slow clients can't exhaust it. When the
+ * limit is exceeded, the connection that uses the most memory is closed.
  */
 export class Buffers {
-  #free: number;
-  /** The memory of each connection, in bytes. */
-  readonly #taken = new Map<Socket, number>();
+  #freeBytes: number;
+  readonly #bytesBySocket = new Map<Socket, number>();
 
   readonly #onClosed: () => void;
 
@@ -16,15 +15,16 @@ export class Buffers {
    * @param onClosed - called for each closed connection
    */
   constructor(bytes: number, onClosed: () => void) {
-    this.#free = bytes;
+    this.#freeBytes = bytes;
     this.#onClosed = onClosed;
   }
 
+  /** Charges memory to a connection, and closes connections until the total fits. That can include this one. */
   take(socket: Socket, bytes: number): void {
-    this.#free -= bytes;
-    this.#taken.set(socket, (this.#taken.get(socket) ?? 0) + bytes);
-    while (this.#free < 0) {
-      const [largest] = [...this.#taken].reduce((a, b) => (b[1] > a[1] ? b : a));
+    this.#freeBytes -= bytes;
+    this.#bytesBySocket.set(socket, (this.#bytesBySocket.get(socket) ?? 0) + bytes);
+    while (this.#freeBytes < 0) {
+      const [largest] = [...this.#bytesBySocket].reduce((a, b) => (b[1] > a[1] ? b : a));
       this.release(largest);
       largest.destroy();
       this.#onClosed();
@@ -33,7 +33,7 @@ export class Buffers {
 
   /** Releases all memory of a connection. */
   release(socket: Socket): void {
-    this.#free += this.#taken.get(socket) ?? 0;
-    this.#taken.delete(socket);
+    this.#freeBytes += this.#bytesBySocket.get(socket) ?? 0;
+    this.#bytesBySocket.delete(socket);
   }
 }

@@ -1,9 +1,9 @@
 import type { Socket } from "node:net";
 
-/** Time after its first response at which a connection is old, in milliseconds. */
+/** How long after its first response a connection is retired. */
 const MAX_AGE_MS = 10_000;
 
-/** Shortest time between the ends of two old connections, in milliseconds. Each new one costs a TLS handshake. */
+/** Minimum time between retiring two connections, because each replacement costs a TLS handshake. */
 const INTERVAL_MS = 100;
 
 /**
@@ -14,13 +14,16 @@ const INTERVAL_MS = 100;
  */
 export function createConnectionAging(): (socket: Socket) => boolean {
   const firstResponses = new WeakMap<Socket, number>();
-  let lastEnd = -Infinity;
+  let lastRetiredAt = -Infinity;
   return (socket) => {
     const now = performance.now();
     const firstResponse = firstResponses.get(socket);
-    if (firstResponse === undefined) firstResponses.set(socket, now);
-    if (firstResponse === undefined || now < firstResponse + MAX_AGE_MS || now < lastEnd + INTERVAL_MS) return false;
-    lastEnd = now;
+    if (firstResponse === undefined) {
+      firstResponses.set(socket, now);
+      return false;
+    }
+    if (now < firstResponse + MAX_AGE_MS || now < lastRetiredAt + INTERVAL_MS) return false;
+    lastRetiredAt = now;
     return true;
   };
 }

@@ -34,7 +34,7 @@ export class ConnectionPolicy {
   }
 }
 
-/** Returns the length of all texts in a response. Koa serializes the response later, after the user's middleware. */
+/** Adds up the lengths of a response's strings, because Koa only serializes it after the user's middleware. */
 function estimateSize(value: unknown): number {
   if (typeof value === "string" || Buffer.isBuffer(value)) return value.length;
   if (typeof value !== "object" || value === null) return 0;

@@ -44,8 +44,10 @@ export class Limiter {
   readonly #running = new Map<Reservation, number>();
   #queue: QueuedRequest[] = [];
   #isDraining = false;
+  /** When the current time slice ends, on the clock of `getBusyTime()`. */
   #sliceEnd = getBusyTime() + SLICE_MS;
   #isRenewing = false;
+  /** Until this time, the preferred limiter's queue goes first. It gets as long as our last request took. */
   #yieldUntil = 0;
   readonly #pacer = new Pacer();
 
@@ -118,6 +120,7 @@ export class Limiter {
     });
   }
 
+  /** Works through the queue: pauses, opens a new time slice, and starts batches of requests while they fit. */
   async #drain(): Promise<void> {
     this.#isDraining = true;
     while (this.#queue.length > 0) {

@@ -1,5 +1,6 @@
 type Members = Record<string, unknown>;
 
+// Keep our own references, because pollution can overwrite these functions too.
 const { keys, getOwnPropertyNames } = Object;
 
 function listMethods(path: string, object: object) {
@@ -10,18 +11,18 @@ function listMethods(path: string, object: object) {
 
 const inheritedMethods = listMethods("Object.prototype", Object.prototype);
 
-const methods = [
+const originalMethods = [
   ...listMethods("Object", Object),
   ...listMethods("Array.prototype", Array.prototype),
   ...inheritedMethods,
 ];
 
 /** The built-ins that a key such as `toString` can reach from JSON data, with the properties they had at startup. */
-const inherited = [
+const pollutionTargets = [
   { method: Object.prototype, path: "Object.prototype" },
   { method: Array.prototype, path: "Array.prototype" },
   ...inheritedMethods,
-].map(({ method, path }) => ({ owner: method as Members, path, known: new Set(keys(method)) }));
+].map(({ method, path }) => ({ owner: method as Members, path, originalKeys: new Set(keys(method)) }));
 
 /**
  * Undoes what `object[a][b] = value` does with keys such as `constructor`, `__proto__` and `toString`: it changes
@@ -31,14 +32,14 @@ const inherited = [
  */
 export function restoreBuiltIns(): string[] {
   const restored: string[] = [];
-  for (const { owner, key, method, path } of methods) {
+  for (const { owner, key, method, path } of originalMethods) {
     if (typeof owner[key] === "function") continue;
     owner[key] = method;
     restored.push(path);
   }
-  for (const { owner, path, known } of inherited) {
+  for (const { owner, path, originalKeys } of pollutionTargets) {
     for (const key of keys(owner)) {
-      if (known.has(key) || typeof owner[key] === "function") continue;
+      if (originalKeys.has(key) || typeof owner[key] === "function") continue;
       if (Reflect.deleteProperty(owner, key)) restored.push(`${path}.${key}`);
     }
   }

@@ -16,12 +16,12 @@ const MAX_LENGTH = 16_384;
 function toText(cause: unknown): string {
   try {
     if (cause instanceof Error) {
-      const { stack = String(cause), cause: deeper } = cause;
-      return deeper === undefined ? stack : `${stack}\ncaused by ${toText(deeper)}`;
+      const { stack = String(cause), cause: innerCause } = cause;
+      return innerCause === undefined ? stack : `${stack}\ncaused by ${toText(innerCause)}`;
     }
-    // Any other value can be a part of the reviewed object, which can be a Secret.
-    const isPart = typeof cause === "function" || (typeof cause === "object" && cause !== null);
-    if (isPart) return "a thrown value that is not an Error";
+    // Don't print other objects, which could be part of a Secret that is being reviewed.
+    const isObject = typeof cause === "function" || (typeof cause === "object" && cause !== null);
+    if (isObject) return "a thrown value that is not an Error";
     return typeof cause === "string" ? cause : inspect(cause);
   } catch {
     return "an error that cannot be converted to text";
@@ -29,31 +29,38 @@ function toText(cause: unknown): string {
 }
 
 /**
- * Returns the message of an error, and its place in the source code: `no database (plugins/team.ts:12:5)`.
+ * Returns the message of an error, and its location in the source code: `no database (plugins/team.ts:12:5)`.
  * @internal
  */
 export function describeError(error: unknown): string {
   if (!(error instanceof Error)) return inspect(error);
-  // The message of `fetch` is only "fetch failed".
-  const cause: NodeJS.ErrnoException = error.cause instanceof Error ? error.cause : new Error();
-  // If a host has several addresses, the reason is an AggregateError, which only has a code.
-  const reason = cause.message || (cause.code ?? "");
-  const message = error.message.includes(reason) ? error.message : `${error.message}: ${reason}`;
-  const lines = String(error.stack).split("\n");
-  const frames = lines.flatMap((line) => {
+  const message = getMessageWithCause(error);
+  const location = findPluginFrame(String(error.stack));
+  if (location === undefined) return message;
+  const relativeLocation = relative(process.cwd(), location);
+  return `${message} (${relativeLocation.startsWith("..") ? location : relativeLocation})`;
+}
+
+/** Appends the cause's message, because errors such as "fetch failed" say nothing by themselves. */
+function getMessageWithCause({ message, cause }: Error): string {
+  if (!(cause instanceof Error)) return message;
+  // Fall back to the code for the AggregateError of a host with several addresses, whose message is empty.
+  const reason = cause.message || ((cause as NodeJS.ErrnoException).code ?? "");
+  return message.includes(reason) ? message : `${message}: ${reason}`;
+}
+
+/** Returns `path:line:column` of the plugin's innermost stack frame, preferring one outside of `node_modules`. */
+function findPluginFrame(stack: string): string | undefined {
+  const frames = stack.split("\n").flatMap((line) => {
     const [, scheme, path] = STACK_FRAME.exec(line) ?? [];
     if (path === undefined) return [];
     return scheme === undefined ? path : unescape(path);
   });
-  // The plugin's frames are between those of functions that it has called, and those of its caller.
+  // Skip any Gatewright code that the plugin has called, and stop at the Gatewright code that has called the plugin.
   const start = frames.findIndex((frame) => !GATEWRIGHT_SOURCE.test(frame));
   const end = frames.findIndex((frame, index) => index > start && GATEWRIGHT_SOURCE.test(frame));
   const ownFrames = frames.slice(start, end === -1 ? undefined : end);
-  const place =
-    ownFrames.find((frame) => !frame.includes("/node_modules/")) ?? (start === 0 ? ownFrames[0] : undefined);
-  if (place === undefined) return message;
-  const inFolder = relative(process.cwd(), place);
-  return `${message} (${inFolder.startsWith("..") ? place : inFolder})`;
+  return ownFrames.find((frame) => !frame.includes("/node_modules/")) ?? (start === 0 ? ownFrames[0] : undefined);
 }
 
 /** Matches a line of a stack, such as `at handle (file:///app/plugins/team.ts:12:5)`. */

@@ -15,13 +15,14 @@ export function handleUncaughtErrors(log: Logger, onFatal: () => void): () => vo
   // This has a separate limit, so that a noisy plugin can't hide why the process exits.
   const logFatal = limitErrors(log);
   const listener = (error: unknown): void => {
-    // A prototype that a plugin has polluted can make any code throw, including Node's own.
+    // Blame a plugin if there is prototype pollution, which can make any code throw, including Node's own.
     const wasPolluted = revertPollution(logError);
     const { plugin, onError, uid } = currentCode.getStore() ?? {};
     if (onError !== undefined) return onError(error, uid);
     const fields = { plugin, cause: formatCause(error) };
-    if (plugin !== undefined || wasPolluted)
+    if (plugin !== undefined || wasPolluted) {
       return logError(fields, "uncaught error; check the code for unawaited promises");
+    }
     logFatal(fields, "uncaught error outside of a plugin; shutting down");
     onFatal();
   };

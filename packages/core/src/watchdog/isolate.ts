@@ -20,7 +20,8 @@ export function isolate<T>(task: Task<T>): Promise<T> {
 /** A cheaper `isolate`, for a caller that has no other work in this turn of the event loop. */
 export function runInThisTurn<T>(task: Task<T>): Promise<T> {
   const { promise, resolve, reject } = Promise.withResolvers<T>();
-  // An async function that returns our promise subscribes to it in a microtask, which has to run before the task.
+  // Delay the task by an extra microtask. An async function that returns our promise only subscribes to it in a
+  // microtask, which a termination would drop if the task ran first.
   Promise.resolve()
     .then(() => {})
     .then(() => task(inNextTurn(reject)))

@@ -36,7 +36,7 @@ export class PluginWatchdog implements Watchdog {
   #wasInterrupted = false;
   #consecutiveTimeouts = 0;
   /** The value of `terminations` during the last call that settled. */
-  #lastSettled = 0;
+  #terminationsAtLastSettle = 0;
 
   constructor(log: Logger) {
     this.#logError = limitErrors(log);
@@ -49,18 +49,23 @@ export class PluginWatchdog implements Watchdog {
     }
     const terminationsAtStart = terminations;
     const timedOut = (): void => {
-      if (terminationsAtStart === terminations) this.#consecutiveTimeouts++;
-      // A plugin that was already timing out has another problem, which a restart wouldn't fix.
-      else if (this.#consecutiveTimeouts === 0 && this.#lastSettled < terminations) this.#wasInterrupted = true;
+      if (terminationsAtStart === terminations) {
+        this.#consecutiveTimeouts++;
+        return;
+      }
+      // A termination happened during this call. Blame it unless the plugin has recovered since, or was already timing
+      // out for another reason, which a restart wouldn't fix.
+      const hasRecovered = this.#terminationsAtLastSettle >= terminations;
+      if (!hasRecovered && this.#consecutiveTimeouts === 0) this.#wasInterrupted = true;
     };
     return {
       sender,
       timedOut,
       settled: () => {
         settledCalls++;
-        // An older call proves nothing, because it may have passed the lock before the termination.
+        // Don't count a call from before the termination as recovery. It may have got past a lock that is now stuck.
         if (terminationsAtStart !== terminations) return;
-        this.#lastSettled = terminations;
+        this.#terminationsAtLastSettle = terminations;
         this.#wasInterrupted = false;
         this.#consecutiveTimeouts = 0;
       },

@@ -9,7 +9,7 @@ describe("the watchdog's sampler", () => {
         import { startSampler } from ${JSON.stringify(import.meta.resolve("./sampler.ts"))};
         // V8 would hoist a plain variable out of the loop.
         const samples = new Int32Array(new SharedArrayBuffer(4));
-        startSampler(() => () => void Atomics.add(samples, 0, 1), console.error).setOn(true);
+        startSampler(() => () => void Atomics.add(samples, 0, 1), console.error).setEnabled(true);
         while (Atomics.load(samples, 0) === 0);
         ${exit};`;
       const args = ["--input-type=module", "--eval", source];

@@ -3,17 +3,24 @@ import { clearInterval, setInterval } from "node:timers";
 import { runInThisContext } from "node:vm";
 import { Worker } from "node:worker_threads";
 
-/** Indices into the memory that both threads share. */
-const [HEARTBEAT, IS_ON, TERMINATION, IS_CONNECTED] = [0, 1, 2, 3];
+// Indices into the memory that both threads share.
+const HEARTBEAT = 0;
+const IS_ENABLED = 1;
+const TERMINATION = 2;
+const IS_CONNECTED = 3;
 
-/** Values at the index `TERMINATION`. */
-const [PENDING, DECLINED, REQUESTED, SENT] = [0, 1, 2, 3];
+// Values at the index `TERMINATION`. The thread sets PENDING before each sample, and the main thread responds with
+// DECLINED or REQUESTED. After REQUESTED, it waits until the thread has SENT the termination command to V8.
+const PENDING = 0;
+const DECLINED = 1;
+const REQUESTED = 2;
+const SENT = 3;
 
 const HEARTBEAT_MS = 100;
 const SAMPLE_MS = 50;
 
 // The source is a string, so that bundlers don't need a second entry point. The session only exists during a stall.
-const THREAD = `
+const THREAD_SOURCE = `
 const { Session } = require("node:inspector/promises");
 const { setTimeout: delay } = require("node:timers/promises");
 const { state, expression } = require("node:worker_threads").workerData;
@@ -33,7 +40,7 @@ async function sample(session) {
 async function watch() {
   for (;;) {
     const heartbeat = Atomics.load(state, ${HEARTBEAT});
-    const isBlocked = () => Atomics.load(state, ${IS_ON}) && Atomics.load(state, ${HEARTBEAT}) === heartbeat;
+    const isBlocked = () => Atomics.load(state, ${IS_ENABLED}) && Atomics.load(state, ${HEARTBEAT}) === heartbeat;
     await delay(${2 * HEARTBEAT_MS});
     if (!isBlocked()) continue;
     Atomics.store(state, ${IS_CONNECTED}, 1);
@@ -49,14 +56,14 @@ async function watch() {
   }
 }
 
-// A pending inspector call doesn't keep a thread alive.
+// Keep the thread alive, which a pending inspector call doesn't do.
 setInterval(() => {}, 2 ** 30);
 watch();`;
 
 /** A thread that interrupts the main thread while its event loop is blocked. */
 export interface Sampler {
   /** Resumes or pauses sampling. */
-  setOn(isOn: boolean): void;
+  setEnabled(isEnabled: boolean): void;
   close(): void;
 }
 
@@ -69,9 +76,9 @@ export interface Sampler {
  * @param onError - called if the thread fails
  */
 export function startSampler(onStall: () => (cpuMs: number) => boolean, onError: (error: unknown) => void): Sampler {
-  const state = new Int32Array(new SharedArrayBuffer(16));
+  const state = new Int32Array(new SharedArrayBuffer(4 * Int32Array.BYTES_PER_ELEMENT));
   const name = `gatewright.watchdog.${randomUUID()}`;
-  const thread = new Worker(THREAD, {
+  const thread = new Worker(THREAD_SOURCE, {
     eval: true,
     // Preloaded modules, such as tracing agents, must not start a second time.
     execArgv: [],
@@ -92,30 +99,30 @@ export function startSampler(onStall: () => (cpuMs: number) => boolean, onError:
     stall.cpuTime = getCpuTime();
     return shouldTerminate;
   };
-  // Under Jest, `globalThis` isn't the object that the inspector sees.
+  // Get the global object that the inspector sees, which isn't our `globalThis` under Jest.
   const globals = runInThisContext("globalThis") as Record<symbol, unknown>;
   let isSampling = false;
   globals[Symbol.for(name)] = (): void => {
     let decision = DECLINED;
     isSampling = true;
     try {
-      if (Atomics.load(state, IS_ON) === 1 && sample()) decision = REQUESTED;
+      if (Atomics.load(state, IS_ENABLED) === 1 && sample()) decision = REQUESTED;
     } finally {
       isSampling = false;
       Atomics.store(state, TERMINATION, decision);
       Atomics.notify(state, TERMINATION);
     }
-    // If the blocking code resumed in the meantime, it could finish, and V8 would terminate other code instead.
+    // Wait for the command. Otherwise, the blocking code could finish first, and V8 would terminate other code instead.
     if (decision === REQUESTED) Atomics.wait(state, TERMINATION, REQUESTED);
   };
-  // Node prints "Waiting for the debugger to disconnect" if it exits with an open session.
+  // Let the thread close its session before we exit, or Node prints "Waiting for the debugger to disconnect".
   const disconnect = (): void => {
-    Atomics.store(state, IS_ON, 0);
+    Atomics.store(state, IS_ENABLED, 0);
     if (!isSampling) Atomics.wait(state, IS_CONNECTED, 1, 1_000);
   };
   process.once("exit", disconnect);
   return {
-    setOn: (isOn) => void Atomics.store(state, IS_ON, Number(isOn)),
+    setEnabled: (isEnabled) => void Atomics.store(state, IS_ENABLED, Number(isEnabled)),
     close() {
       clearInterval(heartbeat);
       process.off("exit", disconnect);

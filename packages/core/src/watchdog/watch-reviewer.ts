@@ -46,7 +46,7 @@ class WatchedScheduler implements HandlerScheduler {
   }
 
   schedule<T>(plugin: LoadedPlugin, request: AdmissionRequest, start: (call: HandlerCall) => Promise<T>): Promise<T> {
-    // After a termination the review has already failed, and another handler could stall on the same input.
+    // Start nothing after a termination: the review has already failed, and the same input could stall again.
     const begin = () => (this.#isTerminated ? new Promise<T>(() => {}) : start(this.#createCall(plugin, request)));
     return this.#hasAsyncHandler ? nextTurn().then(begin) : begin();
   }

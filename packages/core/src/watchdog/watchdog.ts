@@ -12,22 +12,25 @@ import { type Sampler, startSampler } from "./sampler.ts";
 import { applySourceMaps, createStackReader, formatStack, getActivity, type Stack } from "./stack.ts";
 
 /** CPU time that one call can use without yielding to the event loop, in milliseconds. */
-const LIMIT_MS = 2_500;
+const CPU_LIMIT_MS = 2_500;
 
 /** Termination depends on details of V8, so add a major version only once `test/e2e/src/watchdog` passes on it. */
 const TESTED_NODE_VERSIONS = [22, 24, 26];
 
-const BLOCKED = "plugin code blocked the event loop; check it for infinite loops and catastrophic backtracking (ReDoS)";
-const DISABLED = "the watchdog is disabled, so nothing terminates a plugin that blocks the event loop";
+const PINO_LEVELS = { warn: 40, error: 50 };
+
+const BLOCKED_MESSAGE =
+  "plugin code blocked the event loop; check it for infinite loops and catastrophic backtracking (ReDoS)";
+const DISABLED_MESSAGE = "the watchdog is disabled, so nothing terminates a plugin that blocks the event loop";
 
 /** Number of pipelines that have started the watchdog, and not stopped it. */
-let users = 0;
+let pipelineCount = 0;
 let sampler: Sampler | undefined;
-let closing: NodeJS.Timeout | undefined;
+let closeTimer: NodeJS.Timeout | undefined;
 
 /** Starts the watchdog of this process, unless it's already running. Returns a function that stops it for this caller. */
 export function startWatchdog(log: Logger): () => void {
-  const warn = (reason: string): void => log.warn({ reason }, DISABLED);
+  const warn = (reason: string): void => log.warn({ reason }, DISABLED_MESSAGE);
   try {
     assertSupported();
     if (sampler === undefined) {
@@ -41,7 +44,7 @@ export function startWatchdog(log: Logger): () => void {
     warn((error as Error).message);
     return () => {};
   }
-  // A debugger, or an agent such as Sentry's, can open the inspector at any time.
+  // Keep checking, because a debugger or an agent such as Sentry's can open the inspector at any time.
   const checkInspector = (): void => {
     if (inspectorUrl() === undefined) return;
     clearInterval(timer);
@@ -49,15 +52,15 @@ export function startWatchdog(log: Logger): () => void {
   };
   const timer = setInterval(checkInspector, 1_000).unref();
   checkInspector();
-  users++;
-  clearTimeout(closing);
-  sampler.setOn(true);
+  pipelineCount++;
+  clearTimeout(closeTimer);
+  sampler.setEnabled(true);
   return () => {
     clearInterval(timer);
-    if (--users > 0) return;
-    sampler?.setOn(false);
-    // Tests start hundreds of pipelines in a row, which can share one thread.
-    closing = setTimeout(() => {
+    if (--pipelineCount > 0) return;
+    sampler?.setEnabled(false);
+    // Keep the thread for a while, so that tests that start hundreds of pipelines in a row can reuse it.
+    closeTimer = setTimeout(() => {
       sampler?.close();
       sampler = undefined;
     }, 5_000).unref();
@@ -66,7 +69,7 @@ export function startWatchdog(log: Logger): () => void {
 
 /** Returns the watchdog for one plugin or conversion, or undefined if this process has none. */
 export function getWatchdog(log: Logger): Watchdog | undefined {
-  return users > 0 ? new PluginWatchdog(log) : undefined;
+  return pipelineCount > 0 ? new PluginWatchdog(log) : undefined;
 }
 
 function assertSupported(): void {
@@ -88,10 +91,10 @@ function createSampleHandler(readStack: () => Stack): (cpuMs: number) => boolean
   const usedByCall = new Map<TerminableCall | undefined, number>();
   let settledCalls = countSettledCalls();
   return (cpuMs) => {
-    // Queues such as p-limit can run the tasks of many reviews in the context of the first one. That's progress.
+    // Start over if a handler has finished. Queues such as p-limit can run many reviews in the first one's context.
     if (settledCalls !== countSettledCalls()) usedByCall.clear();
     settledCalls = countSettledCalls();
-    // A developer can pause at a breakpoint, or step through a loop, for any length of time.
+    // Never terminate code under a debugger, where it may be paused at a breakpoint.
     if (inspectorUrl() !== undefined) return false;
     const stack = readStack();
     const activity = getActivity(stack);
@@ -101,31 +104,31 @@ function createSampleHandler(readStack: () => Stack): (cpuMs: number) => boolean
     const usedBefore = usedByCall.get(call) ?? 0;
     const used = usedBefore + cpuMs;
     usedByCall.set(call, used);
-    if (used < LIMIT_MS) return false;
+    if (used < CPU_LIMIT_MS) return false;
     if (plugin === undefined || call === undefined) {
-      // This can be the application's own work. If it never finishes, the liveness probe restarts the Pod.
-      if (usedBefore < LIMIT_MS) {
+      // Only warn, because this may be the application's own work. If it hangs, the liveness probe restarts the Pod.
+      if (usedBefore < CPU_LIMIT_MS) {
         writeLog(
-          40,
+          PINO_LEVELS.warn,
           { plugin, stack: formatStack(stack).join("\n") },
           "code outside of a handler is blocking the event loop",
         );
       }
       return false;
     }
-    // A later sample probably hits the plugin's own code, which is a safer place, and gives us its line.
-    if (activity === "runtime" && used < 2 * LIMIT_MS) return false;
+    // Wait for a sample that hits the plugin's own code, which is safer to terminate and gives us its line.
+    if (activity === "runtime" && used < 2 * CPU_LIMIT_MS) return false;
     const error = new TerminatedError(plugin, formatStack(stack));
     // Only a microtask without async_hooks has the id 0. Anywhere else, termination would corrupt Node's own state.
     if (executionAsyncId() !== 0) {
       const fields = { plugin, ...call.sender, code: error.code, cause: error.stack };
-      exitProcess(fields, `${BLOCKED}. It can't be terminated safely`);
+      exitProcess(fields, `${BLOCKED_MESSAGE}. It can't be terminated safely`);
     }
     // Immediates run in order, so this precedes the ones that log the error and fail the review.
     setImmediate(applySourceMaps, error, stack);
-    call.terminated(error, BLOCKED);
+    call.terminated(error, BLOCKED_MESSAGE);
     usedByCall.delete(call);
-    // Terminated code can't leave its context.
+    // Leave the plugin's async context here, because terminated code never gets to.
     currentCode.enterWith(undefined);
     return true;
   };
@@ -134,8 +137,8 @@ function createSampleHandler(readStack: () => Stack): (cpuMs: number) => boolean
 /** Logs why the process can't continue, and exits with code 1. */
 export function exitProcess(fields: object, reason: string): never {
   try {
-    writeLog(50, fields, `${reason}, so the process exits`);
-    // Otherwise, Node would print that it's waiting for a debugger.
+    writeLog(PINO_LEVELS.error, fields, `${reason}, so the process exits`);
+    // Close standard error, or Node would print that it's waiting for a debugger.
     process.once("exit", () => closeSync(2));
   } finally {
     process.exit(1);
