@@ -17,8 +17,8 @@ const PAGE = `
     return JSON.stringify(denials);
   };`;
 
-describe("the review in a browser", () => {
-  it("has all functions that the built-in policies import", async () => {
+describe("the browser entry point", () => {
+  it("exports all functions that the built-in policies import", async () => {
     const policies = fileURLToPath(new URL("../../policies", import.meta.url));
     const entryPoints = globSync(`${policies}/src/*/*.ts`, { exclude: ["**/*.test.ts"] });
     const options = { bundle: true, platform: "browser", write: false, outdir: policies } as const;
@@ -27,7 +27,7 @@ describe("the review in a browser", () => {
     expect(errors).to.be.empty;
   });
 
-  it("needs no module of Node, and no global variable that browsers lack", async () => {
+  it("reviews a request without Node.js modules or globals", async () => {
     const resolveDir = fileURLToPath(new URL("../../policies", import.meta.url));
     const { outputFiles } = await build({
       stdin: { contents: PAGE, resolveDir },

@@ -4,7 +4,7 @@ import { describe, it } from "mocha";
 import { ConfigurationError, errorCodes, toJsonPointer } from "./errors.ts";
 
 describe("new ConfigurationError(issues, file?)", () => {
-  it("has a message with one line for each issue, with its file and position", () => {
+  it("lists one issue per line, with its file and position", () => {
     const issue = { code: "GW_CONFIG_INVALID", pointer: "/port", message: "no port" } as const;
     const issues = [{ ...issue, line: 2, column: 1 }, issue];
     expect(new ConfigurationError(issues, "gw.yaml").message.split("\n")).to.deep.equal([
@@ -23,7 +23,7 @@ describe("toJsonPointer(...keys): string", () => {
 });
 
 describe("errorCodes", () => {
-  it("are the sections of docs/errors.md, and the documentation names no other codes", () => {
+  it("matches the sections of docs/errors.md, and includes every code that the docs mention", () => {
     const root = new URL("../../../", import.meta.url).pathname;
     const sections = readFileSync(`${root}docs/errors.md`, "utf8").matchAll(/^## (GW_\w+)$/gm);
     const codes = Object.keys(errorCodes);

@@ -47,7 +47,7 @@ describe("the patch of a mutator: integers beyond 2^53", () => {
     ],
   };
   for (const [what, [spec, change, patch]] of Object.entries(cases)) {
-    it(`has all digits if the mutator ${what}`, async () => {
+    it(`preserves the exact digits if the mutator ${what}`, async () => {
       expect(await patchOf(spec, change)).to.equal(patch);
     });
   }

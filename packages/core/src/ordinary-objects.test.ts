@@ -56,7 +56,7 @@ describe("the data that a plugin receives", () => {
     expect([object, userInfo].some(Object.isFrozen)).to.equal(false);
   });
 
-  it("is ordinary in a conversion", () => {
+  it("consists of plain objects in a conversion", () => {
     const convert = (object: object) => expectOrdinary(object) ?? {};
     const versions = { v1: { toHub: convert, fromHub: convert } };
     const conversion = defineConversion({ resource: "example.com/things", hub: "v2", versions });
@@ -64,7 +64,7 @@ describe("the data that a plugin receives", () => {
     expectOrdinary(convertObject(conversion, thing, "v2"));
   });
 
-  it("is ordinary in the request", async () => {
+  it("consists of plain objects in the request", async () => {
     const handle: Handler = (request) => {
       const { object, userInfo, options } = request;
       const [container] = object.spec.containers;
@@ -74,7 +74,7 @@ describe("the data that a plugin receives", () => {
     expect((await review("mutate", handle)).errors).to.deep.equal([]);
   });
 
-  it("is ordinary in the configuration and in objects of the cluster", async () => {
+  it("consists of plain objects in the config and in cluster reads", async () => {
     const metadata = { name: "teams", namespace: "default" };
     const teams = { apiVersion: "v1", kind: "ConfigMap", metadata, data: { web: "yes" } };
     const seen: string[] = [];
@@ -109,7 +109,7 @@ describe("the data that a plugin receives", () => {
 
 describe("a handler that misuses its request", () => {
   for (const phase of ["validate", "mutate"] as const) {
-    it(`changes of userInfo fail, and the error has the line of the plugin: ${phase}`, async () => {
+    it(`fails with advice and its own stack trace if it changes userInfo in ${phase}`, async () => {
       const handle: Handler = ({ userInfo }) => void (userInfo as { groups: string[] }).groups.push("x");
       const [pluginError] = (await review(phase, handle)).errors;
       const { stack = "" } = (pluginError?.cause ?? {}) as Error;
@@ -124,7 +124,7 @@ describe("a handler that misuses its request", () => {
 });
 
 describe("the patch of a mutator", () => {
-  it("has the changes by lodash, and late changes of an inserted object", async () => {
+  it("includes changes made by lodash, and changes to an object after it was inserted", async () => {
     const { errors: pluginErrors, patch } = await review("mutate", ({ object }) => {
       lodash.merge(object, { metadata: { labels: { a: "1" } } });
       const container: Record<string, unknown> = { name: "late" };

@@ -17,7 +17,7 @@ describe("closestMatch(word, known): string | undefined", () => {
 });
 
 describe("suggestKey(word, known): string", () => {
-  it("returns a hint, or an empty text without a similar word", () => {
+  it("returns a hint, or an empty string if no word is similar", () => {
     expect(suggestKey("rule", ["rules"])).to.equal(' (did you mean "rules"?)');
     expect(suggestKey("rule", ["handle"])).to.equal("");
   });

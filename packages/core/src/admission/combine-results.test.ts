@@ -61,7 +61,7 @@ describe("combineResults(results): Outcome", () => {
     );
   });
 
-  it("returns the annotations of all plugins, and warnings except those of plugins in audit", () => {
+  it("returns the annotations of all plugins, and warnings except those of plugins in audit mode", () => {
     const findings = { warnings: ["careful"], annotations: new Map([["team", "a"]]) };
     const outcome = combine(
       result("a", findings, { enforcement: "audit" }),
@@ -75,7 +75,7 @@ describe("combineResults(results): Outcome", () => {
     ]);
   });
 
-  it("returns a warning for each denial, change and error of a plugin in warn", () => {
+  it("returns a warning for each denial, change and error of a plugin in warn mode", () => {
     const first = result(
       "one",
       { denials: [{ message: "no" }, { message: "nor that" }] },

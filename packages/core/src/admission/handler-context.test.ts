@@ -25,8 +25,8 @@ function open() {
 const expectInvalid = (call: () => void, message: RegExp) =>
   expect(call).to.throw(GatewrightError, message).with.property("code", "GW_INVALID_ARGUMENT");
 
-describe("createContext(plugin, hook, request, until, callAfterEnd)", () => {
-  it("has the plugin's configuration, state, and log with the review's uid", () => {
+describe("createContext(plugin, hook, request, until, observer)", () => {
+  it("exposes the plugin's config and state, and a logger with the review's uid", () => {
     const { context, log, plugin } = open();
     expect(context.config).to.equal(plugin.config);
     expect(context.state).to.equal(plugin.state);
@@ -34,7 +34,7 @@ describe("createContext(plugin, hook, request, until, callAfterEnd)", () => {
     expect(log.lines).to.deep.equal([{ uid: "u1", extra: 1, message: "hello", level: "info" }]);
   });
 
-  it("has a deadline on the clock of Date.now()", () => {
+  it("expresses the deadline as a Unix timestamp", () => {
     const { context, until } = open();
     const { deadline } = context;
     expect(deadline).to.satisfy(Number.isInteger);
@@ -81,7 +81,7 @@ describe("context.deny(message, details?): void", () => {
 });
 
 describe("context.audit(key, value): void", () => {
-  it("accepts the characters of annotation keys, and at most 63", () => {
+  it("accepts only valid annotation keys of up to 63 characters", () => {
     const { context, findings } = open();
     const keys = ["a", "a_b-c.D1", "x".repeat(63), "constructor"];
     for (const key of keys) context.audit(key, "v");
@@ -129,7 +129,7 @@ describe("the end of a review", () => {
     expect(findings.denials).to.deep.equal([]);
   });
 
-  it("says in later calls if the review had timed out, instead of blaming promises", () => {
+  it("blames the timeout rather than a missing await for calls after a timeout", () => {
     const { context, end } = open();
     end(new Error("timed out"));
     expect(() => context.warn("late")).to.throw(/after its review had timed out/);

@@ -104,18 +104,18 @@ describe("mutate(plugins, request, scope, digits)", () => {
   });
 
   const throwing: Record<string, Handler> = {
-    "a throw": ({ object }) => {
+    throws: ({ object }) => {
       object.metadata.labels["half"] = "done";
       object.spec.containers.length = 0;
       throw new Error("broken");
     },
-    "a value that JSON does not have": ({ object }) => {
+    "sets a non-JSON value": ({ object }) => {
       object.metadata.labels["half"] = "done";
       object.spec["replicas"] = NaN;
     },
   };
   for (const [what, handle] of Object.entries(throwing)) {
-    it(`drops the changes of a mutator with ${what}, and runs the next ones`, async () => {
+    it(`drops the changes of a mutator that ${what}, and runs the next ones`, async () => {
       const seen: unknown[] = [];
       const look: Handler = ({ object }, { deny }) => {
         seen.push(JSON.parse(JSON.stringify(object)));

@@ -42,8 +42,8 @@ function withImage(image: string, labels = {}, replicas = 1): AdmissionObject {
   return { apiVersion: "apps/v1", kind: "Deployment", metadata, spec: { replicas, template } };
 }
 
-describe("podTemplates of a webhook", () => {
-  it("deny or warn of a workload that is too complex to review", async () => {
+describe("the review of Pod templates", () => {
+  it("denies or warns about a workload that is too complex to review", async () => {
     const tooComplex = { reason: "too many values", onlyRemovesFinalizers: false };
     for (const [podTemplates, kind] of [
       ["deny", "deny"],
@@ -59,7 +59,7 @@ describe("podTemplates of a webhook", () => {
     }
   });
 
-  it("deny each kind of workload, with the path in the workload", async () => {
+  it("denies every kind of workload, with field paths relative to the workload", async () => {
     for (const kind of [
       "Deployment",
       "StatefulSet",
@@ -79,7 +79,7 @@ describe("podTemplates of a webhook", () => {
     }
   });
 
-  it("complete paths at the beginning of denials and warnings", async () => {
+  it("adds the template's path to denials and warnings that start with a field", async () => {
     const validate: Handler = (_request, { deny, warn }) => {
       deny("spec.hostNetwork: must be false");
       deny("specify an image");
@@ -91,7 +91,7 @@ describe("podTemplates of a webhook", () => {
     expect(warnings).to.deep.equal(["spec.template.metadata has no owner", "image: spec is old"]);
   });
 
-  it("allow the workload with a warning for podTemplates: warn", async () => {
+  it("allows the workload with a warning for podTemplates: warn", async () => {
     const outcome = await review([denies], deployment, { podTemplates: "warn" });
     const path = `spec.template.${field}`;
     const message = `will deny the Pods: ${path}: needs a tag`;
@@ -101,7 +101,7 @@ describe("podTemplates of a webhook", () => {
     ]);
   });
 
-  it("are off by default, and the setting of a plugin overrides the webhook's", async () => {
+  it("is off by default, and the setting of a plugin overrides the webhook's", async () => {
     const off = { podTemplates: "off" } as const;
     const kindOf = async (entry: object, options: Partial<WebhookOptions>) =>
       (await review([{ plugin: denies, ...entry }], deployment, options)).kind;
@@ -110,7 +110,7 @@ describe("podTemplates of a webhook", () => {
     expect(await kindOf({ podTemplates: "deny" }, off)).to.equal("deny");
   });
 
-  it("run the enforced mutators of all webhooks first, in order and with reinvocation", async () => {
+  it("runs the enforced mutators of all webhooks first, in order and with reinvocation", async () => {
     const adds = (name: string) =>
       plugin(name, {
         mutate({ object: { metadata } }) {
@@ -131,7 +131,7 @@ describe("podTemplates of a webhook", () => {
     expect(seen).to.deep.equal(["abc", true]);
   });
 
-  it("add the API server's defaults to the changes of a mutator", async () => {
+  it("adds the API server's defaults to the changes of a mutator", async () => {
     const limits = { memory: "1Gi" };
     const both = plugin("both", {
       mutate: ({ object }) => void (object.spec.containers[0] = { name: "a", resources: { limits } }),
@@ -140,7 +140,7 @@ describe("podTemplates of a webhook", () => {
     expect((await review([both])).messages).to.deep.equal([JSON.stringify({ limits, requests: limits })]);
   });
 
-  it("review an UPDATE only if it changes the template", async () => {
+  it("reviews an UPDATE only if it changes the template", async () => {
     const update = async (object: AdmissionObject, facts = {}) => {
       const change = { operation: "UPDATE", object, oldObject: withImage("nginx") } as const;
       return (await review([denies], createWorkloadRequest("Deployment", { ...change, ...facts }))).kind;
@@ -150,7 +150,7 @@ describe("podTemplates of a webhook", () => {
     expect(await update(withImage("nginx:2"), { subResource: "scale" })).to.equal("allow");
   });
 
-  it("do not review a ReplicaSet of a Deployment", async () => {
+  it("skips a ReplicaSet that a Deployment owns", async () => {
     const ownedBy = async (apiVersion: string, kind: string) => {
       const ownerReferences = [{ apiVersion, kind, name: "web", controller: true }];
       const request = createWorkloadRequest("ReplicaSet");
@@ -161,7 +161,7 @@ describe("podTemplates of a webhook", () => {
     expect(await ownedBy("argoproj.io/v1alpha1", "Rollout")).to.equal("deny");
   });
 
-  it("do not replace the reviews of Pods, and of workloads by the plugin's own rules", async () => {
+  it("runs in addition to the plugin's own hooks for Pods and workloads", async () => {
     const both = definePlugin({
       name: "both",
       validate: {
@@ -173,7 +173,7 @@ describe("podTemplates of a webhook", () => {
     expect((await review([both], podRequest())).messages).to.deep.equal(["no Pod"]);
   });
 
-  it("report an error of a plugin, except for podTemplates: warn", async () => {
+  it("reports an error of a plugin, except for podTemplates: warn", async () => {
     const mutator = plugin("mutator", { mutate: fails });
     for (const plugins of [[plugin("a", { validate: fails })], [mutator, denies, plugin("b", { validate() {} })]]) {
       const { kind, errors } = await review(plugins);
@@ -184,14 +184,14 @@ describe("podTemplates of a webhook", () => {
     }
   });
 
-  it("ignore the denial of a mutator whose plugin has no validator", async () => {
+  it("ignores the denial of a mutator whose plugin has no validator", async () => {
     const mutate: Handler = (_request, { deny }) => deny("never");
     const withValidator = plugin("a", { mutate, validate: fails });
     expect((await review([withValidator, denies])).messages).to.deep.equal(["never"]);
     expect((await review([plugin("a", { mutate }), denies])).messages).to.deep.equal([]);
   });
 
-  it("only warn about the denial of a plugin with enforcement: warn", async () => {
+  it("only warns about the denial of a plugin with enforcement: warn", async () => {
     const { kind, warnings } = await review([{ plugin: denies, enforcement: "warn" }]);
     const text = `would deny: spec.template.${field}: needs a tag`;
     expect({ kind, warnings }).to.deep.equal({
@@ -200,7 +200,7 @@ describe("podTemplates of a webhook", () => {
     });
   });
 
-  it("apply the exceptions for the Pods of a workload", async () => {
+  it("applies the exceptions for the Pods of a workload", async () => {
     const kindOf = async (name: string) => {
       const exceptions = [{ namespace: "default", name, reason: "old", until: "9999-12-31" }];
       return (await review([{ plugin: denies, exceptions }])).kind;
@@ -209,14 +209,14 @@ describe("podTemplates of a webhook", () => {
     expect(await kindOf("other")).to.equal("deny");
   });
 
-  it("ignore a denial with retryAfterSeconds, because controllers retry", async () => {
+  it("ignores a denial with retryAfterSeconds, because controllers retry", async () => {
     const validate: Handler = (_request, { deny }) => deny("wait", { retryAfterSeconds: 1 });
     const busy = plugin("busy", { validate });
     expect((await review([busy])).kind).to.equal("allow");
     expect((await review([busy], podRequest())).kind).to.equal("deny");
   });
 
-  it("compare the objectSelector of each webhook with the labels of the Pods", async () => {
+  it("compares the objectSelector of each webhook with the labels of the Pods", async () => {
     const objectSelector = { matchLabels: { checked: "yes" } };
     const first = { objectSelector, plugins: [plugin("first", { mutate: fails })] };
     const kindOf = async (labels: object, options: Partial<WebhookOptions>) => {
@@ -242,7 +242,7 @@ describe("podTemplates of a webhook", () => {
 
   const matchConditions = [{ name: "a", expression: "has(object.spec.nodeName)" }];
 
-  it("only warn if a mutator that possibly does not get the Pods changes the Pod", async () => {
+  it("only warns if the Pod is changed by a mutator that may not receive the real Pods", async () => {
     for (const selection of [{ namespaceSelector: inMesh }, { matchConditions }]) {
       const mesh = { "mesh.example.com": { ...selection, plugins: [proxy] } };
       const reviewCount = (count: number, own = {}) => review([expectContainers(count)], deployment, own, mesh);
@@ -256,12 +256,12 @@ describe("podTemplates of a webhook", () => {
     }
   });
 
-  it("allow the workload if a mutator that possibly does not get the Pods fails", async () => {
+  it("allows the workload after an error in a mutator that may not receive the real Pods", async () => {
     const other = { "other.example.com": { matchConditions, plugins: [plugin("other", { mutate: fails })] } };
     expect((await review([expectContainers(1)], deployment, {}, other)).kind).to.equal("allow");
   });
 
-  it("deny after one review if the mutators that possibly do not get the Pods change nothing", async () => {
+  it("still denies if the mutators that may not receive the real Pods change nothing", async () => {
     const called: string[] = [];
     const createWebhook = (name: string) => ({
       matchConditions,
@@ -272,7 +272,7 @@ describe("podTemplates of a webhook", () => {
     expect(called).to.deep.equal(["a", "b"]);
   });
 
-  it("compare the namespaceSelector of a mutator with the Namespace in the cluster", async () => {
+  it("compares the namespaceSelector of a mutator with the Namespace in the cluster", async () => {
     const cluster = createRecordedCluster();
     const webhooks: Record<string, WebhookOptions> = {
       "mesh.example.com": { namespaceSelector: inMesh, plugins: [proxy] },
@@ -297,7 +297,7 @@ describe("podTemplates of a webhook", () => {
     await pipeline.close();
   });
 
-  it("add the workloads to the rules of a webhook that validates the creation of Pods", async () => {
+  it("adds the workloads to the rules of a webhook that validates the creation of Pods", async () => {
     const rulesOf = async (operation: "CREATE" | "DELETE") => {
       const validate = { on: { "v1/pods": [operation] }, handle() {} };
       const plugins = [definePlugin({ name: "a", validate })(), { plugin: denies, podTemplates: "off" }] as const;

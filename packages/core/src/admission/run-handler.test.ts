@@ -33,7 +33,7 @@ async function getPluginError(handle: Handler, timeoutMs?: number, own?: number)
 }
 
 describe("runHandler(plugin, phase, request, scope)", () => {
-  it("leaves no timer after the end of the handler", async () => {
+  it("clears its timer when the handler finishes", async () => {
     const countTimers = async () => {
       await getPluginError(async () => {});
       return process.getActiveResourcesInfo().filter((type) => type === "Timeout").length;
@@ -41,7 +41,7 @@ describe("runHandler(plugin, phase, request, scope)", () => {
     expect(await countTimers()).to.equal(await countTimers());
   });
 
-  it("reports an error if the handler returns a value, and names deny()", async () => {
+  it("reports an error if the handler returns a value, and suggests deny()", async () => {
     for (const value of [false, { allowed: false }]) {
       for (const handle of [() => value, async () => value]) {
         const pluginError = await getPluginError(handle);
@@ -83,7 +83,7 @@ describe("runHandler(plugin, phase, request, scope)", () => {
     });
   }
 
-  it("ends the handler at the plugin's timeout or the review's deadline, whichever is first", async () => {
+  it("times out at the plugin's timeout or the review's deadline, whichever is first", async () => {
     for (const [timeoutMs, own] of [
       [LONG, 0.01],
       [10, 60],
@@ -157,7 +157,7 @@ describe("runHandler(plugin, phase, request, scope)", () => {
 });
 
 describe("toPluginError(plugin, cause)", () => {
-  it("has the code only of errors that a review can cause", async () => {
+  it("preserves only the error codes that can occur during a review", async () => {
     const [loadedPlugin] = await loaded([plugin("one", { validate() {} })]);
     const codeOf = (cause: unknown) => toPluginError(loadedPlugin as never, cause).code;
     expect(codeOf(new GatewrightError("GW_CONTEXT_ENDED", ""))).to.equal("GW_CONTEXT_ENDED");

@@ -27,7 +27,7 @@ describe("a plugin with enforcement warn or audit", () => {
     return (await reviewWith("validate", plugins)).unenforced.map(({ message }) => message);
   };
 
-  it("tells nobody of changes that only record facts, because they take effect", async () => {
+  it("applies the changes of an alwaysApply hook without reporting them", async () => {
     const on = { "v1/pods": ["CREATE"] } as const;
     const handle = ({ object }: { object: { metadata: object } }): void => {
       object.metadata = { ...object.metadata, labels: { by: "alice" } };
@@ -38,7 +38,7 @@ describe("a plugin with enforcement warn or audit", () => {
     expect(outcome).to.deep.include({ warnings: [], unenforced: [] });
   });
 
-  it("gets the real request only in validators with alwaysApply, whose denials have no effect", async () => {
+  it("runs alwaysApply validators without a dry run, but doesn't enforce their denials", async () => {
     const on = { "v1/pods": ["CREATE"] } as const;
     const seen: Record<string, unknown> = {};
     const records = definePlugin({

@@ -85,13 +85,13 @@ describe("a server with conversions", () => {
     });
   }
 
-  it("gives a function metadata, and returns metadata, if the object has none", async () => {
+  it("adds empty metadata to an object that has none", async () => {
     const { convert } = await start(withToHub((object) => ({ spec: Reflect.get(object, "metadata") })));
     const { convertedObjects } = await convert("v2", [{ apiVersion: v1.apiVersion, kind: "Widget" }]);
     expect(convertedObjects).to.deep.equal([{ apiVersion: `${GROUP}/v2`, kind: "Widget", metadata: {}, spec: {} }]);
   });
 
-  it("gives a function no null in metadata", async () => {
+  it("removes null fields from metadata before it calls a converter", async () => {
     const { convert } = await start(withToHub((object) => ({ spec: Reflect.get(object, "metadata") })));
     const { convertedObjects } = await convert("v2", [{ ...v1, metadata: { name: "a", annotations: null } }]);
     expect(convertedObjects[0].spec).to.deep.equal({ name: "a" });
@@ -172,7 +172,7 @@ describe("a server with conversions", () => {
     expect((await converting).result.message).to.match(/^timed out after \d+ of 500 objects$/);
   });
 
-  it("rejects bodies that are no ConversionReview, or too large", async () => {
+  it("rejects bodies that aren't a valid ConversionReview or are too large", async () => {
     const { post } = await start(widgets, { maxRequestBytes: 1_000 });
     const lists = [null, [null], [{}], [{ ...v1, metadata: 1 }]];
     for (const body of ["{", "null", '{"kind":"AdmissionReview"}', ...lists.map((list) => toReview("v2", list))]) {

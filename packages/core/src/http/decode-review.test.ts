@@ -44,8 +44,8 @@ describe("decodeReview(body): DecodedReview", () => {
   });
 
   const bodies: Record<string, [body: string, message: RegExp]> = {
-    nothing: ["", /^the body is not JSON$/],
-    "no JSON": ["{a:1}", /^the body is not JSON$/],
+    "an empty body": ["", /^the body is not JSON$/],
+    "invalid JSON": ["{a:1}", /^the body is not JSON$/],
     "another kind": [reviewWith({}, { kind: "ConversionReview" }), /not an AdmissionReview/],
     "another version": [reviewWith({}, { apiVersion: "admission.k8s.io/v2" }), /must be .*v1 or/],
     "a null request": [reviewWith({}, { request: null }), /has no request$/],
@@ -74,7 +74,7 @@ describe("decodeReview(body): DecodedReview", () => {
     });
   }
 
-  it("has no content of the body in its error messages", () => {
+  it("doesn't quote the body in its error messages", () => {
     const secret = "c2VjcmV0";
     for (const body of [`{"${secret}`, `{"data":"${secret}"}`, `[1,]${secret}`, `\n${secret}`]) {
       expect(() => decode(body)).to.throw(/^(?!.*c2VjcmV0).+$/);
@@ -150,7 +150,7 @@ describe("decodeReview(body) of a complex object", () => {
     expect(request.oldObject).not.to.have.property("a");
   });
 
-  it("is a removal if an update only removes finalizers", () => {
+  it("detects an update that only removes finalizers", () => {
     const onlyRemovesFinalizers = (object: string) =>
       decode(withObjects(object, stored, "UPDATE")).tooComplex?.onlyRemovesFinalizers;
     const removed = stored.replace('["a/b"]', "[]");

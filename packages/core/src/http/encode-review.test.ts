@@ -11,7 +11,7 @@ function denied(...denials: PluginDenial[]): Outcome {
 }
 
 describe("toAdmissionResponse(request, outcome): AdmissionResponse", () => {
-  it("has the patch and its type", () => {
+  it("encodes the patch and its type", () => {
     const patch = [{ op: "add" as const, path: "/metadata/labels/é", value: "😀" }];
     const response = toAdmissionResponse(request, { ...ALLOWED, patch });
     expect(response.patchType).to.equal("JSONPatch");
@@ -19,7 +19,7 @@ describe("toAdmissionResponse(request, outcome): AdmissionResponse", () => {
     expect(JSON.parse(text)).to.deep.equal(patch);
   });
 
-  it("has the code 403 for a denial by default", () => {
+  it("uses the code 403 for a denial by default", () => {
     expect(toAdmissionResponse(request, denied({ plugin: "a", message: "no" }))).to.deep.equal({
       uid: "u",
       allowed: false,
@@ -63,7 +63,7 @@ describe("toAdmissionResponse(request, outcome): AdmissionResponse", () => {
     });
   });
 
-  it("has the standard code of a reason, unless the denial has a code", () => {
+  it("uses the standard code of a reason, unless the denial has a code", () => {
     const codeOf = (details: object) =>
       toAdmissionResponse(request, denied({ plugin: "a", message: "no", ...details })).status?.code;
     const reasons = ["BadRequest", "Conflict", "Invalid", "TooManyRequests", "OurOwn", "constructor"];
@@ -89,7 +89,7 @@ describe("toAdmissionResponse(request, outcome): AdmissionResponse", () => {
     });
   });
 
-  it("is Forbidden if Invalid comes before another reason, so that clients do not retry", () => {
+  it("responds with Forbidden if Invalid comes before another reason, so that clients do not retry", () => {
     const { status } = toAdmissionResponse(
       request,
       denied(invalid, { plugin: "b", message: "busy", reason: "TooManyRequests" }),
@@ -107,7 +107,7 @@ describe("toAdmissionResponse(request, outcome): AdmissionResponse", () => {
     expect(messageOf({ operation: "UPDATE" })).to.equal("runs as root");
   });
 
-  it("has warnings and audit annotations for allowed and denied requests", () => {
+  it("includes warnings and audit annotations for allowed and denied requests", () => {
     const auditAnnotations = new Map([
       ["constructor", "a"],
       ["team", "b"],

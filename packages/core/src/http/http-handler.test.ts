@@ -41,7 +41,7 @@ describe("createHttpHandler(options): HttpHandler", () => {
     });
   }
 
-  it("returns 500 with the names of plugin and review, without the cause, if a plugin throws", async () => {
+  it("returns 500 with the plugin's name and the uid, but not the cause, if a plugin throws", async () => {
     const broken = plugin("broken", {
       validate: () => {
         throw new Error("password=hunter2");
@@ -69,8 +69,8 @@ describe("createHttpHandler(options): HttpHandler", () => {
       "there is no webhook at /validate/other.example.com",
     ],
     "a path in upper case": [PATH.toUpperCase(), {}, 404, `there is no webhook at ${PATH.toUpperCase()}`],
-    "a path with a slash at its end": [`${PATH}/`, {}, 404, `there is no webhook at ${PATH}/`],
-    "a path that is no UTF-8": ["/%zz/%", {}, 404, "there is no webhook at /%zz/%"],
+    "a path with a trailing slash": [`${PATH}/`, {}, 404, `there is no webhook at ${PATH}/`],
+    "a path with invalid percent-encoding": ["/%zz/%", {}, 404, "there is no webhook at /%zz/%"],
     "another content type": [
       PATH,
       { method: "POST", headers: { "Content-Type": "application/yaml" }, body: "{}" },
@@ -119,7 +119,7 @@ describe("createHttpHandler(options): HttpHandler", () => {
     expect((await send([review, " ".repeat(2_000)])).status).to.equal(413);
   });
 
-  it("closes a connection with a second request before the first response, or with an endless body", async () => {
+  it("closes a connection that pipelines requests, or whose rejected body is incomplete", async () => {
     const server = await start([allow]);
     const twice = await server.connect();
     twice.write(post(PATH, createReview()).repeat(2));
@@ -209,7 +209,7 @@ describe("createHttpHandler(options): HttpHandler", () => {
     });
 
     for (const moment of ["before", "after"]) {
-      it(`shows the status 499 if the client leaves ${moment} next(), without a whole body`, async () => {
+      it(`sets status 499 if the client aborts its upload ${moment} next()`, async () => {
         const entered = Promise.withResolvers<void>();
         const seen = Promise.withResolvers<number>();
         const log: Middleware = async (ctx, next) => {
@@ -249,7 +249,7 @@ describe("createHttpHandler(options): HttpHandler", () => {
     });
   });
 
-  it("counts the texts of a response for the memory of all connections", async () => {
+  it("counts responses toward the memory limit for bodies", async () => {
     const verbose = plugin("verbose", {
       validate(_, { deny }) {
         for (const letter of "abc") deny(letter.repeat(4_000));
@@ -292,7 +292,7 @@ describe("createHttpHandler(options): HttpHandler", () => {
     expect((await server.call("/readyz")).body).to.equal("not ready: plugin hangs");
   });
 
-  it("handles reviews after connections without HTTP or without TLS", async () => {
+  it("keeps serving after a client sends invalid HTTP or TLS", async () => {
     const server = await start([allow]);
     const http = await server.connect();
     http.write("\u0000\u0001 garbage\r\n\r\n");
@@ -306,7 +306,7 @@ describe("createHttpHandler(options): HttpHandler", () => {
 });
 
 describe("parseTimeout(url): number", () => {
-  it("returns the timeout minus a tenth, at most 500 ms", () => {
+  it("subtracts a margin of 10%, up to 500 ms", () => {
     expect(parseTimeout("/a?timeout=10s")).to.equal(9_500);
     expect(parseTimeout("/a?timeout=1s")).to.equal(900);
     expect(parseTimeout("/a?b=c&timeout=2s&d")).to.equal(1_800);

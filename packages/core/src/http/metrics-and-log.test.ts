@@ -222,7 +222,7 @@ describe("withMetricsAndLog(reviewer, metrics, log, around): ReviewHandler", () 
   });
 });
 
-describe("createHandlerObserver(metrics): StepObserver", () => {
+describe("createHandlerObserver(metrics): HandlerObserver", () => {
   it("logs and counts calls of deny() after the review", async () => {
     let deny = (_message: string): void => {};
     const late: Handler = (_request, context) => void ({ deny } = context);
@@ -236,7 +236,7 @@ describe("createHandlerObserver(metrics): StepObserver", () => {
     );
   });
 
-  it("says that the review had timed out if a plugin calls warn() then", async () => {
+  it("mentions the timeout if a plugin calls warn() after it", async () => {
     const ended = Promise.withResolvers<void>();
     const slow: Handler = async (_request, { signal, warn }) => {
       await once(signal, "abort");

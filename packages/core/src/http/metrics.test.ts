@@ -6,10 +6,10 @@ import { getPlain, servers, WEBHOOK } from "../../test/servers.ts";
 import type { PluginCounter } from "../metrics/types.ts";
 import type { SetupContext } from "../plugin/define-plugin.ts";
 
-describe("the metrics of a server", () => {
+describe("the metrics endpoint", () => {
   const start = servers();
 
-  it("count reviews, errors and denials, with no label from a request", async () => {
+  it("counts reviews, errors and denials, without using request data as labels", async () => {
     const testPlugin = plugin("one", {
       setup: (context) => (context as SetupContext<never>).metrics.counter({ name: "calls_total", help: "Calls" }),
       mutate: ({ object, name }) => {

@@ -32,7 +32,7 @@ describe("a server under load", () => {
     "a timer": () => delay(2),
   };
   for (const [name, wait] of Object.entries(waits)) {
-    it(`handles probes before most of 40 waiting reviews, if the plugin computes after ${name}`, async () => {
+    it(`responds to probes ahead of queued reviews if a plugin blocks after awaiting ${name}`, async () => {
       let reviewed = 0;
       let duration = 25;
       const computes = plugin("computes", {
@@ -106,7 +106,7 @@ describe("a server under load", () => {
     expect(log.written()[0]?.message).to.include("overloaded");
   });
 
-  it("calls no plugin for a waiting review whose client has gone", async () => {
+  it("skips a queued review whose client has disconnected", async () => {
     const { connect, review, release, reviewed, seen } = await startBlocked();
     const connection = await connect();
     connection.write(post(PATH, createReview({ uid: "gone" }).padEnd(2 * MIB)));
@@ -125,7 +125,7 @@ describe("a server under load", () => {
     expect((await release()).status).to.equal(200);
   });
 
-  it("closes no connection of a review if conversions fill the memory for bodies", async () => {
+  it("keeps admission connections open if conversions exhaust their memory budget", async () => {
     const server = await start([plugin("allow", { validate() {} })], {
       conversions: [widgets],
       maxRequestBytes: 10_000,

@@ -81,7 +81,7 @@ describe("freezeMutated", () => {
     "undefined in an array": [[undefined], /^\/spec\/extra\/x\/0 .*undefined/],
     "a lone surrogate": ["\ud800", /a lone surrogate/],
     "a lone surrogate as a key": [{ "\udc00": "x" }, /a lone surrogate/],
-    "a circle": [circle, /^\/spec\/extra\/x\/self\/self\/.*a circular reference/],
+    "a circular reference": [circle, /^\/spec\/extra\/x\/self\/self\/.*a circular reference/],
   };
   const changes: Record<string, [make: (copy: Pod) => unknown, message: RegExp]> = {
     // fast-json-patch finds no difference here, so the patch alone wouldn't reveal the missing await.
@@ -89,8 +89,14 @@ describe("freezeMutated", () => {
       (d) => (d.spec.extra = Promise.resolve() as never),
       /^\/spec\/extra .*Promise/,
     ],
-    "a hole by length": [(d) => (d.spec.containers.length = 3), /^\/spec\/containers\/2 .*undefined/],
-    "a circle in the copy": [(d) => (d.spec.extra["spec"] = d.spec), /\/extra\/spec\/.*a circular reference/],
+    "an array hole created by setting length": [
+      (d) => (d.spec.containers.length = 3),
+      /^\/spec\/containers\/2 .*undefined/,
+    ],
+    "a circular reference within the copy": [
+      (d) => (d.spec.extra["spec"] = d.spec),
+      /\/extra\/spec\/.*a circular reference/,
+    ],
     "a bad value under a key to be escaped": [(d) => (d.metadata.labels["a/b~"] = NaN), /^\/metadata\/labels\/a~1b~0 /],
   };
   for (const [what, [value, message]] of Object.entries(values)) {
@@ -106,7 +112,7 @@ describe("freezeMutated", () => {
     });
   }
 
-  it("rejects objects with more levels than a review can have", () => {
+  it("rejects objects that exceed the maximum nesting depth", () => {
     const nested = (levels: number): object => {
       let value = {};
       for (let level = 1; level < levels; level++) value = { a: value };

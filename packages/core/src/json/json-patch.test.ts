@@ -27,7 +27,7 @@ function patchOf(text: string, change: (copy: object) => void): PatchOperation[]
 }
 
 describe("createPatch(before, after, digits): PatchOperation[]", () => {
-  it("returns a patch that makes the plugin's object of the original", () => {
+  it("returns a patch that turns the original into the mutated object", () => {
     const values = fc.oneof(leaves, objects(leaves));
     fc.assert(
       fc.property(objects(leaves), edits(values), (original, script) => {
@@ -73,7 +73,7 @@ function withNumbersAsText(patch: readonly PatchOperation[]): PatchOperation[] {
 }
 
 describe("createPatch(before, after, digits): integers beyond 2^53", () => {
-  it("returns a patch with all digits", () => {
+  it("preserves their exact digits", () => {
     let large = 0;
     const scripts = edits(fc.constantFrom("new", { a: "new" }, ["new", { b: "new" }]));
     fc.assert(

@@ -5,7 +5,7 @@ import { describe, it } from "mocha";
 import { Buffers } from "./buffers.ts";
 
 describe("Buffers", () => {
-  it("closes the connection that takes most, if there is not enough memory", async () => {
+  it("closes the connection that uses the most memory when the limit is exceeded", async () => {
     const accepted: Socket[] = [];
     const server = createServer((socket) => void accepted.push(socket.on("error", () => {})));
     await once(server.listen(0, "127.0.0.1"), "listening");

@@ -16,7 +16,7 @@ describe("createConnectionAging()", () => {
   });
   afterEach(() => mock.restoreAll());
 
-  it("ends a server's connection with the first response after 10 s, and no request fails", async () => {
+  it("closes a connection with its first response after 10 s, without failing a request", async () => {
     const { call } = await start([plugin("allow", { validate() {} })]);
     const agent = new Agent({ keepAlive: true });
     const review = { method: "POST", headers: { "Content-Type": "application/json" }, body: createReview(), agent };
@@ -36,7 +36,7 @@ describe("createConnectionAging()", () => {
     ]);
   });
 
-  it("ends at most ten connections in a second", () => {
+  it("retires at most ten connections per second", () => {
     const retireConnection = createConnectionAging();
     const [first, second] = [new Socket(), new Socket()];
     expect([first, second].map(retireConnection)).to.deep.equal([false, false]);

@@ -20,7 +20,7 @@ describe("createPluginMetrics(registry, plugin)", () => {
     return { metricsOf, log, lines };
   };
 
-  it("creates counters, gauges and histograms whose series have the webhook", async () => {
+  it("creates counters, gauges and histograms with a webhook label", async () => {
     const { metricsOf, lines } = open();
     const metrics = metricsOf("no-latest");
     metrics.counter({ name: "starts_total", help });
@@ -101,7 +101,7 @@ describe("createPluginMetrics(registry, plugin)", () => {
     expect(log.written()).to.have.length(1);
   });
 
-  it("does not keep the long text from which a label was cut", () => {
+  it("doesn't retain the string that a label value was sliced from", () => {
     const pods = open()
       .metricsOf("one")
       .counter({ name: "pods", help, labelNames: ["name"] });

@@ -108,7 +108,7 @@ describe("createPipeline({ webhooks, cluster })", () => {
     }
   });
 
-  it("is not ready, and has metrics of the caches, until the first list succeeds", async () => {
+  it("reports stale caches in its readiness and metrics until the first list succeeds", async () => {
     const cluster: RecordedCluster = createRecordedCluster();
     cluster.failing = rejection();
     const plugins = ["one", "two"].map((name) => plugin(name, { validate, reads }));
@@ -184,13 +184,13 @@ describe("context.can", () => {
     return outcome?.errors.map(({ code, cause }) => `${code} ${String(cause)}`).join();
   };
 
-  it("connects for the first call, and disconnects at the end", async () => {
+  it("connects on first use, and disconnects when the pipeline closes", async () => {
     const cluster = createRecordedCluster();
     expect(await ask(action, () => cluster)).to.equal("");
     expect(cluster.calls).to.deep.equal(["create authorization.k8s.io/v1/subjectaccessreviews", "close"]);
   });
 
-  it("connects again in a server after a failure", async () => {
+  it("retries after a failure to connect", async () => {
     const handle: Handler = async (_request, { can }) => void (await can(action));
     let attempts = 0;
     const started = await startWebhooks({
@@ -208,7 +208,7 @@ describe("context.can", () => {
     expect(await ask(action)).to.match(/^GW_CLUSTER_CONFIG .*add cluster: \{\}/);
   });
 
-  it("fails the review for an error in the action, and shows the correct form", async () => {
+  it("fails the review for an invalid action, and shows the correct form", async () => {
     for (const [invalid, advice] of [
       [{ resource: "v1/pod" }, 'resource: "v1/pods"'],
       [{ resource: "deployments" }, 'resource: "apps/v1/deployments"'],

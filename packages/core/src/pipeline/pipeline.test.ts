@@ -124,7 +124,7 @@ describe("createPipeline(options): Promise<Pipeline>", () => {
     }
   });
 
-  it("calls only the other hooks of a plugin for a user in exemptUsernames", async () => {
+  it("skips only the hooks that list the user in exemptUsernames", async () => {
     const on = { "v1/pods": ["CREATE"] } as const;
     const hooks = definePlugin({
       name: "hooks",
@@ -159,7 +159,7 @@ describe("createPipeline(options): Promise<Pipeline>", () => {
 
   const hangs = plugin("hangs", { mutate: () => new Promise<void>(() => {}) });
 
-  it("leaves time for later mutators after one that never ends", async () => {
+  it("still runs later mutators after one has timed out", async () => {
     const denies = plugin("denies", {
       async mutate(_request, { deny }) {
         await new Promise((resolve) => setImmediate(resolve));
@@ -213,7 +213,7 @@ describe("createPipeline(options): Promise<Pipeline>", () => {
       expect(denials).to.deep.equal([{ plugin: "two", message }]);
     });
 
-    it("is allowed with a warning if the request only removes the object or its finalizers", async () => {
+    it("is allowed with a warning if the request only removes finalizers", async () => {
       const context = { tooComplex: { ...tooComplex, onlyRemovesFinalizers: true } };
       const outcome = await reviewWith("validate", [testPlugin, two], request, context);
       expect(outcome.kind).to.equal("allow");

@@ -54,7 +54,7 @@ describe("describeError(error)", () => {
     expect(describeError(error)).to.equal("fetch failed: ECONNREFUSED");
   });
 
-  it("returns any thrown value, not only an Error", () => {
+  it("describes a thrown value that isn't an Error", () => {
     expect(describeError({ answer: 42 })).to.equal("{ answer: 42 }");
   });
 });

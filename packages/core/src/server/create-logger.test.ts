@@ -28,7 +28,7 @@ describe("createLogger(level): Logger", () => {
     expect(enabled("silent")).to.deep.equal([]);
   });
 
-  it("writes any value of the field err", async () => {
+  it("passes through an err field that isn't an Error", async () => {
     const lines = await written("info", 'for (const err of ["text", null, 1]) log.info({ err }, "");');
     expect(lines.map(({ err }) => err)).to.deep.equal(["text", null, 1]);
   });
@@ -74,7 +74,7 @@ describe("formatLine(json): string", () => {
     );
   });
 
-  it("removes control characters from texts of users", () => {
+  it("removes control characters from user input", () => {
     const text = format({
       msg: "a\u001b[2J",
       name: "b\u009b2J\u0007",

@@ -34,7 +34,7 @@ const countListeners = () => process.getActiveResourcesInfo().filter((type) => t
 describe("createServer(options): Promise<Server>", () => {
   const start = servers();
 
-  it("has a URL, endpoints and a CA file", async () => {
+  it("exposes its URL, endpoints and CA file", async () => {
     const both = plugin("both", { mutate() {}, validate() {} });
     const { server } = await start([both], { host: "127.0.0.1" });
     expect(server.url).to.equal(`https://127.0.0.1:${server.port}`);
@@ -43,7 +43,7 @@ describe("createServer(options): Promise<Server>", () => {
     expect(await readFile(server.caFile as string, "utf8")).to.match(/^-----BEGIN CERTIFICATE/);
   });
 
-  it("has a URL that clients can call, for any host", async () => {
+  it("returns a usable URL for wildcard and IPv6 addresses", async () => {
     const shown = async (host: string | undefined) => (await start([allow], { host } as never)).server.url;
     expect(await shown("0.0.0.0")).to.match(/^https:\/\/127\.0\.0\.1:\d+$/);
     expect(await shown("::1")).to.match(/^https:\/\/\[::1\]:\d+$/);

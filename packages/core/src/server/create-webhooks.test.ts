@@ -114,7 +114,7 @@ describe("createWebhooks(options): Promise<Webhooks>", () => {
     });
   }
 
-  it("has the limits, errors and metrics of a server", async () => {
+  it("applies the same limits, error handling and metrics as a standalone server", async () => {
     const options = { maxRequestBytes: 1_999, metrics: { port: 0, host: "127.0.0.1" } };
     const broken = plugin("broken", { validate: () => Promise.reject(new Error("broken")) });
     const webhooks = await open([broken], options);

@@ -13,7 +13,7 @@ describe("sampleRequests", () => {
 
   for (const { operation, kind, resource, namespace, object } of sampleRequests) {
     if (operation !== "CREATE") continue;
-    it(`have a valid ${kind.kind} ${kind.version} with the defaults of kube-apiserver`, async () => {
+    it(`includes a valid ${kind.kind} ${kind.version} with the defaults of kube-apiserver`, async () => {
       const { group, version } = resource;
       const api = group === "" ? `/api/${version}` : `/apis/${group}/${version}`;
       const place = kind.kind === "Namespace" || namespace === undefined ? "" : `/namespaces/${namespace}`;

@@ -66,7 +66,7 @@ describe("the self-test of a new server", () => {
     expect(await call("/readyz")).to.include({ status: 200 });
   });
 
-  it("logs the first error that a plugin logs itself, and says that this is the self-test", async () => {
+  it("writes a plugin's repeated log line once, marked with selfTest", async () => {
     const catches = plugin("catches", {
       validate: (_request, { log }) => log.error({ image: "a:1" }, "the scanner failed"),
     });
@@ -166,7 +166,7 @@ describe("the self-test of a new server", () => {
     expect(await call("/readyz")).to.include({ status: 200 });
   });
 
-  it("does not run without a rollout, because no old replicas would continue", async () => {
+  it("only runs during a rollout", async () => {
     let reviews = 0;
     const counts = plugin("counts", { validate: () => void reviews++ });
     const { call } = await start([counts], { registration: registration(false) });

@@ -17,7 +17,7 @@ const HOUR = 3_600;
 describe("server.close()", () => {
   const start = servers();
 
-  it("responds in the grace period, stays ready, and closes connections", async () => {
+  it("keeps serving and stays ready during the grace period, but disables keep-alive", async () => {
     const events: string[] = [];
     const testPlugin = plugin("one", { validate() {}, close: () => events.push("plugin closed") });
     const shutdown = { gracePeriodSeconds: HOUR };
@@ -160,7 +160,7 @@ describe("server.close()", () => {
     expect((await lease())?.["spec"]).to.not.have.property("holderIdentity");
   });
 
-  it("ends even if the function for the grace period fails", async () => {
+  it("closes the server even if whileServing rejects", async () => {
     const http = createServer().listen(0, "127.0.0.1");
     await once(http, "listening");
     const drain = createShutdown({ gracePeriodSeconds: 0 }, () => Promise.reject(new Error("no")));

@@ -26,8 +26,8 @@ describe("watchCertificateFiles(files, options)", () => {
     [a, b] = await Promise.all([authority.issue(), authority.issue()]);
   });
 
-  describe("at start", () => {
-    it("throws an error with the file that is missing, damaged or does not match the others", async () => {
+  describe("at startup", () => {
+    it("names the file that is missing, is malformed or does not match the others", async () => {
       const files = await createPemFiles(await folder(), { cert: a.cert, key: b.key });
       const missing = { ...files, key: `${files.key}.none` };
       const missingCa = { ...files, key: files.key, ca: `${files.cert}.ca` };
@@ -56,7 +56,7 @@ describe("watchCertificateFiles(files, options)", () => {
     });
   });
 
-  describe("after changes of the files", () => {
+  describe("when the files change", () => {
     it("loads new files after their folder was deleted", async () => {
       const files = await createPemFiles(await folder(), a);
       const { source, errors, untilServed } = await watch(files);

@@ -80,7 +80,7 @@ describe("applyCertificate(server, certificate, clients)", () => {
 });
 
 for (const isReloaded of [false, true]) {
-  describe(`TLS settings ${isReloaded ? "after a certificate reload" : "at startup"}`, () => {
+  describe(`the TLS configuration ${isReloaded ? "after a certificate reload" : "at startup"}`, () => {
     const { DEFAULT_CIPHERS, DEFAULT_MIN_VERSION } = tls;
     const restore = () => Object.assign(tls, { DEFAULT_CIPHERS, DEFAULT_MIN_VERSION });
 
@@ -105,25 +105,25 @@ for (const isReloaded of [false, true]) {
       return accepted;
     }
 
-    it("accept only AEAD cipher suites, including those of kube-apiserver", async () => {
+    it("accepts only AEAD cipher suites, including those of kube-apiserver", async () => {
       const accepted = await scan();
       expect(accepted.filter((name) => !/GCM|CCM|POLY1305/.test(name))).to.deep.equal([]);
       expect(accepted).to.include.members(["TLS_AES_128_GCM_SHA256", "ECDHE-ECDSA-AES128-GCM-SHA256"]);
     });
 
-    it("respect --tls-min-v1.3", async () => {
+    it("respects --tls-min-v1.3", async () => {
       const accepted = await scan({ DEFAULT_MIN_VERSION: "TLSv1.3" });
       expect(accepted).to.include("TLS_AES_128_GCM_SHA256");
       expect(accepted.filter((name) => !name.startsWith("TLS_"))).to.deep.equal([]);
     });
 
-    it("respect --tls-cipher-list, except for suites without AEAD", async () => {
+    it("respects --tls-cipher-list, except for suites without AEAD", async () => {
       const suites = ["ECDHE-ECDSA-AES256-GCM-SHA384", "TLS_AES_256_GCM_SHA384"];
       const list = [...suites, "ECDHE-ECDSA-AES256-SHA"].join(":");
       expect(await scan({ DEFAULT_CIPHERS: list })).to.have.members(suites);
     });
 
-    it("respect a --tls-cipher-list that has only TLS 1.3 suites", async () => {
+    it("respects a --tls-cipher-list that has only TLS 1.3 suites", async () => {
       expect(await scan({ DEFAULT_CIPHERS: "TLS_AES_256_GCM_SHA384" })).to.deep.equal(["TLS_AES_256_GCM_SHA384"]);
     });
   });
