@@ -5,7 +5,7 @@ import { Registry } from "prom-client";
 import { startCaches } from "../src/cluster/cache.ts";
 import { createScopedCluster } from "../src/cluster/scoped-cluster.ts";
 import { definePlugin } from "../src/plugin/define-plugin.ts";
-import type { ReconcilingPlugin } from "../src/reconcile/controller.ts";
+import type { ReconcilingPlugin } from "../src/reconcile/watched-caches.ts";
 import type { AnyReconcileHook } from "../src/plugin/reconcile-types.ts";
 import { startControllers } from "../src/reconcile/manager.ts";
 import type { DeepReadonly, KubernetesObject } from "../src/k8s/object.ts";

@@ -39,19 +39,20 @@ export interface NonResourceAttributes {
  */
 export type AccessSubject = { readonly serviceAccount: string; readonly namespace: string } | UserInfo;
 
-const SERVICE_ACCOUNT = "system:serviceaccount:";
+const SERVICE_ACCOUNT_PREFIX = "system:serviceaccount:";
 
 /**
  * Converts the argument of `context.can` to the `spec` of a SubjectAccessReview.
  *
  * @param requester - the subject if the argument has no key `as`
- * @throws GatewrightError `GW_INVALID_ARGUMENT`. The API server would respond to a wrong name with "not allowed"
+ * @throws GatewrightError `GW_INVALID_ARGUMENT` for a misspelled name, which the API server would just report as
+ *   "not allowed"
  */
 export function toAccessReviewSpec(argument: unknown, requester: UserInfo): object {
-  const question = isRecord(argument) ? argument : {};
-  const { as: subject, path, ...action } = question;
-  // With `as: undefined`, the plugin meant another subject than the requester.
-  const { username: user, groups, uid, extra } = "as" in question ? toUserInfo(subject) : requester;
+  const fields = isRecord(argument) ? argument : {};
+  const { as: subject, path, ...action } = fields;
+  // Test for the key, so that `as: undefined` is rejected instead of silently checking the requester.
+  const { username: user, groups, uid, extra } = "as" in fields ? toUserInfo(subject) : requester;
   const attributes =
     path === undefined
       ? { resourceAttributes: toResourceAttributes(action) }
@@ -60,60 +61,84 @@ export function toAccessReviewSpec(argument: unknown, requester: UserInfo): obje
 }
 
 function toResourceAttributes({ verb, resource, namespace, name, ...others }: Record<string, unknown>): object {
-  const [unknown] = Object.keys(others);
-  // Without a key such as `subresource`, the response would be for another action.
-  if (unknown !== undefined) {
-    reject(`has no key ${unknown}: use verb, resource, namespace, name, path and as. A resource can be "v1/pods/log"`);
+  const [unknownKey] = Object.keys(others);
+  // Reject unknown keys such as `subresource`, because ignoring them would check a different action.
+  if (unknownKey !== undefined) {
+    throwInvalidArgument(
+      `has no key ${unknownKey}: use verb, resource, namespace, name, path and as. A resource can be "v1/pods/log"`,
+    );
   }
-  const correct = typeof resource === "string" ? correctResourceKey(resource) : undefined;
-  const parts = correct === resource ? parseResourceKey(correct ?? "") : undefined;
+  const corrected = typeof resource === "string" ? correctResourceKey(resource) : undefined;
+  const parts = corrected === resource ? parseResourceKey(corrected ?? "") : undefined;
   if (parts === undefined || !isVerb(verb)) {
-    const example = `can({ verb: "get", resource: "${correct ?? "v1/secrets"}" })`;
-    reject(`needs a lowercase verb and a resource with its apiVersion: ${example}`);
+    const example = `can({ verb: "get", resource: "${corrected ?? "v1/secrets"}" })`;
+    throwInvalidArgument(`needs a lowercase verb and a resource with its apiVersion: ${example}`);
   }
   return { verb, ...parts, namespace, name };
 }
 
 function toNonResourceAttributes(path: unknown, { verb, ...others }: Record<string, unknown>): object {
-  const [unknown] = Object.keys(others).filter(
+  // `NonResourceAttributes` allows the resource keys as long as they are undefined.
+  const unknownKey = Object.keys(others).find(
     (key) => others[key] !== undefined || !["resource", "namespace", "name"].includes(key),
   );
-  if (unknown !== undefined) reject(`with a path has no key ${unknown}: use verb, path and as`);
-  if (!isText(path) || !path.startsWith("/") || !isVerb(verb)) {
-    reject('needs a lowercase verb and a path that begins with a slash: can({ verb: "get", path: "/metrics" })');
+  if (unknownKey !== undefined) throwInvalidArgument(`with a path has no key ${unknownKey}: use verb, path and as`);
+  if (!isNonEmptyString(path) || !path.startsWith("/") || !isVerb(verb)) {
+    throwInvalidArgument(
+      'needs a lowercase verb and a path that begins with a slash: can({ verb: "get", path: "/metrics" })',
+    );
   }
   return { verb, path };
 }
 
-/** Returns a subject with the groups that authentication adds. A SubjectAccessReview adds no groups itself. */
+/** Validates the `as` option, and converts it to the user that the API server would authenticate. */
 function toUserInfo(subject: unknown): UserInfo {
   const usage = "write as: { serviceAccount, namespace } or as: { username, groups }";
   const fields = isRecord(subject) ? subject : {};
   const isAccount = "serviceAccount" in fields;
   const keys = isAccount ? ["serviceAccount", "namespace"] : ["username", "groups", "uid", "extra"];
-  const unknown = Object.keys(fields).find((key) => !keys.includes(key));
-  if (unknown !== undefined) reject(`has no key as.${unknown} for this subject: ${usage}`);
-  const { serviceAccount, namespace, groups = [] } = fields;
-  if (isAccount && !(isText(serviceAccount) && isText(namespace))) {
-    reject("needs a name in as.serviceAccount and in as.namespace");
+  const unknownKey = Object.keys(fields).find((key) => !keys.includes(key));
+  if (unknownKey !== undefined) throwInvalidArgument(`has no key as.${unknownKey} for this subject: ${usage}`);
+  if (isAccount) {
+    const { serviceAccount, namespace } = fields;
+    if (!isNonEmptyString(serviceAccount) || !isNonEmptyString(namespace)) {
+      throwInvalidArgument("needs a name in as.serviceAccount and in as.namespace");
+    }
+    const username = `${SERVICE_ACCOUNT_PREFIX}${namespace}:${serviceAccount}`;
+    return { username, groups: withImplicitGroups(username, []) };
   }
-  if (!Array.isArray(groups) || !groups.every(isText)) reject("needs a list of names in as.groups");
-  const username = isAccount ? `${SERVICE_ACCOUNT}${String(namespace)}:${String(serviceAccount)}` : fields["username"];
+
+  const { username, groups = [] } = fields;
+  if (!Array.isArray(groups) || !groups.every(isNonEmptyString)) {
+    throwInvalidArgument("needs a list of names in as.groups");
+  }
   const hasOnlyGroups = !("username" in fields) && groups.length > 0;
-  if (!isText(username) && !hasOnlyGroups) reject(`has an empty subject: ${usage}`);
-  const all = new Set(groups);
-  if (isText(username) && username.startsWith(SERVICE_ACCOUNT)) {
-    const [accountNamespace, name] = username.slice(SERVICE_ACCOUNT.length).split(":");
-    if (!isAccount && !(accountNamespace && name)) reject(`has an incomplete service account in as.username: ${usage}`);
-    // As `MakeGroupNames` in apiserver/pkg/authentication/serviceaccount.
-    all.add("system:serviceaccounts").add(`system:serviceaccounts:${accountNamespace}`);
+  if (!isNonEmptyString(username) && !hasOnlyGroups) throwInvalidArgument(`has an empty subject: ${usage}`);
+  const account = parseServiceAccount(username);
+  if (account !== undefined && (!account.namespace || !account.name)) {
+    throwInvalidArgument(`has an incomplete service account in as.username: ${usage}`);
   }
-  const isAnonymous = username === "system:anonymous" || all.has("system:unauthenticated");
-  all.add(isAnonymous ? "system:unauthenticated" : "system:authenticated");
-  return { ...fields, username, groups: [...all] } as UserInfo;
+  return { ...fields, username, groups: withImplicitGroups(username, groups) } as UserInfo;
 }
 
-function isText(value: unknown): value is string {
+/** Adds the groups that authentication would add, because a SubjectAccessReview doesn't add any itself. */
+function withImplicitGroups(username: unknown, groups: readonly string[]): string[] {
+  const all = new Set(groups);
+  const account = parseServiceAccount(username);
+  // Mirrors `MakeGroupNames` in apiserver/pkg/authentication/serviceaccount.
+  if (account !== undefined) all.add("system:serviceaccounts").add(`system:serviceaccounts:${account.namespace}`);
+  const isAnonymous = username === "system:anonymous" || all.has("system:unauthenticated");
+  all.add(isAnonymous ? "system:unauthenticated" : "system:authenticated");
+  return [...all];
+}
+
+function parseServiceAccount(username: unknown): { namespace: string; name: string } | undefined {
+  if (typeof username !== "string" || !username.startsWith(SERVICE_ACCOUNT_PREFIX)) return undefined;
+  const [namespace = "", name = ""] = username.slice(SERVICE_ACCOUNT_PREFIX.length).split(":");
+  return { namespace, name };
+}
+
+function isNonEmptyString(value: unknown): value is string {
   return typeof value === "string" && value !== "";
 }
 
@@ -121,7 +146,7 @@ function isVerb(verb: unknown): boolean {
   return typeof verb === "string" && /^[^A-Z\s]+$/.test(verb);
 }
 
-function reject(text: string): never {
+function throwInvalidArgument(text: string): never {
   throw new GatewrightError("GW_INVALID_ARGUMENT", `can() ${text}`);
 }
 

@@ -12,7 +12,7 @@ import { createStore, freezeShared, type Store } from "./store.ts";
 export interface Cache extends Pick<Store, "get" | "list" | "size" | "subscribe">, Reflector {
   readonly resource: string;
   readonly selection: ObjectSelection;
-  /** Whether the cluster can lack the resource. */
+  /** Whether the resource may be missing from the cluster. */
   readonly optional: boolean;
   /** Converts an object from the API server to the object that the cache stores. */
   readonly transform: Transform;
@@ -72,6 +72,16 @@ export function startCaches({ connection, reads, log, clock, registry }: CachesO
   };
   const cachesByRead = new Map(reads.map((read) => [read, start(read)]));
   const caches = [...cachesByRead.values()].flat();
+  registerCacheMetrics(caches, registry);
+  return {
+    of: (read) => cachesByRead.get(read) ?? [],
+    async close() {
+      await Promise.all(caches.map((cache) => cache.close()));
+    },
+  };
+}
+
+function registerCacheMetrics(caches: readonly Cache[], registry: Registry): void {
   const byResource = Map.groupBy(caches, ({ resource }) => resource);
   const gauge = (name: string, help: string, getValue: (resourceCaches: readonly Cache[]) => number) =>
     new Gauge({
@@ -100,12 +110,6 @@ export function startCaches({ connection, reads, log, clock, registry }: CachesO
       for (const [resource, resourceCaches] of byResource) this.inc({ resource }, sum(resourceCaches, "lists"));
     },
   });
-  return {
-    of: (read) => cachesByRead.get(read) ?? [],
-    async close() {
-      await Promise.all(caches.map((cache) => cache.close()));
-    },
-  };
 }
 
 function sum(caches: readonly Cache[], count: "size" | "lists"): number {

@@ -25,8 +25,7 @@ export function countCalls(
   const calls = new Counter({
     name: "gatewright_cluster_calls_total",
     help: "Calls to the API server, by HTTP status; 0 for calls that got no response",
-    // All labels have few values. The reason of an error is not a label, because webhooks can return any text as the
-    // reason.
+    // To keep cardinality low, the error's reason isn't a label: webhooks can return arbitrary reasons.
     labelNames: ["resource", "verb", "code"],
     registers: [registry],
   });
@@ -41,19 +40,19 @@ export function countCalls(
       throw error;
     }
   };
-  const reviews = "authentication.k8s.io/v1/selfsubjectreviews";
+  const selfSubjectReviews = "authentication.k8s.io/v1/selfsubjectreviews";
   return {
     url: connection.url,
     namespace: connection.namespace,
-    username: (options) => count("create", reviews, () => connection.username(options)),
-    listResources: (version, ...call) => count("get", version, () => connection.listResources(version, ...call)),
-    get: (resource, ...call) => count("get", resource, () => connection.get(resource, ...call)),
-    list: (resource, ...call) => count("list", resource, () => connection.list(resource, ...call)),
-    watch: (resource, ...call) => count("watch", resource, () => connection.watch(resource, ...call)),
-    create: (resource, ...call) => count("create", resource, () => connection.create(resource, ...call)),
-    update: (resource, ...call) => count("update", resource, () => connection.update(resource, ...call)),
-    apply: (resource, ...call) => count("apply", resource, () => connection.apply(resource, ...call)),
-    delete: (resource, ...call) => count("delete", resource, () => connection.delete(resource, ...call)),
+    username: (options) => count("create", selfSubjectReviews, () => connection.username(options)),
+    listResources: (version, ...args) => count("get", version, () => connection.listResources(version, ...args)),
+    get: (resource, ...args) => count("get", resource, () => connection.get(resource, ...args)),
+    list: (resource, ...args) => count("list", resource, () => connection.list(resource, ...args)),
+    watch: (resource, ...args) => count("watch", resource, () => connection.watch(resource, ...args)),
+    create: (resource, ...args) => count("create", resource, () => connection.create(resource, ...args)),
+    update: (resource, ...args) => count("update", resource, () => connection.update(resource, ...args)),
+    apply: (resource, ...args) => count("apply", resource, () => connection.apply(resource, ...args)),
+    delete: (resource, ...args) => count("delete", resource, () => connection.delete(resource, ...args)),
     close: () => connection.close(),
   };
 }

@@ -12,7 +12,7 @@ export interface Clock {
 
 export const systemClock: Clock = {
   now: () => performance.now(),
-  // The promise of Node rejects when the signal aborts.
+  // Node.js rejects when the signal aborts, so swallow that error and resolve instead.
   delay: (milliseconds, signal) => setTimeout(milliseconds, undefined, { signal }).catch(() => {}),
   random: Math.random,
 };

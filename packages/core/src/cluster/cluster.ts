@@ -30,8 +30,7 @@ type DeepPartial<T> = T extends Primitive
   : T extends readonly (infer Item)[]
     ? readonly DeepPartial<Item>[]
     : {
-        // Fields can be undefined, because optional fields of a read object have this type. JSON leaves such fields
-        // out.
+        // Accept undefined, so that optional fields can be copied from another object. Serialization drops them.
         readonly [K in keyof T]?: (unknown extends T[K] ? T[K] : DeepPartial<T[K]>) | undefined;
       };
 
@@ -49,7 +48,7 @@ export interface NamespaceOption {
 /** The resources that `Scopes` lists as namespaced. */
 export type NamespacedKey = { [Key in keyof Scopes]: Scopes[Key] extends "Namespaced" ? Key : never }[keyof Scopes];
 
-/** Has no values. The compiler shows the text, and an editor does not offer it as a completion. */
+/** An uninhabited type that puts `Text` in a compiler error. Unlike a string, it isn't offered as a completion. */
 export interface TypeHint<Text> {
   readonly text: Text;
   readonly value: never;
@@ -200,9 +199,9 @@ export interface DeclaredRead {
   readonly selections: readonly ObjectSelection[];
   /** Whether the selections are in the server's namespace, which only the connection knows. @default false */
   readonly ownNamespace?: boolean | undefined;
-  /** Whether the cluster can lack the resource. @default false */
+  /** Whether the resource may be missing from the cluster. @default false */
   readonly optional?: boolean | undefined;
-  /** With false, the selections have no caches. @default true */
+  /** Whether the selected objects are cached. @default true */
   readonly cache?: boolean | undefined;
 }
 
@@ -249,7 +248,7 @@ export interface HandlerScope {
    *   reconciles
    */
   assertActive(verb: string): void;
-  /** Records an error of the plugin, and returns it. The record remains if the handler catches the error. */
+  /** Records a forbidden call, so that it counts even if the handler catches the error. Returns the error. */
   recordMisuse(error: Error): Error;
   /** Logs a write instead of sending it to the API server. Set for plugins that are not enforced. */
   logWrite?(verb: string, resource: string, object: ObjectName): void;
@@ -258,4 +257,4 @@ export interface HandlerScope {
 }
 
 /** Creates `context.cluster` for one call of a handler. @internal */
-export type ScopedClusterFactory = (use: HandlerScope) => AnyCluster;
+export type ScopedClusterFactory = (scope: HandlerScope) => AnyCluster;

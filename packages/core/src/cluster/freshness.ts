@@ -1,27 +1,27 @@
 import type { Clock } from "./clock.ts";
 
-/** After its last contact with the API server, a cache counts as current for this number of milliseconds. */
+/** How long a cache still counts as current after its last contact with the API server. */
 const GRACE_MS = 2_000;
-/** Milliseconds after which a cache that no watch keeps current counts as stale. An API server needs this time to start. */
+/** How long after the grace period an unwatched cache becomes stale. This allows for an API server restart. */
 export const STALE_AFTER_MS = 8_000;
 
 /** Tracks whether a cache can be trusted. All times are those of the clock, in milliseconds. */
 export class Freshness {
   readonly #clock: Clock;
   /** The time until which the cache is current without a watch. */
-  #until = Number.NEGATIVE_INFINITY;
+  #expiry = Number.NEGATIVE_INFINITY;
   /** The time until which the last list keeps the cache current. */
-  #listUntil = Number.NEGATIVE_INFINITY;
-  /** The time in which the open watch keeps the cache current. */
+  #listExpiry = Number.NEGATIVE_INFINITY;
+  /** The interval during which the open watch keeps the cache current. */
   #watch: { readonly from: number; readonly until: number } | undefined;
 
   constructor(clock: Clock) {
     this.#clock = clock;
   }
 
-  /** Records that the cache needs no news from the API server up to a time. */
-  confirm(time: number): void {
-    this.#until = time + GRACE_MS;
+  /** Treats the cache as current until `time`, even without a watch. */
+  markCurrentUntil(time: number): void {
+    this.#expiry = time + GRACE_MS;
   }
 
   /**
@@ -29,7 +29,7 @@ export class Freshness {
    * stale. Otherwise, relisting after each failed watch would hide the failure from the readiness probe.
    */
   recordList(time: number): void {
-    this.#listUntil = time + GRACE_MS;
+    this.#listExpiry = time + GRACE_MS;
   }
 
   /** Records that a watch keeps the cache current between two times, unless the watch ends earlier. */
@@ -38,26 +38,26 @@ export class Freshness {
   }
 
   endWatch(): void {
-    this.#until = Math.min(this.#getUntil(), this.#clock.now() + GRACE_MS);
+    this.#expiry = Math.min(this.#getExpiry(), this.#clock.now() + GRACE_MS);
     this.#watch = undefined;
   }
 
-  /** Records that the objects in the cache are wrong. */
+  /** Marks the cache as out of date immediately, without a grace period. */
   invalidate(): void {
     this.endWatch();
-    this.#until = Math.min(this.#until, this.#clock.now() - 1);
-    this.#listUntil = Number.NEGATIVE_INFINITY;
+    this.#expiry = Math.min(this.#expiry, this.#clock.now() - 1);
+    this.#listExpiry = Number.NEGATIVE_INFINITY;
   }
 
   isCurrent(): boolean {
-    return this.#clock.now() <= Math.max(this.#getUntil(), this.#listUntil);
+    return this.#clock.now() <= Math.max(this.#getExpiry(), this.#listExpiry);
   }
 
   isStale(): boolean {
-    return this.#clock.now() > this.#getUntil() + STALE_AFTER_MS;
+    return this.#clock.now() > this.#getExpiry() + STALE_AFTER_MS;
   }
 
-  #getUntil(): number {
-    return this.#watch !== undefined && this.#clock.now() >= this.#watch.from ? this.#watch.until : this.#until;
+  #getExpiry(): number {
+    return this.#watch !== undefined && this.#clock.now() >= this.#watch.from ? this.#watch.until : this.#expiry;
   }
 }

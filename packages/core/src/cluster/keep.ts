@@ -19,7 +19,7 @@ class CachedObject implements KubernetesObject {
       const { managedFields: _, ...metadata } = object.metadata ?? {};
       this.kept = freezeJson(clone(keep({ ...object, metadata })));
     } catch (cause) {
-      // The cache must not get this error, because it would list all objects again.
+      // Store the error for `getKept` to throw. Throwing here would make the reflector relist all objects.
       const path = [namespace, name].filter(Boolean).join("/");
       const message = `reads["${resource}"] failed for the object ${path}: ${String(cause)}`;
       this.error = new GatewrightError("GW_PLUGIN_ERROR", message, { cause });
@@ -35,7 +35,7 @@ export function createTransform(read: Pick<DeclaredRead, "resource" | "keep">): 
 /**
  * Returns what a plugin keeps of an object in its cache.
  *
- * @throws GatewrightError if the plugin's function failed. Without the object, the plugin could allow too much
+ * @throws GatewrightError if the plugin's function failed. Skipping the object could make the plugin fail open
  */
 export function getKept(object: KubernetesObject | undefined): unknown {
   const { kept, error } = (object as CachedObject | undefined) ?? {};
@@ -51,7 +51,7 @@ export function isIgnored(object: KubernetesObject): boolean {
 
 /** Freezes JSON data. Throws a TypeError for a value such as a Map, which would stay mutable. */
 function freezeJson(value: unknown): unknown {
-  const type = Object.prototype.toString.call(value).slice(8, -1);
+  const type = Object.prototype.toString.call(value).slice("[object ".length, -1);
   if (["Undefined", "Null", "Boolean", "Number", "String"].includes(type)) return value;
   if (type !== "Object" && type !== "Array") {
     throw new TypeError(`the function must return JSON data, not a ${type}`);

@@ -8,8 +8,8 @@ import type { CallOptions, ClusterConnection } from "./connection.ts";
 import { toOutageError } from "./outage.ts";
 
 /**
- * Returns a function for the `catch` of a call. The function resolves if the call failed because the cluster does not
- * have an optional resource. It throws all other errors again, such as 403 for a missing permission.
+ * Returns a `catch` handler that swallows the error if an optional resource isn't installed. It rethrows all other
+ * errors, such as 403 for a missing permission.
  */
 export function ignoreNotInstalled(
   { resource, optional }: Pick<DeclaredRead, "resource" | "optional">,
@@ -18,9 +18,10 @@ export function ignoreNotInstalled(
 ): (error: unknown) => Promise<undefined> {
   return async (error) => {
     const { code, status } = (error ?? {}) as Partial<ClusterError>;
-    if (!optional || code !== "GW_CLUSTER" || status !== 404)
+    if (!optional || code !== "GW_CLUSTER" || status !== 404) {
       throw toOutageError({ resource, optional }, error) ?? error;
-    // The API server also returns 404 for a namespace that is missing or unnecessary. That must stay an error.
+    }
+    // A call that wrongly includes or omits a namespace also gets a 404, so confirm with discovery.
     const slash = resource.lastIndexOf("/");
     const served = await connection.listResources(resource.slice(0, slash), options);
     if (served.includes(resource.slice(slash + 1))) throw error;
@@ -29,8 +30,8 @@ export function ignoreNotInstalled(
 }
 
 /**
- * Warns if the cluster does not have an optional resource, and its name looks like a typo. This is no error: two CRDs
- * can have similar names, and a newer Kubernetes can have more resources. Never rejects.
+ * Warns if an optional resource isn't installed and its name looks like a typo. It's only a warning, because CRDs can
+ * have similar names and newer Kubernetes versions add resources. Never rejects.
  */
 export async function checkOptionalResource(
   resource: string,

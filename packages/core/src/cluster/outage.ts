@@ -2,8 +2,8 @@ import { ClusterError } from "../errors.ts";
 import type { DeclaredRead } from "./cluster.ts";
 
 /**
- * Error of a read of an optional resource that the API server cannot serve now. The cause is outside of this server, and
- * all replicas have it, so it must not make a replica unready.
+ * Thrown when the API server temporarily can't serve an optional resource. The cause is external and affects all
+ * replicas alike, so it must not make a replica unready.
  */
 export class OutageError extends ClusterError {}
 

@@ -1,10 +1,10 @@
 import type { ObjectSelection } from "./cluster.ts";
-import type { ClusterConnection, Transform } from "./connection.ts";
+import type { ClusterConnection, Transform, WatchEvent } from "./connection.ts";
 import { ClusterError } from "../errors.ts";
 import type { KubernetesObject } from "../k8s/object.ts";
 import type { Logger } from "../logger.ts";
 import type { Clock } from "./clock.ts";
-import { followWatch, OPEN_MS, SHORT_WATCH_MS, SILENCE_MS } from "./follow-watch.ts";
+import { followWatch, OPEN_TIMEOUT_MS, SHORT_WATCH_MS, IDLE_TIMEOUT_MS } from "./follow-watch.ts";
 import { Freshness, STALE_AFTER_MS } from "./freshness.ts";
 import { ignoreNotInstalled } from "./not-installed.ts";
 import { toOutageError } from "./outage.ts";
@@ -24,8 +24,8 @@ export interface Reflector {
   /** Returns whether no watch has started yet, or the last one ended more than 10 s ago. */
   isStale(): boolean;
   /**
-   * Returns false if the store is stale. An optional resource counts only at the start, and for a missing permission. A
-   * permission that is revoked in a single namespace doesn't count.
+   * Returns false if the store is stale, with two exceptions. An optional resource is unready only during startup or if
+   * access is forbidden. A namespaced watch stays ready if its permission is revoked later.
    */
   isReady(): boolean;
   /** Returns the error of the last list, if the store is stale because an optional resource is not available. */
@@ -54,213 +54,269 @@ export interface ReflectorOptions {
 }
 
 /** Time limit for each page of a list, in milliseconds. */
-const LIST_MS = 60_000;
-/**
- * Milliseconds between two checks whether an optional resource was installed. A watch of CRDs would need more
- * permissions.
- */
+const LIST_TIMEOUT_MS = 60_000;
+/** How often to poll for a missing optional resource. Watching CRDs instead would need more permissions. */
 const INSTALL_CHECK_MS = 5_000;
 const BACKOFF_MS = 250;
 const MAX_BACKOFF_MS = 5_000;
 /** Milliseconds after which an open watch counts as successful, even if it has received no events. */
 const HEALTHY_WATCH_MS = 10_000;
+const MIN_WATCH_SECONDS = 300;
 
 /**
  * Starts to copy a resource's objects to a store: lists the objects, and then watches their changes. Retries after each
  * error. Works like client-go's Reflector (tools/cache/reflector.go).
  */
 export function startReflector(options: ReflectorOptions): Reflector {
-  const { connection, resource, selection, transform, store, log, clock } = options;
-  const stopping = new AbortController();
-  const freshness = new Freshness(clock);
-  const startedAt = clock.now();
-  const first = Promise.withResolvers<void>();
-  /** The version from which the next watch starts. Undefined if all objects must be listed. */
-  let version: string | undefined;
-  let synced = false;
-  let hasWatched = false;
-  let installed = true;
-  let lists = 0;
-  let listedAt = Number.NEGATIVE_INFINITY;
-  /** The error of the last list; undefined after a successful one. */
-  let listError: unknown;
-  /** The errors since the last success. `backoff` is the exponent of the next delay. */
-  let failures = { count: 0, backoff: 0, hasBrokenWatch: false, isForbidden: false };
-
-  const markSynced = (objects: readonly KubernetesObject[]): void => {
-    store.replace(objects);
-    synced = true;
-    first.resolve();
-  };
-
-  const markHealthy = (): void => {
-    if (failures.count > 0) log.info({ resource, failures: failures.count }, "watch re-established");
-    failures = { count: 0, backoff: 0, hasBrokenWatch: false, isForbidden: false };
-  };
-
-  const list = async (): Promise<string> => {
-    // The list can be as old as its first request, and reading many pages takes time.
-    listedAt = clock.now();
-    const { items, resourceVersion } = await connection.list(resource, {
-      ...selection,
-      signal: stopping.signal,
-      timeoutMs: LIST_MS,
-      transform,
-    });
-    if (!installed) log.info({ resource }, "the optional resource is now installed");
-    installed = true;
-    markSynced(items);
-    freshness.recordList(listedAt);
-    lists++;
-    return resourceVersion;
-  };
-
-  /**
-   * Returns true if the API server has a lower `resourceVersion` than the store, and makes the reflector list all objects
-   * again. A watch from the store's version would send no events, although the objects in the store are wrong.
-   */
-  const detectRestore = (revision: string | undefined): boolean => {
-    if (revision === undefined || version === undefined || !isLower(revision, version)) return false;
-    const message =
-      "the API server has an older state than the cache, probably because etcd was restored from a backup; relisting all objects";
-    log.warn({ resource, revision, before: version }, message);
-    version = undefined;
-    freshness.invalidate();
-    return true;
-  };
-
-  /** Forgets `version` if etcd was possibly restored since the last event. */
-  const checkRevision = async (): Promise<void> => {
-    const limits = { limit: 1, signal: stopping.signal, timeoutMs: OPEN_MS };
-    try {
-      const { resourceVersion } = await connection.list(resource, { ...selection, ...limits });
-      detectRestore(resourceVersion);
-    } catch (error) {
-      if (canHideRestore(error)) version = undefined;
-      throw error;
-    }
-  };
-
-  /** Applies the events of one watch to the store. */
-  const watch = async (resourceVersion: string): Promise<void> => {
-    // As in client-go: with a random duration, clients do not all reconnect at the same time.
-    const timeoutSeconds = Math.floor(300 * (1 + clock.random()));
-    let openedAt: number | undefined;
-    try {
-      await followWatch({
-        clock,
-        signal: stopping.signal,
-        open: (signal) => connection.watch(resource, { ...selection, resourceVersion, timeoutSeconds, signal }),
-        onOpen() {
-          openedAt = clock.now();
-          hasWatched = true;
-          // The API server returns 200, and then sends the error of a watch as its first event.
-          freshness.startWatch(openedAt + (failures.hasBrokenWatch ? SHORT_WATCH_MS : 0), openedAt + SILENCE_MS);
-        },
-        onEvent(event) {
-          const eventVersion = event.object.metadata?.resourceVersion;
-          if (detectRestore(eventVersion)) return false;
-          store.apply(event);
-          version = eventVersion ?? version;
-          freshness.startWatch(clock.now(), clock.now() + SILENCE_MS);
-          markHealthy();
-          return true;
-        },
-      });
-      markHealthy();
-    } catch (error) {
-      if (openedAt === undefined) throw error;
-      // If the watch worked before it broke, this is the first failure of a new series.
-      if (clock.now() - openedAt >= HEALTHY_WATCH_MS) markHealthy();
-      else failures.hasBrokenWatch = true;
-      throw error;
-    } finally {
-      freshness.endWatch();
-    }
-  };
-
-  /** Logs the error of a list or watch call. Returns the milliseconds to wait before the next attempt. */
-  const recordFailure = (error: unknown): number => {
-    const { status, retryAfterSeconds = 0 } = (error ?? {}) as Partial<ClusterError>;
-    if (!canResume(error)) version = undefined;
-    // After a 410, a new list can start without a long delay, unless the last list was a moment ago and did not help.
-    if (status === 410 && clock.now() - listedAt >= HEALTHY_WATCH_MS) failures.backoff = 0;
-    freshness.endWatch();
-    failures.isForbidden = status === 403;
-    const firstLevel = failures.isForbidden ? "error" : "warn";
-    log[failures.count++ === 0 ? firstLevel : "debug"]({ resource, err: error }, "cannot watch the resource; retrying");
-    const wait = Math.min(MAX_BACKOFF_MS, BACKOFF_MS * 2 ** failures.backoff++) * (1 + clock.random());
-    return Math.max(wait, Math.min(retryAfterSeconds * 1000, LIST_MS));
-  };
-
-  const listAndWatch = async (): Promise<void> => {
-    try {
-      if (version !== undefined) await checkRevision();
-      version ??= await list();
-      listError = undefined;
-    } catch (error) {
-      listError = error;
-      throw error;
-    }
-    stopping.signal.throwIfAborted();
-    await watch(version);
-  };
-
-  /** Empties the store until the next check, if the cluster does not have an optional resource. Throws other errors. */
-  const waitForInstallation = async (error: unknown): Promise<void> => {
-    await ignoreNotInstalled(options, connection, { signal: stopping.signal })(error);
-    if (installed) log.info({ resource }, "the optional resource is not installed; plugins see no objects");
-    installed = false;
-    version = undefined;
-    failures = { count: 0, backoff: 0, hasBrokenWatch: false, isForbidden: false };
-    markSynced([]);
-    freshness.confirm(clock.now() + INSTALL_CHECK_MS);
-    await clock.delay(INSTALL_CHECK_MS, stopping.signal);
-  };
-
-  const run = async (): Promise<void> => {
-    while (!stopping.signal.aborted) {
-      try {
-        await listAndWatch().catch(waitForInstallation);
-      } catch (error) {
-        if (stopping.signal.aborted) return;
-        await clock.delay(recordFailure(error), stopping.signal);
-      }
-    }
-  };
-
-  const isReady = (): boolean => {
-    if (!freshness.isStale()) return true;
-    // Deleting a namespace also deletes the server's Role in it. That must not take down all replicas and their plugins.
-    if (failures.isForbidden && hasWatched && selection?.namespace !== undefined) return true;
-    if (!options.optional || failures.isForbidden) return false;
-    const { status } = (listError ?? {}) as Partial<ClusterError>;
-    // The first list can wait half a minute for a conversion webhook. After a 404, the discovery has yet to respond.
-    if (listError === undefined || status === 404) return clock.now() > startedAt + STALE_AFTER_MS;
-    return true;
-  };
-
-  const running = run();
+  const loop = new ListWatchLoop(options);
+  const running = loop.run();
+  // Return a plain object, because `startCache` spreads it.
   return {
-    isSynced: () => synced,
-    synced: first.promise,
-    isCurrent: () => freshness.isCurrent(),
-    isStale: () => freshness.isStale(),
-    isReady,
-    getOutage: () => (freshness.isStale() ? toOutageError(options, listError) : undefined),
-    isInstalled: () => installed,
-    lists: () => lists,
+    isSynced: () => loop.isSynced,
+    synced: loop.firstSync.promise,
+    isCurrent: () => loop.freshness.isCurrent(),
+    isStale: () => loop.freshness.isStale(),
+    isReady: () => loop.isReady(),
+    getOutage: () => loop.getOutage(),
+    isInstalled: () => loop.isInstalled,
+    lists: () => loop.listCount,
     close() {
-      stopping.abort(new ClusterError("the cache is closed", { status: 0, reason: "Unreachable" }));
+      loop.stop();
       return running;
     },
   };
 }
 
+/** The consecutive failures since the last healthy watch. */
+class FailureStreak {
+  count = 0;
+  backoffExponent = 0;
+  /** Whether a watch failed soon after it was established. */
+  hasBrokenWatch = false;
+  /** Whether the latest failure was a 403. */
+  isForbidden = false;
+}
+
+class ListWatchLoop {
+  readonly freshness: Freshness;
+  readonly firstSync = Promise.withResolvers<void>();
+  isSynced = false;
+  isInstalled = true;
+  listCount = 0;
+
+  readonly #options: ReflectorOptions;
+  readonly #stopping = new AbortController();
+  readonly #startedAt: number;
+  /** Where the next watch resumes. Undefined forces a relist. */
+  #resourceVersion: string | undefined;
+  #hasWatched = false;
+  #listedAt = Number.NEGATIVE_INFINITY;
+  /** The error of the last list; undefined after a successful one. */
+  #listError: unknown;
+  #failures = new FailureStreak();
+
+  constructor(options: ReflectorOptions) {
+    this.#options = options;
+    this.freshness = new Freshness(options.clock);
+    this.#startedAt = options.clock.now();
+  }
+
+  async run(): Promise<void> {
+    const { signal } = this.#stopping;
+    while (!signal.aborted) {
+      try {
+        await this.#listAndWatch().catch((error: unknown) => this.#waitIfNotInstalled(error));
+      } catch (error) {
+        if (signal.aborted) return;
+        this.#recordFailure(error);
+        await this.#backOff(error);
+      }
+    }
+  }
+
+  stop(): void {
+    this.#stopping.abort(new ClusterError("the cache is closed", { status: 0, reason: "Unreachable" }));
+  }
+
+  isReady(): boolean {
+    if (!this.freshness.isStale()) return true;
+    const { selection, optional, clock } = this.#options;
+    // Deleting a namespace also deletes the server's Role in it. That must not take down all replicas and their plugins.
+    if (this.#failures.isForbidden) return this.#hasWatched && selection?.namespace !== undefined;
+    if (!optional) return false;
+    // Wait for a pending list, or for the discovery that follows a 404. Limit the wait, because a conversion webhook can
+    // block the first list for half a minute.
+    const { status } = (this.#listError ?? {}) as Partial<ClusterError>;
+    if (this.#listError === undefined || status === 404) return clock.now() > this.#startedAt + STALE_AFTER_MS;
+    return true;
+  }
+
+  getOutage(): Error | undefined {
+    return this.freshness.isStale() ? toOutageError(this.#options, this.#listError) : undefined;
+  }
+
+  async #listAndWatch(): Promise<void> {
+    try {
+      if (this.#resourceVersion !== undefined) await this.#probeForRestore();
+      this.#resourceVersion ??= await this.#list();
+      this.#listError = undefined;
+    } catch (error) {
+      this.#listError = error;
+      throw error;
+    }
+    this.#stopping.signal.throwIfAborted();
+    await this.#watch(this.#resourceVersion);
+  }
+
+  /** Refills the store, and returns the `resourceVersion` of the list. */
+  async #list(): Promise<string> {
+    const { connection, resource, selection, transform, log, clock } = this.#options;
+    // Take the time before the call, because a paginated list is as old as its first page.
+    this.#listedAt = clock.now();
+    const { items, resourceVersion } = await connection.list(resource, {
+      ...selection,
+      signal: this.#stopping.signal,
+      timeoutMs: LIST_TIMEOUT_MS,
+      transform,
+    });
+    if (!this.isInstalled) log.info({ resource }, "the optional resource is now installed");
+    this.isInstalled = true;
+    this.#syncStore(items);
+    this.freshness.recordList(this.#listedAt);
+    this.listCount++;
+    return resourceVersion;
+  }
+
+  /** Applies the events of one watch to the store. */
+  async #watch(resourceVersion: string): Promise<void> {
+    const { connection, resource, selection, clock } = this.#options;
+    // Add jitter as client-go does, so that clients don't all reconnect at the same time.
+    const timeoutSeconds = Math.floor(MIN_WATCH_SECONDS * (1 + clock.random()));
+    let openedAt: number | undefined;
+    try {
+      await followWatch({
+        clock,
+        signal: this.#stopping.signal,
+        open: (signal) => connection.watch(resource, { ...selection, resourceVersion, timeoutSeconds, signal }),
+        onOpen: () => {
+          openedAt = clock.now();
+          this.#hasWatched = true;
+          // A watch can return 200 and then send an error as its first event. If that just happened, don't trust this
+          // watch until it has stayed open for a moment.
+          const trustedFrom = this.#failures.hasBrokenWatch ? openedAt + SHORT_WATCH_MS : openedAt;
+          this.freshness.startWatch(trustedFrom, openedAt + IDLE_TIMEOUT_MS);
+        },
+        onEvent: (event) => this.#applyEvent(event),
+      });
+      this.#markHealthy();
+    } catch (error) {
+      if (openedAt === undefined) throw error;
+      // If the watch worked before it broke, this failure starts a new streak.
+      if (clock.now() - openedAt >= HEALTHY_WATCH_MS) this.#markHealthy();
+      else this.#failures.hasBrokenWatch = true;
+      throw error;
+    } finally {
+      this.freshness.endWatch();
+    }
+  }
+
+  /** Returns whether the watch can continue. */
+  #applyEvent(event: WatchEvent): boolean {
+    const { store, clock } = this.#options;
+    const eventVersion = event.object.metadata?.resourceVersion;
+    if (this.#invalidateIfRestored(eventVersion)) return false;
+    store.apply(event);
+    this.#resourceVersion = eventVersion ?? this.#resourceVersion;
+    this.freshness.startWatch(clock.now(), clock.now() + IDLE_TIMEOUT_MS);
+    this.#markHealthy();
+    return true;
+  }
+
+  /** Forces a relist if etcd may have been restored since the last event. */
+  async #probeForRestore(): Promise<void> {
+    const { connection, resource, selection } = this.#options;
+    const limits = { limit: 1, signal: this.#stopping.signal, timeoutMs: OPEN_TIMEOUT_MS };
+    try {
+      const { resourceVersion } = await connection.list(resource, { ...selection, ...limits });
+      this.#invalidateIfRestored(resourceVersion);
+    } catch (error) {
+      if (canHideRestore(error)) this.#resourceVersion = undefined;
+      throw error;
+    }
+  }
+
+  /**
+   * Forces a relist and returns true if the API server's revision is behind the store's. A watch from the store's
+   * version would send no events, although the stored objects are wrong.
+   */
+  #invalidateIfRestored(revision: string | undefined): boolean {
+    const before = this.#resourceVersion;
+    if (revision === undefined || before === undefined || !isLower(revision, before)) return false;
+    const { resource, log } = this.#options;
+    const message =
+      "the API server has an older state than the cache, probably because etcd was restored from a backup; relisting all objects";
+    log.warn({ resource, revision, before }, message);
+    this.#resourceVersion = undefined;
+    this.freshness.invalidate();
+    return true;
+  }
+
+  /** Empties the store until the next poll if an optional resource isn't installed. Rethrows other errors. */
+  async #waitIfNotInstalled(error: unknown): Promise<void> {
+    const { connection, resource, log, clock } = this.#options;
+    const { signal } = this.#stopping;
+    await ignoreNotInstalled(this.#options, connection, { signal })(error);
+    if (this.isInstalled) log.info({ resource }, "the optional resource is not installed; plugins see no objects");
+    this.isInstalled = false;
+    this.#resourceVersion = undefined;
+    this.#failures = new FailureStreak();
+    this.#syncStore([]);
+    this.freshness.markCurrentUntil(clock.now() + INSTALL_CHECK_MS);
+    await clock.delay(INSTALL_CHECK_MS, signal);
+  }
+
+  #syncStore(objects: readonly KubernetesObject[]): void {
+    this.#options.store.replace(objects);
+    this.isSynced = true;
+    this.firstSync.resolve();
+  }
+
+  #markHealthy(): void {
+    const { resource, log } = this.#options;
+    if (this.#failures.count > 0) log.info({ resource, failures: this.#failures.count }, "watch re-established");
+    this.#failures = new FailureStreak();
+  }
+
+  #recordFailure(error: unknown): void {
+    const { resource, log, clock } = this.#options;
+    const failures = this.#failures;
+    const { status } = (error ?? {}) as Partial<ClusterError>;
+    if (!canResume(error)) this.#resourceVersion = undefined;
+    // Relist promptly after a 410, unless the last list was a moment ago and didn't help.
+    if (status === 410 && clock.now() - this.#listedAt >= HEALTHY_WATCH_MS) failures.backoffExponent = 0;
+    this.freshness.endWatch();
+    failures.isForbidden = status === 403;
+    const firstLevel = failures.isForbidden ? "error" : "warn";
+    const level = failures.count === 0 ? firstLevel : "debug";
+    failures.count++;
+    log[level]({ resource, err: error }, "cannot watch the resource; retrying");
+  }
+
+  /** Waits with exponential backoff and jitter, or for the error's Retry-After if that is longer. */
+  #backOff(error: unknown): Promise<void> {
+    const { clock } = this.#options;
+    const { retryAfterSeconds = 0 } = (error ?? {}) as Partial<ClusterError>;
+    const exponent = this.#failures.backoffExponent++;
+    const backoffMs = Math.min(MAX_BACKOFF_MS, BACKOFF_MS * 2 ** exponent) * (1 + clock.random());
+    const retryAfterMs = Math.min(retryAfterSeconds * 1000, LIST_TIMEOUT_MS);
+    return clock.delay(Math.max(backoffMs, retryAfterMs), this.#stopping.signal);
+  }
+}
+
 /** Compares two versions as Kubernetes does: as integers of any length. Returns false for versions of another form. */
 function isLower(revision: string, other: string): boolean {
-  const isNumber = /^[1-9]\d*$/;
-  if (!isNumber.test(revision) || !isNumber.test(other)) return false;
+  const integer = /^[1-9]\d*$/;
+  if (!integer.test(revision) || !integer.test(other)) return false;
   return revision.length === other.length ? revision < other : revision.length < other.length;
 }
 
@@ -276,8 +332,8 @@ function canResume(error: unknown): boolean {
 }
 
 /**
- * Returns whether an error of the check before a new watch can hide a restore of etcd. A restore stops all API servers,
- * and the new revision can soon be higher than before. Only an overloaded API server is known to run.
+ * Returns whether etcd could have been restored while a probe failed. A restore stops all API servers, and the new
+ * revision can soon overtake the old one. Only a 429 shows that the API server is still running.
  */
 function canHideRestore(error: unknown): boolean {
   return (error as Partial<ClusterError>).status !== 429;

@@ -35,8 +35,8 @@ export interface ClusterBackend {
  * Maximum duration of a plugin's call to the API server, in milliseconds. The call ends sooner if the plugin's handler
  * has less time left.
  */
-export const CALL_MS = 5_000;
-/** Maximum number of missing objects that are remembered for a plugin. Users can choose their namespaces. */
+export const CALL_TIMEOUT_MS = 5_000;
+/** Limits the negative cache of each plugin, because its keys contain namespaces that users can choose. */
 const MAX_MISSING = 10_000;
 
 /**
@@ -50,66 +50,57 @@ export function createScopedCluster(
   access: ClusterAccess,
   backend: ClusterBackend | undefined,
 ): ScopedClusterFactory {
-  const running: RunningLists = new Map();
-  const missing = new Set<string>();
-  return (scope) => new ScopedCluster(plugin, access, backend, scope, running, missing) as unknown as AnyCluster;
+  const shared: SharedState = { plugin, access, backend, pendingLists: new Map(), missing: new Set() };
+  return (scope) => new ScopedCluster(shared, scope) as unknown as AnyCluster;
 }
 
-/** The lists that a plugin currently reads from the API server. */
-type RunningLists = Map<string, Promise<readonly KubernetesObject[]>>;
+/** The state that all handler calls of one plugin share. */
+interface SharedState {
+  readonly plugin: string;
+  readonly access: ClusterAccess;
+  readonly backend: ClusterBackend | undefined;
+  /** In-flight list requests to the API server. */
+  readonly pendingLists: Map<string, Promise<readonly KubernetesObject[]>>;
+  /** A negative cache for objects in `names`. It needs no invalidation, because the watch cache is checked first. */
+  readonly missing: Set<string>;
+}
 
 /**
  * Implements `context.cluster`. The methods are arrow functions, so that plugins can write `const { get } = cluster`.
  */
 class ScopedCluster {
-  readonly #plugin: string;
-  readonly #access: ClusterAccess;
-  readonly #backend: ClusterBackend | undefined;
+  readonly #shared: SharedState;
   readonly #scope: HandlerScope;
-  readonly #running: RunningLists;
-  /** Objects in `names` that the API server did not have. When they are created, the watch adds them to the cache. */
-  readonly #missing: Set<string>;
 
-  constructor(
-    plugin: string,
-    access: ClusterAccess,
-    backend: ClusterBackend | undefined,
-    scope: HandlerScope,
-    running: RunningLists,
-    missing: Set<string>,
-  ) {
-    this.#plugin = plugin;
-    this.#access = access;
-    this.#backend = backend;
+  constructor(shared: SharedState, scope: HandlerScope) {
+    this.#shared = shared;
     this.#scope = scope;
-    this.#running = running;
-    this.#missing = missing;
   }
 
   readonly get = (resource: string, name: string | undefined, { namespace }: NamespaceOption = {}) => {
-    const { connection, read, caches } = this.#openForReading("get", resource);
-    // The name can come from a user. No object has an invalid name, and a URL must not contain an invalid name.
-    if (!isName(name) || (namespace && !isNamespace(namespace))) return Promise.resolve(undefined);
-    this.#expectNamespace("get", resource, namespace);
+    const { connection, read, caches } = this.#authorizeRead("get", resource);
+    // Names can come from users. Report an invalid one as not found, instead of putting it in a URL.
+    if (!isValidName(name) || (namespace && !isValidNamespace(namespace))) return Promise.resolve(undefined);
+    this.#assertOwnNamespace("get", resource, namespace);
     const selections = getSelections(read, connection.namespace);
-    const inside = selections.filter((selection) => isWithin(selection, namespace));
-    if (inside.length === 0) this.#rejectOutside("get", resource, "namespace", namespace);
-    const selection = inside.find((selection) => (selection.name ?? name) === name);
-    if (selection === undefined) this.#rejectOutside("get", resource, "name", name);
+    const selection = this.#requireSelection("get", resource, selections, { name, namespace });
+
     const cache = caches[selections.indexOf(selection)];
     const key = `${resource}/${namespace ?? ""}/${name}`;
     if (cache?.isCurrent()) {
-      const known = cache.get(name, namespace || undefined);
-      if (known !== undefined) return Promise.resolve(known).then(getKept);
-      if (!cache.isInstalled() || this.#missing.has(key)) return Promise.resolve(undefined);
+      const cached = cache.get(name, namespace || undefined);
+      if (cached !== undefined) return Promise.resolve(cached).then(getKept);
+      if (!cache.isInstalled() || this.#shared.missing.has(key)) return Promise.resolve(undefined);
     }
-    // A call could wait for seconds, and use connections that other plugins need.
+    // Fail fast during an outage. A call could hang for seconds, and tie up connections that other plugins need.
     const outage = cache?.getOutage();
     if (outage !== undefined) return Promise.reject(outage);
-    // The watch is some milliseconds behind, and a request often refers to an object that was just created. An object
-    // with a fixed name is different: it can be missing for ever. But a plugin must see its own writes.
-    const remembersMiss = cache !== undefined && selection.name !== undefined && !this.#access.writes.has(resource);
-    const options = { ...this.#limits(), plugin: this.#plugin };
+
+    // Ask the API server, because the watch lags and requests often refer to objects that were just created. An object
+    // in `names` may never exist, so remember that miss, unless the plugin has to see its own writes.
+    const remembersMiss =
+      cache !== undefined && selection.name !== undefined && !this.#shared.access.writes.has(resource);
+    const options = { ...this.#limits(), plugin: this.#shared.plugin };
     const isSelected = parseLabelSelector(selection.labelSelector ?? "");
     const getDirectly = () =>
       connection
@@ -117,27 +108,27 @@ class ScopedCluster {
         .catch(ignoreNotInstalled(read, connection, options));
     return detach(this.#scope, getDirectly).then((object) => {
       if (object !== undefined && isSelected(object.metadata?.labels)) return getKept(createTransform(read)(object));
-      if (this.#missing.size >= MAX_MISSING) this.#missing.clear();
-      if (remembersMiss) this.#missing.add(key);
+      if (this.#shared.missing.size >= MAX_MISSING) this.#shared.missing.clear();
+      if (remembersMiss) this.#shared.missing.add(key);
       return undefined;
     });
   };
 
   readonly list = (resource: string, { namespace, ...others }: NamespaceOption = {}) => {
-    const { connection, read, caches } = this.#openForReading("list", resource);
+    const { connection, read, caches } = this.#authorizeRead("list", resource);
     if (read.cache === false) {
-      this.#reject("GW_UNDECLARED_ACCESS", `may not list ${resource}: use get, or remove cache: false from reads`);
+      this.#throwMisuse("GW_UNDECLARED_ACCESS", `may not list ${resource}: use get, or remove cache: false from reads`);
     }
-    if (namespace && !isNamespace(namespace)) return Promise.resolve(Object.freeze([]));
-    if (namespace) this.#expectNamespace("list", resource, namespace);
-    const selected = caches.filter(({ selection }) => !namespace || isWithin(selection, namespace));
-    if (namespace && selected.length === 0) this.#rejectOutside("list", resource, "namespace", namespace);
-    const [unknown] = Object.keys(others);
-    // The plugin would get more objects than it expects.
-    if (unknown !== undefined) {
-      this.#reject(
+    if (namespace && !isValidNamespace(namespace)) return Promise.resolve(Object.freeze([]));
+    if (namespace) this.#assertOwnNamespace("list", resource, namespace);
+    const selected = caches.filter(({ selection }) => !namespace || selectsNamespace(selection, namespace));
+    if (namespace && selected.length === 0) this.#throwNotSelected("list", resource, "namespace", namespace);
+    const [unknownOption] = Object.keys(others);
+    // Ignoring an option such as `labelSelector` would return more objects than the plugin expects.
+    if (unknownOption !== undefined) {
+      this.#throwMisuse(
         "GW_UNDECLARED_ACCESS",
-        `may not list ${resource} with the option ${unknown}: select objects in reads, or filter the list`,
+        `may not list ${resource} with the option ${unknownOption}: select objects in reads, or filter the list`,
       );
     }
     const lists = selected.map(async (cache) =>
@@ -145,36 +136,32 @@ class ScopedCluster {
         ? cache.list(namespace || undefined)
         : detach(this.#scope, () => this.#listDirectly(connection, cache, namespace)),
     );
-    return Promise.all(lists).then((all) =>
-      Object.freeze(
-        all
-          .flat()
-          .map(getKept)
-          .filter((kept) => kept !== undefined),
-      ),
-    );
+    return Promise.all(lists).then((results) => {
+      const values = results.flat().map(getKept);
+      return Object.freeze(values.filter((value) => value !== undefined));
+    });
   };
 
   readonly create = (resource: string, object: KubernetesObject) => {
-    return this.#put("create", ["create"], resource, object);
+    return this.#write("create", ["create"], resource, object);
   };
 
   readonly update = (resource: string, object: KubernetesObject) => {
-    return this.#put("update", ["update"], resource, object);
+    return this.#write("update", ["update"], resource, object);
   };
 
   readonly apply = (resource: string, object: KubernetesObject) => {
     // If there is no such object yet, the API server also requires "create" (handlers/patch.go).
-    return this.#put("apply", ["create", "patch"], resource, object);
+    return this.#write("apply", ["create", "patch"], resource, object);
   };
 
   readonly delete = (resource: string, name: string, options: ClusterDeleteOptions = {}) => {
-    const { connection } = this.#openForWriting("delete", resource, ["delete"]);
+    const { connection } = this.#authorizeWrite("delete", resource, ["delete"]);
     const { namespace } = options;
-    if (!isName(name) || (namespace && !isName(namespace))) {
-      return rejected(404, "NotFound", `delete ${resource}: ${JSON.stringify(name)} does not exist`);
+    if (!isValidName(name) || (namespace && !isValidName(namespace))) {
+      return rejectWithStatus(404, "NotFound", `delete ${resource}: ${JSON.stringify(name)} does not exist`);
     }
-    this.#expectSelected("delete", resource, { name, namespace });
+    this.#assertSelected("delete", resource, { name, namespace });
     const { logWrite } = this.#scope;
     if (logWrite) return Promise.resolve(logWrite("delete", resource, { name, namespace }));
     const callOptions = { ...options, namespace: namespace || undefined };
@@ -182,11 +169,11 @@ class ScopedCluster {
   };
 
   get namespace() {
-    return this.#openDeclared("namespace").connection.namespace;
+    return this.#authorizeMember("namespace").connection.namespace;
   }
 
   readonly username = () => {
-    const backend = this.#openDeclared("username");
+    const backend = this.#authorizeMember("username");
     return detach(this.#scope, () => backend.username());
   };
 
@@ -203,57 +190,66 @@ class ScopedCluster {
     if (outage !== undefined) return Promise.reject(outage);
     const callOptions = { ...selection, namespace: selection.namespace ?? (namespace || undefined) };
     const key = JSON.stringify([resource, callOptions]);
-    const known = this.#running.get(key);
-    if (known !== undefined) return untilAborted(known, this.#scope.signal);
-    const options = { timeoutMs: CALL_MS, plugin: this.#plugin };
+    const pending = this.#shared.pendingLists.get(key);
+    if (pending !== undefined) return untilAborted(pending, this.#scope.signal);
+    const options = { timeoutMs: CALL_TIMEOUT_MS, plugin: this.#shared.plugin };
     const listed = connection
       .list(resource, { ...callOptions, transform, ...options })
       .catch(ignoreNotInstalled({ resource, optional }, connection, options))
       .then((list) => list?.items.map(transform) ?? [])
-      .finally(() => this.#running.delete(key));
-    this.#running.set(key, listed);
+      .finally(() => this.#shared.pendingLists.delete(key));
+    this.#shared.pendingLists.set(key, listed);
     return untilAborted(listed, this.#scope.signal);
   }
 
-  #put(verb: "create" | "update" | "apply", needed: readonly WriteVerb[], resource: string, object: KubernetesObject) {
-    const { connection } = this.#openForWriting(verb, resource, needed);
-    const nameIssue = unusableName(object, verb === "create");
-    if (nameIssue !== undefined) return rejected(422, "Invalid", `${verb} ${resource}: ${nameIssue}`);
-    this.#expectSelected(verb, resource, object.metadata ?? {});
+  #write(
+    verb: "create" | "update" | "apply",
+    needed: readonly WriteVerb[],
+    resource: string,
+    object: KubernetesObject,
+  ) {
+    const { connection } = this.#authorizeWrite(verb, resource, needed);
+    const nameIssue = findNameIssue(object, verb);
+    if (nameIssue !== undefined) return rejectWithStatus(422, "Invalid", `${verb} ${resource}: ${nameIssue}`);
+    this.#assertSelected(verb, resource, object.metadata ?? {});
     const { logWrite } = this.#scope;
     if (logWrite) {
       logWrite(verb, resource, object.metadata ?? {});
       return Promise.resolve(freezeShared(clone(object)));
     }
-    const writeOptions: WriteOptions = { fieldManager: `gatewright-${this.#plugin}`, ...this.#limits() };
-    // The call starts later, and the plugin may change its object in the meantime.
+    const writeOptions: WriteOptions = { fieldManager: `gatewright-${this.#shared.plugin}`, ...this.#limits() };
+    // Copy the object now, because the plugin could change it before the detached call starts.
     const copy = clone(object);
     return detach(this.#scope, () => connection[verb](resource, copy, writeOptions).then(freezeShared));
   }
 
   #limits(): { signal: AbortSignal; timeoutMs: number } {
-    return { signal: this.#scope.signal, timeoutMs: CALL_MS };
+    return { signal: this.#scope.signal, timeoutMs: CALL_TIMEOUT_MS };
   }
 
-  #open(verb: string): ClusterBackend {
+  #getActiveBackend(verb: string): ClusterBackend {
     this.#scope.assertActive(`cluster.${verb}`);
-    return this.#backend as ClusterBackend;
+    // Only a plugin that declares no resources lacks a backend, and all callers throw for such a plugin.
+    return this.#shared.backend as ClusterBackend;
   }
 
-  #openDeclared(member: "namespace" | "username"): ClusterBackend {
-    const backend = this.#open(member);
-    if (this.#access.reads.size === 0 && this.#access.writes.size === 0) {
-      this.#reject("GW_UNDECLARED_ACCESS", `may not use cluster.${member}: the plugin must declare reads or writes`);
+  #authorizeMember(member: "namespace" | "username"): ClusterBackend {
+    const backend = this.#getActiveBackend(member);
+    if (this.#shared.access.reads.size === 0 && this.#shared.access.writes.size === 0) {
+      this.#throwMisuse(
+        "GW_UNDECLARED_ACCESS",
+        `may not use cluster.${member}: the plugin must declare reads or writes`,
+      );
     }
     return backend;
   }
 
-  #openForReading(verb: "get" | "list", resource: string) {
-    const backend = this.#open(verb);
-    const read = this.#access.reads.get(resource);
+  #authorizeRead(verb: "get" | "list", resource: string) {
+    const backend = this.#getActiveBackend(verb);
+    const read = this.#shared.access.reads.get(resource);
     if (read === undefined) {
-      this.#expectResource(verb, resource, correctResourceKey(getWholeResource(resource)));
-      this.#reject(
+      this.#assertResourceName(verb, resource, correctResourceKey(getWholeResource(resource)));
+      this.#throwMisuse(
         "GW_UNDECLARED_ACCESS",
         `may not ${verb} ${resource}: add ${formatReadExample(resource, verb)} to the plugin`,
       );
@@ -262,51 +258,65 @@ class ScopedCluster {
   }
 
   /** Rejects access to other namespaces than the server's, if `reads` has `ownNamespace` for the resource. */
-  #expectNamespace(verb: string, resource: string, namespace = ""): void {
-    if (!this.#access.reads.get(getWholeResource(resource))?.ownNamespace || namespace === this.namespace) return;
-    this.#reject(
+  #assertOwnNamespace(verb: string, resource: string, namespace = ""): void {
+    if (!this.#shared.access.reads.get(getWholeResource(resource))?.ownNamespace || namespace === this.namespace)
+      return;
+    this.#throwMisuse(
       "GW_UNDECLARED_ACCESS",
       `may not ${verb} ${resource} with the namespace "${namespace}": use cluster.namespace, or remove ownNamespace from reads`,
     );
   }
 
   /** Rejects writes outside of the namespaces and names in `reads`, as the generated RBAC rules do. */
-  #expectSelected(verb: string, resource: string, { name, namespace }: ObjectName): void {
-    this.#expectNamespace(verb, resource, namespace);
-    const { selections = [{}] } = this.#access.reads.get(getWholeResource(resource)) ?? {};
-    const inside = selections.filter((selection) => isWithin(selection, namespace));
-    if (inside.length === 0) this.#rejectOutside(verb, resource, "namespace", namespace);
-    if (!isLimitedByName(verb, resource) || inside.some((selection) => (selection.name ?? name) === name)) return;
-    this.#rejectOutside(verb, resource, "name", name);
+  #assertSelected(verb: string, resource: string, { name, namespace }: ObjectName): void {
+    this.#assertOwnNamespace(verb, resource, namespace);
+    const { selections = [{}] } = this.#shared.access.reads.get(getWholeResource(resource)) ?? {};
+    this.#requireSelection(verb, resource, selections, { name, namespace });
+  }
+
+  /** Returns the selection in `reads` that covers an object, or throws if there is none. */
+  #requireSelection(
+    verb: string,
+    resource: string,
+    selections: readonly ObjectSelection[],
+    { name, namespace }: ObjectName,
+  ): ObjectSelection {
+    const inNamespace = selections.filter((selection) => selectsNamespace(selection, namespace));
+    if (inNamespace.length === 0) this.#throwNotSelected(verb, resource, "namespace", namespace);
+    const found = isLimitedByName(verb, resource)
+      ? inNamespace.find((selection) => selection.name === undefined || selection.name === name)
+      : inNamespace[0];
+    if (found === undefined) this.#throwNotSelected(verb, resource, "name", name);
+    return found;
   }
 
   /** Rejects access to objects that the plugin's `reads` do not select. */
-  #rejectOutside(verb: string, resource: string, key: "namespace" | "name", value = ""): never {
-    this.#reject(
+  #throwNotSelected(verb: string, resource: string, key: "namespace" | "name", value = ""): never {
+    this.#throwMisuse(
       "GW_UNDECLARED_ACCESS",
       `may not ${verb} ${resource} with the ${key} "${value}": add it to ${key}s in reads`,
     );
   }
 
-  #openForWriting(verb: string, resource: string, needed: readonly WriteVerb[]): ClusterBackend {
-    const backend = this.#open(verb);
-    const declared = this.#access.writes.get(resource);
+  #authorizeWrite(verb: string, resource: string, needed: readonly WriteVerb[]): ClusterBackend {
+    const backend = this.#getActiveBackend(verb);
+    const declared = this.#shared.access.writes.get(resource);
     if (needed.some((access) => declared?.has(access) !== true)) {
-      this.#expectResource(verb, resource, correctResourceKey(resource));
+      this.#assertResourceName(verb, resource, correctResourceKey(resource));
       const all = [...new Set([...(declared ?? []), ...needed])].map((access) => `"${access}"`);
-      this.#reject(
+      this.#throwMisuse(
         "GW_UNDECLARED_ACCESS",
         `may not ${verb} ${resource}: add writes: { "${resource}": [${all.join(", ")}] } to the plugin`,
       );
     }
     if (this.#scope.sideEffects === "None") {
-      this.#reject(
+      this.#throwMisuse(
         "GW_UNDECLARED_ACCESS",
         `may not ${verb} ${resource}: add sideEffects: "NoneOnDryRun" to the hook, and do not write if request.dryRun is true`,
       );
     }
     if (this.#scope.dryRun) {
-      this.#reject(
+      this.#throwMisuse(
         "GW_DRY_RUN_WRITE",
         `may not ${verb} ${resource} in a dry run: do not write if request.dryRun is true`,
       );
@@ -314,16 +324,16 @@ class ScopedCluster {
     return backend;
   }
 
-  /** Rejects a resource with a wrong name, which the plugin could not declare either. */
-  #expectResource(verb: string, resource: string, correct: string | undefined): void {
+  /** Reports a misspelled resource as such, instead of advising the author to declare it. */
+  #assertResourceName(verb: string, resource: string, correct: string | undefined): void {
     if (correct === resource) return;
     const advice = correct === undefined ? 'write its apiVersion and plural, as in "v1/pods"' : `use "${correct}"`;
-    this.#reject("GW_UNDECLARED_ACCESS", `may not ${verb} "${resource}": ${advice}`);
+    this.#throwMisuse("GW_UNDECLARED_ACCESS", `may not ${verb} "${resource}": ${advice}`);
   }
 
   /** Throws an error at once instead of rejecting, so that a missing `await` does not hide the error. */
-  #reject(code: "GW_UNDECLARED_ACCESS" | "GW_DRY_RUN_WRITE", text: string): never {
-    const error = new GatewrightError(code, `plugin "${this.#plugin}" ${text}`);
+  #throwMisuse(code: "GW_UNDECLARED_ACCESS" | "GW_DRY_RUN_WRITE", text: string): never {
+    const error = new GatewrightError(code, `plugin "${this.#shared.plugin}" ${text}`);
     throw this.#scope.recordMisuse(error);
   }
 }
@@ -343,35 +353,34 @@ export function formatReadExample(resource: string, verb: "get" | "list" = "list
   return `reads: { "${resource}": { ${read} } }`;
 }
 
-/** Returns whether a cache can have objects of this namespace. */
-function isWithin(selection: ObjectSelection, namespace: string | undefined): boolean {
+function selectsNamespace(selection: ObjectSelection, namespace: string | undefined): boolean {
   return selection.namespace === undefined || selection.namespace === namespace;
 }
 
 /** Returns whether a Kubernetes object can have this name. For example, no name contains a `/`. */
-function isName(name: unknown): name is string {
+function isValidName(name: unknown): name is string {
   // As `IsValidPathSegmentName` in apimachinery.
   return typeof name === "string" && name !== "" && name !== "." && name !== ".." && !/[/%]/.test(name);
 }
 
-/** Returns whether a namespace can have this name. Longer names would fill the memory for missing objects. */
-function isNamespace(name: string): boolean {
-  return isName(name) && name.length <= 63;
+/** Also checks the length, so that oversized namespaces can't bloat the negative cache. */
+function isValidNamespace(name: string): boolean {
+  return isValidName(name) && name.length <= 63;
 }
 
-function unusableName({ metadata }: KubernetesObject, mayBeGenerated: boolean): string | undefined {
+function findNameIssue({ metadata }: KubernetesObject, verb: string): string | undefined {
   const { name, namespace, generateName } = metadata ?? {};
-  const isGenerated = mayBeGenerated && !name && typeof generateName === "string";
-  if (!isGenerated && !isName(name)) {
+  const isGenerated = verb === "create" && !name && typeof generateName === "string";
+  if (!isGenerated && !isValidName(name)) {
     return `metadata.name ${JSON.stringify(name) ?? "undefined"} is not valid`;
   }
-  if (namespace && !isName(namespace)) {
+  if (namespace && !isValidName(namespace)) {
     return `metadata.namespace ${JSON.stringify(namespace)} is not valid`;
   }
   return undefined;
 }
 
-function rejected(status: number, reason: string, message: string): Promise<never> {
+function rejectWithStatus(status: number, reason: string, message: string): Promise<never> {
   return Promise.reject(new ClusterError(message, { status, reason }));
 }
 

@@ -32,7 +32,9 @@ export interface Store {
 type Namespaces = Map<string, Map<string, KubernetesObject>>;
 
 /**
- * @param transform - converts each object before it is stored. It must not change an object that is already converted
+ * Creates an empty store.
+ *
+ * @param transform - converts each object before it is stored, and must be idempotent
  * @internal
  */
 export function createStore(transform: Transform = freezeShared): Store {
@@ -41,7 +43,7 @@ export function createStore(transform: Transform = freezeShared): Store {
   const all = () => (snapshot ??= Object.freeze([...namespaces.values()].flatMap((objects) => [...objects.values()])));
   const subscribers = new Set<OnObjectChanged>();
   const notify: OnObjectChanged = (before, after) => {
-    // Most objects of a new list have not changed. After a restore of etcd, a resourceVersion can have another content.
+    // Skip unchanged objects after a relist. Compare by content, because an etcd restore can reuse resourceVersions.
     if (before && after && isEqualData(before, after)) return;
     for (const listener of subscribers) listener(before, after);
   };
@@ -61,8 +63,11 @@ export function createStore(transform: Transform = freezeShared): Store {
       namespaces = replaced;
       snapshot = undefined;
       if (subscribers.size === 0) return;
+      // Remove each listed object from `previous`, so that only the deleted objects remain.
       for (const item of stored) notify(remove(previous, item), item);
-      for (const objects of previous.values()) for (const object of objects.values()) notify(object, undefined);
+      for (const objects of previous.values()) {
+        for (const object of objects.values()) notify(object, undefined);
+      }
     },
     apply({ type, object }) {
       if (type === "BOOKMARK") return;
@@ -78,7 +83,7 @@ export function createStore(transform: Transform = freezeShared): Store {
   };
 }
 
-/** Returns a frozen copy of an object, without its `managedFields` to save memory. */
+/** Deletes `managedFields` from the object to save memory, and returns a frozen copy. Skips frozen objects. */
 export function freezeShared(object: KubernetesObject): KubernetesObject {
   if (Object.isFrozen(object)) return object;
   if (object.metadata !== undefined) delete object.metadata.managedFields;

@@ -1,11 +1,11 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { createUsername } from "./username.ts";
+import { createUsernameLookup } from "./username.ts";
 
-describe("createUsername(connection): () => Promise<string>", () => {
+describe("createUsernameLookup(connection): () => Promise<string>", () => {
   it("sends one request for all calls, and another after an error", async () => {
     const results = [Promise.reject(new Error("not now")), Promise.resolve("alice")];
-    const get = createUsername({ username: () => results.shift() ?? Promise.resolve("bob") });
+    const get = createUsernameLookup({ username: () => results.shift() ?? Promise.resolve("bob") });
     const rejected = await Promise.allSettled([get(), get()]);
     expect(rejected.map(({ status }) => status)).to.deep.equal(["rejected", "rejected"]);
     expect(await Promise.all([get(), get()])).to.deep.equal(["alice", "alice"]);

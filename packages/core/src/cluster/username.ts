@@ -1,13 +1,13 @@
 import type { ClusterConnection } from "./connection.ts";
 
-const CALL_MS = 5_000;
+const TIMEOUT_MS = 5_000;
 
-/** Returns a function that asks the API server for this server's own user name, and remembers the name. */
-export function createUsername(connection: Pick<ClusterConnection, "username">): () => Promise<string> {
-  let known: Promise<string> | undefined;
+/** Returns a function that looks up this server's username. It caches the result, but not a failure. */
+export function createUsernameLookup(connection: Pick<ClusterConnection, "username">): () => Promise<string> {
+  let cached: Promise<string> | undefined;
   return () =>
-    (known ??= connection.username({ timeoutMs: CALL_MS }).catch((error: unknown) => {
-      known = undefined;
+    (cached ??= connection.username({ timeoutMs: TIMEOUT_MS }).catch((error: unknown) => {
+      cached = undefined;
       throw error;
     }));
 }

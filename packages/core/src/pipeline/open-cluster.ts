@@ -6,7 +6,7 @@ import { systemClock } from "../cluster/clock.ts";
 import type { ClusterAccess } from "../cluster/cluster.ts";
 import type { ClusterConnection } from "../cluster/connection.ts";
 import { type ClusterBackend, createScopedCluster } from "../cluster/scoped-cluster.ts";
-import { createUsername } from "../cluster/username.ts";
+import { createUsernameLookup } from "../cluster/username.ts";
 import { ConfigurationError, type LocatedIssue, createIssue, GatewrightError, toJsonPointer } from "../errors.ts";
 import type { Logger } from "../logger.ts";
 import { readsJobs } from "../webhook/exceptions.ts";
@@ -88,7 +88,7 @@ export async function openCluster(
   const connection = await open();
   const reads = plugins.flatMap(({ access }) => [...access.reads.values()]);
   const caches = startCaches({ connection, reads, log, clock: systemClock, registry });
-  const backend = { connection, getCaches: caches.of, username: createUsername(connection) };
+  const backend = { connection, getCaches: caches.of, username: createUsernameLookup(connection) };
   return {
     backend,
     connectPlugin: (plugin) => ({

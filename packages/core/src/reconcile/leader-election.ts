@@ -12,103 +12,143 @@ import { createLeaseLock, type LeaseLock } from "./lease-lock.ts";
 const RENEW_DEADLINE_MS = 10_000;
 /** Milliseconds between two attempts to renew a Lease. */
 const RETRY_PERIOD_MS = 2_000;
+const JITTER_FACTOR = 1.2;
 
 export interface ElectionOptions extends Pick<HoldLeaseOptions, "log" | "task" | "lead"> {
   readonly lock: LeaseLock;
   readonly clock: Clock;
 }
 
-const CALL_MS = 5_000;
-const RELEASE_MS = 2_000;
+const CALL_TIMEOUT_MS = 5_000;
+const RELEASE_TIMEOUT_MS = 2_000;
 /** Maximum time that `HeldLease.close` waits for the end of the leader's task, in milliseconds. */
 const STOP_TIMEOUT_MS = 5_000;
 
 /** Starts a leader election with a Kubernetes Lease, as in client-go. */
 export function startLeaderElection(options: ElectionOptions): HeldLease {
-  const { lock, clock, log, lead, task } = options;
   const closing = new AbortController();
-  const { signal } = closing;
-  let heldUntil = Number.NEGATIVE_INFINITY;
-  let failures = 0;
-  const isHeld = () => clock.now() < heldUntil;
-
-  /** Gets or renews the Lease. Returns whether this server holds the Lease now, or undefined if the call failed. */
-  const hold = async (timeoutMs: number): Promise<boolean | undefined> => {
-    const attemptedAt = clock.now();
-    try {
-      const held = await lock.hold({ timeoutMs, signal });
-      if (held) heldUntil = attemptedAt + RENEW_DEADLINE_MS;
-      failures = 0;
-      return held;
-    } catch (err) {
-      if (signal.aborted) return undefined;
-      // 409 means that another server was faster.
-      const { status } = err as Partial<ClusterError>;
-      const first = status === 403 ? "error" : "warn";
-      const level = status === 409 || failures++ > 0 ? "debug" : first;
-      log[level]({ err }, "cannot acquire or renew the Lease; retrying");
-      return undefined;
-    }
-  };
-  const acquire = async (): Promise<void> => {
-    while (!signal.aborted) {
-      await hold(CALL_MS);
-      if (isHeld()) return;
-      await clock.delay(RETRY_PERIOD_MS * (1 + 1.2 * clock.random()), signal);
-    }
-  };
-  /** Renews the Lease at regular intervals. Resolves when the Lease is lost or the election is closed. */
-  const renew = async (): Promise<void> => {
-    for (;;) {
-      const wait = Math.min(RETRY_PERIOD_MS, heldUntil - clock.now());
-      await clock.delay(Math.max(0, wait), signal);
-      const remainingMs = heldUntil - clock.now();
-      if (signal.aborted || remainingMs <= 0) return;
-      if ((await hold(Math.min(remainingMs, CALL_MS))) === false) return;
-    }
-  };
-  const release = async (): Promise<void> => {
-    try {
-      await lock.release({ timeoutMs: RELEASE_MS });
-    } catch (err) {
-      log.warn({ err }, "cannot release the Lease; another server becomes the leader when the Lease expires");
-    }
-  };
-  const run = async (): Promise<void> => {
-    for (;;) {
-      await acquire();
-      if (signal.aborted) return release();
-      log.info(`this server is now the leader for ${task}`);
-      const leadership = lead(isHeld);
-      await renew();
-      heldUntil = Number.NEGATIVE_INFINITY;
-      const ended = leadership.end();
-      if (!signal.aborted) {
-        log.warn(`this server lost the Lease, so it is no longer the leader for ${task}`);
-        // If this server got the Lease again now, it could reconcile one object twice at the same time.
-        await Promise.race([ended, once(signal, "abort")]);
-      }
-      if (!signal.aborted) continue;
-      const timeout = new AbortController();
-      const late = clock.delay(STOP_TIMEOUT_MS, timeout.signal).then(() => "late");
-      const result = await Promise.race([ended, late]);
-      timeout.abort();
-      if (result === "late")
-        log.warn(
-          "this server is no longer the leader, but its in-flight work did not finish in time; another server takes over when the Lease expires",
-        );
-      else await release();
-      return;
-    }
-  };
-  const running = run();
+  const elector = new LeaderElector(options, closing.signal);
+  const running = elector.run();
   return {
-    isHeld,
+    isHeld: () => elector.isHeld(),
     close() {
       closing.abort(new Error("the server is closed"));
       return running;
     },
   };
+}
+
+class LeaderElector {
+  readonly #options: ElectionOptions;
+  readonly #signal: AbortSignal;
+  #heldUntil = Number.NEGATIVE_INFINITY;
+  #isFailing = false;
+
+  constructor(options: ElectionOptions, signal: AbortSignal) {
+    this.#options = options;
+    this.#signal = signal;
+  }
+
+  isHeld(): boolean {
+    return this.#options.clock.now() < this.#heldUntil;
+  }
+
+  /** Competes for the Lease, and runs the task while holding it, until the signal aborts. */
+  async run(): Promise<void> {
+    const { log, lead, task } = this.#options;
+    const signal = this.#signal;
+    for (;;) {
+      await this.#acquire();
+      if (signal.aborted) return this.#release();
+      log.info(`this server is now the leader for ${task}`);
+      const leadership = lead(() => this.isHeld());
+      await this.#keepRenewing();
+      this.#heldUntil = Number.NEGATIVE_INFINITY;
+      const ended = leadership.end();
+      if (!signal.aborted) {
+        log.warn(`this server lost the Lease, so it is no longer the leader for ${task}`);
+        // Wait for the task to end before competing again, so that two terms never run concurrently.
+        await Promise.race([ended, once(signal, "abort")]);
+      }
+      if (signal.aborted) return this.#releaseAfter(ended);
+    }
+  }
+
+  async #acquire(): Promise<void> {
+    const { clock } = this.#options;
+    while (!this.#signal.aborted) {
+      await this.#tryAcquireOrRenew(CALL_TIMEOUT_MS);
+      if (this.isHeld()) return;
+      await clock.delay(RETRY_PERIOD_MS * (1 + JITTER_FACTOR * clock.random()), this.#signal);
+    }
+  }
+
+  /** Renews the Lease at regular intervals. Resolves when the Lease is lost or the election is closed. */
+  async #keepRenewing(): Promise<void> {
+    const { clock } = this.#options;
+    for (;;) {
+      const waitMs = Math.min(RETRY_PERIOD_MS, this.#heldUntil - clock.now());
+      await clock.delay(Math.max(0, waitMs), this.#signal);
+      const remainingMs = this.#heldUntil - clock.now();
+      if (this.#signal.aborted || remainingMs <= 0) return;
+      const result = await this.#tryAcquireOrRenew(Math.min(remainingMs, CALL_TIMEOUT_MS));
+      if (result === "held-by-other") return;
+    }
+  }
+
+  async #tryAcquireOrRenew(timeoutMs: number): Promise<"held" | "held-by-other" | "failed"> {
+    const { lock, clock } = this.#options;
+    const attemptedAt = clock.now();
+    try {
+      const held = await lock.hold({ timeoutMs, signal: this.#signal });
+      if (held) this.#heldUntil = attemptedAt + RENEW_DEADLINE_MS;
+      this.#isFailing = false;
+      return held ? "held" : "held-by-other";
+    } catch (err) {
+      if (!this.#signal.aborted) this.#recordFailure(err);
+      return "failed";
+    }
+  }
+
+  /** Logs repeated failures at debug level. The same goes for a 409, which only means that another server was faster. */
+  #recordFailure(err: unknown): void {
+    const { status } = err as Partial<ClusterError>;
+    const isConflict = status === 409;
+    const firstLevel = status === 403 ? "error" : "warn";
+    const level = isConflict || this.#isFailing ? "debug" : firstLevel;
+    if (!isConflict) this.#isFailing = true;
+    this.#options.log[level]({ err }, "cannot acquire or renew the Lease; retrying");
+  }
+
+  /** Releases the Lease once the task has ended. If that takes too long, the Lease is left to expire. */
+  async #releaseAfter(ended: Promise<void>): Promise<void> {
+    const { clock, log } = this.#options;
+    const timer = new AbortController();
+    const timeout = clock.delay(STOP_TIMEOUT_MS, timer.signal).then(() => "timeout");
+    const result = await Promise.race([ended, timeout]);
+    timer.abort();
+    if (result === "timeout") {
+      log.warn(
+        "this server is no longer the leader, but its in-flight work did not finish in time; another server takes over when the Lease expires",
+      );
+      return;
+    }
+    await this.#release();
+  }
+
+  async #release(): Promise<void> {
+    const { lock, log } = this.#options;
+    try {
+      await lock.release({ timeoutMs: RELEASE_TIMEOUT_MS });
+    } catch (err) {
+      log.warn({ err }, "cannot release the Lease; another server becomes the leader when the Lease expires");
+    }
+  }
+}
+
+/** Returns a unique `holderIdentity` for this server. */
+export function createIdentity(): string {
+  return `${hostname()}_${randomUUID()}`;
 }
 
 /** Options of `runWithLease`, which runs a task on only one of several servers. @internal */
@@ -147,7 +187,7 @@ export interface HeldLease {
  * @internal
  */
 export function runWithLease({ lead, log, task, ...options }: HoldLeaseOptions): HeldLease {
-  const { identity = `${hostname()}_${randomUUID()}` } = options;
+  const { identity = createIdentity() } = options;
   const clock = systemClock;
   const lock = createLeaseLock({ ...options, identity, clock });
   return startLeaderElection({ lock, clock, log, task, lead });

@@ -11,7 +11,7 @@ export interface LeaseLockOptions {
   readonly clock: Clock;
 }
 
-/** Gets, renews and releases a Kubernetes Lease, which only one of several servers can hold. */
+/** Acquires, renews and releases a Kubernetes Lease, which only one of several servers can hold. */
 export interface LeaseLock {
   /**
    * Takes a free Lease, or renews the one that this server holds.
@@ -39,79 +39,93 @@ const LEASES = "coordination.k8s.io/v1/leases";
 
 /** Creates a lock that uses a Kubernetes Lease, like `tools/leaderelection` in client-go. */
 export function createLeaseLock(options: LeaseLockOptions): LeaseLock {
-  const { connection, name, namespace, identity, clock } = options;
-  let observed: Lease | undefined;
-  let observedAt = Number.NEGATIVE_INFINITY;
-  let mayBeHeld = false;
-  const observe = (lease: Lease): void => {
-    const hasChanged = JSON.stringify(lease.spec) !== JSON.stringify(observed?.spec);
-    if (hasChanged) observedAt = clock.now();
-    observed = lease;
-  };
-  const getHolder = (lease: Lease | undefined) => lease?.spec?.holderIdentity || undefined;
-  /**
-   * Returns whether the Lease of another server has expired, by this server's clock. The Lease's own timestamps are
-   * ignored, because the clocks of servers differ.
-   */
-  const hasExpired = () => clock.now() >= observedAt + LEASE_DURATION_MS;
+  return new ClusterLeaseLock(options);
+}
 
-  const write = async (lease: Lease, spec: LeaseSpec, limits: CallOptions): Promise<void> => {
-    const verb = lease.metadata?.resourceVersion === undefined ? "create" : "update";
-    const whole = { ...lease, spec: { ...lease.spec, ...spec, renewTime: microTime() } };
-    const writeOptions = { fieldManager: "gatewright", ...limits };
-    observe((await connection[verb](LEASES, whole, writeOptions)) as Lease);
-  };
-  const take = async (lease: Lease, limits: CallOptions): Promise<void> => {
+class ClusterLeaseLock implements LeaseLock {
+  readonly #options: LeaseLockOptions;
+  #observed: Lease | undefined;
+  /** When this server last saw the Lease's spec change. */
+  #observedAt = Number.NEGATIVE_INFINITY;
+  #mayBeHeld = false;
+
+  constructor(options: LeaseLockOptions) {
+    this.#options = options;
+  }
+
+  async hold(limits: CallOptions): Promise<boolean> {
+    const { identity } = this.#options;
+    if (this.#observed !== undefined && getHolder(this.#observed) === identity) {
+      try {
+        // Renew optimistically, and read the Lease only if it was changed or deleted since the last write.
+        await this.#claim(this.#observed, limits);
+        return true;
+      } catch (error) {
+        const { status } = error as Partial<ClusterError>;
+        if (status !== 409 && status !== 404) throw error;
+      }
+    }
+    const lease = await this.#read(limits);
+    this.#observe(lease);
+    const holder = getHolder(lease);
+    this.#mayBeHeld = holder === identity;
+    if (holder !== undefined && holder !== identity && !this.#hasExpired()) return false;
+    await this.#claim(lease, limits);
+    return true;
+  }
+
+  async release(limits: CallOptions): Promise<void> {
+    if (!this.#mayBeHeld) return;
+    const lease = await this.#read(limits);
+    if (getHolder(lease) !== this.#options.identity) return;
+    // Remove `holderIdentity`, because newer API servers reject an empty string.
+    await this.#write(lease, { holderIdentity: undefined, leaseDurationSeconds: 1 }, limits);
+  }
+
+  async #claim(lease: Lease, limits: CallOptions): Promise<void> {
+    const { identity } = this.#options;
     const { leaseTransitions = 0 } = lease.spec ?? {};
     const isNew = lease.spec === undefined;
     const isOurs = getHolder(lease) === identity;
-    // The write can succeed even if the response is lost.
-    mayBeHeld = true;
-    await write(
-      lease,
-      {
-        holderIdentity: identity,
-        leaseDurationSeconds: LEASE_DURATION_MS / 1_000,
-        leaseTransitions: isNew || isOurs ? leaseTransitions : leaseTransitions + 1,
-        ...(!isOurs && { acquireTime: microTime() }),
-      },
-      limits,
-    );
-  };
-  const find = async (limits: CallOptions): Promise<Lease> =>
-    ((await connection.get(LEASES, name, { namespace, ...limits })) as Lease | undefined) ?? {
-      apiVersion: "coordination.k8s.io/v1",
-      kind: "Lease",
-      metadata: { name, namespace },
+    const spec: LeaseSpec = {
+      holderIdentity: identity,
+      leaseDurationSeconds: LEASE_DURATION_MS / 1_000,
+      leaseTransitions: isNew || isOurs ? leaseTransitions : leaseTransitions + 1,
     };
-  return {
-    async hold(limits) {
-      if (observed !== undefined && getHolder(observed) === identity) {
-        try {
-          // The Lease is probably unchanged since the last write, so no read is needed.
-          await take(observed, limits);
-          return true;
-        } catch (error) {
-          const { status } = error as Partial<ClusterError>;
-          if (status !== 409 && status !== 404) throw error;
-        }
-      }
-      const lease = await find(limits);
-      observe(lease);
-      const holder = getHolder(lease);
-      mayBeHeld = holder === identity;
-      if (holder !== undefined && holder !== identity && !hasExpired()) return false;
-      await take(lease, limits);
-      return true;
-    },
-    async release(limits) {
-      if (!mayBeHeld) return;
-      const lease = await find(limits);
-      if (getHolder(lease) !== identity) return;
-      // Removes the field `holderIdentity`, because newer API servers reject an empty text in it.
-      await write(lease, { holderIdentity: undefined, leaseDurationSeconds: 1 }, limits);
-    },
-  };
+    if (!isOurs) spec.acquireTime = microTime();
+    // Set this first, because the write can succeed even if its response is lost.
+    this.#mayBeHeld = true;
+    await this.#write(lease, spec, limits);
+  }
+
+  /** Returns the stored Lease, or a blank one if it doesn't exist yet. */
+  async #read(limits: CallOptions): Promise<Lease> {
+    const { connection, name, namespace } = this.#options;
+    const lease = (await connection.get(LEASES, name, { namespace, ...limits })) as Lease | undefined;
+    return lease ?? { apiVersion: "coordination.k8s.io/v1", kind: "Lease", metadata: { name, namespace } };
+  }
+
+  async #write(lease: Lease, spec: LeaseSpec, limits: CallOptions): Promise<void> {
+    const verb = lease.metadata?.resourceVersion === undefined ? "create" : "update";
+    const updated = { ...lease, spec: { ...lease.spec, ...spec, renewTime: microTime() } };
+    const stored = await this.#options.connection[verb](LEASES, updated, { fieldManager: "gatewright", ...limits });
+    this.#observe(stored as Lease);
+  }
+
+  #observe(lease: Lease): void {
+    const hasChanged = JSON.stringify(lease.spec) !== JSON.stringify(this.#observed?.spec);
+    if (hasChanged) this.#observedAt = this.#options.clock.now();
+    this.#observed = lease;
+  }
+
+  /** Uses this server's clock instead of the Lease's timestamps, to tolerate clock skew between servers. */
+  #hasExpired(): boolean {
+    return this.#options.clock.now() >= this.#observedAt + LEASE_DURATION_MS;
+  }
+}
+
+function getHolder(lease: Lease): string | undefined {
+  return lease.spec?.holderIdentity || undefined;
 }
 
 /** Returns the current time in the format `metav1.MicroTime`, which has six decimal places. */

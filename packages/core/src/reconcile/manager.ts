@@ -1,31 +1,24 @@
-import { randomUUID } from "node:crypto";
-import { hostname } from "node:os";
 import { Gauge, type Registry } from "prom-client";
 import { type Clock, systemClock } from "../cluster/clock.ts";
 import type { ClusterBackend } from "../cluster/scoped-cluster.ts";
-import { type HeldLease, type LeaderElectionOptions, startLeaderElection } from "./leader-election.ts";
+import { createIdentity, type HeldLease, type LeaderElectionOptions, startLeaderElection } from "./leader-election.ts";
 import type { LoadedPlugin } from "../webhook/loaded-plugin.ts";
-import {
-  createConcernedKeys,
-  createGetCaches,
-  createReconcileMetrics,
-  type ReconcileMetrics,
-  type ReconcilingPlugin,
-  type Controller,
-  startController,
-} from "./controller.ts";
+import { type Controller, startController } from "./controller.ts";
+import { createKeySource } from "./keys.ts";
 import { createLeaseLock } from "./lease-lock.ts";
+import { createReconcileMetrics, type ReconcileMetrics } from "./metrics.ts";
+import { getAllCaches, getCaches, type ReconcilingPlugin } from "./watched-caches.ts";
 
 /** Runs the `reconcile` handlers of plugins: in the background of a server, or when a test calls `reconcile()`. */
 export interface ControllerManager {
-  /** Reconciles all objects until nothing is left to do. Rejects if the plugins already reconcile by themselves. */
+  /** Reconciles all objects until nothing is left to do. Rejects if the controllers run in the background. */
   reconcile(): Promise<void>;
   /** Aborts running calls, starts no new ones, and releases the Leases. */
   close(): Promise<void>;
 }
 
 export interface ControllerManagerOptions {
-  /** @default true */
+  /** Whether the controllers run in the background. @default true */
   reconcile?: boolean;
   /** Leader elections begin when this promise resolves. @default immediately */
   started?: Promise<void> | undefined;
@@ -46,23 +39,35 @@ export function startControllers(
   clock: Clock = systemClock,
 ): ControllerManager {
   const reconciling = plugins.filter((plugin): plugin is ReconcilingPlugin => plugin.reconcile !== undefined);
-  if (backend === undefined || reconciling.length === 0 || !reconcile) {
+  if (backend === undefined || reconciling.length === 0) return { reconcile: async () => {}, close: async () => {} };
+  if (!reconcile) {
     return {
       async reconcile() {
-        if (backend === undefined || reconciling.length === 0) return;
         const { reconcileAll } = await import("./reconcile-all.ts");
         await reconcileAll(reconciling, backend);
       },
       close: async () => {},
     };
   }
-  const { identity = `${hostname()}_${randomUUID()}` } = leaderElection;
-  const election = { ...leaderElection, identity };
+  const { identity = createIdentity(), namespace = backend.connection.namespace } = leaderElection;
   const metrics = createReconcileMetrics(
     registry,
     reconciling.map(({ name }) => name),
   );
-  const all = reconciling.map((plugin) => startReconciler(plugin, backend, election, clock, started, metrics));
+  const reconcilers = reconciling.map((plugin) =>
+    startReconciler(plugin, { backend, identity, namespace, clock, started, metrics }),
+  );
+  registerGauges(reconcilers, registry);
+  return {
+    reconcile: () =>
+      Promise.reject(new Error("reconcile() is not available, because the controllers run in the background")),
+    async close() {
+      await Promise.all(reconcilers.map((reconciler) => reconciler.close()));
+    },
+  };
+}
+
+function registerGauges(reconcilers: readonly Reconciler[], registry: Registry): void {
   const gauge = (name: string, help: string, getValue: (reconciler: Reconciler) => number) =>
     new Gauge({
       name: `gatewright_reconcile_${name}`,
@@ -70,18 +75,11 @@ export function startControllers(
       labelNames: ["plugin"],
       registers: [registry],
       collect() {
-        for (const reconciler of all) this.set({ plugin: reconciler.plugin }, getValue(reconciler));
+        for (const reconciler of reconcilers) this.set({ plugin: reconciler.plugin }, getValue(reconciler));
       },
     });
   gauge("queue_depth", "Objects in the queue", (reconciler) => reconciler.depth());
   gauge("leader", "1 if this server holds the plugin's Lease", (reconciler) => Number(reconciler.isHeld()));
-  return {
-    reconcile: () =>
-      Promise.reject(new Error("reconcile() is not available, because the controllers run in the background")),
-    async close() {
-      await Promise.all(all.map((reconciler) => reconciler.close()));
-    },
-  };
 }
 
 interface Reconciler {
@@ -91,25 +89,24 @@ interface Reconciler {
   close(): Promise<void>;
 }
 
-function startReconciler(
-  plugin: ReconcilingPlugin,
-  backend: ClusterBackend,
-  leaderElection: LeaderElectionOptions & { identity: string },
-  clock: Clock,
-  started: Promise<void> | undefined,
-  metrics: ReconcileMetrics,
-): Reconciler {
+interface ReconcilerOptions extends Required<LeaderElectionOptions> {
+  readonly backend: ClusterBackend;
+  readonly clock: Clock;
+  readonly started: Promise<void> | undefined;
+  readonly metrics: ReconcileMetrics;
+}
+
+/** Joins a plugin's leader election once its caches have synced, and runs a controller whenever this server leads. */
+function startReconciler(plugin: ReconcilingPlugin, options: ReconcilerOptions): Reconciler {
+  const { backend, identity, namespace, clock, started, metrics } = options;
   const { connection } = backend;
-  const getCaches = createGetCaches(plugin, backend);
-  const { resource, watches = {} } = plugin.reconcile;
   const name = `gatewright-${plugin.name}`;
-  const { identity, namespace = connection.namespace } = leaderElection;
   const log = plugin.log.child({ lease: `${namespace}/${name}` });
   const closing = Promise.withResolvers<"closed">();
-  let term: Controller | undefined;
+  let controller: Controller | undefined;
   let election: HeldLease | undefined;
-  const begin = async (): Promise<void> => {
-    const synced = [resource, ...Object.keys(watches)].flatMap(getCaches).map((cache) => cache.synced);
+  const joinElection = async (): Promise<void> => {
+    const synced = getAllCaches(plugin, backend).map((cache) => cache.synced);
     const ready = Promise.all([started, ...synced]);
     if ((await Promise.race([ready, closing.promise])) === "closed") return;
     election = startLeaderElection({
@@ -118,22 +115,21 @@ function startReconciler(
       log,
       task: "reconciling objects",
       lead(isHeld) {
-        const keys = createConcernedKeys(plugin, getCaches);
-        const caches = getCaches(resource);
-        const started = startController({ plugin, keys, caches, metrics, clock, isHeld });
-        term = started;
-        return started;
+        const keys = createKeySource(plugin, backend);
+        const caches = getCaches(plugin, backend, plugin.reconcile.resource);
+        controller = startController({ plugin, keys, caches, metrics, clock, isHeld });
+        return controller;
       },
     });
   };
-  const begun = begin();
+  const joined = joinElection();
   return {
     plugin: plugin.name,
-    depth: () => (election?.isHeld() === true ? (term?.depth() ?? 0) : 0),
+    depth: () => (election?.isHeld() === true ? (controller?.depth() ?? 0) : 0),
     isHeld: () => election?.isHeld() ?? false,
     async close() {
       closing.resolve("closed");
-      await begun;
+      await joined;
       await election?.close();
     },
   };

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { createFakeClock, settled } from "../../test/fake-clock.ts";
-import { startWorkQueue } from "./work-queue.ts";
+import { WorkQueue } from "./work-queue.ts";
 
 const SECOND = 1_000;
 
@@ -16,7 +16,7 @@ function started({ concurrency = 1 } = {}) {
       begun.push(key);
       running.set(key, resolve);
     });
-  const queue = startWorkQueue({ work, concurrency, clock, signal: over.signal });
+  const queue = new WorkQueue({ work, concurrency, clock, signal: over.signal });
   const finish = async (key: string) => {
     await settled();
     running.get(key)?.();
@@ -37,14 +37,14 @@ function started({ concurrency = 1 } = {}) {
   return { queue, clock, over, begun, running, finish, finishAll, end };
 }
 
-describe("startWorkQueue({ work, concurrency, clock, signal }): WorkQueue", () => {
+describe("WorkQueue", () => {
   it("processes a key again if it was added meanwhile, but never twice at the same time", async () => {
     const { queue, begun, finish, finishAll, end } = started({ concurrency: 3 });
     queue.add("a");
     await settled();
     queue.add("a");
     queue.add("a");
-    queue.addLast("a");
+    queue.addLowPriority("a");
     await settled();
     expect(begun).to.deep.equal(["a"]);
     await finish("a");
@@ -64,13 +64,13 @@ describe("startWorkQueue({ work, concurrency, clock, signal }): WorkQueue", () =
     await end();
   });
 
-  it("alternates between urgent keys and keys of addLast()", async () => {
+  it("alternates between urgent keys and keys of addLowPriority()", async () => {
     const { queue, begun, finishAll, end } = started();
-    for (const key of ["a", "b", "c", "d"]) queue.addLast(key);
+    for (const key of ["a", "b", "c", "d"]) queue.addLowPriority(key);
     await settled();
     queue.add("new");
     queue.add("d");
-    queue.addLast("new");
+    queue.addLowPriority("new");
     await finishAll();
     expect(begun).to.deep.equal(["a", "new", "b", "d", "c"]);
     await end();

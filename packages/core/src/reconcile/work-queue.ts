@@ -1,35 +1,6 @@
 import { setImmediate } from "node:timers/promises";
 import type { Clock } from "../cluster/clock.ts";
 
-/**
- * A queue of keys, such as the names of objects to reconcile. Each key is in the queue only once. Two workers never
- * process the same key at the same time.
- */
-export interface WorkQueue {
-  /** Queues a key. A key that is being worked on is queued again afterwards. */
-  add(key: string): void;
-  /** Queues a key with low priority. While other keys wait, keys with low priority get only every second turn. */
-  addLast(key: string): void;
-  /** Queues a key after a delay, unless an earlier time is already set. */
-  addAfter(key: string, milliseconds: number): void;
-  /**
-   * Queues a key whose work failed, after a delay that doubles with each failure.
-   *
-   * @returns the number of earlier failures in a row
-   */
-  retry(key: string): number;
-  /**
-   * Resets the number of failures of a key whose work succeeded.
-   *
-   * @returns the number of earlier failures in a row
-   */
-  forget(key: string): number;
-  /** Returns the number of waiting keys. */
-  depth(): number;
-  /** Resolves when the signal has aborted and no work is running. */
-  ended(): Promise<void>;
-}
-
 export interface WorkQueueOptions {
   /** Processes one key. Up to `concurrency` calls run at the same time. The function must never reject. */
   readonly work: (key: string) => Promise<void>;
@@ -44,8 +15,8 @@ export interface WorkQueueOptions {
  * failure.
  */
 const BACKOFF_MS = 5;
-// client-go's `DefaultTypedControllerRateLimiter` waits up to 1,000 s, and allows only ten retries a second for all
-// keys. Here, only a retry notices that RBAC was fixed or the API server recovered: there's no periodic resync.
+// Much lower than client-go's 1,000 s. There's no periodic resync here, so only a retry notices that RBAC was fixed or
+// the API server recovered.
 const MAX_BACKOFF_MS = 60_000;
 /**
  * Maximum duration of Node's timers, in milliseconds: 24 days. A longer delay is cut to this value, so the key is only
@@ -53,90 +24,129 @@ const MAX_BACKOFF_MS = 60_000;
  */
 const MAX_DELAY_MS = 2 ** 31 - 1;
 
-/** Starts a queue and the workers that process its keys, like client-go's workqueue (util/workqueue). */
-export function startWorkQueue({ work, concurrency, clock, signal }: WorkQueueOptions): WorkQueue {
-  // A Set preserves the order, and contains each key once.
-  const first = new Set<string>();
-  const last = new Set<string>();
-  const dirty = new Set<string>();
-  const active = new Set<string>();
-  const running = new Set<Promise<void>>();
-  const delayed = new Map<string, number>();
-  const failures = new Map<string, number>();
+/**
+ * A deduplicating queue of keys and the workers that process them, like client-go's workqueue (util/workqueue). Two
+ * workers never process the same key at the same time.
+ */
+export class WorkQueue {
+  readonly #options: WorkQueueOptions;
+  readonly #highPriority = new Set<string>();
+  readonly #lowPriority = new Set<string>();
+  readonly #processing = new Set<string>();
+  /** Keys that were added while they were being processed. */
+  readonly #dirty = new Set<string>();
+  readonly #workers = new Set<Promise<void>>();
+  readonly #dueTimes = new Map<string, number>();
+  readonly #failures = new Map<string, number>();
+  #isLowPriorityTurn = false;
 
-  const depth = () => first.size + last.size;
-  let isLowPriorityTurn = false;
-  const take = (): string | undefined => {
-    // The lists take turns, so that a user with constant changes does not delay the objects of others.
-    const keys = (isLowPriorityTurn && last.size > 0) || first.size === 0 ? last : first;
-    isLowPriorityTurn = keys === first;
+  constructor(options: WorkQueueOptions) {
+    this.#options = options;
+  }
+
+  /** Queues a key. A key that is being worked on is queued again afterwards. */
+  add(key: string): void {
+    if (this.#processing.has(key)) {
+      this.#dirty.add(key);
+      return;
+    }
+    this.#lowPriority.delete(key);
+    this.#highPriority.add(key);
+    this.#startWorkers();
+  }
+
+  /** Queues a key with low priority. While other keys wait, keys with low priority get only every second turn. */
+  addLowPriority(key: string): void {
+    if (this.#processing.has(key) || this.#highPriority.has(key)) return;
+    this.#lowPriority.add(key);
+    this.#startWorkers();
+  }
+
+  /** Queues a key after a delay, unless an earlier time is already set. */
+  addAfter(key: string, milliseconds: number): void {
+    const dueAt = this.#options.clock.now() + Math.min(milliseconds, MAX_DELAY_MS);
+    if (dueAt >= (this.#dueTimes.get(key) ?? Number.POSITIVE_INFINITY)) return;
+    this.#dueTimes.set(key, dueAt);
+    void this.#addWhenDue(key, dueAt);
+  }
+
+  /**
+   * Queues a key whose work failed, after a delay that doubles with each failure.
+   *
+   * @returns the number of earlier failures in a row
+   */
+  retry(key: string): number {
+    const failures = this.#failures.get(key) ?? 0;
+    this.#failures.set(key, failures + 1);
+    this.addAfter(key, Math.min(BACKOFF_MS * 2 ** failures, MAX_BACKOFF_MS));
+    return failures;
+  }
+
+  /**
+   * Resets the number of failures of a key whose work succeeded.
+   *
+   * @returns the number of earlier failures in a row
+   */
+  forget(key: string): number {
+    const failures = this.#failures.get(key) ?? 0;
+    this.#failures.delete(key);
+    return failures;
+  }
+
+  /** Returns the number of waiting keys. */
+  depth(): number {
+    return this.#highPriority.size + this.#lowPriority.size;
+  }
+
+  /** Waits for the running work. Abort the signal first, so that no more work starts. */
+  async ended(): Promise<void> {
+    await Promise.all(this.#workers);
+  }
+
+  async #addWhenDue(key: string, dueAt: number): Promise<void> {
+    const { clock, signal } = this.#options;
+    await clock.delay(dueAt - clock.now(), signal);
+    // Do nothing if an earlier time has replaced this one.
+    if (this.#dueTimes.get(key) !== dueAt) return;
+    this.#dueTimes.delete(key);
+    this.add(key);
+  }
+
+  #startWorkers(): void {
+    while (this.#needsWorker()) {
+      const worker = this.#processNext().finally(() => {
+        this.#workers.delete(worker);
+        this.#startWorkers();
+      });
+      this.#workers.add(worker);
+    }
+  }
+
+  #needsWorker(): boolean {
+    const { concurrency, signal } = this.#options;
+    const workersWithoutKey = this.#workers.size - this.#processing.size;
+    return this.#workers.size < concurrency && workersWithoutKey < this.depth() && !signal.aborted;
+  }
+
+  async #processNext(): Promise<void> {
+    const { work, signal } = this.#options;
+    // Yield to the event loop, so that a long queue doesn't block the server's other work.
+    await setImmediate();
+    const key = signal.aborted ? undefined : this.#take();
+    if (key === undefined) return;
+    this.#processing.add(key);
+    await work(key);
+    this.#processing.delete(key);
+    if (this.#dirty.delete(key)) this.#highPriority.add(key);
+  }
+
+  #take(): string | undefined {
+    // Alternate between the priorities, so that one user's constant changes can't starve other objects.
+    const useLowPriority = (this.#isLowPriorityTurn && this.#lowPriority.size > 0) || this.#highPriority.size === 0;
+    this.#isLowPriorityTurn = !useLowPriority;
+    const keys = useLowPriority ? this.#lowPriority : this.#highPriority;
     const [key] = keys;
     if (key !== undefined) keys.delete(key);
     return key;
-  };
-  const run = async (): Promise<void> => {
-    // Gives other work of the server a turn between two keys.
-    await setImmediate();
-    const key = signal.aborted ? undefined : take();
-    if (key === undefined) return;
-    active.add(key);
-    await work(key);
-    active.delete(key);
-    if (dirty.delete(key)) first.add(key);
-  };
-  const fill = (): void => {
-    // Each running worker has a key, or is about to take one.
-    while (running.size < concurrency && running.size - active.size < depth() && !signal.aborted) {
-      const task = run().finally(() => {
-        running.delete(task);
-        fill();
-      });
-      running.add(task);
-    }
-  };
-  const add = (key: string): void => {
-    if (active.has(key)) dirty.add(key);
-    else {
-      last.delete(key);
-      first.add(key);
-      fill();
-    }
-  };
-  const addAt = async (key: string, at: number): Promise<void> => {
-    await clock.delay(at - clock.now(), signal);
-    // An earlier time may have replaced this one.
-    if (delayed.get(key) !== at) return;
-    delayed.delete(key);
-    add(key);
-  };
-  const addAfter = (key: string, milliseconds: number): void => {
-    const at = clock.now() + Math.min(milliseconds, MAX_DELAY_MS);
-    if (at >= (delayed.get(key) ?? Number.POSITIVE_INFINITY)) return;
-    delayed.set(key, at);
-    void addAt(key, at);
-  };
-  return {
-    add,
-    addLast(key) {
-      if (active.has(key) || first.has(key)) return;
-      last.add(key);
-      fill();
-    },
-    addAfter,
-    retry(key) {
-      const before = failures.get(key) ?? 0;
-      failures.set(key, before + 1);
-      addAfter(key, Math.min(BACKOFF_MS * 2 ** before, MAX_BACKOFF_MS));
-      return before;
-    },
-    forget(key) {
-      const before = failures.get(key) ?? 0;
-      failures.delete(key);
-      return before;
-    },
-    depth,
-    async ended() {
-      await Promise.all(running);
-    },
-  };
+  }
 }

@@ -1,0 +1,85 @@
+import { getKept, isIgnored } from "../cluster/keep.ts";
+import type { ClusterBackend } from "../cluster/scoped-cluster.ts";
+import type { KubernetesObject } from "../k8s/object.ts";
+import type { AnyReconcileHook, ObjectKey } from "../plugin/reconcile-types.ts";
+import { getCaches, type ReconcilingPlugin } from "./watched-caches.ts";
+
+/** Provides the work queue keys (`namespace/name`) of the objects that a plugin must reconcile. */
+export interface KeySource {
+  /** Returns the keys for all existing objects. */
+  all(): string[];
+  /**
+   * Calls `enqueue` after each change, with the key of each object to reconcile.
+   *
+   * @returns a function that unsubscribes
+   */
+  subscribe(enqueue: (key: string) => void): () => void;
+}
+
+type KeyMapper = (object: KubernetesObject) => string[];
+type WatchFunction = NonNullable<AnyReconcileHook["watches"]>[string];
+
+/** Derives keys from the caches of the reconciled resource and of the resources in `reconcile.watches`. */
+export function createKeySource(plugin: ReconcilingPlugin, backend: ClusterBackend): KeySource {
+  const toSources = (resource: string, getKeys: KeyMapper) =>
+    getCaches(plugin, backend, resource).map((cache) => ({ cache, getKeys }));
+  const sources = toSources(plugin.reconcile.resource, getOwnKeys);
+  for (const [resource, map] of Object.entries(plugin.reconcile.watches ?? {})) {
+    sources.push(...toSources(resource, createWatchMapper(plugin, resource, map)));
+  }
+  return {
+    all: () => [...new Set(sources.flatMap(({ cache, getKeys }) => cache.list().flatMap(getKeys)))],
+    subscribe(enqueue) {
+      const unsubscribers = sources.map(({ cache, getKeys }) =>
+        cache.subscribe((before, after) => {
+          // Map the old state too, because it may refer to different objects than the new one.
+          const objects = [before, after].filter((object) => object !== undefined);
+          for (const key of new Set(objects.flatMap(getKeys))) enqueue(key);
+        }),
+      );
+      return () => {
+        for (const unsubscribe of unsubscribers) unsubscribe();
+      };
+    },
+  };
+}
+
+function getOwnKeys(object: KubernetesObject): string[] {
+  return isIgnored(object) ? [] : toQueueKeys(object.metadata as ObjectKey);
+}
+
+/** Wraps a function in `reconcile.watches`. Errors are logged, because throwing would make the reflector relist. */
+function createWatchMapper({ log, run }: ReconcilingPlugin, resource: string, map: WatchFunction): KeyMapper {
+  let hasFailed = false;
+  return (object) => {
+    try {
+      const kept = getKept(object) as object | undefined;
+      if (kept === undefined) return [];
+      const { name = "", namespace } = object.metadata ?? {};
+      return toQueueKeys(run(() => map({ name, namespace: namespace || undefined, object: kept })));
+    } catch (err) {
+      const level = hasFailed ? "debug" : "error";
+      hasFailed = true;
+      log[level](
+        { err, resource },
+        "reconcile.watches threw an error; objects that depend on this one are not reconciled",
+      );
+      return [];
+    }
+  };
+}
+
+/** Skips entries without a name. The slash is a safe separator, because names and namespaces never contain one. */
+function toQueueKeys(keys: ObjectKey | readonly ObjectKey[] | undefined): string[] {
+  return [keys].flat().flatMap((key) => (key?.name ? [`${key.namespace ?? ""}/${key.name}`] : []));
+}
+
+export function parseKey(key: string): { name: string; namespace: string | undefined } {
+  const slash = key.indexOf("/");
+  return { name: key.slice(slash + 1), namespace: key.slice(0, slash) || undefined };
+}
+
+/** Formats the name of an object for logs and errors: `shop/cart`, or only the name of a cluster-scoped object. */
+export function formatKey(key: string): string {
+  return key.startsWith("/") ? key.slice(1) : key;
+}

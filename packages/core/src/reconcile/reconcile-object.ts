@@ -1,0 +1,93 @@
+import { inspect } from "node:util";
+import type { ObjectName } from "../cluster/cluster.ts";
+import { getKept } from "../cluster/keep.ts";
+import { GatewrightError } from "../errors.ts";
+import type { ReconcileResult } from "../plugin/reconcile-types.ts";
+import type { WatchedCall } from "../watchdog-types.ts";
+import { formatKey, parseKey } from "./keys.ts";
+import type { ReconcilingPlugin, WatchedCache } from "./watched-caches.ts";
+
+/** The period during which this server holds a plugin's Lease, and may reconcile its objects. */
+export interface LeadershipTerm {
+  /** Aborts at the end of the term. */
+  readonly signal: AbortSignal;
+  /** Returns whether the server still holds the Lease. This can be false before `signal` aborts. */
+  isHeld(): boolean;
+}
+
+/**
+ * Calls a plugin's `reconcile.handle` for one object.
+ *
+ * @returns the delay until the next call, in seconds; 0 for no delayed call
+ * @throws the error of the handler, or of a forbidden cluster call, even if the handler caught it
+ */
+export async function reconcileObject(
+  plugin: ReconcilingPlugin,
+  key: string,
+  caches: readonly WatchedCache[],
+  term: LeadershipTerm,
+): Promise<number> {
+  const { name, namespace } = parseKey(key);
+  let ended = false;
+  let misuse: Error | undefined;
+  const { config, state, watchdog } = plugin;
+  const log = plugin.log.child({ object: formatKey(key) });
+  const skipsWrites = plugin.enforcement !== "enforce" && plugin.reconcile.alwaysApply !== true;
+  const logWrite = (verb: string, resource: string, target: ObjectName) =>
+    log.info({ verb, resource, namespace: target.namespace, name: target.name }, "would write, not enforced");
+  const cluster = plugin.openCluster({
+    ...(skipsWrites && { logWrite }),
+    dryRun: false,
+    sideEffects: "NoneOnDryRun",
+    assertActive(verb) {
+      const pluginCall = `plugin "${plugin.name}" called ${verb}()`;
+      if (ended) {
+        const reason = "after reconcile.handle had finished: await all promises";
+        throw new GatewrightError("GW_CONTEXT_ENDED", `${pluginCall} ${reason}`);
+      }
+      if (term.signal.aborted || !term.isHeld()) throw leadershipLostError(pluginCall);
+    },
+    recordMisuse(error) {
+      misuse ??= error;
+      return error;
+    },
+    signal: term.signal,
+  });
+
+  const context = { config, state, cluster, log, signal: term.signal };
+  const cached = caches.map((cache) => cache.get(name, namespace)).find(Boolean);
+  const object = getKept(cached) as object | undefined;
+  const handle = (watched?: WatchedCall) =>
+    plugin.run(() => plugin.reconcile.handle({ name, namespace, object }, context), { watched });
+  try {
+    const result = await (watchdog === undefined
+      ? handle()
+      : watchdog.isolate((onTerminated) => handle(watchdog.watch({ object: formatKey(key) }, onTerminated))));
+    if (misuse !== undefined) throw misuse;
+    return getRequeueSeconds(result);
+  } finally {
+    ended = true;
+  }
+}
+
+/**
+ * Returns the error for a plugin that continues to reconcile after this server lost the Lease or was closed.
+ *
+ * @param pluginCall - the beginning of the message: the plugin and its call
+ */
+export function leadershipLostError(pluginCall: string): GatewrightError {
+  const reason = "after this server lost the Lease or was closed; another server may reconcile now";
+  return new GatewrightError("GW_RECONCILE_ENDED", `${pluginCall} ${reason}`);
+}
+
+function getRequeueSeconds(result: void | ReconcileResult): number {
+  const unknownKey = Object.keys(result ?? {}).find((key) => key !== "requeueAfterSeconds");
+  if (unknownKey !== undefined) {
+    throw new TypeError(`reconcile.handle returned ${unknownKey}: return { requeueAfterSeconds } or nothing`);
+  }
+  const seconds: unknown = result?.requeueAfterSeconds ?? 0;
+  if (typeof seconds === "number" && seconds >= 0 && seconds < Number.POSITIVE_INFINITY) {
+    return seconds;
+  }
+  throw new TypeError(`requeueAfterSeconds must be a number of 0 or more, not ${inspect(seconds)}`);
+}
