@@ -3,7 +3,7 @@ import type { KubernetesObject } from "./object.ts";
 
 export interface ConversionRequest {
   uid: string;
-  /** With the group: `example.com/v1`. */
+  /** The target group and version, such as `example.com/v1`. */
   desiredAPIVersion: string;
   /** The objects can have different versions. */
   objects: KubernetesObject[];
@@ -12,7 +12,7 @@ export interface ConversionRequest {
 export interface ConversionResponse {
   uid: string;
   result: { status: "Success" } | { status: "Failure"; message: string };
-  /** In the order of the request. */
+  /** The converted objects, in the same order as in the request. */
   convertedObjects?: KubernetesObject[];
 }
 

@@ -1,4 +1,11 @@
-import type { AdmissionObject, AdmissionRequest, Operation, UserInfo } from "./admission-review.ts";
+import type {
+  AdmissionObject,
+  AdmissionRequest,
+  GroupVersionKind,
+  GroupVersionResource,
+  Operation,
+  UserInfo,
+} from "./admission-review.ts";
 import { parseResourcePattern } from "./resource.ts";
 
 /** The fields of an admission request that differ between requests. @internal */
@@ -25,14 +32,14 @@ export interface RequestContent {
   readonly uid?: string | undefined;
 }
 
-const OPTIONS = { CREATE: "CreateOptions", UPDATE: "UpdateOptions", DELETE: "DeleteOptions" };
+const OPTIONS_KINDS = { CREATE: "CreateOptions", UPDATE: "UpdateOptions", DELETE: "DeleteOptions" };
 
 /**
  * Creates an admission request as the API server sends it to mutating webhooks. The objects are not copied.
  *
  * Source: `CreateV1AdmissionReview` in apiserver/pkg/admission/plugin/webhook/request/admissionreview.go
  *
- * @throws TypeError if `resource` is a string without a version, or with an unusual one
+ * @throws TypeError if `resource` is a string that isn't a valid resource key
  * @internal
  */
 export function createRequest(content: RequestContent): AdmissionRequest {
@@ -40,27 +47,17 @@ export function createRequest(content: RequestContent): AdmissionRequest {
   const object = content.object as AdmissionObject | null;
   const oldObject = content.oldObject as AdmissionObject | null;
   const parts = typeof content.resource === "string" ? parseResourcePattern(content.resource) : content.resource;
-  // No rule would match the request.
-  if (parts === undefined)
+  if (parts === undefined) {
     throw new TypeError(`${JSON.stringify(content.resource)} is not a resource: write it like "v1/pods"`);
+  }
   const resource = { group: parts.group, version: parts.version, resource: parts.resource };
   const subResource = content.subResource ?? ("subresource" in parts ? parts.subresource : undefined);
-  const { apiVersion, kind: kindName = "", metadata } = object ?? oldObject ?? {};
-  // The object of a subresource can have another group, such as the Eviction of a Pod.
-  const [version = resource.version, group = ""] = apiVersion?.split("/").toReversed() ?? [undefined, resource.group];
-  const kind = { group, version, kind: kindName };
+  const reviewed = object ?? oldObject ?? {};
+  const { metadata } = reviewed;
+  const kind = getKind(reviewed, resource);
   const name = content.name ?? metadata?.name;
   const isNamespace = resource.group === "" && resource.resource === "namespaces";
   const namespace = isNamespace ? name : (content.namespace ?? metadata?.namespace);
-  const options =
-    operation === "CONNECT"
-      ? null
-      : {
-          kind: OPTIONS[operation],
-          apiVersion: "meta.k8s.io/v1",
-          ...content.options,
-          ...(dryRun && { dryRun: ["All"] }),
-        };
   // Empty fields are left out, as by Go's `omitempty`.
   return {
     uid: content.uid ?? crypto.randomUUID(),
@@ -77,6 +74,22 @@ export function createRequest(content: RequestContent): AdmissionRequest {
     object,
     oldObject,
     dryRun,
-    options,
+    options: createOptions(content, dryRun),
+  };
+}
+
+/** Prefers the object's own `apiVersion`, because a subresource can use another group, as a Pod's Eviction does. */
+function getKind({ apiVersion, kind = "" }: AdmissionObject, resource: GroupVersionResource): GroupVersionKind {
+  const segments = apiVersion?.split("/") ?? [resource.group, resource.version];
+  return { group: segments.at(-2) ?? "", version: segments.at(-1) ?? "", kind };
+}
+
+function createOptions({ operation, options }: RequestContent, dryRun: boolean): AdmissionObject | null {
+  if (operation === "CONNECT") return null;
+  return {
+    kind: OPTIONS_KINDS[operation],
+    apiVersion: "meta.k8s.io/v1",
+    ...options,
+    ...(dryRun && { dryRun: ["All"] }),
   };
 }

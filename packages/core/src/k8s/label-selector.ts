@@ -41,7 +41,7 @@ export const NAME_LABEL = "kubernetes.io/metadata.name";
 
 export const NAMESPACE_NAME = /^[a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?$/;
 
-/** Returns a copy of `labels` with the changes that the requirements need, as far as labels can meet them. */
+/** Returns a copy of `labels`, adjusted to satisfy the requirements wherever that's possible. */
 export function chooseLabels(
   requirements: readonly LabelRequirement[],
   labels: Readonly<Record<string, string>> = {},
@@ -49,7 +49,7 @@ export function chooseLabels(
   const chosen = new Map(Object.entries(labels));
   for (const [key, keyRequirements] of Map.groupBy(requirements, (requirement) => requirement.key)) {
     const listed = keyRequirements.flatMap(({ values = [] }) => values);
-    // The last candidate is for `Exists` and `NotIn`.
+    // Try the current value, then the listed ones, and finally an arbitrary value that satisfies `Exists` and `NotIn`.
     const value = [chosen.get(key), ...listed, "gatewright-self-test"].find((candidate) =>
       matchesLabels(keyRequirements, candidate === undefined ? {} : { [key]: candidate }),
     );
@@ -115,9 +115,9 @@ export function matchesLabels(requirements: readonly LabelRequirement[], labels:
 
 const NAME = "[A-Za-z0-9](?:[-A-Za-z0-9_.]*[A-Za-z0-9])?";
 const KEY = `(?:${NAME}/)?${NAME}`;
-const REQUIREMENT = new RegExp(
-  `^(?:(!)\\s*(${KEY})|(${KEY})(?:\\s*(==?|!=)\\s*(${NAME})?|\\s+(in|notin)\\s*\\(([^()]*)\\))?)$`,
-);
+const EQUALITY = `\\s*(?<operator>==?|!=)\\s*(?<value>${NAME})?`;
+const SET = `\\s+(?<setOperator>in|notin)\\s*\\((?<list>[^()]*)\\)`;
+const REQUIREMENT = new RegExp(`^(?:!\\s*(?<absentKey>${KEY})|(?<key>${KEY})(?:${EQUALITY}|${SET})?)$`);
 const LABEL_KEY = new RegExp(`^(?:[a-z0-9](?:[-a-z0-9.]*[a-z0-9])?/)?(?=.{1,63}$)${NAME}$`);
 const VALUE = new RegExp(`^(?:${NAME})?$`);
 
@@ -153,15 +153,16 @@ function parseRequirement(text: string, selector: string): LabelRequirement {
       `"${selector}" is not a label selector: write "${text}" as "a", "!a", "a=b", "a!=b", "a in (b, c)" or "a notin (b, c)"`,
     );
   }
-  const [, not, absent = "", key = "", operator, value = "", word, list = ""] = found;
-  if (not !== undefined) return { key: absent, operator: "DoesNotExist" };
-  if (word !== undefined) {
+  const { absentKey, key = "", operator, value = "", setOperator, list = "" } = found.groups ?? {};
+  if (absentKey !== undefined) return { key: absentKey, operator: "DoesNotExist" };
+  if (setOperator !== undefined) {
     const values = list.split(",").map((item) => item.trim());
     for (const item of values) {
-      if (!VALUE.test(item))
+      if (!VALUE.test(item)) {
         throw new TypeError(`"${selector}" is not a label selector: "${item}" is not a valid label value`);
+      }
     }
-    return { key, operator: word === "in" ? "In" : "NotIn", values };
+    return { key, operator: setOperator === "in" ? "In" : "NotIn", values };
   }
   if (operator === undefined) return { key, operator: "Exists" };
   return operator === "!=" ? { key, operator: "NotIn", values: [value] } : equals(key, value);

@@ -19,8 +19,7 @@ export interface KubernetesObject {
  * function isPrivileged(spec: DeepReadonly<PodSpec>): boolean
  */
 export type DeepReadonly<T> = {
-  // Editors show the fields of a conditional type instead of its name. This mapped type has a name, and leaves
-  // primitives as they are written.
+  // Use a mapped type, because editors expand a conditional type instead of showing its name.
   readonly [K in keyof T]: unknown extends T[K] ? T[K] : T[K] extends Primitive ? T[K] : DeepReadonly<T[K]>;
 };
 

@@ -75,7 +75,7 @@ function getPodTemplate({ kind, spec }: AdmissionObject): Record<string, unknown
 
 /** Returns whether a Deployment or a CronJob controls the workload, according to the workload's owner references. */
 function isControlledByWorkload({ metadata }: AdmissionObject): boolean {
-  // A false reference only skips this early review: each Pod is reviewed again.
+  // Trusting the reference is safe: a forged one skips only this early review, and each Pod is reviewed again.
   return listRecords(metadata?.["ownerReferences"]).some(
     ({ apiVersion, kind, controller }) =>
       (apiVersion === "apps/v1" && kind === "Deployment" && controller === true) ||
@@ -101,7 +101,7 @@ const SCHEDULED_MINUTE = "29000000";
 const MAX_PREFIX_LENGTH = 58;
 const REVISION_LABEL = "controller-revision-hash";
 
-/** The API server adds five random characters instead. */
+/** Completes `generateName` with a placeholder for the five random characters that the API server adds. */
 const toGeneratedName = (generateName: string) => `${generateName.slice(0, MAX_PREFIX_LENGTH)}xxxxx`;
 
 /**
@@ -120,7 +120,11 @@ function getPodName({ kind, spec }: AdmissionObject, workload: string): { name: 
   if (kind === "Deployment") parent += `-${TEMPLATE_HASH}`;
   if (kind === "CronJob") parent += `-${SCHEDULED_MINUTE}`;
   const { completionMode } = asRecord(kind === "CronJob" ? asRecord(jobTemplate)["spec"] : spec);
-  const generateName = completionMode === "Indexed" ? `${parent.slice(0, MAX_PREFIX_LENGTH - 3)}-0-` : `${parent}-`;
+  const indexSuffix = "-0-";
+  const generateName =
+    completionMode === "Indexed"
+      ? `${parent.slice(0, MAX_PREFIX_LENGTH - indexSuffix.length)}${indexSuffix}`
+      : `${parent}-`;
   return { name: toGeneratedName(generateName), generateName };
 }
 
@@ -172,7 +176,7 @@ export function createPod(workload: AdmissionObject): AdmissionObject {
 
 /** Returns a copy of a Pod with the defaults of `setPodOnlyDefaults`. */
 export function addPodDefaults(pod: object): AdmissionObject {
-  // The copy has no fields whose value is undefined.
+  // Copy through JSON to drop undefined fields.
   const copy = JSON.parse(JSON.stringify(pod)) as AdmissionObject;
   setPodOnlyDefaults(asRecord(copy["spec"]));
   return copy;
@@ -199,23 +203,23 @@ export function setPodOnlyDefaults(spec: Record<string, unknown>): void {
 }
 
 /**
- * Sets the missing requests of a Pod, as the API server does in Pods, but not in Pod templates. Those of a container are
- * its limits. Those of the Pod itself are the sum of its containers' requests, or else its limits.
+ * Defaults resource requests, which the API server does for Pods but not for templates. A container's requests default
+ * to its limits. Pod-level requests default to the sum of the containers' requests, or else to the Pod's limits.
  */
 function setDefaultRequests(spec: Record<string, unknown>): void {
-  for (const { resources } of listContainers(spec)) addRequests(resources);
-  // Huge pages always have equal requests and limits.
+  for (const { resources } of listContainers(spec)) addMissingRequests(resources);
+  // Don't sum huge pages, because their requests always equal their limits.
   const sums = ["cpu", "memory"].map((name) => [name, sumRequests(spec, name)] as const);
-  addRequests(spec["resources"], Object.fromEntries(sums.filter(([, sum]) => sum !== undefined)));
+  addMissingRequests(spec["resources"], Object.fromEntries(sums.filter(([, sum]) => sum !== undefined)));
 }
 
-function addRequests(resources: unknown, defaults: Record<string, unknown> = {}): void {
+function addMissingRequests(resources: unknown, defaults: Record<string, unknown> = {}): void {
   if (!isRecord(resources) || !isRecord(resources["limits"])) return;
   const { limits } = resources;
   if (Object.keys(limits).length === 0) return;
   const requests = asRecord(resources["requests"]);
   for (const [name, request] of [...Object.entries(defaults), ...Object.entries(limits)]) {
-    // No resource has a number as its name. V8 would reserve memory for all smaller numbers.
+    // Skip numeric keys. They aren't valid resource names, and V8 would allocate memory for all lower indexes.
     if (!/^\d+$/.test(name)) requests[name] ??= request;
   }
   resources["requests"] = requests;
@@ -227,18 +231,18 @@ function sumRequests(spec: Record<string, unknown>, name: string): unknown {
   const [first, ...others] = listContainers(spec).flatMap((container) => getRequest(container) ?? []);
   if (others.length === 0) return first;
   let sidecars = 0;
-  let starting = 0;
+  let initPeak = 0;
   for (const container of listRecords(spec["initContainers"])) {
     const request = parseQuantity(getRequest(container)) ?? 0;
     // An init container runs beside the sidecars that are listed before it.
-    starting = Math.max(starting, sidecars + request);
+    initPeak = Math.max(initPeak, sidecars + request);
     if (container["restartPolicy"] === "Always") sidecars += request;
   }
   const running = listRecords(spec["containers"]).reduce(
     (sum, container) => sum + (parseQuantity(getRequest(container)) ?? 0),
     sidecars,
   );
-  const total = Math.max(starting, running);
+  const total = Math.max(initPeak, running);
   // Requests are multiples of 1m, so rounding removes only the floating-point error of the sum.
   if (!Number.isInteger(total)) return toQuantity(`${Math.round(total * 1000)}m`);
   const isBinary = typeof first === "string" && first.endsWith("i");

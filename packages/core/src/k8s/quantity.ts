@@ -1,7 +1,7 @@
 import type { ConfigurationIssue } from "../errors.ts";
 import { isRecord } from "../json/values.ts";
 
-const DECIMAL_SUFFIXES: Readonly<Record<string, string>> = {
+const SUFFIX_EXPONENTS: Readonly<Record<string, string>> = {
   n: "e-9",
   u: "e-6",
   m: "e-3",
@@ -13,6 +13,12 @@ const DECIMAL_SUFFIXES: Readonly<Record<string, string>> = {
   E: "e18",
 };
 
+const DECIMAL_SUFFIXES = ["n", "u", "m", "", "k", "M", "G", "T", "P", "E"];
+const BINARY_SUFFIXES = ["", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"];
+
+/** Captures the signed number, and its exponent or suffix. */
+const QUANTITY = /^([-+]?(?:\d+(?:\.\d*)?|\.\d+))([eE][-+]?\d+|[numk]|[MGTPE]|[KMGTPE]i)?$/;
+
 /** Smallest plausible amount, in bytes. No container starts with less memory, so 2048 is a typo for `2048Mi`. */
 const MIN_BYTES = 2 ** 20;
 
@@ -21,12 +27,11 @@ const MIN_BYTES = 2 ** 20;
  * values, such as the missing limit of a container.
  */
 export function parseQuantity(quantity: unknown): number | undefined {
-  const [, number, suffix = ""] =
-    /^([-+]?(?:\d+(?:\.\d*)?|\.\d+))([eE][-+]?\d+|[numk]|[MGTPE]|[KMGTPE]i)?$/.exec(String(quantity)) ?? [];
+  const [, number, suffix = ""] = QUANTITY.exec(String(quantity)) ?? [];
   if (number === undefined) return undefined;
-  if (suffix.endsWith("i")) return Number(number) * 1024 ** ("KMGTPE".indexOf(suffix[0] ?? "") + 1);
-  if (!/\d/.test(suffix)) return Number(number + (DECIMAL_SUFFIXES[suffix] ?? ""));
-  // The API server keeps the exponent in an int32, and stores the text as it is. So `1e-4294967284` means `1e12`.
+  if (suffix.endsWith("i")) return Number(number) * 1024 ** BINARY_SUFFIXES.indexOf(suffix);
+  if (!/\d/.test(suffix)) return Number(number + (SUFFIX_EXPONENTS[suffix] ?? ""));
+  // Wrap the exponent to an int32, as the API server does. It stores `1e-4294967284` verbatim, but reads it as `1e12`.
   // Source: `ParseQuantity` in apimachinery/pkg/api/resource/quantity.go
   const [whole, fraction = ""] = number.split(".");
   const exponent = BigInt.asIntN(32, BigInt(suffix.slice(1)) - BigInt(fraction.length));
@@ -67,14 +72,11 @@ function findIssue(resource: string, text: string): string | undefined {
   return Number.isInteger(amount) ? undefined : `"${text}" is not a whole number`;
 }
 
-const DECIMAL = ["n", "u", "m", "", "k", "M", "G", "T", "P", "E"];
-const BINARY = ["", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"];
-
 const NANOS_PER_UNIT = 10n ** 9n;
 const MAX_BINARY_NANOS = (2n ** 63n - 1n) * NANOS_PER_UNIT;
 
-/** The lengths are limited, so that a quantity can't cause arithmetic on huge numbers. */
-const QUANTITY = /^([-+]?)(?=\.?\d)(\d{0,64})(?:\.(\d{0,64}))?([eE][-+]?\d{1,2}|[numk]|Ki|[MGTPE]i?)?$/;
+/** Captures the sign, integer part, fraction and suffix. The length limits prevent arithmetic on huge numbers. */
+const BOUNDED_QUANTITY = /^([-+]?)(?=\.?\d)(\d{0,64})(?:\.(\d{0,64}))?([eE][-+]?\d{1,2}|[numk]|Ki|[MGTPE]i?)?$/;
 
 /**
  * Returns a quantity as the API server serializes it, such as `500m` for the number 0.5. Returns other values unchanged.
@@ -84,41 +86,43 @@ const QUANTITY = /^([-+]?)(?=\.?\d)(\d{0,64})(?:\.(\d{0,64}))?([eE][-+]?\d{1,2}|
  * @internal
  */
 export function toQuantity(value: unknown, decimals: 3 | 9 = 9): unknown {
-  const [text, sign, whole = "", fraction = "", suffix = ""] = QUANTITY.exec(String(value)) ?? [];
+  const [text, sign, whole = "", fraction = "", suffix = ""] = BOUNDED_QUANTITY.exec(String(value)) ?? [];
   if (text === undefined) return value;
   const digits = `${BigInt(whole)}${fraction}`;
-  const power = Math.max(0, BINARY.indexOf(suffix));
-  const exponent = power > 0 ? 0 : Number((DECIMAL_SUFFIXES[suffix] ?? suffix).slice(1));
+  const binaryPower = Math.max(0, BINARY_SUFFIXES.indexOf(suffix));
+  const exponent = binaryPower > 0 ? 0 : Number((SUFFIX_EXPONENTS[suffix] ?? suffix).slice(1));
   const scale = exponent - fraction.length;
 
   // The API server keeps text that passes its quick test for the canonical form, such as `1.500` and `+1Gi`.
+  // The digit limits are those of the int64 fast path in `ParseQuantity`.
   const looksCanonical =
-    power > 0
-      ? fraction === "" && digits.length + 3 * power <= 14 && Number(digits) % 8 !== 0
+    binaryPower > 0
+      ? fraction === "" && digits.length + 3 * binaryPower <= 14 && Number(digits) % 8 !== 0
       : digits.length <= 18 && scale % 3 === 0 && !digits.startsWith("0") && !digits.endsWith("000");
   if (looksCanonical && scale >= -decimals) return text;
 
-  const numerator = BigInt(digits) * 1024n ** BigInt(power) * 10n ** BigInt(Math.max(0, scale + decimals));
+  // Round up to `decimals` places, and convert to nano units.
+  const numerator = BigInt(digits) * 1024n ** BigInt(binaryPower) * 10n ** BigInt(Math.max(0, scale + decimals));
   const denominator = 10n ** BigInt(Math.max(0, -scale - decimals));
   const nanos = ((numerator + denominator - 1n) / denominator) * 10n ** BigInt(9 - decimals);
   if (nanos === 0n) return "0";
-  const magnitude = power > 0 ? formatBinary(nanos) : formatDecimal(nanos, /\d/.test(suffix));
+  const magnitude = binaryPower > 0 ? formatBinary(nanos) : formatDecimal(nanos, { useExponent: /\d/.test(suffix) });
   return sign === "-" ? `-${magnitude}` : magnitude;
 }
 
 function formatBinary(nanos: bigint): string {
   if (nanos > MAX_BINARY_NANOS) return formatBinary(MAX_BINARY_NANOS);
   let amount = nanos / NANOS_PER_UNIT;
-  if (amount < 1024n || nanos % NANOS_PER_UNIT !== 0n) return formatDecimal(nanos, false);
+  if (amount < 1024n || nanos % NANOS_PER_UNIT !== 0n) return formatDecimal(nanos);
   let index = 0;
   for (; amount % 1024n === 0n; index++) amount /= 1024n;
-  return `${amount}${BINARY[index]}`;
+  return `${amount}${BINARY_SUFFIXES[index]}`;
 }
 
-function formatDecimal(nanos: bigint, hasExponent: boolean): string {
+function formatDecimal(nanos: bigint, { useExponent = false } = {}): string {
   let amount = nanos;
   let index = 0;
   for (; amount % 1000n === 0n; index++) amount /= 1000n;
-  const suffix = DECIMAL[index];
-  return suffix === undefined || (hasExponent && suffix !== "") ? `${amount}e${3 * index - 9}` : `${amount}${suffix}`;
+  const suffix = DECIMAL_SUFFIXES[index];
+  return suffix === undefined || (useExponent && suffix !== "") ? `${amount}e${3 * index - 9}` : `${amount}${suffix}`;
 }

@@ -62,24 +62,24 @@ export function findResourceIssue(
   const named = inGroup.filter((entry) => resource === "*" || entry.resource === resource);
   if (named.length === 0) {
     const instead = findSimilar(group, resource, served);
-    const isSimilar = Object.keys(instead).length > 0;
-    // Custom resources can have any name.
-    if (!isSimilar && (group === "*" || isCustomGroup(group))) return undefined;
+    const hasSuggestion = Object.keys(instead).length > 0;
+    // Accept an unknown name that could be a custom resource.
+    if (!hasSuggestion && (group === "*" || isCustomGroup(group))) return undefined;
     const problem =
       inGroup.length === 0
         ? `the API group "${group}" does not exist`
         : `the API group "${group}" has no resource "${resource}"`;
-    return { problem, instead, severity: isSimilar || inGroup.length === 0 ? "error" : "warning" };
+    return { problem, instead, severity: hasSuggestion || inGroup.length === 0 ? "error" : "warning" };
   }
   if (resource === "*" && (group === "*" || isCustomGroup(group))) return undefined;
   const versions = [...new Set(named.flatMap((entry) => entry.versions))];
   if (version !== "*" && !versions.includes(version)) {
     // Kubernetes removes betas after a stable version. Any other unknown version may be newer than this table.
-    const isOld = versions.includes("v1") && version.includes("beta");
-    const isVersion = /^v\d/.test(version);
+    const isRemovedBeta = versions.includes("v1") && version.includes("beta");
+    const looksLikeVersion = /^v\d/.test(version);
     const instead = { version: versions[0] ?? "v1" };
     const problem = `${resource} do not have the version ${version}`;
-    return { problem, instead, severity: isOld || !isVersion ? "error" : "warning" };
+    return { problem, instead, severity: isRemovedBeta || !looksLikeVersion ? "error" : "warning" };
   }
   const subresources = named.flatMap((entry) => entry.subresources);
   if (["", "*", ...subresources].includes(subresource)) return undefined;
@@ -95,13 +95,18 @@ export function findResourceIssue(
  * an empty object if nothing is similar.
  */
 function findSimilar(group: string, resource: string, served: readonly ServedResource[]): Partial<ResourceParts> {
-  const bare = group.toLowerCase().replace(/(?:^|\/)v\d\w*$/, "");
-  if (bare !== group && isCustomGroup(bare)) return { group: bare };
+  // A custom group with capitals or a version, such as `example.com/v1`.
+  const unversionedGroup = group.toLowerCase().replace(/(?:^|\/)v\d\w*$/, "");
+  if (unversionedGroup !== group && isCustomGroup(unversionedGroup)) return { group: unversionedGroup };
+
+  // A kind, singular or short name instead of the plural.
   const [word = ""] = resource.toLowerCase().split(".");
   const spellings = [word, `${word}s`, `${word}es`, word.replace(/y$/, "ies"), SHORT_NAMES[word]];
   const found = served.filter((entry) => spellings.includes(entry.resource));
-  const same = found.find((entry) => group === "*" || entry.group === group);
-  if (same !== undefined) return { resource: same.resource };
+  const inSameGroup = found.find((entry) => group === "*" || entry.group === group);
+  if (inSameGroup !== undefined) return { resource: inSameGroup.resource };
+
+  // A known group that looks custom because of a typo, such as `apps.k8s.io`, or the kind of a custom resource.
   if (isCustomGroup(group)) {
     const groups = found.map((entry) => entry.group);
     const suggestion = groups.find((candidate) => `${candidate}.k8s.io` === group) ?? closestMatch(group, groups, 2);
@@ -109,6 +114,8 @@ function findSimilar(group: string, resource: string, served: readonly ServedRes
     if (word === resource) return {};
     return { resource: word.endsWith("s") ? word : getPlural(word) };
   }
+
+  // A resource from another group, or a misspelled one from this group.
   const [first] = found;
   if (first !== undefined) return { group: first.group, resource: first.resource };
   const inGroup = served.filter((entry) => entry.group === group).map((entry) => entry.resource);
@@ -116,8 +123,12 @@ function findSimilar(group: string, resource: string, served: readonly ServedRes
     const suggestion = closestMatch(word, inGroup, 2);
     return suggestion === undefined ? {} : { resource: suggestion };
   }
-  const short = bare.replace(/^core$/, "");
-  const suggestion = [...builtinGroups].find((candidate) => candidate === short || candidate.startsWith(`${short}.`));
+
+  // An informal group name, such as `core` or `rbac`.
+  const groupPrefix = unversionedGroup.replace(/^core$/, "");
+  const suggestion = [...builtinGroups].find(
+    (candidate) => candidate === groupPrefix || candidate.startsWith(`${groupPrefix}.`),
+  );
   return suggestion === undefined ? {} : { group: suggestion };
 }
 

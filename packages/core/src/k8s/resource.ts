@@ -13,11 +13,12 @@ export interface ResourceParts {
 }
 
 const VERSION = "v[1-9]\\d*(?:(?:alpha|beta)[1-9]\\d*)?";
-// After a group with a dot, there are more: `v1beta`, `v1p1beta1`, `v1api20200601`. A CRD can have any DNS label as its
-// version, but then `example.com/widgets/status` would be a valid key, and would never match.
+// Custom groups, which contain a dot, also use versions such as `v1beta`, `v1p1beta1` and `v1api20200601`. A CRD allows
+// any DNS label, but we require `v` and a digit, so that `example.com/widgets/status` is rejected for lacking a
+// version.
 const CUSTOM_VERSION = "(?<=\\.[^/]*/)v\\d[-a-z0-9]*";
 const NAME = "[a-z0-9](?:[-a-z0-9.]*[a-z0-9])?|\\*";
-// No group has the name of a version: groups are domain names, or short names such as `apps`.
+// A group can't look like a version, so `v1/*/status` parses as a subresource in the core group.
 const GROUP = `(?!${VERSION}/)(?:${NAME})`;
 const PATTERN = new RegExp(`^(?:(${GROUP})/)?(${VERSION}|${CUSTOM_VERSION}|\\*)/(${NAME})(?:/(${NAME}))?$`, "i");
 
@@ -30,7 +31,7 @@ export function parseResourceKey(key: string): ResourceParts | undefined {
   return /[*A-Z]/.test(key) ? undefined : parseResourcePattern(key);
 }
 
-/** Parses a resource in a plugin's `on`, such as `apps/v1/*`. Each part can be `*`, or have capitals. */
+/** Like `parseResourceKey`, but also accepts uppercase letters and wildcards, as in `apps/v1/*`. */
 export function parseResourcePattern(key: string): ResourceParts | undefined {
   const [, group = "", version, resource, subresource] = PATTERN.exec(key) ?? [];
   return version === undefined || resource === undefined ? undefined : { group, version, resource, subresource };

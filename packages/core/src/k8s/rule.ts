@@ -102,9 +102,9 @@ export function toRules(on: Readonly<Record<string, Rule["operations"]>>, scope?
     return [scope === undefined ? rule : { ...rule, scope }];
   });
   const groups = Map.groupBy(rules, (rule) => JSON.stringify({ ...rule, resources: undefined }));
-  return [...groups.values()].map((same) => ({
-    ...(same[0] as Rule),
-    resources: same.flatMap(({ resources }) => resources),
+  return [...groups.values()].map((group) => ({
+    ...(group[0] as Rule),
+    resources: group.flatMap(({ resources }) => resources),
   }));
 }
 

@@ -1,18 +1,55 @@
 // The names are from the API server's bootstrap policy (kubernetes/plugin/pkg/auth/authorizer/rbac/bootstrappolicy/
 // controller_policy.go and namespace_policy.go), including controllers behind feature gates.
-const OF_KUBE_SYSTEM =
-  `attachdetach-controller bootstrap-signer certificate-controller cloud-provider clusterrole-aggregation-controller
-  cronjob-controller daemon-set-controller deployment-controller device-taint-eviction-controller disruption-controller
-  endpoint-controller endpointslice-controller endpointslicemirroring-controller ephemeral-volume-controller
-  expand-controller generic-garbage-collector horizontal-pod-autoscaler job-controller
-  kube-apiserver-serving-clustertrustbundle-publisher leader-election-controller legacy-service-account-token-cleaner
-  namespace-controller node-controller persistent-volume-binder pod-garbage-collector podcertificaterequestcleaner
-  podgroup-protection-controller pv-protection-controller pvc-protection-controller replicaset-controller
-  replication-controller resource-claim-controller resourcepoolstatusrequest-controller resourcequota-controller
-  root-ca-cert-publisher route-controller selinux-warning-controller service-account-controller
-  service-cidrs-controller service-controller statefulset-controller storage-version-garbage-collector
-  storage-version-migrator-controller token-cleaner ttl-after-finished-controller ttl-controller
-  validatingadmissionpolicy-status-controller volumeattributesclass-protection-controller`.split(/\s+/);
+const CONTROLLER_SERVICE_ACCOUNTS = [
+  "attachdetach-controller",
+  "bootstrap-signer",
+  "certificate-controller",
+  "cloud-provider",
+  "clusterrole-aggregation-controller",
+  "cronjob-controller",
+  "daemon-set-controller",
+  "deployment-controller",
+  "device-taint-eviction-controller",
+  "disruption-controller",
+  "endpoint-controller",
+  "endpointslice-controller",
+  "endpointslicemirroring-controller",
+  "ephemeral-volume-controller",
+  "expand-controller",
+  "generic-garbage-collector",
+  "horizontal-pod-autoscaler",
+  "job-controller",
+  "kube-apiserver-serving-clustertrustbundle-publisher",
+  "leader-election-controller",
+  "legacy-service-account-token-cleaner",
+  "namespace-controller",
+  "node-controller",
+  "persistent-volume-binder",
+  "pod-garbage-collector",
+  "podcertificaterequestcleaner",
+  "podgroup-protection-controller",
+  "pv-protection-controller",
+  "pvc-protection-controller",
+  "replicaset-controller",
+  "replication-controller",
+  "resource-claim-controller",
+  "resourcepoolstatusrequest-controller",
+  "resourcequota-controller",
+  "root-ca-cert-publisher",
+  "route-controller",
+  "selinux-warning-controller",
+  "service-account-controller",
+  "service-cidrs-controller",
+  "service-controller",
+  "statefulset-controller",
+  "storage-version-garbage-collector",
+  "storage-version-migrator-controller",
+  "token-cleaner",
+  "ttl-after-finished-controller",
+  "ttl-controller",
+  "validatingadmissionpolicy-status-controller",
+  "volumeattributesclass-protection-controller",
+];
 
 /**
  * Usernames of the built-in Kubernetes components and controllers, for use in `exemptUsernames`. This list is narrower
@@ -33,5 +70,5 @@ export const SYSTEM_CONTROLLERS: readonly string[] = [
   "system:apiserver",
   "system:kube-controller-manager",
   "system:kube-scheduler",
-  ...OF_KUBE_SYSTEM.map((name) => `system:serviceaccount:kube-system:${name}`),
+  ...CONTROLLER_SERVICE_ACCOUNTS.map((name) => `system:serviceaccount:kube-system:${name}`),
 ];

@@ -5,7 +5,7 @@ export interface Workload {
   readonly apiVersion?: string;
   readonly kind: string;
   readonly name: string;
-  /** Undefined for a Deployment or CronJob, because their Pods do not have it. */
+  /** Undefined if the workload was inferred from the name of a ReplicaSet or Job. */
   readonly uid?: string;
 }
 
@@ -21,8 +21,8 @@ const MINUTES_PER_YEAR = 365 * 24 * 60;
 
 /** A ReplicaSet's name ends with the value of one of these labels (kubernetes/pkg/controller/deployment/sync.go). */
 const HASH_LABELS = [
-  ["pod-template-hash", "apps/v1", "Deployment"],
-  ["rollouts-pod-template-hash", "argoproj.io/v1alpha1", "Rollout"],
+  { label: "pod-template-hash", apiVersion: "apps/v1", kind: "Deployment" },
+  { label: "rollouts-pod-template-hash", apiVersion: "argoproj.io/v1alpha1", kind: "Rollout" },
 ] as const;
 
 /**
@@ -39,10 +39,10 @@ export function findWorkload({
   const references = ownerReferences as (OwnerReference | null)[];
   const owner =
     references.find((reference) => reference?.controller === true) ??
-    // See `isControlledByWorkload`.
+    // Older versions of `kubectl create job --from=cronjob/x` don't set `controller`.
     references.find((reference) => reference?.kind === "CronJob");
   const { apiVersion, kind, name, uid } = owner ?? {};
-  // Admission runs before validation, so these fields can have any value.
+  // Check each field's format, because admission can run before the API server validates the object.
   if (typeof kind !== "string" || !/^[A-Za-z0-9]{1,63}$/.test(kind)) return undefined;
   if (typeof name !== "string" || !/^[a-z0-9][a-z0-9.-]{0,252}$/.test(name)) return undefined;
   const workload = {
@@ -52,7 +52,8 @@ export function findWorkload({
     ...(typeof uid === "string" && /^[\w-]{1,64}$/.test(uid) && { uid }),
   };
   if (kind === "ReplicaSet") return getDeployment(name, labels) ?? workload;
-  return (kind === "Job" ? getCronJob(name) : undefined) ?? workload;
+  if (kind === "Job") return getCronJob(name) ?? workload;
+  return workload;
 }
 
 /** Returns the Deployment or Rollout that created a ReplicaSet: `web` for the ReplicaSet `web-5d4f8c7b9`. */
@@ -60,10 +61,10 @@ function getDeployment(
   replicaSet: string,
   labels: NonNullable<AdmissionObject["metadata"]>["labels"],
 ): Workload | undefined {
-  for (const [label, apiVersion, kind] of HASH_LABELS) {
-    const end = `-${labels?.[label]}`;
-    if (!replicaSet.endsWith(end) || replicaSet === end) continue;
-    return { apiVersion, kind, name: replicaSet.slice(0, -end.length) };
+  for (const { label, apiVersion, kind } of HASH_LABELS) {
+    const suffix = `-${labels?.[label]}`;
+    if (!replicaSet.endsWith(suffix) || replicaSet === suffix) continue;
+    return { apiVersion, kind, name: replicaSet.slice(0, -suffix.length) };
   }
   return undefined;
 }
@@ -72,7 +73,7 @@ function getDeployment(
 function getCronJob(job: string): Workload | undefined {
   // The Job's name ends with the scheduled time in minutes since 1970 (kubernetes/pkg/controller/cronjob/utils.go).
   const [, name, minutes] = /^(.+)-(\d{8})$/.exec(job) ?? [];
-  // The eight digits can also be a date, such as 20270131. As a number of minutes, a date is many years ago.
+  // Require a recent time, to rule out a date suffix such as 20270131, which would be many years ago in minutes.
   const isRecent = Math.abs(Date.now() / 60_000 - Number(minutes)) < MINUTES_PER_YEAR;
   return name !== undefined && isRecent ? { apiVersion: "batch/v1", kind: "CronJob", name } : undefined;
 }
@@ -84,7 +85,7 @@ function getCronJob(job: string): Workload | undefined {
 export function isMirrorPod(request: AdmissionRequest): boolean {
   const { operation, resource, subResource = "", userInfo, object } = request;
   if (operation !== "CREATE" || resource.resource !== "pods" || subResource !== "") return false;
-  // Other users cannot bypass plugins with this annotation.
+  // Check the user too, so that nobody else can bypass plugins by setting the annotation.
   const isKubelet = userInfo.username?.startsWith("system:node:") && userInfo.groups?.includes("system:nodes");
   const { annotations } = object?.metadata ?? {};
   return isKubelet === true && annotations?.["kubernetes.io/config.mirror"] !== undefined;

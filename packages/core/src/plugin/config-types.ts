@@ -71,8 +71,10 @@ export type ConfigInput<S> = S extends StandardConfigSchema
 /** Unlike `DeepReadonly`, it leaves functions and instances of classes as they are. */
 type Frozen<T> = T extends readonly unknown[] | Record<string, unknown> ? { readonly [K in keyof T]: Frozen<T[K]> } : T;
 
+/** Whether the type is for the plugin, which reads the defaulted configuration, or for the user who writes it. */
 type Side = "read" | "write";
 
+/** The type of the values that the JSON Schema `S` accepts. */
 type TypeOf<S, W extends Side> = S extends { readonly const: infer C }
   ? C
   : S extends { readonly enum: readonly (infer E)[] }
@@ -87,6 +89,7 @@ type TypeOf<S, W extends Side> = S extends { readonly const: infer C }
 
 type TypeOfEach<A, W extends Side> = A extends unknown ? TypeOf<A, W> : never;
 
+/** Maps `T`, the `type` keyword of the schema `S`, to a TypeScript type. */
 type OfType<T, S, W extends Side> = T extends "string"
   ? string
   : T extends "number" | "integer"
@@ -128,4 +131,5 @@ type WithDefault<P> = {
   [K in keyof P]: P[K] extends { readonly default: unknown } ? K : never;
 }[keyof P];
 
+/** Merges an intersection into a single object type. */
 type Flat<T> = { [K in keyof T]: T[K] };

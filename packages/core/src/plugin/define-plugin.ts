@@ -193,6 +193,9 @@ export type Writes = {
 /**
  * The argument to `definePlugin`: the plugin's name, its hooks and the resources it uses. Operational settings such as
  * `enforcement` belong in the server's configuration.
+ *
+ * All type parameters are inferred. `M` and `V` are the `on` of a single `mutate` or `validate` hook, and `ManyM` and
+ * `ManyV` those of a list of hooks. `Declared` is `reads` as written, and `Kept` has the results of its functions.
  */
 export interface PluginDefinition<
   Schema extends ConfigSchema | StandardConfigSchema | undefined,
@@ -317,7 +320,7 @@ export interface PluginDefinition<
 
 /**
  * Type of `context.state`: undefined without `setup`. If `undefined` were the default of the type parameter itself, the
- * compiler would report an error in `on` as an error in `setup`.
+ * compiler would report an error in `on` as an error in `setup`. `0 extends 1 & State` detects `any`.
  */
 type StateOf<State> = 0 extends 1 & State ? State : unknown extends State ? undefined : State;
 
@@ -426,7 +429,7 @@ export function definePlugin<
 ): PluginFactory<Schema> {
   const declared = definition as unknown as AnyPluginDefinition;
   const factory = (config?: unknown): Plugin => {
-    // The definition can be invalid here. The server reports the errors when it starts.
+    // Tolerate an invalid definition here. The server reports it at startup.
     const name = (declared as AnyPluginDefinition | null | undefined)?.name as string;
     const plugin = {
       interfaceVersion: INTERFACE_VERSION,
@@ -438,7 +441,7 @@ export function definePlugin<
     plugin[brand] = plugin;
     return Object.freeze(plugin);
   };
-  // If the factory is listed without a call, the server's error contains the plugin's name, and not "factory".
+  // Name the factory after the plugin, so that the error for an uncalled factory identifies it.
   Object.defineProperty(factory, "name", { value: declared?.name });
   return Object.assign(factory, { definition: declared }) as unknown as PluginFactory<Schema>;
 }

@@ -1,6 +1,6 @@
 /**
  * Finds errors in the argument of `definePlugin` at compile time. Each type here takes a part of the definition as it
- * was written. It returns `unknown` for a correct value, and otherwise a sentence, which the compiler shows at the value.
+ * was written. It returns `unknown` for a correct value, and otherwise a message, which the compiler shows at the value.
  */
 import type { Kinds } from "@gatewright/kubernetes-types";
 import type { ReadSelection } from "./read-types.ts";
@@ -19,6 +19,7 @@ export type Checked<Definition, Written, Known, AnyHook> =
   // The compiler infers `Written` from the first branch.
   | ([Written] extends [never] ? Written | object : Issues<Written, Known, AnyHook>);
 
+/** `never` for a valid definition. Otherwise, its expected shape with a message at each invalid value. */
 type Issues<Written, Known, AnyHook> =
   Expected<Written, Known, AnyHook> extends infer Sentences
     ? [Written] extends [Sentences]
@@ -31,7 +32,7 @@ type Expected<Written, Known, AnyHook> = {
     ? Hooks<Written[Key], Key, AnyHook>
     : Key extends "reads" | "writes"
       ? Part<Written[Key], Key>
-      : // A computed key has the type `string`.
+      : // Accept computed keys, whose type is `string`.
         Key extends Known | (string extends Key ? Key : never)
         ? unknown
         : UnknownKey<Key, Known, "name, config, reads, writes, setup, mutate, validate or reconcile">;
@@ -45,7 +46,7 @@ type Hooks<Written, Phase, AnyHook> = Written extends undefined
 
 type Hook<Written, Phase, AnyHook> = Written extends Callback
   ? `Write ${Phase & string}: { on: { 'v1/pods': ['CREATE'] }, handle(request, context) { … } }`
-  : // A value of the type `ValidateHook` is already checked, and can be generic.
+  : // Skip a value typed as `ValidateHook`, which is already checked and may be generic.
     keyof AnyHook extends keyof Written
     ? unknown
     : Written extends HookKeys<Written, Phase, AnyHook>
@@ -83,6 +84,7 @@ type Part<Written, Name> = Written extends (config: never) => infer Returned
   ? (config: never) => Resources<Returned, Name>
   : Resources<Written, Name>;
 
+/** Checks a map keyed by resource. `Name` is `reads`, `writes`, or the phase of the hook that has this `on`. */
 type Resources<Written, Name> = Written extends readonly unknown[] | string
   ? `Write an object: ${Examples[Name & keyof Examples]}`
   : {
@@ -129,6 +131,7 @@ type Items<Written, Allowed, Example extends string> = Written extends readonly 
 
 type NoLiterals = "Add 'as const' to this list";
 
+/** Checks one value in `reads`. */
 type Read<Written> = Written extends Callback | undefined
   ? unknown
   : Written extends readonly unknown[] | string | boolean
@@ -149,7 +152,7 @@ type Read<Written> = Written extends Callback | undefined
 
 type Selection = ReadSelection<never, never>;
 
-/** Unlike a sentence alone, this type lets an editor complete the keys. */
+/** Unlike a plain message, this type lets an editor complete the keys. */
 interface CachedRead<_Sentence> extends Selection {
   readonly keep: (object: never) => never;
 }
@@ -159,6 +162,7 @@ type Completions<Type> = { [Key in keyof Type]?: unknown };
 
 type Callback = (...parameters: never) => unknown;
 
+/** Suggests similar known keys, or the `Usual` ones if none is similar. */
 type UnknownKey<Key, Known, Usual extends string> = `Unknown key ${Key & string}: write ${[
   Similar<Key, Known>,
 ] extends [never]
@@ -172,7 +176,10 @@ type Similar<Key, Known> = Key extends `${infer A}${infer B}${infer C}${string}`
 
 type UnknownResource<Key> = `Kubernetes has no resource ${Key & string}: write ${Correction<Key>}`;
 
-/** The key of `Kinds` that a wrong key stands for. A custom resource can have the plural of another group's resource. */
+/**
+ * The key of `Kinds` that a misspelled key probably means, or `never`. A group with a dot is never replaced, because a
+ * custom resource can share its plural with a resource in another group.
+ */
 type Correction<Key> = Key extends keyof Kinds
   ? never
   : Key extends `${infer Group}/${infer Version}/${infer Name}`

@@ -61,12 +61,15 @@ export type KeptOf<Declared> = Declared extends (config: never) => infer Returne
         : ObjectOf<Key & string>;
     };
 
-/** Is `unknown`, but lets the compiler infer `Written`, the type of a value as it was written. */
+/** Evaluates to `unknown`, but lets the compiler infer `Written`, the type of a value as it was written. */
 export type Infer<Written> = [Written] extends [never] ? Written : unknown;
 
 type WithoutKeep = { readonly [key: string]: unknown; readonly keep?: undefined };
 
-/** Adds the whole objects of resources without `keep`. `Kept` has `unknown` for these, as for a `keep` that returns it. */
+/**
+ * `Kept`, with the full object type for each resource that has no `keep`. This needs `Declared`, because `Kept` alone
+ * can't distinguish a missing `keep` from one that returns `unknown`.
+ */
 export type Readable<Kept, Declared> = NoInfer<
   Declared extends readonly unknown[]
     ? Record<string, Unchecked>

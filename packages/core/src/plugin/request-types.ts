@@ -64,7 +64,7 @@ export interface UnknownResourceRequest {
   readonly operation: never;
 }
 
-/** Custom resources have a dot in their API group. Patterns have a star. */
+/** A key outside `Kinds`: a custom resource, whose API group contains a dot, or a wildcard pattern. */
 type OtherKey = `${string}.${string}/v${string}/${string}` | `${string}*${string}`;
 
 /**
@@ -84,7 +84,10 @@ export type ReviewedResources = {
 
 declare const invalidKey: unique symbol;
 
-/** Constraint of `on` in `definePlugin`. For wrong operations, the compiler takes this type, which has an unknown key. */
+/**
+ * The constraint for `on` in `definePlugin`. The compiler falls back to it if the operations are invalid, and its extra
+ * key then triggers `HasUnknownKey`.
+ */
 export type InferredResources = ReviewedResources & { readonly [invalidKey]?: never };
 
 /** With an unknown key, the request is `any`, so that an error in `on` causes no further errors in the handler. */
@@ -141,14 +144,17 @@ interface ChangeableRequests<T, Received> {
   CONNECT: ConnectRequest<OptionsOf<T>, OptionsOf<T>>;
 }
 
-/** The API server decodes built-in objects into Go structs. It does not complete a custom resource in this way. */
+/**
+ * The object that a mutator receives. Custom resources are `Unvalidated`, because the API server completes only
+ * built-in objects, by decoding them into Go structs.
+ */
 type MutatedOf<Key> = Key extends `v1/${string}` | `${BuiltinGroup}/${string}` | `${string}/${string}/${string}/scale`
   ? KindOf<Key>
   : Key extends keyof Kinds
     ? Unvalidated<Kinds[Key]>
     : KubernetesObject;
 
-/** The suffix does not tell: `gateway.networking.k8s.io` has custom resources. */
+/** Listed explicitly, because custom groups such as `gateway.networking.k8s.io` also end in `.k8s.io`. */
 type BuiltinGroup =
   | "admissionregistration.k8s.io"
   | "apiextensions.k8s.io"
@@ -171,7 +177,7 @@ type BuiltinGroup =
   | "scheduling.k8s.io"
   | "storage.k8s.io";
 
-/** The options of a CONNECT are the only objects without metadata. */
+/** Removes `metadata` from an untyped object, because the options of a CONNECT have none. */
 type OptionsOf<T> = KubernetesObject extends T ? UnknownConnectOptions : T;
 
 type UnknownConnectOptions = Omit<KubernetesObject, "metadata"> & { metadata?: never };
@@ -185,7 +191,9 @@ type WithAnyVersion<Key> = Key extends `v1/${infer Resource}`
     ? `${Group}/*/${Resource}`
     : never;
 
-/** The keys of `Kinds` that a key in `on` stands for. Other keys stay as they are. The first test saves time. */
+/**
+ * Expands a version wildcard to the matching keys of `Kinds`. The first branch is only a fast path for the compiler.
+ */
 type Resolve<Key> = Key extends keyof Kinds ? Key : Key extends keyof Versions ? Versions[Key] : Key;
 
 type ObjectOf<Key> = KindOf<Resolve<Key>>;
@@ -210,7 +218,7 @@ type ServedOn<Key> = Key extends keyof ServedOperations
     ? Exclude<Operation, "CONNECT">
     : Operation;
 
-/** A custom resource has no CONNECT, so its objects have metadata in every request. */
+/** Expands the operation `*`. Custom resources have no CONNECT, so their objects always have metadata. */
 type AnyOperation<Key> = Key extends `${string}.${string}/${string}/${infer Resource}`
   ? Resource extends `${string}/${infer Subresource}`
     ? Subresource extends "scale" | "status"

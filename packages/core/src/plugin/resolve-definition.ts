@@ -18,7 +18,7 @@ import type { AnyHook, AnyPluginDefinition, AnyReads, MustReceive, Writes } from
 import type { ReadSelection } from "./read-types.ts";
 import { callback, closed, text, validateSchema } from "./validate-schema.ts";
 
-const operations = {
+const operationsSchema = {
   type: "array",
   minItems: 1,
   items: { enum: ["CREATE", "UPDATE", "DELETE", "CONNECT", "*"] },
@@ -28,11 +28,11 @@ const operations = {
 const onSchema = {
   type: "object",
   minProperties: 1,
-  additionalProperties: operations,
+  additionalProperties: operationsSchema,
   errorMessage: 'must have operations for at least one resource: { "v1/pods": ["CREATE", "UPDATE"] }',
 };
 
-const names = {
+const namesSchema = {
   type: "array",
   items: {
     type: "string",
@@ -80,7 +80,7 @@ const readsSchema = {
         keep: callback,
         namespaces: namespacesSchema,
         ownNamespace: { type: "boolean" },
-        names,
+        names: namesSchema,
         labelSelector: { type: "string" },
         optional: { type: "boolean" },
         cache: { type: "boolean" },
@@ -101,22 +101,27 @@ const writesSchema = {
   },
 };
 
-const list = {
+const listSchema = {
   type: "array",
   minItems: 1,
   items: { type: "string", pattern: "^[^*]*$", errorMessage: 'must not have "*": list each name' },
   errorMessage: "must have at least one item",
 };
-const single = { ...list, maxItems: 1, errorMessage: "must have exactly one item" };
+const singleItemSchema = { ...listSchema, maxItems: 1, errorMessage: "must have exactly one item" };
 
-const textsSchema = { type: "array", items: text };
+const connectsSchema = { type: "array", items: text };
 
 const policyRulesSchema = {
   type: "array",
   items: {
     ...closed,
     required: ["apiGroups", "resources", "verbs"],
-    properties: { apiGroups: single, resources: single, verbs: list, resourceNames: list },
+    properties: {
+      apiGroups: singleItemSchema,
+      resources: singleItemSchema,
+      verbs: listSchema,
+      resourceNames: listSchema,
+    },
   },
 };
 
@@ -138,7 +143,7 @@ function evaluate<T>(
   schema: object,
   issues: string[],
 ): T | undefined {
-  // Each schema that ajv compiles delays the start.
+  // Skip absent parts, because compiling their schemas would slow down startup.
   if (declared === undefined) return undefined;
   let value: unknown = declared;
   try {
@@ -171,33 +176,13 @@ export function describeIssues(schema: object, value: unknown, path: string): st
 /** Returns the rules of a hook, and its other parts that can depend on the plugin's configuration. */
 export function resolveHook(path: string, hook: AnyHook, config: unknown, { issues, warnings }: Findings) {
   const on = evaluate(`${path}.on`, hook.on, config, onSchema, issues) ?? {};
-  const deletes = path.startsWith("mutate") ? ["DELETE", "*"] : [];
+  const isMutator = path.startsWith("mutate");
   for (const [key, operations = []] of Object.entries(on)) {
     const at = `${path}.on["${key}"]`;
     const { problem, severity } = findKeyIssue(key) ?? {};
-    const parts = parseResourcePattern(key);
-    const served = parts === undefined ? [] : listOperations(parts);
-    const isServed = (operation: string) => served.includes(operation) || (operation === "*" && served.length > 0);
     if (severity === "warning") warnings.push(`${at}: ${problem}`);
-    if (severity === "error") issues.push(`${at}: ${problem}`);
-    else if (operations.length > 1 && operations.includes("*")) {
-      issues.push(`${at}: "*" must be the only item`);
-    } else if (operations.some((operation) => deletes.includes(operation))) {
-      const advice = 'write ["CREATE", "UPDATE"], or use validate';
-      issues.push(`${at}: a DELETE cannot be mutated, because its object is null: ${advice}`);
-    } else if (!operations.some(isServed)) {
-      const advice = served.length > 0 ? `; write ${JSON.stringify(served)}` : "";
-      issues.push(`${at}: the API server calls no webhook for this${advice}`);
-    } else if (
-      operations.includes("CONNECT") &&
-      !isServed("CONNECT") &&
-      builtinGroups.has(parts?.group ?? "*") &&
-      parts?.resource !== "*"
-    ) {
-      issues.push(`${at}: only subresources such as "v1/pods/exec" have the operation CONNECT`);
-    } else if (parts !== undefined && isOutOfScope(parts, hook.scope)) {
-      issues.push(`${at}: no such resource has the scope "${hook.scope}": remove scope`);
-    }
+    const issue = severity === "error" ? problem : findRuleIssue(key, operations, { isMutator, scope: hook.scope });
+    if (issue !== undefined) issues.push(`${at}: ${issue}`);
   }
   const { exemptUsernames, mustReceive } = hook;
   const exempt = evaluate(`${path}.exemptUsernames`, exemptUsernames, config, usernamesSchema, issues);
@@ -220,6 +205,31 @@ export function resolveHook(path: string, hook: AnyHook, config: unknown, { issu
     mustReceive: { resources, namespaces },
     exemptUsernames: exempt ?? [],
   };
+}
+
+/** Checks the operations and the scope of one entry in a hook's `on`. */
+function findRuleIssue(
+  key: string,
+  operations: readonly string[],
+  { isMutator, scope }: { isMutator: boolean; scope: Rule["scope"] },
+): string | undefined {
+  const parts = parseResourcePattern(key);
+  // `findKeyIssue` reports a malformed key.
+  if (parts === undefined) return undefined;
+  if (operations.length > 1 && operations.includes("*")) return '"*" must be the only item';
+  if (isMutator && includesValue(operations, "DELETE")) {
+    return 'a DELETE cannot be mutated, because its object is null: write ["CREATE", "UPDATE"], or use validate';
+  }
+  const served = listOperations(parts);
+  if (!served.some((operation) => includesValue(operations, operation))) {
+    const advice = served.length > 0 ? `; write ${JSON.stringify(served)}` : "";
+    return `the API server calls no webhook for this${advice}`;
+  }
+  const isBuiltin = builtinGroups.has(parts.group) && parts.resource !== "*";
+  if (isBuiltin && operations.includes("CONNECT") && !served.includes("CONNECT")) {
+    return 'only subresources such as "v1/pods/exec" have the operation CONNECT';
+  }
+  return isOutOfScope(parts, scope) ? `no such resource has the scope "${scope}": remove scope` : undefined;
 }
 
 /** Returns whether a rule selects a built-in resource or one of its subresources. */
@@ -264,6 +274,7 @@ function findAccessIssue(key: string): string | undefined {
   return severity === "error" ? problem : undefined;
 }
 
+/** Evaluates and validates `reads` and `writes`. Grants no access if the plugin has any issues. */
 export function resolveAccess(
   { reads, writes, reconcile }: AnyPluginDefinition,
   config: unknown,
@@ -271,24 +282,26 @@ export function resolveAccess(
 ): ClusterAccess {
   const read = evaluate<AnyReads>("reads", reads ?? undefined, config, readsSchema, issues) ?? {};
   const written = evaluate<Writes>("writes", writes ?? undefined, config, writesSchema, issues) ?? {};
-  const selections = Object.entries(read).map(([resource, keep]) => {
+  const selections = new Map<string, ReadSelection<string, unknown>>();
+  for (const [resource, keep] of Object.entries(read)) {
     const selection: ReadSelection<string, unknown> = typeof keep === "function" ? { keep } : keep;
     const at = `reads["${resource}"]`;
     for (const issue of findReadIssues(resource, selection)) issues.push(`${at}: ${issue}`);
-    return [resource, selection] as const;
-  });
+    selections.set(resource, selection);
+  }
   for (const key of Object.keys(written)) {
     const issue = findAccessIssue(key);
     if (issue !== undefined) issues.push(`writes["${key}"]: ${issue}`);
   }
-  for (const key of reconcile ? [reconcile.resource, ...Object.keys(reconcile.watches ?? {})] : []) {
-    const [, selection] = selections.find(([resource]) => resource === key) ?? [];
+  const watched = reconcile ? [reconcile.resource, ...Object.keys(reconcile.watches ?? {})] : [];
+  for (const key of watched) {
+    const selection = selections.get(key);
     if (selection === undefined) issues.push(`reconcile needs ${key} in reads: add ${formatReadExample(key)}`);
     if (selection?.cache === false) issues.push(`reconcile needs a watch of ${key}: remove cache: false from reads`);
   }
   if (issues.length > 0) return { reads: new Map(), writes: new Map() };
   return {
-    reads: new Map(selections.map(([key, selection]) => [key, toDeclaredRead(key, selection)])),
+    reads: new Map([...selections].map(([key, selection]) => [key, toDeclaredRead(key, selection)])),
     writes: new Map(Object.entries(written).map(([key, verbs]) => [key, new Set(verbs)])),
   };
 }
@@ -319,6 +332,7 @@ function toDeclaredRead(
   resource: string,
   { keep, namespaces, ownNamespace, names, labelSelector, optional, cache }: ReadSelection<string, unknown>,
 ): DeclaredRead {
+  // Create one selection per namespace and name, where undefined stands for all of them.
   const all = [undefined];
   const selections = [...new Set(namespaces ?? all)].flatMap((namespace) =>
     [...new Set(names ?? all)].map((name) => ({ namespace, name, labelSelector })),
@@ -355,10 +369,11 @@ export function resolveConnections(
   config: unknown,
   issues: string[],
 ): readonly OutboundConnection[] {
-  const urls = evaluate("connects", connects, config, textsSchema, issues) ?? [];
+  const urls = evaluate("connects", connects, config, connectsSchema, issues) ?? [];
   return urls.map((url, index) => {
     const { protocol = "", hostname = "", port = "" } = URL.canParse(url) ? new URL(url) : {};
     const connection = {
+      // Strip the brackets of an IPv6 address, and the trailing dot of a fully qualified name.
       host: hostname.toLowerCase().replaceAll(/^\[|\]$|\.$/g, ""),
       port: Number(port) || (DEFAULT_PORTS[protocol] ?? 0),
     };

@@ -27,7 +27,7 @@ export function runCheck<Method extends "checkConfig" | "checkConflicts">(
   if (Array.isArray(result) && result.every(isIssue)) {
     return result.map(({ path, message }) => createIssue(`${pointer}/config${toJsonPointer(...path)}`, message));
   }
-  // An unhandled rejection would end the process before it prints the issue.
+  // Swallow a rejection, which would otherwise crash the process before it prints the issue.
   if (result instanceof Promise) result.catch(() => {});
   const advice =
     result instanceof Promise

@@ -13,7 +13,7 @@ const LIBRARY_OPTIONS = new Map<string, Record<string, unknown>>([
   ["arktype", { fallback: ({ base }: { base: unknown }) => base }],
 ]);
 
-/** Returns whether a value is a Standard Schema. Those of ArkType are functions. */
+/** Returns whether a value is a Standard Schema. It can be a function, as in ArkType. */
 export function isStandardSchema(schema: unknown): schema is StandardConfigSchema {
   return "~standard" in Object(schema);
 }
@@ -53,7 +53,7 @@ export async function validateStandardConfig(
   const jsonSchema = toJsonSchema(schema);
   const copy = copyConfig(input, pointer);
   if ("issues" in copy) return copy;
-  // Before the validation, because a transform can change its input.
+  // Look for unknown keys first, because a transform can modify its input.
   const unknownKeys = findUnknownKeys(jsonSchema, copy.value, pointer);
   try {
     const result = await schema["~standard"].validate(copy.value);

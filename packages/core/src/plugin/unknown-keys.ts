@@ -25,23 +25,27 @@ interface Shape {
  * `additionalProperties` or `patternProperties` says so.
  */
 export function findUnknownKeys(root: Shape, config: unknown, configPointer: string): LocatedIssue[] {
-  const visit = (shapes: readonly Shape[], value: unknown, pointer: string): LocatedIssue[] => {
+  function visit(shapes: readonly Shape[], value: unknown, pointer: string): LocatedIssue[] {
     if (typeof value !== "object" || value === null) return [];
     const all = listAlternatives({ allOf: shapes }, root);
-    const fitting = all.length === 1 ? all : all.filter((parts) => parts.every((part) => canMatch(part, value)));
-    const results = fitting.map((parts) =>
-      Object.entries(value).flatMap(([key, member]) => {
-        const at = pointer + toJsonPointer(key);
-        const declared = parts.flatMap((part) => (Array.isArray(value) ? getItem(part, key) : getMember(part, key)));
-        if (declared.length > 0) return visit(declared, member, at);
-        if (Array.isArray(value) || !parts.some(({ properties }) => properties)) return [];
-        const known = parts.flatMap(({ properties = {} }) => Object.keys(properties));
-        return [createIssue(at, describeUnknownKey(key, known))];
-      }),
-    );
+    const matching = all.length === 1 ? all : all.filter((parts) => parts.every((part) => canMatch(part, value)));
+    const results = matching.map((parts) => visitMembers(parts, value, pointer));
     // The user probably meant the alternative with the fewest unknown keys.
     return results.toSorted((a, b) => a.length - b.length)[0] ?? [];
-  };
+  }
+
+  function visitMembers(parts: readonly Shape[], value: object, pointer: string): LocatedIssue[] {
+    const getShapes = Array.isArray(value) ? getItemShapes : getPropertyShapes;
+    return Object.entries(value).flatMap(([key, member]) => {
+      const at = pointer + toJsonPointer(key);
+      const declared = parts.flatMap((part) => getShapes(part, key));
+      if (declared.length > 0) return visit(declared, member, at);
+      if (Array.isArray(value) || !parts.some(({ properties }) => properties)) return [];
+      const known = parts.flatMap(({ properties = {} }) => Object.keys(properties));
+      return [createIssue(at, describeUnknownKey(key, known))];
+    });
+  }
+
   return visit([root], config, configPointer);
 }
 
@@ -49,7 +53,9 @@ export function findUnknownKeys(root: Shape, config: unknown, configPointer: str
 function listAlternatives(shape: Shape, root: Shape): Shape[][] {
   const { $ref, allOf = [], anyOf, oneOf } = shape;
   const referenced = $ref?.startsWith("#") ? [jsonPatch.getValueByPointer(root, $ref.slice(1)) as Shape] : [];
-  const unions = [...[...referenced, ...allOf].map((part) => [part]), anyOf, oneOf];
+  // Treat each mandatory shape as a union with one member, and build the Cartesian product of all unions.
+  const mandatory = [...referenced, ...allOf].map((part) => [part]);
+  const unions = [...mandatory, anyOf, oneOf];
   let alternatives = [[shape]];
   for (const union of unions) {
     if (union === undefined) continue;
@@ -69,14 +75,17 @@ function canMatch({ type, required = [], properties = {}, ...shape }: Shape, val
   });
 }
 
-function getMember({ properties = {}, patternProperties = {}, additionalProperties }: Shape, key: string): Shape[] {
+function getPropertyShapes(
+  { properties = {}, patternProperties = {}, additionalProperties }: Shape,
+  key: string,
+): Shape[] {
   if (Object.hasOwn(properties, key)) return [properties[key] as Shape];
   const matching = Object.entries(patternProperties).filter(([pattern]) => new RegExp(pattern).test(key));
   if (matching.length > 0) return matching.map(([, shape]) => shape);
   return additionalProperties ? [additionalProperties] : [];
 }
 
-function getItem({ items, additionalItems }: Shape, index: string): Shape[] {
+function getItemShapes({ items, additionalItems }: Shape, index: string): Shape[] {
   const item = Array.isArray(items) ? (items[Number(index)] ?? additionalItems) : items;
   return item ? [item] : [];
 }

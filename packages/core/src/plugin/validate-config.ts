@@ -37,10 +37,10 @@ export function copyConfig(input: unknown, pointer: string): Validated {
 /**
  * Returns a deep copy of plain data, such as objects, arrays and strings.
  *
- * @throws TypeError for other values than plain data
+ * @throws TypeError for anything other than plain data
  */
 function copyData(value: unknown): unknown {
-  // `structuredClone` also accepts instances of classes. Under Jest, it returns objects of another realm.
+  // Avoid `structuredClone`, which accepts class instances, and returns objects from another realm under Jest.
   if (typeof value === "function" || typeof value === "symbol") throw new TypeError("no data");
   if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value)) return value.map(copyData);

@@ -76,10 +76,10 @@ const definitionSchema = {
  * @param plugin - any value that a user listed, even if it is not a plugin
  */
 export function findPluginIssues(plugin: unknown): string[] {
-  if (!isPlugin(plugin)) return [`is not a plugin: ${describeIssue(plugin)}`];
+  if (!isPlugin(plugin)) return [`is not a plugin: ${getAdviceForNonPlugin(plugin)}`];
   const label = typeof plugin.name === "string" ? `plugin "${plugin.name}"` : "a plugin";
   const { interfaceVersion, definition } = plugin;
-  if (interfaceVersion !== INTERFACE_VERSION) return [`${label} ${describeOtherVersion(interfaceVersion)}`];
+  if (interfaceVersion !== INTERFACE_VERSION) return [`${label} ${describeVersionMismatch(interfaceVersion)}`];
   // `loadWebhooks` checks a Standard Schema when it uses the schema.
   const checked = isStandardSchema(definition?.config) ? { ...definition, config: undefined } : definition;
   const issues = describeIssues(definitionSchema, checked, "");
@@ -90,7 +90,7 @@ export function findPluginIssues(plugin: unknown): string[] {
   return issues.map((issue) => `${label}: ${issue}`);
 }
 
-function describeOtherVersion(version: number): string {
+function describeVersionMismatch(version: number): string {
   const advice =
     version > INTERFACE_VERSION
       ? "update Gatewright, or install an older release of the plugin"
@@ -98,7 +98,7 @@ function describeOtherVersion(version: number): string {
   return `is for version ${version} of the plugin interface, but the server runs version ${INTERFACE_VERSION}: ${advice}`;
 }
 
-function describeIssue(value: unknown): string {
+function getAdviceForNonPlugin(value: unknown): string {
   if (typeof value === "function") {
     return "call the function with its configuration: plugin({ … })";
   }

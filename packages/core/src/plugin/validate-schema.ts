@@ -44,7 +44,7 @@ export function createValidator(options: Options): (schema: object, value: unkno
   return (schema, value, pointer) => {
     const validate = compiled.get(schema) ?? ajv.compile(schema);
     compiled.set(schema, validate);
-    // Otherwise, two plugins' schemas with the same `$id` would conflict.
+    // Unregister the schema, so that two plugins can use the same `$id`.
     ajv.removeSchema(schema);
     return validate(value) ? [] : toIssues(validate.errors ?? [], pointer);
   };
@@ -57,12 +57,13 @@ function toIssues(errors: readonly ErrorObject[], pointer: string): LocatedIssue
   const issues = new Map<string, LocatedIssue>();
   for (const error of errors) {
     const { keyword, params, instancePath, propertyName } = error;
-    // For these keywords, ajv also reports the errors of their schemas, which say more.
+    // Skip these keywords, because ajv also reports the more specific errors of their subschemas.
     if (["if", "anyOf", "propertyNames"].includes(keyword)) continue;
-    // For a wrong key, ajv reports only the object that contains the key.
-    const key = [params["additionalProperty"] ?? propertyName ?? []].flat().map(String);
-    const issue = createIssue(pointer + instancePath + toJsonPointer(...key), getMessage(error));
-    // Several keywords can fail with the same `errorMessage`.
+    // For an invalid key, ajv points to the containing object, so append the key.
+    const key: string | undefined = params["additionalProperty"] ?? propertyName;
+    const keyPointer = key === undefined ? "" : toJsonPointer(key);
+    const issue = createIssue(pointer + instancePath + keyPointer, getMessage(error));
+    // Deduplicate, because several keywords can fail with the same `errorMessage`.
     issues.set(`${issue.pointer} ${issue.message}`, issue);
   }
   return [...issues.values()];
@@ -85,9 +86,11 @@ function getMessage({ keyword, params, message, parentSchema = {}, data }: Error
   return message ?? `does not match the schema ("${keyword}")`;
 }
 
-/** Returns whether a text is a day such as `2027-01-31`. JavaScript reads November 31 as December 1. */
+/** Returns whether a string is a valid date such as `2027-01-31`. */
 function isDate(text: string): boolean {
-  const day = /^\d{4}-\d{2}-\d{2}$/.test(text) ? new Date(text) : new Date(Number.NaN);
+  if (!/^\d{4}-\d{2}-\d{2}$/.test(text)) return false;
+  const day = new Date(text);
+  // Check the round trip, because JavaScript reads November 31 as December 1.
   return !Number.isNaN(day.getTime()) && day.toISOString().startsWith(text);
 }
 
@@ -95,7 +98,7 @@ function describeType(types: readonly string[], value: unknown): string {
   const wanted = types.join(" or ");
   if (value === null) return `has no value; it must be ${wanted}`;
   const found = Array.isArray(value) ? "array" : typeof value;
-  // In YAML, `true` and `1.20` are no strings.
+  // Suggest quotes, because YAML doesn't parse a bare `true` or `1.20` as a string.
   const isUnquoted = types.includes("string") && ["boolean", "number"].includes(found);
   return `must be ${wanted}, not ${found}${isUnquoted ? ": put it in quotes" : ""}`;
 }

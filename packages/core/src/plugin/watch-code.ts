@@ -1,7 +1,7 @@
 /** Gets a plugin's name before its code runs, and undefined after the code has ended. @internal */
 export type PluginCodeListener = (plugin: string | undefined) => void;
 
-let codeRuns: PluginCodeListener | undefined;
+let activeListener: PluginCodeListener | undefined;
 
 /**
  * Lets the CLI show which plugin is loading. Calls `listener` with the plugin's name before its import, the validation
@@ -9,19 +9,20 @@ let codeRuns: PluginCodeListener | undefined;
  * @internal
  */
 export function onPluginCode(listener: PluginCodeListener | undefined): void {
-  codeRuns = listener;
+  activeListener = listener;
 }
 
 /** Runs code of a plugin, and informs the listener of `onPluginCode`. @internal */
 export function watchPluginCode<T>(name: string | undefined, run: () => T): T {
-  if (codeRuns === undefined) return run();
-  const end = (): void => codeRuns?.(undefined);
-  codeRuns(name);
+  if (activeListener === undefined) return run();
+  const end = (): void => activeListener?.(undefined);
+  activeListener(name);
   let result: T | undefined;
   try {
-    return (result = run());
+    result = run();
+    return result;
   } finally {
-    // Only promises, because other objects with `then`, such as database queries, would run twice.
+    // Wait only for real promises. Calling `then` on another thenable, such as a database query, would run it twice.
     if (result instanceof Promise) void result.then(end, end);
     else end();
   }

@@ -55,20 +55,21 @@ export function toEndpoint(webhook: LoadedWebhook, phase: Phase): WebhookEndpoin
   const notEnforced = plugins.filter(({ enforcement }) => enforcement !== "enforce").map((plugin) => plugin.name);
   const isEnforced = notEnforced.length < plugins.length;
   const mustReceive = joinMustReceive(hooks);
-  const { reinvocationPolicy, ...both } = registration;
+  const { reinvocationPolicy, ...sharedRegistration } = registration;
   const reviewsTemplates = phase === "validate" && plugins.some(({ podTemplates }) => podTemplates !== "off");
   const templateRules = reviewsTemplates ? workloadRules : [];
   const exempt = findExempt([
     ...hooks.flatMap(({ exemptions }) => exemptions),
     { rules: templateRules, usernames: [] },
   ]);
+  const hasMustReceive = mustReceive.resources.length > 0 || mustReceive.namespaces.length > 0;
   return {
     name,
     ...(configuredName !== undefined && { configuredName }),
     phase,
     path: `/${phase}/${name}`,
     rules: [...hooks.flatMap((hook) => hook.rules), ...templateRules],
-    ...(mustReceive.resources.length + mustReceive.namespaces.length > 0 && { mustReceive }),
+    ...(hasMustReceive && { mustReceive }),
     ...(exempt.usernames.length > 0 && { exempt }),
     sideEffects: hooks.every((hook) => hook.sideEffects === "None") ? "None" : "NoneOnDryRun",
     // A webhook that enforces nothing must not reject requests while the server is down.
@@ -76,12 +77,12 @@ export function toEndpoint(webhook: LoadedWebhook, phase: Phase): WebhookEndpoin
     ...(notEnforced.length > 0 && { notEnforced }),
     timeoutSeconds,
     plugins: plugins.map((plugin) => plugin.name),
-    ...both,
+    ...sharedRegistration,
     ...(phase === "mutate" && reinvocationPolicy !== undefined && { reinvocationPolicy }),
   };
 }
 
-/** Returns the users whom all hooks with `exemptUsernames` name, and the rules of the other hooks. */
+/** Intersects the hooks' `exemptUsernames`. Hooks that exempt nobody contribute their rules to `except` instead. */
 function findExempt(hooks: LoadedHook["exemptions"]): NonNullable<WebhookEndpoint["exempt"]> {
   const [first = [], ...others] = hooks.map(({ usernames }) => usernames).filter(({ length }) => length > 0);
   return {

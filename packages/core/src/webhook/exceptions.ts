@@ -7,12 +7,13 @@ import { findWorkload } from "../k8s/workload.ts";
 import type { PluginException } from "./options.ts";
 
 const DAY_MS = 24 * 60 * 60 * 1000;
-const NOTICE_MS = 14 * DAY_MS;
+const WARNING_PERIOD_MS = 14 * DAY_MS;
 
 const JOBS = "batch/v1/jobs";
+const JOB_LOOKUP_TIMEOUT_MS = 2_000;
 
 /** Returns the end of a day such as `2027-01-31` in UTC, in milliseconds since the epoch. */
-export function getEnd(day: string): number {
+export function getEndOfDay(day: string): number {
   return Date.parse(day) + DAY_MS;
 }
 
@@ -22,7 +23,7 @@ export function getEnd(day: string): number {
  */
 export function loadExceptions(exceptions: readonly PluginException[], log: Logger): LoadedException[] {
   for (const exception of exceptions) {
-    if (getEnd(exception.until) > Date.now()) continue;
+    if (getEndOfDay(exception.until) > Date.now()) continue;
     log.warn(
       { ...exception },
       "an exception has expired, so the plugin is enforced again; remove the exception from the configuration",
@@ -30,7 +31,7 @@ export function loadExceptions(exceptions: readonly PluginException[], log: Logg
   }
   // `applyExceptions` uses the first exception that matches, so the exception with the latest end comes first.
   return exceptions
-    .map((exception) => ({ name: "*", ...exception, endsAt: getEnd(exception.until) }))
+    .map((exception) => ({ name: "*", ...exception, endsAt: getEndOfDay(exception.until) }))
     .toSorted((a, b) => b.endsAt - a.endsAt);
 }
 
@@ -40,8 +41,8 @@ export function readsJobs({ exceptions = [] }: Partial<Pick<LoadedPlugin, "excep
 }
 
 /**
- * Returns the name of the CronJob of a Pod whose Job was created by `kubectl create job --from=cronjob/report now`.
- * The Pod has only the name of the Job. Returns undefined if no exception depends on the CronJob.
+ * Looks up the CronJob behind a Pod whose Job was created with `kubectl create job --from=cronjob/report now`. This
+ * needs an API call, because the Pod names only its Job. Returns undefined if no exception depends on the CronJob.
  */
 export async function findCronJob(
   plugins: readonly LoadedPlugin[],
@@ -55,13 +56,14 @@ export async function findCronJob(
     (candidate) =>
       readsJobs(candidate) && candidate.exceptions.some((exception) => matchesGlob(exception.namespace, namespace)),
   );
+  if (plugin === undefined) return undefined;
   try {
-    const job = plugin && (await connection.get(JOBS, workload.name, { namespace, timeoutMs: 2_000 }));
+    const job = await connection.get(JOBS, workload.name, { namespace, timeoutMs: JOB_LOOKUP_TIMEOUT_MS });
     const owner = job && findWorkload({ object: job as AdmissionObject, oldObject: null });
     return owner?.kind === "CronJob" ? owner.name : undefined;
   } catch (error) {
     const fields = { job: `${namespace}/${workload.name}`, cause: String(error) };
-    plugin?.log.warn(fields, "cannot read a Job, so the exceptions for its CronJob do not apply");
+    plugin.log.warn(fields, "cannot read a Job, so the exceptions for its CronJob do not apply");
     return undefined;
   }
 }
@@ -86,7 +88,7 @@ export function applyExceptions(
     if (exception === undefined) return plugin;
     if (mustReceive(plugin, request)) return plugin;
     // In the last 14 days of the exception, the user gets the plugin's denials as warnings.
-    const endsSoon = exception.endsAt - now <= NOTICE_MS;
+    const endsSoon = exception.endsAt - now <= WARNING_PERIOD_MS;
     const enforcement = endsSoon && plugin.enforcement === "enforce" ? "warn" : "audit";
     return { ...plugin, enforcement, exception };
   });
@@ -97,7 +99,6 @@ export function applyExceptions(
  * declares this with `mustReceive`.
  */
 function mustReceive({ mutate, validate }: LoadedPlugin, { resource }: AdmissionRequest): boolean {
-  // Without requests for Namespaces, a plugin such as namespace-tenancy protects nothing.
   const resources: readonly string[] = [mutate, validate].flatMap((hook) => hook?.mustReceive.resources ?? []);
   return resources.includes(resource.resource);
 }
@@ -114,17 +115,17 @@ function covers(exception: LoadedException, request: AdmissionRequest, cronJob: 
 function getNames(request: AdmissionRequest): string[] {
   const { name, operation, object, oldObject } = request;
   const metadata = (object ?? oldObject)?.metadata;
-  // The mutating phase does not know the full name of an object with `generateName`. Both phases use the prefix.
+  // Match on `generateName` in both phases, because the full name isn't known yet in the mutating phase.
   const generated = operation === "CREATE" ? metadata?.generateName : undefined;
   const workload = findWorkload(request);
   const names = [generated || name || metadata?.name || "", workload?.name ?? ""];
-  // The StatefulSet controller sets `generateName` too, but chooses the name itself.
+  // Also match the full name of a StatefulSet's Pod, which the controller sets along with `generateName`.
   return workload?.kind === "StatefulSet" ? [...names, metadata?.name ?? ""] : names;
 }
 
 /** Returns whether a string matches a glob such as `batch-*`. A `*` matches zero or more characters. */
 export function matchesGlob(pattern: string, text: string): boolean {
-  // A regular expression could take too long, because names from users have any length.
+  // Avoid a regular expression, which could backtrack catastrophically on a long, user-supplied name.
   const [start = "", ...parts] = pattern.split("*");
   const end = parts.pop();
   if (end === undefined) return text === pattern;

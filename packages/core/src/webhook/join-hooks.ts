@@ -3,7 +3,7 @@ import { matches } from "../k8s/rule.ts";
 import type { MustReceive } from "../plugin/define-plugin.ts";
 import type { LoadedHook } from "./loaded-plugin.ts";
 
-/** Joins the hooks of one phase to one, which runs those that match a request, one after another. */
+/** Combines the hooks of one phase into a single hook, which runs the matching ones in sequence. */
 export function joinHooks(hooks: readonly LoadedHook[]): LoadedHook | undefined {
   if (hooks.length <= 1) return hooks[0];
   return {
@@ -20,7 +20,7 @@ export function joinHooks(hooks: readonly LoadedHook[]): LoadedHook | undefined 
         const value: unknown = await hook.handle(request, context);
         returned ??= value;
       }
-      // A returned value is a bug, such as `return false` instead of `deny()`, and must become an error.
+      // Pass on any return value, so that the caller can report a bug such as `return false` instead of `deny()`.
       return returned;
     },
   };

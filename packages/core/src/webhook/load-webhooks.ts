@@ -1,34 +1,19 @@
-import { createScopedCluster } from "../cluster/scoped-cluster.ts";
 import { ConfigurationError, type LocatedIssue, createIssue, toJsonPointer } from "../errors.ts";
-import type { AdmissionRequest } from "../k8s/admission-review.ts";
 import { isRecord } from "../json/values.ts";
 import { type Logger, silentLogger } from "../logger.ts";
 import type { Plugin } from "../plugin/define-plugin.ts";
-import {
-  type Findings,
-  resolveAccess,
-  resolveConnections,
-  resolveHook,
-  resolvePolicyRules,
-} from "../plugin/resolve-definition.ts";
 import { runCheck } from "../plugin/run-check.ts";
-import { isStandardSchema, validateStandardConfig } from "../plugin/standard-schema.ts";
 import { watchPluginCode } from "../plugin/watch-code.ts";
-import { toFrozenData } from "../json/freeze.ts";
-import { type Validated, validateConfig } from "../plugin/validate-config.ts";
-import { findPluginIssues } from "../plugin/validate-definition.ts";
-import { closed, validateSchema } from "../plugin/validate-schema.ts";
+import { validateSchema } from "../plugin/validate-schema.ts";
 import { listEndpoints } from "./endpoint.ts";
-import { loadExceptions } from "./exceptions.ts";
-import { joinHooks } from "./join-hooks.ts";
-import type { LoadedHook, LoadedPlugin, LoadedWebhook } from "./loaded-plugin.ts";
-import { findEntryIssues, findUnusedSettings, findWebhookIssues, validatesPods } from "./never-matching.ts";
+import { loadPlugin } from "./load-plugin.ts";
+import type { LoadedPlugin, LoadedWebhook } from "./loaded-plugin.ts";
+import { findEntryIssues, findUnusedSettings, findWebhookIssues } from "./never-matching.ts";
 import { separateVersions } from "./separate-versions.ts";
 import {
   CONFIGURED_PLUGINS,
+  type MarkedWebhook,
   type PluginEntry,
-  type PluginException,
-  pluginSettings,
   validateConditions,
   type WebhookOptions,
   webhooksSchema,
@@ -48,73 +33,107 @@ export async function loadWebhooks(
 ): Promise<LoadedWebhook[]> {
   if (mayBeEmpty && isRecord(webhooks) && Object.keys(webhooks).length === 0) return [];
   const issues = validateSchema(webhooksSchema, webhooks, "/webhooks");
+  const configured = isRecord(webhooks) ? webhooks : {};
+  const state: LoadState = {
+    log,
+    issues,
+    names: new Set(Object.keys(configured)),
+    reconciling: new Map(),
+    pointers: new Map(),
+  };
   const loaded: LoadedWebhook[] = [];
-  // The webhook of each plugin that reconciles. In two webhooks, it would reconcile the same objects twice.
-  const reconciling = new Map<string, string>();
-  const pointers = new Map<LoadedPlugin, string>();
-  const addedNames = new Set<string>();
-  for (const [name, options] of Object.entries(isRecord(webhooks) ? webhooks : {})) {
-    const at = toJsonPointer("webhooks", name);
+  for (const [name, options] of Object.entries(configured)) {
     if (!isRecord(options) || !Array.isArray(options.plugins)) continue;
-    const isValid = !issues.some(({ pointer }) => pointer.startsWith(`${at}/`));
-    if (isValid) {
-      const errors = [...validateConditions(options, at)];
-      issues.push(...(errors.length > 0 ? errors : findWebhookIssues(options, at)));
-    }
-    const { plugins: listed, enforcement, podTemplates, exceptions = [], ...others } = options;
-    const plugins: LoadedPlugin[] = [];
-    for (const [index, item] of listed.entries()) {
-      const pointer = `${at}/plugins/${index}`;
-      const entry = "plugin" in Object(item) ? (item as PluginEntry) : { plugin: item as Plugin };
-      const webhook = { name, enforcement, podTemplates, exceptions: isValid ? exceptions : [] };
-      const result = await watchPluginCode(entry.plugin?.name, () =>
-        loadPlugin(entry, webhook, pointer, log.child({ webhook: name })),
-      );
-      if (Array.isArray(result)) {
-        issues.push(...result);
-        continue;
-      }
-      if (isValid) issues.push(...findEntryIssues(entry, result, options, pointer));
-      const other = reconciling.get(result.name);
-      if (plugins.some((plugin) => plugin.name === result.name)) {
-        issues.push(
-          createIssue(
-            pointer,
-            `this webhook already has a plugin named "${result.name}": list the second one in another webhook`,
-          ),
-        );
-      } else if (other !== undefined) {
-        const message = `plugin "${result.name}" is already listed in ${other}: a plugin that reconciles can be listed only once`;
-        issues.push(createIssue(pointer, message));
-      }
-      if (result.reconcile !== undefined) reconciling.set(result.name, name);
-      plugins.push(result);
-      pointers.set(result, pointer);
-    }
-    if (!isValid) continue;
-    const {
-      failurePolicy,
-      timeoutSeconds = 10,
-      [CONFIGURED_PLUGINS]: count = listed.length,
-      ...registration
-    }: typeof others & { [CONFIGURED_PLUGINS]?: number } = others;
-    // A missing plugin may be the one that uses a setting.
-    if (plugins.length === count) issues.push(...findUnusedSettings(options, plugins, at));
-    const webhook = { name, failurePolicy, timeoutSeconds, registration, plugins };
-    for (const part of separateVersions(webhook, log)) {
-      for (const [added, plugin] of listAddedNames(part, name)) {
-        if (Object.hasOwn(webhooks, added) || addedNames.has(added)) {
-          const message = `rename the webhook ${added}: plugin "${plugin}" needs a webhook with this name, because it selects different versions than the plugins before it`;
-          issues.push(createIssue(at, message));
-        }
-        addedNames.add(added);
-      }
-      loaded.push(part);
-    }
+    loaded.push(...(await loadWebhook(name, options, state)));
   }
-  issues.push(...findConflicts(pointers));
+  issues.push(...findConflicts(state.pointers));
   if (issues.length > 0) throw new ConfigurationError(issues);
   return loaded;
+}
+
+/** What is collected across all webhooks while they load. */
+interface LoadState {
+  readonly log: Logger;
+  readonly issues: LocatedIssue[];
+  /** The names of the configured webhooks, and of those that were split off so far. */
+  readonly names: Set<string>;
+  /** The webhook of each plugin that reconciles. In two webhooks, it would reconcile the same objects twice. */
+  readonly reconciling: Map<string, string>;
+  /** The JSON pointer of each loaded plugin. */
+  readonly pointers: Map<LoadedPlugin, string>;
+}
+
+/** Loads one configured webhook, which is split into several if its plugins select different versions. */
+async function loadWebhook(
+  name: string,
+  options: MarkedWebhook<WebhookOptions>,
+  state: LoadState,
+): Promise<LoadedWebhook[]> {
+  const { issues, log } = state;
+  const at = toJsonPointer("webhooks", name);
+  const isValid = !issues.some(({ pointer }) => pointer.startsWith(`${at}/`));
+  if (isValid) {
+    const errors = [...validateConditions(options, at)];
+    issues.push(...(errors.length > 0 ? errors : findWebhookIssues(options, at)));
+  }
+  const {
+    plugins: listed,
+    enforcement,
+    podTemplates,
+    exceptions = [],
+    failurePolicy,
+    timeoutSeconds = 10,
+    [CONFIGURED_PLUGINS]: configuredCount = listed.length,
+    ...registration
+  } = options;
+
+  // Load the plugins even if the webhook is invalid, so that all issues are reported at once.
+  const inherited = { name, enforcement, podTemplates, exceptions: isValid ? exceptions : [] };
+  const plugins: LoadedPlugin[] = [];
+  for (const [index, item] of listed.entries()) {
+    const pointer = `${at}/plugins/${index}`;
+    const entry = "plugin" in Object(item) ? (item as PluginEntry) : { plugin: item as Plugin };
+    const result = await watchPluginCode(entry.plugin?.name, () =>
+      loadPlugin(entry, inherited, pointer, log.child({ webhook: name })),
+    );
+    if (Array.isArray(result)) {
+      issues.push(...result);
+      continue;
+    }
+    if (isValid) issues.push(...findEntryIssues(entry, result, options, pointer));
+    const duplicate = findDuplicateIssue(result.name, plugins, state);
+    if (duplicate !== undefined) issues.push(createIssue(pointer, duplicate));
+    if (result.reconcile !== undefined) state.reconciling.set(result.name, name);
+    plugins.push(result);
+    state.pointers.set(result, pointer);
+  }
+  if (!isValid) return [];
+
+  // Skip this check if any plugin is missing, because it may be the one that uses a setting.
+  if (plugins.length === configuredCount) issues.push(...findUnusedSettings(options, plugins, at));
+  const parts = separateVersions({ name, failurePolicy, timeoutSeconds, registration, plugins }, log);
+  for (const part of parts) reserveAddedNames(part, name, state);
+  return parts;
+}
+
+function findDuplicateIssue(name: string, siblings: readonly LoadedPlugin[], state: LoadState): string | undefined {
+  if (siblings.some((plugin) => plugin.name === name)) {
+    return `this webhook already has a plugin named "${name}": list the second one in another webhook`;
+  }
+  const other = state.reconciling.get(name);
+  if (other === undefined) return undefined;
+  return `plugin "${name}" is already listed in ${other}: a plugin that reconciles can be listed only once`;
+}
+
+/** Reserves the names of the webhooks that were split off from `configured`, and reports any that are taken. */
+function reserveAddedNames(webhook: LoadedWebhook, configured: string, { names, issues }: LoadState): void {
+  for (const [added, plugin] of listAddedNames(webhook, configured)) {
+    if (names.has(added)) {
+      const message = `rename the webhook ${added}: plugin "${plugin}" needs a webhook with this name, because it selects different versions than the plugins before it`;
+      issues.push(createIssue(toJsonPointer("webhooks", configured), message));
+    }
+    names.add(added);
+  }
 }
 
 /** Calls `checkConflicts` of all plugins. The map has the JSON pointer of each plugin. */
@@ -131,96 +150,4 @@ function findConflicts(pointers: ReadonlyMap<LoadedPlugin, string>): LocatedIssu
 function listAddedNames(webhook: LoadedWebhook, configured: string): Map<string, string | undefined> {
   const added = listEndpoints(webhook).filter(({ name }) => name !== configured);
   return new Map(added.map(({ name, plugins }) => [name, plugins[0]]));
-}
-
-const entrySchema = { ...closed, properties: { plugin: {}, ...pluginSettings } };
-
-async function loadPlugin(
-  entry: PluginEntry,
-  webhook: { name: string; exceptions: readonly PluginException[] } & {
-    [Key in "enforcement" | "podTemplates"]: WebhookOptions[Key];
-  },
-  at: string,
-  log: Logger,
-): Promise<LoadedPlugin | LocatedIssue[]> {
-  const { plugin, timeoutSeconds = Infinity, exceptions = [] } = entry;
-  const { enforcement = webhook.enforcement ?? "enforce" } = entry;
-  const { podTemplates = webhook.podTemplates ?? "off" } = entry;
-  const invalidPlugin = (message: string) => ({ code: "GW_PLUGIN_INVALID", pointer: at, message }) as const;
-  const errors = findPluginIssues(plugin);
-  if (errors.length > 0) return errors.map(invalidPlugin);
-  const { name, definition } = plugin;
-  const issues = validateSchema(entrySchema, entry, at);
-  const config = await loadConfig(plugin, at);
-  if ("issues" in config) return [...issues, ...config.issues];
-  const findings: Findings = { issues: [], warnings: [] };
-  const load = (phase: "mutate" | "validate") => {
-    const declared = definition[phase];
-    const hooks = [declared ?? []].flat().map((hook, index) => {
-      const path = Array.isArray(declared) ? `${phase}[${index}]` : phase;
-      const { exemptUsernames: usernames, ...resolved } = resolveHook(path, hook, config.value, findings);
-      const handle: LoadedHook["handle"] = (request, context) =>
-        usernames.includes((request as AdmissionRequest).userInfo.username ?? "")
-          ? undefined
-          : hook.handle(request, context);
-      return { ...resolved, exemptions: [{ rules: resolved.rules, usernames }], handle };
-    });
-    return joinHooks(hooks);
-  };
-  const mutate = load("mutate");
-  const validate = load("validate");
-  const access = resolveAccess(definition, config.value, findings.issues);
-  const policyRules = resolvePolicyRules(definition, config.value, findings.issues);
-  const connections = resolveConnections(definition, config.value, findings.issues);
-  issues.push(...findings.issues.map((text) => invalidPlugin(`plugin "${name}": ${text}`)));
-  if (issues.length > 0) return issues;
-  const pluginLog = log.child({ plugin: name });
-  for (const text of findings.warnings) {
-    pluginLog.warn(
-      `${text}; ignore this warning if the cluster has a newer Kubernetes version that knows the resource`,
-    );
-  }
-  return Object.freeze<LoadedPlugin>({
-    name,
-    webhook: webhook.name,
-    definition,
-    config: config.value,
-    enforcement,
-    podTemplates: validatesPods({ validate }) ? podTemplates : "off",
-    exceptions: loadExceptions([...webhook.exceptions, ...exceptions], pluginLog),
-    timeoutMs: timeoutSeconds * 1000,
-    mutate,
-    validate,
-    reconcile: definition.reconcile,
-    access,
-    policyRules,
-    connections,
-    openCluster: createScopedCluster(name, access, undefined),
-    connect: undefined,
-    state: undefined,
-    log: pluginLog,
-    run: (code) => code(),
-  });
-}
-
-async function loadConfig({ name, config, definition }: Plugin, at: string): Promise<Validated> {
-  const pointer = `${at}/config`;
-  const { config: schema } = definition;
-  if (schema === undefined) {
-    if (config === undefined) return { value: undefined };
-    return { issues: [createIssue(pointer, `plugin "${name}" has no configuration`)] };
-  }
-  try {
-    const result = isStandardSchema(schema)
-      ? await validateStandardConfig(schema, config, pointer)
-      : validateConfig(schema, config, pointer);
-    if (!("value" in result)) return result;
-    const value = toFrozenData(result.value);
-    const issues = runCheck(definition, "checkConfig", [value], at);
-    return issues.length > 0 ? { issues } : { value };
-  } catch (error) {
-    const problem = isStandardSchema(schema) ? "cannot be used" : "is not a valid JSON Schema";
-    const message = `plugin "${name}": config ${problem}: ${(error as Error).message}`;
-    return { issues: [{ code: "GW_PLUGIN_INVALID", pointer: at, message }] };
-  }
 }

@@ -10,7 +10,7 @@ import {
 } from "../k8s/label-selector.ts";
 import { POD_CREATION } from "../k8s/pod-template.ts";
 import { matchesRule, type Rule } from "../k8s/rule.ts";
-import { getEnd } from "./exceptions.ts";
+import { getEndOfDay } from "./exceptions.ts";
 import type { LoadedPlugin } from "./loaded-plugin.ts";
 import type { PluginEntry, PluginException, WebhookOptions } from "./options.ts";
 
@@ -44,10 +44,11 @@ export function* findUnusedSettings(
   }
   const rules = plugins.flatMap(getRules);
   if (!rules.every(isClusterScoped)) return;
-  if (exceptions?.some(isCurrent)) yield toIssue("exceptions", "reviews objects in namespaces");
-  // The API server ignores the selector for cluster-scoped objects except Namespaces. A `setup` can read the selector.
-  const isRead = plugins.some(({ definition }) => definition.setup !== undefined);
-  if (listRequirements(namespaceSelector).length > 0 && !isRead && !rules.some(selectsNamespaces)) {
+  if (exceptions?.some(isActive)) yield toIssue("exceptions", "reviews objects in namespaces");
+  // The API server ignores the selector for cluster-scoped objects except Namespaces. Still accept it if a plugin has a
+  // `setup`, which can read the selector.
+  const hasSetup = plugins.some(({ definition }) => definition.setup !== undefined);
+  if (listRequirements(namespaceSelector).length > 0 && !hasSetup && !rules.some(selectsNamespaces)) {
     yield toIssue("namespaceSelector", "reviews Namespaces or objects in namespaces");
   }
 }
@@ -65,6 +66,7 @@ function selectsNamespaces({ resources }: Rule): boolean {
   return resources.some((resource) => /^(?:namespaces|\*)(?:\/|$)/.test(resource));
 }
 
+/** Finds settings that have no effect on one plugin, or that keep requests from reaching it. */
 export function* findEntryIssues(
   entry: PluginEntry,
   plugin: LoadedPlugin,
@@ -73,12 +75,12 @@ export function* findEntryIssues(
 ): Generator<LocatedIssue> {
   const { name } = plugin;
   const rules = getRules(plugin);
-  if ((entry.podTemplates ?? "off") !== plugin.podTemplates && entry.podTemplates !== undefined) {
+  if (entry.podTemplates !== undefined && entry.podTemplates !== plugin.podTemplates) {
     const message = `has no effect, because plugin "${name}" does not validate the creation of Pods: remove it`;
     yield createIssue(`${at}/podTemplates`, message);
   }
   yield* findExceptionIssues(entry.exceptions, options, at);
-  if (entry.exceptions?.some(isCurrent) && rules.every(isClusterScoped)) {
+  if (entry.exceptions?.some(isActive) && rules.every(isClusterScoped)) {
     const message = `can never apply, because plugin "${name}" reviews no objects in namespaces: remove them`;
     yield createIssue(`${at}/exceptions`, message);
   }
@@ -100,8 +102,8 @@ export function* findEntryIssues(
  * Returns whether an exception still applies. An expired exception is not checked, so that it cannot prevent the start
  * of a server.
  */
-function isCurrent({ until }: PluginException): boolean {
-  return getEnd(until) > Date.now();
+function isActive({ until }: PluginException): boolean {
+  return getEndOfDay(until) > Date.now();
 }
 
 function* findExceptionIssues(
@@ -111,7 +113,7 @@ function* findExceptionIssues(
 ): Generator<LocatedIssue> {
   const byName = listRequirements(namespaceSelector).filter(({ key }) => key === NAME_LABEL);
   for (const [index, exception] of exceptions.entries()) {
-    if (!isCurrent(exception)) continue;
+    if (!isActive(exception)) continue;
     const { namespace, name = "" } = exception;
     const where = `${at}/exceptions/${index}`;
     if (!NAMESPACE_NAME.test(namespace.replaceAll("*", "x"))) {
@@ -139,17 +141,21 @@ function isClusterScoped({ apiGroups, resources, scope }: Rule): boolean {
 }
 
 /** Fields of a request in CEL, with the values that they can have. */
-const FIELD_VALUES: Readonly<Record<string, readonly [values: RegExp, example: string]>> = {
-  operation: [/^(?:CREATE|UPDATE|DELETE|CONNECT)$/, "CREATE"],
-  namespace: [/^[a-z0-9-]*$/, "team-a"],
-  subResource: [/^[^A-Z/*]*$/, "status"],
-  "resource.resource": [/^[^A-Z/*]+$/, "pods"],
-  "resource.group": [/^(?!core$)[^A-Z/*]*$/, "apps"],
-  "kind.group": [/^(?!core$)[^A-Z/*]*$/, "apps"],
-  "kind.kind": [/^[^A-Z/*]*[A-Z][^/*]*$/, "Pod"],
-  "userInfo.username": [/^[^*]*$/, "alice"],
+const FIELD_VALUES: Readonly<Record<string, { pattern: RegExp; example: string }>> = {
+  operation: { pattern: /^(?:CREATE|UPDATE|DELETE|CONNECT)$/, example: "CREATE" },
+  namespace: { pattern: /^[a-z0-9-]*$/, example: "team-a" },
+  subResource: { pattern: /^[^A-Z/*]*$/, example: "status" },
+  "resource.resource": { pattern: /^[^A-Z/*]+$/, example: "pods" },
+  "resource.group": { pattern: /^(?!core$)[^A-Z/*]*$/, example: "apps" },
+  "kind.group": { pattern: /^(?!core$)[^A-Z/*]*$/, example: "apps" },
+  "kind.kind": { pattern: /^[^A-Z/*]*[A-Z][^/*]*$/, example: "Pod" },
+  "userInfo.username": { pattern: /^[^*]*$/, example: "alice" },
 };
 
+/**
+ * Matches `request.field == "a"`, `request.field != "a"` and `request.field in ["a", "b"]`, and captures the field, the
+ * single literal and the list. Skips a single literal followed by `+` or `.`, which is only part of an expression.
+ */
 const COMPARISON =
   /(?<![\w."'])request\.([\w.]+)\s*(?:[=!]=\s*("[^"]*"|'[^']*')(?!\s*[+.])|in\s*\[\s*((?:(?:"[^"]*"|'[^']*')\s*(?:,\s*)?)*)\])/g;
 
@@ -158,9 +164,9 @@ function* findConditionIssues(expression: string): Generator<string> {
   if (expression.trim() === "false") yield "is never true, so the webhook gets no requests";
   for (const [, field = "", single, list] of expression.matchAll(COMPARISON)) {
     if (!Object.hasOwn(FIELD_VALUES, field)) continue;
-    const [values, example] = FIELD_VALUES[field] ?? [];
+    const { pattern, example } = FIELD_VALUES[field] ?? {};
     for (const [literal] of (single ?? list ?? "").matchAll(/"[^"]*"|'[^']*'/g)) {
-      if (values?.test(literal.slice(1, -1))) continue;
+      if (pattern?.test(literal.slice(1, -1))) continue;
       yield `request.${field} is never ${literal}: write a value such as "${example}"`;
     }
   }

@@ -88,8 +88,12 @@ export interface WebhookOptions extends RegistrationOptions {
   timeoutSeconds?: number;
 }
 
-/** Key for the number of configured plugins, in a webhook that has only some of them. Schemas ignore a symbol. */
+/**
+ * Records the original number of plugins after `withPlugins` removes some. It's a symbol, so that schemas ignore it.
+ */
 export const CONFIGURED_PLUGINS = Symbol.for("gatewright.configuredPlugins");
+
+export type MarkedWebhook<Webhook> = Webhook & { [CONFIGURED_PLUGINS]?: number };
 
 /**
  * Returns a webhook with some of its plugins. The result can have settings that only the other plugins use, such as
@@ -100,7 +104,7 @@ export function withPlugins(
   webhook: Omit<WebhookOptions, "plugins"> & { plugins: readonly unknown[] },
   plugins: WebhookOptions["plugins"],
 ): WebhookOptions {
-  const marked: typeof webhook & { [CONFIGURED_PLUGINS]?: number } = webhook;
+  const marked: MarkedWebhook<typeof webhook> = webhook;
   const { [CONFIGURED_PLUGINS]: count = webhook.plugins.length, ...settings } = marked;
   return { ...settings, plugins, ...(plugins.length < count && { [CONFIGURED_PLUGINS]: count }) };
 }
@@ -237,7 +241,7 @@ export const webhookSchema = {
     matchPolicy: { enum: ["Exact", "Equivalent"], default: "Equivalent" },
     matchConditions: {
       type: "array",
-      // The API server allows 64, and the registration adds further conditions.
+      // The API server allows 64. Leave room for the conditions that registration adds.
       maxItems: 48,
       items: {
         ...closed,
@@ -301,8 +305,9 @@ const REQUEST_FIELDS = [
 export function* validateConditions(options: RegistrationOptions, at: string): Generator<LocatedIssue> {
   for (const key of ["namespaceSelector", "objectSelector"] as const) {
     for (const [index, expression] of (options[key]?.matchExpressions ?? []).entries()) {
-      const needsValues = expression.operator.endsWith("In");
-      if (needsValues === (expression.values ?? []).length > 0) continue;
+      const needsValues = expression.operator === "In" || expression.operator === "NotIn";
+      const hasValues = (expression.values ?? []).length > 0;
+      if (needsValues === hasValues) continue;
       const message = `${expression.operator} ${needsValues ? "needs" : "must have no"} values`;
       yield createIssue(`${at}/${key}/matchExpressions/${index}/values`, message);
     }
@@ -312,6 +317,7 @@ export function* validateConditions(options: RegistrationOptions, at: string): G
     const where = `${at}/matchConditions/${index}`;
     if (names.has(name)) yield createIssue(`${where}/name`, `"${name}" is used twice`);
     names.add(name);
+    // Blank out string literals, so that their contents aren't mistaken for field accesses.
     const code = expression.replaceAll(/"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'/g, "''");
     for (const [, field = ""] of code.matchAll(/(?<![\w.])request\.([A-Za-z]\w*)/g)) {
       if (REQUEST_FIELDS.includes(field)) continue;

@@ -14,12 +14,15 @@ import { getWholeResource, type PolicyRule, parseResourceKey } from "../k8s/reso
  * RBAC verbs that the server needs for each resource that plugins read. The server's cache uses `list` and `watch`.
  * `get` is for objects that are not in the cache.
  */
-const READ = ["get", "list", "watch"];
+const CACHED_READ_VERBS = ["get", "list", "watch"];
+
+/** A placeholder for the server's namespace. */
+const OWN_NAMESPACE = "";
 
 /**
  * Returns the RBAC rules that a server needs for its plugins. The rules allow only the resources that the plugins
- * declare, SubjectAccessReviews for `context.can`, the Jobs for exceptions, and the Leases of plugins with a `reconcile` hook.
- * The rules of `namespacedPolicyRules` are not included.
+ * declare, SubjectAccessReviews for `context.can`, the Jobs for exceptions, and the Leases of plugins with a `reconcile`
+ * hook. The rules of `namespacedPolicyRules` are not included.
  *
  * @param hasCluster - whether the server is connected to a cluster
  * @param readsNamespaces - whether the review of Pod templates needs the labels of namespaces
@@ -46,8 +49,8 @@ export function policyRules(
 export function namespacedPolicyRules(plugins: readonly Pick<LoadedPlugin, "access">[]): Map<string, PolicyRule[]> {
   const grants = plugins.flatMap(({ access }) => listGrants(access));
   const rules = new Map<string, PolicyRule[]>();
-  for (const [namespace, own] of Map.groupBy(grants, (grant) => grant.namespace)) {
-    if (namespace !== undefined) rules.set(namespace, toRules(own));
+  for (const [namespace, namespaceGrants] of Map.groupBy(grants, (grant) => grant.namespace)) {
+    if (namespace !== undefined) rules.set(namespace, toRules(namespaceGrants));
   }
   return rules;
 }
@@ -64,23 +67,28 @@ interface Grant {
 
 function listGrants({ reads, writes }: ClusterAccess): Grant[] {
   const grants: Grant[] = [];
-  const add = (key: string, verbs: readonly string[], read: DeclaredRead | undefined, isByName = true) => {
-    if (verbs.length === 0) return;
-    // An empty list of namespaces or names has no selections, and must grant nothing.
-    const selections = read === undefined ? [{}] : getSelections(read, "");
-    for (const [namespace, group] of Map.groupBy(selections, (selection: ObjectSelection) => selection.namespace)) {
-      grants.push({ key, verbs, namespace, names: isByName ? listNames(group) : [] });
-    }
-  };
-  for (const [key, read] of reads) add(key, read.cache === false ? ["get"] : READ, read);
+  for (const [key, read] of reads) {
+    const verbs = read.cache === false ? ["get"] : CACHED_READ_VERBS;
+    for (const { namespace, names } of listScopes(read)) grants.push({ key, verbs, namespace, names });
+  }
   for (const [key, verbs] of writes) {
-    const read = reads.get(getWholeResource(key));
+    const scopes = listScopes(reads.get(getWholeResource(key)));
     const unnamed = [...verbs].filter((verb) => !isLimitedByName(verb, key));
     const named = [...verbs].filter((verb) => isLimitedByName(verb, key));
-    add(key, unnamed, read, false);
-    add(key, named, read);
+    for (const { namespace } of scopes) grants.push({ key, verbs: unnamed, namespace });
+    for (const { namespace, names } of scopes) grants.push({ key, verbs: named, namespace, names });
   }
-  return grants;
+  return grants.filter(({ verbs }) => verbs.length > 0);
+}
+
+/**
+ * Groups the names that a read selects by namespace. Without a read, access is unrestricted. A read with an empty list
+ * of namespaces or names has no scopes, and so grants nothing.
+ */
+function listScopes(read: DeclaredRead | undefined): { namespace: string | undefined; names: string[] }[] {
+  if (read === undefined) return [{ namespace: undefined, names: [] }];
+  const byNamespace = Map.groupBy(getSelections(read, OWN_NAMESPACE), ({ namespace }) => namespace);
+  return [...byNamespace].map(([namespace, selections]) => ({ namespace, names: listNames(selections) }));
 }
 
 /** Returns a sentence for each limit in a plugin's `reads` that RBAC can't express. */
@@ -99,7 +107,7 @@ export function listRbacNotes({ reads, writes }: ClusterAccess): string[] {
   return notes;
 }
 
-/** Joins the grants for the same objects to one rule. */
+/** Merges the grants for the same objects into one rule. */
 function toRules(grants: readonly Grant[]): PolicyRule[] {
   const rules = new Map<string, PolicyRule & { verbs: string[] }>();
   for (const { key, verbs, names: resourceNames = [] } of grants) {
@@ -107,7 +115,7 @@ function toRules(grants: readonly Grant[]): PolicyRule[] {
     if (parts === undefined) continue;
     const { group, subresource } = parts;
     const resource = subresource === undefined ? parts.resource : `${parts.resource}/${subresource}`;
-    // RBAC rules have no versions.
+    // Ignore the version, because RBAC rules don't have one.
     const id = JSON.stringify([group, resource, resourceNames]);
     const rule = rules.get(id) ?? {
       apiGroups: [group],
@@ -128,8 +136,8 @@ function listNames(selections: readonly ObjectSelection[]): string[] {
 function leaseRules(resourceNames: readonly string[]): PolicyRule[] {
   if (resourceNames.length === 0) return [];
   const leases = { apiGroups: ["coordination.k8s.io"], resources: ["leases"] } as const;
-  // A server with access to all Leases could stop the controllers of the cluster, which need their Leases to run. RBAC
-  // cannot limit `create` to a name.
+  // Restrict access by name, because a server that can update any Lease could stop the cluster's controllers. `create`
+  // needs its own rule, since RBAC can't restrict it by name.
   return [
     { ...leases, verbs: ["create"] },
     { ...leases, verbs: ["get", "update"], resourceNames },

@@ -16,14 +16,7 @@ import type { LoadedHook, LoadedPlugin, LoadedWebhook } from "./loaded-plugin.ts
 export function separateVersions(webhook: LoadedWebhook, log: Logger): LoadedWebhook[] {
   // With `Exact`, the API server converts no requests.
   if (webhook.registration.matchPolicy === "Exact") return [webhook];
-  const mutateSame = (a: LoadedPlugin, b: LoadedPlugin) => selectSameRequests(a.mutate, b.mutate);
-  const conflict = (earlier: LoadedPlugin, later: LoadedPlugin) =>
-    (["mutate", "validate"] as const).some((phase) =>
-      differInVersions(splitHook(earlier, phase)[0], splitHook(later, phase)[0]),
-    ) ||
-    // The further webhooks of the earlier plugin follow this webhook, and must run before the later plugin.
-    (splitHook(earlier, "mutate").length > 1 && mutateSame(earlier, later));
-  const [first = [], ...others] = group(webhook.plugins, conflict, mutateSame);
+  const [first = [], ...others] = partition(webhook.plugins, needSeparateWebhooks, mutateSameRequests);
   return [
     { ...webhook, plugins: first },
     ...others.map((plugins) => {
@@ -45,32 +38,45 @@ export function separateHooks(webhook: LoadedWebhook, phase: "mutate" | "validat
   if (active.length === 0) return [];
   if (webhook.registration.matchPolicy === "Exact") return [{ ...webhook, plugins: active }];
   const { configuredName = webhook.name } = webhook;
-  const further: LoadedWebhook[] = [];
+  const extraWebhooks: LoadedWebhook[] = [];
   const plugins = active.map((plugin) => {
     const [first, ...others] = splitHook(plugin, phase);
     if (others.length === 0) return plugin;
     const toPart = (hook: LoadedHook | undefined, name: string): LoadedPlugin => {
-      const getsPods = hook?.rules.some((rule) => matchesRule(rule, POD_CREATION));
-      const podTemplates = getsPods ? plugin.podTemplates : "off";
+      const receivesPods = hook?.rules.some((rule) => matchesRule(rule, POD_CREATION));
+      const podTemplates = receivesPods ? plugin.podTemplates : "off";
       return { ...plugin, [phase]: hook, webhook: name, podTemplates };
     };
     for (const [index, hook] of others.entries()) {
       const name = `${plugin.name}-${index + 2}.${webhook.name}`;
-      further.push({ ...webhook, name, configuredName, plugins: [toPart(hook, name)] });
+      extraWebhooks.push({ ...webhook, name, configuredName, plugins: [toPart(hook, name)] });
     }
     return toPart(first, webhook.name);
   });
-  return [{ ...webhook, plugins }, ...further];
+  return [{ ...webhook, plugins }, ...extraWebhooks];
+}
+
+function needSeparateWebhooks(earlier: LoadedPlugin, later: LoadedPlugin): boolean {
+  for (const phase of ["mutate", "validate"] as const) {
+    // Compare only the first parts, because `separateHooks` moves the others to their own webhooks.
+    if (differInVersions(splitHook(earlier, phase)[0], splitHook(later, phase)[0])) return true;
+  }
+  // The earlier plugin's extra webhooks run after this one, so the later mutator has to move to stay behind them.
+  return splitHook(earlier, "mutate").length > 1 && mutateSameRequests(earlier, later);
+}
+
+function mutateSameRequests(a: LoadedPlugin, b: LoadedPlugin): boolean {
+  return selectSameRequests(a.mutate, b.mutate);
 }
 
 /** Returns one joined hook for each webhook that the hooks of a plugin need. */
 function splitHook(plugin: LoadedPlugin, phase: "mutate" | "validate"): LoadedHook[] {
   const mustFollow = phase === "mutate" ? selectSameRequests : () => false;
-  return group(listHooks(plugin[phase]), differInVersions, mustFollow).flatMap((hooks) => joinHooks(hooks) ?? []);
+  return partition(listHooks(plugin[phase]), differInVersions, mustFollow).flatMap((hooks) => joinHooks(hooks) ?? []);
 }
 
 /** Puts each item into the first group without a conflict, but not into a group before an item that it must follow. */
-function group<T>(
+function partition<T>(
   items: readonly T[],
   conflict: (earlier: T, later: T) => boolean,
   mustFollow: (earlier: T, later: T) => boolean,
@@ -90,25 +96,26 @@ function selectSameRequests(a: LoadedHook | undefined, b: LoadedHook | undefined
 }
 
 function differInVersions(a: LoadedHook | undefined, b: LoadedHook | undefined): boolean {
-  return listOverlaps(a, b).some(
-    ([rule, other]) =>
-      (String(rule.apiVersions) !== String(other.apiVersions) && [rule, other].every(canHaveOtherVersions)) ||
-      (String(rule.apiGroups) !== String(other.apiGroups) && [rule, other].every(selectsEvents)),
-  );
+  return listOverlaps(a, b).some(([rule, other]) => {
+    const versionsDiffer = rule.apiVersions.join() !== other.apiVersions.join();
+    if (versionsDiffer && canHaveOtherVersions(rule) && canHaveOtherVersions(other)) return true;
+    const groupsDiffer = rule.apiGroups.join() !== other.apiGroups.join();
+    return groupsDiffer && selectsEvents(rule) && selectsEvents(other);
+  });
 }
 
 /** Returns the pairs of rules that select the same requests, if the API server converts them. */
 function listOverlaps(a: LoadedHook | undefined, b: LoadedHook | undefined): [Rule, Rule][] {
-  return (a?.rules ?? []).flatMap((rule) =>
-    (b?.rules ?? [])
-      .filter(
-        (other) =>
-          (overlap(rule.apiGroups, other.apiGroups) || [rule, other].every(selectsEvents)) &&
-          overlap(rule.operations, other.operations) &&
-          overlap(rule.resources, other.resources),
-      )
-      .map((other): [Rule, Rule] => [rule, other]),
-  );
+  const pairs: [Rule, Rule][] = [];
+  for (const rule of a?.rules ?? []) {
+    for (const other of b?.rules ?? []) {
+      const sharesGroup = overlap(rule.apiGroups, other.apiGroups) || (selectsEvents(rule) && selectsEvents(other));
+      if (sharesGroup && overlap(rule.operations, other.operations) && overlap(rule.resources, other.resources)) {
+        pairs.push([rule, other]);
+      }
+    }
+  }
+  return pairs;
 }
 
 /** Returns whether two lists of a rule select a common value. A value such as `pods/*` has two parts. */

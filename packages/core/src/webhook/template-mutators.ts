@@ -16,15 +16,16 @@ export function readsNamespaces(webhooks: readonly LoadedWebhook[]): boolean {
     .some((validating) => mutating.some((other) => needsLabels(other, validating)));
 }
 
+/** Returns whether `getsPods` needs the namespace's labels, and not just its name. */
 export function needsLabels(mutating: LoadedWebhook, validating: LoadedWebhook): boolean {
-  return listOpenRequirements(mutating, validating).some(({ key }) => key !== NAME_LABEL);
+  return listUncheckedRequirements(mutating, validating).some(({ key }) => key !== NAME_LABEL);
 }
 
 /**
  * Returns whether the API server will call a mutating webhook for the Pods of a workload that `validating` has received.
  * The `objectSelector` is not considered, because earlier mutators can change the labels of a Pod.
  *
- * @param labels - of the namespace; undefined if they are not known
+ * @param labels - the namespace's labels, or undefined if they are unknown
  */
 export function getsPods(
   mutating: LoadedWebhook,
@@ -32,22 +33,23 @@ export function getsPods(
   namespace: string,
   labels: Readonly<Record<string, string>> | undefined,
 ): "yes" | "no" | "maybe" {
-  const open = listOpenRequirements(mutating, validating);
-  const known = labels === undefined ? open.filter(({ key }) => key === NAME_LABEL) : open;
-  if (!matchesLabels(known, { ...labels, [NAME_LABEL]: namespace })) return "no";
+  const unchecked = listUncheckedRequirements(mutating, validating);
+  const checkable = labels === undefined ? unchecked.filter(({ key }) => key === NAME_LABEL) : unchecked;
+  if (!matchesLabels(checkable, { ...labels, [NAME_LABEL]: namespace })) return "no";
   const { matchConditions = [], disableDefaultExclusions: included = [] } = mutating.registration;
   const { matchConditions: met = [], disableDefaultExclusions = [] } = validating.registration;
+  // The default exclusions that apply to the mutating webhook, but not to the validating one.
   const excluded = disableDefaultExclusions.filter((name) => !included.includes(name));
   if (excluded.includes("kube-system") && namespace === "kube-system") return "no";
   const isCertain =
-    known.length === open.length &&
+    checkable.length === unchecked.length &&
     !excluded.includes("own-namespace") &&
     matchConditions.every((condition) => met.some((other) => isEqualData(condition, other)));
   return isCertain ? "yes" : "maybe";
 }
 
 /** Returns the requirements for a namespace that the API server has not already checked for `validating`. */
-function listOpenRequirements(mutating: LoadedWebhook, validating: LoadedWebhook): LabelRequirement[] {
+function listUncheckedRequirements(mutating: LoadedWebhook, validating: LoadedWebhook): LabelRequirement[] {
   const met = listRequirements(validating.registration.namespaceSelector);
   return listRequirements(mutating.registration.namespaceSelector).filter(
     (requirement) => !met.some((other) => isEqualData(requirement, other)),

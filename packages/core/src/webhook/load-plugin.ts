@@ -1,0 +1,142 @@
+import { createScopedCluster } from "../cluster/scoped-cluster.ts";
+import { type LocatedIssue, createIssue } from "../errors.ts";
+import { toFrozenData } from "../json/freeze.ts";
+import type { AdmissionRequest } from "../k8s/admission-review.ts";
+import type { Logger } from "../logger.ts";
+import type { AnyPluginDefinition, Plugin } from "../plugin/define-plugin.ts";
+import {
+  type Findings,
+  resolveAccess,
+  resolveConnections,
+  resolveHook,
+  resolvePolicyRules,
+} from "../plugin/resolve-definition.ts";
+import { runCheck } from "../plugin/run-check.ts";
+import { isStandardSchema, validateStandardConfig } from "../plugin/standard-schema.ts";
+import { type Validated, validateConfig } from "../plugin/validate-config.ts";
+import { findPluginIssues } from "../plugin/validate-definition.ts";
+import { closed, validateSchema } from "../plugin/validate-schema.ts";
+import type { Phase } from "./endpoint.ts";
+import { loadExceptions } from "./exceptions.ts";
+import { joinHooks } from "./join-hooks.ts";
+import type { LoadedHook, LoadedPlugin } from "./loaded-plugin.ts";
+import { validatesPods } from "./never-matching.ts";
+import {
+  type Enforcement,
+  type PluginEntry,
+  type PluginException,
+  pluginSettings,
+  type PodTemplates,
+} from "./options.ts";
+
+const entrySchema = { ...closed, properties: { plugin: {}, ...pluginSettings } };
+
+/** The name of a webhook, and the settings that its plugins inherit. */
+interface ParentWebhook {
+  readonly name: string;
+  readonly enforcement: Enforcement | undefined;
+  readonly podTemplates: PodTemplates | undefined;
+  readonly exceptions: readonly PluginException[];
+}
+
+/**
+ * Validates one entry in a webhook's `plugins`, and returns either the loaded plugin or its issues.
+ *
+ * @param at - the JSON pointer of the entry
+ */
+export async function loadPlugin(
+  entry: PluginEntry,
+  webhook: ParentWebhook,
+  at: string,
+  log: Logger,
+): Promise<LoadedPlugin | LocatedIssue[]> {
+  const { plugin, timeoutSeconds = Infinity, exceptions = [] } = entry;
+  const { enforcement = webhook.enforcement ?? "enforce" } = entry;
+  const { podTemplates = webhook.podTemplates ?? "off" } = entry;
+  const invalidPlugin = (message: string) => ({ code: "GW_PLUGIN_INVALID", pointer: at, message }) as const;
+  const errors = findPluginIssues(plugin);
+  if (errors.length > 0) return errors.map(invalidPlugin);
+  const { name, definition } = plugin;
+  const issues = validateSchema(entrySchema, entry, at);
+  const config = await loadConfig(plugin, at);
+  if ("issues" in config) return [...issues, ...config.issues];
+
+  const findings: Findings = { issues: [], warnings: [] };
+  const mutate = loadHooks(definition, "mutate", config.value, findings);
+  const validate = loadHooks(definition, "validate", config.value, findings);
+  const access = resolveAccess(definition, config.value, findings.issues);
+  const policyRules = resolvePolicyRules(definition, config.value, findings.issues);
+  const connections = resolveConnections(definition, config.value, findings.issues);
+  issues.push(...findings.issues.map((text) => invalidPlugin(`plugin "${name}": ${text}`)));
+  if (issues.length > 0) return issues;
+
+  const pluginLog = log.child({ plugin: name });
+  for (const text of findings.warnings) {
+    pluginLog.warn(
+      `${text}; ignore this warning if the cluster has a newer Kubernetes version that knows the resource`,
+    );
+  }
+  return Object.freeze<LoadedPlugin>({
+    name,
+    webhook: webhook.name,
+    definition,
+    config: config.value,
+    enforcement,
+    podTemplates: validatesPods({ validate }) ? podTemplates : "off",
+    exceptions: loadExceptions([...webhook.exceptions, ...exceptions], pluginLog),
+    timeoutMs: timeoutSeconds * 1000,
+    mutate,
+    validate,
+    reconcile: definition.reconcile,
+    access,
+    policyRules,
+    connections,
+    openCluster: createScopedCluster(name, access, undefined),
+    connect: undefined,
+    state: undefined,
+    log: pluginLog,
+    run: (code) => code(),
+  });
+}
+
+/** Resolves the hooks of one phase, and joins them. Each handler is wrapped to skip its exempt users. */
+function loadHooks(
+  definition: AnyPluginDefinition,
+  phase: Phase,
+  config: unknown,
+  findings: Findings,
+): LoadedHook | undefined {
+  const declared = definition[phase];
+  const hooks = [declared ?? []].flat().map((hook, index) => {
+    const path = Array.isArray(declared) ? `${phase}[${index}]` : phase;
+    const { exemptUsernames: usernames, ...resolved } = resolveHook(path, hook, config, findings);
+    const handle: LoadedHook["handle"] = (request, context) =>
+      usernames.includes((request as AdmissionRequest).userInfo.username ?? "")
+        ? undefined
+        : hook.handle(request, context);
+    return { ...resolved, exemptions: [{ rules: resolved.rules, usernames }], handle };
+  });
+  return joinHooks(hooks);
+}
+
+async function loadConfig({ name, config, definition }: Plugin, at: string): Promise<Validated> {
+  const pointer = `${at}/config`;
+  const { config: schema } = definition;
+  if (schema === undefined) {
+    if (config === undefined) return { value: undefined };
+    return { issues: [createIssue(pointer, `plugin "${name}" has no configuration`)] };
+  }
+  try {
+    const result = isStandardSchema(schema)
+      ? await validateStandardConfig(schema, config, pointer)
+      : validateConfig(schema, config, pointer);
+    if (!("value" in result)) return result;
+    const value = toFrozenData(result.value);
+    const issues = runCheck(definition, "checkConfig", [value], at);
+    return issues.length > 0 ? { issues } : { value };
+  } catch (error) {
+    const problem = isStandardSchema(schema) ? "cannot be used" : "is not a valid JSON Schema";
+    const message = `plugin "${name}": config ${problem}: ${(error as Error).message}`;
+    return { issues: [{ code: "GW_PLUGIN_INVALID", pointer: at, message }] };
+  }
+}
