@@ -50,7 +50,7 @@ describe("a function in reads", () => {
     "returns a function": [() => ({ get: () => 1 }), "must return JSON data, not a Function"],
   };
   for (const [title, [keep, cause]] of Object.entries(issues)) {
-    it(`fails only its own plugin, and only until the object changes, if it ${title}`, async () => {
+    it(`fails only its own plugin if it ${title}, and recovers when the object changes`, async () => {
       const { cluster, review } = await start({
         broken: (labels) => (labels?.["a"] === "1" ? keep() : labels?.["a"]),
         healthy: (labels) => labels?.["a"],

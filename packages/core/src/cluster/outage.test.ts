@@ -47,7 +47,7 @@ describe("the cache of a resource that the API server cannot serve", () => {
     expect(cache.isReady()).to.equal(true);
   });
 
-  it("is not ready between a 404 and learning whether the cluster has the resource", async () => {
+  it("stays unready after a 404 until discovery confirms that the resource isn't installed", async () => {
     const served = Promise.withResolvers<string[]>();
     const source = { ...createScriptedCluster(), listResources: () => served.promise };
     source.list = () => Promise.reject(failure(404));
@@ -61,7 +61,7 @@ describe("the cache of a resource that the API server cannot serve", () => {
 
   for (const [what, status, optional] of [
     ["if the resource is not optional", 500, false],
-    ["if a right is missing", 403, true],
+    ["if an RBAC permission is missing", 403, true],
   ] as const) {
     it(`stays unready ${what}`, async () => {
       const { clock } = await start(failure(status), optional);

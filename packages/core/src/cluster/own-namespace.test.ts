@@ -37,7 +37,7 @@ describe("a read with ownNamespace", () => {
     }
   });
 
-  it("is an error together with namespaces, and for a resource without namespaces", async () => {
+  it("is rejected in combination with namespaces, or for a cluster-scoped resource", async () => {
     const plugin = definePlugin({
       name: "records",
       reads: {

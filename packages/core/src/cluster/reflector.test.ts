@@ -67,7 +67,7 @@ describe("startReflector(options): Reflector", () => {
     [false, []],
     [true, ["namespaces"]],
   ] as const) {
-    it(`is stale after a 404 if the resource is ${optional ? "in the discovery" : "not optional"}`, () =>
+    it(`is stale after a 404 if the resource is ${optional ? "listed in discovery" : "not optional"}`, () =>
       watchedSource(
         async ({ clock, reflector }) => {
           await clock.advance(MINUTE);
@@ -96,7 +96,7 @@ describe("startReflector(options): Reflector", () => {
     );
   });
 
-  it("continues the watch from the last event after a reset connection", () =>
+  it("resumes the watch from the last event after a connection reset", () =>
     watchedSource(async ({ cluster, clock, reflector, names }) => {
       cluster.newest().send("ADDED", namespace("b", "11"));
       await settled();

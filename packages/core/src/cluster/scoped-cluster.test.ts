@@ -87,7 +87,7 @@ const expectRejection = (call: () => unknown, message: string, code = "GW_UNDECL
   expect(call).to.throw(GatewrightError, message).with.property("code", code);
 
 describe("createScopedCluster(plugin, access, backend): (scope) => Cluster", () => {
-  it("returns the objects of the cache, the username and the namespace, also in a dry run", async () => {
+  it("returns cached objects, the username and the namespace, even in a dry run", async () => {
     const { cluster, connection } = open({ dryRun: true });
     const kept = { name: "a", resourceVersion: "1" };
     expect(await cluster.get(NAMESPACES, "a")).to.deep.equal(kept);
@@ -97,7 +97,7 @@ describe("createScopedCluster(plugin, access, backend): (scope) => Cluster", () 
     expect(cluster.namespace).to.equal("gatewright-system");
   });
 
-  it("requests objects from the API server that the cache does not have", async () => {
+  it("falls back to the API server on a cache miss", async () => {
     const { cluster, connection, signal } = open();
     connection.objects["b"] = namespace("b", "2");
     const found = await cluster.get("v1/namespaces", "b");
@@ -124,7 +124,7 @@ describe("createScopedCluster(plugin, access, backend): (scope) => Cluster", () 
     expect(connection.calls).to.deep.equal([]);
   });
 
-  it("remembers a missing object only in names, with a current cache, and if the plugin cannot write it", async () => {
+  it("caches a miss only for a read-only object in `names`, while the cache is current", async () => {
     const countCalls = async (options: Parameters<typeof open>[1]) => {
       const { cluster, connection } = open({}, options);
       for (let count = 0; count < 3; count++) await cluster.get(NAMESPACES, "b");
@@ -138,7 +138,7 @@ describe("createScopedCluster(plugin, access, backend): (scope) => Cluster", () 
     expect(await countCalls({ selection, isCached: false })).to.equal(3);
   });
 
-  it("gets with the review's signal, and rejects a list and other names, with cache: false", async () => {
+  it("allows only get of the declared names with cache: false, and passes the review's signal", async () => {
     const { cluster, connection, signal } = open({}, { isCached: false, selection: { name: "a" } });
     connection.objects["a"] = namespace("a", "9");
     expect(await cluster.get(NAMESPACES, "a")).to.include({ resourceVersion: "9" });
@@ -274,7 +274,7 @@ describe("createScopedCluster(plugin, access, backend): (scope) => Cluster", () 
     expect(connection.calls).to.deep.equal([]);
   });
 
-  it("rejects writes in a dry run, writes without side effects, and late calls", () => {
+  it("rejects writes in a dry run, writes with sideEffects None, and late calls", () => {
     const dry = open({ dryRun: true });
     expectRejection(() => dry.cluster.create(QUOTAS, quota), "in a dry run", "GW_DRY_RUN_WRITE");
     expect(dry.misused).to.have.length(1);

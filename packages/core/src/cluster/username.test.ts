@@ -3,7 +3,7 @@ import { describe, it } from "mocha";
 import { createUsernameLookup } from "./username.ts";
 
 describe("createUsernameLookup(connection): () => Promise<string>", () => {
-  it("sends one request for all calls, and another after an error", async () => {
+  it("caches the username, but retries after an error", async () => {
     const results = [Promise.reject(new Error("not now")), Promise.resolve("alice")];
     const get = createUsernameLookup({ username: () => results.shift() ?? Promise.resolve("bob") });
     const rejected = await Promise.allSettled([get(), get()]);

@@ -16,15 +16,15 @@ describe("hasChanged(request, select)", () => {
 
   const cases: [string, unknown, unknown, boolean][] = [
     ["equal nested values", { a: [{ b: 1 }] }, toFrozenData({ a: [{ b: 1 }] }), false],
-    ["another order of keys", { a: 1, b: 2 }, { b: 2, a: 1 }, false],
+    ["reordered keys", { a: 1, b: 2 }, { b: 2, a: 1 }, false],
     ["null and an absent value", null, undefined, false],
     ["null and an absent key", { a: { b: null, constructor: null } }, { a: {} }, false],
-    ["another nested value", { a: [{ b: 1 }] }, { a: [{ b: 2 }] }, true],
-    ["another key", { a: 1 }, { a: 1, b: 1 }, true],
-    ["another order of a list", [1, 2], [2, 1], true],
-    ["a further null in a list", [1], [1, null], true],
+    ["a changed nested value", { a: [{ b: 1 }] }, { a: [{ b: 2 }] }, true],
+    ["an added key", { a: 1 }, { a: 1, b: 1 }, true],
+    ["a reordered list", [1, 2], [2, 1], true],
+    ["an extra null in a list", [1], [1, null], true],
     ["a list and an object", [], {}, true],
-    ["a number and its text", 1, "1", true],
+    ["a number and its string form", 1, "1", true],
     ...[{}, [], "", 0, false].map((empty): [string, unknown, unknown, boolean] => {
       return [`${JSON.stringify(empty)} and an absent value`, empty, undefined, true];
     }),
@@ -35,17 +35,17 @@ describe("hasChanged(request, select)", () => {
     });
   }
 
-  it("compares 10,000 levels", () => {
+  it("handles a nesting depth of 10,000", () => {
     const nest = (leaf: number): unknown => JSON.parse(`${"[".repeat(10_000)}${leaf}${"]".repeat(10_000)}`);
     expect([differs(nest(1), nest(1)), differs(nest(1), nest(2))]).to.deep.equal([false, true]);
   });
 
-  it("throws for values whose content it cannot see", () => {
+  it("throws for class instances such as a Set or a Promise", () => {
     expect(() => differs(new Set([1]), new Set([2]))).to.throw("cannot compare an instance of Set");
     expect(() => differs([Promise.resolve(1)], [Promise.resolve(2)])).to.throw("an instance of Promise");
   });
 
-  it("has a type that rejects unknown fields", () => {
+  it("rejects unknown fields at compile time", () => {
     const request = { object: { spec: 1 }, oldObject: { spec: 2 } };
     // @ts-expect-error -- the field does not exist
     expect(hasChanged(request, (object) => object.sepc)).to.equal(false);

@@ -67,13 +67,13 @@ describe("createPod(workload): AdmissionObject", () => {
     });
   }
 
-  it("differs from a real Pod of a StatefulSet, which reports review as a dry run", () => {
+  it("doesn't mistake a dry run of a real StatefulSet Pod for a template", () => {
     const labels = { "controller-revision-hash": "db-6c9b7f5d48" };
     const object = { metadata: { name: "db-0", generateName: "db-", labels } };
     expect(isFromPodTemplate({ dryRun: true, object })).to.equal(false);
   });
 
-  it("adds the requests that the API server derives from limits, also those of the Pod itself", () => {
+  it("adds the requests that the API server derives from limits, including Pod-level requests", () => {
     const requestsOf = (spec: object) => {
       const template = { spec: { containers: [{}], ...spec } };
       const pod = createPod({ kind: "Deployment", metadata: { name: "web" }, spec: { template } });

@@ -46,7 +46,7 @@ const hook = {
 } as const;
 
 describe("ConfigOf<S>, ConfigInput<S>", () => {
-  it("has keys with a default as required keys in context.config", () => {
+  it("makes keys with a default required in context.config", () => {
     same<
       Members<ConfigOf<typeof schema>>,
       Members<
@@ -61,7 +61,7 @@ describe("ConfigOf<S>, ConfigInput<S>", () => {
     same<ConfigOf<typeof schema>, { readonly mode: string }>(false);
   });
 
-  it("has keys with a default as optional keys for the plugin's user", () => {
+  it("makes keys with a default optional for the plugin's user", () => {
     same<
       Members<ConfigInput<typeof schema>>,
       Members<
@@ -74,7 +74,7 @@ describe("ConfigOf<S>, ConfigInput<S>", () => {
     >(true);
   });
 
-  it("are the types of `config` in handlers, and of the factory's argument", () => {
+  it("types `config` in handlers, and the factory's argument", () => {
     const wanting = definePlugin({
       name: "wanting",
       config: schema,

@@ -35,14 +35,14 @@ describe("resolveHook(path, hook, config, findings)", () => {
 
   const noKeys = 'validate.on: must have operations for at least one resource: { "v1/pods": ["CREATE", "UPDATE"] }';
   const wrong: Record<string, [on: unknown, ...messages: string[]]> = {
-    "no resource": [{}, noKeys],
+    "an empty `on`": [{}, noKeys],
     "a function that throws": [
       () => {
         throw new Error("no");
       },
       "validate.on threw: Error: no",
     ],
-    "a star together with other operations": [
+    "a wildcard combined with other operations": [
       { "v1/pods": ["CREATE", "*"] },
       'validate.on["v1/pods"]: "*" must be the only item',
     ],
@@ -75,7 +75,7 @@ describe("resolveHook(path, hook, config, findings)", () => {
     }
   });
 
-  it("rejects names that are not a list", () => {
+  it("rejects exemptUsernames that are not a list", () => {
     const findings = { issues: [], warnings: [] };
     const hook = { on: { "v1/pods": ["*"] }, handle() {}, exemptUsernames: () => "alice" };
     resolveHook("validate", hook as never, undefined, findings);
@@ -280,7 +280,7 @@ describe("resolveConnections(definition, config, issues)", () => {
     expect(resolve(undefined)).to.deep.equal([]);
   });
 
-  it("rejects texts that are not a URL, or have no port", () => {
+  it("rejects invalid URLs, and URLs without a known port", () => {
     const example = "https://scanner.security.svc or postgres://db.shop.svc:5432";
     const wrong = ["scanner", "scanner:8443", "postgres://db", "https://"];
     expect(resolve(wrong)).to.deep.equal(

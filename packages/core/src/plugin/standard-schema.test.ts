@@ -98,7 +98,7 @@ for (const [library, schema] of Object.entries(schemas)) {
 }
 
 describe("config as a Standard Schema", () => {
-  it("gives the types of the input to the user, and those of the output to the plugin", () => {
+  it("exposes the input type to the user, and the output type to the plugin", () => {
     const check = (config: { readonly max: number; readonly rules: readonly { readonly image: RegExp }[] }) => config;
     const withZod = definePlugin({
       name: "a",
@@ -164,7 +164,7 @@ describe("config as a Standard Schema", () => {
   const cases: [string, StandardConfigSchema, unknown, string[]][] = [
     ["another member of a union", union, { kind: "a", b: "" }, ["/b"]],
     ["a nullable object", z.object({ x: item.nullable() }), { x: { b: "" } }, ["/x/b"]],
-    ["a text or an object", z.object({ x: z.literal("all").or(item) }), { x: { b: "" } }, ["/x/b"]],
+    ["a union of a string and an object", z.object({ x: z.literal("all").or(item) }), { x: { b: "" } }, ["/x/b"]],
     ["a recursive schema", tree, { children: [{ children: [{ nmae: "" }] }] }, ["/children/0/children/0/nmae"]],
     ["a named schema", z.object({ x: item.meta({ id: "Item" }) }), { x: { b: "" } }, ["/x/b"]],
     ["an intersection", item.and(union), { kind: "b", a: "", b: "", c: "" }, ["/c"]],

@@ -101,7 +101,7 @@ describe("validateConfig(schema, input, pointer)", () => {
     expect(getIssues(undefined, broken)).to.have.length(1);
   });
 
-  it("throws for an invalid schema, also without a configuration", () => {
+  it("throws for an invalid schema, even without a configuration", () => {
     for (const a of [{ type: "text" }, { typ: "string" }, { enum: "a" }, "string"]) {
       const invalid = { type: "object", properties: { a } };
       expect(() => validateConfig(invalid, undefined, ""), JSON.stringify(a)).to.throw();

@@ -28,7 +28,7 @@ describe("findPluginIssues(plugin)", () => {
     ]);
   });
 
-  it("accepts all documented fields, also in frozen objects", () => {
+  it("accepts all documented fields, even in frozen objects", () => {
     const definition = {
       name: "whole",
       config: { type: "object", additionalProperties: false },
@@ -76,7 +76,7 @@ describe("findPluginIssues(plugin)", () => {
   const noHook = "validate: must be { on, handle }, or a list of them";
   const definitions: Record<string, [definition: unknown, ...messages: string[]]> = {
     "null instead of a definition": [null, noObject],
-    "no name": [{ validate: hook }, 'a plugin: "name" is missing'],
+    "a missing name": [{ validate: hook }, 'a plugin: "name" is missing'],
     "a name with capitals": [{ name: "NoHost", validate: hook }, `plugin "NoHost": ${dnsLabel}`],
   };
   const parts: Record<string, [parts: object, ...messages: string[]]> = {
@@ -85,17 +85,17 @@ describe("findPluginIssues(plugin)", () => {
       'validat: unknown key "validat" (did you mean "validate"?); known keys: name, description, config, reads, writes, ' +
         "policyRules, connects, checkConfig, checkConflicts, setup, ready, close, mutate, validate, reconcile",
     ],
-    "values that must be functions": [
+    "lifecycle hooks that aren't functions": [
       { setup: true, close: {}, validate: hook },
       "setup: must be a function",
       "close: must be a function",
     ],
     "a plugin without hooks": [{}, "needs mutate, validate or reconcile: add validate: { on, handle }"],
-    "a configuration that is no object": [
+    "a config schema whose type isn't object": [
       { config: { type: "string", additionalProperties: false }, validate: hook },
       'config.type: must be "object"',
     ],
-    "a configuration that may accept unknown keys": [
+    "a config schema without additionalProperties": [
       { config: { type: "object" }, validate: hook },
       'config: "additionalProperties" is missing',
     ],

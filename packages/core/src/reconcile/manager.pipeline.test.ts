@@ -139,7 +139,7 @@ describe("createPipeline({ reconcile, leaderElection })", () => {
 describe("createServer({ plugins that reconcile })", () => {
   const start = servers();
 
-  it("has metrics of the reconciled objects, and the RBAC rules for them", async () => {
+  it("exposes the reconcile metrics and the required RBAC rules", async () => {
     const { life, plugin } = reconciler();
     const { server } = await start([plugin], { cluster: () => createFakeCluster({ namespace: "default" }) });
     await until("the plugin has reconciled", () => life.length === 2);

@@ -5,7 +5,7 @@ import { settled } from "../../test/fake-clock.ts";
 import { asTest, configMap, namespace, noting, reconciling, SECOND } from "../../test/reconcile-fixture.ts";
 
 describe("startControllers(plugins, backend, options): ControllerManager", () => {
-  it("reconciles all objects at the start, and then each changed object", async () => {
+  it("reconciles all objects at startup, and then each changed object", async () => {
     const { handle, since } = noting();
     const { connection, close } = await reconciling({ handle });
     expect(since()).to.have.members(["default", "shop"]);
@@ -57,7 +57,7 @@ describe("startControllers(plugins, backend, options): ControllerManager", () =>
     await close();
   });
 
-  it("reconciles an object that `reads` ignores only once, if the plugin kept it before", async () => {
+  it("reconciles an object one last time when `reads` starts to ignore it", async () => {
     const { handle, since } = noting();
     const connection = createFakeCluster({ namespace: "default", objects: [namespace("shop", { ignored: "" })] });
     const { close } = await reconciling({ handle }, { connection });
@@ -137,7 +137,7 @@ describe("startControllers(plugins, backend, options): ControllerManager", () =>
     await close();
   });
 
-  it("has metrics of running, waiting and finished calls", async () => {
+  it("reports metrics for running, waiting and finished calls", async () => {
     const release = Promise.withResolvers<void>();
     const { clock, metric, close } = await reconciling({ handle: () => release.promise });
     expect(await metric("leader")).to.deep.equal([1]);

@@ -64,7 +64,7 @@ describe("WorkQueue", () => {
     await end();
   });
 
-  it("alternates between urgent keys and keys of addLowPriority()", async () => {
+  it("alternates between high-priority and low-priority keys", async () => {
     const { queue, begun, finishAll, end } = started();
     for (const key of ["a", "b", "c", "d"]) queue.addLowPriority(key);
     await settled();

@@ -30,8 +30,8 @@ async function enforcementOf(
   return applyExceptions(plugins, podRequest(facts), Date.now())[0]?.enforcement;
 }
 
-describe("the exceptions of a plugin", () => {
-  it("allow requests that the plugin denies, and are listed in the outcome", async () => {
+describe("a plugin exception", () => {
+  it("allows requests that the plugin denies, and is listed in the outcome", async () => {
     const until = inDays(60);
     const exceptions = [{ namespace: "default", reason, until }];
     const outcome = await reviewWith("validate", [{ plugin: nonroot, exceptions }]);
@@ -47,7 +47,7 @@ describe("the exceptions of a plugin", () => {
     ]);
   });
 
-  it("discard the plugin's changes", async () => {
+  it("discards the plugin's changes", async () => {
     const labels = plugin("labels", {
       mutate: ({ object }) => void (object.metadata.labels["x"] = "1"),
     });
@@ -58,7 +58,7 @@ describe("the exceptions of a plugin", () => {
     expect(await patchIn("shop")).to.have.length(1);
   });
 
-  it("have a metric with the days that are left, until they end", async () => {
+  it("reports its remaining days in a metric until it expires", async () => {
     const exceptions = [
       { namespace: "legacy-shop", reason, until: inDays(9) },
       { namespace: "team-*", name: "batch-*", reason, until: inDays(19) },
@@ -78,7 +78,7 @@ describe("the exceptions of a plugin", () => {
     expect(samples[0]?.labels).to.include({ webhook: "pods.example.com", plugin: "nonroot" });
   });
 
-  it("return warnings to users in the last 14 days, and end after their last day", async () => {
+  it("warns users during its last 14 days, and expires after its last day", async () => {
     const endingIn = (...days: number[]) =>
       enforcementOf(
         days.map((count) => ({ until: inDays(count) })),
@@ -91,7 +91,7 @@ describe("the exceptions of a plugin", () => {
     expect(await endingIn(-1)).to.equal("enforce");
   });
 
-  it("apply in addition to the exceptions of the webhook", async () => {
+  it("applies in addition to the exceptions of the webhook", async () => {
     const [shop, lab] = ["shop", "lab"].map((namespace) => ({
       namespace,
       reason,
@@ -109,7 +109,7 @@ describe("the exceptions of a plugin", () => {
     expect(enforcements("default")).to.deep.equal(["enforce", "enforce"]);
   });
 
-  it("compare `name` with the name, the generateName or the controller of an object", async () => {
+  it("compares `name` with the name, the generateName or the controller of an object", async () => {
     const owned = (name: string) => ({
       object: { metadata: { ownerReferences: [{ kind: "StatefulSet", name, controller: true }] } },
     });
@@ -130,7 +130,7 @@ describe("the exceptions of a plugin", () => {
     }
   });
 
-  it("apply to the Pods of a Job that a user created from a CronJob with an exception", async () => {
+  it("applies to the Pods of a Job that a user created from a CronJob with an exception", async () => {
     const job = (controller?: boolean) => ({
       metadata: { ownerReferences: [{ kind: "CronJob", name: "report", controller }] },
     });
@@ -154,7 +154,7 @@ describe("the exceptions of a plugin", () => {
     expect(await kindOf(() => Promise.reject(new Error("forbidden")))).to.equal("deny");
   });
 
-  it("do not apply to cluster-scoped objects and Namespaces", async () => {
+  it("does not apply to cluster-scoped objects and Namespaces", async () => {
     expect(await enforcementOf([{}], { namespace: "" })).to.equal("enforce");
     const resource = { group: "", version: "v1", resource: "namespaces" };
     // The request for a Namespace has its own name as namespace.
@@ -163,7 +163,7 @@ describe("the exceptions of a plugin", () => {
     expect(await enforcementOf([{}], { ...request, subResource: "finalize" })).to.equal("enforce");
   });
 
-  it("do not apply to resources in `mustReceive`", async () => {
+  it("does not apply to resources in `mustReceive`", async () => {
     const strict = definePlugin({
       name: "strict",
       validate: { on: { "*/*/*": ["*"] }, mustReceive: { resources: ["leases"] }, handle() {} },
@@ -173,7 +173,7 @@ describe("the exceptions of a plugin", () => {
     expect(await enforcementOf([{}], {}, strict)).to.equal("audit");
   });
 
-  it("are logged at the start if they have ended", async () => {
+  it("is logged at startup if it has expired", async () => {
     const log = createRecordingLogger();
     const exceptions = [{ namespace: "legacy-*", reason, until: inDays(-1) }];
     await loaded([{ plugin: nonroot, exceptions }], log);
@@ -181,7 +181,7 @@ describe("the exceptions of a plugin", () => {
     expect(log.lines[0]).to.deep.include({ level: "warn", plugin: "nonroot", ...exceptions[0] });
   });
 
-  it("are rejected without a reason or a valid date", async () => {
+  it("is rejected without a reason or a valid date", async () => {
     for (const [exception, pointer] of [
       [{ until: undefined }, ""],
       [{ until: "2027-11-31" }, "/until"],
@@ -198,7 +198,7 @@ describe("the exceptions of a plugin", () => {
 });
 
 describe("matchesGlob(pattern, text)", () => {
-  it("treats only the star as special, and compares the whole text", () => {
+  it("treats only * as a wildcard, and matches the whole string", () => {
     expect(matchesGlob("a.c", "abc")).to.be.false;
     expect(matchesGlob("a*b*b", "ab")).to.be.false;
     const letters = fc.array(fc.constantFrom("a", "b", "*"), { maxLength: 6 });

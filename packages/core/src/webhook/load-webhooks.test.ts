@@ -117,8 +117,11 @@ describe("loadWebhooks(webhooks, log)", () => {
   const name = "a webhook's name must be a domain name with at least three parts: pods.example.com";
   const none = '/webhooks: must have at least one webhook: { "pods.example.com": { plugins: [ … ] } }';
   const cases: Record<string, [webhooks: unknown, messages: string[]]> = {
-    "no webhooks": [undefined, [none]],
-    "a name of two parts": [{ "example.com": { plugins: [testPlugin] } }, [`/webhooks/example.com: ${name}`]],
+    "a configuration without webhooks": [undefined, [none]],
+    "a webhook name with only two segments": [
+      { "example.com": { plugins: [testPlugin] } },
+      [`/webhooks/example.com: ${name}`],
+    ],
     "an empty list of plugins": [{ [NAME]: { plugins: [] } }, [`${at}/plugins: must list at least one plugin`]],
     "a timeout of 31 s": [
       { [NAME]: { plugins: [testPlugin], timeoutSeconds: 31 } },
@@ -132,7 +135,7 @@ describe("loadWebhooks(webhooks, log)", () => {
       { [NAME]: { plugins: [testPlugin, { plugin: plugin("one", { mutate() {} }) }] } },
       [`${at}/plugins/1: this webhook already has a plugin named "one": list the second one in another webhook`],
     ],
-    "a configuration for a plugin without one": [
+    "a configuration for a plugin without a schema": [
       {
         [NAME]: {
           plugins: [(definePlugin({ name: "one", validate: hook }) as typeof configurable)({})],

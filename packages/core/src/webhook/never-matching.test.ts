@@ -118,7 +118,7 @@ describe("a setting of a webhook that only one of its plugins uses", () => {
     ]);
   });
 
-  it("is rejected without that plugin, if a command selects all plugins", async () => {
+  it("is rejected if the plugin that uses it isn't configured at all", async () => {
     const pointers = await listPointers(withPlugins({ ...webhook, plugins: [other] }, [other]));
     expect(pointers).to.deep.equal(["/webhooks/a.example.com/podTemplates"]);
   });

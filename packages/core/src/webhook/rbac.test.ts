@@ -34,7 +34,7 @@ describe("policyRules(plugins): PolicyRule[]", () => {
     expect(allRules([access([])], false)).to.deep.equal([]);
   });
 
-  it("returns one rule for each resource, with the methods of all plugins", () => {
+  it("returns one rule for each resource, with the verbs of all plugins", () => {
     const rules = policyRules([
       access(["v1/namespaces", "apps/v1/deployments"], { "v1/namespaces/status": ["update"] }),
       access(["v1/namespaces"], { "v1/namespaces": ["patch"], "v1/configmaps": ["create"] }),
@@ -64,7 +64,7 @@ describe("policyRules(plugins): PolicyRule[]", () => {
     ]);
   });
 
-  it("allows to read Jobs if an exception can be for the CronJob of a Job", () => {
+  it("allows reading Jobs if an exception could name a CronJob", () => {
     const rulesFor = (name: string, hasCluster?: boolean) =>
       policyRules([{ ...access([]), exceptions: [{ name } as LoadedException] }], hasCluster);
     const rule = { apiGroups: ["batch"], resources: ["jobs"], verbs: ["get"] };
@@ -95,7 +95,7 @@ describe("policyRules(plugins): PolicyRule[]", () => {
     ]);
   });
 
-  it("allows changes only of the names that the plugin reads", () => {
+  it("limits writes to the names that the plugin reads", () => {
     const writes = { "v1/secrets": ["create", "update"], "v1/secrets/status": ["patch"] } as const;
     const { access: all, ...plugin } = access([], writes);
     const reads = new Map([read("v1/secrets", ["a"])]);
