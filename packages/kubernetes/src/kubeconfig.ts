@@ -1,2 +1,2 @@
-/** Gives tools the login of a connection, for logs and port forwarding with `@kubernetes/client-node`. */
+/** Exposes a connection's `KubeConfig` to tools that read logs and forward ports with `@kubernetes/client-node`. */
 export { loadKubeConfig } from "./client/load-kube-config.ts";

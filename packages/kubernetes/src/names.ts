@@ -1,4 +1,4 @@
-// The defaults of names. A server and its RBAC rules must use the same ones.
+// Default object names, defined in one place because a server and its RBAC rules must agree on them.
 
 const DEFAULT_NAME = "gatewright";
 

@@ -9,7 +9,7 @@ const SET_OWNER = ["patch", "delete"];
 
 /** Returns the name of the Lease for leader election. Only the replica that holds this Lease registers the webhooks. */
 export function getLeaseName(name: string): string {
-  // A namespace can have several registrations.
+  // Include the name, because a namespace can have several registrations.
   return `${name}-registration`;
 }
 
@@ -52,10 +52,10 @@ export function registrationPolicyRules(options: RegistrationAccess = {}): {
           resourceNames: [deployment],
         }),
       ),
-      // Not in the Role, which an uninstall can delete before these objects.
+      // These rules can't go in the Role, because an uninstall may delete the Role before these objects.
       { apiGroups: [""], resources: ["services"], verbs: READ, resourceNames: [service] },
       { apiGroups: [""], resources: ["serviceaccounts"], verbs: READ, resourceNames: [deployment] },
-      // A rule without names would allow all CustomResourceDefinitions.
+      // Omit the rule if there are no conversions: empty `resourceNames` would allow all CustomResourceDefinitions.
       ...(crds.length === 0 ? [] : [crdRule]),
     ],
     namespace: [

@@ -21,8 +21,9 @@ export {
   type Rollout,
   setUnregistered,
 } from "./registration/deployment.ts";
-export { findForbiddenExclusions, type InstallationRef } from "./configurations/exclusions.ts";
-export { findRegistrationOwner, type InstallationNames } from "./registration/find-owner.ts";
+export { findForbiddenExclusions } from "./configurations/check-exclusions.ts";
+export type { InstallationRef } from "./configurations/exclusions.ts";
+export { ensureRegistrationOwner, type InstallationNames } from "./registration/ensure-owner.ts";
 export { getServiceError, getTemplate, type Pod } from "./registration/service.ts";
 export {
   type RegistrationSettings,

@@ -7,12 +7,12 @@ import type { SelfManagedCertificateOptions } from "../src/certificates/open-cer
 import { selfManagedCertificate } from "../src/certificates/self-managed-certificate.ts";
 import { CONFIGURATIONS } from "../src/configurations/webhook-configurations.ts";
 
-const AS = { fieldManager: "test" };
+const AS_TEST = { fieldManager: "test" };
 const secret = { name: "hook-tls", namespace: "default" };
 
 /**
- * Opens the certificate of the Service `default/hook` as several servers do, and changes its Secret and its registered
- * webhook as a user does.
+ * Returns helpers that open the certificate of the Service `default/hook` like a server, and that edit its Secret and
+ * its registered webhook like a user.
  */
 export function certificateServers(connection: ClusterConnection) {
   const lines: string[] = [];
@@ -52,7 +52,7 @@ export function certificateServers(connection: ClusterConnection) {
     async write(data: CertificateData): Promise<void> {
       const found = await read();
       const method = found === undefined ? "create" : "update";
-      await connection[method](SECRETS, encodeSecret(secret, found, data), AS);
+      await connection[method](SECRETS, encodeSecret(secret, found, data), AS_TEST);
     },
     remove: () => connection.delete(SECRETS, secret.name, { namespace: secret.namespace }),
     /** Registers a webhook that calls the Service. */
@@ -72,7 +72,7 @@ export function certificateServers(connection: ClusterConnection) {
         metadata: { name: "hook" },
         webhooks: [webhook],
       };
-      await connection.apply(CONFIGURATIONS.validate, configuration, AS);
+      await connection.apply(CONFIGURATIONS.validate, configuration, AS_TEST);
     },
   };
 }

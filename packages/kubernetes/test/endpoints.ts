@@ -17,7 +17,7 @@ export const pods: Rule = {
 export function endpoint(
   name: string,
   phase: "mutate" | "validate",
-  more: Partial<WebhookEndpoint> = {},
+  overrides: Partial<WebhookEndpoint> = {},
 ): WebhookEndpoint {
   return {
     name,
@@ -28,6 +28,6 @@ export function endpoint(
     failurePolicy: "Fail",
     timeoutSeconds: 10,
     plugins: ["a-plugin"],
-    ...more,
+    ...overrides,
   };
 }

@@ -3,32 +3,36 @@ import { createServer, type RequestListener } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { ClusterConnection } from "@gatewright/core";
 import { afterEach } from "mocha";
+import { createConnectionPools } from "../src/client/connection-pools.ts";
 import { createConnection } from "../src/client/connection.ts";
 import type { CredentialProvider } from "../src/client/credentials.ts";
-import { createHttpClient, createConnectionPools } from "../src/client/http-client.ts";
+import { createHttpClient } from "../src/client/http-client.ts";
 
 /** A test server that responds like a broken API server, and a connection to it. */
-export interface OddServer {
+export interface FaultyServer {
   url: string;
   cluster: ClusterConnection;
   close(): Promise<void>;
 }
 
 /** Returns a function that starts broken API servers in a test. The servers are closed after each test. */
-export function useOddServers(): typeof startOddServer {
-  const started: OddServer[] = [];
+export function useFaultyServers(): typeof startFaultyServer {
+  const started: FaultyServer[] = [];
   afterEach(async () => {
-    for (const odd of started.splice(0)) await odd.close();
+    for (const faulty of started.splice(0)) await faulty.close();
   });
   return async (...options) => {
-    const odd = await startOddServer(...options);
-    started.push(odd);
-    return odd;
+    const faulty = await startFaultyServer(...options);
+    started.push(faulty);
+    return faulty;
   };
 }
 
 /** Starts an HTTP server on 127.0.0.1 and connects to it. */
-async function startOddServer(listener: RequestListener, { timeoutMs = 5_000, prefix = "" } = {}): Promise<OddServer> {
+async function startFaultyServer(
+  listener: RequestListener,
+  { timeoutMs = 5_000, prefix = "" } = {},
+): Promise<FaultyServer> {
   const server = createServer(listener).listen(0, "127.0.0.1");
   await once(server, "listening");
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}${prefix}`;

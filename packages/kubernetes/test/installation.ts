@@ -29,7 +29,7 @@ const rolledOut = {
 
 const labels = { app: "gatewright" };
 
-/** Returns the Service of the servers, with changes of its `spec`. */
+/** Returns the servers' Service, with `changes` merged into its `spec`. */
 export function service(changes: object = {}) {
   const metadata = { name: "gatewright", namespace: NAMESPACE };
   const spec = { selector: labels, ports: [{ port: 443, targetPort: 8443 }], ...changes };
@@ -46,14 +46,13 @@ export function installation(status: object = {}): ClusterConnection {
     spec: { replicas: 2 },
     status: { ...rolledOut, ...status },
   };
-  const kind = "ClusterRole";
   return createFakeCluster({
     objects: [
       { apiVersion: "v1", kind: "Namespace", metadata: { name: NAMESPACE } },
       deployment,
       service(),
       { apiVersion: "v1", kind: "ServiceAccount", metadata },
-      { apiVersion: "rbac.authorization.k8s.io/v1", kind, metadata: { name: "gatewright" } },
+      { apiVersion: "rbac.authorization.k8s.io/v1", kind: "ClusterRole", metadata: { name: "gatewright" } },
     ],
   });
 }
@@ -66,15 +65,18 @@ export function scale(connection: ClusterConnection, replicas: number): Promise<
 }
 
 /** Changes the status of Gatewright's Deployment, to simulate a rollout. */
-export async function roll(connection: ClusterConnection, status: object): Promise<void> {
+export async function setRolloutStatus(connection: ClusterConnection, status: object): Promise<void> {
   const found = await connection.get(DEPLOYMENTS, "gatewright", { namespace: NAMESPACE });
   const rolled = { ...found, status: { ...rolledOut, ...status } } as KubernetesObject;
   await connection.update(`${DEPLOYMENTS}/status`, rolled, AS_TEST);
 }
 
 /** Changes the ValidatingWebhookConfiguration, as a user would do. */
-export function change(connection: ClusterConnection, by: (object: LiveConfiguration) => void): Promise<void> {
-  return edit<LiveConfiguration>(connection, CONFIGURATIONS.validate, "gatewright", by);
+export function editConfiguration(
+  connection: ClusterConnection,
+  mutate: (object: LiveConfiguration) => void,
+): Promise<void> {
+  return edit<LiveConfiguration>(connection, CONFIGURATIONS.validate, "gatewright", mutate);
 }
 
 type Registered = Awaited<ReturnType<typeof registered>>;
@@ -100,12 +102,12 @@ export function useServers(): {
   afterEach(async () => {
     for (const { registration } of running.splice(0)) await registration.close();
   });
-  const own = (): TestCertificate => {
+  const getCertificate = (): TestCertificate => {
     if (certificate === undefined) throw new Error("no test runs");
     return certificate;
   };
   return {
-    certificate: own,
+    certificate: getCertificate,
     async start(connection, options = {}) {
       const deployment = { name: "gatewright", namespace: NAMESPACE };
       const pod = `gatewright-${randomUUID()}`;
@@ -117,7 +119,7 @@ export function useServers(): {
       }
       const server = await startRegistering({
         connection,
-        certificate: own(),
+        certificate: getCertificate(),
         pod,
         ...(options.url === undefined && { deployment }),
         ...options,

@@ -12,10 +12,10 @@ const GROUPS = ["system:serviceaccounts", `system:serviceaccounts:${NAMESPACE}`]
 const RBAC = "rbac.authorization.k8s.io";
 
 /** A URL on which no server listens, so every call of a webhook fails immediately. */
-const DEAD = "https://127.0.0.1:9";
+const UNREACHABLE_URL = "https://127.0.0.1:9";
 
 /** Test webhooks for an outage: they match all requests, and no server handles them. */
-const worst: readonly WebhookEndpoint[] = [
+const catchAllEndpoints: readonly WebhookEndpoint[] = [
   endpoint("all.example.com", "mutate", { rules: [everything] }),
   endpoint("all.example.com", "validate", { rules: [everything] }),
 ];
@@ -33,21 +33,15 @@ export interface RealInstallation {
   install(): Promise<void>;
   start(endpoints?: readonly WebhookEndpoint[], certificate?: TestCertificate): Promise<Registering>;
   /** Checks by a dry run whether the webhooks allow writes of other objects. */
-  isFree(): Promise<boolean>;
+  allowsWrites(): Promise<boolean>;
   stop(): Promise<void>;
 }
 
 export async function startRealInstallation(): Promise<RealInstallation> {
   const plane = await startControlPlane({ users: { [ACCOUNT]: GROUPS } });
   const certificate: TestCertificate = await issueFor("127.0.0.1");
-  const connections: ClusterConnection[] = [];
   const calls: string[] = [];
-  const connect = async (): Promise<ClusterConnection> => {
-    const made = await connectCluster({ kubeconfig: plane.kubeconfigFor(ACCOUNT) });
-    connections.push(made);
-    return made;
-  };
-  const connection = recordCalls(await connect(), calls);
+  const connection = recordCalls(await connectCluster({ kubeconfig: plane.kubeconfigFor(ACCOUNT) }), calls);
   const deployments = `/apis/apps/v1/namespaces/${NAMESPACE}/deployments`;
   return {
     plane,
@@ -59,27 +53,27 @@ export async function startRealInstallation(): Promise<RealInstallation> {
       const input = { apiVersion: "v1", kind: "List", items: [namespace, ...rbac(), deployment] };
       const { exitCode, stderr } = await plane.kubectl(["apply", "-f", "-"], { input });
       if (exitCode !== 0) throw new Error(stderr);
-      await untilReady(plane);
+      await markPodsReady(plane);
       await waitUntil(
         async () => (await plane.request(`${deployments}/gatewright`)).body.status.availableReplicas === 2,
         { what: "the Deployment to be available" },
       );
     },
-    start: (endpoints = worst, own = certificate) =>
+    start: (endpoints = catchAllEndpoints, own = certificate) =>
       startRegistering({
         connection,
         certificate: own,
         endpoints,
-        url: DEAD,
+        url: UNREACHABLE_URL,
         deployment: { name: "gatewright", namespace: NAMESPACE },
       }),
-    async isFree() {
+    async allowsWrites() {
       const body = { metadata: { name: "probe" } };
       const path = "/api/v1/namespaces/default/configmaps?dryRun=All";
       return (await plane.request(path, { body })).status === 201;
     },
     async stop() {
-      for (const opened of connections) await opened.close();
+      await connection.close();
       await plane.stop();
     },
   };
@@ -89,7 +83,7 @@ function rbac(): object[] {
   const { cluster, namespace } = registrationPolicyRules();
   const subjects = [{ kind: "ServiceAccount", name: "gatewright", namespace: NAMESPACE }];
   const apiVersion = `${RBAC}/v1`;
-  const pair = (prefix: "Cluster" | "", metadata: object, rules: object[]): object[] => {
+  const roleWithBinding = (prefix: "Cluster" | "", metadata: object, rules: object[]): object[] => {
     const roleRef = { apiGroup: RBAC, kind: `${prefix}Role`, name: "gatewright" };
     return [
       { apiVersion, kind: `${prefix}Role`, metadata, rules },
@@ -97,7 +91,10 @@ function rbac(): object[] {
     ];
   };
   const name = "gatewright";
-  return [...pair("Cluster", { name }, cluster), ...pair("", { name, namespace: NAMESPACE }, namespace)];
+  return [
+    ...roleWithBinding("Cluster", { name }, cluster),
+    ...roleWithBinding("", { name, namespace: NAMESPACE }, namespace),
+  ];
 }
 
 const labels = { app: "gatewright" };
@@ -113,7 +110,7 @@ const deployment = {
 };
 
 /** Sets the status of the Deployment's pods to ready, because the test cluster has no kubelet. */
-async function untilReady(plane: ControlPlane): Promise<void> {
+async function markPodsReady(plane: ControlPlane): Promise<void> {
   const path = `/api/v1/namespaces/${NAMESPACE}/pods`;
   const pods = await waitUntil(
     async () => {

@@ -37,7 +37,7 @@ export async function issueFor(...hosts: string[]): Promise<TestCertificate> {
 /** A running registration of webhooks in a test, without a webhook server. */
 export interface Registering {
   readonly registration: Registration;
-  /** Lines of the log, such as `info: the webhooks are registered`, followed by the fields as JSON. */
+  /** Log lines, such as `info: registered the webhooks`, followed by the fields as JSON. */
   readonly lines: string[];
   /** Reasons why the server is not ready. Tests can change them. */
   readonly unready: string[];
@@ -45,7 +45,7 @@ export interface Registering {
   trust(ca: string): void;
   metric(name: string): Promise<number | undefined>;
   /** Resolves when a line of the log contains this text. */
-  says(text: string): Promise<void>;
+  untilLogged(text: string): Promise<void>;
 }
 
 export interface RegisteringOptions extends RegisterWebhooksOptions {
@@ -65,9 +65,9 @@ export interface RegisteringOptions extends RegisterWebhooksOptions {
 }
 
 /** Starts the registration of webhooks for a test, with short times between the checks. */
-export async function startRegistering(given: RegisteringOptions): Promise<Registering> {
-  const { connection, certificate, unready = [], roleNamespaces, ...options } = given;
-  const { endpoints = [endpoint("a.example.com", "validate")] } = given;
+export async function startRegistering(options: RegisteringOptions): Promise<Registering> {
+  const { connection, certificate, unready = [], roleNamespaces, ...overrides } = options;
+  const { endpoints = [endpoint("a.example.com", "validate")], conversions = [] } = options;
   const lines: string[] = [];
   const log = recorder(lines);
   let { ca } = certificate;
@@ -83,11 +83,11 @@ export async function startRegistering(given: RegisteringOptions): Promise<Regis
   } as unknown as CertificateSource;
   const registry = new Registry();
   const registration = await startRegistration(
-    { settleSeconds: 0, ...options },
+    { settleSeconds: 0, ...overrides },
     {
       connection: async () => connection,
       endpoints,
-      conversions: given.conversions ?? [],
+      conversions,
       port: 8443,
       certificate: source,
       log,
@@ -95,7 +95,7 @@ export async function startRegistering(given: RegisteringOptions): Promise<Regis
       unready: async () => unready,
       roleNamespaces,
     },
-    { pod: `pod-${randomUUID()}`, retryMs: 50, ...options },
+    { pod: `pod-${randomUUID()}`, retryMs: 50, ...overrides },
   );
   return {
     registration,
@@ -109,7 +109,7 @@ export async function startRegistering(given: RegisteringOptions): Promise<Regis
       const found = await registry.getSingleMetric(`gatewright_registration_${name}`)?.get();
       return found?.values[0]?.value;
     },
-    async says(text) {
+    async untilLogged(text) {
       const what = `the log to say "${text}"`;
       await waitUntil(() => lines.some((line) => line.includes(text)), { what, timeoutMs: 15_000 });
     },

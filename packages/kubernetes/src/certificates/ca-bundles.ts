@@ -12,7 +12,7 @@ type Configuration = KubernetesObject & {
  * @internal
  */
 export interface RegisteredBundle {
-  /** The webhook in messages: `ValidatingWebhookConfiguration gatewright, webhook pods.example.com`. */
+  /** Identifies the webhook in messages: `ValidatingWebhookConfiguration gatewright, webhook pods.example.com`. */
   readonly where: string;
   /** The name or address that the certificate must be valid for. */
   readonly host: string;
@@ -35,11 +35,7 @@ export async function listRegisteredBundles(
   const configurations: readonly Configuration[] = lists.flatMap(({ items }) => items);
   return configurations.flatMap(({ kind, metadata, webhooks = [] }) =>
     webhooks
-      .map(({ name = "", clientConfig = {} }) => ({
-        where: `${kind} ${metadata?.name ?? ""}, webhook ${name}`,
-        host: getCalledHost(clientConfig),
-        caBundle: Buffer.from(clientConfig.caBundle ?? "", "base64").toString(),
-      }))
+      .map(({ name = "", clientConfig }) => toBundle(`${kind} ${metadata?.name ?? ""}, webhook ${name}`, clientConfig))
       .filter(({ host }) => hosts.includes(host)),
   );
 }
@@ -57,13 +53,16 @@ export async function listConversionBundles(
 ): Promise<RegisteredBundle[]> {
   const { items } = await connection.list(CRDS, { transform: withoutSchemas, timeoutMs: 60_000 });
   return (items as readonly LiveCrd[])
-    .map(({ metadata, spec }) => {
-      const { clientConfig = {} } = spec?.conversion?.webhook ?? {};
-      return {
-        where: `CustomResourceDefinition ${metadata?.name ?? ""}`,
-        host: getCalledHost(clientConfig),
-        caBundle: Buffer.from(clientConfig.caBundle ?? "", "base64").toString(),
-      };
-    })
+    .map(({ metadata, spec }) =>
+      toBundle(`CustomResourceDefinition ${metadata?.name ?? ""}`, spec?.conversion?.webhook?.clientConfig),
+    )
     .filter(({ host }) => hosts.includes(host));
+}
+
+function toBundle(where: string, clientConfig: ClientConfig = {}): RegisteredBundle {
+  return {
+    where,
+    host: getCalledHost(clientConfig),
+    caBundle: Buffer.from(clientConfig.caBundle ?? "", "base64").toString(),
+  };
 }

@@ -1,7 +1,7 @@
 import type { KubernetesObject } from "@gatewright/core";
 import { type CertificateData, readCertificate, readSigningCa } from "@gatewright/core/tls";
 
-/** The resource name of Secrets, for calls of a `ClusterConnection`. @internal */
+/** The resource key of Secrets. @internal */
 export const SECRETS = "v1/secrets";
 
 /** The values of `data` are in base64. @internal */
@@ -17,7 +17,7 @@ export function isManagedByGatewright({ metadata }: KubernetesObject): boolean {
 
 /** Returns the data of a certificate Secret as text, by key. A missing Secret has no keys. @internal */
 export function decodeSecret(secret: Secret | undefined): CertificateData {
-  return convert(secret?.data ?? {}, (text) => Buffer.from(text, "base64").toString());
+  return mapValues(secret?.data ?? {}, (text) => Buffer.from(text, "base64").toString());
 }
 
 /**
@@ -26,23 +26,23 @@ export function decodeSecret(secret: Secret | undefined): CertificateData {
  */
 export function encodeSecret(
   { name, namespace }: { name: string; namespace: string },
-  found: Secret | undefined,
+  existing: Secret | undefined,
   data: CertificateData,
 ): Secret {
-  const labels = { ...found?.metadata?.labels, [MANAGED_BY]: "gatewright" };
+  const labels = { ...existing?.metadata?.labels, [MANAGED_BY]: "gatewright" };
   return {
     apiVersion: "v1",
     kind: "Secret",
     type: "kubernetes.io/tls",
-    // The type of an existing Secret cannot be changed.
-    ...found,
-    metadata: { ...found?.metadata, name, namespace, labels },
-    data: convert(data, (text) => Buffer.from(text).toString("base64")),
+    // Let an existing Secret override the type above, because the type is immutable.
+    ...existing,
+    metadata: { ...existing?.metadata, name, namespace, labels },
+    data: mapValues(data, (text) => Buffer.from(text).toString("base64")),
   };
 }
 
-function convert(data: CertificateData, by: (text: string) => string): CertificateData {
-  return Object.fromEntries(Object.entries(data).map(([key, text]) => [key, by(text)]));
+function mapValues(data: CertificateData, transform: (text: string) => string): CertificateData {
+  return Object.fromEntries(Object.entries(data).map(([key, text]) => [key, transform(text)]));
 }
 
 /** Returns the DNS names of a Service in the cluster. API servers use the first name. @internal */
@@ -51,7 +51,7 @@ export function getServiceHosts(name: string, namespace: string): string[] {
   return [`${host}.svc`, host, `${host}.svc.cluster.local`];
 }
 
-/** Returns 2 if the data has a usable certificate and a CA that can sign the next one, 1 if one of them is missing. */
+/** Counts how many of the two parts are usable: the serving certificate, and a CA that can sign the next one. */
 export function countUsableParts(data: CertificateData): number {
   return [readCertificate(data), readSigningCa(data)].filter((part) => part !== undefined).length;
 }

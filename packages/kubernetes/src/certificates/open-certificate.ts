@@ -1,15 +1,17 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
-import { type CertificateProvider, ClusterError, GatewrightError } from "@gatewright/core";
+import { type ClusterConnection, ClusterError, GatewrightError } from "@gatewright/core";
 import {
   type Certificate,
+  type CertificateContext,
   type CertificateData,
+  type CertificateSource,
   findTrustError,
   renewCertificate,
   toCanonicalHosts,
   verifyCertificate,
 } from "@gatewright/core/tls";
-import { startCache } from "@gatewright/core/cluster";
+import { type Cache, startCache } from "@gatewright/core/cluster";
 import { getCertificateNames } from "../names.ts";
 import { listRegisteredBundles } from "./ca-bundles.ts";
 import {
@@ -40,134 +42,189 @@ export interface SelfManagedCertificateOptions {
   hosts?: readonly string[] | undefined;
 }
 
-interface Current {
+interface LoadedCertificate {
   readonly data: CertificateData;
   readonly certificate: Certificate;
 }
 
-/** If a server cannot read or write its certificate Secret for this many milliseconds, its start fails. */
-const START_MS = 30_000;
+/** Startup fails if the server can't read or write the Secret for this long. */
+const STARTUP_TIMEOUT_MS = 30_000;
 const RETRY_MS = 2_000;
-/** Time between two checks of the certificate, in milliseconds. The server also checks it after each change. */
-const CHECK_MS = 10_000;
+/** Interval between periodic syncs. A change to the Secret triggers a sync immediately. */
+const SYNC_INTERVAL_MS = 10_000;
 
 /** Implements `selfManagedCertificate`. */
-export function createProvider(options: SelfManagedCertificateOptions): CertificateProvider {
-  return async ({ connection: connect, log, onReload, onError }) => {
-    const connection = await connect();
+export async function openCertificate(
+  options: SelfManagedCertificateOptions,
+  context: CertificateContext,
+): Promise<CertificateSource> {
+  const manager = new CertificateManager(options, await context.connection(), context);
+  await manager.start();
+  // Return a plain object, which callers can spread.
+  return {
+    current: () => manager.certificate,
+    caBundle: () => manager.caBundle,
+    onChange: (listener) => manager.onChange(listener),
+    close: () => manager.close(),
+  };
+}
+
+/** Keeps this replica's certificate in sync with the Secret that all replicas share. */
+class CertificateManager {
+  readonly #connection: ClusterConnection;
+  readonly #context: CertificateContext;
+  readonly #secret: { name: string; namespace: string };
+  readonly #hosts: readonly string[];
+  readonly #listeners = new Set<(certificate: Certificate) => void>();
+  #loaded: LoadedCertificate | undefined;
+  #cache: Cache | undefined;
+  #syncLoop: Promise<void> | undefined;
+  /** Aborted to interrupt the wait between two syncs. */
+  #wakeUp = new AbortController();
+  #isClosed = false;
+
+  constructor(options: SelfManagedCertificateOptions, connection: ClusterConnection, context: CertificateContext) {
     const { service, secret: secretName } = getCertificateNames(options);
     const serviceNamespace = options.service?.namespace;
     const namespace = options.secret?.namespace ?? serviceNamespace ?? connection.namespace;
-    const secret = { name: secretName, namespace };
     const serviceHosts = getServiceHosts(service, serviceNamespace ?? namespace);
-    const hosts = toCanonicalHosts([...serviceHosts, ...(options.hosts ?? [])]);
-    const listeners = new Set<(certificate: Certificate) => void>();
-    let current: Current | undefined;
+    this.#connection = connection;
+    this.#context = context;
+    this.#secret = { name: secretName, namespace };
+    this.#hosts = toCanonicalHosts([...serviceHosts, ...(options.hosts ?? [])]);
+  }
 
-    /** Returns whether the server must replace the data in the Secret by its own data. */
-    const mustRestore = async (own: CertificateData, stored: CertificateData): Promise<boolean> => {
-      const [ownParts, storedParts] = [countUsableParts(own), countUsableParts(stored)];
-      if (ownParts !== storedParts) return ownParts > storedParts;
-      const { "tls.crt": ownCert = "", "ca.crt": caBundle } = own;
-      const { "tls.crt": storedCert = "" } = stored;
-      if (findTrustError(storedCert, { caBundle }) === undefined) return false;
-      // The CA is unknown. For example, a new replica has created it, because the Secret was deleted.
-      const callers = await listRegisteredBundles(connection, hosts);
-      const countTrusting = (cert: string) =>
-        callers.filter((caller) => findTrustError(cert, caller) === undefined).length;
-      return countTrusting(ownCert) > countTrusting(storedCert);
-    };
+  /** Available once `start` has resolved. */
+  get certificate(): Certificate {
+    return (this.#loaded as LoadedCertificate).certificate;
+  }
 
-    /** Writes the Secret. Returns false if another client has changed the Secret at the same time. */
-    const write = async (found: Secret | undefined, data: CertificateData): Promise<boolean> => {
-      const method = found === undefined ? "create" : "update";
-      try {
-        const changed = encodeSecret(secret, found, data);
-        await connection[method](SECRETS, changed, { fieldManager: "gatewright" });
-        return true;
-      } catch (error) {
-        const { status } = error as { status?: number };
-        if (status === 409 || (status === 404 && method === "update")) return false;
-        throw error;
-      }
-    };
+  get caBundle(): string | undefined {
+    return this.#loaded?.data["ca.crt"];
+  }
 
-    /** Reads the certificate from the Secret. Creates, renews or restores the certificate if necessary. */
-    const check = async (): Promise<void> => {
-      const found: Secret | undefined = await connection.get(SECRETS, secret.name, { namespace });
-      if (found !== undefined && !isManagedByGatewright(found)) {
-        throw new GatewrightError(
-          "GW_CERTIFICATE",
-          `Secret ${namespace}/${secret.name} was not created by Gatewright: the label ${MANAGED_BY}=gatewright is missing. ` +
-            "To use its certificate, set tls.files. Otherwise, set another tls.secret.name, " +
-            "or add the label to let Gatewright replace the certificate",
-        );
-      }
-      const stored = decodeSecret(found);
-      const before = current;
-      const isChanged = before !== undefined && !isDeepStrictEqual(before.data, stored);
-      const isRestored = isChanged && (await mustRestore(before.data, stored));
-      const data = await renewCertificate(isRestored ? before.data : stored, hosts);
-      if (data !== stored) {
-        // All replicas use the certificate of the fastest one.
-        if (!(await write(found, data))) return check();
-        if (isRestored) log.warn({ secret }, "restored the certificate in its Secret");
-        else log.info({ secret }, "stored a new certificate in its Secret");
-      }
-      const { "tls.crt": cert = "", "tls.key": key = "", "ca.crt": caBundle } = data;
-      const isSame = cert === before?.data["tls.crt"];
-      const certificate = isSame ? before.certificate : verifyCertificate({ cert, key });
-      current = { data, certificate };
-      if (before === undefined || (isSame && caBundle === before.data["ca.crt"])) return;
-      if (!isSame) onReload(certificate);
-      for (const listener of listeners) listener(certificate);
-    };
+  async start(): Promise<void> {
+    const { log } = this.#context;
+    await this.#initialSync();
+    this.#cache = startCache({ connection: this.#connection, resource: SECRETS, selection: this.#secret, log });
+    this.#cache.subscribe(() => this.#wakeUp.abort());
+    this.#syncLoop = this.#syncUntilClosed();
+  }
 
+  onChange(listener: (certificate: Certificate) => void): () => void {
+    this.#listeners.add(listener);
+    return () => void this.#listeners.delete(listener);
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    this.#wakeUp.abort();
+    await Promise.all([this.#syncLoop, this.#cache?.close()]);
+  }
+
+  /** Retries after API errors, because RBAC permissions can take effect a moment after the server starts. */
+  async #initialSync(): Promise<void> {
     const startedAt = performance.now();
-    while (current === undefined) {
+    while (this.#loaded === undefined) {
       try {
-        await check();
+        await this.#sync();
       } catch (err) {
-        // The server can get its RBAC permissions a moment after its start.
-        const isLate = performance.now() - startedAt > START_MS;
-        if (isLate || !(err instanceof ClusterError)) throw err;
-        log.warn({ err }, "cannot read or write the certificate's Secret yet; retrying");
+        const hasTimedOut = performance.now() - startedAt > STARTUP_TIMEOUT_MS;
+        if (hasTimedOut || !(err instanceof ClusterError)) throw err;
+        this.#context.log.warn({ err }, "cannot read or write the certificate's Secret yet; retrying");
         await delay(RETRY_MS);
       }
     }
+  }
 
-    let isClosed = false;
-    let changed = new AbortController();
-    const cache = startCache({ connection, resource: SECRETS, selection: secret, log });
-    cache.subscribe(() => changed.abort());
-    const keepChecking = async (): Promise<void> => {
-      for (let failure = ""; ; ) {
-        await delay(CHECK_MS, undefined, { signal: changed.signal, ref: false }).catch(() => {});
-        if (isClosed) return;
-        changed = new AbortController();
-        try {
-          await check();
-          failure = "";
-        } catch (error) {
-          const { message } = error as Error;
-          if (message !== failure) onError(error as Error);
-          failure = message;
-        }
+  async #syncUntilClosed(): Promise<void> {
+    let lastFailure = "";
+    for (;;) {
+      await delay(SYNC_INTERVAL_MS, undefined, { signal: this.#wakeUp.signal, ref: false }).catch(() => {});
+      if (this.#isClosed) return;
+      this.#wakeUp = new AbortController();
+      try {
+        await this.#sync();
+        lastFailure = "";
+      } catch (error) {
+        const { message } = error as Error;
+        if (message !== lastFailure) this.#context.onError(error as Error);
+        lastFailure = message;
       }
-    };
-    const checking = keepChecking();
-    return {
-      current: () => (current as Current).certificate,
-      caBundle: () => current?.data["ca.crt"],
-      onChange(listener) {
-        listeners.add(listener);
-        return () => void listeners.delete(listener);
-      },
-      async close() {
-        isClosed = true;
-        changed.abort();
-        await Promise.all([checking, cache.close()]);
-      },
-    };
-  };
+    }
+  }
+
+  /** Reads the certificate from the Secret. Creates, renews or restores the certificate if necessary. */
+  async #sync(): Promise<void> {
+    const { log } = this.#context;
+    const existing = await this.#readSecret();
+    const stored = decodeSecret(existing);
+    const own = this.#loaded?.data;
+    const isChanged = own !== undefined && !isDeepStrictEqual(own, stored);
+    const mustRestore = isChanged && (await this.#mustRestore(own, stored));
+    const data = await renewCertificate(mustRestore ? own : stored, this.#hosts);
+    if (data !== stored) {
+      // If another replica wrote first, start over with its certificate.
+      if (!(await this.#writeSecret(existing, data))) return this.#sync();
+      if (mustRestore) log.warn({ secret: this.#secret }, "restored the certificate in its Secret");
+      else log.info({ secret: this.#secret }, "stored a new certificate in its Secret");
+    }
+    this.#load(data);
+  }
+
+  /** Makes `data` the current certificate, and notifies the listeners if the certificate or its CAs have changed. */
+  #load(data: CertificateData): void {
+    const previous = this.#loaded;
+    const { "tls.crt": cert = "", "tls.key": key = "", "ca.crt": caBundle } = data;
+    const isSameCert = cert === previous?.data["tls.crt"];
+    const certificate = isSameCert ? previous.certificate : verifyCertificate({ cert, key });
+    this.#loaded = { data, certificate };
+    if (previous === undefined || (isSameCert && caBundle === previous.data["ca.crt"])) return;
+    if (!isSameCert) this.#context.onReload(certificate);
+    for (const listener of this.#listeners) listener(certificate);
+  }
+
+  /** Returns whether this replica must overwrite the Secret with its own data. */
+  async #mustRestore(own: CertificateData, stored: CertificateData): Promise<boolean> {
+    const ownParts = countUsableParts(own);
+    const storedParts = countUsableParts(stored);
+    if (ownParts !== storedParts) return ownParts > storedParts;
+    const { "tls.crt": ownCert = "", "ca.crt": caBundle } = own;
+    const { "tls.crt": storedCert = "" } = stored;
+    if (findTrustError(storedCert, { caBundle }) === undefined) return false;
+    // The stored certificate has an unknown CA, for example because a new replica recreated a deleted Secret. Keep
+    // whichever certificate more of the registered webhooks trust.
+    const callers = await listRegisteredBundles(this.#connection, this.#hosts);
+    const countTrusting = (cert: string) =>
+      callers.filter((caller) => findTrustError(cert, caller) === undefined).length;
+    return countTrusting(ownCert) > countTrusting(storedCert);
+  }
+
+  async #readSecret(): Promise<Secret | undefined> {
+    const { name, namespace } = this.#secret;
+    const existing: Secret | undefined = await this.#connection.get(SECRETS, name, { namespace });
+    if (existing !== undefined && !isManagedByGatewright(existing)) {
+      throw new GatewrightError(
+        "GW_CERTIFICATE",
+        `Secret ${namespace}/${name} was not created by Gatewright: the label ${MANAGED_BY}=gatewright is missing. ` +
+          "To use its certificate, set tls.files. Otherwise, set another tls.secret.name, " +
+          "or add the label to let Gatewright replace the certificate",
+      );
+    }
+    return existing;
+  }
+
+  /** Returns false if another client has changed the Secret since it was read. */
+  async #writeSecret(existing: Secret | undefined, data: CertificateData): Promise<boolean> {
+    const method = existing === undefined ? "create" : "update";
+    try {
+      const changed = encodeSecret(this.#secret, existing, data);
+      await this.#connection[method](SECRETS, changed, { fieldManager: "gatewright" });
+      return true;
+    } catch (error) {
+      const { status } = error as { status?: number };
+      if (status === 409 || (status === 404 && method === "update")) return false;
+      throw error;
+    }
+  }
 }

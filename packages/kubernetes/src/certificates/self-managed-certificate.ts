@@ -17,8 +17,8 @@ import type { SelfManagedCertificateOptions } from "./open-certificate.ts";
  */
 export function selfManagedCertificate(options: SelfManagedCertificateOptions = {}): CertificateProvider {
   return async (context) => {
-    // Servers that only use `connectCluster` do not load this code.
-    const { createProvider } = await import("./open-certificate.ts");
-    return createProvider(options)(context);
+    // Import lazily, so that servers that only use `connectCluster` don't load this code.
+    const { openCertificate } = await import("./open-certificate.ts");
+    return openCertificate(options, context);
   };
 }

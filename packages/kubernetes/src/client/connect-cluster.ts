@@ -14,7 +14,7 @@ import type { ConnectClusterOptions } from "./open-connection.ts";
  * const server = await createServer({ cluster, webhooks });
  */
 export async function connectCluster(options: ConnectClusterOptions = {}): Promise<ClusterConnection> {
-  // Servers that do not connect to a cluster do not load undici, yaml and `@kubernetes/client-node`.
+  // Import lazily, so that servers without a cluster don't load undici, yaml and `@kubernetes/client-node`.
   const { connect } = await import("./open-connection.ts");
   return connect(options);
 }

@@ -2,7 +2,7 @@ import type { ServerResponse } from "node:http";
 import { ClusterError } from "@gatewright/core";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { useOddServers } from "../../test/faulty-server.ts";
+import { useFaultyServers } from "../../test/faulty-server.ts";
 
 const pod = { apiVersion: "v1", kind: "Pod", metadata: { name: "web", namespace: "team-a" } };
 const path = "/api/v1/namespaces/team-a/pods/web";
@@ -22,39 +22,39 @@ const rejection = (promise: Promise<unknown>): Promise<Error> =>
   );
 
 describe("calls to a faulty API server", () => {
-  const startOddServer = useOddServers();
+  const startFaultyServer = useFaultyServers();
 
   it("use the path of the server's URL as a prefix", async () => {
     const asked: (string | undefined)[] = [];
     const prefix = "/k8s/clusters/c-1";
-    const odd = await startOddServer(({ url }, response) => (asked.push(url), send(response, 200, pod)), {
+    const faulty = await startFaultyServer(({ url }, response) => (asked.push(url), send(response, 200, pod)), {
       prefix,
     });
-    await odd.cluster.get("v1/pods", "web", inTeamA);
+    await faulty.cluster.get("v1/pods", "web", inTeamA);
     expect(asked).to.deep.equal([prefix + path]);
   });
 
   it("fail after timeoutMs, also in the middle of a response", async () => {
-    const odd = await startOddServer((_request, response) => response.write('{"kind":'));
-    const error = await rejection(odd.cluster.get("v1/pods", "web", { ...inTeamA, timeoutMs: 50 }));
+    const faulty = await startFaultyServer((_request, response) => response.write('{"kind":'));
+    const error = await rejection(faulty.cluster.get("v1/pods", "web", { ...inTeamA, timeoutMs: 50 }));
     expect(error).to.be.instanceOf(ClusterError).and.include({ status: 0, reason: "Timeout" });
-    expect(error.message).to.equal(`GET ${odd.url}${path}: no complete response within 0.05 s`);
+    expect(error.message).to.equal(`GET ${faulty.url}${path}: no complete response within 0.05 s`);
   });
 
   it("fail with the signal's reason after an abort, and after close()", async () => {
     const asked = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
-    const odd = await startOddServer(() => asked.shift()?.resolve());
+    const faulty = await startFaultyServer(() => asked.shift()?.resolve());
     const caller = new AbortController();
     const [first, second] = asked;
-    const aborted = rejection(odd.cluster.list("v1/pods", { signal: caller.signal }));
+    const aborted = rejection(faulty.cluster.list("v1/pods", { signal: caller.signal }));
     await first?.promise;
     const reason = new Error("the review is over");
     caller.abort(reason);
     expect(await aborted).to.equal(reason);
-    const closed = rejection(odd.cluster.list("v1/pods"));
+    const closed = rejection(faulty.cluster.list("v1/pods"));
     await second?.promise;
-    await odd.cluster.close();
-    for (const error of [await closed, await rejection(odd.cluster.list("v1/pods"))]) {
+    await faulty.cluster.close();
+    for (const error of [await closed, await rejection(faulty.cluster.list("v1/pods"))]) {
       expect(error).to.include({ status: 0, reason: "Unreachable" });
       expect(error.message).to.match(/pods: the connection to the cluster is closed$/);
     }
@@ -66,12 +66,12 @@ describe("calls to a faulty API server", () => {
     method: "get" | "create",
   ): Promise<[methods: string, error: unknown]> {
     const asked: string[] = [];
-    const odd = await startOddServer((request, response) => {
+    const faulty = await startFaultyServer((request, response) => {
       if (asked.push(`${request.method}`) === 1) fail(response);
       else send(response, 200, pod);
     });
     const call =
-      method === "get" ? odd.cluster.get("v1/pods", "web", inTeamA) : odd.cluster.create("v1/pods", pod, asTest);
+      method === "get" ? faulty.cluster.get("v1/pods", "web", inTeamA) : faulty.cluster.create("v1/pods", pod, asTest);
     const error = await call.then(
       () => undefined,
       (reason: unknown) => reason,
@@ -108,29 +108,29 @@ describe("calls to a faulty API server", () => {
       [502, /: 502 BadGateway: <html>$/],
       [200, /: 200, but the response is not JSON: check that/],
     ] as const) {
-      const odd = await startOddServer((_request, response) => send(response, code, "<html>\n<p>"));
-      const { message } = await rejection(odd.cluster.get("v1/pods", "web", inTeamA));
+      const faulty = await startFaultyServer((_request, response) => send(response, code, "<html>\n<p>"));
+      const { message } = await rejection(faulty.cluster.get("v1/pods", "web", inTeamA));
       expect(message).to.match(said);
     }
   });
 
   it("return undefined for a missing object, but fail for an unknown resource", async () => {
-    const odd = await startOddServer((request, response) => {
+    const faulty = await startFaultyServer((request, response) => {
       const details = request.url?.includes("configmaps") ? { name: "web" } : {};
       send(response, 404, { kind: "Status", reason: "NotFound", code: 404, details });
     });
-    expect(await odd.cluster.get("v1/configmaps", "web", inTeamA)).to.equal(undefined);
-    const error = await rejection(odd.cluster.get("v1/pods", "web", inTeamA));
+    expect(await faulty.cluster.get("v1/configmaps", "web", inTeamA)).to.equal(undefined);
+    const error = await rejection(faulty.cluster.get("v1/pods", "web", inTeamA));
     expect(error).to.include({ status: 404, reason: "NotFound" });
   });
 });
 
 describe("list(resource, options)", () => {
-  const startOddServer = useOddServers();
+  const startFaultyServer = useFaultyServers();
 
   it("requests smaller pages for large objects", async () => {
     const limits: number[] = [];
-    const odd = await startOddServer((request, response) => {
+    const faulty = await startFaultyServer((request, response) => {
       const query = new URL(request.url ?? "", "http://odd").searchParams;
       const [from, limit] = [Number(query.get("continue") ?? 0), Number(query.get("limit"))];
       limits.push(limit);
@@ -143,7 +143,7 @@ describe("list(resource, options)", () => {
       const metadata = next < 1_000 ? { continue: String(next) } : {};
       send(response, 200, { kind: "ConfigMapList", apiVersion: "v1", metadata, items });
     });
-    const { items } = await odd.cluster.list("v1/configmaps");
+    const { items } = await faulty.cluster.list("v1/configmaps");
     expect(items.map(({ metadata }) => Number(metadata?.name))).to.deep.equal([
       ...Array.from({ length: 1_000 }).keys(),
     ]);
@@ -153,7 +153,7 @@ describe("list(resource, options)", () => {
 
   it("starts again from the first page if the continue token has expired", async () => {
     const asked: string[] = [];
-    const odd = await startOddServer((request, response) => {
+    const faulty = await startFaultyServer((request, response) => {
       asked.push(new URL(request.url ?? "", "http://odd").search);
       const sendList = (names: string[], metadata: object) => {
         const items = names.map((name) => ({ metadata: { name } }));
@@ -164,7 +164,7 @@ describe("list(resource, options)", () => {
       else send(response, 410, { kind: "Status", code: 410, reason: "Expired" });
     });
     const object = { apiVersion: "v1", kind: "Pod" };
-    expect(await odd.cluster.list("v1/pods", { labelSelector: "a=b" })).to.deep.equal({
+    expect(await faulty.cluster.list("v1/pods", { labelSelector: "a=b" })).to.deep.equal({
       items: ["b", "c"].map((name) => ({ ...object, metadata: { name } })),
       kind: "Pod",
       resourceVersion: "2",

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { type ConnectionOptions, createSecureContext } from "node:tls";
 import type { Logger } from "@gatewright/core";
 import { getErrorMessage } from "./errors.ts";
-import { invalid, type Login, readToken } from "./kubeconfig.ts";
+import { clusterConfigError, type Login, readToken } from "./kubeconfig.ts";
 import { withTimeout } from "./timeouts.ts";
 
 /** The HTTP headers and TLS options that authenticate requests to the API server. */
@@ -15,7 +15,7 @@ export interface Credentials {
   headers: OutgoingHttpHeaders;
   tls: Pick<ConnectionOptions, "ca" | "cert" | "key" | "servername" | "rejectUnauthorized">;
   proxyUrl?: string | undefined;
-  /** SHA-256 of the other fields. Requests with another key use new connections. */
+  /** SHA-256 of the other fields. When it changes, new requests use new connections. */
   key: string;
 }
 
@@ -34,14 +34,14 @@ export async function openServiceAccount(folder = "/var/run/secrets/kubernetes.i
   const { KUBERNETES_SERVICE_HOST: host = "", KUBERNETES_SERVICE_PORT: port } = process.env;
   const tokenFile = join(folder, "token");
   if (!existsSync(tokenFile)) {
-    throw invalid(
+    throw clusterConfigError(
       `the service account's token ${tokenFile} does not exist. In a Pod, set automountServiceAccountToken: true ` +
         "in the Pod or the ServiceAccount. Outside of a Pod, set a kubeconfig",
     );
   }
   return {
     description: "the Pod's service account",
-    // Other tools that mount a token can omit this file.
+    // Fall back to `default`, because other tools that mount a token may omit this file.
     namespace: await readFile(join(folder, "namespace"), "utf8").catch(() => "default"),
     server: `https://${isIPv6(host) ? `[${host}]` : host}:${port}`,
     authenticate: async () => ({
@@ -52,7 +52,7 @@ export async function openServiceAccount(folder = "/var/run/secrets/kubernetes.i
 }
 
 async function getCredentials({ authenticate, proxyUrl }: Login): Promise<Credentials> {
-  // `KubeConfig` waits for an exec plugin or an identity provider without a limit.
+  // Add a timeout, because `KubeConfig` would wait forever for an exec plugin or an identity provider.
   const options = await withTimeout("the login", { timeoutMs: 30_000 }, authenticate);
   // Without a default, the environment variable NODE_TLS_REJECT_UNAUTHORIZED could turn the check off.
   const { auth, ca, cert, key, servername, rejectUnauthorized = true } = options;
@@ -65,7 +65,7 @@ async function getCredentials({ authenticate, proxyUrl }: Login): Promise<Creden
   return { ...all, key: hash("sha256", JSON.stringify(all)) };
 }
 
-/** Interval in milliseconds at which files with tokens and certificates are read again. */
+/** Token and certificate files are read again once the credentials are this old. */
 const READ_EVERY_MS = 1_000;
 
 /**
@@ -80,37 +80,60 @@ export async function createCredentialProvider(
   reopen: () => Promise<Login>,
   log: Logger,
 ): Promise<CredentialProvider> {
-  let credentials = await getCredentials(login).catch((error: unknown) => {
-    throw invalid(`${login.description}: ${getErrorMessage(error)}`, error);
+  const credentials = await getCredentials(login).catch((error: unknown) => {
+    throw clusterConfigError(`${login.description}: ${getErrorMessage(error)}`, error);
   });
-  let readAt = performance.now();
-  let lastWarning = "";
-  let queue = Promise.resolve();
+  return new RenewingCredentials(credentials, login, reopen, log);
+}
 
-  /** Waits for the previous renewal, and starts another one if it is still due. */
-  const renew = async (isDue: () => boolean, open: () => Promise<Login>): Promise<Credentials> => {
-    queue = queue.then(async () => {
-      if (!isDue()) return;
-      try {
-        const opened = await open();
-        credentials = await getCredentials(opened);
-        login = opened;
-        lastWarning = "";
-      } catch (err) {
-        const warning = `cannot refresh the credentials of ${login.description}; continuing with the previous ones: ${getErrorMessage(err)}`;
-        if (warning !== lastWarning) log.warn({ err }, warning);
-        lastWarning = warning;
-        // A copy, so that other rejected calls do not run the exec plugin again.
-        credentials = { ...credentials };
-      }
-      readAt = performance.now();
+class RenewingCredentials implements CredentialProvider {
+  readonly #reopen: () => Promise<Login>;
+  readonly #log: Logger;
+  #credentials: Credentials;
+  #login: Login;
+  #readAt = performance.now();
+  #lastWarning = "";
+  #queue = Promise.resolve();
+
+  constructor(credentials: Credentials, login: Login, reopen: () => Promise<Login>, log: Logger) {
+    this.#credentials = credentials;
+    this.#login = login;
+    this.#reopen = reopen;
+    this.#log = log;
+  }
+
+  current(): Promise<Credentials> {
+    return this.#enqueue(async () => {
+      if (performance.now() - this.#readAt >= READ_EVERY_MS) await this.#refresh(async () => this.#login);
     });
-    await queue;
-    return credentials;
-  };
-  const isOld = () => performance.now() - readAt >= READ_EVERY_MS;
-  return {
-    current: () => renew(isOld, async () => login),
-    renew: (rejected) => renew(() => rejected === credentials, reopen),
-  };
+  }
+
+  renew(rejected: Credentials): Promise<Credentials> {
+    return this.#enqueue(async () => {
+      if (rejected === this.#credentials) await this.#refresh(this.#reopen);
+    });
+  }
+
+  /** Runs tasks one at a time, so that concurrent calls share one refresh. Returns the resulting credentials. */
+  async #enqueue(task: () => Promise<void>): Promise<Credentials> {
+    this.#queue = this.#queue.then(task);
+    await this.#queue;
+    return this.#credentials;
+  }
+
+  async #refresh(openLogin: () => Promise<Login>): Promise<void> {
+    try {
+      const login = await openLogin();
+      this.#credentials = await getCredentials(login);
+      this.#login = login;
+      this.#lastWarning = "";
+    } catch (err) {
+      const warning = `cannot refresh the credentials of ${this.#login.description}; continuing with the previous ones: ${getErrorMessage(err)}`;
+      if (warning !== this.#lastWarning) this.#log.warn({ err }, warning);
+      this.#lastWarning = warning;
+      // `renew` compares by identity, so a copy stops other rejected calls from running the exec plugin again.
+      this.#credentials = { ...this.#credentials };
+    }
+    this.#readAt = performance.now();
+  }
 }

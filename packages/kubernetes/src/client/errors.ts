@@ -28,15 +28,15 @@ export function parseJson(text: string): unknown {
 
 /** Advice for the denials of OwnerReferencesPermissionEnforcement (kubernetes/plugin/pkg/admission/gc). */
 const OWNER_ADVICE = [
-  [
-    "cannot set an ownerRef on a resource you can't delete",
-    ". To change owner references in this cluster, grant the RBAC permission to delete this object",
-  ],
-  [
-    "refers to a resource you can't set finalizers on",
-    ". Remove blockOwnerDeletion, or grant the RBAC permission to update the owner's finalizers subresource",
-  ],
-] as const;
+  {
+    denial: "cannot set an ownerRef on a resource you can't delete",
+    advice: ". To change owner references in this cluster, grant the RBAC permission to delete this object",
+  },
+  {
+    denial: "refers to a resource you can't set finalizers on",
+    advice: ". Remove blockOwnerDeletion, or grant the RBAC permission to update the owner's finalizers subresource",
+  },
+];
 
 /**
  * Creates a `ClusterError` from an error response of the API server or a proxy, with the message of this response.
@@ -47,25 +47,25 @@ const OWNER_ADVICE = [
 export function toClusterError(apiCall: string, code: number, text: string, retryAfter?: string): ClusterError {
   const body = parseJson(text);
   const status: Partial<Status> = isStatus(body) ? body : {};
-  // A proxy sends no reason. For most codes, Kubernetes' reason is the HTTP status text without spaces.
+  // Proxies send no reason, so derive one: for most codes, it's the HTTP status text without spaces.
   const reason = status.reason || (STATUS_CODES[code]?.replaceAll(" ", "") ?? "Unknown");
   const detail = status.message || firstLine(text);
   const missing = code === 403 ? toPermissionError(apiCall, detail) : undefined;
   if (missing !== undefined) return missing;
   const seconds = Number(status.details?.retryAfterSeconds ?? retryAfter);
-  const advice = OWNER_ADVICE.find(([text]) => detail.includes(text))?.[1] ?? "";
+  const advice = OWNER_ADVICE.find(({ denial }) => detail.includes(denial))?.advice ?? "";
   return new ClusterError(`${apiCall}: ${code} ${reason}${detail === "" ? "" : `: ${detail}`}${advice}`, {
     status: code,
     reason,
     cause: body,
-    ...(Number.isInteger(seconds) && seconds >= 0 && { retryAfterSeconds: seconds }),
+    retryAfterSeconds: Number.isInteger(seconds) && seconds >= 0 ? seconds : undefined,
   });
 }
 
 /** Returns whether an error of the API server means that the object `name` does not exist. */
 export function isMissingObject(error: unknown, name: string): boolean {
   if (!(error instanceof ClusterError) || error.status !== 404) return false;
-  // A 404 for an unknown resource type does not contain the object's name.
+  // Check the name, which is absent from the 404 for an unknown resource type.
   return isStatus(error.cause) && error.cause.details?.name === name;
 }
 
@@ -74,7 +74,7 @@ export function explainNotFound(error: unknown, resource: string, namespace?: st
   if (!(error instanceof ClusterError) || (error.status !== 404 && error.status !== 405)) {
     return error;
   }
-  // The response for a missing object or namespace contains its name.
+  // A response that names a missing object or namespace needs no explanation.
   if (!isStatus(error.cause) || error.cause.details?.name) return error;
   // The API server sends the same message for an unknown resource and for a wrong scope: a missing namespace, or a
   // namespace for a cluster-scoped resource.
@@ -134,6 +134,9 @@ export function getErrorMessage(error: unknown): string {
 const FORBIDDEN_MESSAGE =
   /User "system:serviceaccount:([^:"]+):([^"]+)" cannot (\S+) resource "([^"]+)" in API group "[^"]*" (?:at the cluster scope|in the namespace "([^"]+)")/;
 
+/** The errors that `toPermissionError` has created. A subclass would change their `type` in the logs. */
+const permissionErrors = new WeakSet<ClusterError>();
+
 /**
  * Creates an error that says which RBAC permission a ServiceAccount lacks, and which role needs this permission.
  * Returns undefined for all other messages of the API server.
@@ -151,12 +154,13 @@ function toPermissionError(apiCall: string, message: string): ClusterError | und
     `${apiCall}: 403 Forbidden: ServiceAccount ${accountNamespace}/${name} may not ${verb} ${resource}${where}. Add this permission to ${role}, or apply the output of gatewright manifests again.`,
     { status: 403, reason: "Forbidden" },
   );
-  // The place in the code does not matter for a missing permission, so the error has no stack.
+  // Drop the stack frames, which don't help to fix a missing permission.
   error.stack = `${error.name}: ${error.message}`;
+  permissionErrors.add(error);
   return error;
 }
 
-/** Returns whether an error is from `toPermissionError`. Admission controllers and quotas also respond with 403. */
+/** Distinguishes a missing RBAC permission from other 403s, such as denials by admission controllers or quotas. */
 export function isMissingPermission(error: unknown): boolean {
-  return error instanceof ClusterError && error.message.includes(": 403 Forbidden: ServiceAccount ");
+  return error instanceof ClusterError && permissionErrors.has(error);
 }

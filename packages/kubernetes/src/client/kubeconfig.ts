@@ -4,6 +4,7 @@ import type { RequestOptions } from "node:https";
 import { homedir } from "node:os";
 import { delimiter, dirname, join, resolve, sep } from "node:path";
 import { GatewrightError } from "@gatewright/core";
+import type { User } from "@kubernetes/client-node";
 import { parse } from "yaml";
 import { getErrorMessage } from "./errors.ts";
 
@@ -13,9 +14,7 @@ export interface Login {
   readonly description: string;
   /** The context's name. Undefined for a service account. */
   readonly context?: string;
-  /**
-   * Undefined for a service account. Users compile this declaration, and the library's own types need `@types/ws`.
-   */
+  /** Undefined for a service account. Not typed as `KubeConfig`, because users would then need `@types/ws`. */
   readonly kubeConfig?: LoadedKubeconfig;
   /** The namespace of the Pod or the context, else `default`, as in kubectl. */
   readonly namespace: string;
@@ -25,14 +24,14 @@ export interface Login {
   authenticate(): Promise<RequestOptions>;
 }
 
-export function invalid(message: string, cause?: unknown): GatewrightError {
+export function clusterConfigError(message: string, cause?: unknown): GatewrightError {
   return new GatewrightError("GW_CLUSTER_CONFIG", message, { cause });
 }
 
 export async function readToken(file: string): Promise<string> {
   // The file may end with a newline, which is invalid in a header.
   const token = (await readFile(file, "utf8")).trim();
-  // Without a token, the API server treats the request as anonymous.
+  // Reject an empty file, because the API server would treat the requests as anonymous.
   if (token === "") throw new Error(`${file} is empty`);
   return token;
 }
@@ -54,9 +53,13 @@ interface UserFields {
   "as-user-extra"?: Record<string, string[]>;
 }
 
+interface ClusterFields {
+  extensions?: { name: string; extension: unknown }[];
+}
+
 /** The lists of a kubeconfig, and the fields that `KubeConfig` of `@kubernetes/client-node` ignores. */
 interface Kubeconfig {
-  clusters?: { name: string; cluster?: { extensions?: { name: string; extension: unknown }[] } }[];
+  clusters?: { name: string; cluster?: ClusterFields }[];
   users?: { name: string; user?: UserFields }[];
   contexts?: object[];
   "current-context"?: string | undefined;
@@ -76,36 +79,26 @@ export async function openKubeconfig(kubeconfig?: string | LoadedKubeconfig, con
     ? JSON.parse(kubeconfig.exportConfig())
     : merge(await Promise.all(files.map(readKubeconfig)));
 
-  // This import takes a second and 90 MB, so a server in a Pod must not need it.
+  // Import lazily: this takes a second and 90 MB, and a server that uses its service account doesn't need it.
   const clientNode = await import("@kubernetes/client-node");
   const config = new clientNode.KubeConfig();
-  // kubectl also ignores incomplete entries.
+  // Ignore incomplete entries, as kubectl does.
   config.loadFromString(JSON.stringify(content), { onInvalidEntry: "filter" });
   if (context !== undefined) config.setCurrentContext(context);
   const name = config.getCurrentContext();
-  const [cluster, user] = [config.getCurrentCluster(), config.getCurrentUser()];
+  const cluster = config.getCurrentCluster();
+  const user = config.getCurrentUser();
   if (cluster === null || user === null) {
     const names = config.getContexts().map((entry) => `"${entry.name}"`);
-    throw invalid(
+    throw clusterConfigError(
       `${where}: ${name ? `the context "${name}"` : "the current-context"} does not exist, or its cluster or ` +
         `user is missing. Existing contexts: ${names.join(", ") || "none"}`,
     );
   }
 
   const { exec } = user;
-  if (exec) {
-    // `KubeConfig` does not set this variable, and some exec plugins fail without it.
-    const entry = content.clusters?.find((candidate) => candidate.name === cluster.name)?.cluster;
-    const execExtension = entry?.extensions?.find(
-      (extension) => extension.name === "client.authentication.k8s.io/exec",
-    );
-    const info = exec.provideClusterInfo && { cluster: { ...entry, config: execExtension?.extension } };
-    const spec = { interactive: false, ...info };
-    const value = JSON.stringify({ apiVersion: exec.apiVersion, kind: "ExecCredential", spec });
-    exec.env = [...(exec.env ?? []), { name: "KUBERNETES_EXEC_INFO", value }];
-  }
-  const { tokenFile, ...ignored } = content.users?.find((candidate) => candidate.name === user.name)?.user ?? {};
-  const extra = Object.entries(ignored["as-user-extra"] ?? {});
+  if (exec) addExecInfo(user, content.clusters?.find((entry) => entry.name === cluster.name)?.cluster);
+  const userFields = content.users?.find((entry) => entry.name === user.name)?.user ?? {};
   return {
     description: `context "${name}" of ${where}`,
     context: name,
@@ -114,13 +107,8 @@ export async function openKubeconfig(kubeconfig?: string | LoadedKubeconfig, con
     server: cluster.server,
     proxyUrl: cluster.proxyUrl || undefined,
     async authenticate() {
-      if (tokenFile) Object.assign(user, { token: await readToken(tokenFile) });
-      const headers = {
-        "impersonate-uid": ignored["as-uid"],
-        "impersonate-group": ignored["as-groups"],
-        ...Object.fromEntries(extra.map(([key, values]) => [`impersonate-extra-${encodeURIComponent(key)}`, values])),
-      };
-      const options: RequestOptions = { headers };
+      if (userFields.tokenFile) Object.assign(user, { token: await readToken(userFields.tokenFile) });
+      const options: RequestOptions = { headers: toImpersonationHeaders(userFields) };
       await config.applyToHTTPSOptions(options).catch((error: NodeJS.ErrnoException) => {
         if (!error.syscall?.startsWith("spawn")) throw error;
         const { installHint = "Install it, or correct its path in the kubeconfig" } = exec;
@@ -131,37 +119,59 @@ export async function openKubeconfig(kubeconfig?: string | LoadedKubeconfig, con
   };
 }
 
+/** Passes `KUBERNETES_EXEC_INFO` to the user's exec plugin. `KubeConfig` doesn't, and some plugins fail without it. */
+function addExecInfo({ exec }: User, cluster: ClusterFields | undefined): void {
+  const execExtension = cluster?.extensions?.find(({ name }) => name === "client.authentication.k8s.io/exec");
+  const spec = {
+    interactive: false,
+    cluster: exec.provideClusterInfo ? { ...cluster, config: execExtension?.extension } : undefined,
+  };
+  const value = JSON.stringify({ apiVersion: exec.apiVersion, kind: "ExecCredential", spec });
+  exec.env = [...(exec.env ?? []), { name: "KUBERNETES_EXEC_INFO", value }];
+}
+
+function toImpersonationHeaders(user: UserFields): Record<string, string | string[] | undefined> {
+  const extra = Object.entries(user["as-user-extra"] ?? {});
+  return {
+    "impersonate-uid": user["as-uid"],
+    "impersonate-group": user["as-groups"],
+    ...Object.fromEntries(extra.map(([key, values]) => [`impersonate-extra-${encodeURIComponent(key)}`, values])),
+  };
+}
+
 function findFiles(kubeconfig?: string): string[] {
   const files = kubeconfig
     ? [kubeconfig]
     : (process.env["KUBECONFIG"] || join(homedir(), ".kube", "config")).split(delimiter);
-  // kubectl ignores missing files of `KUBECONFIG`, but `KubeConfig` fails.
+  // Skip missing files, as kubectl does. `KubeConfig` would fail on them.
   const existing = files.filter((file) => existsSync(file));
   if (existing.length > 0) return existing;
-  throw invalid(
+  throw clusterConfigError(
     `the kubeconfig ${files.join(" or ")} does not exist. Use --kubeconfig FILE, set KUBECONFIG, ` +
       `or set cluster.kubeconfig in the configuration file`,
   );
 }
 
-const PATHS = /^(certificate-authority|client-certificate|client-key|tokenFile)$/;
+const PATH_KEYS = /^(certificate-authority|client-certificate|client-key|tokenFile)$/;
 
 async function readKubeconfig(file: string): Promise<Kubeconfig> {
-  // `KubeConfig` does this only for certificates. A command without a separator is searched in the PATH.
-  const isPath = (key: unknown, value: string) => (key === "command" ? value.includes(sep) : PATHS.test(String(key)));
+  // Resolve paths relative to the file, which `KubeConfig` does only for certificates. A command without a separator
+  // stays as it is, because it's looked up in the PATH.
+  const isPath = (key: unknown, value: string) =>
+    key === "command" ? value.includes(sep) : PATH_KEYS.test(String(key));
   const toAbsolute = (key: unknown, value: unknown) =>
     typeof value === "string" && isPath(key, value) ? resolve(dirname(file), value) : value;
   try {
     return (parse(await readFile(file, "utf8"), toAbsolute) ?? {}) as Kubeconfig;
   } catch (error) {
-    // The other lines of a YAML error quote the file.
+    // Keep only the first line of a YAML error, because the others quote the file.
     const [reason] = getErrorMessage(error).split(/:?\n/);
-    throw invalid(`cannot read the kubeconfig ${file}: ${reason}`, error);
+    throw clusterConfigError(`cannot read the kubeconfig ${file}: ${reason}`, error);
   }
 }
 
 /**
- * Merges the files of `KUBECONFIG`. Of several entries with one name, the first one counts, as in kubectl.
+ * Merges the files in `KUBECONFIG`. If several entries have the same name, the first one wins, as in kubectl.
  * `KubeConfig.mergeConfig` rejects such entries, and uses the last `current-context`.
  */
 function merge(files: readonly Kubeconfig[]): Kubeconfig {

@@ -1,6 +1,5 @@
 import { ClusterError, type KubernetesObject } from "@gatewright/core";
 import type {
-  CallOptions,
   ObjectList,
   ObjectListOptions,
   ObjectSelection,
@@ -21,6 +20,9 @@ const PAGE_SIZE = 500;
  */
 const MAX_PAGE_BYTES = 4 * 1024 * 1024;
 
+/** Factor by which the page size shrinks after a page exceeds `MAX_PAGE_BYTES`. */
+const SHRINK_FACTOR = 8;
+
 /** One page of a list of objects from the API server. Contains only the fields that this client reads. */
 interface Page {
   apiVersion?: string;
@@ -34,45 +36,48 @@ export async function listAll(
   httpClient: HttpClient,
   resource: string,
   { namespace, limit, transform = (object) => object, ...options }: ObjectListOptions,
-  getLimits: (options: CallOptions) => AbortOptions,
+  defaults: Omit<AbortOptions, "signal">,
 ): Promise<ObjectList> {
+  const { signal, timeoutMs = defaults.timeoutMs } = options;
+  const abortOptions = { signal, timeoutMs, closing: defaults.closing };
   let size = limit ?? PAGE_SIZE;
   const getPage = async (token: string | undefined): Promise<Page> => {
     const query = new URLSearchParams({ ...toQuery(options), limit: String(size) });
     if (token !== undefined) query.set("continue", token);
     const path = `${resourcePath(resource, { namespace })}?${query.toString()}`;
-    const request: ApiRequest = { method: "GET", path, traffic: "lists" };
-    // A single object can have 8 MiB, because `<` has six bytes in JSON.
-    const page = createPageReader(size === 1 ? Infinity : MAX_PAGE_BYTES);
-    const response = await withTimeout(httpClient.describe(request), getLimits(options), (running) =>
-      call(httpClient, request, running, page.read),
+    const request: ApiRequest = { method: "GET", path, requestClass: "lists" };
+    // Don't limit a page with a single object, which can reach 8 MiB because JSON encodes `<` as six bytes.
+    const reader = createPageReader(size === 1 ? Infinity : MAX_PAGE_BYTES);
+    const response = await withTimeout(httpClient.describe(request), abortOptions, (deadline) =>
+      call(httpClient, request, deadline, reader.read),
     );
-    if (page.isTooLarge()) {
-      size = Math.ceil(size / 8);
+    if (reader.isTooLarge()) {
+      size = Math.ceil(size / SHRINK_FACTOR);
       return getPage(token);
     }
-    if (page.bytes() < MAX_PAGE_BYTES / 2) size = Math.min(PAGE_SIZE, size * 2);
+    if (reader.bytes() < MAX_PAGE_BYTES / 2) size = Math.min(PAGE_SIZE, size * 2);
     return response as Page;
   };
   const getAllPages = async (): Promise<ObjectList> => {
     let items: KubernetesObject[] = [];
-    for (let token = options.continue; ; ) {
-      const page = await getPage(token);
+    let token = options.continue;
+    let page: Page;
+    do {
+      page = await getPage(token);
       items = items.concat(toObjects(page).map(transform));
       token = page.metadata?.continue || undefined;
-      if (token !== undefined && limit === undefined) continue;
-      return {
-        items,
-        kind: getItemKind(page),
-        resourceVersion: page.metadata?.resourceVersion ?? "",
-        ...(token !== undefined && { continue: token }),
-      };
-    }
+    } while (token !== undefined && limit === undefined);
+    return {
+      items,
+      kind: getItemKind(page),
+      resourceVersion: page.metadata?.resourceVersion ?? "",
+      ...(token !== undefined && { continue: token }),
+    };
   };
   try {
     return await getAllPages();
   } catch (error) {
-    // All pages show the state at one moment, which can expire before the last page.
+    // The snapshot behind the pages can expire before the last one. Start over once, unless the caller passed a token.
     if (!(error instanceof ClusterError && error.status === 410)) throw error;
     if (options.continue !== undefined) throw error;
     return await getAllPages();
@@ -121,7 +126,7 @@ function toQuery({ name, labelSelector }: ObjectSelection): Record<string, strin
 /**
  * Starts a watch on a resource, and returns the events as they arrive. Implements `ClusterConnection.watch`.
  *
- * @param limits - `timeoutMs` is the time limit until the response begins
+ * @param limits - `timeoutMs` applies only until the response begins
  */
 export async function watch(
   httpClient: HttpClient,
@@ -137,7 +142,7 @@ export async function watch(
     ...toQuery(selection),
   });
   const path = `${resourcePath(resource, { namespace })}?${query.toString()}`;
-  const request: ApiRequest = { method: "GET", path, traffic: "watches" };
+  const request: ApiRequest = { method: "GET", path, requestClass: "watches" };
   const apiCall = httpClient.describe(request);
   const aborter = createAborter(apiCall, { signal, closing });
   try {
@@ -202,7 +207,7 @@ function getCode(object: unknown): number {
  * @throws Error if the stream ends in the middle of a line
  */
 export async function* readLines(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<string, void, undefined> {
-  // A chunk can end in the middle of a character, and a line can have many chunks.
+  // Decode as a stream, because a chunk can end in the middle of a character or a line.
   const decoder = new TextDecoder();
   let partialLine: string[] = [];
   for await (const chunk of chunks) {

@@ -2,8 +2,8 @@ import { KubeConfig } from "@kubernetes/client-node";
 import { type ConnectClusterOptions, findLogin } from "./open-connection.ts";
 
 /**
- * Returns a `KubeConfig` with the cluster and the user that `connectCluster` uses. `KubeConfig.loadFromDefault` can
- * choose another cluster than kubectl.
+ * Returns a `KubeConfig` with the cluster and the user that `connectCluster` uses. Prefer this to
+ * `KubeConfig.loadFromDefault`, which can choose a different cluster than kubectl.
  *
  * @throws GatewrightError `GW_CLUSTER_CONFIG`
  * @internal

@@ -1,8 +1,9 @@
 import { type ClusterConnection, ClusterError, type Logger } from "@gatewright/core";
 import { silentLogger } from "@gatewright/core/diagnostics";
+import { createConnectionPools } from "./connection-pools.ts";
 import { createConnection } from "./connection.ts";
 import { createCredentialProvider, openServiceAccount } from "./credentials.ts";
-import { call, createHttpClient, createConnectionPools } from "./http-client.ts";
+import { call, createHttpClient } from "./http-client.ts";
 import { type LoadedKubeconfig, type Login, openKubeconfig } from "./kubeconfig.ts";
 import { withTimeout } from "./timeouts.ts";
 
@@ -37,8 +38,9 @@ export function findLogin(
   serviceAccountFolder?: string,
 ): Promise<Login> {
   const { KUBECONFIG, KUBERNETES_SERVICE_HOST } = process.env;
-  const isInPod = KUBERNETES_SERVICE_HOST && !(kubeconfig ?? context ?? KUBECONFIG);
-  return (inCluster ?? isInPod) ? openServiceAccount(serviceAccountFolder) : openKubeconfig(kubeconfig, context);
+  const hasKubeconfig = Boolean(kubeconfig ?? context ?? KUBECONFIG);
+  const usesServiceAccount = inCluster ?? (Boolean(KUBERNETES_SERVICE_HOST) && !hasKubeconfig);
+  return usesServiceAccount ? openServiceAccount(serviceAccountFolder) : openKubeconfig(kubeconfig, context);
 }
 
 /** Implements `connectCluster`: connects to a cluster and checks the credentials. */
@@ -49,7 +51,7 @@ export async function connect(
   const { log = silentLogger, timeoutMs = 5_000 } = options;
   const login = await findLogin(options, serviceAccountFolder);
   const { description, server: url, namespace, context } = login;
-  // After `kubectl config use-context`, this process must not change to another cluster.
+  // Pin the context, so that `kubectl config use-context` can't switch this process to another cluster.
   const pinned = context === undefined ? options : { ...options, context };
   const reopen = () => findLogin(pinned, serviceAccountFolder);
   const credentials = await createCredentialProvider(login, reopen, log);
@@ -57,12 +59,12 @@ export async function connect(
   const httpClient = createHttpClient(url, credentials, pools);
   const request = { method: "GET", path: "/version" } as const;
   try {
-    const version = await withTimeout(httpClient.describe(request), { timeoutMs }, (running) =>
-      call(httpClient, request, running),
+    const version = await withTimeout(httpClient.describe(request), { timeoutMs }, (deadline) =>
+      call(httpClient, request, deadline),
     );
     log.info({ url, version }, `connected to the cluster with ${description}`);
   } catch (error) {
-    // A 403 means that the login works. The user may have permissions on other resources.
+    // Tolerate a 403: authentication has succeeded, and the user may have permissions on other resources.
     if (!(error instanceof ClusterError && error.status === 403)) {
       await pools.destroy();
       throw addLoginToError(description, error);
@@ -77,11 +79,10 @@ export async function connect(
   });
 }
 
-/** Adds the name of the kubeconfig context or service account to an error's message. */
+/** Names the kubeconfig context or service account in an error, in case it isn't the one that the user expects. */
 function addLoginToError(description: string, error: unknown): unknown {
   if (!(error instanceof ClusterError)) return error;
   const { message, status, reason } = error;
   const hint = status === 401 ? ". The token or certificate may have expired: log in again" : "";
-  // The user may expect another login.
   return new ClusterError(`${description}: ${message}${hint}`, { status, reason, cause: error });
 }

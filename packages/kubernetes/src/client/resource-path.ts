@@ -22,9 +22,9 @@ export function resourcePath(resource: string, { namespace, name }: ObjectLocati
   }
   const { group, version, resource: plural, subresource } = parts;
   const segments = group === "" ? ["api", version] : ["apis", group, version];
-  if (namespace !== undefined) segments.push("namespaces", segment(resource, namespace, "namespace"));
+  if (namespace !== undefined) segments.push("namespaces", encodeSegment(resource, namespace, "namespace"));
   segments.push(plural);
-  if (name !== undefined) segments.push(segment(resource, name, "name"));
+  if (name !== undefined) segments.push(encodeSegment(resource, name, "name"));
   if (subresource !== undefined) segments.push(subresource);
   return `/${segments.join("/")}`;
 }
@@ -51,7 +51,7 @@ export function creationPath(resource: string, object: KubernetesObject): string
  *
  * @throws ClusterError if the text is empty, `.` or `..`, or contains a slash
  */
-function segment(resource: string, text: unknown, field: string): string {
+function encodeSegment(resource: string, text: unknown, field: string): string {
   // The API server decodes slashes before it splits the path, so they are rejected.
   if (typeof text === "string" && text !== "" && !/^\.\.?$|\//.test(text)) {
     return encodeURIComponent(text);

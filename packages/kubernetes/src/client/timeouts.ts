@@ -1,27 +1,27 @@
 import { closedError, timedOut } from "./errors.ts";
 
 /**
- * The conditions that abort a request to the API server: the caller's signal, a closed connection, and a time limit.
+ * The conditions that abort a request to the API server: the caller's signal, a closed connection, and a timeout.
  */
 export interface AbortOptions {
   /** The caller's signal. The call rejects with the signal's reason. */
   signal?: AbortSignal | undefined;
   /** Aborts when the connection is closed. */
   closing?: AbortSignal | undefined;
-  /** Time limit for the whole call, in milliseconds. */
+  /** Timeout for the whole call. */
   timeoutMs: number;
 }
 
 /** The abort signal and the end time of a running request to the API server. */
-export interface ActiveTimeouts {
+export interface Deadline {
   /** Aborts with the error that the call must reject with. */
   signal: AbortSignal;
-  /** End of the time limit, on the clock of `performance.now()`. */
+  /** When the timeout expires, on the clock of `performance.now()`. */
   endsAt: number;
 }
 
 /**
- * Runs `work` with a time limit. Also rejects if the caller's signal aborts, or if the connection to the cluster is
+ * Runs `work` with a timeout. Also rejects if the caller's signal aborts, or if the connection to the cluster is
  * closed.
  *
  * @param apiCall - the call, for messages
@@ -29,7 +29,7 @@ export interface ActiveTimeouts {
 export async function withTimeout<T>(
   apiCall: string,
   { timeoutMs, ...options }: AbortOptions,
-  work: (running: ActiveTimeouts) => Promise<T>,
+  work: (deadline: Deadline) => Promise<T>,
 ): Promise<T> {
   const aborter = createAborter(apiCall, options);
   const { signal } = aborter;
@@ -38,11 +38,11 @@ export async function withTimeout<T>(
     aborter.abortAfter(timeoutMs, timedOut(apiCall, timeoutMs));
     return await abortable(work({ signal, endsAt: performance.now() + timeoutMs }), signal);
   } catch (error) {
-    // After an abort, `work` may throw another error. The caller needs the reason of the abort.
+    // Report the abort's reason instead of whatever error the abort caused in `work`.
     if (signal.aborted) throw signal.reason;
     throw error;
   } finally {
-    // Without an abort, so that the connection can be used again.
+    // Release without aborting, so that the connection can be reused.
     aborter.release();
   }
 }
@@ -102,7 +102,7 @@ export async function abortable<T>(promise: Promise<T>, signal: AbortSignal): Pr
     return await Promise.race([promise, ended.promise]);
   } finally {
     signal.removeEventListener("abort", onAbort);
-    // The other promise may still reject, which would be an unhandled rejection.
+    // Prevent an unhandled rejection from the promise that lost the race.
     promise.catch(() => {});
     ended.promise.catch(() => {});
   }

@@ -3,7 +3,7 @@ import { ClusterError } from "@gatewright/core";
 import type { WatchEvent } from "@gatewright/core/cluster";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { useOddServers } from "../../test/faulty-server.ts";
+import { useFaultyServers } from "../../test/faulty-server.ts";
 
 const added = { type: "ADDED", object: { metadata: { name: "web" } } };
 const line = (value: unknown) => `${JSON.stringify(value)}\n`;
@@ -25,13 +25,13 @@ const responses: Record<string, [respond: (to: ServerResponse) => void, error: o
 };
 
 describe("watch(resource, options)", () => {
-  const startOddServer = useOddServers();
+  const startFaultyServer = useFaultyServers();
   const { signal } = new AbortController();
   const options = { resourceVersion: "1", timeoutSeconds: 60, signal };
 
   /** Returns the events of a watch, and the error that ended it. */
   async function watch(respond: (to: ServerResponse) => void, limits = {}) {
-    const { cluster } = await startOddServer((_request, response) => respond(response), limits);
+    const { cluster } = await startFaultyServer((_request, response) => respond(response), limits);
     const events: WatchEvent[] = [];
     try {
       for await (const event of await cluster.watch("v1/pods", options)) events.push(event);

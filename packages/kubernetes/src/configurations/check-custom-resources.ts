@@ -27,7 +27,7 @@ export async function checkCustomResources(
       if (isBuiltin || [group, version, resource].includes("*")) continue;
       if (optionalResources.includes(`${group}/${version}/${resource}`)) continue;
       const existing = await connection.listResources(`${group}/${version}`);
-      // Without any resource, the CustomResourceDefinitions are not installed yet.
+      // Don't warn about an empty group, whose CustomResourceDefinitions just aren't installed yet.
       if (existing.length === 0 || existing.includes(resource)) continue;
       log.warn(
         { resource: `${group}/${version}/${resource}`, existing },

@@ -2,7 +2,8 @@ import type { Rule } from "@gatewright/core";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { endpoint, everything, pods } from "../../test/endpoints.ts";
-import { findExcludedByName, findForbiddenExclusions } from "./exclusions.ts";
+import { findForbiddenExclusions } from "./check-exclusions.ts";
+import { findExcludedByName } from "./exclusions.ts";
 
 const rule = (group: string, resource: string): Rule => ({
   ...everything,

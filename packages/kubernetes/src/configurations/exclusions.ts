@@ -1,13 +1,5 @@
-import {
-  ConfigurationError,
-  type LabelSelector,
-  type Logger,
-  type MatchCondition,
-  matchesLabelSelector,
-  type Rule,
-  type WebhookEndpoint,
-} from "@gatewright/core";
-import type { LocatedIssue, DefaultExclusion } from "@gatewright/core/config";
+import type { LabelSelector, MatchCondition, Rule, WebhookEndpoint } from "@gatewright/core";
+import type { DefaultExclusion } from "@gatewright/core/config";
 import { getRolloutRoleName, RBAC } from "../rbac.ts";
 
 /** The names by which match conditions recognize an installation of Gatewright. @internal */
@@ -27,11 +19,11 @@ export interface InstallationRef {
 interface Exclusion {
   /** The name for `disableDefaultExclusions`. */
   readonly name: DefaultExclusion;
-  readonly resources: readonly ReachedResource[];
+  readonly resources: readonly GroupResource[];
 }
 
 /** A Kubernetes resource that a webhook's rules can match, in any API version. */
-interface ReachedResource {
+interface GroupResource {
   /** The API group; `""` is the core group. */
   readonly group: string;
   /** The resource's name; `*` is any resource of the group. */
@@ -40,7 +32,7 @@ interface ReachedResource {
   readonly scope?: "Cluster" | "Namespaced";
 }
 
-const LEASES: ReachedResource = {
+const LEASES: GroupResource = {
   group: "coordination.k8s.io",
   resource: "leases",
   scope: "Namespaced",
@@ -73,7 +65,8 @@ const EXCLUSIONS: readonly Exclusion[] = [
   },
 ];
 
-const OWN: readonly ReachedResource[] = [
+/** The kinds of cluster-scoped objects that belong to an installation. */
+const OWN_RESOURCES: readonly GroupResource[] = [
   { group: RBAC, resource: "clusterroles", scope: "Cluster" },
   { group: RBAC, resource: "clusterrolebindings", scope: "Cluster" },
 ];
@@ -104,21 +97,21 @@ const mayUnregister = (name: string) =>
 // responds.
 const IS_OWN_ACCOUNT = 'request.userInfo.username.startsWith("system:serviceaccount:" + request.namespace + ":")';
 
-const NAME_LABEL = "kubernetes.io/metadata.name";
-const SYSTEM = ["kube-system", "kube-node-lease"];
-const NAMESPACES: ReachedResource = { group: "", resource: "namespaces", scope: "Cluster" };
+export const NAME_LABEL = "kubernetes.io/metadata.name";
+export const SYSTEM_NAMESPACES = ["kube-system", "kube-node-lease"];
+const NAMESPACES: GroupResource = { group: "", resource: "namespaces", scope: "Cluster" };
 
 /**
  * Returns a webhook's `namespaceSelector`, extended to exclude the server's own namespace and Kubernetes' system
  * namespaces.
  */
-export function excludingSelector(
+export function toNamespaceSelector(
   rules: readonly Rule[],
   configured: LabelSelector | undefined,
   disableDefaultExclusions: readonly DefaultExclusion[],
-  environment: InstallationRef,
+  installation: InstallationRef,
 ): LabelSelector {
-  const values = excludedNamespaces(disableDefaultExclusions, environment);
+  const values = excludedNamespaces(disableDefaultExclusions, installation);
   // If rules match Namespaces, a match condition excludes these namespaces instead. With `generateName`, a Namespace
   // has no name yet when mutating webhooks are selected. So users could choose the label and bypass the webhooks.
   if (values.length === 0 || rules.some((rule) => matchesResource(rule, NAMESPACES))) return configured ?? {};
@@ -132,96 +125,91 @@ function excludedNamespaces(
   { namespace }: InstallationRef,
 ): string[] {
   const own = disableDefaultExclusions.includes("own-namespace") ? [] : [namespace];
-  const system = disableDefaultExclusions.includes("kube-system") ? [] : SYSTEM;
+  const system = disableDefaultExclusions.includes("kube-system") ? [] : SYSTEM_NAMESPACES;
   return [...new Set([...own, ...system])];
 }
 
-/** Returns a webhook's `matchConditions`: Gatewright's default exclusions, and the given conditions. */
-export function excludingConditions(
-  rules: readonly Rule[],
-  configured: readonly MatchCondition[],
-  {
-    disableDefaultExclusions: include = [],
-    mustReceive: { resources: needed = [] } = {},
-    exempt,
-  }: Pick<WebhookEndpoint, "disableDefaultExclusions" | "mustReceive" | "exempt">,
-  environment: InstallationRef,
-): MatchCondition[] {
-  const { name: configuration, namespace: ownNamespace, deployment } = environment;
-  const reached = (resources: readonly ReachedResource[]) =>
-    resources.filter((resource) => rules.some((rule) => matchesResource(rule, resource)));
-  const conditions: MatchCondition[] = [];
-  const namespaces = excludedNamespaces(include, environment);
-  if (namespaces.length > 0 && reached([NAMESPACES]).length > 0) {
-    // For a Namespace, `request.namespace` is its own name. The field is absent for a Namespace with `generateName`,
-    // and for other cluster-scoped objects.
-    const isIn = `request.namespace in [${namespaces.map(quoted).join(", ")}]`;
-    const isOther = `!(has(request.namespace) && ${isIn})`;
-    const reviewed = needed.includes("namespaces") ? [matchAny([NAMESPACES])] : [];
-    // A user who can write the server's Leases can unregister the webhooks.
-    if (needed.includes("leases") && !SYSTEM.includes(ownNamespace)) {
-      const isOwn = `request.namespace == ${quoted(ownNamespace)}`;
-      reviewed.push(`${matchAny([LEASES])} && ${isOwn} && !${IS_OWN_ACCOUNT}`);
+/** Returns a webhook's `matchConditions`: Gatewright's default exclusions, followed by the configured conditions. */
+export function toMatchConditions(endpoint: WebhookEndpoint, installation: InstallationRef): MatchCondition[] {
+  return [
+    ...excludeNamespaces(endpoint, installation),
+    ...excludeRecoveryResources(endpoint, installation),
+    ...excludeKubelets(endpoint),
+    ...excludeExemptUsers(endpoint.exempt),
+    ...excludeOwnRoles(endpoint, installation),
+    ...excludeApiServer(endpoint),
+    ...(endpoint.matchConditions ?? []),
+  ];
+}
+
+/** Excludes the system namespaces and the server's own, for webhooks where `toNamespaceSelector` can't. */
+function excludeNamespaces(endpoint: WebhookEndpoint, installation: InstallationRef): MatchCondition[] {
+  const { rules, disableDefaultExclusions = [], mustReceive } = endpoint;
+  const namespaces = excludedNamespaces(disableDefaultExclusions, installation);
+  if (namespaces.length === 0 || !rules.some((rule) => matchesResource(rule, NAMESPACES))) return [];
+  const needed = mustReceive?.resources ?? [];
+  const reviewed = needed.includes("namespaces") ? [matchAny([NAMESPACES])] : [];
+  // Still review the server's Leases, because a user who can write them can unregister the webhooks.
+  if (needed.includes("leases") && !SYSTEM_NAMESPACES.includes(installation.namespace)) {
+    const inOwnNamespace = `request.namespace == ${quoted(installation.namespace)}`;
+    reviewed.push(`${matchAny([LEASES])} && ${inOwnNamespace} && !${IS_OWN_ACCOUNT}`);
+  }
+  // For a Namespace, `request.namespace` is its own name. The field is absent for a Namespace with `generateName`,
+  // and for other cluster-scoped objects.
+  let expression = `!(has(request.namespace) && ${fieldIn("namespace", namespaces)})`;
+  if (reviewed.length > 0) expression += ` || (${reviewed.join(" || ")}) && !(${mayUnregister(installation.name)})`;
+  return [{ name: "gatewright-not-system-namespaces", expression }];
+}
+
+function excludeRecoveryResources(endpoint: WebhookEndpoint, installation: InstallationRef): MatchCondition[] {
+  const { rules, disableDefaultExclusions = [], mustReceive } = endpoint;
+  return EXCLUSIONS.flatMap(({ name, resources }) => {
+    const matched = filterMatched(rules, resources);
+    if (matched.length === 0 || disableDefaultExclusions.includes(name)) return [];
+    let expression = `!(${matchAny(matched)})`;
+    if (name === "leases" && mustReceive?.resources?.includes("leases")) {
+      expression += ` || !(${IS_OWN_ACCOUNT} || ${mayUnregister(installation.name)})`;
     }
-    conditions.push({
-      name: "gatewright-not-system-namespaces",
-      expression:
-        reviewed.length > 0
-          ? `${isOther} || (${reviewed.join(" || ")}) && !(${mayUnregister(configuration)})`
-          : isOther,
-    });
-  }
-  for (const { name, resources } of EXCLUSIONS) {
-    const reachedResources = reached(resources);
-    if (reachedResources.length === 0 || include.includes(name)) continue;
-    const isOther = `!(${matchAny(reachedResources)})`;
-    conditions.push({
-      name: `gatewright-not-${name}`,
-      expression:
-        name === "leases" && needed.includes("leases")
-          ? `${isOther} || !(${IS_OWN_ACCOUNT} || ${mayUnregister(configuration)})`
-          : isOther,
-    });
-  }
-  if (!include.includes("nodes") && rules.some(reachesKubelets)) {
+    return [{ name: `gatewright-not-${name}`, expression }];
+  });
+}
+
+function excludeKubelets({ rules, disableDefaultExclusions = [] }: WebhookEndpoint): MatchCondition[] {
+  if (disableDefaultExclusions.includes("nodes")) return [];
+  const conditions: MatchCondition[] = [];
+  if (rules.some(reachesKubelets)) {
     conditions.push({ name: "gatewright-not-kubelets", expression: NOT_KUBELETS });
   }
-  if (!include.includes("nodes") && rules.some(reachesDeletedPods)) {
+  if (rules.some(reachesDeletedPods)) {
     conditions.push({ name: "gatewright-not-ended-pods", expression: NOT_ENDED_PODS });
   }
-  conditions.push(...excludingUsers(exempt));
-  const own = reached(OWN);
-  if (own.length > 0) {
-    // `request.name` is absent for an object with `generateName`, and CEL fails for absent fields.
-    const names = [deployment, getRolloutRoleName(deployment)].map(quoted).join(", ");
-    const isOwn = `has(request.name) && request.name in [${names}]`;
-    conditions.push({
-      name: "gatewright-not-itself",
-      expression: `!(${isOwn} && (${matchAny(own)}))`,
-    });
-  }
-  // The API server itself writes cluster-scoped objects for namespaced ones, such as the IPAddress of a Service.
-  if (rules.some((rule) => reachesWithoutNamespace(rule))) {
-    conditions.push({
-      name: "gatewright-not-apiserver",
-      expression: 'request.userInfo.username != "system:apiserver"',
-    });
-  }
-  return [...conditions, ...configured];
+  return conditions;
+}
+
+function excludeOwnRoles({ rules }: WebhookEndpoint, { deployment }: InstallationRef): MatchCondition[] {
+  const matched = filterMatched(rules, OWN_RESOURCES);
+  if (matched.length === 0) return [];
+  // `request.name` is absent for an object with `generateName`, and CEL fails for absent fields.
+  const nameCheck = `has(request.name) && ${fieldIn("name", [deployment, getRolloutRoleName(deployment)])}`;
+  return [{ name: "gatewright-not-itself", expression: `!(${nameCheck} && (${matchAny(matched)}))` }];
+}
+
+/** Excludes the API server, which writes cluster-scoped objects for namespaced ones, such as a Service's IPAddress. */
+function excludeApiServer({ rules }: WebhookEndpoint): MatchCondition[] {
+  if (!rules.some(reachesWithoutNamespace)) return [];
+  return [{ name: "gatewright-not-apiserver", expression: 'request.userInfo.username != "system:apiserver"' }];
 }
 
 /** Returns the match condition that excludes the requests of exempt users, unless another hook needs the resource. */
-function excludingUsers(exempt: WebhookEndpoint["exempt"]): MatchCondition[] {
+function excludeExemptUsers(exempt: WebhookEndpoint["exempt"]): MatchCondition[] {
   if (exempt === undefined) return [];
-  // Without API groups, because the API server also converts requests between groups, for example for Events.
+  // Ignore API groups, because the API server also converts requests between groups, for example for Events.
   const needed = new Set(
     exempt.except.flatMap(({ resources }) => resources.map((resource) => resource.replace(/\/.*/, ""))),
   );
   if (needed.has("*")) return [];
-  const isIn = (field: string, values: Iterable<string>) =>
-    `request.${field} in [${[...values].map(quoted).join(", ")}]`;
-  const isOther = `!(${isIn("userInfo.username", exempt.usernames)})`;
-  const expression = needed.size === 0 ? isOther : `${isIn("resource.resource", needed)} || ${isOther}`;
+  const notExempt = `!(${fieldIn("userInfo.username", exempt.usernames)})`;
+  const expression = needed.size === 0 ? notExempt : `${fieldIn("resource.resource", needed)} || ${notExempt}`;
   return [{ name: "gatewright-not-exempt-users", expression }];
 }
 
@@ -232,7 +220,7 @@ export function findExcludedByName(
   rules: readonly Rule[],
   disableDefaultExclusions: readonly DefaultExclusion[],
 ): DefaultExclusion[] {
-  const isNamed = (reached: ReachedResource): boolean =>
+  const isNamed = (reached: GroupResource): boolean =>
     rules.some(
       (rule) =>
         matchesResource(rule, reached) &&
@@ -247,9 +235,9 @@ export function findExcludedByName(
 function reachesKubelets({ apiGroups, resources, scope = "*" }: Rule): boolean {
   if (scope === "Cluster") return false;
   if (!["", "*", "events.k8s.io"].some((group) => apiGroups.includes(group))) return false;
-  // With a full name, such as `pods/status`, the plugin must receive these requests.
-  const written = ["*", "*/*", "pods/*", "*/status", "serviceaccounts/*", "*/token"];
-  return resources.some((resource) => written.includes(resource));
+  // Only wildcards count: a plugin that names a subresource, such as `pods/status`, must receive its requests.
+  const wildcards = ["*", "*/*", "pods/*", "*/status", "serviceaccounts/*", "*/token"];
+  return resources.some((resource) => wildcards.includes(resource));
 }
 
 /** Returns whether a webhook's rule matches deletions of Pods. */
@@ -268,7 +256,18 @@ function reachesWithoutNamespace({ resources, scope = "*" }: Rule): boolean {
   return scope !== "Namespaced" && resources.some((resource) => resource.startsWith("*"));
 }
 
-function matchAny(resources: readonly ReachedResource[]): string {
+/** Returns the resources that at least one of the rules matches. */
+function filterMatched(rules: readonly Rule[], resources: readonly GroupResource[]): GroupResource[] {
+  return resources.filter((resource) => rules.some((rule) => matchesResource(rule, resource)));
+}
+
+/** Returns a CEL expression that is true if a field of the request has one of the values. */
+function fieldIn(field: string, values: Iterable<string>): string {
+  return `request.${field} in [${[...values].map(quoted).join(", ")}]`;
+}
+
+/** Returns a CEL expression that is true if the request is for one of the resources. */
+function matchAny(resources: readonly GroupResource[]): string {
   return resources
     .map(({ group, resource }) => {
       const inGroup = `request.resource.group == ${quoted(group)}`;
@@ -287,7 +286,7 @@ function quoted(text: string): string {
 /**
  * Returns whether a webhook's rule can match requests for a resource or for its subresources, such as `pods/eviction`.
  */
-function matchesResource(rule: Rule, { group, resource, scope }: ReachedResource): boolean {
+function matchesResource(rule: Rule, { group, resource, scope }: GroupResource): boolean {
   if (scope !== undefined && ![scope, "*"].includes(rule.scope ?? "*")) return false;
   if (!rule.apiGroups.includes("*") && !rule.apiGroups.includes(group)) return false;
   // A rule for a subresource matches too, because an exclusion applies to all subresources.
@@ -297,108 +296,4 @@ function matchesResource(rule: Rule, { group, resource, scope }: ReachedResource
 /** Returns whether a webhook's rule contains a name or `*`, alone or with a subresource, such as `nodes/status`. */
 function listsResource({ resources }: Rule, name: string): boolean {
   return resources.some((resource) => resource === name || resource.startsWith(`${name}/`));
-}
-
-/**
- * Finds settings that exclude requests from a webhook, although the webhook's plugins must receive these requests.
- *
- * @param ownNamespace - the server's namespace
- * @returns each conflict that the operator has not accepted by `allowExclusions`
- * @internal
- */
-export function findForbiddenExclusions(endpoints: readonly WebhookEndpoint[], ownNamespace: string): LocatedIssue[] {
-  const found = new Map<string, LocatedIssue>();
-  for (const endpoint of endpoints) {
-    if (endpoint.allowExclusions === true) continue;
-    const { name, plugins } = endpoint;
-    for (const conflict of [
-      ...findNamespaceConflicts(endpoint, ownNamespace),
-      ...findRequestConflicts(endpoint),
-      ...findEmptySelections(endpoint, ownNamespace),
-    ]) {
-      const message = `${plugins.join(", ")} ${conflict}, or set allowExclusions: true to accept that users can bypass the plugin there`;
-      found.set(name + conflict, {
-        code: "GW_CONFIG_INVALID",
-        pointer: `/webhooks/${name}`,
-        message,
-      });
-    }
-  }
-  return [...found.values()];
-}
-
-function findNamespaceConflicts(endpoint: WebhookEndpoint, ownNamespace: string): string[] {
-  const { disableDefaultExclusions: include = [], mustReceive } = endpoint;
-  return (mustReceive?.namespaces ?? []).flatMap((namespace) => {
-    const excluded =
-      namespace === ownNamespace ? "own-namespace" : SYSTEM.includes(namespace) ? "kube-system" : undefined;
-    if (excluded === undefined || include.includes(excluded)) return [];
-    return `must protect objects in namespace ${namespace}, but the registration excludes this namespace by default: set disableDefaultExclusions: [${excluded}]`;
-  });
-}
-
-/** Finds namespaces and resources that a webhook selects by name, but never receives. */
-function findEmptySelections(endpoint: WebhookEndpoint, ownNamespace: string): string[] {
-  const { rules, namespaceSelector, mustReceive, disableDefaultExclusions: include = [] } = endpoint;
-  const { matchLabels = {}, matchExpressions = [] } = namespaceSelector ?? {};
-  const byName = matchExpressions.filter(({ key }) => key === NAME_LABEL);
-  const onlyName = matchLabels[NAME_LABEL];
-  if (onlyName !== undefined) byName.push({ key: NAME_LABEL, operator: "In", values: [onlyName] });
-  const isSelected = (name: string) => matchesLabelSelector({ matchExpressions: byName }, { [NAME_LABEL]: name });
-  const conflicts = (mustReceive?.namespaces ?? [])
-    .filter((name) => !isSelected(name))
-    .map(
-      (name) =>
-        `must protect objects in namespace ${name}, but namespaceSelector excludes this namespace: change the selector`,
-    );
-  const named = byName.flatMap(({ operator, values = [] }) => (operator === "In" ? values : []));
-  for (const name of new Set(named.filter(isSelected))) {
-    const exclusion = name === ownNamespace ? "own-namespace" : SYSTEM.includes(name) && "kube-system";
-    if (!exclusion || include.includes(exclusion)) continue;
-    conflicts.push(
-      `would get no requests from namespace ${name}, which namespaceSelector names, but the registration excludes by default: set disableDefaultExclusions: [${exclusion}]`,
-    );
-  }
-  const getsNothing = rules.every((rule) =>
-    rule.resources.every((name) => findExcludedByName([{ ...rule, resources: [name] }], include).length > 0),
-  );
-  if (rules.length > 0 && getsNothing && !mustReceive?.resources?.includes("leases")) {
-    conflicts.push(
-      `would get no requests, because the registration excludes these resources by default: set disableDefaultExclusions: [${findExcludedByName(rules, include).join(", ")}]`,
-    );
-  }
-  return conflicts;
-}
-
-function findRequestConflicts(endpoint: WebhookEndpoint): string[] {
-  if ((endpoint.mustReceive?.resources ?? []).length === 0) return [];
-  return (["namespaceSelector", "objectSelector", "matchConditions"] as const)
-    .filter((key) => endpoint[key] !== undefined)
-    .map((key) => `must receive all requests of its rules, but ${key} excludes some of them: remove ${key}`);
-}
-
-/**
- * Warns about requests that the API server will not send to the webhooks.
- *
- * @param ownNamespace - the server's namespace
- * @throws ConfigurationError if a plugin must receive some of these requests
- */
-export function checkExclusions(endpoints: readonly WebhookEndpoint[], ownNamespace: string, log: Logger): void {
-  const forbidden = findForbiddenExclusions(endpoints, ownNamespace);
-  if (forbidden.length > 0) throw new ConfigurationError(forbidden);
-  for (const { name: webhook, phase, rules, disableDefaultExclusions: include = [] } of endpoints) {
-    const excluded = findExcludedByName(rules, include);
-    if (excluded.length === 0) continue;
-    log.warn(
-      { webhook, phase, excluded },
-      "the API server does not send some resources to this webhook, so that the cluster can recover from an outage. To review these resources too, set disableDefaultExclusions",
-    );
-  }
-  const isExcluded = endpoints.some(({ disableDefaultExclusions: include = [] }) => !include.includes("own-namespace"));
-  if (ownNamespace === "default" && isExcluded) {
-    log.warn(
-      'the API server does not call the webhooks for the namespace "default", because this server runs there; ' +
-        "set another namespace in the kubeconfig's context",
-    );
-  }
 }

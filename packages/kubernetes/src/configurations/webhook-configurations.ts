@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import type { KubernetesObject, LabelSelector, MatchCondition, Rule, WebhookEndpoint } from "@gatewright/core";
 import type { Phase } from "@gatewright/core/config";
-import { excludingConditions, excludingSelector, type InstallationRef } from "./exclusions.ts";
+import { toMatchConditions, toNamespaceSelector, type InstallationRef } from "./exclusions.ts";
 
 /** The address that the API server calls: a Service, or a URL without a path, such as `https://host:port`. */
 export type WebhookClient =
@@ -98,6 +98,8 @@ export const CONTENT_ANNOTATION = "gatewright.dev/content";
 export const INSTALLATION_ANNOTATION = "gatewright.dev/installation";
 /** Annotation with the names of the webhooks whose plugins all have `enforcement: warn` or `enforcement: audit`. */
 export const NOT_ENFORCED_ANNOTATION = "gatewright.dev/not-enforced";
+/** Annotation that makes cert-manager's cainjector write the CA of a Certificate to the `caBundle`. */
+export const INJECT_CA_ANNOTATION = "cert-manager.io/inject-ca-from";
 
 /**
  * Annotation that prevents AKS from excluding namespaces from the webhooks. Otherwise, users could bypass the webhooks
@@ -124,7 +126,7 @@ export function webhookConfigurations(
   options: WebhookConfigurationsOptions,
 ): WebhookConfiguration[] {
   const { name, namespace, deployment = "gatewright", ownerReferences = [] } = options;
-  const environment: InstallationRef = { name, namespace, deployment };
+  const installation: InstallationRef = { name, namespace, deployment };
   const isProtected = endpoints.some(
     ({ mustReceive, allowExclusions }) => mustReceive !== undefined && allowExclusions !== true,
   );
@@ -132,14 +134,22 @@ export function webhookConfigurations(
     const phaseEndpoints = endpoints.filter((endpoint) => endpoint.phase === phase);
     return {
       phase,
-      webhooks: phaseEndpoints.map((endpoint) => toRegisteredWebhook(endpoint, options, environment)),
-      notEnforced: phaseEndpoints
-        .filter(({ plugins, notEnforced: { length } = [] }) => length > 0 && length === plugins.length)
-        .map((endpoint) => endpoint.name),
+      webhooks: phaseEndpoints.map((endpoint) => toRegisteredWebhook(endpoint, options, installation)),
+      notEnforced: phaseEndpoints.filter(isNotEnforced).map((endpoint) => endpoint.name),
     };
   });
   // One hash for both phases, because the webhooks of a server are registered together.
-  const content = getContent(phases.map(({ webhooks }) => webhooks));
+  const content = hashWebhooks(phases.map(({ webhooks }) => webhooks));
+  const toAnnotations = (notEnforced: readonly string[]) => {
+    const annotations: Record<string, string> = {
+      [CONTENT_ANNOTATION]: content,
+      [INSTALLATION_ANNOTATION]: `${namespace}/${deployment}`,
+    };
+    if (isProtected) annotations[NO_CLOUD_EXCLUSIONS_ANNOTATION] = "true";
+    if (notEnforced.length > 0) annotations[NOT_ENFORCED_ANNOTATION] = notEnforced.join(",");
+    if (options.certManager !== undefined) annotations[INJECT_CA_ANNOTATION] = options.certManager;
+    return annotations;
+  };
   return phases
     .filter(({ webhooks }) => webhooks.length > 0)
     .map(({ phase, webhooks, notEnforced }) => ({
@@ -151,30 +161,25 @@ export function webhookConfigurations(
           "app.kubernetes.io/name": "gatewright",
           "app.kubernetes.io/managed-by": "gatewright",
         },
-        annotations: {
-          [CONTENT_ANNOTATION]: content,
-          [INSTALLATION_ANNOTATION]: `${namespace}/${deployment}`,
-          ...(isProtected && { [NO_CLOUD_EXCLUSIONS_ANNOTATION]: "true" }),
-          ...(notEnforced.length > 0 && { [NOT_ENFORCED_ANNOTATION]: notEnforced.join(",") }),
-          ...(options.certManager !== undefined && {
-            "cert-manager.io/inject-ca-from": options.certManager,
-          }),
-        },
+        annotations: toAnnotations(notEnforced),
         ...(ownerReferences.length > 0 && { ownerReferences: [...ownerReferences] }),
       },
       webhooks,
     }));
 }
 
+function isNotEnforced({ plugins, notEnforced = [] }: WebhookEndpoint): boolean {
+  return notEnforced.length > 0 && notEnforced.length === plugins.length;
+}
+
 /** Returns the entry for one endpoint in a webhook configuration, with the default exclusions. @internal */
 export function toRegisteredWebhook(
   endpoint: WebhookEndpoint,
   { clientConfig, caBundle }: Pick<WebhookConfigurationsOptions, "clientConfig" | "caBundle">,
-  environment: InstallationRef,
+  installation: InstallationRef,
 ): ConfiguredWebhook {
-  const { path, phase, rules, disableDefaultExclusions: include = [] } = endpoint;
-  const configured = endpoint.matchConditions ?? [];
-  const matchConditions = excludingConditions(rules, configured, endpoint, environment);
+  const { path, phase, rules, disableDefaultExclusions: disabled = [] } = endpoint;
+  const matchConditions = toMatchConditions(endpoint, installation);
   return {
     name: endpoint.name,
     clientConfig: toClientConfig(clientConfig, path, caBundle),
@@ -187,7 +192,7 @@ export function toRegisteredWebhook(
     })),
     failurePolicy: endpoint.failurePolicy,
     matchPolicy: endpoint.matchPolicy ?? "Equivalent",
-    namespaceSelector: asStored(excludingSelector(rules, endpoint.namespaceSelector, include, environment)),
+    namespaceSelector: asStored(toNamespaceSelector(rules, endpoint.namespaceSelector, disabled, installation)),
     objectSelector: asStored(endpoint.objectSelector ?? {}),
     ...(matchConditions.length > 0 && { matchConditions }),
     sideEffects: endpoint.sideEffects,
@@ -213,18 +218,14 @@ export function toClientConfig(
   };
 }
 
-/** Removes empty fields from a label selector, as the API server does. */
+/** Removes empty fields from a label selector, as the API server does, so that they don't look like drift. */
 function asStored({ matchLabels = {}, matchExpressions = [] }: LabelSelector): LabelSelector {
+  const requirements = matchExpressions.map(({ key, operator, values = [] }) =>
+    values.length > 0 ? { key, operator, values } : { key, operator },
+  );
   return {
-    // Otherwise, a comparison with the registered selector would report a change by another client.
     ...(Object.keys(matchLabels).length > 0 && { matchLabels }),
-    ...(matchExpressions.length > 0 && {
-      matchExpressions: matchExpressions.map(({ key, operator, values = [] }) => ({
-        key,
-        operator,
-        ...(values.length > 0 && { values }),
-      })),
-    }),
+    ...(requirements.length > 0 && { matchExpressions: requirements }),
   };
 }
 
@@ -246,7 +247,7 @@ export function isSameVersion(live: LiveConfiguration | undefined, desired: Webh
 }
 
 /**
- * The resource names of mutating and validating webhook configurations, for calls of a `ClusterConnection`.
+ * The resource keys of mutating and validating webhook configurations.
  * @internal
  */
 export const CONFIGURATIONS: Readonly<Record<Phase, string>> = {
@@ -255,7 +256,7 @@ export const CONFIGURATIONS: Readonly<Record<Phase, string>> = {
 };
 
 /** Returns a hash of all webhooks of a server, without their `caBundle`. */
-function getContent(phases: readonly (readonly ConfiguredWebhook[])[]): string {
+function hashWebhooks(phases: readonly (readonly ConfiguredWebhook[])[]): string {
   const content = JSON.stringify(phases, (key, value: unknown) => (key === "caBundle" ? undefined : value));
   return createHash("sha256").update(content).digest("hex").slice(0, 16);
 }

@@ -5,6 +5,7 @@ import { getCalledHost } from "../configurations/called-host.ts";
 import type { RegistrationSettings } from "./registration-settings.ts";
 import {
   CONFIGURATIONS,
+  INJECT_CA_ANNOTATION,
   isOurs,
   type LiveConfiguration,
   type ConfiguredWebhook,
@@ -19,7 +20,7 @@ import { type LiveConfigurations, readConfigurations } from "./write-configurati
 export const OVERLAP_MS = 600_000;
 
 /** Annotation on a webhook configuration with the time at which a replica has added its CA to the `caBundle`. */
-export const ADDED = "gatewright.dev/ca-added";
+export const CA_ADDED_ANNOTATION = "gatewright.dev/ca-added";
 
 /** Returns whether a registered webhook calls the server with the given Service or URL. */
 export function isCallTo({ clientConfig }: Partial<ConfiguredWebhook>, { service, url }: WebhookClient): boolean {
@@ -29,8 +30,8 @@ export function isCallTo({ clientConfig }: Partial<ConfiguredWebhook>, { service
 }
 
 /**
- * Returns why the API server would not trust this server's certificate. With such a certificate, registered webhooks
- * would block requests.
+ * Returns why the API server would not trust this server's certificate, or undefined if it would. Registering webhooks
+ * with an untrusted certificate would block requests.
  */
 export function getTrustError(
   certificate: Pick<CertificateSource, "current" | "caBundle">,
@@ -40,7 +41,7 @@ export function getTrustError(
   const host = getCalledHost(clientConfig);
   const trustError = findTrustError(certificate.current().cert, { caBundle, host });
   if (trustError !== undefined) return trustError.message;
-  // cert-manager writes the CA.
+  // With cert-manager, the server doesn't need to know the CA, because the cainjector writes it.
   if (caBundle !== undefined || certManager !== undefined) return undefined;
   return "the certificate's CA is unknown: set tls.files.ca";
 }
@@ -57,7 +58,7 @@ export function getCaBundle(
 ): string {
   const all = [live.mutate, live.validate].filter((configuration) => configuration !== undefined);
   const isRecent = ({ metadata }: LiveConfiguration) =>
-    Date.parse(metadata?.annotations?.[ADDED] ?? "") > Date.now() - overlapMs;
+    Date.parse(metadata?.annotations?.[CA_ADDED_ANNOTATION] ?? "") > Date.now() - overlapMs;
   if (isRolledOut && !all.some(isRecent)) return own;
   const registered = all
     .flatMap(({ webhooks = [] }) => webhooks)
@@ -78,27 +79,27 @@ function decodeCaBundle(caBundle: string | undefined): string {
   return Buffer.from(caBundle ?? "", "base64").toString();
 }
 
-/** Returns the PEM with the CAs of a registered `caBundle`, which is in base64, and those of the PEM `own`. */
+/** Merges a registered `caBundle` (base64) with this server's CAs (PEM), and returns PEM without duplicates. */
 export function addCas(caBundle: string | undefined, own: string): string {
   return [...new Set([...parseCas(decodeCaBundle(caBundle)), ...parseCas(own)])].join("");
 }
 
 /** Returns the registered webhooks whose `caBundle` does not verify this server's certificate. */
-export function findUntrusting(
+export function findUntrustingWebhooks(
   live: LiveConfiguration | undefined,
   settings: RegistrationSettings,
   certificate: CertificateSource,
 ): Partial<ConfiguredWebhook>[] {
   const { installation, clientConfig } = settings;
   if (live === undefined || !isOurs(live, installation)) return [];
-  // cert-manager would remove this server's CA from the `caBundle`.
-  if (live.metadata?.annotations?.["cert-manager.io/inject-ca-from"] !== undefined) return [];
+  // Leave an injected `caBundle` alone, because cert-manager would remove this server's CA again.
+  if (live.metadata?.annotations?.[INJECT_CA_ANNOTATION] !== undefined) return [];
   const ca = certificate.caBundle?.();
   if (ca === undefined || getTrustError(certificate, settings) !== undefined) return [];
   const { cert } = certificate.current();
   return (live.webhooks ?? []).filter((webhook) => {
     const registeredBundle = webhook.clientConfig?.caBundle;
-    // Without a `caBundle`, the API server trusts the system's roots. An added CA would replace them.
+    // Skip webhooks without a `caBundle`: they trust the system's roots, which an added CA would replace.
     if (registeredBundle === undefined || !isCallTo(webhook, clientConfig)) return false;
     return findTrustError(cert, { caBundle: decodeCaBundle(registeredBundle) }) !== undefined;
   });
@@ -106,9 +107,9 @@ export function findUntrusting(
 
 /**
  * Adds this server's CA to the `caBundle` of the registered webhooks, even if another version of the server registered
- * them. So API servers trust a new replica before it becomes ready.
+ * them, so that API servers trust a new replica before it becomes ready.
  *
- * @throws ClusterError, for example if somebody else has changed a configuration at the same time. In this case, try again.
+ * @throws ClusterError, for example after a write conflict. The caller should retry.
  */
 export async function addOwnCa(
   connection: Pick<ClusterConnection, "get" | "update">,
@@ -119,14 +120,14 @@ export async function addOwnCa(
   const live = await readConfigurations(connection, settings.name);
   for (const phase of ["mutate", "validate"] as const) {
     const existing = live[phase];
-    const untrusting = findUntrusting(existing, settings, certificate);
+    const untrusting = findUntrustingWebhooks(existing, settings, certificate);
     if (existing === undefined || untrusting.length === 0) continue;
     const webhooks = (existing.webhooks ?? []).map((webhook) => {
       if (!untrusting.includes(webhook)) return webhook;
       const caBundle = Buffer.from(addCas(webhook.clientConfig?.caBundle, own)).toString("base64");
       return { ...webhook, clientConfig: { ...webhook.clientConfig, caBundle } };
     });
-    const annotations = { ...existing.metadata?.annotations, [ADDED]: new Date().toISOString() };
+    const annotations = { ...existing.metadata?.annotations, [CA_ADDED_ANNOTATION]: new Date().toISOString() };
     const changed = { ...existing, metadata: { ...existing.metadata, annotations }, webhooks };
     await connection.update(CONFIGURATIONS[phase], changed, {
       fieldManager: "gatewright",

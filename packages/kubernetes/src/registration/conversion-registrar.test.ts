@@ -2,7 +2,14 @@ import type { ClusterConnection } from "@gatewright/core";
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { AS_TEST, installation, NAMESPACE, roll, untilCurrent, useServers } from "../../test/installation.ts";
+import {
+  AS_TEST,
+  installation,
+  NAMESPACE,
+  setRolloutStatus,
+  untilCurrent,
+  useServers,
+} from "../../test/installation.ts";
 import { edit, issueFor, untilRegistered } from "../../test/registering.ts";
 import { CRDS, type LiveCrd } from "./conversion-webhooks.ts";
 import { setUnregistered } from "./deployment.ts";
@@ -57,7 +64,7 @@ describe("startRegistration(options, context): conversions", () => {
       const redirect = ({ spec }: LiveCrd) =>
         void Object.assign(spec?.conversion?.webhook?.clientConfig?.service ?? {}, { name: "other" });
       await edit(connection, CRDS, crd, redirect);
-      await server.says("another client has changed the conversion again");
+      await server.untilLogged("another client has changed the conversion again");
     });
   }
 
@@ -66,11 +73,11 @@ describe("startRegistration(options, context): conversions", () => {
     const old = await servers.start(connection, { conversions });
     const [a, b] = [servers.certificate(), await issueFor(HOST)];
     await untilCas(connection, a.ca);
-    await roll(connection, { replicas: 3, updatedReplicas: 1 });
+    await setRolloutStatus(connection, { replicas: 3, updatedReplicas: 1 });
     await servers.start(connection, { conversions, certificate: b, overlapMs: 100, checkMs: 100 });
     await untilCas(connection, a.ca, b.ca);
     await old.registration.close();
-    await roll(connection, {});
+    await setRolloutStatus(connection, {});
     await untilCas(connection, b.ca);
   });
 
@@ -81,7 +88,7 @@ describe("startRegistration(options, context): conversions", () => {
     const rejecting = { ...connection, apply: () => Promise.reject(new Error("forbidden")) };
     const certificate = await issueFor(HOST);
     const next = await servers.start(rejecting, { conversions, certificate });
-    await next.says("cannot register the conversion webhook");
+    await next.untilLogged("cannot register the conversion webhook");
     await untilRegistered(connection, "the CA in the admission webhooks", ({ validate }) =>
       atob(validate?.webhooks?.[0]?.clientConfig?.caBundle ?? "").includes(certificate.ca.trim()),
     );
@@ -94,7 +101,7 @@ describe("startRegistration(options, context): conversions", () => {
     const [a, b] = [servers.certificate(), await issueFor(HOST)];
     await untilCurrent(server);
     await setUnregistered(connection, { namespace: NAMESPACE, deployment: "gatewright" }, true);
-    await server.says("the conversion webhooks stay registered");
+    await server.untilLogged("the conversion webhooks stay registered");
     server.trust(`${a.ca.trim()}\n${b.ca}`);
     await untilCas(connection, a.ca, b.ca);
   });
@@ -106,7 +113,7 @@ describe("startRegistration(options, context): conversions", () => {
     it(`registers only the admission webhooks if ${annotation} names another owner`, async () => {
       const connection = await withCrd(installation(), { [annotation]: "other/name" });
       const server = await servers.start(connection, { conversions });
-      await server.says(reason);
+      await server.untilLogged(reason);
       await untilCurrent(server);
       expect(await getClientConfig(connection)).to.equal(undefined);
       expect(await server.metric("conversion_current")).to.equal(0);
@@ -117,7 +124,7 @@ describe("startRegistration(options, context): conversions", () => {
     const annotations = { "cert-manager.io/inject-ca-from": `${NAMESPACE}/gatewright` };
     const connection = await withCrd(installation(), annotations);
     const server = await servers.start(connection, { conversions, certManagerCertificate: "gatewright" });
-    await server.says("registered the conversion webhook");
+    await server.untilLogged("registered the conversion webhook");
     expect(await getClientConfig(connection)).to.have.keys("service");
   });
 });

@@ -1,8 +1,9 @@
 import type { ConversionEndpoint } from "@gatewright/core";
 import { type Cache, startCache } from "@gatewright/core/cluster";
 import { Gauge } from "prom-client";
-import { addCas, findUntrusting, getCaBundle } from "./ca-bundle.ts";
+import { addCas, findUntrustingWebhooks, getCaBundle } from "./ca-bundle.ts";
 import {
+  type ConversionOptions,
   CRDS,
   findConversionConflict,
   findMissingConversion,
@@ -17,19 +18,19 @@ import type { Registrar, RegistrationTask } from "./registrar.ts";
 import { sleep } from "./sleep.ts";
 import type { LiveConfiguration } from "../configurations/webhook-configurations.ts";
 
-/** Why the conversion of a CustomResourceDefinition is not in order. */
+/** Why a conversion webhook isn't registered, or doesn't work. */
 interface Problem {
   readonly level: "info" | "warn" | "error";
   readonly message: string;
   readonly reason: string;
-  /** Whether only a change of the CustomResourceDefinition ends the problem. */
-  readonly isLasting?: boolean;
+  /** Whether retrying is pointless until the CustomResourceDefinition changes. */
+  readonly isPermanent?: boolean;
 }
 
 const FAILED = "cannot register the conversion webhook; retrying";
 
 /**
- * Keeps `spec.conversion` of CustomResourceDefinitions up to date. It runs apart from the admission webhooks: their
+ * Keeps `spec.conversion` of CustomResourceDefinitions up to date. It's independent of the admission webhooks: their
  * errors must not affect it, and it continues after `gatewright unregister`. It never removes a conversion.
  */
 export class ConversionRegistrar {
@@ -44,6 +45,7 @@ export class ConversionRegistrar {
   readonly #logged = new Map<string, { readonly reason: string; readonly at: number }>();
   /** The last write to each CustomResourceDefinition: its uid and the CAs, and the time if it reverted drift. */
   readonly #written = new Map<string, { readonly content: string; readonly revertedAt: number }>();
+  /** Aborted to start the next update early. */
   #changed = new AbortController();
 
   constructor(task: RegistrationTask, registrar: Pick<Registrar, "getCallError">) {
@@ -66,7 +68,7 @@ export class ConversionRegistrar {
     return this.caches.flatMap((cache) => cache.list()).every((crd) => this.#trusts(crd as LiveCrd));
   }
 
-  /** Updates the CustomResourceDefinitions until the server ends. */
+  /** Updates the CustomResourceDefinitions until shutdown. */
   async run(isLeader: () => boolean): Promise<void> {
     const { conversions, certificate, registry, times, signal } = this.#task;
     if (conversions.length === 0) return;
@@ -76,23 +78,23 @@ export class ConversionRegistrar {
       labelNames: ["crd"],
       registers: [registry],
     });
-    const forgetCertificate = certificate.onChange(() => this.wake());
-    const update = async (endpoint: ConversionEndpoint): Promise<boolean> => {
+    const unwatchCertificate = certificate.onChange(() => this.wake());
+    const update = async (endpoint: ConversionEndpoint): Promise<Problem | undefined> => {
       const { crd } = endpoint;
       const problem = await this.#update(endpoint, isLeader).catch(toProblem);
       this.#report(crd, problem);
       if (isLeader()) current.set({ crd }, Number(problem === undefined));
       else current.remove({ crd });
-      return problem !== undefined && problem.isLasting !== true;
+      return problem;
     };
     while (!signal.aborted) {
       this.#changed = new AbortController();
       const updating = Promise.all(conversions.map(update));
       this.updating = updating;
-      const mustRetry = (await updating).includes(true);
+      const mustRetry = (await updating).some((problem) => problem !== undefined && problem.isPermanent !== true);
       await sleep(mustRetry ? times.retryMs : times.checkMs, AbortSignal.any([signal, this.#changed.signal]));
     }
-    forgetCertificate();
+    unwatchCertificate();
   }
 
   async #update(endpoint: ConversionEndpoint, isLeader: () => boolean): Promise<Problem | undefined> {
@@ -101,34 +103,33 @@ export class ConversionRegistrar {
     const live = (await connection.get(CRDS, endpoint.crd)) as LiveCrd | undefined;
     if (live === undefined) {
       const message = "the conversion webhook will be registered once its CustomResourceDefinition is installed";
-      return { level: "warn", message, reason: "the CustomResourceDefinition does not exist", isLasting: true };
+      return { level: "warn", message, reason: "the CustomResourceDefinition does not exist", isPermanent: true };
     }
-    // A new replica does not wait for the leader, which can have another CA. The write starts the next update.
+    // Add this replica's CA without waiting for the leader, whose CA may differ. The write triggers the next update.
     if (!this.#trusts(live)) return this.#addOwnCa(live, endpoint);
     if (!isLeader()) return undefined;
     const problem = await this.#register(live, endpoint, isLeader);
-    // The webhook is registered anyway. Without it, API servers would silently drop fields in all versions.
+    // Unknown versions don't prevent registration: without the webhook, all versions would silently lose fields.
     const unknown = findUnknownVersions(live, endpoint);
     if (problem !== undefined || unknown === undefined) return problem;
-    return { level: "error", message: "requests for a version fail", reason: unknown, isLasting: true };
+    return { level: "error", message: "requests for a version fail", reason: unknown, isPermanent: true };
   }
 
   async #addOwnCa(live: LiveCrd, endpoint: ConversionEndpoint): Promise<undefined> {
     const { connection, settings, certificate, pod } = this.#task;
-    // The registration of the admission webhooks reports this error.
+    // Return silently, because the registration of the admission webhooks reports this error.
     if ((await getReplicaError(connection, settings, pod)) !== undefined) return;
     const caBundle = addCas(live.spec?.conversion?.webhook?.clientConfig?.caBundle, certificate.caBundle?.() ?? "");
     await writeConversion(connection, live, endpoint, { ...settings, caBundle, caAddedAt: new Date().toISOString() });
   }
 
   async #register(live: LiveCrd, endpoint: ConversionEndpoint, isLeader: () => boolean): Promise<Problem | undefined> {
-    const { connection, settings, certificate, log, times } = this.#task;
-    const { crd } = endpoint;
+    const { connection, settings, certificate, times } = this.#task;
     const conflict = findConversionConflict(live, settings);
-    if (conflict !== undefined) return { level: "error", message: FAILED, reason: conflict, isLasting: true };
+    if (conflict !== undefined) return { level: "error", message: FAILED, reason: conflict, isPermanent: true };
     const deployment = await getDeployment(connection, settings);
     const rollout = this.#checkRollout(deployment);
-    // A rollout is no reason to wait. Old replicas may fail a conversion, but the strategy `None` loses fields.
+    // Don't wait for a rollout to complete. Old replicas may fail a conversion, but the strategy `None` loses fields.
     if (rollout.state === "leaving") return waitFor(rollout.reason);
     const own = certificate.caBundle?.();
     const overlap = { isRolledOut: rollout.state === "complete", overlapMs: times.overlapMs };
@@ -137,6 +138,17 @@ export class ConversionRegistrar {
     if (hasConversion(live, endpoint, options)) return undefined;
     const error = await this.#registrar.getCallError(deployment);
     if (error !== undefined) throw new Error(error);
+    return this.#write(live, endpoint, options, isLeader);
+  }
+
+  async #write(
+    live: LiveCrd,
+    endpoint: ConversionEndpoint,
+    options: ConversionOptions,
+    isLeader: () => boolean,
+  ): Promise<Problem | undefined> {
+    const { connection, log, times } = this.#task;
+    const { crd } = endpoint;
     const content = `${live.metadata?.uid} ${options.caBundle}`;
     const last = this.#written.get(crd);
     const isDrift = last?.content === content;
@@ -158,12 +170,15 @@ export class ConversionRegistrar {
 
   #trusts(crd: LiveCrd): boolean {
     const { settings, certificate } = this.#task;
-    return findUntrusting(asConfiguration(crd), settings, certificate).length === 0;
+    return findUntrustingWebhooks(asConfiguration(crd), settings, certificate).length === 0;
   }
 
   #report(crd: string, problem: Problem | undefined): void {
     const { log, times, signal } = this.#task;
-    if (problem === undefined || signal.aborted) return void this.#logged.delete(crd);
+    if (problem === undefined || signal.aborted) {
+      this.#logged.delete(crd);
+      return;
+    }
     const { level, message, reason } = problem;
     const last = this.#logged.get(crd);
     if (last?.reason === reason && performance.now() - last.at < times.repeatMs) return;
@@ -177,7 +192,7 @@ function waitFor(reason: string): Problem {
 }
 
 function toProblem({ status, message }: { status?: number; message: string }): Problem {
-  // 409 means that another client has written at the same time.
+  // A write conflict with another client is expected, so don't log it as an error.
   return status === 409 ? waitFor(message) : { level: "error", message: FAILED, reason: message };
 }
 

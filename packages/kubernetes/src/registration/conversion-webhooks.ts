@@ -1,7 +1,8 @@
 import type { ClusterConnection, ConversionEndpoint, KubernetesObject } from "@gatewright/core";
 import { isEqualData } from "@gatewright/core/k8s";
-import { ADDED } from "./ca-bundle.ts";
+import { CA_ADDED_ANNOTATION } from "./ca-bundle.ts";
 import {
+  INJECT_CA_ANNOTATION,
   INSTALLATION_ANNOTATION,
   isOurs,
   type ConfiguredWebhook,
@@ -9,18 +10,17 @@ import {
   type WebhookClient,
 } from "../configurations/webhook-configurations.ts";
 
-/** The resource name of CustomResourceDefinitions, for calls of a `ClusterConnection`. @internal */
+/** The resource key of CustomResourceDefinitions. @internal */
 export const CRDS = "apiextensions.k8s.io/v1/customresourcedefinitions";
 
 /** Label on a CustomResourceDefinition that a server converts. The value is the name of the server's registration. */
-const LABEL = "gatewright.dev/converted-by";
-const INJECT_CA = "cert-manager.io/inject-ca-from";
+const CONVERTED_BY_LABEL = "gatewright.dev/converted-by";
 
 /**
  * Annotation on a CustomResourceDefinition that had the strategy `None` before a registration. `managedFields` cannot tell
  * this: a client that later writes the same strategy by an update does not become its owner.
  */
-const WAS_MISSING = "gatewright.dev/conversion-was-missing";
+const WAS_MISSING_ANNOTATION = "gatewright.dev/conversion-was-missing";
 
 /** Tells the user why conversion webhooks are never unregistered, and what to do before an uninstall. @internal */
 export const CONVERSIONS_STAY =
@@ -64,14 +64,14 @@ export function toConversionPatch(
   return {
     apiVersion: "apiextensions.k8s.io/v1",
     kind: "CustomResourceDefinition",
-    // There is no owner: the deletion of a CustomResourceDefinition deletes all its objects.
+    // Never set an owner, because garbage collecting a CustomResourceDefinition would delete all of its objects.
     metadata: {
       name: crd,
-      labels: { [LABEL]: name },
+      labels: { [CONVERTED_BY_LABEL]: name },
       annotations: {
         [INSTALLATION_ANNOTATION]: installation,
-        ...(caBundle === undefined && certManager !== undefined && { [INJECT_CA]: certManager }),
-        ...(caAddedAt !== undefined && { [ADDED]: caAddedAt }),
+        ...(caBundle === undefined && certManager !== undefined && { [INJECT_CA_ANNOTATION]: certManager }),
+        ...(caAddedAt !== undefined && { [CA_ADDED_ANNOTATION]: caAddedAt }),
       },
     },
     spec: { conversion: { strategy: "Webhook", webhook } },
@@ -82,8 +82,10 @@ export function toConversionPatch(
 export function hasConversion(live: LiveCrd, endpoint: ConversionEndpoint, options: ConversionOptions): boolean {
   const { metadata, spec } = getPatch(live, endpoint, options);
   const conversion = structuredClone(live.spec?.conversion);
-  if (spec?.conversion?.webhook?.clientConfig?.caBundle === undefined)
+  // If the patch doesn't set the `caBundle`, leave it out of the comparison.
+  if (spec?.conversion?.webhook?.clientConfig?.caBundle === undefined) {
     delete conversion?.webhook?.clientConfig?.caBundle;
+  }
   const hasAll = (key: "labels" | "annotations") =>
     Object.entries(metadata?.[key] ?? {}).every(([name, value]) => live.metadata?.[key]?.[name] === value);
   return isEqualData(conversion, spec?.conversion) && hasAll("labels") && hasAll("annotations");
@@ -91,25 +93,27 @@ export function hasConversion(live: LiveCrd, endpoint: ConversionEndpoint, optio
 
 function getPatch(live: LiveCrd, endpoint: ConversionEndpoint, options: ConversionOptions): LiveCrd {
   const { annotations = {} } = live.metadata ?? {};
-  const { caAddedAt = annotations[ADDED] } = options;
-  // The cainjector and the server would overwrite each other's `caBundle`.
-  const isInjected = options.certManager !== undefined && annotations[INJECT_CA] === options.certManager;
+  const { caAddedAt = annotations[CA_ADDED_ANNOTATION] } = options;
+  // Leave an injected `caBundle` to the cainjector, or the two would overwrite each other.
+  const isInjected = options.certManager !== undefined && annotations[INJECT_CA_ANNOTATION] === options.certManager;
   const caBundle = isInjected ? undefined : options.caBundle;
   const patch = toConversionPatch(endpoint, { ...options, caAddedAt, caBundle });
   if (findMissingConversion(live) === undefined) return patch;
-  const marked = { ...patch.metadata.annotations, [WAS_MISSING]: "true" };
+  const marked = { ...patch.metadata.annotations, [WAS_MISSING_ANNOTATION]: "true" };
   return { ...patch, metadata: { ...patch.metadata, annotations: marked } };
 }
 
 /**
- * Returns a warning if the file of a CustomResourceDefinition lacks `spec.conversion`, or if it did earlier.
+ * Returns a warning if a CustomResourceDefinition's manifest lacks `spec.conversion`, or did so earlier.
  * @internal
  */
 export function findMissingConversion({ metadata, spec }: LiveCrd): string | undefined {
-  if (spec?.conversion?.strategy === "Webhook" && metadata?.annotations?.[WAS_MISSING] === undefined) return undefined;
+  if (spec?.conversion?.strategy === "Webhook" && metadata?.annotations?.[WAS_MISSING_ANNOTATION] === undefined) {
+    return undefined;
+  }
   return (
     "the CustomResourceDefinition had no conversion webhook, so objects can lose fields each time that it is replaced. " +
-    `Add spec.conversion to its file (see docs/conversion.md), and then remove its annotation ${WAS_MISSING}`
+    `Add spec.conversion to its file (see docs/conversion.md), and then remove its annotation ${WAS_MISSING_ANNOTATION}`
   );
 }
 
@@ -130,8 +134,10 @@ export async function writeConversion(
   const writeOptions = { fieldManager: "gatewright" };
   const { service, url } = live.spec?.conversion?.webhook?.clientConfig ?? {};
   let current: KubernetesObject = live;
-  // Server-side apply cannot remove the field of another client, and API servers reject a Service together with a URL.
-  if ((options.clientConfig.url === undefined ? url : service) !== undefined) {
+  // Switching between a Service and a URL needs an update first: API servers reject both together, and server-side
+  // apply can't remove a field that another client owns.
+  const obsoleteTarget = options.clientConfig.url === undefined ? url : service;
+  if (obsoleteTarget !== undefined) {
     current = await connection.update(CRDS, { ...live, spec: { ...live.spec, ...patch.spec } }, writeOptions);
   }
   const { resourceVersion = "" } = current.metadata ?? {};
@@ -143,14 +149,14 @@ export function findConversionConflict(
   { metadata }: LiveCrd,
   { installation, certManager }: Pick<ConversionOptions, "installation" | "certManager">,
 ): string | undefined {
-  const { [INSTALLATION_ANNOTATION]: owner = installation, [INJECT_CA]: injected = certManager } =
-    metadata?.annotations ?? {};
+  const owner = metadata?.annotations?.[INSTALLATION_ANNOTATION] ?? installation;
+  const injected = metadata?.annotations?.[INJECT_CA_ANNOTATION] ?? certManager;
   const label = `CustomResourceDefinition ${metadata?.name}`;
   if (owner !== installation) {
     return `the installation ${owner} converts ${label}: to replace it, remove the annotation ${INSTALLATION_ANNOTATION}`;
   }
   if (injected === certManager) return undefined;
-  return `cert-manager writes the CA of ${injected} to ${label}: remove the annotation ${INJECT_CA}`;
+  return `cert-manager writes the CA of ${injected} to ${label}: remove the annotation ${INJECT_CA_ANNOTATION}`;
 }
 
 /**
@@ -181,14 +187,14 @@ export async function listConvertedCrds(
   name: string | undefined,
   installation: string | undefined,
 ): Promise<LiveCrd[]> {
-  const labelSelector = name === undefined ? LABEL : `${LABEL}=${name}`;
+  const labelSelector = name === undefined ? CONVERTED_BY_LABEL : `${CONVERTED_BY_LABEL}=${name}`;
   const { items } = await connection.list(CRDS, { labelSelector, transform: withoutSchemas });
   return (items as readonly LiveCrd[]).filter(
     (crd) => isOurs(crd, installation) && crd.spec?.conversion?.strategy === "Webhook",
   );
 }
 
-/** Drops the schemas of a CustomResourceDefinition, which can have a megabyte. */
+/** Drops the schemas of a CustomResourceDefinition, which can take up a megabyte. */
 export function withoutSchemas(crd: KubernetesObject): KubernetesObject {
   const { versions = [], ...spec } = (crd as LiveCrd).spec ?? {};
   return { ...crd, spec: { ...spec, versions: versions.map(({ name, served }) => ({ name, served })) } };

@@ -5,8 +5,8 @@ import { setTimeout } from "node:timers/promises";
 import type { KubernetesObject } from "@gatewright/core";
 import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
-import { AS_TEST, installation, NAMESPACE, roll, scale } from "../../test/installation.ts";
-import { createRolloutCheck, isRollingOut, podName, waitForOtherReplica } from "./deployment.ts";
+import { AS_TEST, installation, NAMESPACE, setRolloutStatus, scale } from "../../test/installation.ts";
+import { createRolloutCheck, isRollingOut, getPodName, waitForOtherReplica } from "./deployment.ts";
 import type { RegistrationSettings } from "./registration-settings.ts";
 
 function deployment(replicas: number, status: object, metadata: object = {}): KubernetesObject {
@@ -124,7 +124,7 @@ describe("waitForOtherReplica(connection, settings, pod)", () => {
   it("waits until a replica is ready if the server's pod is being deleted", async () => {
     const { connection, waited } = await startWaiting({});
     expect(await Promise.race([waited, setTimeout(50, "waiting")])).to.equal("waiting");
-    await roll(connection, { readyReplicas: 1 });
+    await setRolloutStatus(connection, { readyReplicas: 1 });
     await waited;
   });
 
@@ -137,7 +137,7 @@ describe("waitForOtherReplica(connection, settings, pod)", () => {
   });
 });
 
-describe("podName(tokenFile, host)", () => {
+describe("getPodName(tokenFile, host)", () => {
   let folder = "";
   before(async () => {
     folder = await mkdtemp(join(tmpdir(), "pod-name-"));
@@ -148,7 +148,7 @@ describe("podName(tokenFile, host)", () => {
     const file = join(folder, "token");
     const payload = Buffer.from(JSON.stringify(claims)).toString("base64url");
     await writeFile(file, `header.${payload}.signature`);
-    return podName(file, "host");
+    return getPodName(file, "host");
   };
 
   it("returns the name in the token, because the kubelet shortens long host names", async () => {
@@ -157,7 +157,7 @@ describe("podName(tokenFile, host)", () => {
   });
 
   it("returns the host name if there is no token of a pod", async () => {
-    expect(podName(join(folder, "none"), "host")).to.equal("host");
+    expect(getPodName(join(folder, "none"), "host")).to.equal("host");
     expect(await named({ "kubernetes.io": { namespace: "a" } })).to.equal("host");
   });
 });

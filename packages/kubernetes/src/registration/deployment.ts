@@ -4,7 +4,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { ClusterConnection, KubernetesObject } from "@gatewright/core";
 import type { RegistrationSettings } from "./registration-settings.ts";
 
-/** The key of Deployments in the calls of a `ClusterConnection`. @internal */
+/** The resource key of Deployments. @internal */
 export const DEPLOYMENTS = "apps/v1/deployments";
 
 export function getDeployment(
@@ -99,8 +99,8 @@ export function isRollingOut(deployment: KubernetesObject, pod: string): boolean
 }
 
 /**
- * Maximum time for which a replica waits for its replacement, in seconds. The deletion of a namespace waits for half of
- * the longest `terminationGracePeriodSeconds`, even if all pods have ended.
+ * How long a terminating replica waits for its replacement. Keep this short: deleting a namespace takes at least half
+ * of the longest `terminationGracePeriodSeconds`, even if all Pods have exited.
  * @internal
  */
 export const REPLACEMENT_SECONDS = 60;
@@ -118,15 +118,17 @@ export async function waitForOtherReplica(
   if (ownPod?.metadata?.deletionTimestamp === undefined) return;
   const end = performance.now() + REPLACEMENT_SECONDS * 1_000;
   const intervalMs = Math.min(Math.max(settleMs / 2, 100), 5_000);
-  // The status can be old, and kube-proxy needs some seconds to send requests to a new replica.
-  for (let checks = 0; checks < 2 && performance.now() < end; ) {
+  // Require two successful checks in a row: the status can be stale, and kube-proxy takes a few seconds to route
+  // requests to a new replica.
+  let checks = 0;
+  while (checks < 2 && performance.now() < end) {
     await delay(intervalMs);
     try {
       const found = await connection.get(DEPLOYMENTS, deployment, { namespace });
       if (getRolloutStatus(found, deployment).state === "leaving") return;
       checks = ((found as Deployment).status?.readyReplicas ?? 0) > 0 ? checks + 1 : 0;
     } catch (error) {
-      // An uninstall can delete the server's Role first.
+      // Stop waiting during an uninstall, which can delete the server's Role first.
       if ((error as { status?: number }).status === 403) return;
       checks = 0;
     }
@@ -134,14 +136,14 @@ export async function waitForOtherReplica(
 }
 
 /** Annotation that `gatewright unregister` sets to `true` on the Deployment, so that its servers register nothing. */
-const UNREGISTERED = "gatewright.dev/unregistered";
+const UNREGISTERED_ANNOTATION = "gatewright.dev/unregistered";
 
 /**
  * Returns whether `gatewright unregister` has marked the server's Deployment, so that no replica registers again.
  * @internal
  */
 export function isUnregistered(deployment: KubernetesObject | undefined): boolean {
-  return deployment?.metadata?.annotations?.[UNREGISTERED] === "true";
+  return deployment?.metadata?.annotations?.[UNREGISTERED_ANNOTATION] === "true";
 }
 
 /**
@@ -158,36 +160,41 @@ export async function setUnregistered(
   const found = await connection.get(DEPLOYMENTS, name, { namespace });
   if (found === undefined) return false;
   if (isUnregistered(found) === value) return true;
-  // With the uid, the API server does not create a Deployment that was deleted in the meantime.
+  // Include the uid, so that the apply can't recreate a Deployment that was deleted in the meantime.
   const { uid } = found.metadata ?? {};
-  const metadata = { name, namespace, uid, annotations: { [UNREGISTERED]: String(value) } };
+  const metadata = { name, namespace, uid, annotations: { [UNREGISTERED_ANNOTATION]: String(value) } };
   const object = { apiVersion: "apps/v1", kind: "Deployment", metadata } as KubernetesObject;
   await connection.apply(DEPLOYMENTS, object, { fieldManager: "gatewright-cli" });
   return true;
 }
 
-const SERVICE_ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount";
+const SERVICE_ACCOUNT_DIR = "/var/run/secrets/kubernetes.io/serviceaccount";
 
-export const POD_DELETED = "this server's pod is being deleted";
+interface ReplicaError {
+  readonly code: "terminating" | "not-a-replica";
+  readonly message: string;
+}
 
 /**
- * Returns why the API server cannot call this server through the Service, such as `POD_DELETED`.
+ * Returns why the API server cannot call this server through the Service, or undefined if it can.
  * Such a server must not register its webhooks.
  */
 export async function getReplicaError(
   connection: Pick<ClusterConnection, "get">,
   { namespace, deployment, isDeploymentOptional, clientConfig }: RegistrationSettings,
   pod: string,
-): Promise<string | undefined> {
+): Promise<ReplicaError | undefined> {
   if (isDeploymentOptional || clientConfig.service === undefined) return undefined;
   const found = await connection.get("v1/pods", pod, { namespace });
-  // The Deployment no longer counts this pod, which can have an older version and a preStop hook.
-  if (found?.metadata?.deletionTimestamp !== undefined) return POD_DELETED;
+  // A terminating Pod may still run an old version during its preStop hook, but the Deployment no longer counts it.
+  if (found?.metadata?.deletionTimestamp !== undefined) {
+    return { code: "terminating", message: "this server's pod is being deleted" };
+  }
   const isReplica = found?.metadata?.ownerReferences?.some(({ controller }) => controller === true);
-  // With `hostNetwork`, the server may not know the name of its pod.
-  if (isReplica === true || (found === undefined && existsSync(SERVICE_ACCOUNT))) return undefined;
+  // With `hostNetwork`, the server may not know its Pod's name, so a mounted service account is enough.
+  if (isReplica === true || (found === undefined && existsSync(SERVICE_ACCOUNT_DIR))) return undefined;
   // For example, a server on a laptop has the cluster's configuration file, or the pod's labels were changed.
-  return `this server is not a pod of Deployment ${namespace}/${deployment}`;
+  return { code: "not-a-replica", message: `this server is not a pod of Deployment ${namespace}/${deployment}` };
 }
 
 /**
@@ -196,10 +203,10 @@ export async function getReplicaError(
  * @param tokenFile - path of the token of the pod's service account
  * @param host - returned if there is no such token
  */
-export function podName(tokenFile = `${SERVICE_ACCOUNT}/token`, host = hostname()): string {
+export function getPodName(tokenFile = `${SERVICE_ACCOUNT_DIR}/token`, host = hostname()): string {
   try {
-    // The kubelet cuts host names of more than 63 characters (`GeneratePodHostNameAndDomain` in pkg/kubelet), and with
-    // `hostNetwork`, the host name is the node's.
+    // Prefer the token to the hostname, which the kubelet truncates to 63 characters (`GeneratePodHostNameAndDomain` in
+    // pkg/kubelet), and which is the node's with `hostNetwork`.
     const [, payload = ""] = readFileSync(tokenFile, "utf8").split(".");
     const claims = JSON.parse(Buffer.from(payload, "base64url").toString());
     return claims["kubernetes.io"].pod.name || host;

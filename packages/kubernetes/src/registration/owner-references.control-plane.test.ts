@@ -4,7 +4,7 @@ import { expect } from "chai";
 import { after, before, describe, it } from "mocha";
 import { connectCluster } from "../client/connect-cluster.ts";
 import { RBAC, registrationPolicyRules, rolloutRolePolicyRules } from "../rbac.ts";
-import { findRegistrationOwner } from "./find-owner.ts";
+import { ensureRegistrationOwner } from "./ensure-owner.ts";
 import { createRoleUpdate, RULES_ANNOTATION } from "./rollout-roles.ts";
 
 const ACCOUNT = "system:serviceaccount:default:hook";
@@ -46,7 +46,7 @@ describe("owner references, with the admission plugin OwnerReferencesPermissionE
   });
 
   it("are set on the installation's roles, without copying the references of other controllers", async () => {
-    await findRegistrationOwner(connection, names, deployment);
+    await ensureRegistrationOwner(connection, names, deployment);
     const warnings: unknown[] = [];
     const log = { warn: ({ err }: { err: Error }) => warnings.push(err.message) } as unknown as Logger;
     await createRoleUpdate(connection, names, new Set(["default"]), log)(deployment);

@@ -20,12 +20,11 @@ export const REACHABILITY_ADVICE = "Check the server's Service, its EndpointSlic
  * @internal
  */
 export function reachabilityEndpoint(name: string): WebhookEndpoint {
-  const rule = { apiGroups: ["coordination.k8s.io"], apiVersions: ["v1"] };
   return {
     name: WEBHOOK,
     phase: "validate",
     path: REACHABILITY_PATH,
-    rules: [{ ...rule, resources: ["leases"], operations: ["CREATE"] }],
+    rules: [{ apiGroups: ["coordination.k8s.io"], apiVersions: ["v1"], resources: ["leases"], operations: ["CREATE"] }],
     objectSelector: { matchLabels: { [LABEL]: name } },
     disableDefaultExclusions: ["own-namespace", "kube-system", "leases"],
     sideEffects: "None",
@@ -49,7 +48,7 @@ export async function getReachabilityError(
   webhooks: readonly Pick<WebhookEndpoint, "name">[],
   signal?: AbortSignal,
 ): Promise<string | undefined> {
-  // From Kubernetes 1.37 on, webhooks get no SelfSubjectReviews, which all users may create.
+  // Probe with a Lease. Any user may create a SelfSubjectReview, but webhooks don't get those as of Kubernetes 1.37.
   const lease: KubernetesObject = {
     apiVersion: "coordination.k8s.io/v1",
     kind: "Lease",
@@ -70,22 +69,25 @@ export async function getReachabilityError(
     });
   } catch (error) {
     const { message } = error as Error;
-    const [reason, failed] = /failed calling webhook "([^"]+)".*/s.exec(message) ?? [];
-    if (!webhooks.some((webhook) => webhook.name === failed)) throw error;
+    const [reason, failedWebhook] = /failed calling webhook "([^"]+)".*/s.exec(message) ?? [];
+    if (!webhooks.some((webhook) => webhook.name === failedWebhook)) throw error;
     return reason;
   }
   return isReached ? undefined : "the API server does not call the registered webhooks";
 }
 
-/** Maximum time in which an API server loads new webhook configurations, in milliseconds. */
+/** How long an API server may take to load new webhook configurations. */
 const LOADING_MS = 10_000;
 
 /**
- * Like `getReachabilityError`, but tries again for 10 s, in which API servers load new webhook configurations.
+ * Like `getReachabilityError`, but retries for 10 s to give API servers time to load new webhook configurations.
  * @internal
  */
 export async function findReachabilityError(
-  ...[connection, registration, webhooks, signal]: Parameters<typeof getReachabilityError>
+  connection: Pick<ClusterConnection, "create">,
+  registration: { readonly name: string; readonly namespace: string },
+  webhooks: readonly Pick<WebhookEndpoint, "name">[],
+  signal?: AbortSignal,
 ): Promise<string | undefined> {
   const deadline = performance.now() + LOADING_MS;
   for (;;) {
@@ -96,7 +98,7 @@ export async function findReachabilityError(
 }
 
 /**
- * Checks regularly whether the API server can call the webhooks, until the server ends.
+ * Periodically checks whether the API server can call the webhooks, until shutdown.
  *
  * @param isCurrent - returns whether this server has registered the webhooks, as the leader
  */
@@ -110,22 +112,28 @@ export async function watchReachability(
     registers: [registry],
   });
   let wasReachable = true;
-  for (; !signal.aborted; await sleep(times.checkMs, signal)) {
+  const check = async (): Promise<void> => {
     if (!isCurrent()) {
       gauge.remove();
       wasReachable = true;
-      continue;
+      return;
     }
     try {
       const reason = await findReachabilityError(connection, settings, endpoints, signal);
       if (reason !== undefined) {
         const message = `the API server cannot call the webhooks, so requests fail or pass without a review. ${REACHABILITY_ADVICE}`;
         log.error({ reason }, message);
-      } else if (!wasReachable) log.info("the API server can call the webhooks again");
+      } else if (!wasReachable) {
+        log.info("the API server can call the webhooks again");
+      }
       wasReachable = reason === undefined;
       gauge.set(Number(wasReachable));
     } catch (err) {
       log.debug({ err }, "cannot check whether the API server can call the webhooks; retrying");
     }
+  };
+  while (!signal.aborted) {
+    await check();
+    await sleep(times.checkMs, signal);
   }
 }

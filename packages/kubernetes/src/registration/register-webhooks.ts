@@ -17,7 +17,7 @@ import type { RegisterWebhooksOptions } from "./registration-settings.ts";
  */
 export function registerWebhooks(options: RegisterWebhooksOptions = {}): RegistrationProvider {
   return async (context) => {
-    // Servers that only use `connectCluster` do not load this code.
+    // Import lazily, so that servers that only use `connectCluster` don't load this code.
     const { startRegistration } = await import("./run-registration.ts");
     return startRegistration(options, context);
   };

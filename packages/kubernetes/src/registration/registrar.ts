@@ -5,14 +5,14 @@ import { sleep } from "./sleep.ts";
 import { getCaBundle, getTrustError, OVERLAP_MS } from "./ca-bundle.ts";
 import { CONVERSIONS_STAY } from "./conversion-webhooks.ts";
 import { createRolloutCheck, getDeployment, isUnregistered } from "./deployment.ts";
-import { findRegistrationOwner } from "./find-owner.ts";
+import { ensureRegistrationOwner } from "./ensure-owner.ts";
 import type { RegistrationSettings } from "./registration-settings.ts";
 import { createRoleUpdate } from "./rollout-roles.ts";
 import { getServiceError, getTemplate, type Pod, SERVICES } from "./service.ts";
 import { type WebhookConfiguration, webhookConfigurations } from "../configurations/webhook-configurations.ts";
 import {
   findOtherOwner,
-  hasOtherContent,
+  isOutdated,
   type LiveConfigurations,
   readConfigurations,
   removeConfigurations,
@@ -42,7 +42,7 @@ export interface RegistrationTask extends Omit<RegistrationContext, "connection"
   /** Name of this server's pod. */
   readonly pod: string;
   readonly times: typeof TIMES;
-  /** Aborted when the server ends. */
+  /** Aborted on shutdown. */
   readonly signal: AbortSignal;
 }
 
@@ -82,13 +82,7 @@ export class Registrar {
     const { connection, settings, unready } = this.#task;
     const deployment = await getDeployment(connection, settings);
     if (isUnregistered(deployment)) {
-      this.#written = undefined;
-      // `gatewright register` clears the annotation before it writes the configurations, so they are left over only if
-      // the annotation is still set after they were read.
-      const { mutate, validate } = await readConfigurations(connection, settings.name);
-      if ((mutate ?? validate) !== undefined && isUnregistered(await getDeployment(connection, settings))) {
-        await this.#unregister("gatewright unregister was run");
-      }
+      await this.#removeLeftovers();
       return "gatewright unregister was run; run gatewright register to register the webhooks again";
     }
     const error = await this.getCallError(deployment);
@@ -110,7 +104,7 @@ export class Registrar {
     }
     this.isRolledOut = rollout.state === "complete";
     const desired = await this.#createConfigurations(live, deployment);
-    if (hasOtherContent(desired, live)) {
+    if (isOutdated(desired, live)) {
       if (rollout.state === "waiting") return rollout.reason;
       const reasons = await unready();
       if (reasons.length > 0) return `this server is not ready: ${reasons.join(", ")}`;
@@ -121,10 +115,22 @@ export class Registrar {
     return undefined;
   }
 
+  /** Deletes configurations that were written while `gatewright unregister` was running. */
+  async #removeLeftovers(): Promise<void> {
+    const { connection, settings } = this.#task;
+    this.#written = undefined;
+    // `gatewright register` clears the annotation before it writes the configurations, so they are left over only if
+    // the annotation is still set after they were read.
+    const { mutate, validate } = await readConfigurations(connection, settings.name);
+    if ((mutate ?? validate) !== undefined && isUnregistered(await getDeployment(connection, settings))) {
+      await this.#unregister("gatewright unregister was run");
+    }
+  }
+
   /** Unregisters the webhooks if they must not outlive this server, for example on uninstall. */
   async leave(wasLeader: boolean): Promise<void> {
     const { connection, settings } = this.#task;
-    // An uninstall can delete the server's Role first.
+    // Treat a 403 like a deleted object, because an uninstall can delete the server's Role first.
     const ignoreMissingRole = (error: { status?: number }): undefined => {
       if (error.status !== 403) throw error;
     };
@@ -162,7 +168,7 @@ export class Registrar {
   /** Returns why API servers could not call this server. */
   async getCallError(deployment: KubernetesObject | undefined): Promise<string | undefined> {
     const { certificate, settings } = this.#task;
-    // The Service comes first: if its name is wrong, the certificate must not get this name.
+    // Check the Service first. If its name is wrong, the trust error would advise adding that name to the certificate.
     return (await this.#getServiceError(deployment)) ?? getTrustError(certificate, settings);
   }
 
@@ -177,7 +183,7 @@ export class Registrar {
     const { clientConfig, namespace, isDeploymentOptional } = settings;
     if (clientConfig.service === undefined) return undefined;
     const own = (await connection.get("v1/pods", name, { namespace })) as Pod | undefined;
-    // With `hostNetwork`, a replica may not know the name of its pod.
+    // Fall back to the Deployment's template, because a replica with `hostNetwork` may not know its Pod's name.
     const pod = own ?? (isDeploymentOptional ? undefined : getTemplate(deployment));
     return getServiceError(connection, settings, { pod, port });
   }
@@ -192,7 +198,7 @@ export class Registrar {
     const caBundle = own && getCaBundle(own, live, settings.clientConfig, { isRolledOut, overlapMs: times.overlapMs });
     return webhookConfigurations(endpoints, {
       ...settings,
-      ownerReferences: [await findRegistrationOwner(connection, settings, deployment)],
+      ownerReferences: [await ensureRegistrationOwner(connection, settings, deployment)],
       caBundle,
       // With both, cert-manager and this server would overwrite each other's `caBundle`.
       certManager: caBundle === undefined ? settings.certManager : undefined,
@@ -203,7 +209,7 @@ export class Registrar {
     const { connection, settings, log, times, signal } = this.#task;
     const before = this.#written;
     const isChanged = await writeConfigurations(connection, desired, live);
-    // The object can have been deleted during the write.
+    // Undo the write if a required object was deleted in the meantime.
     const [deleted] = this.#deleted;
     if (deleted !== undefined) return this.#unregister(`${deleted} was deleted`);
     this.#written = JSON.stringify(desired);

@@ -65,18 +65,10 @@ export function registrationSettings(
   const { name, deployment, service: serviceName } = getRegistrationNames(options);
   const { service, url, certManagerCertificate } = options;
   const namespace = options.deployment?.namespace ?? service?.namespace ?? connection.namespace;
+  const calledService = { name: serviceName, namespace: service?.namespace ?? namespace, port: service?.port ?? 443 };
   return {
     name,
-    clientConfig:
-      url === undefined
-        ? {
-            service: {
-              name: serviceName,
-              namespace: service?.namespace ?? namespace,
-              port: service?.port ?? 443,
-            },
-          }
-        : { url },
+    clientConfig: url === undefined ? { service: calledService } : { url },
     namespace,
     deployment,
     isDeploymentOptional: options.deployment === undefined,

@@ -2,7 +2,14 @@ import type { ClusterConnection, KubernetesObject, PolicyRule } from "@gatewrigh
 import { waitUntil } from "@gatewright/testing/control-plane";
 import { expect } from "chai";
 import { describe, it } from "mocha";
-import { AS_TEST, DEPLOYMENTS, installation, NAMESPACE, roll, useServers } from "../../test/installation.ts";
+import {
+  AS_TEST,
+  DEPLOYMENTS,
+  installation,
+  NAMESPACE,
+  setRolloutStatus,
+  useServers,
+} from "../../test/installation.ts";
 import { recordCalls } from "../../test/record-calls.ts";
 import { edit } from "../../test/registering.ts";
 import { RULES_ANNOTATION } from "./rollout-roles.ts";
@@ -82,12 +89,12 @@ describe("startRegistration(options, context): the roles for old replicas", () =
     await untilChecked();
     expect(await getReadable(connection)).to.deep.equal(places.map(() => "secrets"));
 
-    await roll(connection, { replicas: 3, updatedReplicas: 1 });
+    await setRolloutStatus(connection, { replicas: 3, updatedReplicas: 1 });
     await applyPods(connection, "2");
     await untilChecked();
     expect(await getReadable(connection)).to.deep.equal(places.map(() => "secrets"));
 
-    await roll(connection, {});
+    await setRolloutStatus(connection, {});
     await untilReadable(connection, "pods");
 
     // `kubectl rollout undo` changes only the Deployment. The roles of that version can follow later.

@@ -1,6 +1,7 @@
 import type { ClusterConnection, KubernetesObject, Logger, PolicyRule } from "@gatewright/core";
 import { getRolloutRoleName, RBAC } from "../rbac.ts";
 import type { RegistrationSettings } from "./registration-settings.ts";
+import { getTemplate } from "./service.ts";
 
 /**
  * Annotation on the installation's roles, and on the pods that need the rules of these roles. The value is a hash of
@@ -10,7 +11,6 @@ import type { RegistrationSettings } from "./registration-settings.ts";
 export const RULES_ANNOTATION = "gatewright.dev/rbac-rules";
 
 type Role = KubernetesObject & { rules?: PolicyRule[] };
-type Deployment = { spec?: { template?: Pick<KubernetesObject, "metadata"> } };
 
 /**
  * Creates a function that copies the rules of the installation's roles to the roles for old replicas. Call the function
@@ -24,17 +24,18 @@ export function createRoleUpdate(
   namespaces: ReadonlySet<string>,
   log: Logger,
 ): (deployment: KubernetesObject | undefined) => Promise<void> {
-  let done: string | undefined;
-  let reported: string | undefined;
+  let copiedHash: string | undefined;
+  let warnedHash: string | undefined;
   /** Copies the rules of one role. Returns false if the role still has the rules of another version. */
   const copyRules = async (hash: string, kind: string, scope: { namespace?: string } = {}): Promise<boolean> => {
     const apiVersion = `${RBAC}/v1`;
     const resource = `${apiVersion}/${kind.toLowerCase()}s`;
     const role: Role | undefined = await connection.get(resource, name, scope);
-    // The roles are applied before the Deployment, so these rules can belong to a rollout that has not started yet.
-    if (role?.metadata?.annotations?.[RULES_ANNOTATION] !== hash) return role === undefined;
-    // The binding owns the ClusterRole. With the same owner, Kubernetes would delete the copy before `kubectl delete`,
-    // which then fails.
+    if (role === undefined) return true;
+    // Roles are applied before the Deployment, so skip rules that belong to a rollout that hasn't started yet.
+    if (role.metadata?.annotations?.[RULES_ANNOTATION] !== hash) return false;
+    // Give the copy the binding's owner. If the binding owned the copy, as it does the ClusterRole, Kubernetes would
+    // delete the copy before `kubectl delete` does, and that command would fail.
     const binding =
       kind === "ClusterRole" ? await connection.get(`${apiVersion}/clusterrolebindings`, name) : undefined;
     // Copying another controller's references would require RBAC permissions for its objects on OpenShift.
@@ -47,20 +48,19 @@ export function createRoleUpdate(
     return true;
   };
   return async (deployment) => {
-    const { spec } = (deployment ?? {}) as Deployment;
-    const hash = spec?.template?.metadata?.annotations?.[RULES_ANNOTATION];
-    if (hash === undefined || hash === done) return;
+    const hash = getTemplate(deployment)?.metadata?.annotations?.[RULES_ANNOTATION];
+    if (hash === undefined || hash === copiedHash) return;
     try {
       let isComplete = await copyRules(hash, "ClusterRole");
       for (const namespace of namespaces) {
-        isComplete = (await copyRules(hash, "Role", { namespace })) && isComplete;
+        if (!(await copyRules(hash, "Role", { namespace }))) isComplete = false;
       }
-      if (isComplete) done = hash;
+      if (isComplete) copiedHash = hash;
     } catch (err) {
       const role = getRolloutRoleName(name);
       const message = "cannot remove the RBAC permissions that the previous version needed; retrying";
-      if (reported !== hash) log.warn({ err, role }, message);
-      reported = hash;
+      if (warnedHash !== hash) log.warn({ err, role }, message);
+      warnedHash = hash;
     }
   };
 }

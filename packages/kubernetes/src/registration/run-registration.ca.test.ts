@@ -2,7 +2,14 @@ import { setTimeout as delay } from "node:timers/promises";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { endpoint } from "../../test/endpoints.ts";
-import { installation, NAMESPACE, roll, getTimeout, useServers, untilCurrent } from "../../test/installation.ts";
+import {
+  installation,
+  NAMESPACE,
+  setRolloutStatus,
+  getTimeout,
+  useServers,
+  untilCurrent,
+} from "../../test/installation.ts";
 import { issueFor, type registered, untilRegistered } from "../../test/registering.ts";
 
 const HOST = `gatewright.${NAMESPACE}.svc`;
@@ -24,7 +31,7 @@ describe("startRegistration(options, context): replicas with different CAs", () 
     const old = await servers.start(connection);
     await untilCurrent(old);
     const [a, b] = [servers.certificate(), await issueFor(HOST)];
-    await roll(connection, { replicas: 3, availableReplicas: 2, updatedReplicas: 1 });
+    await setRolloutStatus(connection, { replicas: 3, availableReplicas: 2, updatedReplicas: 1 });
     const next = await servers.start(connection, {
       certificate: b,
       endpoints: [endpoint("a.example.com", "validate", { timeoutSeconds: 3 })],
@@ -40,9 +47,9 @@ describe("startRegistration(options, context): replicas with different CAs", () 
 
     await old.registration.close();
     await untilRegistered(connection, "the next to lead", async () => (await next.metric("leader")) === 1);
-    await next.says("2 old replicas of Deployment");
+    await next.untilLogged("2 old replicas of Deployment");
     await untilRegistered(connection, "both CAs", has(b.ca, a.ca));
-    await roll(connection, {});
+    await setRolloutStatus(connection, {});
     await untilRegistered(connection, "the new webhooks", (live) => getTimeout(live) === 3);
     await untilRegistered(connection, "the new CA alone", has(b.ca));
     expect(await next.metric("drift_total")).to.equal(0);

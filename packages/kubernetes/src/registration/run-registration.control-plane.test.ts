@@ -29,7 +29,7 @@ describe("startRegistration(options, context), on a real API server, while no we
       },
       { what: "the configurations to be gone", timeoutMs: 60_000 },
     );
-    await waitUntil(cluster.isFree, { what: "the cluster to be free" });
+    await waitUntil(cluster.allowsWrites, { what: "the cluster to be free" });
   };
   const kubectl = async (...args: string[]) => {
     const { exitCode, stderr } = await cluster.plane.kubectl(args);
@@ -40,7 +40,7 @@ describe("startRegistration(options, context), on a real API server, while no we
     await cluster.install();
     server = await cluster.start();
     await isThere();
-    await waitUntil(async () => !(await cluster.isFree()), { what: "the webhooks to block" });
+    await waitUntil(async () => !(await cluster.allowsWrites()), { what: "the webhooks to block" });
   };
 
   it("registers the webhooks with only the permissions of `registrationPolicyRules`, and logs no warnings", async () => {

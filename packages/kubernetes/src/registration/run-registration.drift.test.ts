@@ -3,7 +3,14 @@ import type { LabelSelector } from "@gatewright/core";
 import { expect } from "chai";
 import { describe, it } from "mocha";
 import { endpoint } from "../../test/endpoints.ts";
-import { change, installation, isRegistered, getTimeout, useServers, untilCurrent } from "../../test/installation.ts";
+import {
+  editConfiguration,
+  installation,
+  isRegistered,
+  getTimeout,
+  useServers,
+  untilCurrent,
+} from "../../test/installation.ts";
 import { registered, untilRegistered } from "../../test/registering.ts";
 import { CONFIGURATIONS, type LiveConfiguration } from "../configurations/webhook-configurations.ts";
 
@@ -14,11 +21,11 @@ describe("startRegistration(options, context): changes by other clients", () => 
     const connection = installation();
     const server = await servers.start(connection);
     await untilRegistered(connection, "the webhooks", isRegistered);
-    await change(connection, ({ webhooks: [webhook] = [] }) => {
+    await editConfiguration(connection, ({ webhooks: [webhook] = [] }) => {
       if (webhook !== undefined) webhook.timeoutSeconds = 1;
     });
     await untilRegistered(connection, "the drift to be reverted", (live) => getTimeout(live) === 10);
-    await server.says("reverted another client's changes to the webhook configurations");
+    await server.untilLogged("reverted another client's changes to the webhook configurations");
     expect(await server.metric("drift_total")).to.equal(1);
     await server.registration.close();
 
@@ -34,7 +41,7 @@ describe("startRegistration(options, context): changes by other clients", () => 
     const server = await servers.start(connection);
     await untilRegistered(connection, "the webhooks", isRegistered);
     const spoil = () =>
-      change(connection, ({ webhooks: [webhook] = [] }) => {
+      editConfiguration(connection, ({ webhooks: [webhook] = [] }) => {
         if (webhook !== undefined) webhook.timeoutSeconds = 1;
       });
     await spoil();
@@ -57,8 +64,8 @@ describe("startRegistration(options, context): changes by other clients", () => 
     };
     const old = await servers.start(connection);
     await untilRegistered(connection, "the webhooks", isRegistered);
-    await change(connection, cloud);
-    await change(connection, (object) => {
+    await editConfiguration(connection, cloud);
+    await editConfiguration(connection, (object) => {
       object.metadata = { ...object.metadata, labels: { ...object.metadata?.labels, cloud: "a" } };
     });
     await untilCurrent(old);
@@ -95,7 +102,7 @@ describe("startRegistration(options, context): changes by other clients", () => 
     const getKeys = ({ validate }: Awaited<ReturnType<typeof registered>>) =>
       validate?.webhooks?.[0]?.namespaceSelector?.matchExpressions?.map(({ key }) => key).join();
     const before = getKeys(await registered(connection));
-    await change(connection, ({ webhooks: [webhook] = [] }) => {
+    await editConfiguration(connection, ({ webhooks: [webhook] = [] }) => {
       // Users could set this label on their namespaces.
       const exclusion = { key: "control-plane", operator: "DoesNotExist" } as const;
       if (webhook !== undefined) webhook.namespaceSelector = { matchExpressions: [exclusion] };

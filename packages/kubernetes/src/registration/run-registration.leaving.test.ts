@@ -62,7 +62,7 @@ describe("startRegistration(options, context): unregistration", () => {
     const installed = { namespace: NAMESPACE, deployment: "gatewright" };
     await setUnregistered(connection, installed, true);
     await connection.delete(CONFIGURATIONS.validate, "gatewright");
-    await server.says("gatewright unregister was run");
+    await server.untilLogged("gatewright unregister was run");
     expect(isRegistered(await registered(connection))).to.equal(false);
     await setUnregistered(connection, installed, false);
     await untilRegistered(connection, "the webhooks again", isRegistered);
@@ -83,8 +83,8 @@ describe("startRegistration(options, context): unregistration", () => {
       },
     };
     const server = await servers.start(connection);
-    await server.says("unregistered the webhooks");
-    await server.says("waiting to register the webhooks");
+    await server.untilLogged("unregistered the webhooks");
+    await server.untilLogged("waiting to register the webhooks");
     expect(isRegistered(await registered(real))).to.equal(false);
     expect(writes).to.equal(1);
     expect(await server.metric("drift_total")).to.equal(0);
@@ -111,7 +111,7 @@ describe("startRegistration(options, context): unregistration", () => {
     const configuration = { ...validate, metadata: { name: "gatewright", labels, annotations } } as KubernetesObject;
     await setUnregistered(real, installed, true);
     await real.delete(CONFIGURATIONS.validate, "gatewright");
-    await server.says("gatewright unregister was run");
+    await server.untilLogged("gatewright unregister was run");
     onRead = async () => {
       onRead = undefined;
       await setUnregistered(real, installed, false);
@@ -128,7 +128,7 @@ describe("startRegistration(options, context): unregistration", () => {
     await connection.create("v1/pods", { apiVersion: "v1", kind: "Pod", metadata }, AS_TEST);
     await connection.delete("v1/pods", "old", { namespace: NAMESPACE });
     const server = await servers.start(connection, { pod: "old" });
-    await server.says("this server's pod is being deleted");
+    await server.untilLogged("this server's pod is being deleted");
     expect(isRegistered(await registered(connection))).to.equal(false);
   });
 
@@ -137,10 +137,10 @@ describe("startRegistration(options, context): unregistration", () => {
     const metadata = { name: "orphan", namespace: NAMESPACE };
     await connection.create("v1/pods", { apiVersion: "v1", kind: "Pod", metadata }, AS_TEST);
     const orphan = await servers.start(connection, { pod: "orphan" });
-    await orphan.says("is not a pod of Deployment");
+    await orphan.untilLogged("is not a pod of Deployment");
     const server = await servers.start(connection);
     await untilRegistered(connection, "the webhooks", isRegistered);
-    await server.says("info: registered the webhooks");
+    await server.untilLogged("info: registered the webhooks");
     expect(await orphan.metric("leader")).to.equal(0);
   });
 });

@@ -22,7 +22,7 @@ describe("startRegistration(options, context): installations with the same name"
       role.metadata = { ...role.metadata, ownerReferences };
     });
     const server = await servers.start(connection);
-    await server.says("another Gatewright installation, in Namespace elsewhere");
+    await server.untilLogged("another Gatewright installation, in Namespace elsewhere");
     expect(server.lines.filter((line) => line.startsWith("error")).length).to.equal(1);
     expect(isRegistered(await registered(connection))).to.equal(false);
     expect(await ownersOf(connection)).to.deep.equal(ownerReferences);
@@ -55,12 +55,12 @@ describe("startRegistration(options, context): installations with the same name"
     const server = await startForbidden(
       `User "system:serviceaccount:${NAMESPACE}:gatewright" cannot get resource "clusterroles" in API group "rbac.authorization.k8s.io" at the cluster scope`,
     );
-    await server.says(`add the ServiceAccount of namespace ${NAMESPACE}`);
+    await server.untilLogged(`add the ServiceAccount of namespace ${NAMESPACE}`);
   });
 
   it("doesn't blame the ClusterRoleBinding for a denial by an admission controller", async () => {
     const server = await startForbidden('admission webhook "other.example.com" denied the request');
-    await server.says("other.example.com");
+    await server.untilLogged("other.example.com");
     expect(server.lines.join("\n")).not.to.include("ClusterRoleBinding");
   });
 });

@@ -6,7 +6,7 @@ import {
   AS_TEST,
   installation,
   NAMESPACE,
-  roll,
+  setRolloutStatus,
   isRegistered,
   getTimeout,
   useServers,
@@ -21,14 +21,14 @@ describe("startRegistration(options, context)", () => {
   it("registers the webhooks after the rollout of the Deployment, when the server is ready", async () => {
     const connection = installation({ availableReplicas: 1 });
     const server = await servers.start(connection, { unready: ["plugin quota"] });
-    await server.says("1 of 2 replicas of Deployment gatewright-system/gatewright are available");
-    await roll(connection, { availableReplicas: 2 });
-    await server.says("this server is not ready: plugin quota");
+    await server.untilLogged("1 of 2 replicas of Deployment gatewright-system/gatewright are available");
+    await setRolloutStatus(connection, { availableReplicas: 2 });
+    await server.untilLogged("this server is not ready: plugin quota");
     expect(isRegistered(await registered(connection))).to.equal(false);
     expect(await server.metric("current")).to.equal(0);
     server.unready.length = 0;
     await untilRegistered(connection, "the webhooks", isRegistered);
-    await server.says("info: registered the webhooks");
+    await server.untilLogged("info: registered the webhooks");
     expect(await server.metric("leader")).to.equal(1);
     expect((await registered(connection)).mutate).to.equal(undefined);
   });
@@ -49,13 +49,13 @@ describe("startRegistration(options, context)", () => {
     const old = await servers.start(connection);
     await untilRegistered(connection, "the webhooks", isRegistered);
     await old.registration.close();
-    await roll(connection, { replicas: 3 });
+    await setRolloutStatus(connection, { replicas: 3 });
     const certificate = { ...servers.certificate() };
     const server = await servers.start(connection, {
       certificate,
       endpoints: [endpoint("a.example.com", "validate", { timeoutSeconds: 3 })],
     });
-    await server.says("1 old replicas of Deployment gatewright-system/gatewright are still running");
+    await server.untilLogged("1 old replicas of Deployment gatewright-system/gatewright are still running");
     const renewed = await issueFor(`gatewright.${NAMESPACE}.svc`);
     certificate.cert = renewed.cert;
     server.trust(renewed.ca);
@@ -66,7 +66,7 @@ describe("startRegistration(options, context)", () => {
     };
     await untilRegistered(connection, "both CAs", hasBoth);
     expect(getTimeout(await registered(connection))).to.equal(10);
-    await roll(connection, { replicas: 2 });
+    await setRolloutStatus(connection, { replicas: 2 });
     await untilRegistered(connection, "the new webhooks", (live) => getTimeout(live) === 3);
     expect(hasBoth(await registered(connection))).to.equal(true);
     expect(await server.metric("drift_total")).to.equal(0);
@@ -105,7 +105,7 @@ describe("startRegistration(options, context)", () => {
     };
     const leases = "coordination.k8s.io/v1/leases";
     await edit(connection, leases, "gatewright-registration", take, NAMESPACE);
-    await server.says("this server lost the Lease");
+    await server.untilLogged("this server lost the Lease");
     expect([await server.metric("leader"), await server.metric("current")]).to.deep.equal([0, 0]);
   });
 
@@ -116,7 +116,7 @@ describe("startRegistration(options, context)", () => {
     const apiVersion = "admissionregistration.k8s.io/v1";
     await connection.create(CONFIGURATIONS.validate, { apiVersion, kind, metadata }, AS_TEST);
     const server = await servers.start(connection);
-    await server.says("belong to another client");
+    await server.untilLogged("belong to another client");
     await server.registration.close();
     expect((await registered(connection)).validate?.metadata?.labels).to.deep.equal({
       whose: "theirs",
@@ -132,7 +132,7 @@ describe("startRegistration(options, context)", () => {
       const own = await issueFor(host);
       const trusted = ca === undefined ? own : { ...own, ca: servers.certificate().ca };
       const server = await servers.start(connection, { certificate: trusted });
-      await server.says(
+      await server.untilLogged(
         ca === undefined
           ? `the certificate is valid for DNS:other.svc, but not for gatewright.${NAMESPACE}.svc`
           : "the caBundle does not have this CA",
@@ -152,7 +152,7 @@ describe("startRegistration(options, context)", () => {
     const matchConditions = [{ name: "not-mine", expression: "request.name != 'mine'" }];
     const endpoints = [endpoint("a.example.com", "validate", { matchConditions })];
     const server = await servers.start(connection, { endpoints });
-    await server.says("Upgrade Kubernetes to 1.30 or newer");
+    await server.untilLogged("Upgrade Kubernetes to 1.30 or newer");
     expect(await server.metric("current")).to.equal(0);
   });
 

@@ -5,25 +5,18 @@ import { Gauge } from "prom-client";
 import { isMissingPermission } from "../client/errors.ts";
 import { getLeaseName } from "../rbac.ts";
 import { sleep } from "./sleep.ts";
-import { addOwnCa, findUntrusting, isCallTo } from "./ca-bundle.ts";
+import { addOwnCa, findUntrustingWebhooks, isCallTo } from "./ca-bundle.ts";
 import { checkCustomResources } from "../configurations/check-custom-resources.ts";
 import { ConversionRegistrar } from "./conversion-registrar.ts";
-import {
-  getDeployment,
-  getReplicaError,
-  isRollingOut,
-  POD_DELETED,
-  podName,
-  waitForOtherReplica,
-} from "./deployment.ts";
-import { checkExclusions } from "../configurations/exclusions.ts";
+import { getDeployment, getReplicaError, isRollingOut, getPodName, waitForOtherReplica } from "./deployment.ts";
+import { checkExclusions } from "../configurations/check-exclusions.ts";
 import { reachabilityEndpoint, watchReachability } from "./reachability.ts";
 import { Registrar, type RegistrationTask, TIMES } from "./registrar.ts";
 import { type RegisterWebhooksOptions, registrationSettings } from "./registration-settings.ts";
 import { SERVICES } from "./service.ts";
 import { CONFIGURATIONS, isOurs, type LiveConfiguration } from "../configurations/webhook-configurations.ts";
 
-/** Maximum time in milliseconds in which a starting server reads the registered webhooks. */
+/** How long startup waits for the registered webhooks to be read. */
 const SYNC_MS = 5_000;
 
 /**
@@ -33,7 +26,7 @@ const SYNC_MS = 5_000;
 export async function startRegistration(
   options: RegisterWebhooksOptions,
   context: RegistrationContext,
-  { pod = podName(), ...times }: Partial<typeof TIMES> & { pod?: string } = {},
+  { pod = getPodName(), ...times }: Partial<typeof TIMES> & { pod?: string } = {},
 ): Promise<Registration> {
   const connection = await context.connection();
   const settings = registrationSettings(options, connection);
@@ -43,7 +36,7 @@ export async function startRegistration(
   void checkCustomResources(endpoints, connection, log, context.optionalResources);
   const parts = { ...context, connection, settings, log, endpoints, pod };
   const registration = new ReplicaRegistration({ ...parts, times: { ...TIMES, ...times } });
-  // The API server can already call the webhooks of an earlier server that has crashed.
+  // Read the registered webhooks first, because the API server may already be calling those of a crashed server.
   await Promise.race([registration.synced(), delay(SYNC_MS, undefined, { ref: false })]);
   return registration;
 }
@@ -61,9 +54,10 @@ class ReplicaRegistration implements Registration {
   /** The registered webhook configurations. */
   readonly #caches: readonly Cache[];
   /** The Service and the ServiceAccount, whose deletion unregisters the webhooks. */
-  readonly #needed: Cache[] = [];
-  readonly #removed = new Set<string>();
-  readonly #forgetCertificate: () => void;
+  readonly #dependencyCaches: Cache[] = [];
+  /** Paths that were registered for this server, but that this version doesn't serve. */
+  readonly #removedPaths = new Set<string>();
+  readonly #unwatchCertificate: () => void;
   /** Aborted when something has changed, so that the next update starts. */
   #changed = new AbortController();
   #updating: Promise<string | undefined> = Promise.resolve(undefined);
@@ -92,12 +86,12 @@ class ReplicaRegistration implements Registration {
       });
     }
     const { service } = settings.clientConfig;
-    if (service !== undefined) this.#watchNeeded("Service", SERVICES, service);
+    if (service !== undefined) this.#watchDependency("Service", SERVICES, service);
     if (!settings.isDeploymentOptional) {
       const account = { name: settings.deployment, namespace };
-      this.#watchNeeded("ServiceAccount", "v1/serviceaccounts", account);
+      this.#watchDependency("ServiceAccount", "v1/serviceaccounts", account);
     }
-    this.#forgetCertificate = certificate.onChange(wake);
+    this.#unwatchCertificate = certificate.onChange(wake);
     this.#lease = runWithLease({
       connection,
       name: getLeaseName(name),
@@ -121,11 +115,11 @@ class ReplicaRegistration implements Registration {
     void watchReachability(this.#task, () => this.#isCurrent);
   }
 
-  #watchNeeded(kind: string, resource: string, { name, namespace }: { name: string; namespace: string }): void {
+  #watchDependency(kind: string, resource: string, { name, namespace }: { name: string; namespace: string }): void {
     const { connection, log } = this.#task;
     const object = `${kind} ${namespace}/${name}`;
     const cache = startCache({ connection, resource, selection: { name, namespace }, log });
-    this.#needed.push(cache);
+    this.#dependencyCaches.push(cache);
     cache.subscribe((_, after) => {
       this.#registrar.onObjectChanged(object, after).catch((err: unknown) => {
         const message =
@@ -143,7 +137,7 @@ class ReplicaRegistration implements Registration {
       this.#changed = new AbortController();
       this.#updating = this.#tryToUpdate(reason);
       reason = await this.#updating;
-      // The end of a rollout must be seen soon, because the next version can need fewer permissions than this one.
+      // Poll faster until the rollout completes, because the next version may need fewer permissions than this one.
       const ms = reason === undefined && this.#registrar.isRolledOut ? times.checkMs : times.retryMs;
       await sleep(ms, this.#changed.signal);
     }
@@ -160,11 +154,11 @@ class ReplicaRegistration implements Registration {
     if (replicaError !== undefined) {
       // Not awaited, because closing the Lease waits for the end of this function.
       void this.#lease.close();
-      const reason = `${replicaError}, so the API server cannot call it`;
-      if (replicaError === POD_DELETED) return reason;
+      const reason = `${replicaError.message}, so the API server cannot call it`;
+      if (replicaError.code === "terminating") return reason;
       throw new Error(`${reason}: check deployment.name, or set registration.url`);
     }
-    // A new replica does not wait for the leader, which can have another CA.
+    // Add this replica's CA without waiting for the leader, whose CA may differ.
     if (!this.#isTrusted()) await addOwnCa(connection, settings, certificate);
     const reason = isLeader() ? await this.#registrar.register(isLeader) : undefined;
     this.#isCurrent = isLeader() && reason === undefined;
@@ -173,7 +167,7 @@ class ReplicaRegistration implements Registration {
 
   /** Like `#update`, but logs errors and new reasons. */
   async #tryToUpdate(lastReason: string | undefined): Promise<string | undefined> {
-    const { log, signal, settings, times } = this.#task;
+    const { log } = this.#task;
     try {
       const reason = await this.#update();
       if (this.#error !== undefined) log.info("the registration has recovered");
@@ -182,18 +176,23 @@ class ReplicaRegistration implements Registration {
       return reason;
     } catch (err) {
       this.#isCurrent = false;
-      const { status, message } = err as { status?: number; message: string };
-      // This happens after `kubectl apply` of a second installation with the same name.
-      const advice = `add the ServiceAccount of namespace ${settings.namespace} to ClusterRoleBinding ${settings.deployment}, or rename the installation if another namespace has one with the same name`;
-      const now = performance.now();
-      const isLogged = this.#error?.message === message && now - this.#error.loggedAt < times.repeatMs;
-      // 409 means that another client has written at the same time.
-      const isExpected = signal.aborted || status === 409 || isLogged;
-      if (!isExpected) this.#error = { message, loggedAt: now };
-      const fields = isMissingPermission(err) ? { reason: message, advice } : { reason: message };
-      log[isExpected ? "debug" : "error"](fields, "cannot register the webhooks; retrying");
-      return message;
+      this.#reportError(err);
+      return (err as Error).message;
     }
+  }
+
+  /** Logs a failed update. Write conflicts, repeated errors and errors during shutdown only go to the debug log. */
+  #reportError(err: unknown): void {
+    const { log, signal, settings, times } = this.#task;
+    const { status, message } = err as { status?: number; message: string };
+    const now = performance.now();
+    const isLogged = this.#error?.message === message && now - this.#error.loggedAt < times.repeatMs;
+    const isExpected = signal.aborted || status === 409 || isLogged;
+    if (!isExpected) this.#error = { message, loggedAt: now };
+    // Applying a second installation with the same name takes this server's permissions away.
+    const advice = `add the ServiceAccount of namespace ${settings.namespace} to ClusterRoleBinding ${settings.deployment}, or rename the installation if another namespace has one with the same name`;
+    const fields = isMissingPermission(err) ? { reason: message, advice } : { reason: message };
+    log[isExpected ? "debug" : "error"](fields, "cannot register the webhooks; retrying");
   }
 
   #addMetrics(): void {
@@ -207,10 +206,8 @@ class ReplicaRegistration implements Registration {
           this.set(Number(isTrue()));
         },
       });
-    const leader = "1 if this server holds the registration Lease";
-    add("leader", leader, () => this.#lease.isHeld());
-    const current = "1 if the webhook configurations are up to date; only the leader sets it";
-    add("current", current, () => this.#isCurrent);
+    add("leader", "1 if this server holds the registration Lease", () => this.#lease.isHeld());
+    add("current", "1 if the webhook configurations are up to date; only the leader sets it", () => this.#isCurrent);
   }
 
   #addRemovedPaths(live: LiveConfiguration): void {
@@ -218,10 +215,11 @@ class ReplicaRegistration implements Registration {
     if (!isOurs(live, settings.installation)) return;
     for (const webhook of live.webhooks ?? []) {
       if (!isCallTo(webhook, settings.clientConfig)) continue;
-      const { service, url = "https://host" } = webhook.clientConfig ?? {};
-      const path = service?.path ?? new URL(url).pathname;
+      const { service, url } = webhook.clientConfig ?? {};
+      const urlPath = url === undefined ? "/" : new URL(url).pathname;
+      const path = service?.path ?? urlPath;
       // Paths are never deleted, because an API server may not know yet that a webhook is no longer registered.
-      if (!endpoints.some((endpoint) => endpoint.path === path)) this.#removed.add(path);
+      if (!endpoints.some((endpoint) => endpoint.path === path)) this.#removedPaths.add(path);
     }
   }
 
@@ -231,7 +229,7 @@ class ReplicaRegistration implements Registration {
 
   #isTrusted(): boolean {
     const { settings, certificate } = this.#task;
-    return this.#getRegistered().every((live) => findUntrusting(live, settings, certificate).length === 0);
+    return this.#getRegistered().every((live) => findUntrustingWebhooks(live, settings, certificate).length === 0);
   }
 
   /** Resolves when the registered webhooks were read. */
@@ -240,7 +238,7 @@ class ReplicaRegistration implements Registration {
   }
 
   removed(): ReadonlySet<string> {
-    return this.#removed;
+    return this.#removedPaths;
   }
 
   unready(): string[] {
@@ -266,7 +264,7 @@ class ReplicaRegistration implements Registration {
     const { times, signal } = this.#task;
     const isTrusted = () => this.#isTrusted() && this.#conversions.isTrusted();
     while (!signal.aborted && !isTrusted()) await sleep(times.retryMs, signal);
-    // Other API servers can receive the new caBundle a moment later.
+    // Give the other API servers time to receive the new caBundle.
     await sleep(times.trustMs, signal);
     return !signal.aborted;
   }
@@ -280,8 +278,8 @@ class ReplicaRegistration implements Registration {
     const wasLeader = this.#lease.isHeld();
     this.#closing.abort();
     this.#changed.abort();
-    this.#forgetCertificate();
-    const caches = [...this.#caches, ...this.#needed, ...this.#conversions.caches];
+    this.#unwatchCertificate();
+    const caches = [...this.#caches, ...this.#dependencyCaches, ...this.#conversions.caches];
     await Promise.all([this.#lease.close(), ...caches.map((cache) => cache.close())]);
     await this.#registrar.leave(wasLeader).catch((err: unknown) => {
       const message = "cannot tell whether the server is being uninstalled; keeping the webhook configurations";

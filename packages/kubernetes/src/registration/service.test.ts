@@ -32,12 +32,12 @@ describe("startRegistration(options, context): the Service", () => {
       const connection = installation();
       await connection.update("v1/services", service(spec), AS_TEST);
       const server = await servers.start(connection);
-      await server.says(ERROR);
+      await server.untilLogged(ERROR);
       expect(server.lines.find((line) => line.startsWith(ERROR))).to.include(message);
       expect(isRegistered(await registered(connection))).to.equal(false);
       await connection.update("v1/services", service(), AS_TEST);
       await untilRegistered(connection, "the webhooks", isRegistered);
-      await server.says("info: the registration has recovered");
+      await server.untilLogged("info: the registration has recovered");
     });
   }
 
@@ -67,7 +67,7 @@ describe("startRegistration(options, context): the Service", () => {
       await untilCurrent(server);
       const object = { ...(await connection.get(resource, "gatewright", scope)) };
       await connection.delete(resource, "gatewright", scope);
-      await server.says(ERROR);
+      await server.untilLogged(ERROR);
       await untilRegistered(connection, "no webhooks", (live) => !isRegistered(live));
       const again = { ...object, metadata: { name: "gatewright", ...scope } };
       await connection.create(resource, again as ReturnType<typeof service>, AS_TEST);

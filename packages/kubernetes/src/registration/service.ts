@@ -22,7 +22,7 @@ export function getTemplate(deployment: KubernetesObject | undefined): Pod | und
 }
 
 /**
- * Returns why calls of the registration's Service would not reach the server, and what to change. Accepts a Service
+ * Returns why calls to the registration's Service would not reach the server, and what to change. Accepts a Service
  * without a selector, because another client manages the endpoints of such a Service.
  *
  * @param server - the server's Pod, which is undefined outside of the cluster, and the port on which the server listens

@@ -1,9 +1,8 @@
-import { type ClusterConnection, GatewrightError, type KubernetesObject, type LabelSelector } from "@gatewright/core";
+import { type ClusterConnection, GatewrightError, type LabelSelector } from "@gatewright/core";
 import type { Phase } from "@gatewright/core/config";
 import { isEqualData } from "@gatewright/core/k8s";
 import {
   CONFIGURATIONS,
-  CONTENT_ANNOTATION,
   INSTALLATION_ANNOTATION,
   isOurs,
   isSameVersion,
@@ -41,13 +40,11 @@ export function findOtherOwner(live: LiveConfigurations, installation: string): 
  * Returns whether the registered webhooks are missing, or differ from the desired ones. Ignores changes by other
  * clients.
  */
-export function hasOtherContent(desired: readonly WebhookConfiguration[], live: LiveConfigurations): boolean {
-  const contentOf = ({ metadata }: KubernetesObject) => metadata?.annotations?.[CONTENT_ANNOTATION];
+export function isOutdated(desired: readonly WebhookConfiguration[], live: LiveConfigurations): boolean {
   const all = [live.mutate, live.validate].filter((configuration) => configuration !== undefined);
-  // After an interrupted change, only one configuration has the new content.
-  return !desired.some(
-    (configuration) => all.length > 0 && all.every((is) => contentOf(is) === contentOf(configuration)),
-  );
+  if (all.length === 0) return true;
+  // Check both configurations, because an interrupted write leaves only one of them with the new content.
+  return !desired.some((wanted) => all.every((existing) => isSameVersion(existing, wanted)));
 }
 
 /**
@@ -72,11 +69,11 @@ export async function writeConfigurations(
     const kind = phase === "mutate" ? "MutatingWebhookConfiguration" : "ValidatingWebhookConfiguration";
     const wanted = desired.find((configuration) => configuration.kind === kind);
     if (wanted !== undefined) {
-      // Another version can have exclusions that the operator has removed from the configuration file.
+      // Don't keep another version's exclusions, which the operator may have removed from the configuration file.
       const complete = keepExclusions(wanted, isSameVersion(before, wanted) ? before : undefined);
       const writeOptions = { fieldManager: "gatewright" };
       const applied = await connection.apply(CONFIGURATIONS[phase], complete, writeOptions);
-      // The API server writes nothing if nothing differs.
+      // An apply that changes nothing keeps the resourceVersion.
       isChanged ||= applied.metadata?.resourceVersion !== resourceVersion;
       isTooOld ||= hasMatchConditions(complete) && !hasMatchConditions(applied);
     } else if (before !== undefined) {
@@ -104,8 +101,7 @@ type Requirement = NonNullable<LabelSelector["matchExpressions"]>[number];
  * registered one. They would add them again after each removal.
  */
 function keepExclusions(desired: WebhookConfiguration, live: LiveConfiguration | undefined): WebhookConfiguration {
-  // Users cannot choose the label with the name of a Namespace. Exclusions by other labels let users bypass a webhook,
-  // so this annotation forbids them.
+  // With this annotation, keep only exclusions by namespace name. Users can set any other label to bypass a webhook.
   const byNameOnly = desired.metadata.annotations?.[NO_CLOUD_EXCLUSIONS_ANNOTATION] === "true";
   const isExclusion = ({ key, operator }: Requirement) =>
     (operator === "NotIn" || operator === "DoesNotExist") && (!byNameOnly || key === "kubernetes.io/metadata.name");

@@ -16,7 +16,7 @@ import {
   DEPLOYMENTS,
   findConversionConflict,
   findOtherOwner,
-  findRegistrationOwner,
+  ensureRegistrationOwner,
   findUnknownVersions,
   findForbiddenExclusions,
   getServiceError,
@@ -79,7 +79,7 @@ export async function register(
     const message = `a webhook configuration "${name}" already exists and belongs to ${other}: choose another registration.name`;
     throw new CommandError(message, exitCodes.rejected);
   }
-  const owner = await findRegistrationOwner(connection, settings, deployment).catch((error: Error) => {
+  const owner = await ensureRegistrationOwner(connection, settings, deployment).catch((error: Error) => {
     const message = `${error.message}\ncheck deployment.name and deployment.namespace in the file`;
     throw new CommandError(message, exitCodes.rejected);
   });

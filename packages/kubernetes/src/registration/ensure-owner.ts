@@ -25,7 +25,7 @@ export type InstallationNames = Pick<RegistrationSettings, "deployment" | "names
  *   an uninstall has already deleted the ClusterRole or its binding
  * @internal
  */
-export async function findRegistrationOwner(
+export async function ensureRegistrationOwner(
   connection: Connection,
   names: InstallationNames,
   deployment: KubernetesObject | undefined,
@@ -34,9 +34,9 @@ export async function findRegistrationOwner(
   const namespace = await getNamespace(connection, names);
   const role = await connection.get(CLUSTER_ROLES, name);
   const binding = await connection.get(BINDINGS, name);
-  // The roles for old replicas can still give the server its permissions.
-  const hasRolloutRoles = getTemplate(deployment)?.metadata?.annotations?.[RULES_ANNOTATION];
-  if (hasRolloutRoles !== undefined && (role === undefined || binding === undefined)) {
+  // Detect an uninstall explicitly, because the rollout roles can still grant the server its permissions.
+  const hasRolloutRoles = getTemplate(deployment)?.metadata?.annotations?.[RULES_ANNOTATION] !== undefined;
+  if (hasRolloutRoles && (role === undefined || binding === undefined)) {
     const kind = role === undefined ? "ClusterRole" : "ClusterRoleBinding";
     throw new Error(`${kind} ${name} does not exist: apply the manifests again`);
   }

@@ -6,12 +6,12 @@ import { describe, it } from "mocha";
 import { collectGarbage } from "../../../core/test/kept-memory.ts";
 import { readServerNames } from "../../../core/test/server-names.ts";
 import type { Credentials } from "./credentials.ts";
-import { createConnectionPools } from "./http-client.ts";
+import { createConnectionPools } from "./connection-pools.ts";
 
 describe("createConnectionPools(url)", () => {
   it("does not keep the sockets of refused connections in memory", async () => {
     const pools = createConnectionPools(`https://127.0.0.1:${(await freePorts(1))[0]}`);
-    const pool = pools.of({ key: "", tls: {} } as Credentials, "calls");
+    const pool = pools.get({ key: "", tls: {} } as Credentials, "calls");
     const sockets: WeakRef<object>[] = [];
     const onSocket = (message: unknown) => void sockets.push(new WeakRef((message as { socket: object }).socket));
     subscribe("net.client.socket", onSocket);
@@ -31,7 +31,7 @@ describe("createConnectionPools(url)", () => {
     const origin = "https://127.0.0.1:1";
     const names = await readServerNames(async (proxyUrl) => {
       const pools = createConnectionPools(origin);
-      const pool = pools.of({ key: "", tls: {}, proxyUrl } as Credentials, "calls");
+      const pool = pools.get({ key: "", tls: {}, proxyUrl } as Credentials, "calls");
       try {
         await pool.request({ origin, method: "GET", path: "/" });
       } finally {

@@ -1,0 +1,118 @@
+import { isIP } from "node:net";
+import { checkServerIdentity, type PeerCertificate } from "node:tls";
+import { buildConnector, type Dispatcher, Pool, ProxyAgent } from "undici";
+import type { Credentials } from "./credentials.ts";
+
+/**
+ * Kinds of requests to the API server. Each kind has its own connections, so slow requests of one kind do not delay the
+ * others.
+ */
+export type RequestClass = "calls" | "leases" | "lists" | "watches";
+
+/**
+ * Maximum number of connections to the API server for each kind of request. If all connections are in use, further
+ * requests wait.
+ */
+const MAX_CONNECTIONS: Readonly<Record<RequestClass, number | undefined>> = {
+  calls: 8,
+  // Leases have their own connections, so that requests of users cannot prevent the leader from renewing its Lease.
+  leases: 2,
+  // A list of all objects can take seconds, and reviews must not wait for it.
+  lists: 4,
+  // Unlimited, because each watch holds a connection for minutes.
+  watches: undefined,
+};
+
+/** The open connections to the API server, in a separate pool for each kind of request. */
+export interface ConnectionPools {
+  get(credentials: Credentials, requestClass: RequestClass): Dispatcher;
+  /** Closes all connections immediately, including those in use. */
+  destroy(): Promise<void>;
+}
+
+/**
+ * Creates the pools of HTTP/1.1 connections to the API server. If the credentials change, new requests use new
+ * connections. The old connections close after their last request.
+ */
+export function createConnectionPools(url: string): ConnectionPools {
+  let key: string | undefined;
+  const pools = new Map<RequestClass, Dispatcher>();
+  const retiring = new Set<Dispatcher>();
+  const destroyed = new AbortController();
+
+  const retireAll = () => {
+    for (const pool of pools.values()) {
+      retiring.add(pool);
+      const forget = () => retiring.delete(pool);
+      pool.close().then(forget, forget);
+    }
+    pools.clear();
+  };
+  return {
+    get(credentials, requestClass) {
+      if (key !== credentials.key) retireAll();
+      key = credentials.key;
+      const existing = pools.get(requestClass);
+      if (existing !== undefined) return existing;
+      const pool = createPool(url, credentials, destroyed.signal, MAX_CONNECTIONS[requestClass]);
+      pools.set(requestClass, pool);
+      return pool;
+    },
+    async destroy() {
+      const destroying = [...retiring, ...pools.values()].map((pool) => pool.destroy());
+      destroyed.abort();
+      await Promise.all(destroying);
+    },
+  };
+}
+
+function createPool(
+  url: string,
+  { tls, proxyUrl }: Credentials,
+  destroyed: AbortSignal,
+  connections: number | undefined,
+): Dispatcher {
+  const { servername = "" } = tls;
+  const connectOptions = {
+    ...tls,
+    // `tls-server-name` can be an IP address, which Node 26 rejects as SNI. Use it only to verify the certificate.
+    ...(isIP(servername) > 0 && {
+      servername: "",
+      checkServerIdentity: (_: string, certificate: PeerCertificate) => checkServerIdentity(servername, certificate),
+    }),
+    keepAlive: true,
+    keepAliveInitialDelay: 30_000,
+    timeout: 5_000,
+  };
+  // Abort pending connection attempts, or `destroy` would wait for their timeout. Each socket gets its own signal,
+  // because Node never removes a socket's listener, so a shared signal would keep all sockets in memory.
+  const openSocket: buildConnector.connector = (target, callback) => {
+    const opening = new AbortController();
+    const abort = () => opening.abort();
+    destroyed.addEventListener("abort", abort);
+    buildConnector({ ...connectOptions, allowH2: false, signal: opening.signal })(target, (...result) => {
+      destroyed.removeEventListener("abort", abort);
+      callback(...result);
+    });
+  };
+  const options = {
+    // HTTP/2 would put calls and watches on one connection. A lost packet or a blocked stream would delay all of them.
+    allowH2: false,
+    // kube-apiserver closes idle connections after 90 s (IdleTimeout in its secure_serving.go).
+    keepAliveTimeout: 60_000,
+    // Disabled, because each call has its own timeout.
+    headersTimeout: 0,
+    bodyTimeout: 0,
+    ...(connections !== undefined && { connections }),
+  };
+  return proxyUrl === undefined
+    ? new Pool(new URL(url).origin, { ...options, connect: openSocket })
+    : new ProxyAgent({ ...options, uri: proxyUrl, requestTls: connectOptions, clientFactory: createProxyPool });
+}
+
+/** Creates the connections to a proxy. undici would send the proxy's IP address as SNI, which Node 26 rejects. */
+function createProxyPool(origin: URL, options: object): Dispatcher {
+  const { connect } = options as { connect: buildConnector.connector };
+  // Without `servername`, the connector derives the SNI from the host, and omits it for an IP address.
+  return new Pool(origin, { connect: (target, callback) => connect({ ...target, servername: "" }, callback) });
+}
