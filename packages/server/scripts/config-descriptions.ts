@@ -167,28 +167,28 @@ const descriptions: Readonly<Record<string, string>> = {
     "Allows selectors and match conditions for a plugin that must receive all requests of its rules. Users can bypass the plugin with the excluded requests.",
 };
 
+interface SchemaNode {
+  description?: string;
+  properties?: Record<string, object>;
+  items?: object;
+  additionalProperties?: object | false;
+}
+
 /** Returns a copy of the configuration file's JSON Schema with a description for each key. */
 export function addDescriptions<Schema extends object>(schema: Schema, path = ""): Schema {
-  const {
-    properties = {},
-    items,
-    additionalProperties,
-  } = schema as {
-    properties?: Record<string, object>;
-    items?: object;
-    additionalProperties?: object | false;
-  };
-  const described = Object.entries(properties).map(([key, value]) => [
-    key,
-    addDescriptions(value, path === "" ? key : `${path}.${key}`),
-  ]);
-  return {
-    ...schema,
-    ...(path in descriptions && { description: descriptions[path] }),
-    ...(described.length > 0 && { properties: Object.fromEntries(described) as object }),
-    ...(items !== undefined && { items: addDescriptions(items, `${path}.*`) }),
-    ...(typeof additionalProperties === "object" && {
-      additionalProperties: addDescriptions(additionalProperties, `${path}.*`),
-    }),
-  };
+  const copy: SchemaNode = { ...schema };
+  const { properties, items, additionalProperties } = copy;
+  const description = descriptions[path];
+  if (description !== undefined) copy.description = description;
+  if (properties !== undefined) {
+    const prefix = path === "" ? "" : `${path}.`;
+    copy.properties = Object.fromEntries(
+      Object.entries(properties).map(([key, value]) => [key, addDescriptions(value, prefix + key)]),
+    );
+  }
+  if (items !== undefined) copy.items = addDescriptions(items, `${path}.*`);
+  if (typeof additionalProperties === "object") {
+    copy.additionalProperties = addDescriptions(additionalProperties, `${path}.*`);
+  }
+  return copy as Schema;
 }

@@ -6,7 +6,7 @@ const policies = JSON.parse(
   readFileSync(new URL(import.meta.resolve("@gatewright/policies/package.json")), "utf8"),
 ) as { exports: object };
 
-/** The plugins of this repository, as in a configuration file. */
+/** The specifiers of all plugins and policies in this repository. */
 const specifiers = [
   ...["etcd-leader-guard", "image-signatures", "namespace-quota", "namespace-tenancy", "run-as-nonroot"].map(
     (name) => `@gatewright/plugin-${name}`,

@@ -3,16 +3,16 @@ import { isRecord } from "@gatewright/core/k8s";
 import type { ConfigFile } from "./schema.ts";
 
 /**
- * Completes a configuration with `deployment` and without `tls`, so that it installs a server that enforces its
- * webhooks. Returns other values as they are.
+ * If a configuration has `deployment` but no `tls`, adds the defaults for running in a cluster: a self-managed
+ * certificate, an in-cluster connection and registration. Returns other values unchanged.
  */
 export function withDefaults(value: unknown): unknown {
   if (!isRecord(value) || value["deployment"] === undefined || value["tls"] !== undefined) return value;
-  // With a kubeconfig, a start on a laptop would write to the cluster that happens to be selected.
+  // Default to `inCluster`, or a server started on a laptop would write to whichever cluster the kubeconfig selects.
   return { cluster: { inCluster: true }, registration: {}, ...value, tls: { secret: {} } };
 }
 
-/** Finds settings that do not fit together. */
+/** Finds settings that contradict each other, or that need another setting. */
 export function* findContradictions(file: ConfigFile, conversions: readonly unknown[] = []): Generator<LocatedIssue> {
   const { cluster, registration, tls } = file;
   if (conversions.length === 0 && Object.keys(file.webhooks).length === 0) {

@@ -1,6 +1,6 @@
 import type { ConfigFile } from "./schema.ts";
 
-/** A key of the configuration whose code is in a package that the user adds. @internal */
+/** A configuration key that is implemented by an optional package. @internal */
 export interface Feature {
   readonly key: "inspector" | "tracing";
   readonly packageName: string;

@@ -29,7 +29,7 @@ export async function parseYaml(text: string, env: Environment = {}): Promise<Pa
     logLevel: "error",
     lineCounter: lines,
   });
-  const placeOf = (offset: number) => {
+  const positionAt = (offset: number) => {
     const { line, col } = lines.linePos(Math.min(offset, text.length));
     return { line: Math.max(line, 1), column: Math.max(col, 1) };
   };
@@ -37,7 +37,7 @@ export async function parseYaml(text: string, env: Environment = {}): Promise<Pa
     code: "GW_CONFIG_UNREADABLE",
     pointer: "",
     message,
-    ...placeOf(offset),
+    ...positionAt(offset),
   });
   const failed = (issues: LocatedIssue[]): ParsedYaml => ({
     value: undefined,
@@ -50,18 +50,20 @@ export async function parseYaml(text: string, env: Environment = {}): Promise<Pa
       errors.map((error) => {
         const [offset] = error.pos;
         const isVariable = text.startsWith("${", offset - 1);
-        return unreadable(isVariable ? QUOTES : getMessage(error), offset);
+        return unreadable(isVariable ? UNQUOTED_VARIABLE_MESSAGE : getMessage(error), offset);
       }),
     );
   }
   const invalidOffsets = replaceVariables(yaml, document, env);
-  if (invalidOffsets.length > 0) return failed(invalidOffsets.map((offset) => unreadable(VARIABLES, offset)));
+  if (invalidOffsets.length > 0) {
+    return failed(invalidOffsets.map((offset) => unreadable(INVALID_VARIABLE_MESSAGE, offset)));
+  }
   try {
     // Converts to JSON and back, so that each alias becomes a copy: ajv writes defaults into the value.
     const value: unknown = JSON.parse(JSON.stringify(document.toJS()));
     const locate = (issue: LocatedIssue) => ({
       ...issue,
-      ...placeOf(findOffset(yaml, document, issue.pointer)),
+      ...positionAt(findOffset(yaml, document, issue.pointer)),
     });
     return { value, issues: [], locate };
   } catch (error) {
@@ -73,8 +75,13 @@ export async function parseYaml(text: string, env: Environment = {}): Promise<Pa
 /** Environment variables, such as `process.env`. @internal */
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-const VARIABLES = "write a variable with its value for the cluster, as in ${NAME:-value}; for the text ${, write $${";
-const QUOTES = 'between brackets, a variable needs quotes: "${NAME:-value}"';
+const INVALID_VARIABLE_MESSAGE =
+  "write a variable with its value for the cluster, as in ${NAME:-value}; for the text ${, write $${";
+const UNQUOTED_VARIABLE_MESSAGE = 'between brackets, a variable needs quotes: "${NAME:-value}"';
+
+/** Matches the escape `$${`, a variable `${NAME:-fallback}`, or a malformed `${`, for which both groups are unset. */
+const VARIABLE = /\$\$\{|\$\{(?:([A-Za-z_]\w*):-([^{}]*)\})?/g;
+const JSON_LITERAL = /^(?:true|false|null|-?(?:0|[1-9]\d*)(?:\.\d+)?)$/;
 
 /** Replaces the variables in the document's values. Returns the positions of the values with errors. */
 export function replaceVariables({ visit }: typeof import("yaml"), document: Document, env: Environment): number[] {
@@ -82,16 +89,14 @@ export function replaceVariables({ visit }: typeof import("yaml"), document: Doc
   visit(document, {
     Scalar(key, node) {
       if (key === "key" || typeof node.value !== "string" || !node.value.includes("${")) return;
-      const text = node.value.replaceAll(
-        /\$\$\{|\$\{(?:([A-Za-z_]\w*):-([^{}]*)\})?/g,
-        (found, name = "", value = "") => {
-          if (found === "$${") return "${";
-          if (name === "") invalidOffsets.push(node.range?.[0] ?? 0);
-          return (Object.hasOwn(env, name) && env[name]) || value;
-        },
-      );
-      const isTyped = /^(?:true|false|null|-?(?:0|[1-9]\d*)(?:\.\d+)?)$/.test(text);
-      node.value = node.type === "PLAIN" && isTyped ? JSON.parse(text) : text;
+      const text = node.value.replaceAll(VARIABLE, (match, name = "", fallback = "") => {
+        if (match === "$${") return "${";
+        if (name === "") invalidOffsets.push(node.range?.[0] ?? 0);
+        const value = Object.hasOwn(env, name) ? env[name] : undefined;
+        return value || fallback;
+      });
+      // Unless the value is quoted, it can become a boolean, a number or null.
+      node.value = node.type === "PLAIN" && JSON_LITERAL.test(text) ? JSON.parse(text) : text;
     },
   });
   return invalidOffsets;

@@ -13,7 +13,7 @@ const text = { type: "string", minLength: 1 } as const;
 const optional = { ...closed, errorMessage: "must be a map, which can be empty: {}" } as const;
 const labels = { type: "object", additionalProperties: { type: "string" } } as const;
 const texts = { type: "array", items: text } as const;
-/** A list or map as in an object of Kubernetes. */
+/** A list of Kubernetes structures, such as tolerations, whose fields aren't validated here. */
 const objects = { type: "array", items: { type: "object" } } as const;
 const monitoring = {
   ...optional,

@@ -7,7 +7,6 @@ import type {
   ServerOptions,
   TlsOptions,
 } from "@gatewright/core";
-import type { CertificateFiles } from "@gatewright/core/tls";
 import type { RegisterWebhooksOptions } from "@gatewright/kubernetes";
 import type { ConfigFile } from "./schema.ts";
 
@@ -15,19 +14,28 @@ import type { ConfigFile } from "./schema.ts";
  * Converts the content of a configuration file to the options for `createServer`, with absolute paths.
  *
  * @param webhooks - the file's webhooks with the imported plugins
- * @param folder - the folder in which relative paths start
+ * @param folder - the base for relative paths
  */
 export function toServerOptions(file: ConfigFile, webhooks: ServerOptions["webhooks"], folder: string): ServerOptions {
-  const { webhooks: _webhooks, tls, cluster, registration, ...others } = file;
-  const { apiVersion: _apiVersion, kind: _kind, deployment: _deployment, ...served } = others;
-  const { inspector: _inspector, tracing: _tracing, conversions: _conversions, ...rest } = served;
-  return {
-    ...rest,
-    ...(tls === undefined ? {} : { tls: toCertificateOptions({ ...file, tls }, folder) }),
-    ...(cluster === undefined ? {} : { cluster: toClusterSource(cluster, folder, file) }),
-    ...(registration === undefined ? {} : { registration: toRegistration(file) }),
-    webhooks,
-  };
+  const {
+    tls,
+    cluster,
+    registration,
+    // Drop the keys that `createServer` doesn't accept in this form.
+    apiVersion: _apiVersion,
+    kind: _kind,
+    deployment: _deployment,
+    inspector: _inspector,
+    tracing: _tracing,
+    conversions: _conversions,
+    webhooks: _webhooks,
+    ...shared
+  } = file;
+  const options: Omit<ServerOptions, "webhooks"> = shared;
+  if (tls !== undefined) options.tls = toCertificateOptions({ ...file, tls }, folder);
+  if (cluster !== undefined) options.cluster = toClusterSource(cluster, folder, file);
+  if (registration !== undefined) options.registration = toRegistration(file);
+  return { ...options, webhooks };
 }
 
 /** Returns the `namespaceSelector` of each webhook that has one, by the name of the webhook. @internal */
@@ -40,12 +48,9 @@ export function getNamespaceSelectors({ webhooks }: ConfigFile): Record<string, 
 }
 
 /** Folder of the cert-manager certificate in the server's container, as in the output of `gatewright manifests`. */
-const MOUNTED = "/etc/gatewright/tls";
+const TLS_MOUNT_PATH = "/etc/gatewright/tls";
 
-/**
- * Converts the key `tls` of a configuration file to the option `tls` of `createServer`. Relative paths start in
- * `folder`.
- */
+/** Converts a configuration file's `tls` key to the `createServer` option. Paths are resolved against `folder`. */
 function toCertificateOptions(
   file: ConfigFile & Required<Pick<ConfigFile, "tls">>,
   folder: string,
@@ -59,8 +64,9 @@ function toCertificateOptions(
   }
   const { files, certManager, development } = file.tls;
   if (certManager !== undefined) {
-    const [cert, key, ca] = ["tls.crt", "tls.key", "ca.crt"].map((name) => `${MOUNTED}/${name}`);
-    return { files: { cert, key, ca } as Required<CertificateFiles> };
+    return {
+      files: { cert: `${TLS_MOUNT_PATH}/tls.crt`, key: `${TLS_MOUNT_PATH}/tls.key`, ca: `${TLS_MOUNT_PATH}/ca.crt` },
+    };
   }
   if (files !== undefined) {
     const { cert, key, ca } = files;
@@ -85,16 +91,16 @@ export interface FileCertificate {
 export function certificateSettings(file: ConfigFile): FileCertificate | undefined {
   const { secret } = file.tls ?? {};
   if (secret === undefined) return undefined;
-  const { port: _port, ...service } = getServiceName(file);
+  const { port: _port, ...service } = getService(file);
   const url = file.registration?.url;
-  // If the API server calls a URL, it checks the certificate for the URL's host, and not for the Service.
+  // If the API server calls a URL, the certificate must be valid for its host, without the brackets of an IPv6 address.
   const hosts = url === undefined || !URL.canParse(url) ? [] : [new URL(url).hostname.replace(/^\[|\]$/g, "")];
   return { secret: { name: secret.name ?? `${service.name}-tls` }, service, hosts };
 }
 
 /**
- * Converts the key `cluster` of a configuration file to a function that connects to the cluster. Relative paths start
- * in `folder`. As in the registration, `deployment.namespace` takes precedence over the namespace of the login.
+ * Converts a configuration file's `cluster` key to a function that connects to the cluster. Paths are resolved against
+ * `folder`. As in the registration, `deployment.namespace` takes precedence over the namespace of the login.
  */
 export function toClusterSource(
   { kubeconfig, ...rest }: NonNullable<ConfigFile["cluster"]>,
@@ -109,7 +115,7 @@ export function toClusterSource(
   };
 }
 
-/** Settings with which the webhooks of a configuration file are registered at the API server. @internal */
+/** The options for registering a configuration file's webhooks. @internal */
 export type FileRegistration = RegisterWebhooksOptions & { name: string };
 
 type ServiceReference = NonNullable<RegisterWebhooksOptions["service"]>;
@@ -117,31 +123,25 @@ type ServiceReference = NonNullable<RegisterWebhooksOptions["service"]>;
 const DEFAULT_NAME = "gatewright";
 
 /** Returns the Kubernetes Service through which the API server calls the webhooks. */
-function getServiceName({ registration, deployment }: ConfigFile): ServiceReference {
+function getService({ registration, deployment }: ConfigFile): ServiceReference {
   const { name = deployment?.name ?? DEFAULT_NAME, port = 443 } = registration?.service ?? {};
   const namespace = registration?.service?.namespace ?? deployment?.namespace;
   return { name, port, ...(namespace !== undefined && { namespace }) };
 }
 
-/** Returns the settings with which the webhooks of a configuration file are registered at the API server. */
 export function registrationSettings(file: ConfigFile): FileRegistration {
   const { registration = {}, deployment, tls } = file;
-  const deployed = deployment?.name ?? DEFAULT_NAME;
+  const name = deployment?.name ?? DEFAULT_NAME;
   const namespace = deployment?.namespace;
-  return {
-    name: registration.name ?? deployed,
-    ...(registration.url === undefined ? { service: getServiceName(file) } : { url: registration.url }),
-    ...(deployment !== undefined && {
-      deployment: { name: deployed, ...(namespace !== undefined && { namespace }) },
-    }),
-    ...(registration.settleSeconds !== undefined && {
-      settleSeconds: registration.settleSeconds,
-    }),
-    ...(tls?.certManager !== undefined && { certManagerCertificate: deployed }),
-  };
+  const settings: FileRegistration = { name: registration.name ?? name };
+  if (registration.url === undefined) settings.service = getService(file);
+  else settings.url = registration.url;
+  if (deployment !== undefined) settings.deployment = namespace === undefined ? { name } : { name, namespace };
+  if (registration.settleSeconds !== undefined) settings.settleSeconds = registration.settleSeconds;
+  if (tls?.certManager !== undefined) settings.certManagerCertificate = name;
+  return settings;
 }
 
-/** Returns a function that registers the webhooks of a configuration file at the API server. */
 function toRegistration(file: ConfigFile): RegistrationProvider {
   return async (context) => {
     const { registerWebhooks } = await import("@gatewright/kubernetes");

@@ -29,12 +29,12 @@ export interface Config extends Omit<ConfigFile, "webhooks" | "log" | "tracing" 
 export interface Declaration {
   /** The data as in a YAML file, with the names of the plugins. */
   readonly file: ConfigFile;
-  /** The plugins by their places, such as `/webhooks/a.example.com/plugins/0`. */
+  /** The plugins by JSON pointer, such as `/webhooks/a.example.com/plugins/0`. */
   readonly plugins: ReadonlyMap<string, Plugin>;
   readonly code: CodeOptions;
 }
 
-// The command and the module can use different copies of this package.
+// Use a global symbol, because the CLI and the configuration module can load different copies of this package.
 const DECLARATION = Symbol.for("gatewright.declaration");
 
 /**
@@ -56,7 +56,7 @@ export function defineConfig(config: Config): Readonly<ServerOptions> {
   const declaration = toDeclaration(config);
   const { file, code } = declaration;
   const options = withInspectorAtStart({ ...toServerOptions(file, config.webhooks, "."), ...code }, file);
-  // A changed object or a copy would start another server than the one that the commands see.
+  // Freeze the options, and hide the declaration from copies, or the server could differ from what the CLI sees.
   return Object.freeze(Object.defineProperty(options, DECLARATION, { value: declaration }));
 }
 
@@ -66,6 +66,7 @@ export function getDeclaration(value: unknown): Declaration | undefined {
 }
 
 function toDeclaration(config: Config): Declaration {
+  // The spread tolerates a missing argument from JavaScript callers, so that the schema can report it.
   const { middleware, aroundReview, aroundHandler, aroundClusterCall, onStart, log, conversions, ...data } = {
     ...config,
   };
@@ -79,7 +80,24 @@ function toDeclaration(config: Config): Declaration {
       "is only supported in YAML files: write defineConfig(withTracing({ … })) with @gatewright/opentelemetry";
     issues.push(createIssue("/tracing", message));
   }
+  const { webhooks, plugins, issues: pluginIssues } = extractPlugins(data.webhooks);
+  const written = withoutUndefined({ ...data, webhooks, log: isLogger ? undefined : log });
+  const file = withDefaults(written) as ConfigFile;
+  issues.push(...pluginIssues, ...validateSchema(configFileSchema, file, ""));
+  if (issues.length === 0) issues.push(...findContradictions(file, conversions));
+  if (issues.length > 0) throw new ConfigurationError(issues);
+  return { file, plugins, code };
+}
+
+/** Replaces each plugin with its name, as in a YAML file. Malformed webhooks are left for the schema to report. */
+function extractPlugins(webhooks: unknown): {
+  webhooks: unknown;
+  plugins: Map<string, Plugin>;
+  issues: LocatedIssue[];
+} {
   const plugins = new Map<string, Plugin>();
+  const issues: LocatedIssue[] = [];
+  if (!isRecord(webhooks)) return { webhooks, plugins, issues };
   const toFileEntry = (item: unknown, pointer: string): object => {
     const entry = isRecord(item) && !isPlugin(item) ? item : { plugin: item };
     const { plugin } = entry;
@@ -89,7 +107,7 @@ function toDeclaration(config: Config): Declaration {
     }
     if (isPlugin(plugin)) plugins.set(pointer, plugin);
     else issues.push(createIssue(pointer, describeNonPlugin(plugin)));
-    // The server reports an invalid name.
+    // Use a placeholder that satisfies the schema. The server reports a missing name at startup.
     return { ...entry, plugin: (isPlugin(plugin) && plugin.name) || "unnamed" };
   };
   const toFileWebhook = ([name, webhook]: [string, unknown]) => {
@@ -99,15 +117,7 @@ function toDeclaration(config: Config): Declaration {
     );
     return [name, { ...webhook, plugins: entries }];
   };
-  const webhooks: unknown = isRecord(data.webhooks)
-    ? Object.fromEntries(Object.entries(data.webhooks).map(toFileWebhook))
-    : data.webhooks;
-  const written = withoutUndefined({ ...data, webhooks, log: isLogger ? undefined : log });
-  const file = withDefaults(written) as ConfigFile;
-  issues.push(...validateSchema(configFileSchema, file, ""));
-  const found: LocatedIssue[] = issues.length > 0 ? issues : [...findContradictions(file, conversions)];
-  if (found.length > 0) throw new ConfigurationError(found);
-  return { file, plugins, code };
+  return { webhooks: Object.fromEntries(Object.entries(webhooks).map(toFileWebhook)), plugins, issues };
 }
 
 const callback = { isFunction: true, errorMessage: "must be a function" };

@@ -24,7 +24,7 @@ export async function importConfig(path: string): Promise<Declaration> {
   try {
     namespace = (await importUrl(pathToFileURL(resolve(path)).href)) as typeof namespace;
   } catch (error) {
-    // The module can use another copy of the class.
+    // Check the name instead of using `instanceof`, because the module can load another copy of the class.
     const { name, issues } = (error ?? {}) as ConfigurationError;
     if (name === "ConfigurationError") throw new ConfigurationError(issues, path);
     const reason = describeError(error).replaceAll("\n", " ");

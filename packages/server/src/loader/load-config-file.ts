@@ -17,8 +17,9 @@ export interface LoadConfigOptions {
 }
 
 /**
- * Reads a configuration file (YAML, or a module with `defineConfig`), imports its plugins, and returns the options for `createServer`. Plugins and
- * relative paths are resolved from the file's directory. `gatewright.schema.json` describes each key.
+ * Reads a configuration file (YAML, or a module with `defineConfig`), imports its plugins, and returns the options for
+ * `createServer`. Plugins and relative paths are resolved from the file's directory. `gatewright.schema.json` describes
+ * each key.
  *
  * @throws ConfigurationError listing all issues, each with file, line, column and pointer
  * @example
@@ -51,14 +52,14 @@ export async function inspectConfigFile(
   path: string | URL,
   options: InspectOptions = {},
 ): Promise<InspectedConfigFile> {
-  const named = path instanceof URL ? fileURLToPath(path) : path;
-  if (isModule(named)) return inspectModule(named, options);
-  return parseConfig(await readConfigFile(named), named, options);
+  const fileName = path instanceof URL ? fileURLToPath(path) : path;
+  if (isModule(fileName)) return inspectModule(fileName, options);
+  return parseConfig(await readConfigFile(fileName), fileName, options);
 }
 
 /**
- * Returns the data in a configuration file, with the cluster's values for variables. A YAML file is not checked, and its
- * plugins are not imported. So a tool can find an installation even if the file has errors. An empty file gives null.
+ * Returns the data in a configuration file, with variables set to their defaults, or null for an empty file. Doesn't
+ * validate a YAML file or import its plugins, so that a tool can find an installation even if the file has errors.
  *
  * @throws ConfigurationError if the file cannot be read, parsed or imported
  * @internal
@@ -73,7 +74,7 @@ export async function readUncheckedConfig(path: string): Promise<unknown> {
     replaceVariables(yaml, document, {});
     return document.toJS();
   } catch (error) {
-    // The first line of the parser's message gives the reason. The other lines quote the file.
+    // Keep only the first line of the parser's message, because the others quote the file.
     const [reason = ""] = (error as Error).message.split("\n");
     throw unreadable(path, `is not valid YAML: ${reason.replace(/:$/, "")}`);
   }

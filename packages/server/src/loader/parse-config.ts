@@ -50,26 +50,26 @@ export interface InspectOptions {
 /**
  * Parses the text of a configuration file, imports its plugins, and checks everything.
  *
- * @param named - the file's path in error messages. Plugins are resolved from its folder. The file need not exist.
+ * @param fileName - the file's path in error messages. Plugins are resolved from its folder. The file need not exist.
  * @throws ConfigurationError listing all issues
  */
 export async function parseConfig(
   text: string,
-  named: string,
+  fileName: string,
   { importPlugin: importPackage, env, skip = [] }: InspectOptions = {},
 ): Promise<InspectedConfigFile> {
   const parsed = await parseYaml(text, env);
-  if (parsed.value === undefined) throw new ConfigurationError(parsed.issues, named);
+  if (parsed.value === undefined) throw new ConfigurationError(parsed.issues, fileName);
   if (parsed.value === null) {
     const message = "is empty; the minimum is: webhooks: { pods.example.com: { plugins: [{ plugin: … }] } }";
-    throw new ConfigurationError([{ code: "GW_CONFIG_INVALID", pointer: "", message }], named);
+    throw new ConfigurationError([{ code: "GW_CONFIG_INVALID", pointer: "", message }], fileName);
   }
-  const source = { file: resolve(named), importPlugin: importPackage };
+  const source = { file: resolve(fileName), importPlugin: importPackage };
   const load: LoadPlugin = (specifier, config) => importPlugin(specifier, config, source);
   const value = withDefaults(parsed.value);
   const { conversions, issues } = await importConversions(value, source);
   const code = conversions.length === 0 ? {} : { conversions };
-  return inspect(named, { text, value, load, code, codeIssues: issues, locate: parsed.locate }, skip);
+  return inspect(fileName, { text, value, load, code, codeIssues: issues, locate: parsed.locate }, skip);
 }
 
 /**
@@ -77,10 +77,13 @@ export async function parseConfig(
  *
  * @throws ConfigurationError listing all issues
  */
-export async function inspectModule(named: string, { skip = [] }: InspectOptions = {}): Promise<InspectedConfigFile> {
-  const { file, plugins, code } = await importConfig(named);
+export async function inspectModule(
+  fileName: string,
+  { skip = [] }: InspectOptions = {},
+): Promise<InspectedConfigFile> {
+  const { file, plugins, code } = await importConfig(fileName);
   const load: LoadPlugin = async (_name, _config, pointer) => plugins.get(pointer) as Plugin;
-  return inspect(named, { text: undefined, value: file, load, code, locate: (issue) => issue }, skip);
+  return inspect(fileName, { text: undefined, value: file, load, code, locate: (issue) => issue }, skip);
 }
 
 /** A configuration from YAML or from a module, before the checks. */
@@ -92,18 +95,20 @@ interface Source extends Pick<InspectedConfigFile, "text" | "locate"> {
 }
 
 async function inspect(
-  named: string,
+  fileName: string,
   { text, value, load, code, codeIssues = [], locate }: Source,
   skip: readonly string[],
 ): Promise<InspectedConfigFile> {
-  const path = resolve(named);
-  const { webhooks, issues } = await loadFileWebhooks(value, load, skip);
-  const found = validateSchema(configFileSchema, value, "").map(explainCodeOption);
-  const reported = new Set(found.map(({ pointer }) => pointer));
-  found.push(...[...issues, ...codeIssues].filter(({ pointer }) => !reported.has(pointer)));
+  const path = resolve(fileName);
+  const { webhooks, issues: pluginIssues } = await loadFileWebhooks(value, load, skip);
+  const issues = validateSchema(configFileSchema, value, "").map(explainCodeOption);
+  // Don't report a value again if the schema has already rejected it.
+  const reported = new Set(issues.map(({ pointer }) => pointer));
+  const importIssues = [...pluginIssues, ...codeIssues];
+  issues.push(...importIssues.filter(({ pointer }) => !reported.has(pointer)));
   const file = value as ConfigFile;
-  if (found.length === 0) found.push(...findContradictions(file, code.conversions));
-  if (found.length > 0) throw new ConfigurationError(found.map(locate).toSorted(byPlace), named);
+  if (issues.length === 0) issues.push(...findContradictions(file, code.conversions));
+  if (issues.length > 0) throw new ConfigurationError(issues.map(locate).toSorted(byPosition), fileName);
   return {
     text,
     path,
@@ -120,6 +125,6 @@ function explainCodeOption(issue: LocatedIssue): LocatedIssue {
   return { ...issue, message: "is code, which YAML cannot contain: use gatewright.config.ts" };
 }
 
-function byPlace(a: LocatedIssue, b: LocatedIssue): number {
+function byPosition(a: LocatedIssue, b: LocatedIssue): number {
   return (a.line ?? 0) - (b.line ?? 0) || (a.column ?? 0) - (b.column ?? 0);
 }

@@ -44,6 +44,7 @@ export function withFeatures(
  */
 export function withInspectorAtStart(options: ServerOptions, file: ConfigFile): ServerOptions {
   if (file.inspector === undefined) return options;
+  // The hooks below delegate to `current`, which includes the inspector once `onStart` has run.
   let current = options;
   const onStart = async (started: StartedPlugins) => {
     const source = { file: resolve("gatewright.config.ts"), importPlugin: (name: string) => import(name) };

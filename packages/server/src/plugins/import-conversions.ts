@@ -11,7 +11,7 @@ export async function importConversions(
   const { conversions: specifiers } = isRecord(file) ? file : {};
   const conversions: Conversion[] = [];
   const issues: LocatedIssue[] = [];
-  // The file's schema reports these errors.
+  // Skip a malformed list, which the file's schema reports.
   if (!Array.isArray(specifiers) || !specifiers.every((item) => typeof item === "string" && item !== "")) {
     return { conversions, issues };
   }

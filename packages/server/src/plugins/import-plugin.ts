@@ -40,7 +40,7 @@ export async function importPlugin(
     const plugin = isFactory(found) ? found(config) : undefined;
     if (isPlugin(plugin)) return plugin;
   } catch {
-    // A factory of definePlugin() never throws, so this is another function.
+    // A factory from definePlugin() never throws, so fall through and report that this isn't a plugin.
   }
   const issue =
     found === undefined ? "it has no default export" : "its default export is not the result of definePlugin()";
@@ -53,6 +53,9 @@ function isFactory(value: unknown): value is (config: unknown) => unknown {
   return typeof value === "function" && typeof definition === "object" && definition !== null;
 }
 
+const RELATIVE_PATH = /^\.{1,2}(?:[/\\]|$)/;
+const URL_SCHEME = /^[a-z][a-z0-9+.-]+:/i;
+
 /**
  * Imports a package, or a file such as `./plugin.ts`. If this fails, returns an `ImportProblem` instead of throwing.
  */
@@ -62,14 +65,14 @@ export async function importModule(
 ): Promise<{ namespace: unknown } | ImportProblem> {
   const folder = dirname(source.file);
   const path = resolve(folder, specifier);
-  const isPath = /^\.{1,2}(?:[/\\]|$)/.test(specifier) || isAbsolute(specifier);
+  const isPath = RELATIVE_PATH.test(specifier) || isAbsolute(specifier);
   if (isPath && !existsSync(path)) return notFound(`the file ${path} does not exist`);
-  if (!isPath && /^[a-z][a-z0-9+.-]+:/i.test(specifier)) {
+  if (!isPath && URL_SCHEME.test(specifier)) {
     return notFound('must be the name of a package, or a path that starts with "./" or "/"');
   }
   try {
     if (isPath) {
-      offerCore();
+      registerCoreFallback();
       return { namespace: await importUrl(pathToFileURL(path).href) };
     }
     const namespace =
@@ -80,18 +83,22 @@ export async function importModule(
   } catch (error) {
     return describeImportError(specifier, error);
   }
+  return describeMissingPackage(specifier, folder);
+}
+
+function describeMissingPackage(specifier: string, folder: string): ImportProblem {
   const hint = suggestPolicy(specifier);
   if (hint !== "") return notFound(`there is no package ${specifier}${hint}`);
-  const start = `the package ${JSON.stringify(specifier)} is not installed`;
-  if (existsSync(path)) {
-    return notFound(`${start}; for a file in the same directory, write "./${specifier}"`);
+  const summary = `the package ${JSON.stringify(specifier)} is not installed`;
+  if (existsSync(resolve(folder, specifier))) {
+    return notFound(`${summary}; for a file in the same directory, write "./${specifier}"`);
   }
   const name = packageName(specifier);
-  // Anyone can publish a package with the name of a private project.
+  // Don't simply advise `npm install`, because anyone can publish a package with the name of a private project.
   const advice = name.startsWith("@gatewright/")
     ? getInstallAdvice(name)
     : `if ${name} is your own project, run the server in its directory or its image; if it is a published package that you trust, run npm install ${name}`;
-  return notFound(`${start} for ${folder}: ${advice}`);
+  return notFound(`${summary} for ${folder}: ${advice}`);
 }
 
 // Codes of Node's errors for a missing package or file.
@@ -111,7 +118,9 @@ export async function importUrl(url: string): Promise<unknown> {
     return await import(url);
   } catch (error) {
     const { stack = "" } = (error ?? {}) as Partial<Error>;
-    if (/^SyntaxError.*\n +at .*\(node:internal\/modules\//.test(stack)) {
+    const isParseError = /^SyntaxError.*\n +at .*\(node:internal\/modules\//.test(stack);
+    if (isParseError) {
+      // Repeat the import in a child process, where the error is uncaught, and take the location from its output.
       const args = ["--input-type=module", "--eval", `import ${JSON.stringify(url)};`];
       const { stderr } = spawnSync(process.execPath, args, { encoding: "utf8", timeout: 10_000 });
       (error as Error).stack = `${/^file:.*:\d+$/m.exec(stderr)?.[0]}\n${stack}`;
@@ -120,12 +129,12 @@ export async function importUrl(url: string): Promise<unknown> {
   }
 }
 
-let isOffered = false;
+let isFallbackRegistered = false;
 
 /** Makes the package `@gatewright/core` available to plugin files in any folder, such as files from a ConfigMap. */
-function offerCore(): void {
-  if (isOffered) return;
-  isOffered = true;
+function registerCoreFallback(): void {
+  if (isFallbackRegistered) return;
+  isFallbackRegistered = true;
   const resolveModule: RegisterHooksOptions["resolve"] = (specifier, context, next) => {
     try {
       return next(specifier, context);
@@ -159,7 +168,7 @@ async function importFromCaller(specifier: string, source: PluginSource): Promis
   } catch (error) {
     const { code, message } = (error ?? {}) as { code?: unknown; message?: unknown };
     const isMissing = code === "ERR_MODULE_NOT_FOUND" || code === "MODULE_NOT_FOUND";
-    // A dependency of the package can also be missing.
+    // Check the name, so that a missing dependency of the package is still reported as an error.
     if (isMissing && String(message).includes(`'${packageName(specifier)}'`)) return undefined;
     throw error;
   }

@@ -4,7 +4,7 @@ import { suggestKey } from "@gatewright/core/config";
 
 const PACKAGE = "@gatewright/policies/";
 
-/** Returns the names of all policies in a configuration file, such as `@gatewright/policies/allowed-registries`. */
+/** Returns the specifiers of all built-in policies, such as `@gatewright/policies/allowed-registries`. */
 function listPolicies(): string[] {
   const file = new URL(import.meta.resolve(`${PACKAGE}package.json`));
   const { exports } = JSON.parse(readFileSync(file, "utf8")) as { exports: object };
@@ -13,7 +13,7 @@ function listPolicies(): string[] {
     .map((key) => key.replace("./", PACKAGE));
 }
 
-/** Returns the definitions of all policies, by their names in a configuration file. @internal */
+/** Returns the definitions of all built-in policies, by specifier. @internal */
 export async function readPolicies(): Promise<Map<string, PluginFactory["definition"]>> {
   const policies = listPolicies().map(async (plugin) => {
     const { default: factory } = (await import(plugin)) as { default: PluginFactory };
@@ -23,11 +23,11 @@ export async function readPolicies(): Promise<Map<string, PluginFactory["definit
 }
 
 /**
- * Returns the documentation of a policy, or undefined for an unknown one. The name can be without the package.
+ * Returns the documentation of a policy, or undefined for an unknown one. The package prefix is optional.
  * @internal
  */
-export function readPolicyPage(text: string): string | undefined {
-  const name = text.replace(PACKAGE, "");
+export function readPolicyPage(specifier: string): string | undefined {
+  const name = specifier.replace(PACKAGE, "");
   if (!listPolicies().includes(PACKAGE + name)) return undefined;
   const page = new URL(`docs/${name}.md`, import.meta.resolve(`${PACKAGE}package.json`));
   return readFileSync(page, "utf8");

@@ -16,8 +16,8 @@ export const exitCodes = {
 export type ExitCode = (typeof exitCodes)[keyof typeof exitCodes];
 
 /**
- * An error that ends a program with an exit code. The message says what is wrong and what to do. It is empty if the
- * program has already printed this.
+ * An error that makes a program exit with a given code. The message says what is wrong and what to do. It's empty if
+ * the program has already printed this.
  *
  * @example
  * throw new CommandError('there is no webhook "pods": gatewright.yaml has pods.example.com', exitCodes.wrongUsage);
@@ -33,8 +33,8 @@ export class CommandError extends Error {
   }
 }
 
-/** Error codes for which a program ends with exit code 2 (wrong usage). */
-const OF_CONFIGURATION = new Set([
+/** Error codes that result in exit code 2 (wrong usage). */
+const USAGE_ERROR_CODES = new Set([
   "GW_NODE_TOO_OLD",
   "GW_CONFIG_INVALID",
   "GW_CONFIG_UNREADABLE",
@@ -52,7 +52,7 @@ export function formatError(error: unknown): string {
   const code = gatewrightCode(error);
   if (code === undefined) return error instanceof Error ? (error.stack ?? error.message) : String(error);
   const { message } = error as Error;
-  // Each line of a ConfigurationError already contains its code.
+  // Don't repeat the code after a ConfigurationError, which already has one at the end of each line.
   const text = message.endsWith(`[${code}]`) ? message : `${message} [${code}]`;
   return code === "GW_CONFIG_UNREADABLE" ? `${text}\nto use another configuration file, use -c FILE` : text;
 }
@@ -63,7 +63,7 @@ export function getExitCode(error: unknown): ExitCode {
   const code = gatewrightCode(error);
   if (code === undefined) return exitCodes.internal;
   if (code === "GW_CLUSTER") return exitCodes.cluster;
-  return OF_CONFIGURATION.has(code) ? exitCodes.wrongUsage : exitCodes.rejected;
+  return USAGE_ERROR_CODES.has(code) ? exitCodes.wrongUsage : exitCodes.rejected;
 }
 
 // The code is checked instead of the class, because plugins and the program can load different copies of the core.

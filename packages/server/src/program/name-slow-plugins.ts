@@ -1,44 +1,52 @@
 import { Worker } from "node:worker_threads";
 import { exitCodes } from "./errors.ts";
 
-// An endless loop also stops the timers of its own thread.
-const THREAD = `
-const { workerData: { state, text } } = require("node:worker_threads");
+const SLOW_SECONDS = 5;
+const MAX_NAME_BYTES = 1_000;
+
+// Indexes into the shared `state`: how often the running plugin has changed, and the length of its name in bytes.
+const CHANGES = 0;
+const NAME_LENGTH = 1;
+
+// The timer runs in a worker, because a plugin's infinite loop would block timers on the main thread.
+const WORKER_SOURCE = `
+const { workerData: { state, nameBytes } } = require("node:worker_threads");
 let last = 0;
 let seconds = 0;
 setInterval(() => {
-  const [calls, length] = [Atomics.load(state, 0), Atomics.load(state, 1)];
-  seconds = calls === last ? seconds + 1 : 0;
-  last = calls;
-  if (length === 0 || seconds !== 5) return;
-  const name = Buffer.from(text.slice(0, length)).toString();
+  const changes = Atomics.load(state, ${CHANGES});
+  const length = Atomics.load(state, ${NAME_LENGTH});
+  seconds = changes === last ? seconds + 1 : 0;
+  last = changes;
+  if (length === 0 || seconds !== ${SLOW_SECONDS}) return;
+  const name = Buffer.from(nameBytes.slice(0, length)).toString();
   const advice = "check it for infinite loops and promises that never settle";
-  require("node:fs").writeSync(2, "\\nthe plugin " + name + " is still running after 5 s: " + advice + "\\n");
+  require("node:fs").writeSync(2, "\\nthe plugin " + name + " is still running after ${SLOW_SECONDS} s: " + advice + "\\n");
 }, 1000);`;
 
 /**
  * Prints the name of a plugin that hangs during its import or in `setup`, where no timeout or watchdog applies.
  *
- * @returns a function that ends this
+ * @returns a function that stops the monitoring
  * @internal
  */
 export async function nameSlowPlugins(): Promise<() => void> {
   const { onPluginCode } = await import("@gatewright/core/diagnostics");
-  const state = new Int32Array(new SharedArrayBuffer(8));
-  const text = Buffer.from(new SharedArrayBuffer(1000));
+  const state = new Int32Array(new SharedArrayBuffer(2 * Int32Array.BYTES_PER_ELEMENT));
+  const nameBytes = Buffer.from(new SharedArrayBuffer(MAX_NAME_BYTES));
   let running: string | undefined;
   let thread: Worker | undefined;
   onPluginCode((plugin) => {
     running = plugin;
-    Atomics.store(state, 1, plugin === undefined ? 0 : text.write(plugin));
-    Atomics.add(state, 0, 1);
+    Atomics.store(state, NAME_LENGTH, plugin === undefined ? 0 : nameBytes.write(plugin));
+    Atomics.add(state, CHANGES, 1);
     if (thread !== undefined) return;
-    thread = new Worker(THREAD, { eval: true, execArgv: [], workerData: { state, text } });
+    thread = new Worker(WORKER_SOURCE, { eval: true, execArgv: [], workerData: { state, nameBytes } });
     thread.unref();
-    // Without this thread, only the names are missing.
+    // Ignore errors, because the worker only provides diagnostics.
     thread.on("error", () => {});
   });
-  // Node ends the process if nothing can settle the promise any more.
+  // Node exits if nothing is left that could settle a plugin's promise, so explain why.
   const explain = (): void => {
     if (running === undefined) return;
     process.stderr.write(`the plugin ${running} is waiting for a promise that never settles\n`);

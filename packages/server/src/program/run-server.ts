@@ -1,12 +1,12 @@
 import { resolve } from "node:path";
 import type { LoadConfigOptions } from "../loader/load-config-file.ts";
-import { endOnSignals } from "./end-on-signals.ts";
+import { exitOnSignals } from "./exit-on-signals.ts";
 import { CommandError, type ExitCode, exitCodes, getExitCode } from "./errors.ts";
 import { findConfig } from "./find-config.ts";
 
 /** The options of `gatewright-server` and `gatewright serve`. @internal */
 export interface RunServerOptions extends LoadConfigOptions {
-  /** The folder in which `config` and `kubeconfig` start. @default the working directory */
+  /** The base for relative paths in `config` and `kubeconfig`. @default the working directory */
   readonly cwd?: string;
   /** The path of the configuration file. @default the result of `findConfig` */
   readonly config?: string | undefined;
@@ -20,35 +20,46 @@ export interface RunServerOptions extends LoadConfigOptions {
 
 /**
  * Starts the server of a configuration file, and resolves when it listens. The server then runs until SIGTERM or Ctrl-C.
- * During the start, these signals end the process at once.
+ * During startup, these signals make the process exit immediately.
  *
  * @throws an error for `formatError` and `getExitCode`, if the server cannot start
  * @internal
  */
 export async function runServer(options: RunServerOptions = {}): Promise<void> {
-  const stopEnding = endOnSignals();
+  const removeSignalHandlers = exitOnSignals();
   try {
     await start(options);
   } finally {
-    stopEnding();
+    removeSignalHandlers();
   }
 }
 
-async function start({ cwd = ".", config, port, kubeconfig, context, ...loading }: RunServerOptions): Promise<void> {
-  // These imports take a while, and process 1 of a container would ignore the signals during static imports.
+async function start({
+  cwd = ".",
+  config,
+  port,
+  kubeconfig,
+  context,
+  ...loadOptions
+}: RunServerOptions): Promise<void> {
+  // Import only after the signal handlers are installed. This takes a while, and PID 1 would ignore signals meanwhile.
   const { serve } = await import("@gatewright/core");
   const { createLogger, handleUncaughtErrors } = await import("@gatewright/core/diagnostics");
   const { toClusterSource } = await import("../config/to-server-options.ts");
   const { inspectConfigFile, loadServerOptions } = await import("../loader/load-config-file.ts");
   // A plugin can cause uncaught errors while it is imported, before `serve` handles them.
   const stopHandlingErrors = handleUncaughtErrors(createLogger(), () => process.exit(1));
-  const inspected = await inspectConfigFile(resolve(cwd, config ?? findConfig(cwd)), { env: process.env, ...loading });
-  const options = await loadServerOptions(inspected, loading);
+  const inspected = await inspectConfigFile(resolve(cwd, config ?? findConfig(cwd)), {
+    env: process.env,
+    ...loadOptions,
+  });
+  const options = await loadServerOptions(inspected, loadOptions);
   if (port !== undefined) options.port = port;
   if ((kubeconfig ?? context) !== undefined) {
     const settings = { ...(kubeconfig !== undefined && { kubeconfig }), ...(context !== undefined && { context }) };
     options.cluster = toClusterSource(settings, cwd, inspected.file);
   }
+  // `serve` doesn't return the error of a failed startup, so capture a connection error here to choose the exit code.
   const { cluster } = options;
   let exitCode: ExitCode = exitCodes.rejected;
   if (typeof cluster === "function") {
