@@ -1,5 +1,5 @@
 /**
- * Writes the folder `/app` of the container image: `node packages/image/build.ts FOLDER`.
+ * Builds the container image's `/app` directory: `node packages/image/build.ts FOLDER`.
  * The packages must be built, and the folder must be empty or missing.
  */
 import { execFileSync } from "node:child_process";
@@ -13,33 +13,36 @@ const NEVER_RUNS = /\.(?:[cm]?ts|map|md|markdown|bare)$/i;
 
 /** Installs the dependencies of this package with the versions of the lockfile. */
 function install(folder: string): void {
-  // Files instead of links, and flat: the server then finds each plugin by its name.
+  // Use a flat node_modules without symlinks, so that the server can resolve every plugin by name.
   const deploy = ["--filter=@gatewright/image", "deploy", "--prod", "--config.node-linker=hoisted", folder];
   execFileSync("npx", ["-y", "pnpm@12.21.0", ...deploy], { cwd: import.meta.dirname, stdio: "inherit" });
 }
 
-/** Removes the tests of a package and the files that Node cannot run, also in the packages below it. */
+/** Recursively removes the packages' tests, and files that Node can't run. */
 function prune(folder: string, isInTests = false): void {
   const entries = readdirSync(folder, { withFileTypes: true });
   const isPackage = /node_modules[/\\](?:@[^/\\]+[/\\])?[^/\\]+$/.test(folder);
-  // Some packages have their license only in the README.
+  // Keep the README of a package without a license file, because it may contain the license.
   const needsReadme = isPackage && !entries.some(({ name }) => LICENSE.test(name));
   for (const entry of entries) {
     const { name } = entry;
-    if (entry.isDirectory()) prune(join(folder, name), isInTests || (isPackage && name === "test"));
-    else if (LICENSE.test(name) || (needsReadme && /^readme/i.test(name))) continue;
-    else if (isInTests || NEVER_RUNS.test(name)) rmSync(join(folder, name));
+    if (entry.isDirectory()) {
+      prune(join(folder, name), isInTests || (isPackage && name === "test"));
+      continue;
+    }
+    const hasLicense = LICENSE.test(name) || (needsReadme && /^readme/i.test(name));
+    if (!hasLicense && (isInTests || NEVER_RUNS.test(name))) rmSync(join(folder, name));
   }
   if (readdirSync(folder).length === 0) rmSync(folder, { recursive: true });
 }
 
-/** Removes comments and indentation, which are most of some generated packages. Names and licenses stay. */
+/** Removes comments and whitespace, which make up most of some generated packages. Keeps identifiers and licenses. */
 async function compact(folder: string): Promise<void> {
   for (const file of globSync("**/*.{js,cjs,mjs}", { cwd: folder })) {
     const path = join(folder, file);
     const options = { minifyWhitespace: true, legalComments: "inline", lineLimit: 500 } as const;
     const { code } = await transform(readFileSync(path, "utf8"), options);
-    // The file is a hard link into pnpm's store, which must not change.
+    // Unlink first: the file is a hard link, so writing to it would modify pnpm's store.
     rmSync(path);
     writeFileSync(path, code);
   }

@@ -18,99 +18,101 @@ import { W3CTraceContextPropagator } from "@opentelemetry/core";
 type Review = Parameters<AroundReview>[0];
 type HandlerCall = Parameters<AroundHandler>[0];
 
-/** Functions that run a part of a review in its span, and return the result of `run`. */
-export interface Spans {
-  traceReview(review: Review, run: () => Promise<Outcome>): Promise<Outcome>;
-  traceHandler(call: HandlerCall, run: () => unknown): unknown;
-  traceClusterCall<Result>(call: { verb: string; resource: string }, run: () => Promise<Result>): Promise<Result>;
-}
-
 /** Maximum length of a value from a request, in characters. Kubernetes' longest names have 253. */
 const MAX_LENGTH = 512;
 
 // kube-apiserver sends only this format (k8s.io/component-base/tracing/utils.go).
 const propagator = new W3CTraceContextPropagator();
 
-export function createSpans(tracer: Tracer): Spans {
-  // OpenTelemetry's own context works only if the application has registered a context manager.
-  const current = new AsyncLocalStorage<Context>();
-  const runIn = <Result>(parent: Context, span: Span, run: () => Result): Result => {
-    const child = trace.setSpan(parent, span);
-    return current.run(child, () => context.with(child, run));
-  };
-  /** Returns undefined outside of a review. During a review, the application may have started its own span. */
-  const findParent = (): Context | undefined => {
-    const own = current.getStore();
-    return own !== undefined && trace.getSpan(context.active()) !== undefined ? context.active() : own;
-  };
+/** Runs each part of a review in its own span. Every method returns the result of `run`. */
+export class Spans {
+  readonly #tracer: Tracer;
+  // Track the context here too, because OpenTelemetry only does so if the application has registered a context manager.
+  readonly #current = new AsyncLocalStorage<Context>();
 
-  return {
-    async traceReview({ endpoint, request, headers }, run) {
-      const { name, phase } = endpoint;
-      const { parent, kind } = findCaller(headers);
-      const attributes = { "gatewright.webhook": name, "gatewright.phase": phase, ...describeRequest(request) };
-      const span = tracer.startSpan(`${phase} ${name}`, { kind, attributes }, parent);
-      try {
-        const outcome = await runIn(parent, span, run);
-        span.setAttributes(describeOutcome(outcome));
-        if (outcome.kind === "error") setError(span, outcome.errors[0]?.code);
-        return outcome;
-      } catch (error) {
-        setError(span, getCode(error));
-        throw error;
-      } finally {
-        span.end();
-      }
-    },
+  constructor(tracer: Tracer) {
+    this.#tracer = tracer;
+  }
 
-    traceHandler({ plugin, context: { signal } }, run) {
-      const parent = findParent();
-      if (parent === undefined) return run();
-      const span = tracer.startSpan(`plugin ${plugin}`, { attributes: { "gatewright.plugin": plugin } }, parent);
-      const end = (): void => {
-        if (span.isRecording()) span.end();
-      };
-      const fail = (error: unknown): void => {
-        if (span.isRecording()) setError(span, getCode(error) ?? "GW_PLUGIN_ERROR");
+  async traceReview({ endpoint, request, headers }: Review, run: () => Promise<Outcome>): Promise<Outcome> {
+    const { name, phase } = endpoint;
+    const { parent, kind } = findCaller(headers);
+    const attributes = { "gatewright.webhook": name, "gatewright.phase": phase, ...describeRequest(request) };
+    const span = this.#tracer.startSpan(`${phase} ${name}`, { kind, attributes }, parent);
+    try {
+      const outcome = await this.#runIn(parent, span, run);
+      span.setAttributes(describeOutcome(outcome));
+      if (outcome.kind === "error") setError(span, outcome.errors[0]?.code);
+      return outcome;
+    } catch (error) {
+      setError(span, getCode(error));
+      throw error;
+    } finally {
+      span.end();
+    }
+  }
+
+  traceHandler({ plugin, context: { signal } }: HandlerCall, run: () => unknown): unknown {
+    const parent = this.#findParent();
+    if (parent === undefined) return run();
+    const span = this.#tracer.startSpan(`plugin ${plugin}`, { attributes: { "gatewright.plugin": plugin } }, parent);
+    const end = (): void => {
+      if (span.isRecording()) span.end();
+    };
+    const fail = (error: unknown): void => {
+      if (span.isRecording()) setError(span, getCode(error) ?? "GW_PLUGIN_ERROR");
+      end();
+    };
+    try {
+      const returned = this.#runIn(parent, span, run);
+      if (!isThenable(returned)) {
         end();
-      };
-      try {
-        const returned = runIn(parent, span, run);
-        if (!isThenable(returned)) {
-          end();
-          return returned;
-        }
-        // A handler that has timed out may never end.
-        signal.addEventListener("abort", () => fail(signal.reason));
-        const promise = Promise.resolve(returned);
-        promise.then(end, fail);
-        return promise;
-      } catch (error) {
-        fail(error);
-        throw error;
+        return returned;
       }
-    },
+      // End the span on abort, because a handler that has timed out may never settle.
+      signal.addEventListener("abort", () => fail(signal.reason));
+      const promise = Promise.resolve(returned);
+      promise.then(end, fail);
+      return promise;
+    } catch (error) {
+      fail(error);
+      throw error;
+    }
+  }
 
-    async traceClusterCall({ verb, resource }, run) {
-      const parent = findParent();
-      // The lists and watches of caches, and the calls of controllers, belong to no review.
-      if (parent === undefined) return run();
-      const attributes = { "gatewright.verb": verb, "gatewright.resource": resource };
-      const span = tracer.startSpan(`${verb} ${resource}`, { kind: SpanKind.CLIENT, attributes }, parent);
-      try {
-        return await runIn(parent, span, run);
-      } catch (error) {
-        // Not the reason of the error, because another webhook can return any text as the reason.
-        if (error instanceof ClusterError && error.status > 0) {
-          span.setAttribute("http.response.status_code", error.status);
-        }
-        setError(span, getCode(error));
-        throw error;
-      } finally {
-        span.end();
+  async traceClusterCall<Result>(
+    { verb, resource }: { verb: string; resource: string },
+    run: () => Promise<Result>,
+  ): Promise<Result> {
+    const parent = this.#findParent();
+    // Don't trace calls outside of a review, such as those of caches and controllers.
+    if (parent === undefined) return run();
+    const attributes = { "gatewright.verb": verb, "gatewright.resource": resource };
+    const span = this.#tracer.startSpan(`${verb} ${resource}`, { kind: SpanKind.CLIENT, attributes }, parent);
+    try {
+      return await this.#runIn(parent, span, run);
+    } catch (error) {
+      // Record the status but not the reason, which another webhook can set to any text.
+      if (error instanceof ClusterError && error.status > 0) {
+        span.setAttribute("http.response.status_code", error.status);
       }
-    },
-  };
+      setError(span, getCode(error));
+      throw error;
+    } finally {
+      span.end();
+    }
+  }
+
+  #runIn<Result>(parent: Context, span: Span, run: () => Result): Result {
+    const child = trace.setSpan(parent, span);
+    return this.#current.run(child, () => context.with(child, run));
+  }
+
+  /** Returns undefined outside of a review. Prefers the active span, in case the application has started its own. */
+  #findParent(): Context | undefined {
+    const own = this.#current.getStore();
+    return own !== undefined && trace.getSpan(context.active()) !== undefined ? context.active() : own;
+  }
 }
 
 /** Returns the parent of a review's span: the application's span for the HTTP request, or the API server's span. */
@@ -118,7 +120,7 @@ function findCaller(headers: Review["headers"]): { parent: Context; kind: SpanKi
   const remote = propagator.extract(ROOT_CONTEXT, headers, defaultTextMapGetter);
   const remoteId = trace.getSpanContext(remote)?.traceId;
   const localId = trace.getSpanContext(context.active())?.traceId;
-  const isLocal = localId !== undefined && localId === (remoteId ?? localId);
+  const isLocal = localId !== undefined && (remoteId === undefined || remoteId === localId);
   return isLocal ? { parent: context.active(), kind: SpanKind.INTERNAL } : { parent: remote, kind: SpanKind.SERVER };
 }
 
@@ -129,7 +131,7 @@ function describeRequest({ uid, operation, resource, subResource, namespace, dry
     "gatewright.resource": [resource.group, resource.version, resource.resource, subResource].filter(Boolean).join("/"),
     "gatewright.namespace": namespace,
   };
-  // A client can send long texts. A slice of such a string would keep all of it in memory.
+  // Drop long values instead of truncating them, because a slice would keep the whole string in memory.
   const short = Object.entries(texts).filter(([, text]) => text && text.length <= MAX_LENGTH);
   return { ...Object.fromEntries(short), "gatewright.dry_run": dryRun === true };
 }

@@ -21,15 +21,15 @@ const SHUTDOWN_MS = 2_000;
 const WARNING_INTERVAL_MS = 60_000;
 
 export interface StartedTracer {
-  /** Undefined if the variables turn tracing off. */
+  /** Undefined if the `OTEL_*` environment variables disable tracing. */
   readonly tracer: Tracer | undefined;
   /** Exports the remaining spans. Never rejects. */
   close(): Promise<void>;
 }
 
-/** Returns a tracer of the application's SDK, or starts an SDK that reads the variables `OTEL_*`. */
+/** Returns a tracer from the application's SDK, or starts an SDK configured by the `OTEL_*` environment variables. */
 export async function startTracer(log: Logger): Promise<StartedTracer> {
-  // Commands that only read a configuration do not load the SDK and its exporters.
+  // Import lazily, so that commands that only read a configuration don't load the SDK and its exporters.
   const { NodeSDK } = await import("@opentelemetry/sdk-node");
   if (hasSdk()) {
     log.info("tracing with the application's OpenTelemetry SDK");
@@ -47,7 +47,7 @@ export async function startTracer(log: Logger): Promise<StartedTracer> {
   try {
     sdk.start();
   } catch (error) {
-    // The exporter for gRPC throws for an invalid endpoint. Admission matters more than traces.
+    // The gRPC exporter throws for an invalid endpoint. Log it and continue: admission matters more than traces.
     diag.error(String(error));
   }
   limitWarnings();
@@ -61,7 +61,7 @@ export async function startTracer(log: Logger): Promise<StartedTracer> {
       } catch (error) {
         log.warn({ cause: String(error) }, "failed to export the remaining spans before shutdown");
       }
-      // The SDK stays registered after its shutdown, so a later server in this process could not start its own.
+      // Unregister the SDK, which its shutdown doesn't do, so that a later server in this process can start its own.
       for (const api of [diag, trace, logs, context, propagation]) api.disable();
     },
   };
@@ -75,7 +75,7 @@ function hasSdk(): boolean {
 /**
  * Writes the warnings and errors of the SDK to the server's log.
  *
- * @returns a function that limits them from then on, because each failed export has one
+ * @returns a function that turns on rate limiting, because every failed export causes a warning
  */
 function logWarnings(log: Logger): () => void {
   let intervalMs = 0;
@@ -83,7 +83,7 @@ function logWarnings(log: Logger): () => void {
   const warn = (message: string) => {
     if (performance.now() < nextAt) return;
     nextAt = performance.now() + intervalMs;
-    // The SDK quotes an invalid URL, which can have a password.
+    // Redact credentials, because the SDK quotes invalid URLs.
     const cause = message.replaceAll(/[^\s/'"]+@/g, "…@");
     log.warn(
       { cause },

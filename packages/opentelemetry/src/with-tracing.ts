@@ -1,8 +1,8 @@
 import type { ServerOptions } from "@gatewright/core";
-import { createSpans, type Spans } from "./spans.ts";
+import { Spans } from "./spans.ts";
 import { startTracer } from "./start-tracer.ts";
 
-/** The options that `withTracing` sets. Functions that the options already have are still called. */
+/** The hooks that `withTracing` wraps. Existing hooks are still called. */
 type TracingOptions = Pick<ServerOptions, "aroundReview" | "aroundHandler" | "aroundClusterCall" | "onStart">;
 
 /**
@@ -40,7 +40,7 @@ export function withTracing<const Options extends TracingOptions & { webhooks: o
     },
     async onStart(started) {
       const tracing = await startTracer(started.log);
-      spans = tracing.tracer && createSpans(tracing.tracer);
+      spans = tracing.tracer && new Spans(tracing.tracer);
       try {
         const stop = await options.onStart?.(started);
         return async () => {

@@ -7,7 +7,7 @@ import { buffer } from "node:stream/consumers";
 import { promisify } from "node:util";
 import { type handleUnaryCall, Server, ServerCredentials } from "@grpc/grpc-js";
 
-// The package's main entry needs an old SDK, and this file has no types.
+// Require the untyped generated file directly, because the package's main entry needs an old SDK.
 const { opentelemetry } = createRequire(import.meta.url)(
   "@opentelemetry/otlp-proto-exporter-base/build/src/generated/root.js",
 );
