@@ -63,7 +63,7 @@ describe("the cache of a plugin, with a real API server", () => {
       { what: "the cache to say that it is out of touch" },
     );
 
-  it("is current again after an outage of the API server", async () => {
+  it("catches up after an API server outage", async () => {
     const connection = await connectCluster({ kubeconfig: plane.kubeconfig });
     // Even the first list gets no response.
     await plane.apiServer.stop();

@@ -6,7 +6,7 @@ import { registrationSettings } from "./registration/registration-settings.ts";
 describe("registrationPolicyRules(access)", () => {
   const access = { name: "mine", deployment: { name: "d" } };
 
-  it("allows changes only of objects with the installation's names", () => {
+  it("restricts updates and deletions to the installation's own objects", () => {
     const { cluster, namespace } = registrationPolicyRules(access);
     const nameless = [...cluster, ...namespace]
       .filter(({ resourceNames }) => resourceNames === undefined)
@@ -38,8 +38,8 @@ describe("registrationPolicyRules(access)", () => {
   });
 });
 
-describe("the default names", () => {
-  it("follow the Deployment and the Service, in the settings and in the RBAC rules", () => {
+describe("name defaulting", () => {
+  it("derives the names in the settings and the RBAC rules from the Deployment and the Service", () => {
     const hook = { name: "hook", namespace: "shop" };
     expect(registrationSettings({ deployment: hook }, { namespace: "other" })).to.deep.include({
       name: "hook",

@@ -21,7 +21,7 @@ const WIDGETS = "example.com/v1/widgets";
 const inDefault = { namespace: "default" };
 const pod = { apiVersion: "v1", kind: "Pod", metadata: { name: "web" }, spec: { containers: [] } };
 
-describe("the options of reads, with a real API server", () => {
+describe("a plugin's reads option, with a real API server", () => {
   let plane: ControlPlane;
   const closers: (() => Promise<void>)[] = [];
   before(async () => {
@@ -91,7 +91,7 @@ describe("the options of reads, with a real API server", () => {
     );
   }
 
-  it("follows the installation and the removal of an optional resource, without a call for each review", async () => {
+  it("detects when an optional CRD is installed or removed, without an API call per review", async () => {
     let calls = 0;
     const wrap = (connection: ClusterConnection): ClusterConnection => ({
       ...connection,
@@ -120,13 +120,13 @@ describe("the options of reads, with a real API server", () => {
     await waitUntil(isFree, { what: "the removal" });
   });
 
-  it("does not take a missing permission for a missing resource", async () => {
+  it("does not mistake a missing permission for a missing resource", async () => {
     const { get, list, pipeline } = await start(WIDGETS, { optional: true }, { user: "nobody" });
     expect([await get("a"), await list()]).to.containSubset([{ status: 403 }, { status: 403 }]);
     expect(await pipeline.unready()).to.deep.equal([`reader (cannot watch ${WIDGETS})`]);
   });
 
-  it("does not take a missing namespace for a missing resource", async () => {
+  it("does not mistake a missing namespace for a missing resource", async () => {
     const { get } = await start("example.com/v1/gadgets", { optional: true, cache: false });
     expect(await get("a", "")).to.equal(undefined);
     await define("gadgets", "Gadget");
@@ -134,7 +134,7 @@ describe("the options of reads, with a real API server", () => {
     expect(error).to.include({ status: 404 });
   });
 
-  it("asks once for a missing object in names, and sees the object when it is created", async () => {
+  it("caches a miss for an object in names until the object is created", async () => {
     const { get, untilReady } = await start("v1/configmaps", { names: ["settings"] });
     await untilReady();
     const before = await countMisses();
@@ -144,7 +144,7 @@ describe("the options of reads, with a real API server", () => {
     await waitUntil(async () => (await get("settings")) === "settings", { what: "the ConfigMap" });
   });
 
-  it("finds a new object before the watch does", async () => {
+  it("falls back to the API server for an object that the watch has not delivered yet", async () => {
     const wrap = (connection: ClusterConnection): ClusterConnection => ({
       ...connection,
       watch: (resource, options) => connection.watch(resource, { ...options, labelSelector: "no-events" }),

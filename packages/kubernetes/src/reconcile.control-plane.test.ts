@@ -13,7 +13,7 @@ const path = "/api/v1/namespaces/default/configmaps";
 const leasePath = "/apis/coordination.k8s.io/v1/namespaces/default/leases/gatewright-copier";
 const RBAC = "rbac.authorization.k8s.io";
 
-describe("reconcile of a plugin, on a real API server", () => {
+describe("a plugin's reconciler, on a real API server", () => {
   let plane: ControlPlane;
   before("grant only the permissions of policyRules to alice", async () => {
     plane = await useControlPlane(import.meta.filename, { controllerManager: false });
@@ -95,7 +95,7 @@ describe("reconcile of a plugin, on a real API server", () => {
     expect(order.splice(0)).to.deep.equal(["one handles web", "two handles web"]);
   });
 
-  it("ends on a leader without network before another server begins", async () => {
+  it("stops on a partitioned leader before another server takes over", async () => {
     await using proxy = await startTcpProxy(Number(new URL(plane.url).port));
     const kubeconfig = join(plane.dir, "through-proxy.yaml");
     const text = await readFile(plane.kubeconfigFor("alice"), "utf8");

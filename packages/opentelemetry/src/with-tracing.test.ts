@@ -114,7 +114,7 @@ describe("withTracing", () => {
     });
   });
 
-  it("keeps simultaneous reviews apart, even with equal uids and large bodies that wait", async () => {
+  it("keeps the traces of concurrent reviews separate, even with equal uids and large bodies", async () => {
     const slow: Handle = (handlerContext) => delay(Math.random() * 20).then(() => asks(handlerContext));
     const { send, close } = await start(validator("a", slow), validator("b", slow));
     const ids = Array.from({ length: 20 }, (_, index) => String(index + 1).padStart(32, "0"));
@@ -137,7 +137,7 @@ describe("withTracing", () => {
     expect(formatTree(receiver.spans, "")).to.deep.equal(["validate pods.example.com", "  plugin a"]);
   });
 
-  it("exports no value of an object, also not through messages, errors, patches or calls", async () => {
+  it("never leaks an object's values through messages, errors, patches or calls", async () => {
     const labels = definePlugin({
       name: "labels",
       mutate: { on, handle: ({ object }) => void (object.metadata.labels = { [SECRET]: SECRET }) },
@@ -180,7 +180,7 @@ describe("withTracing", () => {
     expect(receiver.exports[0]?.body.length).to.be.below(2_000);
   });
 
-  it("ends the span of a handler that never ends", async () => {
+  it("ends the span of a handler that times out", async () => {
     const { send, close } = await start(validator("hangs", () => new Promise(() => {})));
     await send(TRACEPARENT, {}, `${PATH}?timeout=1s`);
     await close();
@@ -188,7 +188,7 @@ describe("withTracing", () => {
     expect(errors).to.deep.equal(["GW_PLUGIN_TIMEOUT", "GW_PLUGIN_TIMEOUT"]);
   });
 
-  it("calls the functions that the options already have", async () => {
+  it("still calls the existing hooks", async () => {
     const calls: string[] = [];
     const { send, close } = await listen(
       withTracing({
@@ -205,7 +205,7 @@ describe("withTracing", () => {
   });
 
   for (const protocol of ["http/protobuf", "grpc"]) {
-    it(`follows the variables for the resource and the headers with ${protocol}`, async () => {
+    it(`applies the OTEL_* resource and header settings with ${protocol}`, async () => {
       set({
         OTEL_EXPORTER_OTLP_PROTOCOL: protocol,
         OTEL_EXPORTER_OTLP_ENDPOINT: protocol === "grpc" ? `http://${receiver.grpcAddress}` : receiver.httpUrl,
@@ -223,7 +223,7 @@ describe("withTracing", () => {
 
   const off = { OTEL_SDK_DISABLED: "TRUE", OTEL_TRACES_EXPORTER: "none", OTEL_TRACES_SAMPLER: "always_off" };
   for (const [name, value] of Object.entries(off)) {
-    it(`reviews without spans with ${name}=${value}`, async () => {
+    it(`handles reviews without exporting spans if ${name}=${value}`, async () => {
       set({ [name]: value });
       const { send, close } = await start(validator("a", asks));
       expect(await send()).to.contain('"allowed":true');
@@ -232,7 +232,7 @@ describe("withTracing", () => {
     });
   }
 
-  it("warns of each unknown value, and traces with the defaults", async () => {
+  it("warns about each unknown OTEL_* value, and traces with the defaults", async () => {
     set({ OTEL_TRACES_SAMPLER: "jaeger_remote", OTEL_EXPORTER_OTLP_PROTOCOL: "thrift" });
     const { send, log, close } = await start(validator("a"));
     await send();
@@ -286,7 +286,7 @@ describe("withTracing", () => {
     expect(getWarnings()).to.have.length(1);
   });
 
-  it("uses the application's SDK, between its span for HTTP and the spans of a plugin", async () => {
+  it("uses the application's SDK, and nests its spans under the application's HTTP span", async () => {
     const exporter = new InMemorySpanExporter();
     trace.setGlobalTracerProvider(new TracerProvider({ spanProcessors: [new SimpleSpanProcessor({ exporter })] }));
     context.setGlobalContextManager(new AsyncLocalStorageContextManager().enable());
@@ -314,7 +314,7 @@ describe("withTracing", () => {
     expect(receiver.exports).to.deep.equal([]);
   });
 
-  it("traces a server of defineConfig", async () => {
+  it("traces a server configured with defineConfig", async () => {
     const webhooks = toWebhooks([validator("a", asks)]);
     const { send, log, close } = await listen(defineConfig(withTracing({ webhooks, cluster: {} })));
     expect(log.lines.filter(({ message }) => message === "tracing with OpenTelemetry")).to.have.length(1);
@@ -343,7 +343,7 @@ describe("withTracing", () => {
       return file;
     }
 
-    it("traces a server with the key tracing", async () => {
+    it("traces a server if tracing is true", async () => {
       const { send, close } = await listen(
         await loadConfigFile(await writeConfig({ tracing: true }), { importPlugin }),
       );
@@ -352,7 +352,7 @@ describe("withTracing", () => {
       expect(formatTree(receiver.spans, PARENT_ID)).to.deep.equal(["validate pods.example.com", "  plugin a"]);
     });
 
-    it("rejects the key if the package is not installed, and in defineConfig", async () => {
+    it("rejects the tracing key if the package is not installed, and in defineConfig", async () => {
       const file = await writeConfig({ tracing: true });
       const program = `await (await import("${import.meta.resolve("@gatewright/server")}")).loadConfigFile(process.argv[1])`;
       const args = ["--input-type=module", "--eval", program, file];
@@ -379,7 +379,7 @@ describe("withTracing", () => {
       return JSON.parse(stdout) as string[];
     }
 
-    it("loads nothing of OpenTelemetry without the key, except the API that prom-client needs", async () => {
+    it("loads only the OpenTelemetry API, which prom-client needs, if tracing is off", async () => {
       expect(await listPackages({})).to.deep.equal(["@opentelemetry/api"]);
       expect(await listPackages({ tracing: true })).to.include("@opentelemetry/sdk-trace");
     });

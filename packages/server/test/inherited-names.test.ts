@@ -118,30 +118,30 @@ const pod = {
   spec: { containers: [{ name: "main", image: "nginx" }] },
 };
 
-describe("names of Object.prototype, such as constructor, are ordinary data", () => {
+describe("handling of Object.prototype names, such as constructor", () => {
   for (const { name, plugin, example } of policies) {
-    it(`in the policy ${name}`, () => assertNamesAreData(plugin, toScenarios(example)));
+    it(`treats them as data in the policy ${name}`, () => assertNamesAreData(plugin, toScenarios(example)));
   }
 
   for (const name of recipes) {
-    it(`in the recipe ${name}`, async () => {
+    it(`treats them as data in the recipe ${name}`, async () => {
       await assertNamesAreData(await load(`examples/recipes/src/${name}`), toScenarios(readRecipe(name)));
     });
   }
 
-  it("in required-labels, if the label is missing", async () => {
+  it("treats them as data in required-labels, if the label is missing", async () => {
     const unlabeled = { ...pod, metadata: { name: "web" } };
     const example = { config: { labels: { team: ["*"] } }, allowed: [pod] };
     const scenarios = [example, { ...example, existing: [unlabeled] }].flatMap(toScenarios);
     await assertNamesAreData(await load("packages/policies/src/objects/required-labels"), scenarios);
   });
 
-  it("in team-limits, if the team has no limit", async () => {
+  it("treats them as data in team-limits, if the team has no limit", async () => {
     const scenarios = toScenarios({ ...readRecipe("team-limits"), namespaceLabels: { team: "search" } });
     await assertNamesAreData(await load("examples/recipes/src/team-limits"), scenarios);
   });
 
-  it("in run-as-nonroot and the selectors of its webhook", async () => {
+  it("treats them as data in run-as-nonroot and the selectors of its webhook", async () => {
     const selectors = [
       { matchLabels: { app: "shop" } },
       { matchExpressions: [{ key: "absent", operator: "Exists" }] },
@@ -154,7 +154,7 @@ describe("names of Object.prototype, such as constructor, are ordinary data", ()
     await assertNamesAreData(await loadPlugin("run-as-nonroot"), scenarios);
   });
 
-  it("in namespace-quota", async () => {
+  it("treats them as data in namespace-quota", async () => {
     const config = { rules: [{ match: { labelSelector: "plan" }, quota: { pods: 1 } }] };
     const scenarios = [{ plan: "small" }, {}].flatMap((namespaceLabels) =>
       toScenarios({ config, namespaceLabels, allowed: [pod, createNamespace({ labels: { team: "shop" } })] }),
@@ -162,14 +162,14 @@ describe("names of Object.prototype, such as constructor, are ordinary data", ()
     await assertNamesAreData(await loadPlugin("namespace-quota"), scenarios);
   });
 
-  it("in image-signatures", async () => {
+  it("treats them as data in image-signatures", async () => {
     const keys = generateKeyPairSync("ec", { namedCurve: "P-256" });
     const signedBy = [{ publicKey: keys.publicKey.export({ type: "spki", format: "pem" }) }];
     const config = { rules: [{ images: ["127.0.0.1:1/shop"], signedBy }] };
     await assertNamesAreData(await loadPlugin("image-signatures"), toScenarios({ config, allowed: [pod] }));
   });
 
-  it("in etcd-leader-guard, for a Pod that isn't a member", async () => {
+  it("treats them as data in etcd-leader-guard, for a Pod that isn't a member", async () => {
     const config = { clusters: [{ name: "main", namespace: "example", members: { "etcd-0": "http://127.0.0.1:1" } }] };
     await assertNamesAreData(await loadPlugin("etcd-leader-guard"), [
       { settings: { config }, cluster: [createNamespace(), pod], request: { object: pod, isDeletion: true } },
@@ -183,7 +183,7 @@ describe("names of Object.prototype, such as constructor, are ordinary data", ()
     "forges managedFields": { managedFields: manage({ forged: {} }) },
   };
   for (const [title, change] of Object.entries(changes)) {
-    it(`in namespace-tenancy, if an owner ${title}`, async () => {
+    it(`treats them as data in namespace-tenancy, if an owner ${title}`, async () => {
       const config = { protectedKeys: ["plan"], allowedValues: { plan: ["small"] } };
       const annotations = { "tenancy.gatewright.dev/owners": '["alice"]' };
       const metadata = { labels: {}, annotations, managedFields: manage({ "f:metadata": {} }) };

@@ -59,7 +59,7 @@ describe("selfManagedCertificate(options)", () => {
     expect(source.current().cert).to.equal(before["tls.crt"]);
   });
 
-  it("signs a new certificate with the CA of the Secret if only the certificate is damaged at the start", async () => {
+  it("reuses the Secret's CA if only the certificate is corrupt at startup", async () => {
     const servers = certificateServers(createFakeCluster());
     const data = await createData();
     await servers.write({ ...data, "tls.key": "damaged" });

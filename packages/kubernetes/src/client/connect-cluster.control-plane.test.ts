@@ -46,13 +46,13 @@ describe("connectCluster({ kubeconfig }), with a real API server", () => {
     );
   });
 
-  it("expects the name in tls-server-name in the API server's certificate", async () => {
+  it("verifies the API server's certificate against tls-server-name", async () => {
     const error = await failure(connect({ "tls-server-name": "elsewhere.example.com" }));
     expect(error.message).to.contain("Host: elsewhere.example.com. is not in the cert's altnames");
     await (await connect({ "tls-server-name": "kubernetes.default.svc" })).close();
   });
 
-  it("expects an IP address in tls-server-name in the certificate, without sending it as SNI", async () => {
+  it("verifies the certificate against an IP address in tls-server-name, without sending it as SNI", async () => {
     // Node 26 rejects an IP address as SNI, but Node 24 only warns.
     const names: unknown[] = [];
     const onConnected = (message: unknown) => names.push((message as { socket: TLSSocket }).socket.servername);

@@ -21,10 +21,10 @@ const rejection = (promise: Promise<unknown>): Promise<Error> =>
     (error: Error) => error,
   );
 
-describe("calls to a faulty API server", () => {
+describe("a connection to a faulty API server", () => {
   const startFaultyServer = useFaultyServers();
 
-  it("use the path of the server's URL as a prefix", async () => {
+  it("uses the path of the server's URL as a prefix", async () => {
     const asked: (string | undefined)[] = [];
     const prefix = "/k8s/clusters/c-1";
     const faulty = await startFaultyServer(({ url }, response) => (asked.push(url), send(response, 200, pod)), {
@@ -34,14 +34,14 @@ describe("calls to a faulty API server", () => {
     expect(asked).to.deep.equal([prefix + path]);
   });
 
-  it("fail after timeoutMs, also in the middle of a response", async () => {
+  it("times out after timeoutMs, even in the middle of a response", async () => {
     const faulty = await startFaultyServer((_request, response) => response.write('{"kind":'));
     const error = await rejection(faulty.cluster.get("v1/pods", "web", { ...inTeamA, timeoutMs: 50 }));
     expect(error).to.be.instanceOf(ClusterError).and.include({ status: 0, reason: "Timeout" });
     expect(error.message).to.equal(`GET ${faulty.url}${path}: no complete response within 0.05 s`);
   });
 
-  it("fail with the signal's reason after an abort, and after close()", async () => {
+  it("rejects with the signal's reason after an abort, and with Unreachable after close()", async () => {
     const asked = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
     const faulty = await startFaultyServer(() => asked.shift()?.resolve());
     const caller = new AbortController();
@@ -79,7 +79,7 @@ describe("calls to a faulty API server", () => {
     return [asked.join(" "), error];
   }
 
-  it("are repeated after a 429 with Retry-After, and a GET also after a 503 or a closed connection", async () => {
+  it("retries any call after a 429 with Retry-After, but only a GET after a 503 or a closed connection", async () => {
     const busy = (response: ServerResponse) => send(response, 429, "", retry);
     const weak = (response: ServerResponse) => send(response, 503, "", retry);
     const lost = (response: ServerResponse) => response.destroy();
@@ -96,14 +96,14 @@ describe("calls to a faulty API server", () => {
     }
   });
 
-  it("are not repeated if Retry-After exceeds timeoutMs", async () => {
+  it("does not retry if Retry-After exceeds timeoutMs", async () => {
     const late = (response: ServerResponse) => send(response, 429, "", { "retry-after": "6" });
     const [methods, error] = await callTwice(late, "get");
     expect(methods).to.equal("GET");
     expect(error).to.include({ status: 429, retryAfterSeconds: 6 });
   });
 
-  it("report the first line of a response that is not from an API server", async () => {
+  it("reports the first line of a response that is not from an API server", async () => {
     for (const [code, said] of [
       [502, /: 502 BadGateway: <html>$/],
       [200, /: 200, but the response is not JSON: check that/],
@@ -114,7 +114,7 @@ describe("calls to a faulty API server", () => {
     }
   });
 
-  it("return undefined for a missing object, but fail for an unknown resource", async () => {
+  it("returns undefined for a missing object, but fails for an unknown resource", async () => {
     const faulty = await startFaultyServer((request, response) => {
       const details = request.url?.includes("configmaps") ? { name: "web" } : {};
       send(response, 404, { kind: "Status", reason: "NotFound", code: 404, details });

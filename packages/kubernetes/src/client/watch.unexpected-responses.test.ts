@@ -21,7 +21,7 @@ const responses: Record<string, [respond: (to: ServerResponse) => void, error: o
     (to) => to.end(line(added) + line({ type: "ERROR", object: status })),
     { status: 410, reason: "Expired" },
   ],
-  "a line that is no event": [(to) => to.end(`${line(added)}<html>\n`), { reason: "InternalError" }],
+  "a line that is not an event": [(to) => to.end(`${line(added)}<html>\n`), { reason: "InternalError" }],
 };
 
 describe("watch(resource, options)", () => {

@@ -25,7 +25,7 @@ async function getWarnings(...keys: string[]): Promise<unknown[]> {
 }
 
 describe("checkCustomResources(endpoints, connection, log)", () => {
-  it("warns about a singular, and names the existing resources", async () => {
+  it("warns about a singular resource name, and lists the existing resources", async () => {
     expect(await getWarnings("example.com/v1/widget")).to.deep.equal([
       { resource: "example.com/v1/widget", existing: ["widgets"] },
     ]);

@@ -11,7 +11,7 @@ const rule = (group: string, resource: string): Rule => ({
   resources: [resource],
 });
 
-describe("findExcludedByName(rules, include)", () => {
+describe("findExcludedByName(rules, disableDefaultExclusions)", () => {
   it("returns excluded resources that the rules name, but not those that match a wildcard", () => {
     expect(findExcludedByName([everything, pods], [])).to.deep.equal([]);
     expect(findExcludedByName([rule("", "nodes/status"), pods], [])).to.deep.equal(["nodes"]);

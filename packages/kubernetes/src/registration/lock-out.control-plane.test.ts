@@ -65,7 +65,7 @@ describe("webhookConfigurations(...) with failurePolicy Fail and rules for all r
   const change = async (path: string, body: object) => (await plane.request(path, { method: "PATCH", body })).status;
   const remove = async (path: string) => (await plane.request(path, { method: "DELETE" })).status;
 
-  it("block requests that are not excluded", async () => {
+  it("blocks requests that are not excluded", async () => {
     const { status, body } = await plane.request("/api/v1/namespaces", {
       body: { metadata: { name: "other" } },
     });
@@ -74,7 +74,7 @@ describe("webhookConfigurations(...) with failurePolicy Fail and rules for all r
     expect(await create("/api/v1/namespaces/shop/secrets")).to.equal(500);
   });
 
-  it("block a Namespace with generateName and the label of kube-system", async () => {
+  it("blocks a Namespace with generateName and the label of kube-system", async () => {
     const labels = { "kubernetes.io/metadata.name": "kube-system" };
     const { status, body } = await plane.request("/api/v1/namespaces", {
       body: { metadata: { generateName: "other-", labels } },
@@ -84,7 +84,7 @@ describe("webhookConfigurations(...) with failurePolicy Fail and rules for all r
     expect(body.message).to.include('failed calling webhook "first.example.com"');
   });
 
-  it("allow Nodes to register and to change", async () => {
+  it("allows Nodes to register and to change", async () => {
     const nodes = "/api/v1/nodes";
     const metadata = { name: "n1" };
     expect(await create(nodes, { metadata })).to.equal(201);
@@ -95,7 +95,7 @@ describe("webhookConfigurations(...) with failurePolicy Fail and rules for all r
     expect(await remove(`${nodes}/n1`)).to.equal(200);
   });
 
-  it("allow kubelets to update the status of pods, renew tokens and create Events", async () => {
+  it("allows kubelets to update the status of pods, renew tokens and create Events", async () => {
     const shop = "/api/v1/namespaces/shop";
     const { uid } = (await plane.request(`${shop}/pods/running`)).body.metadata;
     const boundObjectRef = { kind: "Pod", apiVersion: "v1", name: "running", uid };
@@ -118,13 +118,13 @@ describe("webhookConfigurations(...) with failurePolicy Fail and rules for all r
     expect(await write({})).to.deep.equal([500, 500, 500, 500]);
   });
 
-  it("allow CertificateSigningRequests", async () => {
+  it("allows CertificateSigningRequests", async () => {
     const path = "/apis/certificates.k8s.io/v1/certificatesigningrequests";
     // The request is invalid, but a 422 shows that the webhooks did not block the CertificateSigningRequest.
     expect(await create(path, { spec: { request: "", signerName: "a/b" } })).to.equal(422);
   });
 
-  it("allow Leases in all namespaces", async () => {
+  it("allows Leases in all namespaces", async () => {
     for (const namespace of ["kube-node-lease", "kube-system", "shop"]) {
       const leases = `/apis/coordination.k8s.io/v1/namespaces/${namespace}/leases`;
       const spec = { holderIdentity: "one", leaseDurationSeconds: 15 };
@@ -133,7 +133,7 @@ describe("webhookConfigurations(...) with failurePolicy Fail and rules for all r
     }
   });
 
-  it("allow TokenReviews and SubjectAccessReviews", async () => {
+  it("allows TokenReviews and SubjectAccessReviews", async () => {
     const spec = { user: "alice", resourceAttributes: { verb: "get", resource: "pods" } };
     const authorization = "/apis/authorization.k8s.io/v1";
     const ask = async (path: string, question: object) =>
@@ -144,7 +144,7 @@ describe("webhookConfigurations(...) with failurePolicy Fail and rules for all r
   });
 
   for (const namespace of ["gatewright-system", "kube-system"]) {
-    it(`allow Secrets, Services and Deployments in ${namespace}`, async () => {
+    it(`allows Secrets, Services and Deployments in ${namespace}`, async () => {
       const core = `/api/v1/namespaces/${namespace}`;
       const apps = `/apis/apps/v1/namespaces/${namespace}`;
       // The controller manager creates the service account, so its calls pass, too.
@@ -169,7 +169,7 @@ describe("webhookConfigurations(...) with failurePolicy Fail and rules for all r
     });
   }
 
-  it("allow changes of the installation's own ClusterRoles and ClusterRoleBindings only", async () => {
+  it("allows changes of the installation's own ClusterRoles and ClusterRoleBindings only", async () => {
     const rbac = "/apis/rbac.authorization.k8s.io/v1";
     const names = ["gatewright", "gatewright-rollout"];
     for (const name of names) {
@@ -181,7 +181,7 @@ describe("webhookConfigurations(...) with failurePolicy Fail and rules for all r
     expect(await create(`${rbac}/clusterroles`, { rules: [] })).to.equal(500);
   });
 
-  it("allow a restart of the API server", async () => {
+  it("allows a restart of the API server", async () => {
     await plane.apiServer.stop();
     await plane.apiServer.start();
     await waitUntil(async () => (await create("/api/v1/namespaces/shop/configmaps")) === 500, {

@@ -18,7 +18,7 @@ const deployment = {
 };
 const options = { fieldManager: "test" };
 
-describe("owner references, with the admission plugin OwnerReferencesPermissionEnforcement", () => {
+describe("setting owner references, with the admission plugin OwnerReferencesPermissionEnforcement", () => {
   let plane: ControlPlane;
   let connection: ClusterConnection;
 
@@ -45,7 +45,7 @@ describe("owner references, with the admission plugin OwnerReferencesPermissionE
     await plane?.stop();
   });
 
-  it("are set on the installation's roles, without copying the references of other controllers", async () => {
+  it("succeeds for the installation's roles, without copying the references of other controllers", async () => {
     await ensureRegistrationOwner(connection, names, deployment);
     const warnings: unknown[] = [];
     const log = { warn: ({ err }: { err: Error }) => warnings.push(err.message) } as unknown as Logger;
@@ -55,7 +55,7 @@ describe("owner references, with the admission plugin OwnerReferencesPermissionE
     expect(metadata?.ownerReferences?.map(({ kind }) => kind)).to.deep.equal(["Namespace"]);
   });
 
-  it("fail with an error that names the missing RBAC permission", async () => {
+  it("fails with an error that names the missing RBAC permission", async () => {
     const configMap = (name: string, ...ownerReferences: (typeof foreignOwner)[]) => ({
       apiVersion: "v1",
       kind: "ConfigMap",

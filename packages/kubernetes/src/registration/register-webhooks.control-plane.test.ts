@@ -77,7 +77,7 @@ describe("createServer({ registration: registerWebhooks(...) }), on a real API s
       { what: `${by} to be called` },
     );
 
-  it("registers the webhooks after the server's start and unregisters them before its end, and no request fails", async () => {
+  it("registers the webhooks after startup and unregisters them before shutdown, without failing any request", async () => {
     server = await start("one.example.com");
     await untilForbidden("one.example.com");
     expect((await create("allowed")).status).to.equal(201);

@@ -70,7 +70,7 @@ describe("startRegistration(options, context): the roles for old replicas", () =
       what: `the rules for ${resource}`,
     });
 
-  it("have the rules of the latest complete rollout", async () => {
+  it("copies the rules of the latest complete rollout", async () => {
     const calls: string[] = [];
     const connection = recordCalls(installation(), calls);
     const untilChecked = async () => {

@@ -32,7 +32,7 @@ describe("startRegistration(options, context): unregistration", () => {
     ],
     ["the server's Deployment is scaled to 0", (connection) => scale(connection, 0), false],
   ] satisfies [string, (connection: ClusterConnection) => Promise<void>, boolean][]) {
-    it(`${stays ? "keeps" : "deletes"} the webhooks when the server ends if ${what}`, async () => {
+    it(`${stays ? "keeps" : "deletes"} the webhooks on shutdown if ${what}`, async () => {
       const connection = installation();
       const server = await servers.start(connection);
       await untilRegistered(connection, "the webhooks", isRegistered);
@@ -42,7 +42,7 @@ describe("startRegistration(options, context): unregistration", () => {
     });
   }
 
-  it("deletes the webhooks when the leader ends, but not when a follower ends, if there is no Deployment", async () => {
+  it("deletes the webhooks only on the leader's shutdown if there is no Deployment", async () => {
     const connection = createFakeCluster();
     const url = "https://10.0.0.1:8443";
     const free = { url, certificate: await issueFor("10.0.0.1") };

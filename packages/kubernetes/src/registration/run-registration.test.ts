@@ -82,7 +82,7 @@ describe("startRegistration(options, context)", () => {
     expect([...server.registration.removed()]).to.deep.equal(["/validate/a.example.com"]);
   });
 
-  it("changes the leader when the leader ends, and keeps the webhooks registered", async () => {
+  it("fails over when the leader shuts down, and keeps the webhooks registered", async () => {
     const connection = installation();
     const server = await servers.start(connection);
     await untilRegistered(connection, "the webhooks", isRegistered);
@@ -96,7 +96,7 @@ describe("startRegistration(options, context)", () => {
     expect(two.lines.join("\n")).to.not.include("registered the webhooks");
   });
 
-  it("is not current after another server has taken the Lease", async () => {
+  it("resets the leader and current metrics after losing the Lease", async () => {
     const connection = installation();
     const server = await servers.start(connection);
     await untilCurrent(server);

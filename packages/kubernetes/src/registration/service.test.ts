@@ -41,7 +41,7 @@ describe("startRegistration(options, context): the Service", () => {
     });
   }
 
-  it("repeats that the Service is missing, and does not advise to add its name to the certificate", async () => {
+  it("keeps logging a missing Service instead of a certificate name mismatch", async () => {
     const connection = installation();
     await connection.delete("v1/services", "gatewright", scope);
     const certificate = await issueFor(`hook.${NAMESPACE}.svc`);

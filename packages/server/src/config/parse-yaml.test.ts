@@ -88,7 +88,7 @@ describe("parseYaml(text)", () => {
     });
   });
 
-  it("reports variables without a value for the cluster, and variables that need quotes", async () => {
+  it("reports variables without a default value, and variables that need quotes", async () => {
     const value = "write a variable with its value for the cluster, as in ${NAME:-value}; for the text ${, write $${";
     const quotes = 'between brackets, a variable needs quotes: "${NAME:-value}"';
     for (const wrong of ["${URL}", "${URL-x}", "${1:-x}", "${A:-${B:-x}}", "x ${A:-", '"${}"']) {

@@ -52,10 +52,10 @@ const messages = [
   '43:9: /webhooks/twice.example.com/plugins/2: this webhook already has a plugin named "limits": list the second one in another webhook [GW_CONFIG_INVALID]',
 ];
 
-describe("errors in a configuration file", () => {
+describe("configuration file validation", () => {
   const makeFolder = configFolders();
 
-  it("are reported all at once, each with line, column and pointer", async () => {
+  it("reports all errors at once, each with line, column and pointer", async () => {
     const folder = await makeFolder({
       "package.json": '{ "type": "module" }',
       "limits.js": limits,
@@ -66,7 +66,7 @@ describe("errors in a configuration file", () => {
     expect(rejected).to.deep.equal(messages.map((message) => `invalid.yaml:${message}`));
   });
 
-  it("are reported with their lines for a Standard Schema", async () => {
+  it("reports the lines of errors from a Standard Schema", async () => {
     const schema =
       "z.object({ max: z.number('must be a count').meta({ examples: [3] }), mode: z.string('is needed') })";
     const folder = await makeFolder({
@@ -88,7 +88,7 @@ describe("errors in a configuration file", () => {
     ]);
   });
 
-  it("are reported for exceptions of a plugin", async () => {
+  it("reports invalid entries in a plugin's exceptions", async () => {
     const exceptions = `[{ namespace: Legacy, until: 2027-01-31 }, { reason: x, namespace: a, until: soon }]`;
     const folder = await makeFolder({
       "package.json": '{ "type": "module" }',
@@ -108,7 +108,7 @@ describe("errors in a configuration file", () => {
     ]);
   });
 
-  it("are reported with an example from the plugin's schema", async () => {
+  it("includes an example from the plugin's schema", async () => {
     const folder = await makeFolder({
       "lists.js": pluginModule(
         "lists",

@@ -161,7 +161,7 @@ webhooks:
     ]);
   });
 
-  it("throws only ConfigurationError for damaged files", async () => {
+  it("throws only ConfigurationError for randomly corrupted files", async () => {
     const text = await readFile(new URL("../../test/invalid.yaml", import.meta.url), "utf8");
     const pieces = ["\n", "  ", "- ", ": ", "{", "]", "*soft ", "&soft ", "'", "|\n", "\0", "<<: "];
     const edit = fc.tuple(

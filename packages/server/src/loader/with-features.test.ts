@@ -14,7 +14,7 @@ const plugin = definePlugin({ name: "recorded", validate: { on: { "v1/pods": ["C
 const webhooks = { "a.example.com": { plugins: [plugin()] } };
 
 describe("the inspector option", () => {
-  it("records the reviews of a server of defineConfig, which still calls its own functions", async () => {
+  it("records reviews with defineConfig, and still calls the existing hooks", async () => {
     const [port = 0] = await freePorts(1);
     const calls: string[] = [];
     const config = defineConfig({
